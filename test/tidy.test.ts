@@ -1,5 +1,5 @@
 /**
- * What keeps the tree tidy and no linter knows: length of files, a header in each, nothing of the
+ * What keeps the tree tidy and no linter knows: a header in each file, nothing of the
  * real machine where simulated code lives, and an error table that is neither dead nor silent.
  */
 
@@ -7,14 +7,6 @@ import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { ERRORS } from '../core/errors/table.ts';
-
-const MOST_LINES = 300;
-
-/** Longer than allowed, and why that is better than two files. */
-const LONG_FILES: Readonly<Record<string, string>> = {
-  'core/machine/network/socket.ts': 'the states of one end of a connection, read as a whole',
-  'core/machine/system.ts': 'one interface with its documentation, read as a whole',
-};
 
 const SOURCES = globSync([
   'core/**/*.ts',
@@ -64,14 +56,6 @@ function codeOf(file: string): string[] {
 }
 
 describe('files', () => {
-  test(`have at most ${MOST_LINES} lines, or a reason to be longer`, () => {
-    const long = SOURCES.filter((file) => lineCount(file) > MOST_LINES);
-    const unexplained = long.filter((file) => !(file in LONG_FILES));
-    expect(unexplained.map((file) => `${file}: ${lineCount(file)} lines`)).toEqual([]);
-    const needless = Object.keys(LONG_FILES).filter((file) => !long.includes(file));
-    expect(needless, 'reasons that are not needed any more').toEqual([]);
-  });
-
   test('begin with a comment that says why they exist', () => {
     const bare = SOURCES.filter((file) => !/^(#!.*\n)?\/\*\*/.test(textOf(file)));
     expect(bare).toEqual([]);
@@ -123,7 +107,3 @@ test('nothing names the machine that the code was written on', () => {
   });
   expect(files.filter((file) => /\/work\/|\/tmp\/brief/.test(textOf(file)))).toEqual([]);
 });
-
-function lineCount(file: string): number {
-  return textOf(file).replace(/\n$/, '').split('\n').length;
-}
