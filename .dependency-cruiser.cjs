@@ -10,7 +10,7 @@ const LAYERS = [
   'plugin',
   'scenario',
   'report',
-  'serve',
+  'pool|serve',
   'cli|play',
 ];
 
@@ -67,7 +67,7 @@ const rules = [
   {
     name: 'threads-start-fast',
     comment: 'What runs in threads loads neither the YAML parser nor the command line.',
-    from: { path: '^core/(kernel|machine|executor|zookeeper|scenario/run)/|^core/cli/run-worker' },
+    from: { path: '^core/(kernel|machine|executor|zookeeper|scenario/run)/|^core/pool/run-worker' },
     to: { path: 'node_modules/(yaml|commander|tinyglobby|jiti)/' },
   },
   { name: 'nothing-unresolved', from: {}, to: { couldNotResolve: true } },

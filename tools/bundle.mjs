@@ -18,7 +18,7 @@ const folder = process.argv[2] ?? 'dist';
 const ENTRIES = [
   'core/cli/main.ts',
   'core/cli/command-line.ts',
-  'core/cli/run-worker.ts',
+  'core/pool/run-worker.ts',
   'core/cli/settings/define.ts',
   'core/executor/host-thread.ts',
   'core/scenario/run/world.ts',
@@ -40,7 +40,7 @@ const ENTRIES = [
 const SCRIPTS = 'core/shared';
 const LOADER = `${SCRIPTS}/scripts.cjs`;
 /** Node starts the loader of ES modules, which takes a while, only in threads that need it. */
-const THREADS = ['core/cli/run-worker', 'core/executor/host-thread', 'core/serve/serve-worker'];
+const THREADS = ['core/pool/run-worker', 'core/executor/host-thread', 'core/serve/serve-worker'];
 const IMPORTS = /(?<![.\w])import\((?!\))/g;
 
 /** Packages that start threads from files of their own, or that few commands load. */

@@ -1,7 +1,7 @@
 /** docs/command-line.md: every subcommand and flag, from the program itself. */
 
 import type { Command, Option } from 'commander';
-import { isHidden } from '../core/cli/completion/candidates.ts';
+import { isHidden } from '../core/cli/commands/completion/candidates.ts';
 import { makeProgram } from '../core/cli/program.ts';
 import { CONFIG_KEYS, type ConfigShape } from '../core/cli/settings/keys.ts';
 

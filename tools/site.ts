@@ -8,8 +8,8 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { dirname, join, normalize, relative } from 'node:path';
 import { Marked } from 'marked';
 import { globSync } from 'tinyglobby';
-import { PageFolder } from '../core/cli/ui/page-files.ts';
-import { playground } from '../core/cli/ui/playground.ts';
+import { PageFolder } from '../core/cli/commands/ui/page-files.ts';
+import { playground } from '../core/cli/commands/ui/playground.ts';
 import { webPage } from '../core/report/web/page.ts';
 import { toFragment } from '../ui/page/address.ts';
 import { slugs } from './slugs.ts';

@@ -5,7 +5,7 @@ import { allErrors, QuorateError } from '../errors/quorate-error.ts';
 import { drawError } from '../report/error.ts';
 import { styleFor, wantsColour } from '../report/style.ts';
 import { ownVersion } from '../scenario/version.ts';
-import { asQuorateError, plainFault } from './faults.ts';
+import { asQuorateError, plainFault } from './output/faults.ts';
 import { makeProgram } from './program.ts';
 import { ConfigProblems } from './settings/problems.ts';
 
@@ -35,7 +35,7 @@ async function reportProblems(
   { problems, sources }: ConfigProblems,
   colour: false | undefined,
 ): Promise<number> {
-  const { Page } = await import('./page.ts');
+  const { Page } = await import('./output/page.ts');
   await new Page(colour).problems(problems, (file) => sources.get(file));
   return USAGE_EXIT;
 }

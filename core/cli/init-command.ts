@@ -7,9 +7,9 @@ import { BUILT_IN_PLUGINS } from '../plugin/registry.ts';
 import type { SharedFlags } from './commands/command.ts';
 import { ANY_HOST, confProject } from './conf-project.ts';
 import { CLUSTER } from './conf-project-files.ts';
-import { fileReader } from './outputs.ts';
+import { fileReader } from './output/outputs.ts';
+import { Page } from './output/page.ts';
 import { ownSource } from './own-source.ts';
-import { Page } from './page.ts';
 import { type Scaffold, scaffoldFiles, shown, writeScaffold } from './scaffold.ts';
 
 export interface InitFlags extends SharedFlags {

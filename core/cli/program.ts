@@ -2,7 +2,7 @@
 
 import { Command } from 'commander';
 import { addSharedFlags, type CommandContext } from './commands/command.ts';
-import { addCompletion } from './commands/completion.ts';
+import { addCompletion } from './commands/completion/command.ts';
 import { COMMANDS } from './commands/index.ts';
 import { hasConfig } from './settings/find.ts';
 

@@ -10,7 +10,7 @@
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { loadServed, type NamedFile } from '../cli/serve/served-scenario.ts';
+import { loadServed, type NamedFile } from '../cli/commands/serve/served-scenario.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { endpointsOf } from '../serve/endpoints-of.ts';
 import { type Neighbourhood, neighbourhoodOf } from '../serve/neighbourhood.ts';

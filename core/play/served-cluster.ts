@@ -10,7 +10,7 @@ import { readLoneStep } from '../scenario/check/lone-step.ts';
 import { fromPlain, placeOf } from '../scenario/load/plain.ts';
 import type { ClusterModel } from '../scenario/model.ts';
 import type { CommandResult } from '../scenario/result.ts';
-import type { HostState } from '../scenario/run/visitor.ts';
+import type { HostState } from '../scenario/run/live/visitor.ts';
 import { readSentStep, SENT, WrongStep, withHint } from '../serve/control/step-request.ts';
 import { type Endpoints, urlsByDaemon, type WebUrls } from '../serve/endpoints.ts';
 import { doorsByName } from '../serve/neighbourhood.ts';

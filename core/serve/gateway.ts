@@ -8,7 +8,7 @@ import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { Gate, OutsideInput } from '../machine/outside.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
-import type { WebPort } from '../scenario/run/serving.ts';
+import type { WebPort } from '../scenario/run/live/serving.ts';
 import { withDoors } from './client-addresses.ts';
 import { Door } from './door.ts';
 import {

@@ -8,7 +8,7 @@ import { Watchdog } from '../executor/watchdog.ts';
 import { brokenResult, didNotReturn, threadDied } from '../scenario/broken-run.ts';
 import type { Step } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
-import type { HostState, Place } from '../scenario/run/visitor.ts';
+import type { HostState, Place } from '../scenario/run/live/visitor.ts';
 import type { Endpoints, WebEndpoint } from './endpoints.ts';
 import type { MainMessage, Question, ServeMessage, ServeTask } from './serve-worker.ts';
 import type { ServedRun, ServeRequest, StepAnswer } from './served-run.ts';

@@ -4,7 +4,7 @@ import { QuorateError } from '../errors/quorate-error.ts';
 import { listOf } from '../plugin/problem.ts';
 import type { Registry } from '../plugin/registry.ts';
 import type { ClusterModel } from '../scenario/model.ts';
-import { servedRole } from '../scenario/run/serving.ts';
+import { servedRole } from '../scenario/run/live/serving.ts';
 
 export interface WantedPorts {
   /** The port of the first host; the others follow. Undefined: free ports. */

@@ -2,8 +2,8 @@
 
 import type { ScenarioModel, Step } from '../scenario/model.ts';
 import type { CauseLink, ScenarioResult, StepResult } from '../scenario/result.ts';
-import type { StepAnswer } from '../scenario/run/serving.ts';
-import type { HostState, Place } from '../scenario/run/visitor.ts';
+import type { StepAnswer } from '../scenario/run/live/serving.ts';
+import type { HostState, Place } from '../scenario/run/live/visitor.ts';
 import type { DoorPlan, Endpoints, Neighbour, WebEndpoint } from './endpoints.ts';
 import type { ServedTls } from './tls/served-tls.ts';
 

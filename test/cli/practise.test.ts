@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { searchTroubles } from '../../core/cli/exercise/search-troubles.ts';
+import { searchTroubles } from '../../core/cli/commands/troubles/search.ts';
 import { quorate } from '../support/cli.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-practise-'));

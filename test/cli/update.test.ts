@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { rewriteText } from '../../core/cli/rewrite.ts';
+import { rewriteText } from '../../core/cli/commands/run/rewrite.ts';
 import { quorate } from '../support/cli.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-update-'));

@@ -9,8 +9,8 @@ import { FileSteps } from '../../core/cli/shell/file-steps.ts';
 import { WatchBoard } from '../../core/executor/watch.ts';
 import { CURE } from '../../core/scenario/exercise.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { News, Request, Visitor } from '../../core/scenario/run/live/visitor.ts';
 import { runScenario } from '../../core/scenario/run/run.ts';
-import type { News, Request, Visitor } from '../../core/scenario/run/visitor.ts';
 import { INLINE } from '../support/ways.ts';
 import { scenarios } from './scenarios.ts';
 

@@ -1,8 +1,8 @@
 /** The engine behind the protocol, for a worker and for Node: files in memory, runs in this thread. */
 
 import type { EventRef } from '../../core/kernel/trace.ts';
+import type { Explainer } from '../../core/scenario/run/failure/why.ts';
 import type { Past } from '../../core/scenario/run/past.ts';
-import type { Explainer } from '../../core/scenario/run/why.ts';
 import { baseOf } from './lab/base.ts';
 import { OpenLab } from './lab/open-lab.ts';
 import { type OpenFiles, openFiles } from './open-files.ts';

@@ -1,6 +1,7 @@
 /**
  * What a subcommand is: a function that adds itself to the program and hands over its exit code when
- * it has run. To add one, write a file beside this and name it in `index.ts`.
+ * it has run. To add one, write a folder beside this and name it in `index.ts`. Its `command.ts`
+ * declares the flags, and imports `action.ts` only when the subcommand runs, to keep the start fast.
  */
 
 import { type Command, Option } from 'commander';

@@ -1,20 +1,20 @@
 /** The subcommands that share flags, in the order of `--help`. */
 
 import type { AddCommand } from './command.ts';
-import { addConf } from './conf.ts';
-import { addExplain } from './explain.ts';
+import { addConf } from './conf/command.ts';
+import { addExplain } from './explain/command.ts';
 import { addInit } from './init.ts';
-import { addList } from './list.ts';
-import { addMergeReports } from './merge-reports.ts';
-import { addPlugins } from './plugins.ts';
-import { addPractise } from './practise.ts';
-import { addRun } from './run.ts';
-import { addSchema } from './schema.ts';
-import { addServe } from './serve.ts';
-import { addShell } from './shell.ts';
-import { addTroubles } from './troubles.ts';
-import { addUi } from './ui.ts';
-import { addValidate } from './validate.ts';
+import { addList } from './list/command.ts';
+import { addMergeReports } from './merge-reports/command.ts';
+import { addPlugins } from './plugins/command.ts';
+import { addPractise } from './practise/command.ts';
+import { addRun } from './run/command.ts';
+import { addSchema } from './schema/command.ts';
+import { addServe } from './serve/command.ts';
+import { addShell } from './shell/command.ts';
+import { addTroubles } from './troubles/command.ts';
+import { addUi } from './ui/command.ts';
+import { addValidate } from './validate/command.ts';
 
 export const COMMANDS: readonly AddCommand[] = [
   addRun,

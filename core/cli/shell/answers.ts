@@ -2,7 +2,7 @@
 
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Style } from '../../report/style.ts';
-import type { Place } from '../../scenario/run/visitor.ts';
+import type { Place } from '../../scenario/run/live/visitor.ts';
 import type { Meaning } from './colon-command.ts';
 import type { Desk } from './desk.ts';
 import { drawHelp, drawTime } from './draw.ts';

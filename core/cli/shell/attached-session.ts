@@ -3,7 +3,7 @@
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Style } from '../../report/style.ts';
 import { moment } from '../../report/units.ts';
-import type { Place } from '../../scenario/run/visitor.ts';
+import type { Place } from '../../scenario/run/live/visitor.ts';
 import type { ShellState } from '../../serve/control/shell-state.ts';
 import type { StepAnswer } from '../../serve/served-run.ts';
 import type { ColonContext, Meaning } from './colon-command.ts';

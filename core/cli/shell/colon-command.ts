@@ -2,7 +2,7 @@
 
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Words } from '../../plugin/words.ts';
-import type { Place, Request } from '../../scenario/run/visitor.ts';
+import type { Place, Request } from '../../scenario/run/live/visitor.ts';
 import type { PlainStep } from './plain-step.ts';
 
 export interface ColonContext {

@@ -2,7 +2,7 @@
 
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { CauseLink } from '../../scenario/result.ts';
-import type { HostState } from '../../scenario/run/visitor.ts';
+import type { HostState } from '../../scenario/run/live/visitor.ts';
 import type { ShellState } from '../../serve/control/shell-state.ts';
 import type { StepAnswer } from '../../serve/served-run.ts';
 import { httpAsk } from './http-ask.ts';

@@ -6,7 +6,7 @@ import type { Style } from '../../report/style.ts';
 import { moment } from '../../report/units.ts';
 import { padEnd, widthOf } from '../../report/width.ts';
 import type { CauseLink } from '../../scenario/result.ts';
-import type { HostState, Mishap, News } from '../../scenario/run/visitor.ts';
+import type { HostState, Mishap, News } from '../../scenario/run/live/visitor.ts';
 import { COLON_COMMANDS } from './colon-commands.ts';
 import type { WrongLine } from './plain-step.ts';
 

@@ -5,7 +5,7 @@ import type { MapEntry, SourceNode } from '../../plugin/source.ts';
 import type { Style } from '../../report/style.ts';
 import { readYaml } from '../../scenario/load/read-yaml.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { Place, Stops } from '../../scenario/run/visitor.ts';
+import type { Place, Stops } from '../../scenario/run/live/visitor.ts';
 import { isVerb } from '../../scenario/verbs/index.ts';
 import type { TypedStep } from './plain-step.ts';
 import { stepText } from './step-text.ts';

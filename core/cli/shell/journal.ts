@@ -1,6 +1,6 @@
 /** The user's requests to a run, in order. Undo replays all but the last. */
 
-import type { Request } from '../../scenario/run/visitor.ts';
+import type { Request } from '../../scenario/run/live/visitor.ts';
 import type { PlainStep, TypedStep } from './plain-step.ts';
 
 interface Entry {

@@ -2,9 +2,9 @@
 
 import type { Registry } from '../../plugin/registry.ts';
 import { wordsOf } from '../../plugin/words.ts';
+import type { RunEnd } from '../../pool/run-pool.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { Place, Stops, Visitor } from '../../scenario/run/visitor.ts';
-import type { RunEnd } from '../run-pool.ts';
+import type { Place, Stops, Visitor } from '../../scenario/run/live/visitor.ts';
 import type { Answering } from './answers.ts';
 import type { ColonContext } from './colon-command.ts';
 import type { Desk } from './desk.ts';

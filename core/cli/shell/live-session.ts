@@ -1,8 +1,8 @@
 /** An interactive run, determined by the file and the typed steps. Undo replays the others. */
 
 import { QuorateError } from '../../errors/quorate-error.ts';
-import type { News, Place, Request, Stops, Visitor } from '../../scenario/run/visitor.ts';
-import type { RunEnd } from '../run-pool.ts';
+import type { RunEnd } from '../../pool/run-pool.ts';
+import type { News, Place, Request, Stops, Visitor } from '../../scenario/run/live/visitor.ts';
 import { answerTo } from './answers.ts';
 import type { ColonContext, Meaning } from './colon-command.ts';
 import { meaningOf } from './colon-commands.ts';

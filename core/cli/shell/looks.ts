@@ -2,7 +2,7 @@
 
 import type { PlainValue } from '../../kernel/codec.ts';
 import type { HostProbe } from '../../machine/control.ts';
-import type { Request } from '../../scenario/run/visitor.ts';
+import type { Request } from '../../scenario/run/live/visitor.ts';
 import type { ColonContext, Meaning } from './colon-command.ts';
 import { colonCandidates } from './completion.ts';
 import type { Desk } from './desk.ts';

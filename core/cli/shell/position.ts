@@ -3,7 +3,7 @@
  * A page has one for each of its terminals.
  */
 
-import type { Place } from '../../scenario/run/visitor.ts';
+import type { Place } from '../../scenario/run/live/visitor.ts';
 import type { Meaning } from './colon-command.ts';
 import { atHost, inTerminal, type Seat } from './seat.ts';
 

@@ -2,7 +2,7 @@
 
 import { QuorateError } from '../../errors/quorate-error.ts';
 import { SELECTOR_WORDS } from '../../plugin/selector.ts';
-import type { Place, TerminalState } from '../../scenario/run/visitor.ts';
+import type { Place, TerminalState } from '../../scenario/run/live/visitor.ts';
 import type { PlainStep } from './plain-step.ts';
 
 export interface Seat {

@@ -4,7 +4,7 @@ import type { Registry } from '../../plugin/registry.ts';
 import { readLoneStep } from '../../scenario/check/lone-step.ts';
 import { fromPlain, placeOf } from '../../scenario/load/plain.ts';
 import type { ClusterModel, Step } from '../../scenario/model.ts';
-import type { Place } from '../../scenario/run/visitor.ts';
+import type { Place } from '../../scenario/run/live/visitor.ts';
 import { type PlainStep, TYPED, WrongLine } from './plain-step.ts';
 
 /** @throws WrongLine */

@@ -2,12 +2,12 @@
 
 import { dirname, resolve } from 'node:path';
 import { QuorateError } from '../../errors/quorate-error.ts';
+import type { Play } from '../../pool/play.ts';
+import type { RunEnd, RunPool, RunRequest } from '../../pool/run-pool.ts';
 import { styleFor, wantsColour } from '../../report/style.ts';
 import { count } from '../../report/units.ts';
 import type { LoadedFiles } from '../../scenario/load-scenarios.ts';
-import type { Play } from '../play.ts';
-import type { RunFlags } from '../run-flags.ts';
-import type { RunEnd, RunPool, RunRequest } from '../run-pool.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
 import { drawMishap } from './draw.ts';
 import { FileSteps } from './file-steps.ts';
 import { LiveSession } from './live-session.ts';

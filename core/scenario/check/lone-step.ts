@@ -4,7 +4,7 @@ import type { Registry } from '../../plugin/registry.ts';
 import type { Problem, SourceNode } from '../../plugin/source.ts';
 import { placeOf } from '../load/plain.ts';
 import type { ClusterModel, Step } from '../model.ts';
-import type { Place } from '../run/visitor.ts';
+import type { Place } from '../run/live/visitor.ts';
 import { Scope } from './scope.ts';
 import { readStep } from './steps.ts';
 

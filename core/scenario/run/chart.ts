@@ -7,7 +7,7 @@ import type { Registry } from '../../plugin/registry.ts';
 import type { Standing } from '../../plugin/role.ts';
 import type { FaultBar, HostChart, RunChart, StateSpan, TimedScreen } from '../chart.ts';
 import type { ScreenPart } from '../result.ts';
-import type { Alterations } from './alterations.ts';
+import type { Alterations } from './view/alterations.ts';
 
 export interface ChartSources {
   readonly cluster: ClusterPlan;

@@ -7,15 +7,15 @@ import type { Selector } from '../../plugin/selector.ts';
 import type { Span } from '../../plugin/source.ts';
 import type { ScenarioModel, Step } from '../model.ts';
 import type { Rewrite, StepResult } from '../result.ts';
-import { Alterations } from './alterations.ts';
-import { checksOf, kindsOf, kindsOfFaults } from './check-run.ts';
-import { Commands } from './commands.ts';
-import { Edits } from './edits.ts';
-import { Effects } from './effects.ts';
-import { checkEventually, demandStruck } from './last-demands.ts';
-import { Measures } from './measures.ts';
-import { Monitors } from './monitors.ts';
-import { Names } from './names.ts';
+import { Commands } from './actions/commands.ts';
+import { Edits } from './actions/edits.ts';
+import { Terminals } from './actions/terminals.ts';
+import { checksOf, kindsOf, kindsOfFaults } from './checks/check-run.ts';
+import { Effects } from './checks/effects.ts';
+import { checkEventually, demandStruck } from './checks/last-demands.ts';
+import { Monitors } from './checks/monitors.ts';
+import type { Serving } from './live/serving.ts';
+import type { NextPath, Visit } from './live/visit.ts';
 import {
   type FailureDraft,
   type Reason,
@@ -24,18 +24,18 @@ import {
   type StepScope,
 } from './outcome.ts';
 import { PlayedSteps } from './played-steps.ts';
-import { Questions } from './questions.ts';
-import { SelectionError } from './selection.ts';
-import type { Serving } from './serving.ts';
-import { StepWorld, type WorldSources } from './step-world.ts';
 import { playStep } from './steps/index.ts';
 import type { StepContext } from './steps/step-context.ts';
 import { remarkOf } from './steps/within.ts';
-import { Terminals } from './terminals.ts';
 import type { TimelineHost } from './timeline.ts';
-import type { NextPath, Visit } from './visit.ts';
-import { Workloads } from './workloads.ts';
-import type { WorldView } from './world-view.ts';
+import { Alterations } from './view/alterations.ts';
+import { Names } from './view/names.ts';
+import { Questions } from './view/questions.ts';
+import { SelectionError } from './view/selection.ts';
+import { StepWorld, type WorldSources } from './view/step-world.ts';
+import type { WorldView } from './view/world-view.ts';
+import { Measures } from './workloads/measures.ts';
+import { Workloads } from './workloads/workloads.ts';
 
 export class Director implements StepContext {
   readonly timeline: TimelineHost;

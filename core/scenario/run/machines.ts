@@ -12,8 +12,8 @@ import type { HostPlan, PluginDefinition } from '../../plugin/define.ts';
 import { loadPluginsFrom, type PluginSource } from '../../plugin/plugin-source.ts';
 import { makeRegistry, type Registry } from '../../plugin/registry.ts';
 import { areBuiltIn } from '../../plugin/reserved.ts';
-import { workloadProgram } from './operations.ts';
 import type { RunSpecification } from './specification.ts';
+import { workloadProgram } from './workloads/operations.ts';
 
 /** Maximum number of events on one host at one instant. More indicate a livelock. */
 const MOST_AT_ONCE = 100_000;

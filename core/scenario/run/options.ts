@@ -3,8 +3,8 @@
 import type { Windows } from '../../kernel/coordinator.ts';
 import type { PluginSource } from '../../plugin/plugin-source.ts';
 import type { StepResult } from '../result.ts';
-import type { Outside } from './serving.ts';
-import type { Visitor } from './visitor.ts';
+import type { Outside } from './live/serving.ts';
+import type { Visitor } from './live/visitor.ts';
 
 export interface RunOptions {
   readonly seed: number;

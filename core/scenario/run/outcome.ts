@@ -3,7 +3,7 @@
 import type { EventRef } from '../../kernel/trace.ts';
 import type { Span } from '../../plugin/source.ts';
 import type { CommandResult, LookSummary } from '../result.ts';
-import type { Names } from './names.ts';
+import type { Names } from './view/names.ts';
 
 /** A failure before its causes are determined from the trace. */
 export interface FailureDraft {

@@ -3,7 +3,7 @@
 import type { TraceRecord } from '../../kernel/trace.ts';
 import type { RunChart } from '../chart.ts';
 import { type ChartSources, chartOf, isCharted } from './chart.ts';
-import { Explainer, type ExplainerSources } from './why.ts';
+import { Explainer, type ExplainerSources } from './failure/why.ts';
 
 export interface PastSources extends ChartSources, Omit<ExplainerSources, 'trace'> {
   /** The events so far, in merged order. */

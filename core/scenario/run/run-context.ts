@@ -3,13 +3,13 @@
 import type { Registry } from '../../plugin/registry.ts';
 import type { Span } from '../../plugin/source.ts';
 import type { ScenarioModel } from '../model.ts';
-import type { Names } from './names.ts';
+import type { Terminals } from './actions/terminals.ts';
 import type { Reason } from './outcome.ts';
-import type { Questions } from './questions.ts';
-import type { StepWorld } from './step-world.ts';
-import type { Terminals } from './terminals.ts';
 import type { TimelineHost } from './timeline.ts';
-import type { WorldView } from './world-view.ts';
+import type { Names } from './view/names.ts';
+import type { Questions } from './view/questions.ts';
+import type { StepWorld } from './view/step-world.ts';
+import type { WorldView } from './view/world-view.ts';
 
 export interface RunContext {
   readonly timeline: TimelineHost;

@@ -13,20 +13,20 @@ import type { PluginSource } from '../../plugin/plugin-source.ts';
 import { blankResult } from '../blank.ts';
 import type { ScenarioModel } from '../model.ts';
 import type { ScenarioResult } from '../result.ts';
+import { watchInvariants } from './checks/invariants.ts';
+import { unseen } from './checks/last-demands.ts';
+import { type Judgement, judge } from './checks/must-fail.ts';
 import { Director } from './director.ts';
-import { explain } from './failure.ts';
-import { watchInvariants } from './invariants.ts';
-import { unseen } from './last-demands.ts';
+import { explain } from './failure/failure.ts';
+import { RunInspector } from './live/run-inspector.ts';
+import { clientPorts, type Outside, Serving, webPorts } from './live/serving.ts';
+import { Visit } from './live/visit.ts';
 import { networkOf, registryOf } from './machines.ts';
-import { type Judgement, judge } from './must-fail.ts';
 import type { RunOptions } from './options.ts';
 import { Past, type PastSources } from './past.ts';
-import { RunInspector } from './run-inspector.ts';
-import { clientPorts, type Outside, Serving, webPorts } from './serving.ts';
 import { type RunSpecification, specify } from './specification.ts';
 import { TimelineHost } from './timeline.ts';
-import { Visit } from './visit.ts';
-import { WorldView } from './world-view.ts';
+import { WorldView } from './view/world-view.ts';
 
 /** For served runs, which may last for hours: maximum number of events kept per lane and kind. */
 const MOST_KEPT = 5_000;

@@ -1,7 +1,7 @@
 /** The state that a shell needs when it connects to a served cluster from another process. */
 
 import type { Words } from '../../plugin/words.ts';
-import type { Place } from '../../scenario/run/visitor.ts';
+import type { Place } from '../../scenario/run/live/visitor.ts';
 
 export interface ShellState {
   readonly cluster: string;

@@ -7,7 +7,7 @@ import { sessionText } from '../../../core/cli/shell/session-text.ts';
 import type { Registry } from '../../../core/plugin/registry.ts';
 import { CURE, helpOf } from '../../../core/scenario/exercise.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
-import type { Stops } from '../../../core/scenario/run/visitor.ts';
+import type { Stops } from '../../../core/scenario/run/live/visitor.ts';
 import type { Check } from '../../../core/scenario/step-parts.ts';
 import { isScenario, type OpenFiles, withFile } from '../open-files.ts';
 import type { SitRequest } from '../protocol.ts';

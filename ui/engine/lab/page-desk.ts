@@ -3,7 +3,7 @@
 import { behind, Desk, type Typed, WholeLines } from '../../../core/cli/shell/desk.ts';
 import type { Position } from '../../../core/cli/shell/position.ts';
 import { promptOf, seatNow } from '../../../core/cli/shell/seat.ts';
-import type { Place } from '../../../core/scenario/run/visitor.ts';
+import type { Place } from '../../../core/scenario/run/live/visitor.ts';
 import type { EditedFile } from '../protocol.ts';
 
 interface Sent {

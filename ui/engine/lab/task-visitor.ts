@@ -1,7 +1,7 @@
 /** Asks a run which tasks hold, when somebody sits down and after each typed step. */
 
+import type { News, Place, Request, Visitor } from '../../../core/scenario/run/live/visitor.ts';
 import type { Past } from '../../../core/scenario/run/past.ts';
-import type { News, Place, Request, Visitor } from '../../../core/scenario/run/visitor.ts';
 import type { Check } from '../../../core/scenario/step-parts.ts';
 import type { Task } from '../protocol.ts';
 

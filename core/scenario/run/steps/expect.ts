@@ -2,8 +2,8 @@
 
 import { formatSeconds } from '../../../kernel/time.ts';
 import type { Step } from '../../model.ts';
-import { Attempts } from '../attempts.ts';
-import { CheckRun, evidenceOf } from '../check-run.ts';
+import { Attempts } from '../checks/attempts.ts';
+import { CheckRun, evidenceOf } from '../checks/check-run.ts';
 import { StepFailure } from '../outcome.ts';
 import type { Playing } from './step-context.ts';
 import { startOf } from './within.ts';

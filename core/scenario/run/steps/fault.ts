@@ -6,10 +6,10 @@ import { fillOptions } from '../../../plugin/bound-options.ts';
 import { type FaultDefinition, faultLasts } from '../../../plugin/define.ts';
 import { bindMatchers } from '../../../plugin/verdict.ts';
 import type { Step } from '../../model.ts';
-import { FaultInjector } from '../fault-injector.ts';
-import type { Handle } from '../names.ts';
+import { FaultInjector } from '../actions/fault-injector.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
-import { SelectionError } from '../selection.ts';
+import type { Handle } from '../view/names.ts';
+import { SelectionError } from '../view/selection.ts';
 import type { Playing, StepContext } from './step-context.ts';
 
 export async function playFault(playing: Playing<'fault'>): Promise<StepOutcome> {

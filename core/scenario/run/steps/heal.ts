@@ -1,8 +1,8 @@
 /** `heal`: ends a fault by its handle, or all lasting faults. */
 
 import type { Step } from '../../model.ts';
-import type { Names } from '../names.ts';
 import { StepFailure } from '../outcome.ts';
+import type { Names } from '../view/names.ts';
 import { untilSeen } from './fault.ts';
 import type { Playing } from './step-context.ts';
 

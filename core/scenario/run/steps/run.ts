@@ -3,15 +3,15 @@
 import { expand } from '../../../plugin/placeholders.ts';
 import type { Step } from '../../model.ts';
 import type { CommandResult } from '../../result.ts';
-import { Attempts } from '../attempts.ts';
 import {
   commandResult,
   type LineOptions,
   shown,
   type TypedCommand,
   untilSettled,
-} from '../commands.ts';
-import { compare, failed, handleOf, tooLate, tooSoon } from '../judgement.ts';
+} from '../actions/commands.ts';
+import { Attempts } from '../checks/attempts.ts';
+import { compare, failed, handleOf, tooLate, tooSoon } from '../checks/judgement.ts';
 import { StepFailure, type StepOutcome, type StepScope } from '../outcome.ts';
 import type { Playing } from './step-context.ts';
 import { startOf } from './within.ts';

@@ -3,15 +3,15 @@
 import type { Step } from '../../model.ts';
 import type { StepResult } from '../../result.ts';
 import type { Binding } from '../../step-parts.ts';
-import type { Alterations } from '../alterations.ts';
-import type { Commands } from '../commands.ts';
-import type { Edits } from '../edits.ts';
-import type { Effects } from '../effects.ts';
-import type { Monitors } from '../monitors.ts';
-import type { Names } from '../names.ts';
+import type { Commands } from '../actions/commands.ts';
+import type { Edits } from '../actions/edits.ts';
+import type { Effects } from '../checks/effects.ts';
+import type { Monitors } from '../checks/monitors.ts';
 import type { StepOutcome, StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
-import type { WorldSources } from '../step-world.ts';
+import type { Alterations } from '../view/alterations.ts';
+import type { Names } from '../view/names.ts';
+import type { WorldSources } from '../view/step-world.ts';
 
 /** A step that is played, and where. */
 export interface Playing<V extends Step['verb'] = Step['verb']> {

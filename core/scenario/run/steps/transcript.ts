@@ -8,7 +8,13 @@ import { expand } from '../../../plugin/placeholders.ts';
 import { firstDifference, rewriteScreen } from '../../../plugin/screen-text.ts';
 import type { PastedCommand, PastedLine } from '../../pasted.ts';
 import type { CommandResult } from '../../result.ts';
-import { commandResult, MAIN, shown, type TypedCommand, untilSettled } from '../commands.ts';
+import {
+  commandResult,
+  MAIN,
+  shown,
+  type TypedCommand,
+  untilSettled,
+} from '../actions/commands.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import type { Playing } from './step-context.ts';
 

@@ -2,7 +2,7 @@
 
 import { formatSeconds } from '../../../kernel/time.ts';
 import type { Step } from '../../model.ts';
-import { CheckRun, kindsThatMatter } from '../check-run.ts';
+import { CheckRun, kindsThatMatter } from '../checks/check-run.ts';
 import { StepFailure } from '../outcome.ts';
 import { untilSeen } from './fault.ts';
 import type { Playing } from './step-context.ts';

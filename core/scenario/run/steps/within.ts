@@ -4,8 +4,8 @@ import { formatSeconds } from '../../../kernel/time.ts';
 import { formatDuration } from '../../../plugin/duration.ts';
 import type { Step } from '../../model.ts';
 import type { Within } from '../../step-parts.ts';
-import type { Names } from '../names.ts';
 import { StepFailure, type StepScope } from '../outcome.ts';
+import type { Names } from '../view/names.ts';
 
 export function startOf(within: Within, scope: StepScope, now: number): number {
   if (within.since === undefined) return now;

@@ -1,0 +1,31 @@
+/** `quorate explain`: shows what a scenario or cluster expands to, without running it. */
+
+import { nameOption, paramOption } from '../../flags/selection-flags.ts';
+import type { AddCommand } from '../command.ts';
+import type { ExplainFlags } from './action.ts';
+
+const EXAMPLES = `
+Examples:
+  $ quorate explain clusters/zk-ensemble/lab.yaml
+  $ quorate explain clusters/zk-ensemble/cluster.yaml --host m1
+  $ quorate explain lab.yaml --param pause=5s --json
+`;
+
+export const addExplain: AddCommand = (program, context) => {
+  return program
+    .command('explain')
+    .description('show the expanded steps and configuration of scenarios and clusters')
+    .argument('<paths...>', 'scenario or cluster files')
+    .option(
+      '--host <name>',
+      'show only this host: its roles, its files, and the origin of each key',
+    )
+    .addOption(nameOption())
+    .addOption(paramOption())
+    .option('--json', 'print a JSON array')
+    .addHelpText('after', EXAMPLES)
+    .action(async (paths: string[], flags: ExplainFlags) => {
+      const { explainCommand } = await import('./action.ts');
+      context.end(await explainCommand(paths, flags));
+    });
+};

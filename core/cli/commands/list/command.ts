@@ -1,0 +1,28 @@
+/** `quorate list`: lists scenarios with their locations and tags. */
+
+import { nameOption, paramOption, tagOption } from '../../flags/selection-flags.ts';
+import type { AddCommand } from '../command.ts';
+import type { ListFlags } from './action.ts';
+
+const EXAMPLES = `
+Examples:
+  $ quorate list clusters
+  $ quorate list clusters --tag disks
+  $ quorate list clusters --json
+`;
+
+export const addList: AddCommand = (program, context) => {
+  return program
+    .command('list')
+    .description('list scenarios')
+    .argument('[paths...]', 'scenario files, folders or globs (default: the current folder)')
+    .addOption(nameOption())
+    .addOption(tagOption())
+    .addOption(paramOption())
+    .option('--json', 'print a JSON array')
+    .addHelpText('after', EXAMPLES)
+    .action(async (paths: string[], flags: ListFlags) => {
+      const { listCommand } = await import('./action.ts');
+      context.end(await listCommand(paths, flags));
+    });
+};

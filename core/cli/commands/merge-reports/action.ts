@@ -1,0 +1,100 @@
+/** Implements `quorate merge-reports`: judges the plays of all shards as if one machine ran them. */
+
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import { listOf } from '../../../plugin/problem.ts';
+import { SweepJudge } from '../../../pool/sweep-judge.ts';
+import type { ScenarioReport } from '../../../report/reporter.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { plainFault } from '../../output/faults.ts';
+import { fileReader } from '../../output/outputs.ts';
+import { finish, openReporters } from '../../output/reporters.ts';
+import { summarize } from '../run/session.ts';
+import { type ReadReport, readReports } from './read-reports.ts';
+
+export type MergeFlags = Pick<RunFlags, 'color' | 'reporter' | 'verbose'>;
+
+/** Returns the exit code. @throws QuorateError command-line/bad-report */
+export async function mergeCommand(
+  paths: readonly string[],
+  flags: MergeFlags,
+  version: string,
+): Promise<number> {
+  const reports = readReports(paths);
+  const sweeps = sweepsOf(reports);
+  const plays = sweeps.flat();
+  const seeds = [...new Set(plays.map(({ seed }) => seed))].sort((a, b) => a - b);
+  const reporter = await openReporters({
+    choices: flags.reporter,
+    colour: flags.color,
+    verbose: flags.verbose ?? false,
+    readFile: fileReader(new Map()),
+  });
+  const problems = unique(reports.flatMap((one) => one.problems));
+  if (problems.length > 0) await reporter.onProblems(problems);
+  await reporter.onRunStart({
+    mode: 'run',
+    version,
+    seed: plays[0]?.seed ?? 1,
+    seeds: sweeps.some(({ length }) => length > 1) ? seeds : undefined,
+    executor: reports[0]?.executor ?? 'inline',
+    scenarios: plays.map(({ name, file, seed }) => ({ name, file, seed })),
+  });
+  const scenarios: ScenarioReport[] = [];
+  for (const sweep of sweeps) {
+    const judge = new SweepJudge(sweep.map(({ seed }) => seed));
+    for (const one of sweep) {
+      const judged = judge.judge(one, one === sweep.at(-1));
+      await reporter.onScenarioStart({ name: one.name, file: one.file, seed: one.seed });
+      await reporter.onScenarioEnd(judged);
+      scenarios.push(judged);
+    }
+  }
+  const summary = summarize({
+    scenarios,
+    notRun: reports.flatMap((one) => one.notRun),
+    interrupted: reports.find((one) => one.interrupted)?.interrupted ?? undefined,
+    wallTimeMs: Math.max(0, ...reports.map((one) => one.wallTimeMs)),
+    problems,
+    warnings: unique(reports.flatMap((one) => one.warnings)),
+    errors: [
+      ...unique(reports.flatMap((one) => one.errors)),
+      ...missingShards(reports).map(plainFault),
+      ...reporter.faults,
+    ],
+  });
+  return finish(reporter, summary);
+}
+
+/** The plays of each scenario by seed, in the order in which one machine would run them. */
+function sweepsOf(reports: readonly ReadReport[]): readonly (readonly ScenarioReport[])[] {
+  const dealt = reports.flatMap(({ scenarios, shard }, number) =>
+    scenarios.map((play, at) => ({
+      play,
+      place: shard ? at * shard.count + shard.index : number,
+    })),
+  );
+  const sweeps = new Map<string, Map<number, ScenarioReport>>();
+  for (const { play } of dealt.toSorted((one, other) => one.place - other.place)) {
+    const key = `${play.file} ${play.name}`;
+    const sweep = sweeps.get(key) ?? new Map<number, ScenarioReport>();
+    sweeps.set(key, sweep);
+    if (!sweep.has(play.seed)) sweep.set(play.seed, play);
+  }
+  return [...sweeps.values()].map((sweep) => [...sweep.values()].sort((a, b) => a.seed - b.seed));
+}
+
+function missingShards(reports: readonly ReadReport[]): readonly QuorateError[] {
+  const present = new Set(reports.flatMap(({ shard }) => shard?.index ?? []));
+  const count = Math.max(0, ...reports.map(({ shard }) => shard?.count ?? 0));
+  const missing = Array.from({ length: count }, (_, at) => at + 1).filter(
+    (one) => !present.has(one),
+  );
+  if (missing.length === 0) return [];
+  const shards = listOf(missing.map((one) => `${one}/${count}`));
+  return [new QuorateError('command-line/missing-shards', { shards })];
+}
+
+/** Each shard reports the same problems of the files. */
+function unique<T>(items: readonly T[]): readonly T[] {
+  return [...new Map(items.map((one) => [JSON.stringify(one), one])).values()];
+}

@@ -1,0 +1,31 @@
+/** `quorate merge-reports`: joins the reports of several machines. */
+
+import { reporterOption } from '../../flags/selection-flags.ts';
+import type { AddCommand } from '../command.ts';
+import type { MergeFlags } from './action.ts';
+
+const EXAMPLES = `
+Limits over all seeds, and what must be seen with one of them, are checked here.
+
+Examples:
+  $ quorate run clusters --seeds 1..800 --shard 1/2 --reporter json=reports/1.json
+  $ quorate run clusters --seeds 1..800 --shard 2/2 --reporter json=reports/2.json
+  $ quorate merge-reports reports
+  $ quorate merge-reports reports --reporter pretty --reporter junit=report.xml
+
+Exit codes: those of \`quorate run\`, and 2 if the report of a shard is missing.
+`;
+
+export const addMergeReports: AddCommand = (program, context) => {
+  return program
+    .command('merge-reports')
+    .description('join the JSON reports of `run --shard`, and check limits over all seeds')
+    .argument('<reports...>', 'files of `--reporter json=FILE`, or folders with them')
+    .addOption(reporterOption())
+    .option('-v, --verbose', 'show every command and its full output')
+    .addHelpText('after', EXAMPLES)
+    .action(async (paths: string[], flags: MergeFlags) => {
+      const { mergeCommand } = await import('./action.ts');
+      context.end(await mergeCommand(paths, flags, context.version));
+    });
+};

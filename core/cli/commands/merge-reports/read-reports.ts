@@ -1,0 +1,60 @@
+/** Reads JSON reports for `merge-reports`. A folder stands for the `.json` files in it. */
+
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileReason } from '../../../errors/file-reason.ts';
+import { QuorateError, throwAll } from '../../../errors/quorate-error.ts';
+import { JSON_SCHEMA_VERSION, type JsonReport } from '../../../report/json.ts';
+
+export type ReadReport = JsonReport;
+
+/** @throws QuorateError command-line/bad-report, for all invalid files at once */
+export function readReports(paths: readonly string[]): readonly ReadReport[] {
+  const reports: ReadReport[] = [];
+  const errors: QuorateError[] = [];
+  const attempt = (file: string, read: () => void) => {
+    try {
+      read();
+    } catch (error) {
+      const why = error instanceof NoReport ? error.message : fileReason(error);
+      errors.push(new QuorateError('command-line/bad-report', { file, why }));
+    }
+  };
+  for (const path of paths) {
+    attempt(path, () => {
+      for (const file of filesOf(path)) attempt(file, () => void reports.push(readReport(file)));
+    });
+  }
+  throwAll(errors);
+  return reports;
+}
+
+class NoReport extends Error {}
+
+function filesOf(path: string): readonly string[] {
+  if (!statSync(path).isDirectory()) return [path];
+  const files = readdirSync(path, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.json'))
+    .sort();
+  if (files.length === 0) throw new NoReport('the folder has no `.json` files');
+  return files.map((name) => join(path, name));
+}
+
+function readReport(file: string): ReadReport {
+  const text = readFileSync(file, 'utf8');
+  let report: Partial<ReadReport> | null;
+  try {
+    report = JSON.parse(text.replace(/^\uFEFF/, '')) as Partial<ReadReport> | null;
+  } catch {
+    throw new NoReport(text.trim() === '' ? 'it is empty' : 'it is not JSON, or not complete');
+  }
+  const { schemaVersion, mode, scenarios } = report ?? {};
+  if (mode !== 'run' || !Array.isArray(scenarios))
+    throw new NoReport('it is not a report of a run');
+  if (schemaVersion !== JSON_SCHEMA_VERSION) {
+    throw new NoReport(
+      `it has version ${schemaVersion}, but this is version ${JSON_SCHEMA_VERSION}`,
+    );
+  }
+  return report as ReadReport;
+}

@@ -1,0 +1,80 @@
+/** Lists what a plugin provides, as plain data for `quorate plugins`. */
+
+import { configurationFile } from '../../../plugin/configuration-keys.ts';
+import type { Options, PluginDefinition } from '../../../plugin/define.ts';
+import { pieceName } from '../../../plugin/registry.ts';
+
+export interface PluginPart {
+  /** `roles`, `faults`, …: the keys of `definePlugin`. */
+  readonly kind: string;
+  readonly pieces: readonly PluginPiece[];
+}
+
+export interface PluginPiece {
+  readonly name: string;
+  readonly summary: string;
+  /** For example the states of a role or the usage of a command. */
+  readonly facts: Readonly<Record<string, string>>;
+  readonly fields: readonly PluginField[];
+}
+
+export interface PluginField {
+  readonly name: string;
+  readonly type: string;
+  readonly about: string;
+  readonly default?: string;
+  readonly optional: boolean;
+}
+
+const KINDS = ['roles', 'commands', 'faults', 'expectations', 'invariants', 'events'] as const;
+
+export function partsOf(plugin: PluginDefinition): PluginPart[] {
+  const { name, configuration = {} } = plugin;
+  const parts = KINDS.map((kind): PluginPart => {
+    const pieces = Object.entries<Definition>(plugin[kind] ?? {}).map(([key, definition]) => {
+      const { summary = '', options, fields = options ?? {} } = definition;
+      const facts = factsOf(definition);
+      return { name: pieceName(name, kind, key), summary, facts, fields: fieldsOf(fields) };
+    });
+    return { kind, pieces };
+  });
+  const files = Object.entries(configuration).map(([file, spec]): PluginPiece => {
+    const { path, keys } = configurationFile(name, file, spec);
+    return { name: file, summary: `is written to ${path}`, facts: {}, fields: fieldsOf(keys) };
+  });
+  return [...parts, { kind: 'configuration', pieces: files }].filter(
+    ({ pieces }) => pieces.length > 0,
+  );
+}
+
+/** What a definition may have, whatever its kind. */
+interface Definition {
+  readonly summary?: string;
+  readonly options?: Options;
+  readonly fields?: Options;
+  readonly states?: readonly string[];
+  readonly aliases?: readonly string[];
+  readonly hooks?: object;
+  readonly usage?: string;
+  readonly end?: unknown;
+}
+
+function factsOf({ states = [], aliases = [], hooks, usage, end }: Definition) {
+  return {
+    ...(states.length > 0 && { states: states.join(', ') }),
+    ...(aliases.length > 0 && { 'also called': aliases.join(', ') }),
+    ...(hooks && { hooks: Object.keys(hooks).join(', ') }),
+    ...(usage !== undefined && { usage: usage.trim().split('\n')[0] ?? '' }),
+    ...(end !== undefined && { lasts: 'until it is healed, or `for` a time' }),
+  };
+}
+
+function fieldsOf(options: Options): PluginField[] {
+  return Object.entries(options).map(([name, type]) => ({
+    name,
+    type: type.kind,
+    about: type.about,
+    ...(type.default !== undefined && { default: type.default }),
+    optional: type.optional,
+  }));
+}

@@ -1,0 +1,38 @@
+/** `quorate practise`: lets somebody repair the cluster of an exercise. */
+
+import { Option } from 'commander';
+import { SEED } from '../../flags/selection-flags.ts';
+import { readSeed } from '../../flags/values.ts';
+import type { AddCommand } from '../command.ts';
+import type { PractiseFlags } from './action.ts';
+
+const PRACTISE = `
+You sit down at a cluster that does not work. The exercise ends when it works again.
+
+Examples:
+  $ quorate practise hdfs-incompatible-cluster-ids
+  $ quorate practise my-exercise.yaml --lang zh
+  $ quorate practise zk-not-running < commands.txt   exit code 0 if the commands solve it
+
+\`quorate troubles\` lists the exercises that come with Quorate.
+`;
+
+export const addPractise: AddCommand = (program, context) => {
+  return program
+    .command('practise')
+    .alias('practice')
+    .description('repair a cluster that does not work')
+    .argument('<exercise>', 'the name of a known trouble, or a scenario with `exercise`')
+    .addOption(
+      new Option(
+        '--lang <language>',
+        'the language of the exercise (default: that of the system)',
+      ).choices(['en', 'zh']),
+    )
+    .option('--seed <n>', SEED, readSeed)
+    .addHelpText('after', PRACTISE)
+    .action(async (name: string, flags: PractiseFlags) => {
+      const { practiseCommand } = await import('./action.ts');
+      context.end(await practiseCommand(name, flags));
+    });
+};

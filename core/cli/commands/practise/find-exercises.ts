@@ -1,0 +1,54 @@
+/** Finds exercises and known troubles by name, file or error message. */
+
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { parse } from 'yaml';
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import { nearest } from '../../../plugin/names.ts';
+import { packageRoot } from '../../scaffold.ts';
+
+export interface Trouble {
+  /** For the command line: `troubles/safe-mode`. */
+  readonly name: string;
+  readonly file: string;
+  readonly title: string;
+  readonly message: string;
+  readonly reason: string;
+  readonly cure: string;
+}
+
+/** The file of an exercise: a path, or a name below `clusters/`. @throws QuorateError */
+export function exerciseFile(name: string): string {
+  if (/\.ya?ml$/.test(name) && existsSync(name)) return name;
+  const folder = join(packageRoot(), 'clusters');
+  const path = name.replace(/\.ya?ml$/, '');
+  const files = [`${path}.yaml`, `troubles/${path}.yaml`].map((one) => join(folder, one));
+  const found = files.find((file) => existsSync(file));
+  if (found !== undefined) return shown(found);
+  const names = troubles().map((one) => basename(one.name));
+  const asked = basename(path).toLowerCase();
+  const meant = names.find((one) => one.includes(asked)) ?? nearest(asked, names);
+  const hint = meant === undefined ? undefined : `Did you mean \`${meant}\`?`;
+  throw new QuorateError('exercise/unknown', { name }, hint);
+}
+
+/** The known troubles that come with Quorate, by name. */
+export function troubles(): readonly Trouble[] {
+  const folder = join(packageRoot(), 'clusters');
+  const files = globSync('troubles/*.yaml', { cwd: folder }).sort();
+  return files.flatMap((path) => {
+    const file = join(folder, path);
+    const { name, exercise } = parse(readFileSync(file, 'utf8')) ?? {};
+    if (exercise?.message === undefined) return [];
+    const { message, reason = '', cure = '' } = exercise;
+    const texts = { message: message.trim(), reason: reason.trim(), cure: cure.trim() };
+    return [{ name: path.replace(/\.yaml$/, ''), file: shown(file), title: name, ...texts }];
+  });
+}
+
+/** As short as a path can be from here. */
+function shown(file: string): string {
+  const path = relative(process.cwd(), file);
+  return path.startsWith('..') ? file : path;
+}

@@ -1,0 +1,150 @@
+/** `quorate run`: runs scenarios and reports the results. */
+
+import type { Command } from 'commander';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import {
+  nameOption,
+  paramOption,
+  reporterOption,
+  settingOption,
+  tagOption,
+} from '../../flags/selection-flags.ts';
+import {
+  readBreak,
+  readDuration,
+  readExecutor,
+  readJobs,
+  readSeed,
+  readSeeds,
+  readShard,
+} from '../../flags/values.ts';
+import { type AddCommand, originOf } from '../command.ts';
+
+const EXAMPLES = `
+Examples:
+  $ quorate run clusters/zk-ensemble/lab.yaml
+  $ quorate run clusters/zk-ensemble/lab.yaml:42     run the steps up to line 42
+  $ quorate run lab.yaml --break 42                  open a shell before line 42
+  $ quorate run clusters -t leader --seed 7
+  $ quorate run clusters -t '/^a (paused|cut-off) leader/' --bail
+  $ quorate run clusters --tag disks --tag '!slow'
+  $ quorate run clusters --seeds 1..20 -j 4          run each scenario with 20 seeds
+  $ quorate run clusters --seeds 1..800 --shard 2/8 --reporter json=2.json
+  $ quorate run clusters --reporter pretty --reporter junit=report.xml
+  $ quorate run lab.yaml --trace lab.jsonl           write all events, one per line
+  $ quorate run lab.yaml -u                          update the output in transcripts
+  $ quorate run clusters --verify-determinism
+
+Exit codes:
+  0  all scenarios passed             2  invalid input, or no scenario matches
+  1  a scenario failed                3  an error in code, or a limit was reached
+  130, 143  interrupted by Ctrl-C or SIGTERM
+`;
+
+function addSelection(command: Command): void {
+  command
+    .argument(
+      '[paths...]',
+      'scenario files, folders or globs (default: the current folder); file.yaml:42 runs the steps ' +
+        'up to that line',
+    )
+    .addOption(nameOption())
+    .addOption(tagOption())
+    .addOption(
+      settingOption(
+        '--seed <n>',
+        "the seed for all random values (default: the scenario's seed, or 1)",
+        readSeed,
+      ),
+    )
+    .addOption(
+      settingOption(
+        '--seeds <list>',
+        'run each scenario once with each of these seeds, such as 1..20 or 1,5,9',
+        readSeeds,
+      ),
+    )
+    .option(
+      '--shard <part/all>',
+      'run only this part, such as 2/8, to share the work among machines; see merge-reports',
+      readShard,
+    )
+    .addOption(paramOption())
+    .option('--last-failed', 'run only the scenarios that failed last time, or all if none failed')
+    .option('--replay <recording>', 'replay a recording of `quorate serve --record`')
+    .option('--list', 'list the selected scenarios without running them')
+    .option('--pass-with-no-tests', 'exit with code 0 if no scenario matches');
+}
+
+function addExecution(command: Command): void {
+  command
+    .addOption(
+      settingOption(
+        '--executor <kind>',
+        'threads (one per host) or inline (default: threads, or inline with --seeds)',
+        readExecutor,
+      ),
+    )
+    .addOption(
+      settingOption(
+        '-j, --jobs <n>',
+        'how many scenarios run at the same time (default: 1, or one per processor with --seeds)',
+        readJobs,
+      ),
+    )
+    .option(
+      '-u, --update',
+      'update the output in transcripts and keep matching wildcards; does not change `expect`',
+    )
+    .option('--bail', 'stop after the first scenario that fails')
+    .addOption(
+      settingOption('--timeout <duration>', 'the real time limit of a scenario', readDuration),
+    )
+    .addOption(
+      settingOption(
+        '--max-time <duration>',
+        'the virtual time limit of a scenario (default: limits.time of its cluster)',
+        readDuration,
+      ),
+    )
+    .option(
+      '--verify-determinism',
+      'run each scenario in several ways, such as inline, in threads and in a second process, ' +
+        'and compare the traces',
+    );
+}
+
+/** Flags for interactive use. */
+function addVisits(command: Command): void {
+  command
+    .option(
+      '--break <line>',
+      'pause before the step at this line, or at the first `failure`, and open a shell',
+      readBreak,
+    )
+    .option('--pause', 'wait for Enter before each step');
+}
+
+function addReports(command: Command): void {
+  command
+    .addOption(reporterOption().env('QUORATE_REPORTER'))
+    .option('--watch', 'run again when a file changes or a key is pressed')
+    .option('--print-config', 'print all settings and their origin, and exit')
+    .option(
+      '--trace <file>',
+      'write all events to a file as JSON lines; {seed} in the name is replaced by the seed',
+    )
+    .option('-v, --verbose', 'show every command and its full output');
+}
+
+export const addRun: AddCommand = (program, context) => {
+  const command = program.command('run').description('run scenarios');
+  addSelection(command);
+  addExecution(command);
+  addVisits(command);
+  addReports(command);
+  return command.addHelpText('after', EXAMPLES).action(async (paths: string[]) => {
+    const { runCommand } = await import('./action.ts');
+    context.end(await runCommand(paths, command.opts(), originOf<RunFlags>(command), context));
+  });
+};

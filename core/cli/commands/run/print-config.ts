@@ -1,0 +1,74 @@
+/** `--print-config`: prints the effective settings of a run and the source of each value. */
+
+import { formatDuration } from '../../../plugin/duration.ts';
+import { table } from '../../../report/width.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import type { ReporterChoice } from '../../flags/values.ts';
+import { Page } from '../../output/page.ts';
+import type { TagFilter } from '../../selection/filters.ts';
+import { CONFIG_KEYS } from '../../settings/keys.ts';
+import type { CommandContext, Origin, OriginOf } from '../command.ts';
+import type { RunSettings } from './settings.ts';
+
+export function printConfig(
+  words: readonly string[],
+  flags: RunFlags,
+  settings: RunSettings,
+  origin: OriginOf<RunFlags>,
+  { config }: CommandContext,
+): number {
+  const page = new Page(flags.color);
+  const rows = Object.entries(CONFIG_KEYS).map(([key, { option }]) => {
+    const place = config?.places.get(option ?? 'paths');
+    if (option === undefined) {
+      const from = place ?? (words.length > 0 ? 'the arguments' : 'default');
+      return [key, words.join(', ') || '.', page.style.dim(from)];
+    }
+    const flag = option as keyof RunFlags;
+    const from = place ?? nameOf(flag, origin(flag));
+    return [key, shown(flag, flags, settings), page.style.dim(from)];
+  });
+  page.print([`configuration  ${config?.file ?? 'no file'}`, '', ...table(rows)]);
+  return 0;
+}
+
+function nameOf(flag: string, origin: Origin): string {
+  const dashed = flag.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  if (origin === 'cli') return `--${dashed}`;
+  if (origin === 'env') return `QUORATE_${dashed.toUpperCase().replaceAll('-', '_')}`;
+  return 'default';
+}
+
+const NONE = '-';
+
+function shown(flag: keyof RunFlags, flags: RunFlags, settings: RunSettings): string {
+  switch (flag) {
+    case 'seed':
+      if (settings.sweep.length > 0) return NONE;
+      return String(flags.seed ?? "the scenario's, or 1");
+    case 'seeds':
+      return settings.sweep.join(', ') || NONE;
+    case 'executor':
+    case 'jobs':
+      return String(settings[flag]);
+    case 'timeout':
+    case 'maxTime':
+      return flags[flag] === undefined ? NONE : formatDuration(flags[flag]);
+    case 'tag':
+      return flags.tag?.map(tagText).join(', ') || NONE;
+    case 'reporter':
+      return flags.reporter?.map(reporterText).join(', ') ?? 'pretty';
+    case 'color':
+      return String(flags.color ?? 'as the terminal says');
+    default:
+      return String(flags[flag] ?? false);
+  }
+}
+
+function tagText({ word, excluded }: TagFilter): string {
+  return excluded ? `!${word}` : word;
+}
+
+function reporterText({ name, file }: ReporterChoice): string {
+  return file === undefined ? name : `${name}=${file}`;
+}

@@ -1,0 +1,22 @@
+/** Compares the result of a replay with its recording. */
+
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import type { Play } from '../../../pool/play.ts';
+import { blankFailure } from '../../../scenario/blank.ts';
+import type { ScenarioResult } from '../../../scenario/result.ts';
+
+/** A stopped run is not a failure, since the recording was stopped too. A different trace is. */
+export function compare(play: Play, result: ScenarioResult): ScenarioResult {
+  const recorded = play.recording?.traceHash;
+  if (recorded === undefined || recorded === result.traceHash) {
+    return { ...result, passed: result.failure === undefined, interrupted: false };
+  }
+  const { code, message, cure } = new QuorateError('serve/not-as-recorded', {
+    played: result.traceHash.slice(0, 12),
+    recorded: recorded.slice(0, 12),
+  });
+  const failure = blankFailure({ kind: code, by: code, message, at: play.scenario.at });
+  // The failure message explains the difference better than the hash.
+  const actual = result.failure?.message;
+  return { ...result, passed: false, failure: { ...failure, cure, actual } };
+}

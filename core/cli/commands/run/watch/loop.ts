@@ -1,0 +1,128 @@
+/** `run --watch`: runs again after a change or a key. Each round is a separate process. */
+
+import { relative } from 'node:path';
+import { QuorateError } from '../../../../errors/quorate-error.ts';
+import { styleFor, wantsColour } from '../../../../report/style.ts';
+import { count } from '../../../../report/units.ts';
+import { SIGNAL_EXIT, type StopSignal } from '../../../exit-code.ts';
+import type { RunFlags } from '../../../flags/run-flags.ts';
+import { readTargets } from '../../../selection/targets.ts';
+import { WatchedFiles } from './files.ts';
+import { Keys } from './keys.ts';
+import { Round } from './round.ts';
+
+/** Returns the exit code. @throws QuorateError command-line/watch-in-ci, command-line/bad-line */
+export async function watchCommand(words: readonly string[], flags: RunFlags): Promise<number> {
+  if (process.env.CI) throw new QuorateError('command-line/watch-in-ci');
+  const { paths } = readTargets(words);
+  return new Watch(paths, flags).end;
+}
+
+const KEYS = 'a all   f failed   r or Enter again   s next seed   q quit';
+
+class Watch {
+  /** Resolves with the exit code. */
+  readonly end: Promise<number>;
+  private readonly base = withoutFlag(process.argv.slice(2), ['--watch'], []);
+  private readonly style: ReturnType<typeof styleFor>;
+  private readonly files: WatchedFiles;
+  private readonly keys: Keys;
+  private round: Round | undefined;
+  private words: readonly string[] = this.base;
+  private wanted: readonly string[] | undefined;
+  private seed: number;
+  private exitCode: number | undefined;
+  private wake: () => void = () => {};
+
+  constructor(paths: readonly string[], flags: RunFlags) {
+    this.style = styleFor(wantsColour(flags.color, process.env, Boolean(process.stderr.isTTY)));
+    this.seed = flags.seed ?? flags.seeds?.at(-1) ?? 1;
+    this.files = new WatchedFiles(paths, (changed) => this.changed(changed));
+    this.keys = new Keys(
+      (key) => this.pressed(key),
+      () => this.stop(SIGNAL_EXIT.SIGINT),
+    );
+    for (const signal of ['SIGINT', 'SIGTERM'] as const satisfies readonly StopSignal[]) {
+      process.on(signal, () => this.stop(SIGNAL_EXIT[signal]));
+    }
+    this.end = this.loop();
+  }
+
+  private async loop(): Promise<number> {
+    await this.files.ready();
+    this.wanted = this.base;
+    while (this.exitCode === undefined) {
+      this.words = this.wanted ?? this.words;
+      this.wanted = undefined;
+      this.round = new Round(this.words, (news) => this.files.take(news));
+      await this.round.ended;
+      this.round = undefined;
+      if (this.exitCode === undefined && this.wanted === undefined) await this.rest();
+    }
+    this.keys.close();
+    await this.files.close();
+    return this.exitCode;
+  }
+
+  /** Resolves when a new round is requested. */
+  private rest(): Promise<void> {
+    this.tell(`watching ${count(this.files.count, 'file')}   ${KEYS}`);
+    return new Promise((resolve) => {
+      this.wake = resolve;
+    });
+  }
+
+  private play(words: readonly string[]): void {
+    this.wanted = words;
+    this.round?.stop();
+    this.wake();
+  }
+
+  private stop(exitCode: number): void {
+    this.exitCode = exitCode;
+    this.round?.stop();
+    this.wake();
+  }
+
+  private changed(files: readonly string[]): void {
+    const names = files.map((file) => relative('', file)).sort();
+    this.tell(`changed ${names.join(', ')}`);
+    this.play(this.words);
+  }
+
+  private pressed(key: string): void {
+    switch (key) {
+      case 'a':
+        return this.play(this.base);
+      case 'f':
+        return this.play([...withoutFlag(this.base, ['--last-failed'], []), '--last-failed']);
+      case 'r':
+      case '\r':
+      case '\n':
+        return this.play(this.words);
+      case 's': {
+        this.seed++;
+        const words = withoutFlag(this.base, ['--last-failed'], ['--seed', '--seeds']);
+        return this.play([...words, '--seed', String(this.seed)]);
+      }
+      case 'q':
+        return this.stop(0);
+    }
+  }
+
+  private tell(text: string): void {
+    process.stderr.write(`\n${this.style.inverse(' WATCH ')} ${this.style.dim(text)}\n`);
+  }
+}
+
+function withoutFlag(
+  words: readonly string[],
+  alone: readonly string[],
+  withValue: readonly string[],
+): string[] {
+  return words.filter((word, at) => {
+    const isFlag = alone.includes(word) || withValue.includes(word);
+    const isValue = withValue.includes(words[at - 1] ?? '');
+    return !isFlag && !isValue && !withValue.some((flag) => word.startsWith(`${flag}=`));
+  });
+}

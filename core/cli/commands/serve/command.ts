@@ -1,0 +1,89 @@
+/** `quorate serve`: runs a cluster in real time for real clients. */
+
+import { paramOption, SEED, tokenOption } from '../../flags/selection-flags.ts';
+import { readExecutor, readPort, readPortMap, readPorts, readSeed } from '../../flags/values.ts';
+import type { AddCommand } from '../command.ts';
+import type { ServeFlags } from './action.ts';
+
+const EXAMPLES = `
+Examples:
+  $ quorate serve clusters/zk-ensemble/cluster.yaml
+  $ quorate serve cluster.yaml --port 2181                m1 at 2181, m2 at 2182, and so on
+  $ quorate serve cluster.yaml --port m1=2181 --port m2=2281
+  $ quorate serve cluster.yaml --timeline failover.yaml   with the steps of this scenario
+  $ quorate serve cluster.yaml --web                      with the web pages of NameNodes and others
+  $ quorate serve cluster.yaml --json                     one line when clients can connect
+  $ quorate serve cluster.yaml --record encounter.rec     record what clients send
+  $ quorate shell --attach http://127.0.0.1:40123         open a shell from another terminal
+
+All ports are on 127.0.0.1, so only programs on this machine can connect. The cluster runs until
+Ctrl-C or SIGTERM, even after the end of the timeline.
+
+Exit codes:
+  0  stopped without a failure           2  invalid input, or a port is in use
+  1  a step of the timeline or an        3  an error in code, or a limit was reached
+     invariant failed                    130, 143  a second Ctrl-C or SIGTERM
+`;
+
+export const addServe: AddCommand = (program, context) => {
+  return program
+    .command('serve')
+    .description('run a cluster in real time for real clients')
+    .argument(
+      '<file>',
+      'a cluster, or a scenario that defines the cluster, the start stage and names',
+    )
+    .option('--timeline <file>', 'run the timeline of this scenario in real time')
+    .option('--start <stage>', 'the start stage, as in `start:` (default: running)')
+    .option('--seed <n>', SEED, readSeed)
+    .addOption(paramOption())
+    .option(
+      '--port <[host=]port>',
+      'the local client port of a host, or of the first host if no host is given; can be ' +
+        'repeated (default: free ports)',
+      readPorts,
+    )
+    .option(
+      '--door <host:port[=port]>',
+      'open another port of a host to real programs, at the same local port or another one; can ' +
+        'be repeated',
+      readPortMap,
+    )
+    .option(
+      '--web',
+      'open the web port of every daemon, such as NameNodes; `--door m1:9870=9870` chooses the ' +
+        'local port of one',
+    )
+    .option(
+      '--key-store <file>',
+      'the key and certificate for `secureClientPort`, in PEM, PKCS#12 or JKS (default: made for this run)',
+    )
+    .option(
+      '--trust-store <file>',
+      'the certificates that clients of `secureClientPort` may have (default: made for this run)',
+    )
+    .option('--store-password <text>', 'the password of both (default: those in `zoo.cfg`)')
+    .option(
+      '--neighbour <name:port[=port]>',
+      'a real program that hosts can connect to by a name or an address such as 127.0.0.2; can ' +
+        'be repeated',
+      readPortMap,
+    )
+    .option('--record <file>', 'record all input from outside, for `run --replay`')
+    .option('--json', 'print only one line of JSON when the cluster is ready')
+    .option('--control <port>', 'the port of the control endpoint (default: a free port)', readPort)
+    .option('--no-control', 'do not open a control endpoint')
+    .addOption(
+      tokenOption(
+        'the token that clients of the control endpoint must send as `Authorization: Bearer`',
+      ),
+    )
+    .option('--executor <kind>', 'threads (one per host) or inline', readExecutor, 'inline')
+    .addHelpText('after', EXAMPLES)
+    .action(async (file: string, flags: ServeFlags & { readonly control?: number | boolean }) => {
+      const { serveCommand } = await import('./action.ts');
+      const { control, ...others } = flags;
+      const meant = control === false || typeof control === 'number' ? { control } : {};
+      context.end(await serveCommand(file, { ...others, ...meant }));
+    });
+};

@@ -1,0 +1,98 @@
+/** The output of `quorate serve`: client addresses, each step as it ends, and the result. */
+
+import { drawFailure } from '../../../report/failure.ts';
+import { fitLines } from '../../../report/fit.ts';
+import { factsOf } from '../../../report/outcome.ts';
+import type { Style } from '../../../report/style.ts';
+import { transcript } from '../../../report/transcript.ts';
+import { prepareWidths, table } from '../../../report/width.ts';
+import type { ScenarioModel } from '../../../scenario/model.ts';
+import type { ScenarioResult, StepResult } from '../../../scenario/result.ts';
+import {
+  type Endpoint,
+  type Endpoints,
+  urlsByDaemon,
+  type WebEndpoint,
+} from '../../../serve/endpoints.ts';
+import { doorsByName } from '../../../serve/neighbourhood.ts';
+import type { ServedTls } from '../../../serve/tls/served-tls.ts';
+
+export interface Opening {
+  readonly scenario: ScenarioModel;
+  readonly seed: number;
+  readonly endpoints: Endpoints;
+  readonly web: readonly WebEndpoint[];
+  /** Files for clients with TLS. */
+  readonly certificates: ServedTls['files'] | undefined;
+  /** The URL of the control endpoint; undefined if it is disabled. */
+  readonly control: string | undefined;
+  readonly token: string | undefined;
+  readonly recording: string | undefined;
+}
+
+/** `127.0.0.1:2181,127.0.0.1:2182`: the connect string for clients. */
+export function connectString(endpoints: readonly Endpoint[]): string {
+  return endpoints.map(({ address }) => address).join(',');
+}
+
+export function readyLine({ endpoints, web, control, certificates }: Opening): string {
+  const { clients, doors, secure } = endpoints;
+  const hosts = Object.fromEntries(clients.map(({ host, address }) => [host, address]));
+  const line = {
+    ...{ ready: true, connect: connectString(clients), hosts },
+    ...(secure.length > 0 && { secure: connectString(secure) }),
+    ...(certificates && { certificates }),
+    ...(doors.length > 0 && { doors: doorsByName(doors) }),
+    ...(web.length > 0 && { web: urlsByDaemon(web) }),
+    ...(control && { control }),
+  };
+  return `${JSON.stringify(line)}\n`;
+}
+
+export function openingLines(opening: Opening, style: Style): string[] {
+  const { scenario, seed, endpoints, web, control, token, recording, certificates } = opening;
+  const plays = scenario.timeline.length > 0 ? [`playing ${scenario.file}`] : [];
+  const facts = [scenario.start, ...plays, `seed ${seed}`].join('   ');
+  const wants = token === undefined ? '' : style.dim('   with the token');
+  const rows = [
+    ...(endpoints.clients.length > 0 ? [['connect', connectString(endpoints.clients)]] : []),
+    ...endpoints.clients.map(({ host, address }) => [host, address]),
+    ...(endpoints.secure.length > 0 ? [['with TLS', connectString(endpoints.secure)]] : []),
+    ...(certificates?.ca ? [['trust', certificates.ca]] : []),
+    ...(certificates?.client ? [['key and certificate', certificates.client]] : []),
+    ...Object.entries(doorsByName(endpoints.doors)),
+    ...web.map(webRow),
+    ['control', control === undefined ? style.dim('none') : control + wants],
+    ['recording', recording ?? style.dim('none; --record <file> keeps what clients send')],
+  ];
+  return [
+    `${style.bold(scenario.cluster.name)}   ${style.dim(facts)}`,
+    ...table(rows).map((row) => `  ${row}`),
+    style.dim('Ctrl-C ends it.'),
+  ];
+}
+
+/** `NameNode m1   http://127.0.0.1:40123` */
+export function webRow({ daemon, host, address }: WebEndpoint): readonly [string, string] {
+  return [`${daemon} ${host}`, `http://${address}`];
+}
+
+export interface Drawing {
+  readonly style: Style;
+  readonly columns: number | undefined;
+}
+
+export async function stepLines(step: StepResult, drawing: Drawing): Promise<string[]> {
+  await prepareWidths(JSON.stringify(step));
+  return fitLines(transcript({ start: '', steps: [step] }, drawing), drawing.columns);
+}
+
+export async function closingLines(
+  result: ScenarioResult,
+  drawing: Drawing & { readonly readFile: (file: string) => string | undefined },
+): Promise<string[]> {
+  const { failure } = result;
+  await prepareWidths(JSON.stringify(result), (failure && drawing.readFile(failure.at.file)) ?? '');
+  const drawn = failure ? ['', ...drawFailure(result, drawing), ''] : [];
+  return fitLines([...drawn, drawing.style.dim(factsOf(result).join('   '))], drawing.columns);
+}

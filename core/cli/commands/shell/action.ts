@@ -1,0 +1,158 @@
+/** Implements `quorate shell`: creates a session from a file and runs it until the user leaves. */
+
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import { openPool } from '../../../pool/open-pool.ts';
+import { drawFailure } from '../../../report/failure.ts';
+import type { Style } from '../../../report/style.ts';
+import { count, moment } from '../../../report/units.ts';
+import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
+import type { ScenarioModel } from '../../../scenario/model.ts';
+import type { ScenarioResult } from '../../../scenario/result.ts';
+import type { Place } from '../../../scenario/run/live/visitor.ts';
+import { SIGNAL_EXIT } from '../../exit-code.ts';
+import { Interruption } from '../../interruption.ts';
+import { plainFault } from '../../output/faults.ts';
+import { fileReader } from '../../output/outputs.ts';
+import { Page } from '../../output/page.ts';
+import { afterwards } from '../../shell/afterwards.ts';
+import type { Desk } from '../../shell/desk.ts';
+import { LiveSession } from '../../shell/live-session.ts';
+import { loadBase } from '../../shell/load-base.ts';
+import { writeScenario } from '../../shell/save.ts';
+import { type Saving, sessionText } from '../../shell/session-text.ts';
+import { openDesk } from '../../shell/terminal-desk.ts';
+import type { ShellFlags } from './flags.ts';
+
+const USAGE_EXIT = 2;
+
+/** Returns the exit code. */
+export async function shellCommand(file: string, flags: ShellFlags): Promise<number> {
+  const page = new Page(flags.color);
+  const pool = openPool(1);
+  const interruption = new Interruption();
+  try {
+    const loaded = await load(file, flags, page);
+    if (!loaded) return USAGE_EXIT;
+    const session = open(loaded, page.style);
+    interruption.onSignal = () => {
+      session.live.leave();
+      pool.stopAll();
+    };
+    const code = await converse(session, pool, flags);
+    return interruption.signal ? SIGNAL_EXIT[interruption.signal] : code;
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error;
+    page.errors([plainFault(error)]);
+    return error.exit;
+  } finally {
+    await pool.close();
+  }
+}
+
+interface Loaded {
+  readonly scenario: ScenarioModel;
+  readonly files: LoadedFiles;
+  readonly seed: number;
+  readonly saving: Saving;
+}
+
+/** Returns the scenario of the session, or undefined after printing errors. @throws QuorateError */
+async function load(named: string, flags: ShellFlags, page: Page): Promise<Loaded | undefined> {
+  const choices = { start: flags.start, seed: flags.seed };
+  const options = { ...choices, flag: '`quorate shell`', params: flags.param ?? {} };
+  const { scenario, files, file, source } = await loadBase(named, options);
+  if (!scenario) {
+    await page.problems(files.problems, fileReader(files.sources));
+    return undefined;
+  }
+  return { scenario, files, seed: flags.seed ?? scenario.seed, saving: { file, source, choices } };
+}
+
+interface Session extends Loaded {
+  readonly live: LiveSession;
+  readonly desk: Desk;
+  readonly style: Style;
+  /** The last file that `:save` wrote. */
+  readonly saved: { path: string; steps: number }[];
+}
+
+function open(loaded: Loaded, style: Style): Session {
+  const { scenario, files, seed, saving } = loaded;
+  const saved: Session['saved'] = [];
+  const desk = openDesk(() => live);
+  const live: LiveSession = new LiveSession({
+    desk,
+    style,
+    scenario,
+    registry: files.registries.get(scenario.cluster)!,
+    stops: { end: true },
+    greeting: (place) => (desk.isTerminal ? greeting(scenario, seed, place, style) : []),
+    describe: () => [],
+    save: (path, over, steps) => {
+      writeScenario(path, over, sessionText(path, steps, saving));
+      saved.push({ path, steps: steps.length });
+      return [style.dim(`${count(steps.length, 'step')} in ${path}`)];
+    },
+  });
+  return { ...loaded, live, desk, style, saved };
+}
+
+function greeting(scenario: ScenarioModel, seed: number, { timeMs }: Place, style: Style) {
+  const hosts = scenario.cluster.hosts.map(({ name }) => name).join(', ');
+  const stands = `${scenario.start} at ${moment(timeMs)} s`;
+  return [
+    `${style.bold(hosts)}   ${stands}   ${style.dim(`seed ${seed}`)}`,
+    style.dim('Virtual time stops while you type. :help lists all commands; Ctrl-D ends the run.'),
+  ];
+}
+
+async function converse(
+  session: Session,
+  pool: ReturnType<typeof openPool>,
+  flags: ShellFlags,
+): Promise<number> {
+  const { live, desk, scenario, seed } = session;
+  const run = (visitor: LiveSession, signal: AbortSignal) =>
+    pool.run({
+      scenario,
+      options: {
+        seed,
+        executor: flags.executor,
+        perThread: 1,
+        windows: 'reach',
+        keepTrace: false,
+        ofSweep: false,
+      },
+      visitor,
+      signal,
+    });
+  try {
+    for (;;) {
+      const { result } = await live.play((_, signal) => run(live, signal));
+      if (result.failure) {
+        desk.say('', ...drawn(result, session));
+        if (desk.isTerminal && (await afterwards(live, session.style)) === 'undo') continue;
+      }
+      desk.say(...farewell(result, session));
+      return Math.max(live.exitCode, result.failure?.exit ?? 0);
+    }
+  } finally {
+    desk.close();
+  }
+}
+
+/** Typed steps are not in a file, so no excerpt is shown. */
+function drawn(result: ScenarioResult, { style }: Session): string[] {
+  const columns = process.stdout.columns;
+  return drawFailure(result, { style, readFile: () => undefined, columns });
+}
+
+function farewell(result: ScenarioResult, { style, saved, live, seed }: Session): string[] {
+  if (result.interrupted) return [];
+  const steps = count(live.steps.length, 'step');
+  const facts = `${steps}, ${moment(result.virtualTimeMs)} s of virtual time   seed ${seed}`;
+  const last = saved.at(-1);
+  const more = live.steps.length - (last?.steps ?? live.steps.length);
+  const late = more > 0 ? [`${last!.path} lacks the last ${count(more, 'step')}`] : [];
+  return [style.dim(facts), style.dim(`trace ${result.traceHash}`), ...late.map(style.yellow)];
+}

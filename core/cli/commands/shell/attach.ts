@@ -1,0 +1,58 @@
+/** Implements `quorate shell --attach`: connects to a served cluster until the user leaves. */
+
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import { type Style, styleFor, wantsColour } from '../../../report/style.ts';
+import type { ShellState } from '../../../serve/control/shell-state.ts';
+import { SIGNAL_EXIT } from '../../exit-code.ts';
+import { Interruption } from '../../interruption.ts';
+import { AttachedSession } from '../../shell/attached-session.ts';
+import { ControlClient } from '../../shell/control-client.ts';
+import { openDesk } from '../../shell/terminal-desk.ts';
+import type { ShellFlags } from './flags.ts';
+
+/** Returns the exit code. @throws QuorateError serve/not-reached, serve/refused, command-line/together */
+export async function attachCommand(url: string, flags: ShellFlags): Promise<number> {
+  refuseTogether(flags);
+  const style = styleFor(wantsColour(flags.color, process.env, Boolean(process.stdout.isTTY)));
+  const control = new ControlClient(url, flags.token);
+  const state = await control.state();
+  const interruption = new Interruption();
+  const desk = openDesk(() => session);
+  const session: AttachedSession = new AttachedSession({ desk, style, control, state });
+  if (desk.isTerminal) desk.say(...greeting(url, state, style));
+  const left = new Promise<void>((resolve) => {
+    interruption.onSignal = resolve;
+  });
+  try {
+    await Promise.race([session.converse(), left]);
+  } finally {
+    desk.close();
+  }
+  return interruption.signal ? SIGNAL_EXIT[interruption.signal] : session.exitCode;
+}
+
+function greeting(url: string, { hosts, place }: ShellState, style: Style): string[] {
+  const stands = `${(place.timeMs / 1_000).toFixed(0)} s old`;
+  return [
+    `${style.bold(hosts.join(', '))}   ${stands}   ${style.dim(url)}`,
+    style.dim('Time goes on while you type. :help lists all commands; Ctrl-D leaves the shell.'),
+  ];
+}
+
+/** Rejects flags that define the cluster, since the server has defined it. */
+function refuseTogether(flags: ShellFlags): void {
+  const decided = [
+    ['--start', flags.start],
+    ['--seed', flags.seed],
+    ['--param', flags.param],
+  ] as const;
+  for (const [flag, value] of decided) {
+    if (value === undefined) continue;
+    throw new QuorateError('command-line/together', {
+      first: '`--attach`',
+      second: `\`${flag}\``,
+      why: 'the cluster stands already',
+      cure: `Give \`${flag}\` to \`quorate serve\`.`,
+    });
+  }
+}

@@ -1,0 +1,57 @@
+/** `quorate shell`: opens an interactive shell on a cluster in virtual time. */
+
+import type { Command } from 'commander';
+import { SEED, tokenOption } from '../../flags/selection-flags.ts';
+import { readExecutor, readParam, readSeed } from '../../flags/values.ts';
+import type { AddCommand } from '../command.ts';
+import type { ShellFlags } from './flags.ts';
+
+const EXAMPLES = `
+Examples:
+  $ quorate shell clusters/zk-ensemble/cluster.yaml
+  $ quorate shell clusters/zk-ensemble/cluster.yaml --start bare --seed 7
+  $ quorate shell cluster.yaml < commands.txt       read commands from a file, one per line
+  $ quorate shell --attach http://127.0.0.1:40123   connect to a running \`quorate serve\`
+
+A line is typed in the shell of the current host. Commands with a colon control the simulation:
+\`:m2\` changes to another host, \`:kill leader QuorumPeerMain\`, \`:cut m1 from rest\`, \`:wait 5s\`,
+\`:roles\`, \`:why\`, \`:save lab.yaml\`. \`:help\` lists them all. Virtual time stops while you type.
+`;
+
+async function shell(
+  file: string | undefined,
+  flags: ShellFlags,
+  command: Command,
+): Promise<number> {
+  const { attach } = flags;
+  if (file !== undefined && attach !== undefined) {
+    command.error('error: `--attach` cannot be used with a file');
+  }
+  if (attach !== undefined) {
+    const { attachCommand } = await import('./attach.ts');
+    return attachCommand(attach, flags);
+  }
+  if (file === undefined) command.error("error: missing required argument 'file'");
+  const { shellCommand } = await import('./action.ts');
+  return shellCommand(file, flags);
+}
+
+export const addShell: AddCommand = (program, context) => {
+  return program
+    .command('shell')
+    .description('open an interactive shell on the hosts of a cluster')
+    .argument(
+      '[file]',
+      'a cluster, or a scenario that defines the cluster, the start stage and names',
+    )
+    .option('--start <stage>', 'the start stage, as in `start:` (default: running)')
+    .option('--seed <n>', SEED, readSeed)
+    .option('--param <name=value>', 'set a parameter of the scenario; can be repeated', readParam)
+    .option('--executor <kind>', 'threads (one per host) or inline', readExecutor, 'threads')
+    .option('--attach <url>', 'connect to a served cluster by its control address')
+    .addOption(tokenOption('the token of the control endpoint'))
+    .addHelpText('after', EXAMPLES)
+    .action(async (file: string | undefined, flags: ShellFlags, command: Command) => {
+      context.end(await shell(file, flags, command));
+    });
+};

@@ -1,0 +1,91 @@
+/** Implements `quorate ui`: a local page that plays scenarios, or a site that does so anywhere. */
+
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { count } from '../../../report/units.ts';
+import { webPage } from '../../../report/web/page.ts';
+import { emptyFile, fileReader } from '../../output/outputs.ts';
+import { Page } from '../../output/page.ts';
+import { WatchedFiles } from '../run/watch/files.ts';
+import { openBrowser } from './open-browser.ts';
+import { type PageFiles, PageFolder } from './page-files.ts';
+import { PageServer } from './page-server.ts';
+import { playground } from './playground.ts';
+
+export interface UiFlags {
+  readonly color?: boolean;
+  readonly port?: number;
+  readonly open?: boolean;
+  readonly export?: string;
+}
+
+const USAGE_EXIT = 2;
+
+/** Returns the exit code. A local page is there until a signal. */
+export async function uiCommand(target: string, flags: UiFlags): Promise<number> {
+  const page = new Page(flags.color);
+  const folder = new PageFolder(target);
+  const found = await folder.read();
+  const { problems, sources } = found.loaded;
+  const isUseless = Object.keys(found.files).length === 0 || flags.export !== undefined;
+  if (problems.length > 0 && isUseless) {
+    await page.problems(problems, fileReader(sources));
+    return USAGE_EXIT;
+  }
+  if (flags.export !== undefined) return exportSite(flags.export, found, page);
+  return serve(folder, found, page, flags);
+}
+
+async function exportSite(folder: string, found: PageFiles, page: Page): Promise<number> {
+  const file = join(folder, 'index.html');
+  emptyFile(file);
+  writeFileSync(file, await webPage(playground(found, { mode: 'site' })));
+  const { scenarios } = found.loaded;
+  page.print([...notes(found, page), `wrote ${file}: ${count(scenarios.length, 'scenario')}`]);
+  return 0;
+}
+
+async function serve(
+  folder: PageFolder,
+  first: PageFiles,
+  page: Page,
+  { port = 0, open }: UiFlags,
+): Promise<number> {
+  let found = first;
+  const server = new PageServer({
+    port,
+    page: (changes) => webPage(playground(found, { mode: 'ui', live: { changes } })),
+  });
+  const link = await server.open();
+  let reading = Promise.resolve();
+  const read = async () => {
+    found = await folder.read();
+    follow();
+    server.tell({ files: found.files, problems: found.problems });
+  };
+  const watched = new WatchedFiles([folder.target], () => {
+    reading = reading.then(read);
+  });
+  const follow = () =>
+    watched.take({
+      files: [...found.loaded.sources.keys()].map((file) => resolve(folder.folder, file)),
+      codeFolders: [],
+    });
+  follow();
+  await watched.ready();
+  page.print([
+    ...notes(found, page),
+    `${page.style.bold(link)}`,
+    page.style.dim('Open this link in a browser. Changed files are loaded again. Ctrl-C ends it.'),
+  ]);
+  if (open && !(await openBrowser(link))) {
+    page.print([`${page.style.yellow(' note ')} no browser could be started`]);
+  }
+  return new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve(0));
+  });
+}
+
+function notes({ problems }: PageFiles, { style }: Page): string[] {
+  return problems.map((problem) => `${style.yellow(' note ')} ${problem}`);
+}

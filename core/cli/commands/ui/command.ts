@@ -1,0 +1,37 @@
+/** `quorate ui`: shows a cluster and its runs in the browser. */
+
+import { Option } from 'commander';
+import { readPort } from '../../flags/values.ts';
+import type { AddCommand } from '../command.ts';
+import type { UiFlags } from './action.ts';
+
+const EXAMPLES = `
+Examples:
+  $ quorate ui                                    all scenarios in this folder
+  $ quorate ui clusters/ha-hdfs/lab.yaml --open   one scenario, in a new tab of your browser
+  $ quorate ui clusters/ha-hdfs --export site     a folder for any web server: the scenarios can
+                                                  be played there without an installation
+
+The page is on 127.0.0.1, and only the printed link opens it. It is there until Ctrl-C.
+See also \`quorate run --reporter html=FILE\`, which writes a page that replays its runs.
+`;
+
+export const addUi: AddCommand = (program, context) => {
+  return program
+    .command('ui')
+    .description('show and play scenarios in the browser')
+    .argument('[file]', 'a scenario, a cluster, or a folder with them', '.')
+    .option('--port <port>', 'the port of the page (default: a free port)', readPort)
+    .option('--open', 'open the page in your browser')
+    .addOption(
+      new Option('--export <folder>', 'write the page as a static site and exit').conflicts([
+        'port',
+        'open',
+      ]),
+    )
+    .addHelpText('after', EXAMPLES)
+    .action(async (target: string, flags: UiFlags) => {
+      const { uiCommand } = await import('./action.ts');
+      context.end(await uiCommand(target, flags));
+    });
+};

@@ -1,0 +1,65 @@
+/**
+ * The files that a page gets: those that the loader reads for a scenario or a folder, and nothing
+ * else. Files outside of the project's folder stay out, also when a link leads to them.
+ */
+
+import { realpathSync, statSync } from 'node:fs';
+import { basename, dirname, relative, resolve, sep } from 'node:path';
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
+
+export interface PageFiles {
+  readonly loaded: LoadedFiles;
+  /** Name -> text. */
+  readonly files: Readonly<Record<string, string>>;
+  /** Why files are missing: one sentence each. */
+  readonly problems: readonly string[];
+  readonly folder: string;
+  /** `ha-hdfs`: the last part of the path that was asked for. */
+  readonly targetName: string;
+  /** The name of the target, if it is a file. */
+  readonly opened: string | undefined;
+}
+
+export class PageFolder {
+  /** The current folder, if the target is in it; otherwise the folder of the target. */
+  readonly folder: string;
+  private readonly isFile: boolean;
+
+  /** @throws QuorateError input/no-such-file */
+  constructor(readonly target: string) {
+    const status = statSync(target, { throwIfNoEntry: false });
+    if (!status) throw new QuorateError('input/no-such-file', { path: target });
+    this.isFile = !status.isDirectory();
+    const own = this.isFile ? dirname(resolve(target)) : resolve(target);
+    this.folder = isBelow(own, process.cwd()) ? process.cwd() : own;
+  }
+
+  async read(): Promise<PageFiles> {
+    const loaded = await loadScenarios([resolve(this.target)], { cwd: this.folder });
+    const files: Record<string, string> = {};
+    const problems: string[] = [];
+    for (const [name, text] of loaded.sources) {
+      if (this.holds(name)) files[name] = text;
+      else problems.push(`${name} is not shown, because it is outside of ${this.folder} or hidden`);
+    }
+    const { folder, target } = this;
+    const opened = this.isFile ? relative(folder, resolve(target)).split(sep).join('/') : undefined;
+    return { loaded, files, problems, folder, opened, targetName: basename(resolve(target)) };
+  }
+
+  private holds(name: string): boolean {
+    try {
+      const real = realpathSync(resolve(this.folder, name));
+      const folder = realpathSync(this.folder);
+      return isBelow(real, folder) && !/(^|[/\\])\./.test(relative(folder, real));
+    } catch {
+      // It was removed after it had been read.
+      return false;
+    }
+  }
+}
+
+function isBelow(path: string, folder: string): boolean {
+  return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
+}

@@ -1,0 +1,94 @@
+/**
+ * The local server of `quorate ui`: one page, and news of changed files. It listens on 127.0.0.1,
+ * and answers only requests with the token of its link. No request names a file.
+ */
+
+import { randomBytes } from 'node:crypto';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { LiveNews } from '../../../../ui/page/embedded.ts';
+import { isOwnHost, isOwnOrigin, isToken } from '../../../serve/control/guard.ts';
+import { notListening } from '../../../serve/not-listening.ts';
+
+export interface PageServerOptions {
+  /** 0: a free port. */
+  readonly port: number;
+  /** Called for each visit. `changes`: the address of news, for `Embedded`. */
+  readonly page: (changes: string) => Promise<string>;
+}
+
+const HEADERS = {
+  'cache-control': 'no-store',
+  'x-content-type-options': 'nosniff',
+  'referrer-policy': 'no-referrer',
+  'content-security-policy': "frame-ancestors 'none'",
+  'cross-origin-resource-policy': 'same-origin',
+};
+const REFUSED = 'Open the link that `quorate ui` printed when it started last.\n';
+
+export class PageServer {
+  private readonly token = randomBytes(16).toString('base64url');
+  private readonly listeners = new Set<ServerResponse>();
+  private readonly server = createServer(
+    (request, response) => void this.answer(request, response),
+  );
+  /** Which news a page has seen: changes between its request and its first question are not lost. */
+  private version = 0;
+  private news: LiveNews | undefined;
+
+  constructor(private readonly options: PageServerOptions) {}
+
+  /** Returns the link. @throws QuorateError serve/port-in-use, serve/port-refused */
+  async open(): Promise<string> {
+    const { port } = this.options;
+    await new Promise<void>((resolve, reject) => {
+      this.server.once('error', (error) => reject(notListening(error, port, 'the page')));
+      this.server.listen({ host: '127.0.0.1', port }, resolve);
+    });
+    return `http://127.0.0.1:${this.port}/?token=${this.token}`;
+  }
+
+  tell(news: LiveNews): void {
+    this.version++;
+    this.news = news;
+    for (const listener of this.listeners) this.send(listener);
+  }
+
+  private get port(): number {
+    return (this.server.address() as AddressInfo).port;
+  }
+
+  private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { headers, method = '', url = '/' } = request;
+    const { pathname, searchParams } = new URL(url, 'http://localhost');
+    const isAdmitted =
+      isOwnHost(headers, this.port) &&
+      isOwnOrigin(headers, this.port) &&
+      isToken(searchParams.get('token') ?? '', this.token);
+    if (!isAdmitted) return end(response, 403, 'text/plain', REFUSED);
+    if (method !== 'GET') return end(response, 405, 'text/plain', 'Only GET is supported.\n');
+    if (pathname === '/changes') {
+      return this.listen(response, Number(headers['last-event-id'] ?? searchParams.get('seen')));
+    }
+    if (pathname !== '/') return end(response, 404, 'text/plain', 'There is no such page.\n');
+    const changes = `changes?token=${this.token}&seen=${this.version}`;
+    end(response, 200, 'text/html', await this.options.page(changes));
+  }
+
+  private listen(response: ServerResponse, seen: number): void {
+    response.writeHead(200, { ...HEADERS, 'content-type': 'text/event-stream; charset=utf-8' });
+    response.write(':\n\n');
+    this.listeners.add(response);
+    response.once('close', () => this.listeners.delete(response));
+    if (seen !== this.version) this.send(response);
+  }
+
+  private send(listener: ServerResponse): void {
+    if (this.news) listener.write(`id: ${this.version}\ndata: ${JSON.stringify(this.news)}\n\n`);
+  }
+}
+
+function end(response: ServerResponse, status: number, type: string, body: string): void {
+  response.writeHead(status, { ...HEADERS, 'content-type': `${type}; charset=utf-8` });
+  response.end(body);
+}

@@ -1,0 +1,39 @@
+/** A page without runs: readers play the scenarios themselves. For `quorate ui` and for sites. */
+
+import type { Embedded } from '../../../../ui/page/embedded.ts';
+import { pluginNames } from '../../../plugin/registry.ts';
+import { ownPluginsOf } from '../../../report/web/own-plugins.ts';
+import type { WebPage } from '../../../report/web/page.ts';
+import { element } from '../../../report/xml.ts';
+import type { PageFiles } from './page-files.ts';
+
+type PlaygroundOptions = Pick<Embedded, 'mode' | 'live' | 'links'> & {
+  /** Default: the name of the opened scenario, of the only cluster, or of the folder. */
+  readonly title?: string;
+};
+
+export function playground(
+  { loaded, files, opened, folder, targetName }: PageFiles,
+  { title, ...more }: PlaygroundOptions,
+): WebPage {
+  const { scenarios, clusters, registries } = loaded;
+  const only = opened === undefined && clusters.length !== 1 ? undefined : clusters[0];
+  const own = opened === undefined ? only : (scenarios[0] ?? only);
+  const heading = title ?? own?.name ?? targetName;
+  const items = scenarios.map(({ name, file }) => element('li', {}, `${name} (${file})`));
+  return {
+    embedded: {
+      ...{ title: heading, files, runs: [], ...more },
+      open: opened === undefined ? undefined : { file: opened, index: 0 },
+    },
+    // Readers of the local page may change what its cluster loads.
+    plugins: more.live ? undefined : pluginNames(registries.values()),
+    ownPlugins: ownPluginsOf(registries.keys(), folder),
+    folder,
+    still: [
+      element('h1', {}, heading),
+      element('p', {}, 'This page plays scenarios in your browser. It needs JavaScript.'),
+      ...(items.length > 0 ? [element('ul', {}, ...items)] : []),
+    ],
+  };
+}

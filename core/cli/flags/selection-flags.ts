@@ -1,0 +1,45 @@
+/** Flags shared by several subcommands to select scenarios and set parameters. */
+
+import { Option } from 'commander';
+import { readName, readTag } from '../selection/filters.ts';
+import { readParam, readReporter, readToken } from './values.ts';
+
+export function nameOption(): Option {
+  const about =
+    'select scenarios whose name contains this text or matches this /regular expression/';
+  return new Option('-t, --name <text>', about).argParser(readName);
+}
+
+export function tagOption(): Option {
+  const about = 'select scenarios with this tag, or without it (--tag !slow); can be repeated';
+  return new Option('--tag <word>', about).argParser(readTag);
+}
+
+export function paramOption(): Option {
+  const about = 'set a parameter of the scenarios; can be repeated';
+  return new Option('--param <name=value>', about).argParser(readParam);
+}
+
+/** An environment variable keeps the token out of process lists. */
+export function tokenOption(about: string): Option {
+  return new Option('--token <text>', about).env('QUORATE_TOKEN').argParser(readToken);
+}
+
+/** A flag whose value may also stand in the environment: `--max-time` is `QUORATE_MAX_TIME`. */
+export function settingOption<T>(
+  flags: string,
+  about: string,
+  read: (text: string, before: T) => T,
+): Option {
+  const option = new Option(flags, about).argParser(read);
+  return option.env(`QUORATE_${option.name().toUpperCase().replaceAll('-', '_')}`);
+}
+
+export function reporterOption(): Option {
+  const about =
+    'pretty, dot, json, junit, html, tap, github-actions or your own module (./mine.ts), printed ' +
+    'to stdout or written to a file; can be repeated (default: pretty)';
+  return new Option('--reporter <name[=file]>', about).argParser(readReporter);
+}
+
+export const SEED = "the seed for all random values (default: the scenario's seed, or 1)";

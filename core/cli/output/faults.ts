@@ -1,0 +1,17 @@
+/** Converts errors for reporters: a message from the error table, and a stack if unexpected. */
+
+import { QuorateError } from '../../errors/quorate-error.ts';
+import type { PlainFault } from '../../report/reporter.ts';
+
+export function plainFault(error: QuorateError): PlainFault {
+  const { code, message, cure, detail } = error;
+  return { code, message, cure, detail };
+}
+
+/** Converts any error to a QuorateError. Unknown errors are reported as internal defects. */
+export function asQuorateError(error: unknown): QuorateError {
+  if (error instanceof QuorateError) return error;
+  const thrown = error instanceof Error ? error : new Error(String(error));
+  const text = `${thrown.name}: ${thrown.message}`;
+  return new QuorateError('command-line/defect', { error: text }, thrown.stack);
+}

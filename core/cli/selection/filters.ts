@@ -1,0 +1,34 @@
+/** Selects scenarios by name or tags. */
+
+import { refuse } from '../flags/values.ts';
+
+export interface NameFilter {
+  readonly text: string;
+  test(name: string): boolean;
+}
+
+/** Parses a substring of the name, or `/a regular expression/` with flags. */
+export function readName(text: string): NameFilter {
+  const expression = /^\/(.*)\/([a-z]*)$/s.exec(text);
+  if (!expression) return { text, test: (name) => name.includes(text) };
+  try {
+    const pattern = new RegExp(expression[1]!, expression[2]!.replace(/[gy]/g, ''));
+    return { text, test: (name) => pattern.test(name) };
+  } catch (error) {
+    return refuse('command-line/bad-name-pattern', { text, why: (error as Error).message });
+  }
+}
+
+/** `slow`, or `!slow` for scenarios without the tag. */
+export interface TagFilter {
+  readonly word: string;
+  readonly excluded: boolean;
+}
+
+/** Collects values, since the flag is repeatable. */
+export function readTag(text: string, before: readonly TagFilter[] = []): readonly TagFilter[] {
+  const excluded = text.startsWith('!');
+  const word = (excluded ? text.slice(1) : text).trim();
+  if (word === '') refuse('command-line/bad-tag', { text });
+  return [...before, { word, excluded }];
+}

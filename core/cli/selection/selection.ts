@@ -1,0 +1,146 @@
+/** Selects scenarios and seeds by the flags. An empty selection is an error. */
+
+import { type ErrorParameters, QuorateError } from '../../errors/quorate-error.ts';
+import type { ErrorCode } from '../../errors/table.ts';
+import { didYouMean } from '../../plugin/names.ts';
+import { listOf, problem } from '../../plugin/problem.ts';
+import type { Problem } from '../../plugin/source.ts';
+import { nameFlagOf, type Play } from '../../pool/play.ts';
+import type { PlainFault } from '../../report/reporter.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import { plainFault } from '../output/faults.ts';
+import type { NameFilter, TagFilter } from './filters.ts';
+import type { Targets } from './targets.ts';
+import { upToLine } from './up-to-line.ts';
+
+export interface Found {
+  readonly scenarios: readonly ScenarioModel[];
+  readonly problems: readonly Problem[];
+}
+
+export interface Criteria {
+  readonly targets: Targets;
+  readonly name: NameFilter | undefined;
+  readonly tags: readonly TagFilter[];
+  /** Each scenario runs once per seed; undefined: with its own seed. */
+  readonly seeds: readonly number[] | undefined;
+  /** Microseconds of virtual time; overrides the limit of the cluster. */
+  readonly maxTime: number | undefined;
+  readonly flags: readonly string[];
+}
+
+export interface Selection {
+  readonly plays: readonly Play[];
+  readonly problems: readonly Problem[];
+  readonly errors: readonly PlainFault[];
+  readonly notes: readonly string[];
+}
+
+/** Returns errors in the result instead of throwing them. */
+export function select(found: Found, criteria: Criteria): Selection {
+  const { scenarios, problems } = found;
+  const { targets } = criteria;
+  if (scenarios.length === 0) {
+    if (problems.length > 0) return { plays: [], problems, errors: [], notes: [] };
+    return { plays: [], problems: [nothingIn(targets.paths)], errors: [], notes: [] };
+  }
+  const { meant, error } = filter(scenarios, criteria);
+  if (error) return { plays: [], problems, errors: [plainFault(error)], notes: [] };
+  const plays: Play[] = [];
+  const errors: PlainFault[] = [];
+  for (const scenario of meant) {
+    const siblings = scenarios.filter((one) => one.file === scenario.file);
+    const index = siblings.indexOf(scenario);
+    const others = siblings.filter((one) => one !== scenario);
+    const nameFlag = nameFlagOf(
+      scenario.name,
+      others.map(({ name }) => name),
+    );
+    for (const line of targets.lines.get(scenario.file) ?? [undefined]) {
+      try {
+        const part = line === undefined ? { scenario, cut: undefined } : upToLine(scenario, line);
+        plays.push(...playsOf({ ...part, nameFlag, index }, criteria));
+      } catch (thrown) {
+        if (!(thrown instanceof QuorateError)) throw thrown;
+        errors.push(plainFault(thrown));
+      }
+    }
+  }
+  return { plays, problems, errors, notes: [] };
+}
+
+const NOTHING: ReadonlySet<string> = new Set([
+  'input/nothing-matched',
+  'command-line/no-such-name',
+  'command-line/no-such-tag',
+  'command-line/nothing-selected',
+]);
+
+/** `--pass-with-no-tests`: turns the error for an empty selection into a note. */
+export function withoutNothing({ plays, problems, errors, notes }: Selection): Selection {
+  const isNothing = ({ code }: { readonly code: string }) => NOTHING.has(code);
+  const said = [...problems, ...errors].filter(isNothing).map(({ message }) => message);
+  return {
+    plays,
+    problems: problems.filter((one) => !isNothing(one)),
+    errors: errors.filter((one) => !isNothing(one)),
+    notes: [...notes, ...said.map((one) => `${one}; no scenarios ran`)],
+  };
+}
+
+function playsOf(
+  { scenario, ...part }: Pick<Play, 'scenario' | 'cut' | 'nameFlag' | 'index'>,
+  { seeds, maxTime, flags }: Criteria,
+): Play[] {
+  const limited = maxTime === undefined ? scenario : withTimeLimit(scenario, maxTime);
+  return (seeds ?? [scenario.seed]).map((seed) => ({ ...part, scenario: limited, seed, flags }));
+}
+
+function withTimeLimit(scenario: ScenarioModel, time: number): ScenarioModel {
+  const { cluster } = scenario;
+  return { ...scenario, cluster: { ...cluster, limits: { ...cluster.limits, time } } };
+}
+
+interface Filtered {
+  readonly meant: readonly ScenarioModel[];
+  readonly error?: QuorateError;
+}
+
+function filter(scenarios: readonly ScenarioModel[], { name, tags }: Criteria): Filtered {
+  const named = name ? scenarios.filter((one) => name.test(one.name)) : scenarios;
+  if (name && named.length === 0) {
+    const names = scenarios.map((one) => one.name);
+    const parameters = { name: `\`${name.text}\``, names: listOf(names) };
+    return none('command-line/no-such-name', parameters, didYouMean(name.text, names));
+  }
+  const known = [...new Set(scenarios.flatMap((one) => one.tags))].sort();
+  const unknown = tags.find(({ word, excluded }) => !excluded && !known.includes(word));
+  if (unknown) {
+    const parameters = { tag: `\`${unknown.word}\``, tags: listOf(known) };
+    return none('command-line/no-such-tag', parameters, didYouMean(unknown.word, known));
+  }
+  const meant = named.filter((one) => hasTags(one, tags));
+  if (meant.length > 0) return { meant };
+  const asked = [
+    ...(name ? [`-t ${name.text}`] : []),
+    ...tags.map(({ word, excluded }) => `--tag ${excluded ? '!' : ''}${word}`),
+  ];
+  return none('command-line/nothing-selected', { asked: listOf(asked) });
+}
+
+function none(code: ErrorCode, parameters: ErrorParameters, hint?: string): Filtered {
+  return { meant: [], error: new QuorateError(code, parameters, hint?.replace(/^d/, 'D')) };
+}
+
+/** Whether a scenario has one of the wanted tags, if any, and no excluded one. */
+function hasTags({ tags }: ScenarioModel, filters: readonly TagFilter[]): boolean {
+  const wanted = filters.filter(({ excluded }) => !excluded);
+  if (filters.some(({ word, excluded }) => excluded && tags.includes(word))) return false;
+  return wanted.length === 0 || wanted.some(({ word }) => tags.includes(word));
+}
+
+function nothingIn(paths: readonly string[]): Problem {
+  const where = paths.length === 0 ? 'this folder' : listOf(paths);
+  const at = { file: paths[0] ?? '.', line: 1, column: 1, length: 1 };
+  return problem('input/nothing-matched', { paths: where }, at);
+}

@@ -1,0 +1,32 @@
+/** Parses the arguments of `run`: paths for the loader, and the lines of `file.yaml:42`. */
+
+import { existsSync } from 'node:fs';
+import { QuorateError } from '../../errors/quorate-error.ts';
+import { DISK } from '../../scenario/load/disk-files.ts';
+import { Sources } from '../../scenario/load/sources.ts';
+
+export interface Targets {
+  readonly paths: readonly string[];
+  /** File, as displayed -> requested lines. */
+  readonly lines: ReadonlyMap<string, readonly number[]>;
+}
+
+/** @throws QuorateError command-line/bad-line */
+export function readTargets(words: readonly string[]): Targets {
+  const paths: string[] = [];
+  const lines = new Map<string, number[]>();
+  const sources = new Sources(DISK, process.cwd());
+  for (const word of words) {
+    const [, path, line] = /^(.+\.ya?ml):([^/\\]*)$/i.exec(word) ?? [];
+    if (path === undefined || line === undefined || existsSync(word)) {
+      paths.push(word);
+      continue;
+    }
+    if (!/^[1-9]\d{0,8}$/.test(line))
+      throw new QuorateError('command-line/bad-line', { path, line });
+    paths.push(path);
+    const name = sources.nameOf(path);
+    lines.set(name, [...(lines.get(name) ?? []), Number(line)]);
+  }
+  return { paths, lines };
+}

@@ -1,0 +1,63 @@
+/**
+ * `file.yaml:42`: truncates a scenario after the step at that line. Lines between two steps belong
+ * to the first, and the heading of a group to the whole group.
+ */
+
+import { QuorateError } from '../../errors/quorate-error.ts';
+import type { Cut } from '../../pool/play.ts';
+import type { ScenarioModel, Step } from '../../scenario/model.ts';
+
+export interface CutScenario {
+  readonly scenario: ScenarioModel;
+  /** Undefined if the line is that of the last step, so that nothing was removed. */
+  readonly cut: Cut | undefined;
+}
+
+/** @throws QuorateError command-line/line-outside */
+export function upToLine(scenario: ScenarioModel, line: number): CutScenario {
+  const { first, last } = scenario.timelineLines;
+  const { file } = scenario;
+  if (line < first || line > last) {
+    throw new QuorateError('command-line/line-outside', { file, line, first, last });
+  }
+  const path = stepAt(scenario, line);
+  const timeline = takenUpTo(scenario.timeline, path);
+  const notPlayed = countOf(scenario.timeline) - countOf(timeline);
+  if (notPlayed === 0) return { scenario, cut: undefined };
+  // Checks of the whole scenario do not apply to a part.
+  const part = { ...scenario, timeline, eventually: [], sometimes: [], fails: undefined };
+  return { scenario: part, cut: { line, notPlayed } };
+}
+
+/** The path to the last step that begins at the line or nearest before it. */
+function stepAt({ file, timeline }: ScenarioModel, line: number): readonly number[] {
+  let path: readonly number[] = [timeline.length - 1];
+  let nearest = 0;
+  const look = (steps: readonly Step[], above: readonly number[]) => {
+    for (const [at, step] of steps.entries()) {
+      const begins = step.firstLine ?? step.at.line;
+      // Steps included from another file have no line in this file.
+      if (step.at.file === file && begins <= line && begins >= nearest) {
+        nearest = begins;
+        path = [...above, at];
+      }
+      if (step.verb === 'steps') look(step.steps, [...above, at]);
+    }
+  };
+  look(timeline, []);
+  return path;
+}
+
+function takenUpTo(steps: readonly Step[], [at, ...below]: readonly number[]): readonly Step[] {
+  if (at === undefined) return steps;
+  const before = steps.slice(0, at);
+  const step = steps[at];
+  if (!step) return before;
+  if (step.verb !== 'steps') return [...before, step];
+  return [...before, { ...step, steps: takenUpTo(step.steps, below) }];
+}
+
+/** Counts steps without groups. */
+function countOf(steps: readonly Step[]): number {
+  return steps.reduce((sum, step) => sum + ('steps' in step ? countOf(step.steps) : 1), 0);
+}

@@ -1,0 +1,207 @@
+/** Runs scenarios in worker threads. Every run returns a result, however it ends. */
+
+import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { Piscina } from 'piscina';
+import { errorOf } from '../errors/plain-error.ts';
+import type { QuorateError } from '../errors/quorate-error.ts';
+import { compiledModule } from '../executor/compiled.ts';
+import { WatchBoard } from '../executor/watch.ts';
+import { Watchdog } from '../executor/watchdog.ts';
+import { IMPORTED, type PluginSource } from '../plugin/loader.ts';
+import { BUILT_IN_PLUGINS } from '../plugin/reserved.ts';
+import { warnLost } from '../report/lost-output.ts';
+import { brokenResult, didNotReturn, threadDied } from '../scenario/broken-run.ts';
+import type { RunChart } from '../scenario/chart.ts';
+import type { ScenarioModel } from '../scenario/model.ts';
+import type { ScenarioResult, StepResult } from '../scenario/result.ts';
+import type { Place, Visitor } from '../scenario/run/live/visitor.ts';
+import { Deadline } from './deadline.ts';
+import type { PlainRunOptions, RunAnswer, RunMessage, RunTask, WarmUp } from './run-worker.ts';
+
+export interface RunPoolOptions {
+  /** Maximum real time of one wake-up of a process, in seconds. */
+  readonly watchdogSeconds: number;
+  /** Heap limit of a thread. */
+  readonly memoryMb: number;
+  readonly threads: number;
+  /** That of most runs. Threads find the bytecode of those that ran the same functions. */
+  readonly executor?: 'threads' | 'inline' | undefined;
+}
+
+export interface RunRequest {
+  readonly scenario: ScenarioModel;
+  readonly options: Omit<PlainRunOptions, 'watch'>;
+  readonly traceFile?: string | undefined;
+  /** Wall-clock limit of the run. */
+  readonly timeoutMs?: number | undefined;
+  /** Asks this run to stop between two windows. */
+  readonly signal?: AbortSignal;
+  readonly onStep?: (step: StepResult) => void;
+  readonly onProgress?: (timeMs: number, title: string) => void;
+  readonly visitor?: Visitor | undefined;
+}
+
+export interface RunEnd {
+  readonly result: ScenarioResult;
+  /** The trace in the format of `--trace`, if it was kept in memory instead of written. */
+  readonly lines: readonly string[];
+  /** Only with `keepChart`, and if the run did not break off. */
+  readonly chart?: RunChart | undefined;
+}
+
+export class RunPool {
+  private readonly pool: Piscina<RunTask | WarmUp, RunAnswer | undefined>;
+  private readonly warm = new Set<string>();
+  /** One flag for each active run; a value other than 0 asks it to stop. */
+  private readonly flags = new Set<Int32Array>();
+  private stopped = false;
+
+  constructor(private readonly options: RunPoolOptions) {
+    this.pool = new Piscina({
+      filename: compiledModule('core/pool/run-worker.cjs'),
+      minThreads: 0,
+      maxThreads: options.threads,
+      idleTimeout: Number.POSITIVE_INFINITY,
+      concurrentTasksPerWorker: 1,
+      atomics: 'disabled',
+      execArgv: [],
+      argv: options.executor === undefined ? [] : [options.executor],
+      resourceLimits: { maxOldGenerationSizeMb: options.memoryMb },
+    });
+    // The run in the thread reports its failures.
+    this.pool.on('error', () => {});
+  }
+
+  /** Starts the threads and loads their code while the caller reads files. */
+  warmUp(plugins: readonly string[] = []): void {
+    for (let thread = 0; thread < this.options.threads; thread++) {
+      this.pool.run({ plugins }).catch(() => {});
+    }
+  }
+
+  /** Imports plugins. The threads load built-in plugins at the same time. */
+  get plugins(): PluginSource {
+    const load = (resolved: string) => {
+      if (BUILT_IN_PLUGINS.includes(resolved) && !this.warm.has(resolved)) {
+        this.warm.add(resolved);
+        this.warmUp([resolved]);
+      }
+      return IMPORTED.load(resolved);
+    };
+    return { resolve: IMPORTED.resolve, load };
+  }
+
+  /** Asks all active and future runs to stop. They stop between two windows. */
+  stopAll(): void {
+    this.stopped = true;
+    for (const flag of this.flags) Atomics.store(flag, 0, 1);
+  }
+
+  /** Runs a scenario. Defects in code are returned as results. */
+  async run(request: RunRequest): Promise<RunEnd> {
+    const begun = performance.now();
+    const { scenario } = request;
+    const board = WatchBoard.forLanes(scenario.cluster.hosts.length + 1);
+    const abort = new AbortController();
+    const heard: Heard = { steps: [], timeMs: 0 };
+    let stuck: QuorateError | undefined;
+    const watchdog = new Watchdog(board, this.options.watchdogSeconds, (position) => {
+      stuck = didNotReturn(scenario, position, this.options.watchdogSeconds);
+      abort.abort();
+    });
+    const flag = this.flagOf(request);
+    const deadline = new Deadline(request.timeoutMs, {
+      ask: () => Atomics.store(flag, 0, 1),
+      force: () => abort.abort(),
+    });
+    watchdog.start();
+    let error: QuorateError;
+    try {
+      const answer = await this.start(request, board, { abort: abort.signal, flag }, heard);
+      if ('result' in answer) {
+        const { result, lines, chart, traceLost } = answer;
+        if (traceLost !== undefined) warnLost(request.traceFile!, traceLost);
+        return { result: deadline.judge(scenario, result), lines, chart };
+      }
+      error = errorOf(answer.error);
+    } catch (reason) {
+      error = stuck ?? deadline.error ?? threadDied(scenario, board, reason);
+    } finally {
+      watchdog.stop();
+      deadline.stop();
+      this.flags.delete(flag);
+    }
+    const wallTimeMs = performance.now() - begun;
+    const { steps, timeMs } = heard;
+    const options = request.options;
+    return {
+      result: brokenResult({ scenario, options, error, steps, timeMs, wallTimeMs }),
+      lines: [],
+    };
+  }
+
+  async close(): Promise<void> {
+    await this.pool.destroy();
+  }
+
+  private async start(
+    request: RunRequest,
+    board: WatchBoard,
+    { abort, flag }: { readonly abort: AbortSignal; readonly flag: Int32Array },
+    heard: Heard,
+  ): Promise<RunAnswer> {
+    const { port1, port2 } = new MessageChannel();
+    port1.on('message', (message: RunMessage) => {
+      if (message.kind === 'news') request.visitor?.tell(message.news);
+      else if (message.kind === 'ask') answer(port1, request.visitor!, message.place);
+      else hear(message, request, heard);
+    });
+    const task: RunTask = {
+      scenario: request.scenario,
+      options: { ...request.options, watch: board.shared },
+      port: port2,
+      interrupt: flag.buffer as SharedArrayBuffer,
+      traceFile: request.traceFile,
+      stops: request.visitor?.stops,
+    };
+    try {
+      return (await this.pool.run(task, { transferList: [port2], signal: abort }))!;
+    } finally {
+      port1.close();
+    }
+  }
+
+  private flagOf({ signal }: RunRequest): Int32Array {
+    const flag = new Int32Array(new SharedArrayBuffer(4));
+    const raise = () => Atomics.store(flag, 0, 1);
+    if (this.stopped || signal?.aborted) raise();
+    signal?.addEventListener('abort', raise, { once: true });
+    this.flags.add(flag);
+    return flag;
+  }
+}
+
+interface Heard {
+  readonly steps: StepResult[];
+  timeMs: number;
+}
+
+/** Virtual time is stopped until the answer arrives. */
+function answer(port: MessagePort, visitor: Visitor, place: Place): void {
+  void visitor.ask(place).then((reply) => port.postMessage(reply));
+}
+
+function hear(
+  message: Extract<RunMessage, { kind: 'step' | 'progress' }>,
+  request: RunRequest,
+  heard: Heard,
+): void {
+  if (message.kind === 'step') {
+    heard.steps.push(message.step);
+    heard.timeMs = Math.max(heard.timeMs, message.step.endMs);
+    request.onStep?.(message.step);
+  } else {
+    heard.timeMs = Math.max(heard.timeMs, message.timeMs);
+    request.onProgress?.(message.timeMs, message.title);
+  }
+}

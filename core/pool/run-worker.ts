@@ -1,0 +1,107 @@
+/** The worker thread of runs. Reports over a port; shared memory has the request to stop. */
+
+import type { MessagePort } from 'node:worker_threads';
+import { type PlainError, plainError } from '../errors/plain-error.ts';
+import { keepBytecode } from '../executor/compiled.ts';
+import { importPlugin } from '../plugin/loader.ts';
+import { traceLines } from '../report/trace-lines.ts';
+import type { RunChart } from '../scenario/chart.ts';
+import type { ScenarioModel } from '../scenario/model.ts';
+import type { ScenarioResult, StepResult } from '../scenario/result.ts';
+import type { News, Place, Request, Stops, Visitor } from '../scenario/run/live/visitor.ts';
+import type { RunOptions } from '../scenario/run/options.ts';
+import { runScenario } from '../scenario/run/run.ts';
+
+export type PlainRunOptions = Omit<
+  RunOptions,
+  'plugins' | 'fenced' | 'interrupted' | 'onStep' | 'onProgress' | 'visitor'
+>;
+
+export interface RunTask {
+  readonly scenario: ScenarioModel;
+  readonly options: PlainRunOptions;
+  readonly port: MessagePort;
+  /** A value other than 0 asks the run to stop. */
+  readonly interrupt: SharedArrayBuffer;
+  /** The trace is appended to this file. */
+  readonly traceFile: string | undefined;
+  readonly stops: Stops | undefined;
+}
+
+export type RunMessage =
+  | { readonly kind: 'step'; readonly step: StepResult }
+  | { readonly kind: 'progress'; readonly timeMs: number; readonly title: string }
+  | { readonly kind: 'ask'; readonly place: Place }
+  | { readonly kind: 'news'; readonly news: News };
+
+/** The end of a run. Errors are plain data, since they cross a thread boundary. */
+export type RunAnswer =
+  | {
+      readonly result: ScenarioResult;
+      readonly lines: readonly string[];
+      readonly chart: RunChart | undefined;
+      /** The error, if the trace could not be written. */
+      readonly traceLost?: unknown;
+    }
+  | { readonly error: PlainError };
+
+/** Number of windows between two progress messages; keeps their cost low. */
+const PROGRESS_EVERY = 64;
+
+/** Only loads the code of this module and of built-in plugins, before the first run. */
+export interface WarmUp {
+  readonly plugins: readonly string[];
+}
+
+export default async function runWorker(task: RunTask | WarmUp): Promise<RunAnswer | undefined> {
+  if ('plugins' in task) {
+    for (const name of task.plugins) await importPlugin(name);
+    return undefined;
+  }
+  const { scenario, port, traceFile } = task;
+  const flag = new Int32Array(task.interrupt);
+  const post = (message: RunMessage) => port.postMessage(message);
+  let windows = 0;
+  try {
+    const { result, trace, chart } = await runScenario(scenario, {
+      ...task.options,
+      visitor: task.stops && visitorAt(port, task.stops),
+      fenced: true,
+      interrupted: () => Atomics.load(flag, 0) !== 0,
+      onStep: (step) => post({ kind: 'step', step }),
+      onProgress: (time, title) => {
+        if (windows++ % PROGRESS_EVERY === 0)
+          post({ kind: 'progress', timeMs: time / 1_000, title });
+      },
+    });
+    const { keepTrace } = task.options;
+    const lines = keepTrace ? traceLines(scenario, trace) : [];
+    if (traceFile === undefined) return { result, lines, chart };
+    return { result, lines: [], chart, traceLost: await append(traceFile, lines) };
+  } catch (error) {
+    return { error: plainError(error) };
+  } finally {
+    port.close();
+    keepBytecode();
+  }
+}
+
+function visitorAt(port: MessagePort, stops: Stops): Visitor {
+  const post = (message: RunMessage) => port.postMessage(message);
+  return {
+    stops,
+    ask: (place) =>
+      new Promise((resolve) => {
+        port.once('message', (request: Request) => resolve(request));
+        post({ kind: 'ask', place });
+      }),
+    tell: (news) => post({ kind: 'news', news }),
+  };
+}
+
+/** Returns the error if the write failed. */
+async function append(file: string, lines: readonly string[]): Promise<unknown> {
+  const { appendFile } = await import('node:fs/promises');
+  const text = lines.map((line) => `${line}\n`).join('');
+  return appendFile(file, text).catch((error: unknown) => error);
+}

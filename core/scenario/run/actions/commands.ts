@@ -1,0 +1,193 @@
+/** Types commands into the terminals of hosts and collects their output. */
+
+import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
+import type { Input } from '../../../machine/control.ts';
+import { KIND } from '../../../machine/kinds.ts';
+import type { CommandResult, Rewrite, ScreenPart } from '../../result.ts';
+import type { TimelineHost } from '../timeline.ts';
+
+export interface TypedCommand {
+  readonly id: number;
+  readonly host: string;
+  readonly terminal: string;
+  readonly text: string;
+  readonly startedAt: number;
+  readonly output: ScreenPart[];
+  /** The cursor was after a prompt at the start, so a newline first ends that line. */
+  readonly behindPrompt: boolean;
+  /** Set while a program waits for keyboard input. */
+  waits: Waiting | undefined;
+  /** Set when the command has ended and the shell accepts the next line. */
+  exit: number | undefined;
+  endedAt: number;
+  /** The event at which the command ended or began to wait. */
+  ended: EventRef | undefined;
+}
+
+export interface Waiting {
+  readonly program: string;
+  readonly prompt: string;
+}
+
+export interface LineOptions {
+  readonly stdin: string | undefined;
+  readonly env: Readonly<Record<string, string>>;
+  readonly dir: string | undefined;
+}
+
+const PLAIN_LINE: LineOptions = { stdin: undefined, env: {}, dir: undefined };
+
+export const MAIN = 'main';
+
+export class Commands {
+  private readonly typed = new Map<number, TypedCommand>();
+  private nextId = 1;
+
+  constructor(
+    private readonly timeline: TimelineHost /** What transcripts show otherwise, when that is no failure. */,
+    readonly rewrites?: Rewrite[],
+  ) {
+    timeline.on(KIND.output, ({ data }) => {
+      const command = this.typed.get(data.id as number);
+      if (command) show(command.output, data as unknown as ScreenPart);
+    });
+    timeline.on(KIND.waits, (record) => {
+      const command = this.typed.get(record.data.id as number);
+      if (!command) return;
+      const prompt = printed(command).split('\n').at(-1) ?? '';
+      command.waits = { program: record.data.program as string, prompt };
+      settle(command, record);
+    });
+    timeline.on(KIND.lineEnded, (record) => {
+      const command = this.typed.get(record.data.id as number);
+      if (!command) return;
+      command.exit = record.data.code as number;
+      settle(command, record);
+    });
+  }
+
+  type(host: string, text: string, options = PLAIN_LINE, terminal = MAIN): TypedCommand {
+    const command = this.begin({ id: this.nextId++, host, terminal, text });
+    this.timeline.send(host, {
+      verb: 'type',
+      terminal,
+      id: command.id,
+      text,
+      stdin: options.stdin ?? null,
+      env: { ...options.env },
+      dir: options.dir ?? null,
+    });
+    return command;
+  }
+
+  input(host: string, terminal: string, input: Input): TypedCommand {
+    const text = 'line' in input ? input.line : input.key;
+    const command = this.begin({ id: this.nextId++, host, terminal, text });
+    this.timeline.send(host, { verb: 'input', terminal, id: command.id, input });
+    return command;
+  }
+
+  /** Collects further output separately from `before`. */
+  listen(before: TypedCommand): TypedCommand {
+    const { id, host, terminal, waits, exit } = before;
+    const prompt = waits?.prompt ?? '';
+    const behindPrompt = prompt !== '' && printed(before).endsWith(prompt);
+    const still = before.behindPrompt && before.output.length === 0;
+    const next = this.begin({ id, host, terminal, text: '' }, behindPrompt || still);
+    return Object.assign(next, { waits, exit, endedAt: this.timeline.now });
+  }
+
+  private begin(
+    { id, host, terminal, text }: Pick<TypedCommand, 'id' | 'host' | 'terminal' | 'text'>,
+    behindPrompt = false,
+  ): TypedCommand {
+    const command: TypedCommand = {
+      id,
+      host,
+      terminal,
+      text,
+      startedAt: this.timeline.now,
+      output: [],
+      behindPrompt,
+      waits: undefined,
+      exit: undefined,
+      endedAt: 0,
+      ended: undefined,
+    };
+    this.typed.set(command.id, command);
+    return command;
+  }
+}
+
+const SETTLING: ReadonlySet<string> = new Set([KIND.lineEnded, KIND.waits]);
+
+/** Settles when a command has ended, or waits for the keyboard. */
+export function untilSettled(timeline: TimelineHost, command: TypedCommand): Promise<unknown> {
+  const settled = () => (command.exit !== undefined || command.waits ? true : undefined);
+  return timeline.until(settled, Number.POSITIVE_INFINITY, SETTLING);
+}
+
+function settle(command: TypedCommand, { time, lane, sequence }: TraceRecord): void {
+  command.endedAt = time;
+  command.ended = { lane, sequence };
+}
+
+function show(output: ScreenPart[], part: ScreenPart): void {
+  const last = output.at(-1);
+  if (part.stream === 'typed') {
+    output.push({ stream: 'typed', prompt: part.prompt, text: part.text });
+  } else if (last?.stream === part.stream) {
+    output[output.length - 1] = { ...last, text: last.text + part.text };
+  } else output.push({ stream: part.stream, text: part.text });
+}
+
+/** Returns the output of one stream, or of both. */
+export function printed(command: TypedCommand, stream?: 'stdout' | 'stderr'): string {
+  return textIn(command.output, stream);
+}
+
+/** Like {@link printed}, without the prompt of a waiting program and the final line end. */
+export function shown(command: TypedCommand, stream?: 'stdout' | 'stderr'): string {
+  return textIn(shownParts(command), stream);
+}
+
+function textIn(parts: readonly ScreenPart[], stream: string | undefined): string {
+  return parts
+    .filter((part) => (stream ? part.stream === stream : part.stream !== 'typed'))
+    .map(({ text }) => text)
+    .join('');
+}
+
+function shownParts({ output, waits, behindPrompt }: TypedCommand): ScreenPart[] {
+  const parts = [...output];
+  const cut = (at: number, change: (text: string) => string) => {
+    const part = parts[at];
+    if (part && part.stream !== 'typed') parts[at] = { ...part, text: change(part.text) };
+  };
+  const prompt = waits?.prompt ?? '';
+  if (prompt !== '' && parts.at(-1)?.text.endsWith(prompt)) {
+    cut(parts.length - 1, (text) => text.slice(0, -prompt.length));
+  }
+  if (behindPrompt) cut(0, (text) => text.replace(/^\n/, ''));
+  return parts.filter((part) => part.stream === 'typed' || part.text !== '');
+}
+
+/** `before`: output that the terminal printed before this command was typed. */
+export function commandResult(
+  command: TypedCommand,
+  attempts: number,
+  before?: TypedCommand,
+): CommandResult {
+  const { host, terminal, text } = command;
+  return {
+    host,
+    terminal: terminal === MAIN ? undefined : terminal,
+    prompt: `root@${host}:~# `,
+    text,
+    output: [...(before ? shownParts(before) : []), ...shownParts(command)],
+    exit: command.exit,
+    startMs: command.startedAt / 1_000,
+    endMs: command.endedAt / 1_000,
+    attempts,
+  };
+}

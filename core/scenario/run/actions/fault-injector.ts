@@ -1,0 +1,98 @@
+/** Injects a fault by sending messages to hosts. Those of an armed fault wait at one host. */
+
+import type { Control } from '../../../machine/control.ts';
+import type { DiskFault } from '../../../machine/disk/device.ts';
+import type { LinkRule } from '../../../machine/network/links.ts';
+import type { Signal, TraceValue } from '../../../machine/system.ts';
+import type { FaultWorld, ProcessHandle, ProcessView } from '../../../plugin/define.ts';
+import { describeSelector, type Selector } from '../../../plugin/selector.ts';
+import type { Names } from '../view/names.ts';
+import { SelectionError } from '../view/selection.ts';
+import { StepWorld, type WorldSources } from '../view/step-world.ts';
+
+export type Delivery = (host: string, control: Control) => void;
+
+export class FaultInjector extends StepWorld implements FaultWorld {
+  readonly touched = new Set<string>();
+  private readonly held = new Map<string, ProcessHandle>();
+
+  constructor(
+    sources: WorldSources,
+    names: Names,
+    readonly id: string,
+    private readonly deliver: Delivery,
+  ) {
+    super(sources, names, id);
+    sources.alterations.touchedBy.set(id, this.touched);
+  }
+
+  /** Stored like `hosts`, so that healing reaches the same process. */
+  process(role: string, host: Selector): ProcessHandle {
+    const key = `${role} ${JSON.stringify(host)}`;
+    const known = this.held.get(key);
+    if (known) return known;
+    const words = { quantifier: 'one', state: undefined, role, group: undefined } as const;
+    const [found, another] = this.findTargets({ kind: 'role', ...words }, host);
+    if (!found || another) {
+      const hosts = this.hosts(host).join(', ');
+      throw new SelectionError(
+        `\`${describeSelector(host)}\` is ${hosts}; this fault takes one host`,
+      );
+    }
+    const handle = {
+      ...found,
+      hook: (name: string, open: boolean) => this.hook(found, name, open),
+    };
+    this.held.set(key, handle);
+    return handle;
+  }
+
+  signal(process: ProcessView, signal: Signal): void {
+    this.act(process.host, { verb: 'signal', pid: process.pid, signal });
+  }
+
+  power(host: string, on: boolean): void {
+    this.act(host, { verb: 'power', on });
+  }
+
+  link(rule: LinkRule): void {
+    this.sources.alterations.addRule(rule, this.id);
+    for (const host of this.hostNames) this.deliver(host, { verb: 'link', rule });
+    for (const host of [...rule.from, ...rule.to]) this.touched.add(host);
+  }
+
+  unlink(id: string): void {
+    this.sources.alterations.removeRule(id);
+    for (const host of this.hostNames) this.deliver(host, { verb: 'unlink', id });
+  }
+
+  disk(host: string, fault: DiskFault | undefined): void {
+    this.sources.alterations.setDisk(host, fault);
+    this.act(host, { verb: 'disk', fault: fault ?? null });
+  }
+
+  clock(host: string, change: { offsetMs?: number; ratePpm?: number }): void {
+    this.sources.alterations.changeClock(host, change);
+    const { offsetMs = null, ratePpm = null } = change;
+    this.act(host, { verb: 'clock', offsetMs, ratePpm });
+  }
+
+  hook(process: ProcessView, name: string, open: boolean): void {
+    this.act(process.host, { verb: 'hook', pid: process.pid, name, open });
+  }
+
+  hookRole(program: string, name: string, open: boolean): void {
+    for (const host of this.hostNames) {
+      this.act(host, { verb: 'program-hook', program, name, open });
+    }
+  }
+
+  command(process: ProcessView, name: string, argument: TraceValue): void {
+    this.act(process.host, { verb: 'command', pid: process.pid, name, argument });
+  }
+
+  private act(host: string, control: Control): void {
+    this.touched.add(host);
+    this.deliver(host, control);
+  }
+}

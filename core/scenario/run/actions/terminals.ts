@@ -1,0 +1,57 @@
+/** Named terminals. Each belongs to one host and is opened by its first step. */
+
+import { StepFailure } from '../outcome.ts';
+import type { Commands, TypedCommand } from './commands.ts';
+
+export class NamedTerminal {
+  /** Output since the last step in this terminal; undefined before the first step. */
+  since: TypedCommand | undefined;
+
+  constructor(
+    readonly name: string,
+    readonly host: string,
+    private readonly commands: Commands,
+  ) {}
+
+  get waiting(): string | undefined {
+    return this.since?.exit === undefined ? this.since?.waits?.program : undefined;
+  }
+
+  /** The prompt before the next line; empty before the first step. */
+  get prompt(): string {
+    return this.since?.waits?.prompt ?? '';
+  }
+
+  /** Called when a step ends. Further output is collected separately. */
+  settled(command: TypedCommand): void {
+    this.since = this.commands.listen(command);
+  }
+}
+
+export class Terminals {
+  private readonly open = new Map<string, NamedTerminal>();
+
+  constructor(private readonly commands: Commands) {}
+
+  all(): NamedTerminal[] {
+    return [...this.open.values()];
+  }
+
+  get(name: string): NamedTerminal | undefined {
+    return this.open.get(name);
+  }
+
+  /** Returns the terminal; a new one is opened on one of `hosts`. @throws StepFailure */
+  at(name: string, hosts: () => readonly string[]): NamedTerminal {
+    const known = this.open.get(name);
+    if (known) return known;
+    const [host, second] = hosts();
+    if (host === undefined || second !== undefined) {
+      const found = host === undefined ? 'no host' : hosts().join(', ');
+      throw new StepFailure(`the terminal \`${name}\` is on one host, not on ${found}`);
+    }
+    const terminal = new NamedTerminal(name, host, this.commands);
+    this.open.set(name, terminal);
+    return terminal;
+  }
+}

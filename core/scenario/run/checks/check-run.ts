@@ -1,0 +1,176 @@
+/** Evaluates checks during a step, and again whenever a host's answer to a query changes. */
+
+import type { EventRef } from '../../../kernel/trace.ts';
+import { KIND } from '../../../machine/kinds.ts';
+import { fillOptions } from '../../../plugin/bound-options.ts';
+import type {
+  BoundValues,
+  ExpectationDefinition,
+  Options,
+  Verdict,
+} from '../../../plugin/define.ts';
+import { eventsOf, type Registry } from '../../../plugin/registry.ts';
+import type { Values } from '../../../plugin/types.ts';
+import { absentIn, allOf, bindMatchers, evidenceIn } from '../../../plugin/verdict.ts';
+import type { ScenarioModel, Step } from '../../model.ts';
+import type { Check } from '../../step-parts.ts';
+import type { RunContext } from '../run-context.ts';
+import type { Question } from '../view/questions.ts';
+import type { StepWorld } from '../view/step-world.ts';
+
+/** Events that can affect any check. */
+const WORLD_KINDS: readonly string[] = [
+  KIND.booted,
+  KIND.poweredOff,
+  KIND.started,
+  KIND.exited,
+  KIND.stopped,
+  KIND.continued,
+  KIND.state,
+  KIND.answered,
+];
+
+/** Checks whose verdicts change only when processes start, end or change. */
+const OF_PROCESSES: ReadonlySet<string> = new Set(['count', 'process', 'role']);
+
+type Leaf = Extract<Check, { kind: 'check' }>;
+
+export class CheckRun {
+  private readonly questions = new Map<Leaf, readonly Question[]>();
+  /** Options with the numbers that are bound when the step begins. */
+  private readonly options = new Map<Leaf, BoundValues<Options>>();
+  private readonly isOfProcesses: boolean;
+  private last: { readonly revision: number; readonly verdict: Verdict } | undefined;
+
+  /** Sends the required queries. @throws SelectionError, BoundNumberError */
+  constructor(
+    private readonly context: RunContext,
+    private readonly checks: readonly Check[],
+    private readonly world: StepWorld,
+  ) {
+    this.isOfProcesses = [...leaves(checks)].every((leaf) => OF_PROCESSES.has(leaf.expectation));
+    for (const leaf of leaves(checks)) {
+      const filled = fillOptions(leaf.options as Values<Options>, world.names.text);
+      const { definition } = context.registry.expectations.get(leaf.expectation)!;
+      this.options.set(leaf, bindMatchers(definition.options, filled, world));
+    }
+    for (const leaf of leaves(checks)) {
+      const { definition, world, options } = this.read(leaf);
+      const probes = definition.probes?.(options, world) ?? [];
+      this.questions.set(
+        leaf,
+        probes.map((probe) => context.questions.ask(probe)),
+      );
+    }
+  }
+
+  /** Whether every host has answered at least once. */
+  get ready(): boolean {
+    return [...this.questions.values()].flat().every(({ answered }) => answered);
+  }
+
+  /** Evaluates all checks together; all must hold. `saw` describes those that do not. */
+  evaluate(): Verdict {
+    const { revision } = this.context.view;
+    if (this.isOfProcesses && this.last?.revision === revision) return this.last.verdict;
+    const verdict = allOf(this.checks.map((check) => this.evaluateOne(check)));
+    this.last = { revision, verdict };
+    return verdict;
+  }
+
+  bindCaptures(): void {
+    this.world.names.bindCaptures(this.world.captured);
+  }
+
+  get now(): number {
+    return this.world.now;
+  }
+
+  get failing(): Check | undefined {
+    return this.checks.find((check) => !this.evaluateOne(check).holds);
+  }
+
+  close(): void {
+    for (const question of [...this.questions.values()].flat()) {
+      this.context.questions.forget(question);
+    }
+    this.questions.clear();
+  }
+
+  private evaluateOne(check: Check): Verdict {
+    if (check.kind === 'check') return this.evaluateLeaf(check);
+    const verdicts = check.checks.map((inner) => this.evaluateOne(inner));
+    if (check.kind === 'all') return allOf(verdicts);
+    const saw = verdicts.map((verdict) => verdict.saw).join('; ');
+    const absent = absentIn(verdicts);
+    const isAny = check.kind === 'any';
+    const holds = isAny
+      ? verdicts.some((verdict) => verdict.holds)
+      : !verdicts.every((verdict) => verdict.holds);
+    return { holds, saw, absent, evidence: evidenceIn(verdicts) };
+  }
+
+  private evaluateLeaf(leaf: Leaf): Verdict {
+    const { definition, world, options } = this.read(leaf);
+    const answers = this.questions.get(leaf)!.map(({ answer }) => answer);
+    return definition.check(options, world, answers);
+  }
+
+  private read(leaf: Leaf) {
+    const piece = this.context.registry.expectations.get(leaf.expectation)!;
+    const { definition }: { definition: ExpectationDefinition } = piece;
+    const world = this.world.askedBy(piece.plugin);
+    return { definition, world, options: this.options.get(leaf)! };
+  }
+}
+
+export function evidenceOf({ evidence = [] }: Verdict): EventRef[] {
+  return evidence.map(({ hostIndex, sequence }) => ({ lane: hostIndex, sequence }));
+}
+
+export function kindsOf(registry: Registry, checks: readonly Check[]): ReadonlySet<string> {
+  const kinds = [...leaves(checks)].flatMap(({ expectation, options }) => {
+    const { definition, plugin } = registry.expectations.get(expectation)!;
+    return definition.kinds?.(options as Values<Options>) ?? eventsOf(registry, plugin);
+  });
+  return new Set(kinds);
+}
+
+/** After events of other kinds, the checks have the same verdicts as before. */
+export function kindsThatMatter(registry: Registry, checks: readonly Check[]): ReadonlySet<string> {
+  return new Set([...WORLD_KINDS, ...kindsOf(registry, checks)]);
+}
+
+export function kindsOfFaults(registry: Registry): readonly string[] {
+  return [...registry.faults.values()].flatMap(({ plugin, definition }) => {
+    const own = definition.tookEffect ? eventsOf(registry, plugin) : [];
+    return definition.kinds ?? own;
+  });
+}
+
+export function checksOf(scenario: ScenarioModel): Check[] {
+  const { setup, timeline, always, never, sometimes, eventually } = scenario;
+  const ofStep = (step: Step): readonly Check[] => {
+    switch (step.verb) {
+      case 'expect':
+        return step.checks;
+      case 'wait':
+        return 'event' in step.until ? [step.until.event] : [];
+      case 'steps':
+        return [...step.always, ...step.never, ...step.steps.flatMap(ofStep)];
+      case 'parallel':
+        return step.steps.flatMap(ofStep);
+      default:
+        return [];
+    }
+  };
+  const beside = [...always, ...never, ...sometimes, ...eventually];
+  return [...[...setup, ...timeline].flatMap(ofStep), ...beside];
+}
+
+function* leaves(checks: readonly Check[]): Generator<Leaf> {
+  for (const check of checks) {
+    if (check.kind === 'check') yield check;
+    else yield* leaves(check.checks);
+  }
+}

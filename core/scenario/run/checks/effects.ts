@@ -1,0 +1,47 @@
+/** Checks that faults had an effect, by the events since each began (`tookEffect`). */
+
+import type { Step } from '../../model.ts';
+import { StepFailure } from '../outcome.ts';
+import type { RunContext } from '../run-context.ts';
+import { EventTrace } from '../view/event-trace.ts';
+
+interface Pending {
+  readonly step: Step<'fault'>;
+  readonly path: string;
+  readonly beganAt: number;
+  readonly options: never;
+}
+
+export class Effects {
+  /** By fault id. */
+  private readonly pending = new Map<string, Pending>();
+
+  constructor(private readonly context: RunContext) {}
+
+  began(id: string, step: Step<'fault'>, path: string, options: never): void {
+    const { registry, timeline } = this.context;
+    if (!registry.faults.get(step.fault)!.definition.tookEffect) return;
+    this.pending.set(id, { step, path, options, beganAt: timeline.now });
+  }
+
+  ended(id: string): void {
+    const fault = this.pending.get(id);
+    if (!fault) return;
+    this.pending.delete(id);
+    const { step, path, options, beganAt } = fault;
+    const { registry, view, timeline } = this.context;
+    const { plugin, definition } = registry.faults.get(step.fault)!;
+    if (definition.tookEffect!(new EventTrace(view, plugin, beganAt), options)) return;
+    const why = 'nothing that it is to change happened before it ended';
+    if (step.orSkip) {
+      timeline.lane.emit('timeline/skipped', { fault: step.fault, why });
+      return;
+    }
+    const message = `the fault \`${step.fault}\` had no effect: ${why}`;
+    this.context.failed(new StepFailure(message, { kind: 'fault' }), step.at, path);
+  }
+
+  allEnded(): void {
+    for (const id of [...this.pending.keys()]) this.ended(id);
+  }
+}

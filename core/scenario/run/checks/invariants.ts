@@ -1,0 +1,44 @@
+/** Evaluates invariants: pure reducers over the merged trace. `without` disables them. */
+
+import { KIND } from '../../../machine/kinds.ts';
+import type { VacuousCheck } from '../../result.ts';
+import type { RunContext } from '../run-context.ts';
+
+/** Returns a function that lists the invariants whose events never occurred. */
+export function watchInvariants(context: RunContext): () => readonly VacuousCheck[] {
+  const { registry, scenario, timeline, view } = context;
+  const off = new Set(scenario.without.map(({ invariant }) => invariant));
+  const silent = new Map<string, string>();
+  const active = new Set<string>();
+  timeline.on(KIND.started, ({ data }) => {
+    const role = registry.roles.get(String(data.program));
+    if (role) active.add(role.plugin);
+  });
+  for (const [name, piece] of registry.invariants) {
+    if (off.has(name)) continue;
+    silent.set(name, piece.plugin);
+    const { definition } = piece;
+    const state = definition.start();
+    for (const [key, handler] of Object.entries(definition.on)) {
+      const kind = key.includes('/') ? key : `${piece.plugin}/${key}`;
+      timeline.on(kind, (record) => {
+        silent.delete(name);
+        handler(state, view.event(record), (why) =>
+          context.fail({
+            kind: 'invariant',
+            by: name,
+            message: `${name}: ${why}`,
+            at: scenario.at,
+            expected: definition.summary,
+            actual: why,
+            about: { lane: record.lane, sequence: record.sequence },
+          }),
+        );
+      });
+    }
+  }
+  return () =>
+    [...silent].flatMap(([check, plugin]) =>
+      active.has(plugin) ? [{ check, at: undefined, why: 'none of its events occurred' }] : [],
+    );
+}

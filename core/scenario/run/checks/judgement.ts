@@ -1,0 +1,134 @@
+/** Compares the output of a command with the expectation of a step. */
+
+import { formatSeconds } from '../../../kernel/time.ts';
+import { describeMatcher, matchValue } from '../../../plugin/match.ts';
+import type { Matcher } from '../../../plugin/matcher.ts';
+import type { Span } from '../../../plugin/source.ts';
+import type { ExitMatcher, ExpectedResult, Within } from '../../step-parts.ts';
+import { shown, type TypedCommand } from '../actions/commands.ts';
+import { StepFailure } from '../outcome.ts';
+import type { Handle, Names } from '../view/names.ts';
+import type { Attempts } from './attempts.ts';
+
+export interface Mismatch {
+  /** The location of the expectation; default: the step. */
+  readonly at?: Span | undefined;
+  readonly message: string;
+  readonly expected: string;
+  readonly actual: string;
+}
+
+/** Returns the difference, if any. `exit`: the default expected exit code. */
+export function compare(
+  command: TypedCommand,
+  result: ExpectedResult,
+  names: Names,
+  exit: ExitMatcher = [0],
+): Mismatch | undefined {
+  const wrong = compareExit(command, result, exit);
+  if (wrong) return wrong;
+  const took = command.endedAt - command.startedAt;
+  const parts: [string, Matcher | undefined, () => string | number][] = [
+    ['stdout', result.stdout, () => shown(command, 'stdout')],
+    ['stderr', result.stderr, () => shown(command, 'stderr')],
+    ['output', result.output, () => shown(command)],
+    ['took', result.took, () => took],
+  ];
+  const captured: Record<string, string> = {};
+  for (const [what, matcher, see] of parts) {
+    if (!matcher) continue;
+    const seen = see();
+    const captures = matchValue(matcher, seen, names.text);
+    if (captures) Object.assign(captured, captures);
+    else {
+      return {
+        at: result.at,
+        message: `${what} is not as expected`,
+        expected: describeMatcher(matcher),
+        actual: what === 'took' ? formatSeconds(took) : String(seen).trimEnd(),
+      };
+    }
+  }
+  names.bindCaptures(captured);
+  return undefined;
+}
+
+function compareExit(
+  command: TypedCommand,
+  result: ExpectedResult,
+  otherwise: ExitMatcher,
+): Mismatch | undefined {
+  const exit = result.exit ?? otherwise;
+  const [first = ''] = command.text.split('\n');
+  const about = first === '' ? 'the program' : first;
+  if (command.exit !== undefined) {
+    if (exitHolds(exit, command.exit)) return undefined;
+    return {
+      message: `${about} ended with ${command.exit}`,
+      expected: `exit ${describeExit(exit)}`,
+      actual: `exit ${command.exit}\n${shown(command)}`.trimEnd(),
+    };
+  }
+  if (result.exit === undefined || result.exit === 'any') return undefined;
+  return {
+    at: result.at,
+    message: `${about} has not ended`,
+    expected: `exit ${describeExit(exit)}`,
+    actual: `${command.waits?.program ?? 'it'} waits for the keyboard\n${shown(command)}`.trimEnd(),
+  };
+}
+
+function exitHolds(exit: ExitMatcher, code: number): boolean {
+  if (exit === 'any') return true;
+  return exit === 'nonzero' ? code !== 0 : exit.includes(code);
+}
+
+function describeExit(exit: ExitMatcher): string {
+  return typeof exit === 'string' ? exit : exit.join(' or ');
+}
+
+export function failed(
+  command: TypedCommand,
+  attempts: number,
+  mismatch: Mismatch,
+  looks?: Attempts,
+): StepFailure {
+  return new StepFailure(mismatch.message, {
+    expected: mismatch.expected,
+    actual: mismatch.actual,
+    comparable: true,
+    attempts,
+    looks: looks?.summary,
+    about: command.ended,
+    ...(mismatch.at && { at: mismatch.at }),
+  });
+}
+
+/** The check held at `time`, before the lower bound of `within`. */
+export function tooSoon(
+  command: TypedCommand,
+  time: number,
+  start: number,
+  within: Within,
+): StepFailure {
+  const after = formatSeconds(time - start);
+  const message = `it was so after ${after}, sooner than ${formatSeconds(within.min)}`;
+  return new StepFailure(message, { actual: shown(command), about: command.ended });
+}
+
+export function tooLate(within: Within): Mismatch {
+  const max = formatSeconds(within.max);
+  return { message: 'it came too late', expected: `within ${max}`, actual: 'later' };
+}
+
+export function handleOf(command: TypedCommand): Handle {
+  return {
+    endedAt: command.endedAt,
+    command: {
+      stdout: shown(command, 'stdout'),
+      stderr: shown(command, 'stderr'),
+      output: shown(command),
+      exit: command.exit ?? -1,
+    },
+  };
+}

@@ -1,0 +1,48 @@
+/** Checks after the timeline: armed faults were triggered, `eventually` and `sometimes` held. */
+
+import { blankStep } from '../../blank.ts';
+import type { Step } from '../../model.ts';
+import { type FailureDraft, StepFailure } from '../outcome.ts';
+import type { StepContext } from '../steps/step-context.ts';
+
+/** An armed fault that was never triggered is a failure. */
+export function demandStruck(context: StepContext): void {
+  for (const { step, path } of context.armed.values()) {
+    const { when, subject, nth } = step.armed!;
+    const what = 'call' in subject ? `the call \`${subject.call}\`` : `\`${subject.event}\``;
+    const place = `${when} ${what}${nth > 1 ? `, number ${nth}` : ''}`;
+    if (step.orSkip) {
+      const why = `it never struck: ${place}`;
+      context.timeline.lane.emit('timeline/skipped', { fault: step.fault, why });
+      continue;
+    }
+    const message = `the fault \`${step.fault}\` had no effect: what it waited for (${place}) never came`;
+    context.failed(new StepFailure(message, { kind: 'fault' }), step.at, path);
+    return;
+  }
+}
+
+export async function checkEventually(context: StepContext): Promise<void> {
+  for (const check of context.scenario.eventually) {
+    const title = `eventually: ${check.title}`;
+    const expected = { checks: [check], within: undefined, throughout: undefined };
+    const step: Step = { ...blankStep(check.at, title), verb: 'expect', ...expected };
+    await context.playOne(step, { names: context.names, path: 'end', depth: 0, setup: false });
+  }
+}
+
+/** Returns a failure for a `sometimes` check that never held. It is not part of the trace. */
+export function unseen({ monitors }: StepContext, time: number): FailureDraft | undefined {
+  const missed = monitors.sightings.find(({ seenMs }) => seenMs === undefined);
+  return (
+    missed && {
+      kind: 'sometimes',
+      message: `it never was so: ${missed.check}`,
+      at: missed.at,
+      expected: `once: ${missed.check}`,
+      actual: missed.saw,
+      exit: 1,
+      time,
+    }
+  );
+}

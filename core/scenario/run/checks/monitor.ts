@@ -1,0 +1,115 @@
+/** Monitors `always`, `never` and `sometimes`. Checks without a subject are reported. */
+
+import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
+import type { Sighting, VacuousCheck } from '../../result.ts';
+import type { Check } from '../../step-parts.ts';
+import type { RunContext } from '../run-context.ts';
+import type { Names } from '../view/names.ts';
+import { CheckRun, evidenceOf, kindsThatMatter } from './check-run.ts';
+
+export interface Watched {
+  readonly always: readonly Check[];
+  readonly never: readonly Check[];
+  readonly sometimes?: readonly Check[];
+}
+
+interface Watch {
+  readonly word: 'always' | 'never' | 'sometimes';
+  readonly check: Check;
+  readonly run: CheckRun;
+  /** What was missing at every evaluation so far; undefined once the subject existed. */
+  absent: string | undefined;
+  seenAt: number | undefined;
+  saw: string;
+  evidence: readonly EventRef[];
+}
+
+export class Monitor {
+  private readonly watches: readonly Watch[];
+  private closed = false;
+
+  constructor(
+    private readonly context: RunContext,
+    watched: Watched,
+    names: Names,
+  ) {
+    const { always, never, sometimes = [] } = watched;
+    const open = (word: Watch['word']) => (check: Check) => {
+      const world = context.world({ names }, 'monitor', context.timeline.now);
+      const run = new CheckRun(context, [check], world);
+      return {
+        word,
+        check,
+        run,
+        absent: 'nothing happened',
+        seenAt: undefined,
+        saw: '',
+        evidence: [],
+      };
+    };
+    this.watches = [
+      ...always.map(open('always')),
+      ...never.map(open('never')),
+      ...sometimes.map(open('sometimes')),
+    ];
+    if (this.watches.length === 0) return;
+    const checks = this.watches.map(({ check }) => check);
+    for (const kind of kindsThatMatter(context.registry, checks)) {
+      context.timeline.on(kind, (record) => this.look(record));
+    }
+  }
+
+  /** Evaluates the checks a last time. */
+  close(): void {
+    this.look(undefined);
+    this.closed = true;
+    for (const { run } of this.watches) run.close();
+  }
+
+  get sightings(): Sighting[] {
+    return this.watches
+      .filter(({ word }) => word === 'sometimes')
+      .map(({ check, seenAt, saw }) => ({
+        check: check.title,
+        at: check.at,
+        seenMs: seenAt === undefined ? undefined : seenAt / 1_000,
+        saw,
+      }));
+  }
+
+  get vacuous(): VacuousCheck[] {
+    return this.watches.flatMap(({ word, check, absent }) =>
+      absent === undefined ? [] : [{ check: `${word}: ${check.title}`, at: check.at, why: absent }],
+    );
+  }
+
+  private look(record: TraceRecord | undefined): void {
+    if (this.closed) return;
+    for (const watch of this.watches) {
+      if (!watch.run.ready || watch.seenAt !== undefined) continue;
+      const verdict = watch.run.evaluate();
+      if (watch.absent !== undefined) watch.absent = verdict.absent;
+      watch.saw = verdict.saw;
+      watch.evidence = evidenceOf(verdict);
+      if (watch.word === 'sometimes') {
+        if (verdict.holds) watch.seenAt = this.context.timeline.now;
+      } else if (verdict.holds !== (watch.word === 'always')) {
+        this.broke(watch, record);
+        return;
+      }
+    }
+  }
+
+  private broke({ word, check, saw, evidence }: Watch, record: TraceRecord | undefined): void {
+    const isAlways = word === 'always';
+    this.context.fail({
+      kind: word,
+      message: isAlways ? `it no longer holds that ${check.title}` : `it happened: ${check.title}`,
+      at: check.at,
+      expected: `${word} ${check.title}`,
+      actual: saw,
+      evidence: evidence.slice(-2),
+      about: record && { lane: record.lane, sequence: record.sequence },
+    });
+  }
+}

@@ -1,0 +1,33 @@
+/** What the operations of a workload said that did not succeed, in short, for failure reports. */
+
+import type { TraceRecord } from '../../../kernel/trace.ts';
+import type { ClusterPlan } from '../../../plugin/define.ts';
+import type { Registry } from '../../../plugin/registry.ts';
+
+/** The first sentence. Messages of Java go on with lists of nodes and links to a wiki. */
+export function inShort(message: string): string {
+  const [line = ''] = message.trim().split('\n');
+  return line.split(/[.;](?= )/)[0]!;
+}
+
+/** The same for messages that differ only in numbers, such as those of blocks and operations. */
+export function likeness(message: string): string {
+  return inShort(message).replace(/\d+/g, '#');
+}
+
+/** A configuration key that a message names, with its value on this host: `a.b.policy = DEFAULT`. */
+export function keyNamedIn(
+  message: string,
+  { lane }: TraceRecord,
+  { registry, cluster }: { readonly registry: Registry; readonly cluster: ClusterPlan },
+): string | undefined {
+  const words = message.match(/[a-z][\w-]*(?:\.[\w-]+){2,}/g) ?? [];
+  const host = cluster.hosts.find(({ index }) => index === lane);
+  for (const [name, { definition }] of registry.configurationFiles) {
+    const key = words.find((word) => Object.hasOwn(definition.keys, word));
+    if (key === undefined) continue;
+    const value = host?.conf[name]?.keys[key] ?? definition.keys[key]!.default;
+    return value === undefined ? key : `${key} = ${value}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,52 @@
+/** Shortens a chain of causes, keeping the most informative events. */
+
+import type { EventHints } from '../../../plugin/event-hints.ts';
+import type { CauseLink } from '../../result.ts';
+
+const MOST_CAUSES = 10;
+
+export interface Told<L extends CauseLink = CauseLink> extends Pick<EventHints, 'teaches'> {
+  readonly link: L;
+}
+
+/**
+ * Shortens a long chain: first removes events that teach `little`, then keeps both ends, events
+ * that teach `much` (oldest first), and those nearest to the failure.
+ */
+export function condense<L extends CauseLink>(chain: readonly Told<L>[]): L[] {
+  const all = fold(chain);
+  const isLong = all.length > MOST_CAUSES;
+  const last = all.length - 1;
+  const worth = ({ teaches }: Told<L>, at: number) => {
+    if (at === 0 || at === last) return 0;
+    return teaches === 'much' ? 1 + (last - at) / all.length : 2 + at;
+  };
+  const kept = [...all.keys()]
+    .filter((at) => !isLong || at === 0 || at === last || all[at]!.teaches !== 'little')
+    .sort((a, b) => worth(all[a]!, a) - worth(all[b]!, b))
+    .slice(0, MOST_CAUSES)
+    .sort((a, b) => a - b);
+  return kept.map((at, index) => {
+    const between = at - (kept[index - 1] ?? -1) - 1;
+    return between === 0 ? all[at]!.link : { ...all[at]!.link, between };
+  });
+}
+
+/** Merges repeated events at the same place into the first one, with a count. */
+function fold<L extends CauseLink>(chain: readonly Told<L>[]): Told<L>[] {
+  const folded: Told<L>[] = [];
+  const known = new Map<string, number>();
+  for (const told of chain) {
+    const { link } = told;
+    const key = `${link.host}\n${link.process}\n${link.sentence}`;
+    const same = known.get(key);
+    const before = same === undefined ? undefined : folded[same];
+    if (before) {
+      folded[same!] = { ...before, link: { ...before.link, times: (before.link.times ?? 1) + 1 } };
+      continue;
+    }
+    if (link.place === undefined && link.sentence !== '') known.set(key, folded.length);
+    folded.push(told);
+  }
+  return folded;
+}

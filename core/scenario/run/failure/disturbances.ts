@@ -1,0 +1,158 @@
+/**
+ * Finds the fault behind a timeout, or behind an answer that a process needed, since a cut link or stopped
+ * process causes no event there.
+ */
+
+import type { TraceRecord } from '../../../kernel/trace.ts';
+import { KIND } from '../../../machine/kinds.ts';
+import type { ClusterPlan } from '../../../plugin/define.ts';
+import type { Registry } from '../../../plugin/registry.ts';
+import type { Alterations } from '../view/alterations.ts';
+
+/** The party that a timed-out process waited for: a process, a port, or a host. */
+interface Party {
+  readonly lane: number;
+  readonly port: number | undefined;
+  readonly pid: number | undefined;
+}
+
+interface Disturbance {
+  readonly record: TraceRecord;
+  endsAt: number;
+}
+
+export interface DisturbanceSources {
+  readonly trace: readonly TraceRecord[];
+  readonly registry: Registry;
+  readonly cluster: ClusterPlan;
+  readonly alterations: Alterations;
+  programOf(record: TraceRecord): string;
+}
+
+/** Tolerance in microseconds, since the last packet may precede the start of the timeout. */
+const SLACK = 2_000_000;
+
+export class Disturbances {
+  private readonly all: Disturbance[] = [];
+  /** Held object (a session) -> the event at which it was last acquired. */
+  private readonly holders = new Map<string, TraceRecord>();
+
+  constructor(private readonly sources: DisturbanceSources) {
+    const open = new Map<string, Disturbance>();
+    const begin = (key: string, record: TraceRecord) => {
+      const one = { record, endsAt: Number.POSITIVE_INFINITY };
+      open.set(key, one);
+      this.all.push(one);
+    };
+    const end = (key: string, { time }: TraceRecord) => {
+      const one = open.get(key);
+      if (one) one.endsAt = time;
+      open.delete(key);
+    };
+    for (const record of sources.trace) {
+      const { kind, lane, pid, data } = record;
+      if (kind === 'timeline/fault') {
+        if (data.lasts === true) begin(`fault/${data.id}`, record);
+      } else if (kind === 'timeline/healed') end(`fault/${data.id}`, record);
+      else if (kind === KIND.poweredOff) begin(`power/${lane}`, record);
+      else if (kind === KIND.booted) end(`power/${lane}`, record);
+      else if (kind === KIND.stopped) begin(`stop/${lane}/${pid}`, record);
+      else if (kind === KIND.continued) end(`stop/${lane}/${pid}`, record);
+      else if (kind === KIND.exited && data.signal !== 'POWER') {
+        begin(`exit/${lane}/${data.program}`, record);
+      } else if (kind === KIND.started) end(`exit/${lane}/${data.program}`, record);
+      const { holds } = sources.registry.events.get(kind)?.definition ?? {};
+      if (holds !== undefined) this.holders.set(nameOf(data[holds]), record);
+    }
+  }
+
+  get lastFault(): TraceRecord | undefined {
+    const lasting = ({ record, endsAt }: Disturbance) =>
+      record.kind === 'timeline/fault' && endsAt === Number.POSITIVE_INFINITY;
+    return this.all.findLast(lasting)?.record;
+  }
+
+  /** Returns the disturbance that caused a timeout; of several, the latest. */
+  behind(timeOut: TraceRecord): TraceRecord | undefined {
+    const found = timeOut.awaits.flatMap((name) => {
+      const party = this.partyOf(name);
+      return (party && this.silencerOf(party, timeOut)) ?? [];
+    });
+    return found.reduce<TraceRecord | undefined>(
+      (last, one) => (last && last.time >= one.time ? last : one),
+      undefined,
+    );
+  }
+
+  /** Returns the first disturbance that began during the silence, else the last one before it. */
+  private silencerOf(party: Party, timeOut: TraceRecord): TraceRecord | undefined {
+    const { time, data } = timeOut;
+    const from = time - Number(data.ms ?? 0) * 1_000 - SLACK;
+    const inForce = this.all.filter(({ record, endsAt }) => record.time < time && endsAt > from);
+    for (const silences of [this.isSilencer, this.touches]) {
+      const meant = inForce.filter(({ record }) => silences.call(this, record, party, timeOut));
+      const began = meant.find(({ record }) => record.time >= from);
+      if (meant.length > 0) return (began ?? meant.at(-1))?.record;
+    }
+    return undefined;
+  }
+
+  /** Whether a disturbance prevented the waiting process from hearing the party. */
+  private isSilencer(record: TraceRecord, party: Party, timeOut: TraceRecord): boolean {
+    const { kind, lane, pid, data } = record;
+    if (kind === 'timeline/fault') return this.isCut(String(data.id), party, timeOut.lane);
+    if (kind === KIND.poweredOff) return lane === party.lane;
+    if (lane === timeOut.lane && pid === timeOut.pid) return true;
+    if (lane !== party.lane) return false;
+    return party.pid === undefined ? this.isMeant(record, party, timeOut) : pid === party.pid;
+  }
+
+  private isCut(fault: string, { lane, port }: Party, other: number): boolean {
+    const { alterations } = this.sources;
+    const [there, here] = [this.hostOf(lane), this.hostOf(other)];
+    return (alterations.linksOf.get(fault) ?? []).some(
+      ({ from, to, ports }) =>
+        (ports.length === 0 || port === undefined || ports.includes(port)) &&
+        ((from.includes(there) && to.includes(here)) ||
+          (from.includes(here) && to.includes(there))),
+    );
+  }
+
+  /** A port identifies the role that uses it; a host alone, the role of the waiting process. */
+  private isMeant(record: TraceRecord, { lane, port }: Party, timeOut: TraceRecord): boolean {
+    const program = this.sources.programOf(record);
+    if (port === undefined) return program === this.sources.programOf(timeOut);
+    const host = this.sources.cluster.hosts.find(({ index }) => index === lane);
+    const role = this.sources.registry.roles.get(program)?.definition;
+    return host !== undefined && role?.port?.(host) === port;
+  }
+
+  /** Whether another lasting fault, such as a slow disk, affects the party's host. */
+  private touches({ kind, data }: TraceRecord, { lane }: Party): boolean {
+    if (kind !== 'timeline/fault') return false;
+    const { linksOf, touchedBy } = this.sources.alterations;
+    const id = String(data.id);
+    return !linksOf.has(id) && touchedBy.get(id)?.has(this.hostOf(lane)) === true;
+  }
+
+  private hostOf(lane: number): string {
+    return this.sources.cluster.hosts.find(({ index }) => index === lane)?.name ?? '';
+  }
+
+  /** Parses `m1`, `m1:2181`, `m1:2181/1003`, or the name of a held object. */
+  private partyOf(name: string): Party | undefined {
+    const holder = this.holders.get(name);
+    if (holder) return { lane: holder.lane, port: undefined, pid: holder.pid };
+    const [, host = '', port, pid] = /^([^:/]+)(?::(\d+))?(?:\/(\d+))?$/.exec(name) ?? [];
+    const found = this.sources.cluster.hosts.find(
+      (one) => one.name === host || one.address === host,
+    );
+    const number = (text: string | undefined) => (text === undefined ? undefined : Number(text));
+    return found && { lane: found.index, port: number(port), pid: number(pid) };
+  }
+}
+
+/** Formats ids in hexadecimal. */
+function nameOf(held: unknown): string {
+  return typeof held === 'bigint' ? `0x${held.toString(16)}` : String(held);
+}

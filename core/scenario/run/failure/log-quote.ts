@@ -1,0 +1,40 @@
+/** Quotes the log of a process if no event explains a failure. */
+
+import type { Coordinator } from '../../../kernel/coordinator.ts';
+import type { Complaint } from '../../../machine/complaints.ts';
+import { encodeControl } from '../../../machine/control.ts';
+import { KIND } from '../../../machine/kinds.ts';
+import type { LogQuote } from '../../result.ts';
+
+const MOST_LINES = 5;
+
+export interface Witness {
+  readonly lane: number;
+  readonly program: string;
+  readonly since: number;
+}
+
+/** Returns the quote of the witness with the latest complaint. `end`: when the run ended. */
+export async function quoteLog(
+  coordinator: Coordinator,
+  names: readonly string[],
+  witnesses: readonly Witness[],
+  end: number,
+): Promise<LogQuote | undefined> {
+  let last: { readonly witness: Witness; readonly complaints: readonly Complaint[] } | undefined;
+  for (const witness of witnesses) {
+    const { lane, program, since } = witness;
+    const probe = { kind: 'complaints', program } as const;
+    const question = encodeControl({ verb: 'probe', id: 0, probe, watch: false });
+    const records = await coordinator.ask(lane, question);
+    const answer = records.findLast(({ kind, data }) => kind === KIND.answered && data.id === 0);
+    const complaints = ((answer?.data.answer ?? []) as unknown as readonly Complaint[]).filter(
+      ([time]) => time >= since && time < end,
+    );
+    const [time = -1] = complaints.at(-1) ?? [];
+    if (time > (last?.complaints.at(-1)?.[0] ?? -1)) last = { witness, complaints };
+  }
+  if (!last) return undefined;
+  const lines = last.complaints.flatMap(([, text]) => text.split('\n')).slice(-MOST_LINES);
+  return { host: names[last.witness.lane]!, process: last.witness.program, lines };
+}

@@ -1,0 +1,84 @@
+/** Answers queries about an active run: processes, names, terminals and causes. */
+
+import { KIND } from '../../../machine/kinds.ts';
+import type { CauseLink } from '../../result.ts';
+import { MAIN } from '../actions/commands.ts';
+import type { Past } from '../past.ts';
+import type { RunContext } from '../run-context.ts';
+import type { Names } from '../view/names.ts';
+import type { HostState, Place } from './visitor.ts';
+
+export class RunInspector {
+  private readonly prompts: Record<string, string> = {};
+
+  /** `past`: the trace up to now. */
+  constructor(
+    private readonly context: RunContext,
+    private readonly past: () => Past,
+  ) {
+    const { timeline, registry, view } = context;
+    // Keeps all event kinds, since a check typed later may refer to earlier events.
+    for (const kind of registry.events.keys()) view.keep(timeline, kind);
+    timeline.on(KIND.lineEnded, ({ lane, data }) => {
+      const place = placeOf(this.hostOf(lane), data.terminal as string);
+      this.prompts[place] = data.prompt as string;
+    });
+  }
+
+  hosts(): HostState[] {
+    const { scenario, view, registry } = this.context;
+    return scenario.cluster.hosts.map(({ name }) => ({
+      host: name,
+      powered: view.isPowered(name),
+      roles: view
+        .processes()
+        .filter(({ host, program }) => host === name && registry.roles.has(program))
+        .map(({ program, pid, state, stopped }) => ({
+          role: program,
+          pid,
+          state:
+            state ??
+            (registry.roles.get(program)!.definition.states?.length ? 'starting' : undefined),
+          paused: stopped,
+        })),
+    }));
+  }
+
+  place(names: Names): Omit<Place, 'why' | 'step' | 'failure'> {
+    return {
+      timeMs: this.context.timeline.now / 1_000,
+      names: names.bound(),
+      lasting: names.lasting(),
+      prompts: this.prompts,
+      dark: this.hosts().flatMap(({ host, powered }) => (powered ? [] : [host])),
+      terminals: this.context.terminals.all().map(({ name, host, waiting, prompt }) => {
+        const shell = this.prompts[placeOf(host, name)] ?? '';
+        return { name, host, program: waiting, prompt: waiting === undefined ? shell : prompt };
+      }),
+    };
+  }
+
+  why(host: string | undefined): CauseLink[] {
+    const { explainer } = this.past();
+    return explainer.causes(explainer.lastChange(this.lanes(host)));
+  }
+
+  lastEvents(host: string | undefined, count: number): CauseLink[] {
+    return this.past().explainer.lastEvents(this.lanes(host), count);
+  }
+
+  hostOf(lane: number): string {
+    return this.context.scenario.cluster.hosts[lane - 1]!.name;
+  }
+
+  private lanes(host: string | undefined): ReadonlySet<number> {
+    const { hosts } = this.context.scenario.cluster;
+    const meant = hosts.filter(({ name }) => host === undefined || name === host);
+    return new Set(meant.map(({ index }) => index));
+  }
+}
+
+/** The default terminal is named by its host alone. */
+function placeOf(host: string, terminal: string): string {
+  return terminal === MAIN ? host : `${host}/${terminal}`;
+}

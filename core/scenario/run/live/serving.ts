@@ -1,0 +1,175 @@
+/**
+ * Connects a run to real programs. Requested steps run immediately, in parallel with the timeline.
+ * Requests are inputs of lane 0, so a recording of them can be replayed.
+ */
+
+import type { Pace } from '../../../kernel/coordinator.ts';
+import type { Message } from '../../../kernel/message.ts';
+import type { TraceRecord } from '../../../kernel/trace.ts';
+import { KIND } from '../../../machine/kinds.ts';
+import type { Gate } from '../../../machine/outside.ts';
+import { BoundNumberError } from '../../../plugin/bound-options.ts';
+import { type Registry, roleIndex } from '../../../plugin/registry.ts';
+import type { Step } from '../../model.ts';
+import type { StepResult } from '../../result.ts';
+import { StepFailure, type StepOutcome, type StepScope } from '../outcome.ts';
+import type { NeighbourPlan } from '../specification.ts';
+import type { StepContext } from '../steps/step-context.ts';
+import type { TimelineInput } from '../timeline.ts';
+import { SelectionError } from '../view/selection.ts';
+import type { RunInspector } from './run-inspector.ts';
+import { mishap } from './visit.ts';
+import type { Mishap, Place } from './visitor.ts';
+
+/** The alias of the role that clients of a served cluster connect to. */
+const SERVER = 'zookeeper';
+
+/** Real programs that take part in a run, live or from a recording. */
+export interface Outside {
+  /** All inputs, for a recording. */
+  readonly inputs: readonly Message[];
+  readonly neighbours: readonly NeighbourPlan[];
+  readonly live?: Live;
+}
+
+export interface Live {
+  readonly pace: Pace;
+  gateOf(lane: number): Gate;
+  begins(desk: Desk): void;
+  /** Called when the stage is reached. From `at` (microseconds) on, the run is in real time. */
+  stands(at: number): void;
+  /** `asked`: the number of the requested step, starting at 1. */
+  answered(asked: number, answer: StepAnswer): void;
+}
+
+/** Queries that are possible between any two windows of the run. */
+export interface Desk {
+  readonly inspector: RunInspector;
+  /** The client ports of the servers, from the configuration. */
+  readonly ports: readonly { readonly host: string; readonly port: number }[];
+  /** The web ports of daemons that the configuration or a command starts. */
+  webPorts(): readonly WebPort[];
+  /** The programs of all processes so far, by `lane/pid`. */
+  readonly programs: ReadonlyMap<string, string>;
+  place(): Place;
+  tail(): { readonly before: number; readonly records: readonly TraceRecord[] };
+}
+
+export interface WebPort {
+  readonly host: string;
+  readonly port: number;
+  /** The role whose pages it has. */
+  readonly daemon: string;
+}
+
+export interface StepAnswer {
+  readonly passed: boolean;
+  readonly step: StepResult | undefined;
+  /** The hosts that a fault selected when it began, as for `leader of zookeeper`. */
+  readonly hosts: readonly string[];
+  readonly failure: Mishap | undefined;
+  /** The kind of the failure; `terminal` if a command waits for keyboard input. */
+  readonly why: string | undefined;
+}
+
+export class Serving {
+  readonly programs = new Map<string, string>();
+  /** The run was stopped before the timeline ended. */
+  cutShort = false;
+  private asked = 0;
+  private resting = false;
+
+  /** `fault`: ends the run after an exception in its own code. */
+  constructor(
+    private readonly context: StepContext,
+    private readonly live: Live | undefined,
+    private readonly fault: (error: unknown) => void,
+  ) {
+    context.timeline.onInput = (input) => this.input(input);
+    context.timeline.on(KIND.started, ({ lane, pid, data }) =>
+      this.programs.set(`${lane}/${pid}`, String(data.program)),
+    );
+  }
+
+  stands(): void {
+    this.live?.stands(this.context.timeline.now);
+  }
+
+  /** Never resolves, since after the timeline only {@link input} ends the run. */
+  rest(): Promise<never> {
+    this.resting = true;
+    return new Promise(() => {});
+  }
+
+  private input(input: TimelineInput): void {
+    const { timeline } = this.context;
+    if (input[0] === 'stop') {
+      this.cutShort = !this.resting;
+      // Events at the current time still belong to the run.
+      timeline.lane.at(timeline.now + 1, () => timeline.end());
+      return;
+    }
+    timeline.lane.woke();
+    // Not awaited, so that a waiting step does not block the next one.
+    this.play(++this.asked, input[1]).catch(this.fault);
+  }
+
+  private async play(asked: number, step: Step): Promise<void> {
+    const { context } = this;
+    const path = `+${asked}`;
+    const { names } = context;
+    const scope: StepScope = {
+      ...{ names, path, depth: 0, setup: false, beside: true },
+      ...{ byHand: true, outside: true },
+    };
+    let error: unknown;
+    let outcome: StepOutcome = {};
+    try {
+      outcome = await context.playOne(step, scope);
+    } catch (thrown) {
+      if (!isExpected(thrown)) throw thrown;
+      error = thrown;
+    }
+    this.live?.answered(asked, {
+      passed: error === undefined,
+      step: context.steps.findLast((one) => one.path === path),
+      hosts: outcome.hosts ?? [],
+      failure: error === undefined ? undefined : mishap(error as Error),
+      why: error instanceof StepFailure ? error.draft.kind : undefined,
+    });
+  }
+}
+
+/** Whether the step failed normally. This is an answer, not a defect. */
+function isExpected(thrown: unknown): boolean {
+  return (
+    thrown instanceof StepFailure ||
+    thrown instanceof SelectionError ||
+    thrown instanceof BoundNumberError
+  );
+}
+
+/** The name of the role {@link SERVER}; undefined if no plugin provides it. */
+export function servedRole({ roles }: Registry): string | undefined {
+  return roleIndex(roles).get(SERVER)?.role;
+}
+
+export function clientPorts({ registry, scenario }: StepContext): Desk['ports'] {
+  const served = servedRole(registry);
+  const portOf = served === undefined ? undefined : registry.roles.get(served)?.definition.port;
+  return scenario.cluster.hosts.flatMap((plan) => {
+    const port = plan.roles.some((role) => role === served) ? portOf?.(plan) : undefined;
+    return port === undefined ? [] : [{ host: plan.name, port }];
+  });
+}
+
+export function webPorts({ registry, scenario, view }: StepContext): readonly WebPort[] {
+  const running = new Set(view.processes().map(({ host, program }) => `${program} ${host}`));
+  return [...registry.roles].flatMap(([daemon, { definition }]) =>
+    scenario.cluster.hosts.flatMap((plan) => {
+      const runs = plan.roles.includes(daemon) || running.has(`${daemon} ${plan.name}`);
+      const port = runs ? definition.webPort?.(plan) : undefined;
+      return port === undefined ? [] : [{ host: plan.name, port, daemon }];
+    }),
+  );
+}

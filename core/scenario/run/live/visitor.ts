@@ -1,0 +1,119 @@
+/** The messages between a run and its visitor. Plain data, since they cross threads. */
+
+import type { PlainValue } from '../../../kernel/codec.ts';
+import type { HostProbe } from '../../../machine/control.ts';
+import type { BoundKind } from '../../../plugin/types.ts';
+import type { Step } from '../../model.ts';
+import type { CauseLink, ScreenPart, StepResult } from '../../result.ts';
+import type { Check } from '../../step-parts.ts';
+import type { Past } from '../past.ts';
+
+export interface Stops {
+  /** Before the step whose verb is at this location. */
+  readonly at?: { readonly file: string; readonly line: number; readonly column: number };
+  /** Before the step with this path, or before the `parallel` that it is in. */
+  readonly path?: string;
+  /** At this virtual time, also in the middle of a step. No further step begins until `continue`. */
+  readonly timeMs?: number;
+  /** Before every step of the file. */
+  readonly every?: boolean;
+  /** After a step of the file has failed, before the run ends. */
+  readonly failure?: boolean;
+  readonly end?: boolean;
+}
+
+export type StepRef = Pick<
+  StepResult,
+  'path' | 'depth' | 'verb' | 'title' | 'name' | 'note' | 'file' | 'line'
+>;
+
+export interface Mishap {
+  readonly message: string;
+  readonly expected: string | undefined;
+  readonly actual: string | undefined;
+}
+
+/** A point at which the run is paused. */
+export interface Place {
+  readonly why: 'step' | 'failure' | 'moment' | 'end';
+  /** Virtual time in milliseconds. */
+  readonly timeMs: number;
+  /** The next or failed step; undefined at the end. */
+  readonly step: StepRef | undefined;
+  readonly failure: Mishap | undefined;
+  /** Bound names, for checking typed steps. */
+  readonly names: readonly (readonly [name: string, kind: BoundKind])[];
+  /** Handles of active lasting faults. */
+  readonly lasting: readonly string[];
+  /** Host -> current prompt of its shell, if known. */
+  readonly prompts: Readonly<Record<string, string>>;
+  readonly terminals: readonly TerminalState[];
+  /** Hosts without power, which accept no input. */
+  readonly dark: readonly string[];
+}
+
+export interface TerminalState {
+  readonly name: string;
+  readonly host: string;
+  /** The program that waits for keyboard input. */
+  readonly program: string | undefined;
+  readonly prompt: string;
+}
+
+export type Request =
+  /** Play this step, then ask again. */
+  | { readonly kind: 'step'; readonly step: Step }
+  /** Return information about the run, then ask again. */
+  | { readonly kind: 'roles' }
+  | { readonly kind: 'why'; readonly host?: string }
+  | { readonly kind: 'trace'; readonly host?: string; readonly count: number }
+  /** Read the state of a host, then ask again. Nothing changes, and no time passes. */
+  | { readonly kind: 'look'; readonly host: string; readonly probe: HostProbe }
+  /** Ask whether the checks under `eventually` hold now. */
+  | { readonly kind: 'goal' }
+  /** Ask which of these checks hold now. */
+  | { readonly kind: 'tasks'; readonly checks: readonly Check[] }
+  /** Continue with the file: one step, or up to the next stop. */
+  | { readonly kind: 'next' }
+  | { readonly kind: 'continue' }
+  /** Play nothing more. The sender has also requested the end of the run. */
+  | { readonly kind: 'leave' };
+
+export interface HostState {
+  readonly host: string;
+  readonly powered: boolean;
+  readonly roles: readonly {
+    readonly role: string;
+    readonly pid: number;
+    readonly state: string | undefined;
+    readonly paused: boolean;
+  }[];
+}
+
+export type News =
+  /** Terminal output, as it is produced. */
+  | {
+      readonly kind: 'output';
+      readonly host: string;
+      readonly terminal: string;
+      readonly part: ScreenPart;
+    }
+  | { readonly kind: 'begins'; readonly step: StepRef }
+  /** A typed step has ended. `exit`: the exit code of its last command. */
+  | { readonly kind: 'done'; readonly exit: number | undefined }
+  /** A typed step has failed or was invalid. `why`: the kind of failure. */
+  | ({ readonly kind: 'failed'; readonly why: string | undefined } & Mishap)
+  | { readonly kind: 'roles'; readonly hosts: readonly HostState[] }
+  | { readonly kind: 'seen'; readonly answer: PlainValue }
+  | { readonly kind: 'goal'; readonly holds: boolean }
+  | { readonly kind: 'tasks'; readonly hold: readonly boolean[] }
+  | { readonly kind: 'why'; readonly links: readonly CauseLink[] }
+  | { readonly kind: 'trace'; readonly links: readonly CauseLink[] };
+
+export interface Visitor {
+  readonly stops: Stops;
+  ask(place: Place): Promise<Request>;
+  tell(news: News): void;
+  /** For a visitor in the thread of the run: the trace up to now, to be read while it pauses. */
+  sees?(past: () => Past): void;
+}

@@ -1,0 +1,45 @@
+/** Active changes that the timeline's faults have made to links, disks and clocks. */
+
+import type { DiskFault } from '../../../machine/disk/device.ts';
+import type { LinkRule } from '../../../machine/network/links.ts';
+
+export class Alterations {
+  readonly inForce = new Map<string, { readonly title: string; readonly beganAt: number }>();
+  /** All faults so far, by id, with the hosts that they were meant for. */
+  readonly struck = new Map<
+    string,
+    { readonly title: string; readonly hosts: readonly string[] }
+  >();
+  rules: readonly LinkRule[] = [];
+  /** By fault id, including healed faults: changes to links, and affected hosts. */
+  readonly linksOf = new Map<string, LinkRule[]>();
+  readonly touchedBy = new Map<string, ReadonlySet<string>>();
+  readonly disks = new Map<string, DiskFault>();
+  private readonly clocks = new Map<string, { offsetMs: number; ratePpm: number }>();
+
+  addRule(rule: LinkRule, fault: string): void {
+    this.rules = [...this.rules, rule];
+    this.linksOf.set(fault, [...(this.linksOf.get(fault) ?? []), rule]);
+  }
+
+  removeRule(id: string): void {
+    this.rules = this.rules.filter((rule) => rule.id !== id);
+  }
+
+  setDisk(host: string, fault: DiskFault | undefined): void {
+    if (fault) this.disks.set(host, fault);
+    else this.disks.delete(host);
+  }
+
+  clockOf(host: string): { offsetMs: number; ratePpm: number } {
+    return this.clocks.get(host) ?? { offsetMs: 0, ratePpm: 0 };
+  }
+
+  changeClock(host: string, change: { offsetMs?: number; ratePpm?: number }): void {
+    const before = this.clockOf(host);
+    this.clocks.set(host, {
+      offsetMs: before.offsetMs + (change.offsetMs ?? 0),
+      ratePpm: change.ratePpm ?? before.ratePpm,
+    });
+  }
+}

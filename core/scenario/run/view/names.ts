@@ -1,0 +1,137 @@
+/** The names of a running scenario. A branch of `parallel` binds its own. */
+
+import { contentLines } from '../../../plugin/pattern.ts';
+import type { BoundKind } from '../../../plugin/types.ts';
+
+/** The result of a step with `as:`. */
+export interface Handle {
+  /** Microseconds. For a lasting fault: when it was healed. */
+  endedAt: number | undefined;
+  /** For a fault: its start, to which `since` is relative. */
+  beganAt?: number | undefined;
+  readonly command?: {
+    readonly stdout: string;
+    readonly stderr: string;
+    readonly output: string;
+    readonly exit: number;
+  };
+  readonly heal?: () => void;
+}
+
+export class Names {
+  private readonly hosts = new Map<string, readonly string[]>();
+  /** The configured ids of the roles on bound hosts, in the same order. */
+  private readonly ids = new Map<string, readonly string[]>();
+  private readonly texts = new Map<string, string>();
+  private readonly handles = new Map<string, Handle>();
+
+  constructor(
+    /** All faults of the run in order of their start, for `heal: all`. */
+    private readonly faults: Handle[] = [],
+  ) {}
+
+  /** Names for a loop round or a used file: all names, or only these. */
+  inner(seen: 'closed' | readonly string[]): Names {
+    const copy = this.branch();
+    if (seen === 'closed') return copy;
+    for (const names of [copy.hosts, copy.ids, copy.texts, copy.handles]) {
+      for (const name of names.keys()) if (!seen.includes(name)) names.delete(name);
+    }
+    return copy;
+  }
+
+  branch(): Names {
+    const copy = new Names(this.faults);
+    for (const [name, value] of this.hosts) copy.hosts.set(name, value);
+    for (const [name, value] of this.ids) copy.ids.set(name, value);
+    for (const [name, value] of this.texts) copy.texts.set(name, value);
+    for (const [name, value] of this.handles) copy.handles.set(name, value);
+    return copy;
+  }
+
+  bindHosts(name: string, hosts: readonly string[], ids: readonly string[] = hosts): void {
+    this.texts.delete(name);
+    this.hosts.set(name, hosts);
+    this.ids.set(name, ids);
+  }
+
+  bindText(name: string, text: string): void {
+    this.hosts.delete(name);
+    this.texts.set(name, text);
+  }
+
+  bindCaptures(captures: Readonly<Record<string, string>>): void {
+    for (const [name, text] of Object.entries(captures)) this.bindText(name, text);
+  }
+
+  /** Binds the names of each branch after they join, in the order of the branches. */
+  join(branches: readonly Names[]): void {
+    const before = this.branch();
+    for (const branch of branches) {
+      for (const [name, hosts] of branch.hosts) {
+        if (before.hosts.get(name) === hosts) continue;
+        this.bindHosts(name, hosts, branch.ids.get(name));
+      }
+      for (const [name, text] of branch.texts) {
+        if (before.texts.get(name) !== text) this.bindText(name, text);
+      }
+      for (const [name, handle] of branch.handles) this.handles.set(name, handle);
+    }
+  }
+
+  setHandle(name: string, handle: Handle): void {
+    this.handles.set(name, handle);
+    if (handle.heal && !this.faults.includes(handle)) this.faults.push(handle);
+  }
+
+  hostsOf(name: string): readonly string[] | undefined {
+    return this.hosts.get(name);
+  }
+
+  handle(name: string): Handle | undefined {
+    return this.handles.get(name);
+  }
+
+  bound(): (readonly [name: string, kind: BoundKind])[] {
+    return [
+      ...[...this.hosts.keys()].map((name) => [name, 'selector'] as const),
+      ...[...this.texts.keys()].map((name) => [name, 'text'] as const),
+      ...[...this.handles]
+        .filter(([name]) => isWritten(name))
+        .map(([name, handle]) => [name, kindOf(handle)] as const),
+    ];
+  }
+
+  lasting(): string[] {
+    return [...this.handles]
+      .filter(([name, { heal, endedAt }]) => isWritten(name) && heal && endedAt === undefined)
+      .map(([name]) => name);
+  }
+
+  get healable(): Handle[] {
+    return this.faults.filter(({ endedAt }) => endedAt === undefined);
+  }
+
+  /** Returns the text of `${{ name.field }}`. The checker guarantees that it is bound. */
+  text = (name: string, field?: string): string => {
+    const text = this.texts.get(name);
+    if (text !== undefined) return text;
+    const hosts = this.hosts.get(name);
+    if (hosts) return (field === 'id' ? (this.ids.get(name) ?? hosts) : hosts).join(' ');
+    const command = this.handles.get(name)?.command;
+    if (!command) return '';
+    if (field === 'exit') return String(command.exit);
+    const printed = field === 'stderr' || field === 'output' ? command[field] : command.stdout;
+    return contentLines(printed).join('\n');
+  };
+}
+
+/** Faults without `as:` are stored under names that are not valid in a file. */
+function isWritten(name: string): boolean {
+  return !name.startsWith('\0');
+}
+
+function kindOf({ command, heal }: Handle): BoundKind {
+  if (command) return 'run';
+  return heal ? 'fault' : 'step';
+}

@@ -1,0 +1,50 @@
+/** Sends queries to hosts. Each is sent once and watched there; a changed answer is an event. */
+
+import { KIND } from '../../../machine/kinds.ts';
+import type { TraceValue } from '../../../machine/system.ts';
+import type { Probe } from '../../../plugin/define.ts';
+import type { TimelineHost } from '../timeline.ts';
+
+export interface Question {
+  readonly id: number;
+  readonly host: string;
+  answered: boolean;
+  answer: TraceValue;
+}
+
+export class Questions {
+  private readonly open = new Map<number, Question>();
+  private nextId = 1;
+
+  constructor(private readonly timeline: TimelineHost) {
+    timeline.on(KIND.answered, ({ data }) => {
+      const question = this.open.get(data.id as number);
+      if (!question) return;
+      question.answered = true;
+      question.answer = data.answer as TraceValue;
+    });
+  }
+
+  ask(probe: Probe): Question {
+    const question: Question = {
+      id: this.nextId++,
+      host: probe.host,
+      answered: false,
+      answer: null,
+    };
+    this.open.set(question.id, question);
+    const { host, ...asked } = probe;
+    this.timeline.send(host, {
+      verb: 'probe',
+      id: question.id,
+      probe: asked,
+      watch: true,
+    });
+    return question;
+  }
+
+  forget(question: Question): void {
+    this.open.delete(question.id);
+    this.timeline.send(question.host, { verb: 'unprobe', id: question.id });
+  }
+}

@@ -1,0 +1,120 @@
+/** Resolves selectors among running processes, ordered by the rank that their role reports. */
+
+import type { ProcessView } from '../../../plugin/define.ts';
+import { describeSelector, type Selector } from '../../../plugin/selector.ts';
+
+export class SelectionError extends Error {
+  constructor(message: string) {
+    super(message);
+    this.name = 'SelectionError';
+  }
+}
+
+export interface Selectable {
+  readonly hostNames: readonly string[];
+  processes(): readonly ProcessView[];
+  boundHosts(name: string): readonly string[] | undefined;
+  /** Shuffles the items with the random stream of this selector. */
+  shuffle<T>(selector: Selector, items: readonly T[]): readonly T[];
+}
+
+/** Returns host names in file order. `others`: the hosts that `rest` excludes. */
+export function resolveHosts(
+  selector: Selector,
+  world: Selectable,
+  others: readonly string[] = [],
+): readonly string[] {
+  switch (selector.kind) {
+    case 'host':
+      return [selector.name];
+    case 'all':
+      return world.hostNames;
+    case 'rest':
+      return world.hostNames.filter((name) => !others.includes(name));
+    case 'bound': {
+      const hosts = world.boundHosts(selector.name);
+      if (!hosts) throw new SelectionError(`\`${selector.name}\` is not bound yet`);
+      return hosts;
+    }
+    case 'list': {
+      const named = selector.items.filter((item) => item.kind !== 'rest');
+      const hosts = named.flatMap((item) => resolveHosts(item, world));
+      const rest = named.length < selector.items.length;
+      return unique(rest ? [...hosts, ...resolveHosts({ kind: 'rest' }, world, hosts)] : hosts);
+    }
+    case 'role':
+      return unique(resolveProcesses(selector, world).map(({ host }) => host));
+  }
+}
+
+export function resolveProcesses(
+  selector: Extract<Selector, { kind: 'role' }>,
+  world: Selectable,
+  hosts?: readonly string[],
+): readonly ProcessView[] {
+  const found = matching(selector, world.processes(), hosts);
+  const { quantifier } = selector;
+  const words = describeSelector(selector);
+  const where = hosts ? ` on ${hosts.join(', ')}` : '';
+  if (quantifier === 'each') {
+    if (found.length === 0) throw nothing(words + where, selector.role, world);
+    return found;
+  }
+  if (quantifier === 'one') return [theOne(found, words + where, selector, world)];
+  const wanted = quantity(quantifier, found.length);
+  if (found.length < wanted || wanted === 0) {
+    throw new SelectionError(`\`${words}\` finds only ${found.length} of ${selector.role}${where}`);
+  }
+  return world.shuffle(selector, found).slice(0, wanted);
+}
+
+export function matching(
+  { role, state }: Extract<Selector, { kind: 'role' }>,
+  processes: readonly ProcessView[],
+  hosts?: readonly string[],
+): readonly ProcessView[] {
+  return processes.filter(
+    (process) =>
+      process.program === role &&
+      (state === undefined || process.state === state) &&
+      (hosts === undefined || hosts.includes(process.host)),
+  );
+}
+
+function theOne(
+  found: readonly ProcessView[],
+  words: string,
+  selector: Extract<Selector, { kind: 'role' }>,
+  world: Selectable,
+): ProcessView {
+  if (found.length === 0) throw nothing(words, selector.role, world);
+  const highest = Math.max(...found.map(({ rank }) => rank));
+  const best = selector.state === undefined ? found : found.filter(({ rank }) => rank === highest);
+  if (best.length === 1) return best[0]!;
+  const names = best.map(({ host }) => host).join(', ');
+  throw new SelectionError(
+    `\`${words}\` finds ${best.length} (${names}); write \`each\`, \`any\` or a host`,
+  );
+}
+
+function nothing(words: string, role: string, world: Selectable): SelectionError {
+  const all = world.processes().filter(({ program }) => program === role);
+  const states = all.map(({ host, state }) => `${host} ${state ?? 'starting'}`).join(', ');
+  return new SelectionError(
+    `\`${words}\` finds nothing; ${all.length === 0 ? `no ${role} runs` : `there are ${states}`}`,
+  );
+}
+
+function quantity(
+  quantifier: 'any' | 'majority' | 'minority' | { readonly count: number },
+  of: number,
+): number {
+  if (quantifier === 'any') return 1;
+  if (quantifier === 'majority') return Math.floor(of / 2) + 1;
+  if (quantifier === 'minority') return Math.ceil(of / 2) - 1;
+  return quantifier.count;
+}
+
+export function unique(names: readonly string[]): readonly string[] {
+  return [...new Set(names)];
+}

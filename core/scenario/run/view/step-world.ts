@@ -1,0 +1,217 @@
+/** The world that checks and faults see. Selectors are resolved once per step (not `count`). */
+
+import { RandomStream } from '../../../kernel/random.ts';
+import type { DiskFault } from '../../../machine/disk/device.ts';
+import type { LinkRule } from '../../../machine/network/links.ts';
+import type { TraceValue } from '../../../machine/system.ts';
+import type {
+  CheckWorld,
+  ClusterPlan,
+  EventPlace,
+  ProcessView,
+  RoleDefinition,
+  TraceEvent,
+} from '../../../plugin/define.ts';
+import { matchValue } from '../../../plugin/match.ts';
+import type { Matcher } from '../../../plugin/matcher.ts';
+import type { Measurement } from '../../../plugin/measurement.ts';
+import { expand } from '../../../plugin/placeholders.ts';
+import { describeSelector, type Selector } from '../../../plugin/selector.ts';
+import type { TimelineHost } from '../timeline.ts';
+import type { Alterations } from './alterations.ts';
+import { EventTrace } from './event-trace.ts';
+import type { Names } from './names.ts';
+import {
+  matching,
+  resolveHosts,
+  resolveProcesses,
+  type Selectable,
+  SelectionError,
+  unique,
+} from './selection.ts';
+import type { WorldView } from './world-view.ts';
+
+export interface Within {
+  readonly during?: string | undefined;
+  readonly outside?: string | undefined;
+}
+
+export interface WorldSources {
+  readonly timeline: TimelineHost;
+  readonly view: WorldView;
+  readonly alterations: Alterations;
+  readonly cluster: ClusterPlan;
+  readonly roles: ReadonlyMap<string, RoleDefinition>;
+  readonly seed: number;
+  workloads(name: string): readonly ProcessView[] | undefined;
+  measure(name: string, within: Within, names: Names): Measurement;
+}
+
+export class StepWorld extends EventTrace implements CheckWorld, Selectable {
+  readonly captured: Record<string, string> = {};
+  private readonly resolved = new Map<Selector, readonly string[]>();
+  private readonly targeted = new Map<Selector, readonly ProcessView[]>();
+
+  /**
+   * `label` is unique to the step, for random choices. Moments before `since` do not count for
+   * `events`.
+   */
+  constructor(
+    protected readonly sources: WorldSources,
+    readonly names: Names,
+    private readonly label: string,
+    private readonly since = 0,
+  ) {
+    super(sources.view, '');
+  }
+
+  get now(): number {
+    return this.sources.timeline.now;
+  }
+
+  get cluster(): ClusterPlan {
+    return this.sources.cluster;
+  }
+
+  get roles(): ReadonlyMap<string, RoleDefinition> {
+    return this.sources.roles;
+  }
+
+  get hostNames(): readonly string[] {
+    return this.sources.cluster.hosts.map(({ name }) => name);
+  }
+
+  processes(): readonly ProcessView[] {
+    return this.sources.view.processes();
+  }
+
+  lastChange(program: string, host?: string): EventPlace | undefined {
+    return this.sources.view.lastChange(program, host);
+  }
+
+  isPowered(host: string): boolean {
+    return this.sources.view.isPowered(host);
+  }
+
+  linkRules(): readonly LinkRule[] {
+    return this.sources.alterations.rules;
+  }
+
+  diskFault(host: string): DiskFault | undefined {
+    return this.sources.alterations.disks.get(host);
+  }
+
+  clockOf(host: string): { readonly offsetMs: number; readonly ratePpm: number } {
+    return this.sources.alterations.clockOf(host);
+  }
+
+  eventsOfRun(kind: string): readonly TraceEvent[] {
+    return this.sources.view.events(kind);
+  }
+
+  events(kind: string): readonly TraceEvent[] {
+    const all = this.sources.view.events(kind);
+    return this.since === 0 ? all : all.filter(({ time }) => time >= this.since);
+  }
+
+  /** Returns the same world, in which event kinds without a prefix belong to this plugin. */
+  askedBy(plugin: string): this {
+    return Object.create(this, { plugin: { value: plugin } }) as this;
+  }
+
+  // --- selectors -------------------------------------------------------------------------------
+
+  hosts(selector: Selector): readonly string[] {
+    const known = this.resolved.get(selector);
+    if (known) return known;
+    const hosts = resolveHosts(selector, this);
+    this.resolved.set(selector, hosts);
+    this.tellResolved(selector, hosts);
+    return hosts;
+  }
+
+  groups(selectors: readonly Selector[]): readonly (readonly string[])[] {
+    const named = selectors.map((one) => (one.kind === 'rest' ? [] : this.hosts(one)));
+    const all = named.flat();
+    return selectors.map((one, at) =>
+      one.kind === 'rest' ? resolveHosts(one, this, all) : named[at]!,
+    );
+  }
+
+  /** Stored like `hosts`, so that the end of a pause reaches the stopped process. */
+  targets(process: Selector, host?: Selector): readonly ProcessView[] {
+    const known = this.targeted.get(process);
+    if (known) return known;
+    const targets = this.findTargets(process, host);
+    this.targeted.set(process, targets);
+    this.tellResolved(process, unique(targets.map((target) => target.host)));
+    return targets;
+  }
+
+  /** Returns the hosts of the selected processes, or the selected hosts if there are none. */
+  meant(): readonly string[] {
+    const ofProcesses = [...this.targeted.values()].flat().map(({ host }) => host);
+    return unique(ofProcesses.length > 0 ? ofProcesses : [...this.resolved.values()].flat());
+  }
+
+  protected findTargets(process: Selector, host?: Selector): readonly ProcessView[] {
+    const hosts = host && this.hosts(host);
+    if (process.kind === 'role') {
+      const several = hosts !== undefined && hosts.length > 1 && process.quantifier === 'one';
+      if (!several) return resolveProcesses(process, this, hosts);
+      return hosts.flatMap((name) => resolveProcesses(process, this, [name]));
+    }
+    const ofWorkload = process.kind === 'bound' ? this.sources.workloads(process.name) : undefined;
+    const meant = ofWorkload?.filter((one) => !hosts || hosts.includes(one.host));
+    if (meant && meant.length > 0) return meant;
+    const why = meant ? 'has ended' : 'names no process';
+    throw new SelectionError(`\`${describeSelector(process)}\` ${why}`);
+  }
+
+  count(selector: Selector): number {
+    if (selector.kind === 'role') {
+      return matching(selector, this.sources.view.running(selector.role)).length;
+    }
+    return this.hosts(selector).filter((name) => this.isPowered(name)).length;
+  }
+
+  measure(name: string, within: Within): Measurement {
+    return this.sources.measure(name, within, this.names);
+  }
+
+  test(matcher: Matcher, seen: TraceValue): boolean {
+    return this.testAll([[matcher, seen]]);
+  }
+
+  filled(text: string): string {
+    return expand(text, this.names.text);
+  }
+
+  testAll(pairs: readonly (readonly [Matcher, TraceValue])[]): boolean {
+    const found = pairs.map(([matcher, seen]) => matchValue(matcher, seen, this.names.text));
+    if (!found.every((captures) => captures !== undefined)) return false;
+    Object.assign(this.captured, ...found);
+    return true;
+  }
+
+  /** For a fault, returns its start, as `within` does. */
+  endOf(name: string): number {
+    const handle = this.names.handle(name);
+    return handle?.beganAt ?? handle?.endedAt ?? 0;
+  }
+
+  boundHosts(name: string): readonly string[] | undefined {
+    return this.names.hostsOf(name);
+  }
+
+  shuffle<T>(selector: Selector, items: readonly T[]): readonly T[] {
+    const label = `timeline/${this.label}/${describeSelector(selector)}`;
+    return new RandomStream(this.sources.seed, label).shuffle(items);
+  }
+
+  private tellResolved(selector: Selector, hosts: readonly string[]): void {
+    if (selector.kind !== 'role') return;
+    const data = { selector: describeSelector(selector), hosts: [...hosts] };
+    this.sources.timeline.lane.emit('timeline/resolved', data);
+  }
+}

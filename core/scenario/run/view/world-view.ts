@@ -1,0 +1,189 @@
+/** The world as the timeline sees it. Derived only from events, one look-ahead late. */
+
+import type { TraceRecord } from '../../../kernel/trace.ts';
+import { KIND } from '../../../machine/kinds.ts';
+import type { EventPlace, ProcessView, TraceEvent } from '../../../plugin/define.ts';
+import { MAIN } from '../actions/commands.ts';
+import type { TimelineHost } from '../timeline.ts';
+
+type LivingProcess = { -readonly [K in keyof ProcessView]: ProcessView[K] } & {
+  readonly lane: number;
+  /** Inherited from the parent shell; undefined for the default terminal. */
+  readonly terminal: string | undefined;
+};
+
+export class WorldView {
+  /** By lane, ascending by pid. */
+  private readonly living: LivingProcess[][];
+  private readonly powered = new Set<string>();
+  private readonly changes = new Map<string, EventPlace>();
+  private readonly history = new Map<string, TraceEvent[]>();
+  /** Caches the last record that was converted. */
+  private read: { readonly record: TraceRecord; readonly event: TraceEvent } | undefined;
+  private sorted: readonly ProcessView[] | undefined;
+  private readonly byProgram = new Map<string, readonly ProcessView[]>();
+  /** Grows when a process or the power of a host changes. */
+  revision = 0;
+
+  /** `names`: host names by lane; 0 is the timeline. `most`: events kept per kind; default: all. */
+  constructor(
+    timeline: TimelineHost,
+    private readonly names: readonly string[],
+    private readonly most: number = Number.POSITIVE_INFINITY,
+  ) {
+    this.living = names.map(() => []);
+    for (const name of names.slice(1)) this.powered.add(name);
+    timeline.on(KIND.started, (record) => this.started(record));
+    timeline.on(KIND.exited, (record) => this.change(record));
+    timeline.on(KIND.stopped, (record) =>
+      this.change(record, (process) => {
+        process.stopped = true;
+      }),
+    );
+    timeline.on(KIND.continued, (record) =>
+      this.change(record, (process) => {
+        process.stopped = false;
+      }),
+    );
+    timeline.on(KIND.state, (record) =>
+      this.change(record, (process) => {
+        process.state = record.data.state as string;
+        process.rank = record.data.rank as number;
+      }),
+    );
+    timeline.on(KIND.booted, ({ lane }) => {
+      this.revision += 1;
+      this.powered.add(names[lane]!);
+    });
+    timeline.on(KIND.poweredOff, ({ lane }) => {
+      this.revision += 1;
+      this.powered.delete(names[lane]!);
+    });
+  }
+
+  /** By host, then by pid. */
+  processes(): readonly ProcessView[] {
+    this.sorted ??= this.living.flat();
+    return this.sorted;
+  }
+
+  /** Those of {@link processes} that run this program. */
+  running(program: string): readonly ProcessView[] {
+    const known = this.byProgram.get(program);
+    if (known) return known;
+    const found: ProcessView[] = [];
+    for (const processes of this.living) {
+      for (const process of processes) if (process.program === program) found.push(process);
+    }
+    this.byProgram.set(program, found);
+    return found;
+  }
+
+  hostOf(lane: number): string {
+    return this.names[lane]!;
+  }
+
+  lastChange(program: string, host = ''): EventPlace | undefined {
+    return this.changes.get(`${host}/${program}`);
+  }
+
+  isPowered(host: string): boolean {
+    return this.powered.has(host);
+  }
+
+  keep(timeline: TimelineHost, kind: string): void {
+    if (this.history.has(kind)) return;
+    const kept: TraceEvent[] = [];
+    this.history.set(kind, kept);
+    timeline.on(kind, (record) => {
+      kept.push(this.event(record));
+      if (kept.length > 2 * this.most) kept.splice(0, kept.length - this.most);
+    });
+  }
+
+  events(kind: string): readonly TraceEvent[] {
+    return this.history.get(kind) ?? [];
+  }
+
+  /** Converts a record to the form for plugins. Consecutive readers get the same object. */
+  event(record: TraceRecord): TraceEvent {
+    if (this.read?.record !== record) this.read = { record, event: this.named(record) };
+    return this.read.event;
+  }
+
+  private named(record: TraceRecord): TraceEvent {
+    const host = this.names[record.lane]!;
+    const { time, lane, sequence, pid, kind, data, cause } = record;
+    const process = this.find(lane, pid);
+    return {
+      time,
+      hostIndex: lane,
+      host,
+      sequence,
+      pid,
+      process: process?.program ?? '',
+      terminal: process?.terminal,
+      kind,
+      data,
+      cause: cause && { hostIndex: cause.lane, sequence: cause.sequence },
+    };
+  }
+
+  private started(record: TraceRecord): void {
+    const host = this.names[record.lane]!;
+    const { ppid, terminal } = record.data;
+    const parent = this.find(record.lane, ppid as number);
+    const own = terminal === '' || terminal === MAIN ? undefined : (terminal as string);
+    this.put({
+      lane: record.lane,
+      host,
+      pid: record.pid,
+      terminal: own ?? parent?.terminal,
+      program: record.data.program as string,
+      jvm: record.data.jvm as boolean,
+      state: undefined,
+      rank: 0,
+      stopped: false,
+      startedAt: record.time,
+      changed: this.changed(record, record.data.program as string),
+    });
+  }
+
+  private find(lane: number, pid: number): LivingProcess | undefined {
+    return this.living[lane]!.find((one) => one.pid === pid);
+  }
+
+  /** Replaces the process with the same pid. */
+  private put(process: LivingProcess): void {
+    const processes = this.living[process.lane]!;
+    const at = processes.findIndex(({ pid }) => pid >= process.pid);
+    if (at < 0) processes.push(process);
+    else processes.splice(at, processes[at]!.pid === process.pid ? 1 : 0, process);
+  }
+
+  private changed({ lane, sequence }: TraceRecord, program: string): EventPlace {
+    const place = { hostIndex: lane, sequence };
+    this.revision += 1;
+    this.sorted = undefined;
+    this.byProgram.delete(program);
+    this.changes.set(`${this.names[lane]}/${program}`, place);
+    this.changes.set(`/${program}`, place);
+    return place;
+  }
+
+  /** Without `edit`, the process has ended. */
+  private change(record: TraceRecord, edit?: (copy: LivingProcess) => void): void {
+    const { lane, pid } = record;
+    const process = this.find(lane, pid);
+    if (!process) return;
+    const place = this.changed(record, process.program);
+    if (!edit) {
+      this.living[lane] = this.living[lane]!.filter((one) => one !== process);
+      return;
+    }
+    const copy = { ...process };
+    copy.changed = place;
+    edit(copy);
+    this.put(copy);
+  }
+}
