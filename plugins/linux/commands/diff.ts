@@ -2,10 +2,9 @@
 
 import { formatTime } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { normalText, unifiedText } from '../lib/diff-text.ts';
+import { hunksOf, normalText, unifiedText } from '../lib/diff-text.ts';
 import { reasonOf } from '../lib/failure.ts';
 import { isDirectory, readBytes, statOf } from '../lib/files.ts';
-import { diffLines } from '../lib/line-diff.ts';
 import { type Options, parseOptions, UsageError } from '../lib/options.ts';
 import { baseName, joinPath, resolvePath } from '../lib/paths.ts';
 import type { System } from '../lib/system.ts';
@@ -122,7 +121,7 @@ class Comparison {
     const context = options.has('u') ? USUAL_CONTEXT : 0;
     const lines = Number(options.value('U') ?? options.value('u') ?? context);
     const keyOf = comparedPart(options);
-    const hunks = diffLines(before.map(keyOf), after.map(keyOf), lines);
+    const hunks = hunksOf(before.map(keyOf), after.map(keyOf));
     if (hunks.length === 0) {
       if (options.has('s')) sys.print(`Files ${first} and ${second} are identical`);
       return 0;

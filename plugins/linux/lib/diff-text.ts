@@ -1,11 +1,46 @@
-/** The formats of `diff`: normal and unified. */
+/** The changes between two texts, and the formats of `diff`: normal and unified. */
 
-import type { Hunk } from './line-diff.ts';
+import { diffArrays } from 'diff/lib/diff/array.js';
+
+/** The search takes quadratic time. Beyond this many edits, the texts count as one change. */
+const MOST_EDITS = 4_096;
+
+interface Hunk {
+  /** Ranges of line numbers from 0, without their ends. One of them can be empty. */
+  readonly from: readonly [start: number, end: number];
+  readonly to: readonly [start: number, end: number];
+}
 
 export interface Texts {
   /** Lines with their newlines. */
   readonly before: readonly string[];
   readonly after: readonly string[];
+}
+
+export function hunksOf(before: string[], after: string[]): Hunk[] {
+  const changes = withoutClock(() => diffArrays(before, after, { maxEditLength: MOST_EDITS }));
+  if (!changes) return [{ from: [0, before.length], to: [0, after.length] }];
+  const hunks: Hunk[] = [];
+  let [from, to] = [0, 0];
+  for (const { added, removed, count } of changes) {
+    const open = hunks.at(-1)?.from[1] === from && (added || removed) ? hunks.pop() : undefined;
+    const starts = { from: open?.from[0] ?? from, to: open?.to[0] ?? to };
+    if (!added) from += count;
+    if (!removed) to += count;
+    if (added || removed) hunks.push({ from: [starts.from, from], to: [starts.to, to] });
+  }
+  return hunks;
+}
+
+/** The library asks for the time even if it has no time limit. A host has no real clock. */
+function withoutClock<T>(compute: () => T): T {
+  const { now } = Date;
+  Date.now = () => 0;
+  try {
+    return compute();
+  } finally {
+    Date.now = now;
+  }
 }
 
 export function normalText(hunks: readonly Hunk[], { before, after }: Texts): string {

@@ -30,12 +30,13 @@ export function progressText(bytes: number, ms: number, isKnown: boolean): strin
   return `\n${rows.join('\n')}\n\n`;
 }
 
+/** Three significant digits, but no fractions of a byte. */
 function rateOf(bytes: number, ms: number): { readonly value: string; readonly unit: string } {
   let rate = (bytes * 1_000) / Math.max(ms, 0.001);
   let unit = 0;
   for (; rate >= 1_024 && unit < 3; unit += 1) rate /= 1_024;
-  const digits = rate >= 99.95 || unit === 0 ? 0 : rate >= 9.995 ? 1 : 2;
-  return { value: bytes === 0 ? '0.00' : rate.toFixed(digits), unit: ['', 'K', 'M', 'G'][unit]! };
+  const shown = unit === 0 || rate >= 100 ? rate.toFixed(0) : rate.toPrecision(3);
+  return { value: bytes === 0 ? '0.00' : shown, unit: ['', 'K', 'M', 'G'][unit]! };
 }
 
 function rounded(bytes: number, digits: number): string {
