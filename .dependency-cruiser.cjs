@@ -9,6 +9,7 @@ const LAYERS = [
   'zookeeper|formats',
   'plugin',
   'scenario',
+  'import',
   'report',
   'pool|serve',
   'cli|play',

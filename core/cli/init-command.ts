@@ -3,10 +3,9 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
+import { ANY_HOST, anyHostScenario, CLUSTER, importCluster } from '../import/index.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/registry.ts';
 import type { SharedFlags } from './commands/command.ts';
-import { ANY_HOST, confProject } from './conf-project.ts';
-import { CLUSTER } from './conf-project-files.ts';
 import { fileReader } from './output/outputs.ts';
 import { Page } from './output/page.ts';
 import { ownSource } from './own-source.ts';
@@ -35,7 +34,7 @@ export async function initCommand(
       : pluginPackage(plugin, version, source),
   );
   const page = new Page(flags.color);
-  const found = flags.conf === undefined ? undefined : await confProject(resolve(into), flags.conf);
+  const found = flags.conf === undefined ? undefined : await importCluster(flags.conf, { into });
   if (found && 'problems' in found) {
     await page.problems(found.problems, fileReader(found.sources));
     return 2;
@@ -43,6 +42,7 @@ export async function initCommand(
   if (found) {
     files.delete('first.yaml');
     for (const [path, text] of found.files) files.set(path, text);
+    files.set(ANY_HOST, anyHostScenario(found));
   }
   const manifest = resolve(into, 'package.json');
   if (plugin === undefined && existsSync(manifest)) files.delete('package.json');
@@ -55,7 +55,7 @@ export async function initCommand(
   const isInstalled = plugin === undefined && !files.has('package.json');
   const run = plugin === undefined ? 'npx quorate run' : 'npm test';
   const next = isInstalled ? [run] : ['npm install', run];
-  for (const note of found?.notes ?? [])
+  for (const note of found?.assumptions ?? [])
     lines.push(`${page.style.yellow(' note ')}  ${CLUSTER}: ${note}`);
   lines.push('', `  next  ${[...go, ...next].join(' && ')}`);
   if (source.startsWith('file:')) {

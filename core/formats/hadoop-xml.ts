@@ -203,6 +203,6 @@ function propertyLines(properties: NamedValues): string {
   return lines.join('');
 }
 
-function escaped(text: string): string {
+export function escaped(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -1,58 +1,49 @@
 /**
- * `quorate init --conf`: a cluster file and a first scenario for the configuration files of a real
+ * Makes a cluster file for the configuration files of a real
  * cluster. The files say which systems there are, and on which hosts.
  */
 
 import { isIPv4 } from 'node:net';
+import { resolve } from 'node:path';
 import { stringify } from 'yaml';
 import { QuorateError } from '../errors/quorate-error.ts';
+import { setProperty, setXmlProperty } from '../formats/edit-keys.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
 import type { NamedHost, PluginDefinition } from '../plugin/define.ts';
 import { IMPORTED } from '../plugin/loader.ts';
 import { listOf } from '../plugin/problem.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/registry.ts';
-import type { Problem } from '../plugin/source.ts';
 import { loadScenarios } from '../scenario/load-scenarios.ts';
-import { ConfFolder } from './conf-folder.ts';
 import {
-  CLUSTER,
   type ConfLayer,
   clusterFile,
   confText,
   type Hosts,
   nameOf,
-  scenarioFile,
   ZOOKEEPER,
-} from './conf-project-files.ts';
+} from './cluster-file.ts';
 import { type ContainerConf, containerConf } from './container-conf.ts';
-
-export interface ConfProject {
-  /** File -> text. */
-  readonly files: ReadonlyMap<string, string>;
-  readonly plugins: readonly string[];
-  readonly hosts: readonly string[];
-  /** What the files did not say, and where it is from. */
-  readonly notes: readonly string[];
-}
-
-/** Why there is no project. */
-export interface ConfProblems {
-  readonly problems: readonly Problem[];
-  readonly sources: ReadonlyMap<string, string>;
-}
+import { ConfFolder } from './folder.ts';
+import {
+  CLUSTER,
+  type ConfEdit,
+  type ImportedCluster,
+  type ImportProblems,
+  type Patch,
+} from './imported.ts';
 
 /** The host of clients, which no file names. */
 const CLIENT = 'client';
 /** The only host of files that say `localhost`. */
 const ONLY = 'm1';
-export const ANY_HOST = 'any-host.yaml';
 const SERVER = 'QuorumPeerMain';
 
 /** @throws QuorateError command-line/no-conf-files, …/lacks-conf-files, …/no-hosts-in-conf */
-export async function confProject(
-  into: string,
+export async function importCluster(
   folder: string,
-): Promise<ConfProject | ConfProblems> {
+  options: { readonly into?: string } = {},
+): Promise<ImportedCluster | ImportProblems> {
+  const into = resolve(options.into ?? '.');
   const copied = new ConfFolder(folder);
   const { texts } = copied;
   const container = containerConf(texts);
@@ -94,18 +85,40 @@ export async function confProject(
   }
   const plans = planned.cluster.hosts;
   const isIdle = plans.some(({ name, roles }) => name === client && roles.length === 0);
-  const files = new Map([
-    [CLUSTER, clusterFile(names, hosts, { conf, client, isIdle })],
-    [ANY_HOST, scenarioFile(plugins, plans, client)],
-  ]);
-  const notes = conf.flatMap((layer) => (typeof layer === 'string' ? [] : [layer.why]));
-  return { files, plugins: names, hosts: [...hosts.keys()], notes };
+  return {
+    source: 'a folder of configuration files',
+    into,
+    files: new Map([[CLUSTER, clusterFile(names, hosts, { conf, client, isIdle })]]),
+    plan: planned.cluster,
+    plugins,
+    hosts: plans.map(({ name, roles }) => {
+      const daemons = roles.map((role) => ({ role, isGuessed: false }));
+      return { name, isGuessed: name === client, daemons };
+    }),
+    client,
+    assumptions: conf.flatMap((layer) => (typeof layer === 'string' ? [] : [layer.why])),
+    patch: (edits) => patchOf(copied, edits),
+  };
+}
+
+function patchOf(folder: ConfFolder, edits: readonly ConfEdit[]): Patch {
+  const names = new Set(edits.map(({ file }) => file));
+  const edited = (text: string, { file, key, value }: ConfEdit) =>
+    file.endsWith('.xml') ? setXmlProperty(text, [key], value) : setProperty(text, key, value);
+  const files = [...names].flatMap((name) =>
+    folder.copiesOf(name).map(([path, before]) => {
+      const after = edits.filter(({ file }) => file === name).reduce(edited, before);
+      return { path, before, after };
+    }),
+  );
+  const left = edits.filter(({ file }) => folder.copiesOf(file).length === 0);
+  return { files, left: left.map((edit) => ({ edit, why: `There is no \`${edit.file}\`.` })) };
 }
 
 async function load(
   into: string,
   text: string,
-): Promise<{ cluster: ClusterPlan; plugins: readonly PluginDefinition[] } | ConfProblems> {
+): Promise<{ cluster: ClusterPlan; plugins: readonly PluginDefinition[] } | ImportProblems> {
   const loaded = await loadScenarios([CLUSTER], { cwd: into, texts: new Map([[CLUSTER, text]]) });
   const { problems, sources } = loaded;
   const [cluster] = loaded.clusters;

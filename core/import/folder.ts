@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { basename, isAbsolute, relative, resolve, sep } from 'node:path';
 import { listOf } from '../plugin/problem.ts';
 import { DISK } from '../scenario/load/disk-files.ts';
-import type { ConfLayer } from './conf-project-files.ts';
+import type { ConfLayer } from './cluster-file.ts';
 
 /** Configuration files are smaller, in bytes. */
 const LARGEST = 1_000_000;
@@ -27,6 +27,11 @@ export class ConfFolder {
   /** Name -> text; of several, the longest, which says most. */
   get texts(): ReadonlyMap<string, string> {
     return new Map([...this.files].map(([name, texts]) => [name, longest(texts.keys())]));
+  }
+
+  /** Path -> text, for the files of a name. */
+  copiesOf(name: string): readonly (readonly [path: string, text: string])[] {
+    return [...(this.files.get(name) ?? [])].map(([text, path]) => [path, text]);
   }
 
   /** The folder; or one file of each name, if a tool wrote different ones for each daemon. */

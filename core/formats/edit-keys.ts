@@ -1,0 +1,71 @@
+/** Sets a key in the text of a configuration file, and leaves the rest as its author wrote it. */
+
+import { parseXml, XmlElement } from '@rgrove/parse-xml';
+import { parseLines } from 'dot-properties';
+import { escaped, readHadoopXml, writeHadoopXml } from './hadoop-xml.ts';
+
+/** Replaces `text[start, end)`. */
+export function spliced(text: string, start: number, end: number, put: string): string {
+  return text.slice(0, start) + put + text.slice(end);
+}
+
+export function lineEndOf(text: string): string {
+  return text.includes('\r\n') ? '\r\n' : '\n';
+}
+
+/** Changes the last line of the key, or adds a line. */
+export function setProperty(text: string, key: string, value: string): string {
+  const pairs = parseLines(text, true) as readonly { key?: string; range?: number[] }[];
+  const [, , start, end] = pairs.findLast((pair) => pair.key === key)?.range ?? [];
+  const written = value.replaceAll('\\', '\\\\');
+  if (start !== undefined && end !== undefined) return spliced(text, start, end, written);
+  const lineEnd = lineEndOf(text);
+  return `${text}${text === '' || text.endsWith('\n') ? '' : lineEnd}${key}=${written}${lineEnd}`;
+}
+
+/**
+ * Changes each property that has one of the names, or adds one in the layout of the last property.
+ * @param names the key, then its deprecated names
+ */
+export function setXmlProperty(text: string, names: readonly string[], value: string): string {
+  const [key = ''] = names;
+  const read = readHadoopXml(text);
+  if ('failure' in read || read.end === undefined) return writeHadoopXml([[key, value]]);
+  const all = propertiesIn(text);
+  const own = all.filter(({ name }) => names.includes(name.text.trim()));
+  if (own.length > 0) {
+    const element = `<value>${escaped(value)}</value>`;
+    return own.reduceRight(
+      (all, one) => spliced(all, one.value.start, one.value.end, element),
+      text,
+    );
+  }
+  const lineEnd = lineEndOf(text);
+  const last = all.at(-1);
+  const gapBefore = (at: number) => /(\r?\n)?[ \t]*$/.exec(text.slice(0, at))?.[0] ?? '';
+  const outer = last ? gapBefore(last.property.start) : `${lineEnd}  `;
+  const inner = last ? gapBefore(last.name.start) : `${lineEnd}    `;
+  const parts = `${inner}<name>${escaped(key)}</name>${inner}<value>${escaped(value)}</value>`;
+  const added = `${outer}<property>${parts}${inner.includes('\n') ? outer : ''}</property>`;
+  const end = text.slice(0, read.end).trimEnd().length;
+  return spliced(text, end, end, added);
+}
+
+interface PropertyElements {
+  readonly property: XmlElement;
+  readonly name: XmlElement;
+  readonly value: XmlElement;
+}
+
+function propertiesIn(text: string): PropertyElements[] {
+  const childrenOf = (parent: XmlElement) =>
+    parent.children.filter((child) => child instanceof XmlElement);
+  const below = (property: XmlElement): PropertyElements[] => {
+    if (property.name !== 'property') return childrenOf(property).flatMap(below);
+    const part = (wanted: string) => childrenOf(property).findLast(({ name }) => name === wanted);
+    const [name, value] = [part('name'), part('value')];
+    return name && value ? [{ property, name, value }] : [];
+  };
+  const { root } = parseXml(text, { includeOffsets: true, ignoreUndefinedEntities: true });
+  return root ? below(root) : [];
+}

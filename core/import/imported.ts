@@ -1,0 +1,76 @@
+/** The result of an import. */
+
+import type { ClusterPlan } from '../plugin/cluster-plan.ts';
+import type { PluginDefinition } from '../plugin/define.ts';
+import type { Problem } from '../plugin/source.ts';
+import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
+
+export const CLUSTER = 'cluster.yaml';
+
+export interface ImportedCluster {
+  /** What was read, for people: "a folder of configuration files". */
+  readonly source: string;
+  /** The absolute path of the folder that `files` belong in. It need not exist. */
+  readonly into: string;
+  /** Path in `into` -> text: `cluster.yaml`, and the files that were taken out of the source. */
+  readonly files: ReadonlyMap<string, string>;
+  /** `cluster.yaml`, loaded. */
+  readonly plan: ClusterPlan;
+  /** The plugins that `cluster.yaml` names. */
+  readonly plugins: readonly PluginDefinition[];
+  readonly hosts: readonly ImportedHost[];
+  /** The host for workloads. It has no daemons, unless the cluster has only one host. */
+  readonly client: string;
+  /** What the source did not say or Quorate does not model, and what stands in for it. */
+  readonly assumptions: readonly string[];
+  /** Makes the edits in copies of the user's own files. Writes nothing. */
+  patch(edits: readonly ConfEdit[]): Patch;
+}
+
+export interface ImportedHost {
+  readonly name: string;
+  readonly rack?: string;
+  /** The source does not name this host. */
+  readonly isGuessed: boolean;
+  readonly daemons: readonly { readonly role: string; readonly isGuessed: boolean }[];
+}
+
+/** A new value for a key, on all hosts. */
+export interface ConfEdit {
+  /** As under `conf:`, such as `hdfs-site.xml`. */
+  readonly file: string;
+  readonly key: string;
+  readonly value: string;
+}
+
+export interface Patch {
+  readonly files: readonly ChangedFile[];
+  /** Edits that have no place in the source, each with a sentence that says why. */
+  readonly left: readonly { readonly edit: ConfEdit; readonly why: string }[];
+}
+
+export interface ChangedFile {
+  /** Absolute. */
+  readonly path: string;
+  /** Empty for a new file. */
+  readonly before: string;
+  readonly after: string;
+}
+
+/** Why the source cannot be imported. */
+export interface ImportProblems {
+  readonly problems: readonly Problem[];
+  /** The text of each file, by its name in the problems. */
+  readonly sources: ReadonlyMap<string, string>;
+}
+
+/**
+ * Loads scenarios that exist only in memory, beside the files of an import.
+ * @param texts path in `into` -> text; a scenario says `cluster: ./cluster.yaml`
+ */
+export function loadImported(
+  { into, files }: Pick<ImportedCluster, 'into' | 'files'>,
+  texts: ReadonlyMap<string, string>,
+): Promise<LoadedFiles> {
+  return loadScenarios([...texts.keys()], { cwd: into, texts: new Map([...files, ...texts]) });
+}
