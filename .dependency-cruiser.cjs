@@ -5,7 +5,7 @@ const LAYERS = [
   'errors',
   'kernel',
   'machine',
-  'executor',
+  'executor|java',
   'zookeeper|formats',
   'plugin',
   'scenario',
@@ -44,6 +44,8 @@ const rules = [
       path: '^(core|plugins)/',
       pathNot: [
         '^core/plugin/(index|zookeeper|kerberos)\\.ts$',
+        // Shared with the built-in plugins only.
+        '^core/(java|http)/index\\.ts$',
         '^plugins/[^/]+/door\\.ts$',
         '^plugins/$1/',
       ],

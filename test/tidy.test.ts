@@ -18,7 +18,7 @@ const SOURCES = globSync([
 ]).sort();
 
 /** Rooms whose code runs inside a host: everything real is out of reach there. */
-const SIMULATED = /^(core\/(kernel|machine|zookeeper|formats)|plugins)\//;
+const SIMULATED = /^(core\/(kernel|machine|java|http|zookeeper|formats)|plugins)\//;
 
 interface Ban {
   readonly what: string;

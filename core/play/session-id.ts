@@ -1,6 +1,6 @@
 /** Converts the session ids of client libraries to the notation of scenarios. */
 
-import { hexId } from '../zookeeper/java-text.ts';
+import { hexId } from '../java/index.ts';
 
 const BYTES = 8;
 

@@ -5,9 +5,8 @@
  */
 
 export { lastOfEach, readProperties } from '../formats/properties.ts';
-export * from '../zookeeper/client/index.ts';
-export { type FieldType, ZOOKEEPER_EVENT_FIELDS, ZOOKEEPER_EVENTS } from '../zookeeper/events.ts';
 export {
+  hashMapOrder,
   hex,
   hexId,
   javaDate,
@@ -16,7 +15,9 @@ export {
   mediumDate,
   notANumber,
   shortDate,
-} from '../zookeeper/java-text.ts';
+} from '../java/index.ts';
+export * from '../zookeeper/client/index.ts';
+export { type FieldType, ZOOKEEPER_EVENT_FIELDS, ZOOKEEPER_EVENTS } from '../zookeeper/events.ts';
 export { FrameAssembler } from '../zookeeper/protocol/frame.ts';
 export {
   decodeUtf8,
@@ -95,7 +96,6 @@ export { refusalOf } from '../zookeeper/tls/trust.ts';
 export { digestId } from '../zookeeper/tree/acl.ts';
 export { adler32, crc32 } from '../zookeeper/tree/checksum.ts';
 export type { DataTree } from '../zookeeper/tree/data-tree.ts';
-export { hashMapOrder } from '../zookeeper/tree/java-map.ts';
 export { limitsPath, QUOTA_LIMITS, QUOTA_ROOT, statsPath } from '../zookeeper/tree/quota.ts';
 export { BUILD_DATE, FULL_VERSION, VERSION } from '../zookeeper/version.ts';
 export { ZOO_KEYS, type ZooKey } from '../zookeeper/zoo-cfg/keys.ts';

@@ -4,8 +4,8 @@
  * the transaction's bytes.
  */
 
+import { hexId } from '../java/index.ts';
 import type { TraceValue } from '../machine/system.ts';
-import { hexId } from './java-text.ts';
 
 export type FieldType = 'integer' | 'long' | 'text';
 

@@ -2,7 +2,9 @@
  * Decides which servers are a quorum: a majority (`QuorumMaj`), or more than half of the weight in
  * more than half of the groups (`QuorumHierarchical`).
  */
+
 import { lastOfEach, readProperties } from '../formats/properties.ts';
+import { inHashOrder } from '../java/index.ts';
 import { type Membership, readMembership } from './zoo-cfg/members.ts';
 import type { ServerSpec } from './zoo-cfg/quorum-config.ts';
 import { formatServerLine } from './zoo-cfg/server-line.ts';
@@ -120,10 +122,7 @@ function configText(
   hierarchy: Hierarchy | undefined,
   version: bigint,
 ): string {
-  let capacity = 16;
-  while (servers.length > capacity * 0.75) capacity *= 2;
-  const bucket = (server: ServerSpec) => server.sid & (capacity - 1);
-  const ordered = [...servers].sort((a, b) => bucket(a) - bucket(b));
+  const ordered = inHashOrder(servers, ({ sid }) => sid);
   const lines = ordered.map((s) => `server.${s.sid}=${formatServerLine(s)}`);
   lines.push(...(hierarchy?.lines(voters) ?? []));
   return [...lines, `version=${version.toString(16)}`].join('\n');

@@ -1,5 +1,6 @@
 /** The API of `hadoop-common` for other plugins: RPC, configuration, HA services. */
 
+export { isJava, JAVA, JavaException } from '../../core/java/index.ts';
 export * from './archive.ts';
 export * from './bytes-text.ts';
 export * from './conf/configuration.ts';
@@ -15,7 +16,6 @@ export { DaemonLoop } from './daemon/daemon-loop.ts';
 export { DaemonProcess, SIGNALS } from './daemon/daemon-process.ts';
 export { HadoopProcess } from './daemon/hadoop-process.ts';
 export * from './daemon/version.ts';
-export { floatText } from './float-text.ts';
 export {
   ActiveStandbyElector,
   type ElectorCallbacks,
@@ -40,7 +40,6 @@ export { htmlDocument, htmlTable } from './http/html-document.ts';
 export * from './http/http-client.ts';
 export * from './http/http-server.ts';
 export { jmxPage } from './http/jmx.ts';
-export * from './http/json.ts';
 export * from './http/metrics.ts';
 export { addDefaultPages, addHomePage, addMonitoringPages } from './http/web-app.ts';
 export {
@@ -53,7 +52,6 @@ export {
 } from './http/web-page.ts';
 export { each, hostsOf, type Steps, usualFiles } from './install.ts';
 export * from './ipc/io-exception.ts';
-export * from './ipc/java-exception.ts';
 export * from './ipc/net-utils.ts';
 export { rpcActivity } from './ipc/rpc-activity.ts';
 export { type CallNumber, RpcClient, remoteOf, userOf } from './ipc/rpc-client.ts';

@@ -1,5 +1,6 @@
 /** `DFSUtil`, `HAUtil`: nameservices and NameNodes of a `Configuration` or of planned files. */
 
+import { hadoopIllegalArgument } from '../../core/java/index.ts';
 import { type HostPlan, isNamed, type System } from '../../core/plugin/index.ts';
 import {
   addressOf,
@@ -207,7 +208,7 @@ export function ownNameNodeId(
   if (told !== undefined) return told;
   const found = matchingNameNode(conf, { nameserviceId, nameNodeId: undefined }, isLocal);
   if (found) return found.nameNodeId;
-  throw illegal(
+  throw hadoopIllegalArgument(
     `Configuration ${'dfs.namenode.rpc-address'} must be suffixed with nameservice and namenode ID for HA configuration.`,
   );
 }
@@ -228,7 +229,7 @@ function matchingNameNode(
     }
   }
   if (found.length <= 1) return found[0];
-  throw illegal(
+  throw hadoopIllegalArgument(
     `Configuration has multiple addresses that match local node's address. Please configure the system with ${'dfs.nameservice.id'} and ${'dfs.ha.namenode.id'}`,
   );
 }
@@ -272,8 +273,4 @@ export function hasOwnNameNode(
 export function isAutomatic(conf: ConfigurationSource, nameserviceId: string | undefined): boolean {
   const { name } = hdfsKeys['dfs.ha.automatic-failover.enabled'];
   return (textOf(conf, `${name}.${nameserviceId}`) ?? textOf(conf, name)) === 'true';
-}
-
-function illegal(message: string): JavaException {
-  return new JavaException('org.apache.hadoop.HadoopIllegalArgumentException', message);
 }

@@ -1,8 +1,8 @@
 /** An RPC server on m1 and a client on m2, for tests of what happens between them. */
 
+import { JavaException } from '../../core/java/index.ts';
 import type { Program, System } from '../../core/machine/system.ts';
 import { Configuration } from '../../plugins/hadoop-common/conf/configuration.ts';
-import { JavaException } from '../../plugins/hadoop-common/ipc/java-exception.ts';
 import { RpcClient } from '../../plugins/hadoop-common/ipc/rpc-client.ts';
 import { RpcServer } from '../../plugins/hadoop-common/ipc/rpc-server.ts';
 import type { ProxyOptions } from '../../plugins/hadoop-common/ipc/rpc-settings.ts';

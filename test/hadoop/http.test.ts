@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { JavaException } from '../../core/java/index.ts';
 import type { System } from '../../core/machine/system.ts';
 import { httpGet, httpPut } from '../../plugins/hadoop-common/http/http-client.ts';
 import { HttpServer } from '../../plugins/hadoop-common/http/http-server.ts';
@@ -9,7 +10,6 @@ import {
   matchesObjectName,
   parseObjectName,
 } from '../../plugins/hadoop-common/http/object-name.ts';
-import { JavaException } from '../../plugins/hadoop-common/ipc/java-exception.ts';
 import { program } from '../support/programs.ts';
 import { type Stage, simulate } from '../support/simulate.ts';
 

@@ -1,11 +1,11 @@
 /** The tree on its own: order of names, counters, watches, paths and access lists. */
 import { describe, expect, it } from 'vitest';
+import { JavaStringSet } from '../../core/java/index.ts';
 import { EventType, Op } from '../../core/zookeeper/protocol/opcodes.ts';
 import { OPEN_ACL } from '../../core/zookeeper/protocol/records.ts';
 import type { Txn } from '../../core/zookeeper/protocol/txn.ts';
 import { authenticate, fixupAcl, isAllowed, visibleAcl } from '../../core/zookeeper/tree/acl.ts';
 import { DataTree } from '../../core/zookeeper/tree/data-tree.ts';
-import { JavaStringSet } from '../../core/zookeeper/tree/java-set.ts';
 import { pathProblem } from '../../core/zookeeper/tree/path.ts';
 import type { Watcher } from '../../core/zookeeper/tree/watches.ts';
 import { authProviders } from '../../core/zookeeper/zoo-cfg/auth-providers.ts';

@@ -1,13 +1,12 @@
 /** The admin server (`JettyAdminServer`): JSON over HTTP on its own port, in every role. */
 
+import { httpDate, prettyJson } from '../../java/index.ts';
 import { type HttpMessage, MessageReader, writeMessage } from '../../machine/http-message.ts';
 import type { Connection, System, Timer } from '../../machine/system.ts';
-import { httpDate } from '../java-text.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import type { Logger } from '../server/logger.ts';
 import type { AdminConfig } from '../zoo-cfg/quorum-config.ts';
 import { COMMAND_NAMES, CommandCrash, runCommand } from './commands.ts';
-import { toJson } from './json.ts';
 import { commandLinks, errorPage, SERVER } from './pages.ts';
 
 /** Maximum size of a request head (`requestHeaderSize`), in bytes. */
@@ -142,7 +141,7 @@ export class AdminServer {
       return { ...empty(200, 'OK'), isDated: true, body };
     }
     try {
-      const body = toJson(
+      const body = prettyJson(
         runCommand(name, { sys: this.sys, clients: this.clients, query: parsed(query) }),
       );
       const headers = { 'Content-Type': 'application/json' };

@@ -1,5 +1,6 @@
 /** The commands of the admin server (`Commands.java`). Some need a running server. */
 
+import type { Json } from '../../java/index.ts';
 import type { System } from '../../machine/system.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import { environment, systemProperties } from '../server/environment.ts';
@@ -14,7 +15,6 @@ import {
 import type { ZooKeeperServer } from '../server/server.ts';
 import { FULL_VERSION } from '../version.ts';
 import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
-import type { Json } from './json.ts';
 import {
   addresses,
   clientAddress,

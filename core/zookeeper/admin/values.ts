@@ -1,5 +1,6 @@
 /** Server values as the admin server returns them, with fields in the order of the real server. */
 
+import type { Json } from '../../java/index.ts';
 import type { ConnectedClient } from '../server/connected-client.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import { directorySizes } from '../server/reports.ts';
@@ -8,7 +9,6 @@ import type { SizeStats } from '../server/server-stats.ts';
 import { ExpiringSessionTracker } from '../server/session-tracker.ts';
 import { SNAPSHOT_PREFIX, versionDirectory, zxidFiles } from '../storage/files.ts';
 import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
-import type { Json } from './json.ts';
 
 export type Fields = readonly (readonly [string, Json])[];
 

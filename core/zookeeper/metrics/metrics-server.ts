@@ -1,9 +1,9 @@
 /** The port of `PrometheusMetricsProvider`, with `/metrics`. It closes connections after each answer. */
 
+import { httpDate } from '../../java/index.ts';
 import { encodeMessage, MessageReader } from '../../machine/http-message.ts';
 import type { System } from '../../machine/system.ts';
 import { errorPage, SERVER } from '../admin/pages.ts';
-import { httpDate } from '../java-text.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import type { MetricsConfig } from '../zoo-cfg/quorum-config.ts';
 import { prometheusText } from './prometheus.ts';

@@ -1,9 +1,9 @@
 /** `PrometheusMetricsProvider`: the metrics of a server, in the text format of Prometheus. */
 
+import { doubleText } from '../../java/index.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import { gaugeValues } from '../server/monitor.ts';
 import { quotaSums } from '../server/quota-gauges.ts';
-import { JavaDouble } from './java-double.ts';
 import type { MetricLine } from './summary.ts';
 
 /** Quantiles are left out. A server that does not serve has no gauges. */
@@ -12,7 +12,8 @@ export function prometheusText(clients: ConnectedClients): string {
   const text: string[] = [];
   const add = (name: string, type: string, samples: readonly MetricLine[]) => {
     text.push(`# HELP ${name} ${name}\n# TYPE ${name} ${type}\n`);
-    for (const [suffix, value] of samples) text.push(`${name}${suffix} ${doubleText(value)}\n`);
+    for (const [suffix, value] of samples)
+      text.push(`${name}${suffix} ${doubleText(Number(value))}\n`);
   };
   if (server) {
     for (const [name, value] of gaugeValues(server, clients)) add(name, 'gauge', [['', value]]);
@@ -24,7 +25,3 @@ export function prometheusText(clients: ConnectedClients): string {
   for (const [name, metric] of metrics.all()) add(name, metric.kind, metric.samples());
   return text.join('');
 }
-
-/** All values are doubles: `6.0`. */
-const doubleText = (value: unknown) =>
-  `${value instanceof JavaDouble ? value : new JavaDouble(Number(value))}`;

@@ -1,9 +1,13 @@
 /** `SimpleCounter`, `AvgMinMaxCounter`, `AvgMinMaxPercentileCounter` and their sets. */
 
-import { concurrentMapOrder } from '../tree/java-map.ts';
-import { JavaDouble } from './java-double.ts';
+import { concurrentMapOrder, javaDouble, type Verbatim } from '../../java/index.ts';
 
-export type MetricValue = string | number | JavaDouble;
+export type MetricValue = string | number | Verbatim;
+
+/** An average as the server prints it: a double, rounded to four digits. */
+export function average(sum: number, count: number): Verbatim {
+  return javaDouble(count === 0 ? 0 : Math.round((sum / count) * 10_000) / 10_000);
+}
 export type MetricLine = readonly [name: string, value: MetricValue];
 
 export interface Metric {
@@ -68,7 +72,7 @@ export class Summary implements Metric {
   lines(): MetricLine[] {
     const { name, count, sum, min, max } = this;
     return [
-      [`avg_${name}`, new JavaDouble(count === 0 ? 0 : sum / count)],
+      [`avg_${name}`, average(sum, count)],
       [`min_${name}`, min],
       [`max_${name}`, max],
       [`cnt_${name}`, count],

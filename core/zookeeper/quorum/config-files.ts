@@ -4,11 +4,11 @@
  */
 
 import { lastOfEach, readProperties } from '../../formats/properties.ts';
+import { concurrentMapOrder } from '../../java/index.ts';
 import { type System, SystemError } from '../../machine/system.ts';
 import type { QuorumVerifier } from '../quorum-verifier.ts';
 import type { Logger } from '../server/logger.ts';
 import { replaceFile } from '../storage/files.ts';
-import { concurrentMapOrder } from '../tree/java-map.ts';
 
 type Step = (done: (error?: SystemError) => void) => void;
 

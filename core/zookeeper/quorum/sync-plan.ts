@@ -3,7 +3,7 @@
  * `queueCommittedProposals`).
  */
 
-import { hexId } from '../java-text.ts';
+import { hexId } from '../../java/index.ts';
 import type { ServerParts } from '../server/server-parts.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
 

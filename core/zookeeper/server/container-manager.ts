@@ -3,11 +3,11 @@
  * time. A node that has a child by then is kept.
  */
 
+import { JavaStringSet } from '../../java/index.ts';
 import type { System, Timer } from '../../machine/system.ts';
 import { mutant } from '../mutants.ts';
 import type { DataTree } from '../tree/data-tree.ts';
 import { ttlOf } from '../tree/ephemeral-owner.ts';
-import { JavaStringSet } from '../tree/java-set.ts';
 import type { ZNode } from '../tree/node.ts';
 import type { Logger } from './logger.ts';
 

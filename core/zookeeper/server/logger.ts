@@ -4,8 +4,8 @@
  * written.
  */
 
+import { logDate } from '../../java/index.ts';
 import { ERRNO_TEXT, type System, type SystemError } from '../../machine/system.ts';
-import { logDate } from '../java-text.ts';
 import { TlsError } from '../tls/tls-error.ts';
 
 export type LogLevel = 'INFO' | 'WARN' | 'ERROR';

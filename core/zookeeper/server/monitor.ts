@@ -1,6 +1,6 @@
 /** The values of `mntr`: gauges computed on request, then the counters. */
 
-import { JavaDouble } from '../metrics/java-double.ts';
+import { javaDouble } from '../../java/index.ts';
 import type { MetricLine, MetricValue } from '../metrics/summary.ts';
 import { FULL_VERSION } from '../version.ts';
 import type { ConnectedClients } from './connected-clients.ts';
@@ -91,7 +91,7 @@ function commonGauges(
     ['packets_sent', stats.sent],
     ['packets_received', stats.received],
     ['max_client_response_size', stats.responses.max],
-    ['connection_drop_probability', new JavaDouble(0)],
+    ['connection_drop_probability', javaDouble(0)],
     ['watch_count', tree.dataWatches.size + tree.childWatches.size],
     ['auth_failed_count', stats.authFailed],
     ['min_latency', stats.min],

@@ -4,7 +4,7 @@
  */
 
 import { lastOfEach, readProperties } from '../../formats/properties.ts';
-import { javaLong } from '../java-text.ts';
+import { javaLong } from '../../java/index.ts';
 import { Code } from '../protocol/codes.ts';
 import { encodeUtf8, JuteReader } from '../protocol/jute.ts';
 import { Op, Perm } from '../protocol/opcodes.ts';

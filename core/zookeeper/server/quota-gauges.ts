@@ -1,8 +1,8 @@
 /** The quota gauges of `mntr` (`QuotaMetricsUtils`), by the first component of the path. */
 
+import { concurrentMapOrder } from '../../java/index.ts';
 import type { MetricLine } from '../metrics/summary.ts';
 import type { DataTree } from '../tree/data-tree.ts';
-import { concurrentMapOrder } from '../tree/java-map.ts';
 import { topNamespace } from '../tree/path.ts';
 import { parseQuota, QUOTA_ROOT, type QuotaNumbers, quotaNode } from '../tree/quota.ts';
 

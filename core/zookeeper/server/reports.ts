@@ -1,6 +1,6 @@
 /** Reports of a running server, for four-letter words and the admin server. */
 
-import { hexId, javaDate } from '../java-text.ts';
+import { hexId, javaDate } from '../../java/index.ts';
 import { versionDirectory } from '../storage/files.ts';
 import type { ConnectedClient } from './connected-client.ts';
 import type { ConnectedClients } from './connected-clients.ts';

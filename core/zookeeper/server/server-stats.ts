@@ -3,8 +3,9 @@
  * Times are in milliseconds of the monotonic clock.
  */
 
+import type { Verbatim } from '../../java/index.ts';
 import type { System } from '../../machine/system.ts';
-import { JavaDouble } from '../metrics/java-double.ts';
+import { average } from '../metrics/summary.ts';
 
 /** `AvgMinMaxCounter`, or the same values of a connection. */
 class Latencies {
@@ -61,9 +62,9 @@ export class ServerStats {
     return this.latencies.max;
   }
 
-  get average(): JavaDouble {
+  get average(): Verbatim {
     const { count, total } = this.latencies;
-    return new JavaDouble(count === 0 ? 0 : total / count);
+    return average(total, count);
   }
 }
 

@@ -3,8 +3,8 @@
  * requests, and applying what is committed. The subclasses decide how a request is committed.
  */
 
+import { hexId } from '../../java/index.ts';
 import type { System } from '../../machine/system.ts';
-import { hexId } from '../java-text.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import { Code } from '../protocol/codes.ts';
 import { OP_NAMES, Op } from '../protocol/opcodes.ts';

@@ -3,8 +3,8 @@
  * events and also work while the server is not running.
  */
 
+import { hexId } from '../../java/index.ts';
 import type { System, TraceValue } from '../../machine/system.ts';
-import { hexId } from '../java-text.ts';
 import type { Database } from '../storage/database.ts';
 import type { ConnectedClients } from './connected-clients.ts';
 

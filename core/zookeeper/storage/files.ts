@@ -3,8 +3,8 @@
  * first zxid, `snapshot.<hex>` with the last zxid.
  */
 
+import { hex } from '../../java/index.ts';
 import type { Disk, SystemError } from '../../machine/system.ts';
-import { hex } from '../java-text.ts';
 
 export const LOG_PREFIX = 'log';
 export const SNAPSHOT_PREFIX = 'snapshot';

@@ -1,7 +1,7 @@
 /** Purges at the start and every `autopurge.purgeInterval` hours (`DatadirCleanupManager`). */
 
+import { mediumDate } from '../../java/index.ts';
 import { type System, SystemError } from '../../machine/system.ts';
-import { mediumDate } from '../java-text.ts';
 import type { Logger } from '../server/logger.ts';
 import { Database } from './database.ts';
 

@@ -1,6 +1,6 @@
 /** Which certificates Java trusts (`PKIXValidator`), and for which hosts (`ZKTrustManager`). */
 
-import { javaDate } from '../java-text.ts';
+import { javaDate } from '../../java/index.ts';
 import type { Certificate } from './certificate.ts';
 import { commonName } from './distinguished-name.ts';
 import type { Refusal } from './tls-error.ts';

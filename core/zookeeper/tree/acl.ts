@@ -4,14 +4,13 @@
  */
 
 import { createHash } from 'node:crypto';
-import { javaInt } from '../java-text.ts';
+import { capacityFor, inHashOrder, javaHash, javaInt } from '../../java/index.ts';
 import { decodeUtf8 } from '../protocol/jute.ts';
 import { Perm } from '../protocol/opcodes.ts';
 import type { Acl, Id } from '../protocol/records.ts';
 import { kerberosName } from '../sasl/kerberos-name.ts';
 import { encodeName } from '../tls/distinguished-name.ts';
 import type { AuthProviders } from '../zoo-cfg/auth-providers.ts';
-import { javaHash } from './java-set.ts';
 
 function ipBits(address: string): number | undefined {
   const parts = address.split('.');
@@ -135,18 +134,13 @@ export function withIds(known: readonly Id[], more: readonly Id[]): readonly Id[
   for (const id of more) {
     if (!all.some((other) => other.scheme === id.scheme && other.id === id.id)) all.push(id);
   }
-  let mask = 15;
-  while (all.length >= (mask + 1) * 0.75) mask = mask * 2 + 1;
-  return all
-    .map((id) => ({ id, bucket: idHash(id) & mask }))
-    .sort((a, b) => a.bucket - b.bucket)
-    .map(({ id }) => id);
+  // This kind of map doubles one key earlier.
+  return inHashOrder(all, idHash, capacityFor(all.length + 1));
 }
 
-/** `Id.hashCode`, spread as in the map. */
+/** `Id.hashCode` */
 function idHash({ scheme, id }: Id): number {
-  const hash = (Math.imul(37, (Math.imul(37, 17) + javaHash(scheme)) | 0) + javaHash(id)) | 0;
-  return hash ^ (hash >>> 16);
+  return (Math.imul(37, (Math.imul(37, 17) + javaHash(scheme)) | 0) + javaHash(id)) | 0;
 }
 
 /** Returns the list to store, or undefined for InvalidACL. */

@@ -3,6 +3,7 @@
  * servers, and were checked when they were prepared.
  */
 
+import { JavaStringSet } from '../../java/index.ts';
 import type { TreeMetrics } from '../metrics/tree-metrics.ts';
 import { Code } from '../protocol/codes.ts';
 import { EventType, Op } from '../protocol/opcodes.ts';
@@ -11,7 +12,6 @@ import type { CreateTxn, SingleTxn, Txn, TxnHeader } from '../protocol/txn.ts';
 import { Compact } from './compact.ts';
 import { DigestCalculator, DigestLog } from './digest.ts';
 import { CONTAINER_OWNER, ownerKind, ttlOwner } from './ephemeral-owner.ts';
-import { JavaStringSet } from './java-set.ts';
 import { newStat, ZNode } from './node.ts';
 import { nameOf, nodeKey, parentOf } from './path.ts';
 import { Quotas } from './quota.ts';

@@ -1,8 +1,8 @@
 /** A znode in a server (`DataNode`): data, access list, persisted stat, names of the children. */
 
+import { JavaStringSet } from '../../java/index.ts';
 import type { Acl, Stat, StatPersisted } from '../protocol/records.ts';
 import { ownerKind } from './ephemeral-owner.ts';
-import { JavaStringSet } from './java-set.ts';
 
 const NO_CHILDREN: readonly string[] = [];
 

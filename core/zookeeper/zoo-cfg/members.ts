@@ -1,7 +1,7 @@
 /** The lines `server.N`, `group.N` and `weight.N`, as in `QuorumPeerConfig.parseDynamicConfig`. */
 
 import type { Property } from '../../formats/properties.ts';
-import { javaLong, notANumber } from '../java-text.ts';
+import { javaLong, notANumber } from '../../java/index.ts';
 import { ConfigError, ILLEGAL_ARGUMENT, NUMBER_FORMAT, placed } from './config-error.ts';
 import type { QuorumConfig, ServerSpec } from './quorum-config.ts';
 import { parseServerLine } from './server-line.ts';

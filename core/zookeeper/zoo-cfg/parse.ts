@@ -4,7 +4,7 @@
  */
 
 import { lastOfEach, type Property, readProperties } from '../../formats/properties.ts';
-import { javaInt, javaLong, notANumber } from '../java-text.ts';
+import { javaInt, javaLong, notANumber } from '../../java/index.ts';
 import { X509_PROVIDER } from './auth-providers.ts';
 import { type Basics, type ConfigLogLine, readBasics } from './basics.ts';
 import { ConfigError, ILLEGAL_ARGUMENT, NUMBER_FORMAT } from './config-error.ts';

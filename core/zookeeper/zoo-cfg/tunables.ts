@@ -1,6 +1,6 @@
 /** JVM system properties. Invalid values fall back to the default, as in `Integer.getInteger`. */
 
-import { javaInt } from '../java-text.ts';
+import { javaInt } from '../../java/index.ts';
 import { authProviders } from './auth-providers.ts';
 import { ZOO_KEYS, type ZooKeyName } from './keys.ts';
 

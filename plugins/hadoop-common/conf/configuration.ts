@@ -4,6 +4,7 @@
  * earlier ones unless an earlier file marks them `final`.
  */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import {
   type IncludeReader,
   readHadoopXml,
@@ -12,7 +13,6 @@ import {
   SystemError,
 } from '../../../core/plugin/index.ts';
 import { dirname, resolvePath } from '../../zookeeper/door.ts';
-import { JAVA, JavaException } from '../ipc/java-exception.ts';
 import { type Logger, loggerOf } from '../log/logger.ts';
 import { expandVariables } from './expand.ts';
 import type { HadoopKey } from './hadoop-key.ts';

@@ -3,7 +3,7 @@
  * JVM properties. Unset variables stay unexpanded.
  */
 
-import { JAVA, JavaException } from '../ipc/java-exception.ts';
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 
 const MOST_SUBSTITUTIONS = 20;
 

@@ -1,6 +1,11 @@
 /** Parsers of `Configuration`, such as `getInt`, `getTimeDuration` and `getLongBytes`. */
 
-import { JAVA, JavaException } from '../ipc/java-exception.ts';
+import {
+  JAVA,
+  JavaException,
+  numberFormatException,
+  parseJavaLong,
+} from '../../../core/java/index.ts';
 
 export type TimeUnit = 'ns' | 'us' | 'ms' | 's' | 'm' | 'h' | 'd';
 
@@ -26,24 +31,12 @@ export const UNIT_NAMES: Readonly<Record<TimeUnit, string>> = {
 
 const PREFIXES = 'kmgtpe';
 
-function notANumber(text: string): JavaException {
-  return new JavaException('java.lang.NumberFormatException', `For input string: "${text}"`);
-}
-
-/** `Long.parseLong`. Beyond 2^53, the nearest number that JavaScript has. */
-function decimal(text: string, whole = text): number {
-  if (!/^[+-]?\d+$/.test(text)) throw notANumber(whole);
-  const value = BigInt(text.replace('+', ''));
-  if (BigInt.asIntN(64, value) !== value) throw notANumber(whole);
-  return Number(value);
-}
-
 const LARGEST_INT = 2 ** 31 - 1;
 
 /** `getInt`: decimal, or hexadecimal after `0x`. */
 export function readInt(text: string): number {
   const value = readLong(text);
-  if (value > LARGEST_INT || value < -LARGEST_INT - 1) throw notANumber(text.trim());
+  if (value > LARGEST_INT || value < -LARGEST_INT - 1) throw numberFormatException(text.trim());
   return value;
 }
 
@@ -51,7 +44,7 @@ export function readInt(text: string): number {
 export function readLong(text: string): number {
   const trimmed = text.trim();
   const hex = /^(-?)0x([0-9a-f]+)$/i.exec(trimmed);
-  if (!hex) return decimal(trimmed);
+  if (!hex) return parseJavaLong(trimmed);
   return Number.parseInt(`${hex[1]}${hex[2]}`, 16);
 }
 
@@ -61,8 +54,8 @@ export function readFloat(text: string): number {
   const number = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)[fd]?$/i.exec(trimmed)?.[1];
   if (number !== undefined) return Number(number);
   throw trimmed === ''
-    ? new JavaException('java.lang.NumberFormatException', 'empty String')
-    : notANumber(trimmed);
+    ? new JavaException(JAVA.numberFormat, 'empty String')
+    : numberFormatException(trimmed);
 }
 
 /** `getTimeDuration` in milliseconds: `30s`, or a bare number in `unit`. */
@@ -70,7 +63,7 @@ export function readDuration(text: string, unit: TimeUnit): number {
   const trimmed = text.trim().toLowerCase();
   const suffix = /(ns|us|ms|s|m|h|d)$/.exec(trimmed)?.[1] as TimeUnit | undefined;
   const digits = suffix === undefined ? trimmed : trimmed.slice(0, -suffix.length);
-  return Math.trunc(decimal(digits) * MILLISECONDS[suffix ?? unit]);
+  return Math.trunc(parseJavaLong(digits) * MILLISECONDS[suffix ?? unit]);
 }
 
 /** A time that Hadoop reads with `getInt` or `getLong`: a bare number. Returns milliseconds. */
@@ -82,14 +75,14 @@ export function readBareDuration(text: string, unit: TimeUnit): number {
 export function readSize(text: string): number {
   const trimmed = text.trim();
   const last = trimmed.slice(-1);
-  if (/\d/.test(last) || trimmed === '') return decimal(trimmed);
+  if (/\d/.test(last) || trimmed === '') return parseJavaLong(trimmed);
   const power = PREFIXES.indexOf(last.toLowerCase());
   if (power < 0) {
     const allowed = 'Allowed prefixes are k, m, g, t, p, e(case insensitive)';
     const message = `Invalid size prefix '${last}' in '${trimmed}'. ${allowed}`;
     throw new JavaException(JAVA.illegalArgument, message);
   }
-  return decimal(trimmed.slice(0, -1)) * 1024 ** (power + 1);
+  return parseJavaLong(trimmed.slice(0, -1)) * 1024 ** (power + 1);
 }
 
 /** `getBoolean`: undefined for any other word, for which Hadoop uses the default. */

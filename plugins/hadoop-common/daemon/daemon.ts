@@ -1,11 +1,11 @@
 /** Declares a Hadoop daemon as a role, with the startup and error handling common to all. */
 
+import { JavaException } from '../../../core/java/index.ts';
 import type { RoleDefinition, System } from '../../../core/plugin/index.ts';
 import { hasKdc } from '../../../core/plugin/kerberos.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
 import type { HadoopSite } from '../conf/hadoop-site.ts';
 import { ioException } from '../ipc/io-exception.ts';
-import { JavaException } from '../ipc/java-exception.ts';
 import { parseAddress } from '../ipc/net-utils.ts';
 import { RpcServer } from '../ipc/rpc-server.ts';
 import { logInFromKeytab } from '../security/kerberos-user.ts';

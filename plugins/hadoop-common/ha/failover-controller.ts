@@ -1,7 +1,7 @@
 /** `org.apache.hadoop.ha.FailoverController`: graceful step-down and manual failover. */
 
+import { isJava, JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Configuration } from '../conf/configuration.ts';
-import { isJava, JAVA, JavaException } from '../ipc/java-exception.ts';
 import { commonKeys } from '../keys.ts';
 import type { HAContext } from './ha-context.ts';
 import type { RequestSource } from './ha-service-protocol.ts';

@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.ha.HAAdmin` with the additions of `DFSHAAdmin`. */
 
-import { isJava, JAVA, JavaException } from '../ipc/java-exception.ts';
+import { isJava, JAVA, JavaException } from '../../../core/java/index.ts';
 import { confirmPrompt } from '../tool/confirm-prompt.ts';
 import {
   cliCheckLimit,

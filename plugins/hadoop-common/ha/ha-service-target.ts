@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.ha.HAServiceTarget`: an HA service as its controllers reach it. */
 
-import { JAVA, JavaException } from '../ipc/java-exception.ts';
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import { socketAddressText } from '../ipc/net-utils.ts';
 import type { NetAddress, Remote } from '../ipc/types.ts';
 import { commonKeys } from '../keys.ts';

@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.ha.HealthMonitor`: checks the local service and reports changes. */
 
-import { isJava, JAVA, JavaException } from '../ipc/java-exception.ts';
+import { isJava, JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Remote } from '../ipc/types.ts';
 import { commonKeys } from '../keys.ts';
 import type { HAContext } from './ha-context.ts';

@@ -1,5 +1,6 @@
 /** `HttpURLConnection` as used by Hadoop: one request with a connect and a read timeout. */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import {
   ERRNO_TEXT,
   encodeMessage,
@@ -7,7 +8,6 @@ import {
   type System,
   type SystemError,
 } from '../../../core/plugin/index.ts';
-import { JAVA, JavaException } from '../ipc/java-exception.ts';
 import { parseAddress } from '../ipc/net-utils.ts';
 
 export interface HttpOptions {

@@ -1,5 +1,6 @@
 /** `HttpServer2`: serves images and edits to daemons, and pages to commands. */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import {
   type Connection,
   encodeMessage,
@@ -9,7 +10,6 @@ import {
   type System,
   SystemError,
 } from '../../../core/plugin/index.ts';
-import { JAVA, JavaException } from '../ipc/java-exception.ts';
 import { boundTo } from '../ipc/net-utils.ts';
 
 const METHODS = ['GET', 'PUT', 'POST', 'DELETE'] as const;

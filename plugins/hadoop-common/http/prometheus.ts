@@ -1,8 +1,8 @@
 /** `PrometheusServlet`: `/prom`, the metrics of a daemon in the text format of Prometheus. */
 
+import { members } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import type { HttpResponse } from './http-server.ts';
-import { members } from './json.ts';
 import type { Bean, Metric, MetricsRecord } from './metrics.ts';
 import { webPage } from './web-page.ts';
 

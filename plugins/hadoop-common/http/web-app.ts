@@ -1,5 +1,6 @@
 /** `HttpServer2.addDefaultServlets`: the pages that every daemon of Hadoop has. */
 
+import { members } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import type { Configuration } from '../conf/configuration.ts';
 import { commonKeys } from '../keys.ts';
@@ -7,7 +8,6 @@ import { confPage } from './conf-page.ts';
 import { htmlDocument, htmlTable, type Link } from './html-document.ts';
 import type { HttpServer } from './http-server.ts';
 import { jmxPage } from './jmx.ts';
-import { members } from './json.ts';
 import type { Bean } from './metrics.ts';
 import { prometheusPage } from './prometheus.ts';
 import { errorPage, tableRows, webPage } from './web-page.ts';

@@ -3,6 +3,7 @@
  * pings. Closes when idle. When it ends, all pending calls fail.
  */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type {
   Connection,
   Decoder,
@@ -14,7 +15,6 @@ import { joinBytes } from '../bytes-text.ts';
 import type { Logger } from '../log/logger.ts';
 import type { KerberosUser } from '../security/kerberos-user.ts';
 import { FrameReader, type Framing, pingFrame } from './frames.ts';
-import { JAVA, JavaException } from './java-exception.ts';
 import { causeOf, channelText, socketAddressText, wrapException } from './net-utils.ts';
 import type { ConnectionId } from './rpc-settings.ts';
 import { SASL } from './sasl.ts';

@@ -1,7 +1,7 @@
 /** `org.apache.hadoop.net.NetUtils`: network errors with Hadoop's messages. */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import { ERRNO_TEXT, type System, SystemError } from '../../../core/plugin/index.ts';
-import { JAVA, JavaException } from './java-exception.ts';
 import type { NetAddress } from './types.ts';
 
 /** `NetUtils.getHostname`: `m3/192.168.0.4`, as `/etc/hosts` says. */

@@ -1,11 +1,11 @@
 /** `org.apache.hadoop.ipc.Server`: a fixed number of handlers serves one queue of calls. */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Connection, Decoder, Listener, System } from '../../../core/plugin/index.ts';
 import { encodeMessage, SystemError } from '../../../core/plugin/index.ts';
 import { type Logger, loggerOf } from '../log/logger.ts';
 import type { TokenIdentifier } from '../security/token.ts';
 import { FrameReader, Framing } from './frames.ts';
-import { JAVA, JavaException } from './java-exception.ts';
 import { bindException, boundTo, causeOf } from './net-utils.ts';
 import { SASL } from './sasl.ts';
 import { SaslRpcServer } from './sasl-rpc-server.ts';

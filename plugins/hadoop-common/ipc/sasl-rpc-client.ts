@@ -1,11 +1,11 @@
 /** `SaslRpcClient`: logs in on a new connection, and what a client does after a refusal. */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Decoder, System } from '../../../core/plugin/index.ts';
 import { JavaLoginError } from '../../../core/plugin/kerberos.ts';
 import { loggerOf } from '../log/logger.ts';
 import type { KerberosUser } from '../security/kerberos-user.ts';
 import { tokenForMaster } from '../security/token.ts';
-import { JAVA, JavaException } from './java-exception.ts';
 import { addressOf, socketAddressText, wrapException } from './net-utils.ts';
 import type { ConnectionId } from './rpc-settings.ts';
 import { MECHANISMS, SASL_EXCEPTION, type SaslState } from './sasl.ts';

@@ -1,12 +1,12 @@
 /** `SaslRpcServer`: checks who a client is before it sends calls. */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Connection, Decoder, System } from '../../../core/plugin/index.ts';
 import { JavaLoginError, type ServiceTicket } from '../../../core/plugin/kerberos.ts';
 import { loggerOf } from '../log/logger.ts';
 import { type KerberosUser, kerberosUserOf } from '../security/kerberos-user.ts';
 import { INVALID_TOKEN, isGenuine, type Token, type TokenIdentifier } from '../security/token.ts';
 import type { Framing } from './frames.ts';
-import { JAVA, JavaException } from './java-exception.ts';
 import { MECHANISMS, SASL, SASL_EXCEPTION, type SaslState } from './sasl.ts';
 
 const LOGGER = 'ipc.Server';

@@ -3,9 +3,9 @@
  * ipc.Client: text`. Written to stderr, which the start scripts redirect to the daemon's .log.
  */
 
+import type { JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { logDate } from '../../zookeeper/door.ts';
-import type { JavaException } from '../ipc/java-exception.ts';
 
 export type LogLevel = 'INFO' | 'WARN' | 'ERROR' | 'FATAL';
 

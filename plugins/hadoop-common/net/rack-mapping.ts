@@ -1,8 +1,8 @@
 /** `DNSToSwitchMapping`: the racks of hosts, from a script or from a table of the administrator. */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import type { Configuration } from '../conf/configuration.ts';
-import { JAVA, JavaException } from '../ipc/java-exception.ts';
 import { commonKeys } from '../keys.ts';
 import type { Logger } from '../log/logger.ts';
 

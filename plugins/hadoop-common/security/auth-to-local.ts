@@ -1,8 +1,8 @@
 /** `hadoop.security.auth_to_local`: the rules that turn principals into users (`KerberosName`). */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { HostPlan } from '../../../core/plugin/index.ts';
 import { plannedKeys } from '../conf/planned.ts';
-import { JAVA, JavaException } from '../ipc/java-exception.ts';
 
 interface Rule {
   /** Undefined for `DEFAULT`, which takes the first part of names of the own realm. */

@@ -3,6 +3,7 @@
  * `hadoop.security.authentication` has no effect, and there is no such user.
  */
 
+import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   hasKdc,
@@ -13,7 +14,6 @@ import {
 } from '../../../core/plugin/kerberos.ts';
 import { Configuration } from '../conf/configuration.ts';
 import { confDirOf } from '../conf/places.ts';
-import { JAVA, JavaException } from '../ipc/java-exception.ts';
 import { commonKeys } from '../keys.ts';
 import { loggerOf } from '../log/logger.ts';
 import { AuthToLocal } from './auth-to-local.ts';

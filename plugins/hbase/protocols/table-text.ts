@@ -1,5 +1,6 @@
 /** Texts of table descriptors, as `describe` and exceptions show them, and the defaults behind them. */
 
+import { inHashOrder, javaHash } from '../../../core/java/index.ts';
 import type { ColumnFamilyDescriptor, TableDescriptor } from './tables.ts';
 
 type Values = Readonly<Record<string, string>>;
@@ -40,7 +41,7 @@ export function familyDescriptor(name: string, values: Values = {}): ColumnFamil
 /** `{NAME => 'cf', INDEX_BLOCK_ENCODING => 'NONE', …}` */
 export function familyText({ name, values, configuration }: ColumnFamilyDescriptor): string {
   const attributes = attributesText(
-    inHashOrder(Object.entries(values)),
+    inTableOrder(Object.entries(values)),
     Object.keys(FAMILY_DEFAULTS),
   );
   const settings = subset('CONFIGURATION', Object.entries(configuration));
@@ -78,13 +79,8 @@ function subset(name: string, entries: readonly Entry[]): readonly string[] {
 }
 
 /** The order of Java's `HashMap` with 32 buckets, which `describe` shows. */
-function inHashOrder(entries: readonly Entry[]): readonly Entry[] {
-  const bucket = ([key]: Entry): number => {
-    let hash = 1;
-    for (const character of key) hash = (Math.imul(31, hash) + character.charCodeAt(0)) | 0;
-    return (hash ^ (hash >>> 16)) & 31;
-  };
-  return entries.toSorted((a, b) => bucket(a) - bucket(b));
+function inTableOrder(entries: readonly Entry[]): readonly Entry[] {
+  return inHashOrder(entries, ([key]) => javaHash(key, 1), 32);
 }
 
 /** `PrettyPrinter.format` */

@@ -1,13 +1,12 @@
 /** `InfoServer`: the web port of a master or a RegionServer, with its beans at `/jmx`, and as tables. */
 
+import { members, Verbatim } from '../../../core/java/index.ts';
 import {
   addHomePage,
   type Bean,
   HttpServer,
   JavaException,
   jmxPage,
-  members,
-  Verbatim,
 } from '../../hadoop-common/door.ts';
 import type { HBaseServer } from './hbase-server.ts';
 

@@ -1,5 +1,6 @@
 /** `org.apache.hadoop.hdfs.tools.GetConf` (`hdfs getconf`), also used by the start scripts. */
 
+import { hadoopIllegalArgument, inHashOrder, javaHash } from '../../../core/java/index.ts';
 import { type CommandDefinition, type System, SystemError } from '../../../core/plugin/index.ts';
 import {
   COMMAND_STARTUP,
@@ -57,7 +58,8 @@ const OPTIONS: readonly GetConfOption[] = [
   {
     usage: '-journalNodes',
     about: 'gets list of journal nodes in the cluster.',
-    print: (conf, sys) => inHashOrder(journalNodeHosts(conf, sys)).join(' '),
+    print: (conf, sys) =>
+      inHashOrder([...new Set(journalNodeHosts(conf, sys))], javaHash).join(' '),
   },
   {
     usage: '-includeFile',
@@ -115,12 +117,9 @@ const nameOf = (usage: string): string => usage.replace(/ .*/, '').toLowerCase()
 
 function checkArguments({ usage }: GetConfOption, args: readonly string[]): void {
   const takesKey = usage.includes('[key]');
-  if (takesKey && args.length !== 1) throw illegal(`usage: ${usage}`);
-  if (!takesKey && args.length > 0) throw illegal(`Did not expect argument: ${args[0]}`);
-}
-
-function illegal(message: string): JavaException {
-  return new JavaException('org.apache.hadoop.HadoopIllegalArgumentException', message);
+  if (takesKey && args.length !== 1) throw hadoopIllegalArgument(`usage: ${usage}`);
+  if (!takesKey && args.length > 0)
+    throw hadoopIllegalArgument(`Did not expect argument: ${args[0]}`);
 }
 
 const hostsOf = (nodes: readonly NetAddress[]): string => nodes.map(({ host }) => host).join(' ');
@@ -128,7 +127,7 @@ const hostsOf = (nodes: readonly NetAddress[]): string => nodes.map(({ host }) =
 function settingOf(conf: Configuration, key: string): string {
   const value = conf.get(key)?.trim();
   if (value !== undefined) return value;
-  throw illegal(`Configuration ${key} is missing.`);
+  throw hadoopIllegalArgument(`Configuration ${key} is missing.`);
 }
 
 /** `DFSUtil.getNNServiceRpcAddressesForCluster`. @throws JavaException if none is configured */
@@ -198,14 +197,4 @@ function hostOfJournal(sys: System, text: string, uri: string): string {
     loggerOf(sys).error('hdfs.DFSUtil', wrong);
     throw new JavaException(JAVA.unknownHost, uri);
   }
-}
-
-/** Iteration order of a small `java.util.HashSet` of strings: by bucket, then by insertion. */
-function inHashOrder(texts: readonly string[]): string[] {
-  const buckets = Array.from({ length: 16 }, (): string[] => []);
-  for (const text of new Set(texts)) {
-    const hash = [...text].reduce((sum, char) => (Math.imul(sum, 31) + char.charCodeAt(0)) | 0, 0);
-    buckets[(hash ^ (hash >>> 16)) & 15]!.push(text);
-  }
-  return buckets.flat();
 }

@@ -1,9 +1,9 @@
 /** The beans of a DataNode at `/jmx`: its disks, and what it hears from each NameNode. */
 
+import { json } from '../../../core/java/index.ts';
 import {
   type Bean,
   type Figures,
-  json,
   metricsBean,
   REVISION,
   VERSION,

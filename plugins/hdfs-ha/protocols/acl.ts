@@ -1,6 +1,6 @@
 /** `AclEntry`: what users and groups may do, besides the permission bits of a file. */
 
-import { JAVA, JavaException } from '../../hadoop-common/door.ts';
+import { illegalArgument } from '../../../core/java/index.ts';
 
 export const ACL_TYPES = ['user', 'group', 'mask', 'other'] as const;
 
@@ -87,18 +87,14 @@ function parseEntry(text: string, hasPermissions: boolean): AclEntry {
   const isDefault = fields[0] === 'default';
   if (isDefault) fields.shift();
   const [word, name = '', action] = fields;
-  if (!word) throw illegal(`Invalid <aclSpec> : ${text}`);
+  if (!word) throw illegalArgument(`Invalid <aclSpec> : ${text}`);
   const type = ACL_TYPES.find((one) => one === word.toLowerCase());
-  if (!type) throw illegal(`Invalid type of acl in <aclSpec> :${text}`);
+  if (!type) throw illegalArgument(`Invalid type of acl in <aclSpec> :${text}`);
   if (fields.length !== (hasPermissions ? 3 : Math.min(fields.length, 2))) {
-    throw illegal(`Invalid <aclSpec> : ${text}`);
+    throw illegalArgument(`Invalid <aclSpec> : ${text}`);
   }
   if (!hasPermissions) return { isDefault, type, name, permission: 0 };
   const permission = [0, 1, 2, 3, 4, 5, 6, 7].find((one) => actionText(one) === action);
-  if (permission === undefined) throw illegal(`Invalid permission in <aclSpec> : ${text}`);
+  if (permission === undefined) throw illegalArgument(`Invalid permission in <aclSpec> : ${text}`);
   return { isDefault, type, name, permission };
-}
-
-function illegal(message: string): JavaException {
-  return new JavaException(JAVA.illegalArgument, message);
 }

@@ -1,5 +1,6 @@
 /** `XAttr`: an extended attribute of a file or directory, and how the shell writes its value. */
 
+import { hadoopIllegalArgument } from '../../../core/java/index.ts';
 import { hex, JAVA, JavaException } from '../../hadoop-common/door.ts';
 
 export interface XAttr {
@@ -22,9 +23,9 @@ export function checkXAttrName(name: string): string {
   if (dot < 3 || !NAMESPACES.includes(space)) {
     const text =
       "An XAttr name must be prefixed with user/trusted/security/system/raw, followed by a '.'";
-    throw illegal(text);
+    throw hadoopIllegalArgument(text);
   }
-  if (dot === name.length - 1) throw illegal('XAttr name cannot be empty.');
+  if (dot === name.length - 1) throw hadoopIllegalArgument('XAttr name cannot be empty.');
   return space + name.slice(dot);
 }
 
@@ -75,10 +76,6 @@ function hexOfBase64(text: string): string {
     .replace(/[^\w+/]/g, '');
   const whole = clean.length % 4 === 1 ? clean.slice(0, -1) : clean;
   return hex(Uint8Array.from(atob(whole), (character) => character.charCodeAt(0)));
-}
-
-function illegal(text: string): JavaException {
-  return new JavaException('org.apache.hadoop.HadoopIllegalArgumentException', text);
 }
 
 function decoderException(text: string): JavaException {

@@ -1,5 +1,6 @@
 /** `WebHdfsHandler`: a DataNode reads and writes files for clients that a NameNode sent to it. */
 
+import { illegalArgument, json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   type Configuration,
@@ -9,7 +10,6 @@ import {
   ioException,
   JAVA,
   JavaException,
-  json,
   kerberosUserOf,
   loggerOf,
   RpcClient,
@@ -21,7 +21,7 @@ import { DFSOutputStream } from '../client/streams/dfs-output-stream.ts';
 import type { FileOutput } from '../client/streams/stream-client.ts';
 import { hdfsKeys } from '../keys/index.ts';
 import { HDFS } from '../namenode/namesystem/exceptions.ts';
-import { illegal, WebHdfsParameters } from './parameters.ts';
+import { WebHdfsParameters } from './parameters.ts';
 import { remoteException, statusOfError } from './remote-exception.ts';
 import { tokenOf } from './web-login.ts';
 
@@ -106,9 +106,9 @@ async function answer(
   const parameters = new WebHdfsParameters(request);
   const op = parameters.text('op')?.toUpperCase() ?? 'null';
   const operation = OPERATIONS[`${request.method} ${op}`];
-  if (!operation) throw illegal(`Invalid operation ${op}`);
+  if (!operation) throw illegalArgument(`Invalid operation ${op}`);
   const authority = parameters.text('namenoderpcaddress');
-  if (authority === undefined) throw illegal('java.net.UnknownHostException: null');
+  if (authority === undefined) throw illegalArgument('java.net.UnknownHostException: null');
   const user = tokenHolder(sys, conf, parameters) ?? parameters.user;
   const usual = conf.read(commonKeys['hadoop.http.staticuser.user']);
   const client = new DFSClient(sys, conf, authority, new RpcClient(sys, conf, user ?? usual));

@@ -1,5 +1,6 @@
 /** The operations of `NamenodeWebHdfsMethods`, by HTTP method and name. */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import { pack } from '../../../core/plugin/kerberos.ts';
 import { type HttpRequest, tokenFor } from '../../hadoop-common/door.ts';
 import { ecPolicyName } from '../erasure/policies.ts';
@@ -14,7 +15,6 @@ import {
   quotaUsage,
 } from './file-status-json.ts';
 import type { Asked, Operation } from './operation.ts';
-import { illegal } from './parameters.ts';
 import { fileNotFound } from './remote-exception.ts';
 import { tokenOf } from './web-login.ts';
 
@@ -85,7 +85,8 @@ export const OPERATIONS: Readonly<
       };
     },
     async GETDELEGATIONTOKEN(asked) {
-      if (asked.parameters.text('delegation')) throw illegal('delegation parameter is not null.');
+      if (asked.parameters.text('delegation'))
+        throw illegalArgument('delegation parameter is not null.');
       const urlString = await newToken(asked);
       return { Token: urlString === undefined ? null : { urlString } };
     },
@@ -113,7 +114,8 @@ export const OPERATIONS: Readonly<
     async SETOWNER({ namenode, src, call, parameters }) {
       const owner = parameters.text('owner') ?? null;
       const group = parameters.text('group') ?? null;
-      if (owner === null && group === null) throw illegal('Both owner and group are empty.');
+      if (owner === null && group === null)
+        throw illegalArgument('Both owner and group are empty.');
       await namenode.setOwner({ src, owner, group }, call);
       return undefined;
     },

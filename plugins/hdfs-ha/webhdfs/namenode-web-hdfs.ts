@@ -1,5 +1,6 @@
 /** `/webhdfs/v1` of a NameNode: the file system for programs without Hadoop's libraries. */
 
+import { json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   FRAMES,
@@ -7,7 +8,6 @@ import {
   type HttpResponse,
   JAVA,
   JavaException,
-  json,
   webPage,
 } from '../../hadoop-common/door.ts';
 import type { NameNodeParts } from '../namenode/server/parts.ts';

@@ -1,6 +1,7 @@
 /** The parameters of a WebHDFS request: `org.apache.hadoop.hdfs.web.resources`. */
 
-import { type HttpRequest, JAVA, JavaException } from '../../hadoop-common/door.ts';
+import { illegalArgument } from '../../../core/java/index.ts';
+import type { HttpRequest, JavaException } from '../../hadoop-common/door.ts';
 import { type AclEntry, parseAclSpec } from '../protocols/acl.ts';
 
 export const WEBHDFS = '/webhdfs/v1';
@@ -28,7 +29,7 @@ export class WebHdfsParameters {
       this.path = decodeURIComponent(path.slice(WEBHDFS.length)) || '/';
     } catch (error) {
       if (!(error instanceof URIError)) throw error;
-      throw illegal(`Illegal character in path: ${path}`);
+      throw illegalArgument(`Illegal character in path: ${path}`);
     }
   }
 
@@ -51,7 +52,7 @@ export class WebHdfsParameters {
   required(op: string, name: string): string {
     const value = this.text(name);
     if (value !== undefined) return value;
-    throw illegal(`Required param ${name} for op: ${op} is null or empty`);
+    throw illegalArgument(`Required param ${name} for op: ${op} is null or empty`);
   }
 
   is(name: string, otherwise = false): boolean {
@@ -99,10 +100,6 @@ export class WebHdfsParameters {
   }
 }
 
-export function illegal(message: string): JavaException {
-  return new JavaException(JAVA.illegalArgument, message);
-}
-
 export function invalid(name: string, why: string): JavaException {
-  return illegal(`Invalid value for webhdfs parameter "${name}": ${why}`);
+  return illegalArgument(`Invalid value for webhdfs parameter "${name}": ${why}`);
 }

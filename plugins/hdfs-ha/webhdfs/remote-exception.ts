@@ -1,6 +1,7 @@
 /** `ExceptionHandler`: errors as status and JSON. */
 
-import { JAVA, JavaException, json } from '../../hadoop-common/door.ts';
+import { json } from '../../../core/java/index.ts';
+import { JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { HDFS } from '../namenode/namesystem/exceptions.ts';
 
 const STATUS: Readonly<Record<string, number>> = {

@@ -1,5 +1,6 @@
 /** `org.apache.hadoop.hdfs.tools.DFSZKFailoverController`: controls the local NameNode. */
 
+import { hadoopIllegalArgument } from '../../../core/java/index.ts';
 import {
   addressOf,
   type HAContext,
@@ -54,11 +55,11 @@ export class DFSZKFailoverController extends ZKFailoverController {
     const isLocal = localOn(sys);
     const nameserviceId = ownNameserviceId(conf, isLocal);
     if (nameserviceId === undefined || !isHAEnabled(conf, nameserviceId)) {
-      throw illegal('HA is not enabled for this namenode.');
+      throw hadoopIllegalArgument('HA is not enabled for this namenode.');
     }
     const nameNodeId = ownNameNodeId(conf, nameserviceId, isLocal);
     if (nameNodeId === undefined) {
-      throw illegal(
+      throw hadoopIllegalArgument(
         'Could not get the namenode ID of this node. You may run zkfc on the node other than namenode.',
       );
     }
@@ -147,8 +148,4 @@ export class DFSZKFailoverController extends ZKFailoverController {
       log.warn(ZKFC_LOGGER, `Can't get local NN thread dump due to ${error.message}`);
     }
   }
-}
-
-function illegal(message: string): JavaException {
-  return new JavaException('org.apache.hadoop.HadoopIllegalArgumentException', message);
 }

@@ -1,9 +1,9 @@
 /** The beans of a JournalNode at `/jmx`. */
 
+import { json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   type Bean,
-  json,
   metricsBean,
   REVISION,
   type RpcServer,

@@ -1,6 +1,6 @@
 /** Ids of applications, attempts and containers, which are texts as in Hadoop's output. */
 
-import { JAVA, JavaException } from '../../hadoop-common/door.ts';
+import { illegalArgument } from '../../../core/java/index.ts';
 
 /** `application_1797606950000_0002` */
 export interface ApplicationId {
@@ -55,7 +55,7 @@ export function parseApplicationId(text: string): ApplicationId {
     const why = text.startsWith('application')
       ? ''
       : '. The valid ApplicationId should start with prefix application';
-    throw invalid(`Invalid ApplicationId: ${text}${why}`);
+    throw illegalArgument(`Invalid ApplicationId: ${text}${why}`);
   }
   return { clusterTimestamp: Number(timestamp), id: Number(id) };
 }
@@ -67,7 +67,7 @@ export function parseAttemptId(text: string): AttemptId {
     const why = text.startsWith('appattempt')
       ? ''
       : '. The valid ApplicationAttemptId should start with prefix appattempt';
-    throw invalid(`Invalid AppAttemptId: ${text}${why}`);
+    throw illegalArgument(`Invalid AppAttemptId: ${text}${why}`);
   }
   return { clusterTimestamp: Number(timestamp), id: Number(id), attempt: Number(attempt) };
 }
@@ -79,7 +79,7 @@ export function parseContainerId(text: string): ContainerId {
     const why = text.startsWith('container')
       ? ''
       : '. The valid ContainerId should start with prefix container';
-    throw invalid(`Invalid ContainerId: ${text}${why}`);
+    throw illegalArgument(`Invalid ContainerId: ${text}${why}`);
   }
   const [epoch = 0, clusterTimestamp = 0, id = 0, attempt = 0, container = 0] = found
     .slice(1)
@@ -89,8 +89,4 @@ export function parseContainerId(text: string): ContainerId {
 
 export function applicationOf(attemptOrContainer: AttemptId): string {
   return applicationIdText(attemptOrContainer);
-}
-
-function invalid(message: string): JavaException {
-  return new JavaException(JAVA.illegalArgument, message);
 }

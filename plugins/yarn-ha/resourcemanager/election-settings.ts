@@ -1,6 +1,7 @@
 /** Settings of the embedded elector, and the ZooKeeper servers of the ResourceManager. */
 
 import { create, toBinary } from '@bufbuild/protobuf';
+import { hadoopIllegalArgument } from '../../../core/java/index.ts';
 import {
   type Configuration,
   type ElectorSettings,
@@ -24,7 +25,7 @@ export function requiredClusterId(conf: Configuration): string {
   const id = conf.read(yarnKeys['yarn.resourcemanager.cluster-id']);
   if (id !== undefined) return id;
   const message = "Configuration doesn't specify yarn.resourcemanager.cluster-id";
-  throw new JavaException('org.apache.hadoop.HadoopIllegalArgumentException', message);
+  throw hadoopIllegalArgument(message);
 }
 
 export function electionSettings(conf: Configuration): ElectorSettings {

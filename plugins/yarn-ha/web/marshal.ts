@@ -1,6 +1,6 @@
 /** Writes records as JAXB does: elements that repeat their name. */
 
-import { members, Verbatim } from '../../hadoop-common/door.ts';
+import { members, Verbatim } from '../../../core/java/index.ts';
 
 export function xml(value: object): string {
   return `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>${elements(value)}`;

@@ -1,11 +1,11 @@
 /** Responses of YARN's web servers, with the headers that Jetty adds. */
 
+import { json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   type HttpRequest,
   type HttpResponse,
   JavaException,
-  json,
   webPage,
 } from '../../hadoop-common/door.ts';
 import { xml } from './marshal.ts';

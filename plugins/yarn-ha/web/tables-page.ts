@@ -1,5 +1,6 @@
 /** Pages for people, without scripts: the records of the REST API as tables. */
 
+import { members, Verbatim } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   escapeMarkup,
@@ -7,9 +8,7 @@ import {
   type HttpResponse,
   htmlDocument,
   htmlTable,
-  members,
   tableRows,
-  Verbatim,
   webPage,
 } from '../../hadoop-common/door.ts';
 import { FRAMES } from './responses.ts';

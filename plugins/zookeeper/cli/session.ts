@@ -1,6 +1,6 @@
 /** A run of zkCli.sh (`ZooKeeperMain`): the connection, the history and the exit code. */
 
-import { JavaException } from '../java-exception.ts';
+import { JavaException, numberFormatException } from '../../../core/java/index.ts';
 import {
   type ClientOptions,
   eventText,
@@ -135,10 +135,7 @@ export class CliSession {
   }
 
   async #redo(argument: string): Promise<void> {
-    if (!/^[+-]?(?:0[xX][\da-fA-F]+|\d+)$/.test(argument)) {
-      const text = `For input string: "${argument}"`;
-      throw new JavaException('java.lang.NumberFormatException', text);
-    }
+    if (!/^[+-]?(?:0[xX][\da-fA-F]+|\d+)$/.test(argument)) throw numberFormatException(argument);
     const index = Number(argument);
     if (this.#count <= index || index < 0) throw new CliError('Command index out of range');
     const line = this.#history.get(index) ?? '';

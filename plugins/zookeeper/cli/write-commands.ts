@@ -1,5 +1,5 @@
 /** The write commands of zkCli.sh. */
-import { parseJavaInt } from '../java-exception.ts';
+import { parseJavaInt } from '../../../core/java/index.ts';
 import { Code, type CreateOptions, KeeperException, OPEN_ACL } from '../platform.ts';
 import { parseAcl } from './acl-text.ts';
 import { CliError } from './cli-error.ts';

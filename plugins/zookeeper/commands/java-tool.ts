@@ -1,6 +1,7 @@
 /** Common parts of ZooKeeper's tools: paths like `java.io.File`, and uncaught exceptions. */
+
+import { JavaException } from '../../../core/java/index.ts';
 import { resolvePath } from '../../linux/door.ts';
-import { JavaException } from '../java-exception.ts';
 import {
   ERRNO_TEXT,
   JuteError,
@@ -25,7 +26,7 @@ export async function javaTool(sys: System, body: () => Promise<number>): Promis
   try {
     return await body();
   } catch (error) {
-    sys.stderr.write(`${uncaught(error).message}\n`);
+    sys.stderr.write(`Exception in thread "main" ${uncaught(error).text}\n`);
     return 1;
   }
 }

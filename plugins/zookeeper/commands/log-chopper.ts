@@ -1,6 +1,7 @@
 /** `org.apache.zookeeper.server.util.LogChopper`: copies a transaction log up to a zxid. */
+
+import { JavaException } from '../../../core/java/index.ts';
 import { resolvePath } from '../../linux/door.ts';
-import { JavaException } from '../java-exception.ts';
 import {
   adler32,
   JuteError,
@@ -47,7 +48,7 @@ export function chop(sys: System, path: string, zxid: bigint): void {
 function messageOf(error: unknown): string {
   if (error instanceof JuteUnderflow) return 'null';
   if (error instanceof JuteError) return error.message;
-  if (error instanceof JavaException) return error.detail ?? 'null';
+  if (error instanceof JavaException) return error.hasMessage ? error.message : 'null';
   throw error;
 }
 

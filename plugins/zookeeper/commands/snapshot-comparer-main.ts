@@ -2,9 +2,10 @@
  * `org.apache.zookeeper.server.SnapshotComparer`: prints the differences of two snapshots above a
  * threshold, for all layers or interactively. Times are virtual, so reading takes none.
  */
+
+import { JavaException, parseJavaInt } from '../../../core/java/index.ts';
 import { CliError } from '../cli/cli-error.ts';
 import type { ParsedOptions } from '../cli/options.ts';
-import { JavaException, parseJavaInt } from '../java-exception.ts';
 import { JuteReader, readUnsealed, type System } from '../platform.ts';
 import { fileName, filePath, javaProgram, javaTool, readFile } from './java-tool.ts';
 import {

@@ -1,9 +1,9 @@
 /** `org.apache.zookeeper.server.persistence.TxnLogToolkit`: prints, repairs or cuts a log. */
 
+import { JavaException } from '../../../core/java/index.ts';
 import { resolvePath } from '../../linux/door.ts';
 import { CliError } from '../cli/cli-error.ts';
 import type { ParsedOptions } from '../cli/options.ts';
-import { JavaException } from '../java-exception.ts';
 import {
   adler32,
   isSound,

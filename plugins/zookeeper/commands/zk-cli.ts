@@ -1,8 +1,8 @@
 /** `zkCli.sh`: the command-line client. Only `quit` closes the session; otherwise it expires. */
 
+import { JavaException, parseJavaInt } from '../../../core/java/index.ts';
 import { dirname, resolvePath } from '../../linux/door.ts';
 import { CliSession } from '../cli/session.ts';
-import { JavaException, parseJavaInt } from '../java-exception.ts';
 import {
   type ClientOptions,
   KeeperState,

@@ -1,9 +1,9 @@
 /** The breadcrumb: a persistent znode that names the last active, so that it can be fenced. */
 
+import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import type { Acl, NodeData } from '../../../../core/plugin/zookeeper.ts';
 import { is } from '../../../../core/plugin/zookeeper.ts';
 import { hex } from '../../bytes-text.ts';
-import { JAVA, JavaException } from '../../ipc/java-exception.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { ElectorConnection } from './elector-connection.ts';
 import { isException, javaOf, sameBytes } from './keeper-errors.ts';

@@ -1,5 +1,6 @@
 /** Successive ZooKeeper sessions, each with its own client, so that old events can be ignored. */
 
+import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import {
   type Acl,
   Code,
@@ -8,7 +9,6 @@ import {
   type WatchedEvent,
   ZooKeeper,
 } from '../../../../core/plugin/zookeeper.ts';
-import { JAVA, JavaException } from '../../ipc/java-exception.ts';
 import type { HAContext } from '../ha-context.ts';
 import { isUncertain, javaOf } from './keeper-errors.ts';
 

@@ -1,7 +1,7 @@
 /** `parentZNodeExists`, `ensureParentZNode` and `clearParentZNode` of `ActiveStandbyElector`. */
 
+import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import { Code, is, KeeperException } from '../../../../core/plugin/zookeeper.ts';
-import { JAVA, JavaException } from '../../ipc/java-exception.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { ElectorConnection, ElectorSettings } from './elector-connection.ts';
 

@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.ha.FenceMethod`: one way to stop a service from doing harm. */
 
-import { JavaException } from '../../ipc/java-exception.ts';
+import { JavaException } from '../../../../core/java/index.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { HAServiceTarget } from '../ha-service-target.ts';
 

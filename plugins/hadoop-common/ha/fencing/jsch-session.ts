@@ -1,5 +1,6 @@
 /** `com.jcraft.jsch.Session`: the ssh client library of Hadoop, with its own error messages. */
 
+import { JavaException } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import {
   decodeJson,
@@ -9,7 +10,6 @@ import {
   SshChannel,
   SshFailure,
 } from '../../../linux/door.ts';
-import { JavaException } from '../../ipc/java-exception.ts';
 import type { LinePump } from './line-pump.ts';
 
 export interface SshLogin {

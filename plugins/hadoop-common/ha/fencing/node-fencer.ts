@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.ha.NodeFencer`: tries the `dfs.ha.fencing.methods` in order, one per line. */
 
-import { JavaException } from '../../ipc/java-exception.ts';
+import { JavaException } from '../../../../core/java/index.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { HAServiceTarget } from '../ha-service-target.ts';
 import {

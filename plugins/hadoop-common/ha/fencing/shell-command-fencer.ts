@@ -3,8 +3,8 @@
  * success. The environment contains the configuration and the target.
  */
 
+import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import { SystemError } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException } from '../../ipc/java-exception.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { HAServiceTarget } from '../ha-service-target.ts';
 import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';

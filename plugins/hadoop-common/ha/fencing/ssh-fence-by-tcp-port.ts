@@ -3,7 +3,7 @@
  * `fuser`. If there is none, `nc` must find the port closed.
  */
 
-import { JavaException } from '../../ipc/java-exception.ts';
+import { JavaException } from '../../../../core/java/index.ts';
 import { userOf } from '../../ipc/rpc-client.ts';
 import type { NetAddress } from '../../ipc/types.ts';
 import { commonKeys } from '../../keys.ts';

@@ -1,6 +1,6 @@
 /** `ZKFailoverController.recheckElectability`. Callers hold the elector and controller monitors. */
 
-import { JavaException } from '../../ipc/java-exception.ts';
+import { JavaException } from '../../../../core/java/index.ts';
 import type { RpcCall } from '../../ipc/types.ts';
 import type { ActiveStandbyElector } from '../elector/active-standby-elector.ts';
 import { gracefulFenceLimit } from '../failover-controller.ts';

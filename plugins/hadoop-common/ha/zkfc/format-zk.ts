@@ -1,6 +1,6 @@
 /** `zkfc -formatZK`: creates or recreates the znode of the election. */
 
-import { JavaException } from '../../ipc/java-exception.ts';
+import { JavaException } from '../../../../core/java/index.ts';
 import { confirmPrompt } from '../../tool/confirm-prompt.ts';
 import type { ParentZnode } from '../elector/parent-znode.ts';
 import type { HAContext } from '../ha-context.ts';

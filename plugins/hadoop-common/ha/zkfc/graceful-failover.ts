@@ -1,6 +1,6 @@
 /** `ZKFailoverController.doGracefulFailover`: the other controllers leave the election first. */
 
-import { JAVA, JavaException } from '../../ipc/java-exception.ts';
+import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import type { Remote } from '../../ipc/types.ts';
 import { gracefulFenceLimit, newActiveLimit } from '../failover-controller.ts';
 import type { HAContext } from '../ha-context.ts';

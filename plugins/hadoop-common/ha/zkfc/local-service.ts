@@ -1,6 +1,6 @@
 /** After an election, activates or deactivates the local service, or fences the old active. */
 
-import { isJava, JAVA, JavaException } from '../../ipc/java-exception.ts';
+import { isJava, JAVA, JavaException } from '../../../../core/java/index.ts';
 import { FailoverController, gracefulFenceLimit, newActiveLimit } from '../failover-controller.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { HAServiceState } from '../ha-service-protocol.ts';

@@ -1,8 +1,8 @@
 /** `org.apache.hadoop.ha.ZKFailoverController`: a healthy service takes part in the election. */
 
+import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import type { Lock } from '../../../../core/plugin/index.ts';
 import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
-import { JAVA, JavaException } from '../../ipc/java-exception.ts';
 import { RpcServer } from '../../ipc/rpc-server.ts';
 import type { NetAddress, RpcCall } from '../../ipc/types.ts';
 import { ActiveStandbyElector } from '../elector/active-standby-elector.ts';

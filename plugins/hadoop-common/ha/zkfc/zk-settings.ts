@@ -1,8 +1,8 @@
 /** `ZKFailoverController.initZK`: converts the `ha.zookeeper.*` keys to elector settings. */
 
+import { illegalArgument, JavaException } from '../../../../core/java/index.ts';
 import type { Acl } from '../../../../core/plugin/zookeeper.ts';
 import type { HadoopKey } from '../../conf/hadoop-key.ts';
-import { JAVA, JavaException } from '../../ipc/java-exception.ts';
 import { commonKeys } from '../../keys.ts';
 import type { ElectorSettings, ZkAuth } from '../elector/elector-connection.ts';
 import type { HAContext } from '../ha-context.ts';
@@ -27,10 +27,13 @@ export function electorSettings(
   };
   const quorum = text(commonKeys['ha.zookeeper.quorum']);
   if (quorum === '') {
-    throw illegal(`Missing required configuration '${'ha.zookeeper.quorum'}' for ZooKeeper quorum`);
+    throw illegalArgument(
+      `Missing required configuration '${'ha.zookeeper.quorum'}' for ZooKeeper quorum`,
+    );
   }
   const sessionTimeoutMs = conf.read(commonKeys['ha.zookeeper.session-timeout.ms'], ...suffixes);
-  if (sessionTimeoutMs <= 0) throw illegal(`Invalid ZK session timeout ${sessionTimeoutMs}`);
+  if (sessionTimeoutMs <= 0)
+    throw illegalArgument(`Invalid ZK session timeout ${sessionTimeoutMs}`);
   const parent = conf.read(commonKeys['ha.zookeeper.parent-znode'], ...suffixes);
   const acl = parseAcls(text(commonKeys['ha.zookeeper.acl']));
   return {
@@ -90,8 +93,4 @@ function authOf(text: string): ZkAuth {
 
 function badFormat(message: string): JavaException {
   return new JavaException('org.apache.hadoop.util.ZKUtil$BadAclFormatException', message);
-}
-
-function illegal(message: string): JavaException {
-  return new JavaException(JAVA.illegalArgument, message);
 }

@@ -1,5 +1,6 @@
 /** `status`, `version` and `whoami`. */
 
+import { doubleText } from '../../../../core/java/index.ts';
 import { userOf } from '../../../hadoop-common/door.ts';
 import { toStringBinary } from '../../protocols/bytes.ts';
 import type { ClusterStatus, RegionLoad, ServerLoad } from '../../protocols/cluster-status.ts';
@@ -9,7 +10,6 @@ import { VERSION_INFO } from '../../zookeeper/znode-contents.ts';
 import type { CommandGroup } from '../command.ts';
 import { javaObject } from '../results.ts';
 import { textOf, type Value } from '../ruby/values.ts';
-import { asFloat } from './list-regions.ts';
 import { replicationText } from './replication-status.ts';
 
 export const general: CommandGroup = {
@@ -144,7 +144,7 @@ function serverLoadText(load: ServerLoad): string {
   const sum = (figure: (region: RegionLoad) => number) =>
     load.regions.reduce((total, region) => total + figure(region), 0);
   return fieldsText([
-    ['requestsPerSecond', asFloat(Math.floor(load.requestsPerSecond))],
+    ['requestsPerSecond', doubleText(Math.floor(load.requestsPerSecond))],
     ['numberOfOnlineRegions', load.regions.length],
     ['usedHeapMB', load.usedHeapMb],
     ['maxHeapMB', load.maxHeapMb],
@@ -176,6 +176,6 @@ function regionLoadText(load: RegionLoad): string {
     ['writeRequestsCount', load.writeRequests],
     ...INDEXES,
     ['completeSequenceId', load.completeSequenceId],
-    ['dataLocality', asFloat(load.dataLocality)],
+    ['dataLocality', doubleText(load.dataLocality)],
   ]);
 }

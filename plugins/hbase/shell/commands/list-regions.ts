@@ -1,5 +1,6 @@
 /** `list_regions`: the regions of a table with their servers and loads. */
 
+import { doubleText } from '../../../../core/java/index.ts';
 import { toStringBinary } from '../../protocols/bytes.ts';
 import { argumentError, tableName } from '../arguments.ts';
 import type { ShellCommand } from '../command.ts';
@@ -57,7 +58,7 @@ export const listRegions: ShellCommand = {
         END_KEY: toStringBinary(region.endKey),
         SIZE: load ? String(load.storefileSizeMb) : '',
         REQ: load ? String(load.readRequests + load.writeRequests) : '',
-        LOCALITY: load ? asFloat(load.dataLocality) : '',
+        LOCALITY: load ? doubleText(load.dataLocality) : '',
       });
     }
     const widths = columns.map((column) =>
@@ -72,11 +73,6 @@ export const listRegions: ShellCommand = {
     return null;
   },
 };
-
-/** A number as Java and Ruby print floats. */
-export function asFloat(value: number): string {
-  return Number.isInteger(value) ? value.toFixed(1) : String(value);
-}
 
 function columnNamed(value: Value): string {
   const name = textOf(value).toUpperCase();

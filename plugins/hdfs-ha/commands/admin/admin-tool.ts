@@ -1,5 +1,6 @@
 /** `AdminHelper`: the common form of `hdfs storagepolicies` and `hdfs ec`. */
 
+import { illegalArgument } from '../../../../core/java/index.ts';
 import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
 import {
   COMMAND_STARTUP,
@@ -10,7 +11,7 @@ import {
 } from '../../../hadoop-common/door.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { HDFS_SITE } from '../../keys/index.ts';
-import { illegalArgument, parsePath } from '../fs/path.ts';
+import { parsePath } from '../fs/path.ts';
 
 /** Exit code of a Java program that returns -1. */
 const FAILED = 255;

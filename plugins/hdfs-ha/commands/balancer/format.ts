@@ -1,6 +1,8 @@
 /** How the balancer writes numbers and times. */
 
-import { binaryPrefix, javaDate } from '../fs/format.ts';
+import { doubleText } from '../../../../core/java/index.ts';
+import { formatTime } from '../../../../core/plugin/index.ts';
+import { binaryPrefix } from '../fs/format.ts';
 
 export const BALANCER_LOG = 'balancer.Balancer';
 export const DISPATCHER_LOG = 'balancer.Dispatcher';
@@ -8,11 +10,6 @@ export const DISPATCHER_LOG = 'balancer.Dispatcher';
 /** `StringUtils.byteDesc`: `64.11 MB`. */
 export function byteDesc(bytes: number): string {
   return binaryPrefix(bytes, 'B', 2);
-}
-
-/** `Double.toString` for usual sizes: `5.0`. */
-export function doubleText(value: number): string {
-  return Number.isInteger(value) ? value.toFixed(1) : String(value);
 }
 
 /** `time2Str`: `1.942 seconds`. */
@@ -26,8 +23,5 @@ export function elapsedText(elapsedMs: number): string {
 
 /** `DateFormat.getDateTimeInstance` of Java 8, in its column: `Dec 24, 2026 12:18:09 AM`. */
 export function dateColumn(ms: number): string {
-  const [, month, day, time = '', , year] = javaDate(ms).split(' ');
-  const hour = Number(time.slice(0, 2));
-  const clock = `${hour % 12 || 12}${time.slice(2)} ${hour < 12 ? 'AM' : 'PM'}`;
-  return `${month} ${Number(day)}, ${year} ${clock}`.padEnd(24);
+  return formatTime(ms, '%b %-d, %Y %-I:%M:%S %p').padEnd(24);
 }

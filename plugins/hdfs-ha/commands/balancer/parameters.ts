@@ -1,10 +1,11 @@
 /** `BalancerParameters` and `Balancer.Cli.parse`: the options of `hdfs balancer`. */
 
+import { doubleText, illegalArgument, numberFormatException } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException, type Logger } from '../../../hadoop-common/door.ts';
+import { JavaException, type Logger } from '../../../hadoop-common/door.ts';
 import { resolvePath } from '../../../zookeeper/door.ts';
 import { hostsIn } from '../../namenode/blocks/host-lists.ts';
-import { BALANCER_LOG, doubleText } from './format.ts';
+import { BALANCER_LOG } from './format.ts';
 
 export const USAGE = `Usage: hdfs balancer
 	[-policy <policy>]	the balancing policy: datanode or blockpool
@@ -60,7 +61,7 @@ function parse(sys: System, log: Logger, args: readonly string[]): BalancerParam
   const words = [...args];
   const next = (missing: string): string => {
     const word = words.shift();
-    if (word === undefined) throw illegal(missing);
+    if (word === undefined) throw illegalArgument(missing);
     return word;
   };
   const hosts = (type: string): ReadonlySet<string> => {
@@ -69,7 +70,7 @@ function parse(sys: System, log: Logger, args: readonly string[]): BalancerParam
     const file = next(`File containing ${type} nodes is not specified: args=${all}`);
     const path = resolvePath(sys.cwd, file);
     if (sys.disk.exists(path)) return hostsIn(sys, path);
-    throw illegal(`Failed to read ${type} node list from file: ${file}`);
+    throw illegalArgument(`Failed to read ${type} node list from file: ${file}`);
   };
   const options: Readonly<Record<string, () => void>> = {
     '-threshold': () => {
@@ -95,7 +96,7 @@ function parse(sys: System, log: Logger, args: readonly string[]): BalancerParam
     },
     '-idleiterations': () => {
       const word = next(`idleiterations value is missing: args = ${all}`);
-      if (!/^[+-]?\d+$/.test(word)) throw notANumber(word);
+      if (!/^[+-]?\d+$/.test(word)) throw numberFormatException(word);
       parameters.maxIdleIterations = Number(word);
       say(`Using a idleiterations of ${parameters.maxIdleIterations}`);
     },
@@ -114,12 +115,12 @@ function parse(sys: System, log: Logger, args: readonly string[]): BalancerParam
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const name = word.toLowerCase();
     const read = Object.hasOwn(options, name) ? options[name] : undefined;
-    if (!read) throw illegal(`args = ${all}`);
+    if (!read) throw illegalArgument(`args = ${all}`);
     read();
     given.add(name);
   }
   if (given.has('-exclude') && given.has('-include')) {
-    throw illegal('-exclude and -include options cannot be specified together.');
+    throw illegalArgument('-exclude and -include options cannot be specified together.');
   }
   return parameters;
 }
@@ -130,25 +131,17 @@ function thresholdOf(sys: System, word: string): number {
     : undefined;
   if (value !== undefined && value >= 1 && value <= 100) return value;
   sys.fail(0, `Expecting a number in the range of [1.0, 100.0]: ${word}`);
-  if (value === undefined) throw notANumber(word);
-  throw illegal(`Number out of range: threshold = ${doubleText(value)}`);
+  if (value === undefined) throw numberFormatException(word);
+  throw illegalArgument(`Number out of range: threshold = ${doubleText(value)}`);
 }
 
 function policyOf(sys: System, word: string): BalancerParameters['policy'] {
   const name = word.toLowerCase();
   if (name === 'datanode' || name === 'blockpool') return POLICIES[name];
   sys.fail(0, `Illegal policy name: ${word}`);
-  throw illegal(`Cannot parse string "${word}"`);
+  throw illegalArgument(`Cannot parse string "${word}"`);
 }
 
 function listOf(words: string): ReadonlySet<string> {
   return new Set(words.split(',').map((word) => word.trim()));
-}
-
-function illegal(message: string): JavaException {
-  return new JavaException(JAVA.illegalArgument, message);
-}
-
-function notANumber(word: string): JavaException {
-  return new JavaException('java.lang.NumberFormatException', `For input string: "${word}"`);
 }

@@ -1,11 +1,12 @@
 /** `Balancer.init` and `chooseStorageGroups`: which DataNodes give how many bytes to which others. */
 
+import { doubleText } from '../../../../core/java/index.ts';
 import type { Configuration, Logger } from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { xferAddress } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, StorageReport } from '../../protocols/blocks.ts';
 import { STORAGE_TYPES, type StorageType } from '../../protocols/storage-policy.ts';
-import { BALANCER_LOG, byteDesc, doubleText } from './format.ts';
+import { BALANCER_LOG, byteDesc } from './format.ts';
 import type { BalancerParameters } from './parameters.ts';
 import { groupKey, StorageGroup } from './storage-group.ts';
 

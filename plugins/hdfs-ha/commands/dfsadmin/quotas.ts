@@ -1,9 +1,9 @@
 /** `hdfs dfsadmin -setQuota`, `-clrQuota`, `-setSpaceQuota` and `-clrSpaceQuota`. */
 
+import { illegalArgument } from '../../../../core/java/index.ts';
 import { JAVA, JavaException, readSize } from '../../../hadoop-common/door.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { parseOptions } from '../fs/command-format.ts';
-import { illegalArgument } from '../fs/path.ts';
 import { PathData } from '../fs/path-data.ts';
 import type { AdminCommand, AdminContext } from './admin.ts';
 import { usageOf } from './help.ts';

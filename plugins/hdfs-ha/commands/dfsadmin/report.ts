@@ -1,8 +1,9 @@
 /** `hdfs dfsadmin -report`: capacity, blocks and one paragraph per DataNode. */
 
+import { javaDate } from '../../../../core/java/index.ts';
 import type { DatanodeInfo } from '../../protocols/blocks.ts';
 import type { DatanodeReportType, FsStats } from '../../protocols/client-protocol.ts';
-import { binaryPrefix, javaDate, percent } from '../fs/format.ts';
+import { binaryPrefix, percent } from '../fs/format.ts';
 import type { AdminCommand, AdminContext } from './admin.ts';
 
 const RULE = '-'.repeat(49);

@@ -1,6 +1,6 @@
 /** `CommandFormat`: parses leading options and checks the number of remaining arguments. */
 
-import { illegalArgument } from './path.ts';
+import { illegalArgument } from '../../../../core/java/index.ts';
 
 export interface Parsed {
   readonly options: ReadonlySet<string>;

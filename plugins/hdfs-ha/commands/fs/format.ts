@@ -1,7 +1,8 @@
 /** Formats of sizes, times and permissions in the shell and the reports of HDFS. */
 
+import { formatTime } from '../../../../core/plugin/index.ts';
+
 const PREFIXES = ['K', 'M', 'G', 'T', 'P', 'E'] as const;
-const DAY_MS = 86_400_000;
 
 /** `StringUtils.TraditionalBinaryPrefix.long2String`: `2.0 K`, `24 KB`. */
 export function binaryPrefix(count: number, unit: string, decimals: number): string {
@@ -20,21 +21,7 @@ export function binaryPrefix(count: number, unit: string, decimals: number): str
 
 /** In the time zone of the hosts, UTC: `2025-05-18 12:20:31`. */
 export function dateTime(ms: number): string {
-  const [year, month, day] = civil(Math.floor(ms / DAY_MS));
-  const seconds = Math.floor((((ms % DAY_MS) + DAY_MS) % DAY_MS) / 1000);
-  const time = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
-  return `${year}-${two(month)}-${two(day)} ${time.map(two).join(':')}`;
-}
-
-const WEEKDAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
-const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-
-/** `Date.toString`: `Thu Nov 26 01:29:38 UTC 2026`. */
-export function javaDate(ms: number): string {
-  const days = Math.floor(ms / DAY_MS);
-  const [year, month, day] = civil(days);
-  const weekday = WEEKDAYS[((days % 7) + 7) % 7];
-  return `${weekday} ${MONTHS[month - 1]} ${two(day)} ${dateTime(ms).slice(-8)} UTC ${year}`;
+  return formatTime(ms, '%F %T');
 }
 
 /** Parses `yyyyMMdd:HHmmss`; undefined if invalid. */
@@ -66,13 +53,4 @@ export function permissionText(permission: number): string {
 /** `StringUtils.formatPercent` */
 export function percent(fraction: number, decimals: number): string {
   return `${(fraction * 100).toFixed(decimals)}%`;
-}
-
-function two(value: number): string {
-  return String(value).padStart(2, '0');
-}
-
-function civil(days: number): [number, number, number] {
-  const date = new Date(days * DAY_MS);
-  return [date.getUTCFullYear(), date.getUTCMonth() + 1, date.getUTCDate()];
 }

@@ -71,9 +71,8 @@ export async function runFsShell(sys: System, args: readonly string[]): Promise<
 }
 
 function isWrongCall({ javaClass }: JavaException): boolean {
-  return [JAVA.illegalArgument, 'org.apache.hadoop.HadoopIllegalArgumentException'].includes(
-    javaClass,
-  );
+  const classes: readonly string[] = [JAVA.illegalArgument, JAVA.hadoopIllegalArgument];
+  return classes.includes(javaClass);
 }
 
 function wrongCall(sys: System, word: string, why: string, usage: string): number {

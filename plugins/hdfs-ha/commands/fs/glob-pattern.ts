@@ -1,6 +1,6 @@
 /** `GlobPattern`: wildcards of the HDFS shell, for one path component. */
 
-import { illegalArgument } from './path.ts';
+import { illegalArgument } from '../../../../core/java/index.ts';
 
 const SPECIAL = /[*?[\]{}\\]/;
 const REGEXP_SPECIAL = /[.$()|+^]/;

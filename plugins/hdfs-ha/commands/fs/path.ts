@@ -1,6 +1,7 @@
 /** `org.apache.hadoop.fs.Path`: parses a path into scheme, authority and normalized path. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
+import { illegalArgument } from '../../../../core/java/index.ts';
+import type { JavaException } from '../../../hadoop-common/door.ts';
 
 export interface Path {
   readonly scheme: string | undefined;
@@ -49,10 +50,6 @@ export function nameOf(path: string): string {
 
 export function childOf(path: string, name: string): string {
   return path.endsWith('/') ? `${path}${name}` : `${path}/${name}`;
-}
-
-export function illegalArgument(text: string): JavaException {
-  return new JavaException(JAVA.illegalArgument, text);
 }
 
 function relativeInAbsolute(text: string): JavaException {

@@ -1,7 +1,8 @@
 /** `TrashPolicyDefault` for `-rm`: with `fs.trash.interval`, files are moved to the trash. */
 
+import { illegalArgument } from '../../../../core/java/index.ts';
 import type { ShellContext } from './command.ts';
-import { childOf, illegalArgument, parentOf } from './path.ts';
+import { childOf, parentOf } from './path.ts';
 import type { PathData } from './path-data.ts';
 
 const ONLY_OWNER = 0o700;

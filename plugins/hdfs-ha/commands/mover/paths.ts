@@ -1,9 +1,10 @@
 /** `Mover.getNameNodePaths`: which files and directories to migrate, by nameservice. */
 
+import { illegalArgument } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { resolvePath } from '../../../zookeeper/door.ts';
-import { illegalArgument, isAbsolute, parsePath } from '../fs/path.ts';
+import { isAbsolute, parsePath } from '../fs/path.ts';
 
 /** Without paths, everything. @throws ParseException, IllegalArgumentException, IOException */
 export function pathsByNameservice(

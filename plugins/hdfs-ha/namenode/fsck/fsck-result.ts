@@ -1,6 +1,6 @@
 /** `NamenodeFsck.Result`: the counters of a check and their report, for each kind of redundancy. */
 
-import { floatText } from '../../../hadoop-common/door.ts';
+import { floatText } from '../../../../core/java/index.ts';
 import { share } from './share.ts';
 
 const STARS = `  ${'*'.repeat(32)}`;

@@ -1,5 +1,6 @@
 /** `NamenodeFsck`, served at `/fsck`: finds missing, corrupt and wrongly replicated blocks. */
 
+import { javaDate } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import {
   type HttpRequest,
@@ -9,7 +10,6 @@ import {
   type Served,
 } from '../../../hadoop-common/door.ts';
 import type { DistributedFileSystem } from '../../client/distributed-file-system.ts';
-import { javaDate } from '../../commands/fs/format.ts';
 import { childOf } from '../../commands/fs/path.ts';
 import { ecPolicyById } from '../../erasure/policies.ts';
 import { blockIdText } from '../../protocols/block-names.ts';

@@ -1,6 +1,6 @@
 /** How `fsck` shows a part of a total. */
 
-import { floatText } from '../../../hadoop-common/door.ts';
+import { floatText } from '../../../../core/java/index.ts';
 
 /** Formats a percentage: `(9.090909 %)`. */
 export function share(part: number, whole: number): string {

@@ -1,6 +1,6 @@
 /** `LiveNodes`, `DeadNodes`, `DecomNodes` and `NodeUsage` of `NameNodeInfo`: JSON in a text. */
 
-import { json } from '../../../hadoop-common/door.ts';
+import { json } from '../../../../core/java/index.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
 import type { NameNodeParts } from '../server/parts.ts';
 import { percentOf } from './percent.ts';

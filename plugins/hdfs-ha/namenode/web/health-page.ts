@@ -1,7 +1,8 @@
 /** `dfshealth.html`: the state of a NameNode and of its DataNodes, in the words of the real page. */
 
+import { javaDate } from '../../../../core/java/index.ts';
 import { htmlTable, tableRows } from '../../../hadoop-common/door.ts';
-import { binaryPrefix, javaDate } from '../../commands/fs/format.ts';
+import { binaryPrefix } from '../../commands/fs/format.ts';
 import { statistics } from '../namesystem/reads.ts';
 import type { NameNodeParts } from '../server/parts.ts';
 import { nameNodeInfo } from './name-node-info.ts';

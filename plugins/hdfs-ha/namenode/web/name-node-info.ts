@@ -1,6 +1,7 @@
 /** The bean `NameNodeInfo`: the figures of the NameNode's web page. Some are JSON in a text. */
 
-import { COMPILED_AT, COMPILED_BY, json, REVISION, VERSION } from '../../../hadoop-common/door.ts';
+import { json } from '../../../../core/java/index.ts';
+import { COMPILED_AT, COMPILED_BY, REVISION, VERSION } from '../../../hadoop-common/door.ts';
 import { blockIdText } from '../../protocols/block-names.ts';
 import type { Journal } from '../edit-log/journal-set.ts';
 import { pathOf } from '../namesystem/inode.ts';

@@ -3,7 +3,8 @@
  * those of `dfsadmin -report`.
  */
 
-import { type Figures, javaFloat, json } from '../../../hadoop-common/door.ts';
+import { javaFloat, json } from '../../../../core/java/index.ts';
+import type { Figures } from '../../../hadoop-common/door.ts';
 import { namesOf } from '../../erasure/policies.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
 import { groupStats } from '../blocks/striped-blocks.ts';

@@ -1,6 +1,6 @@
 /** `DFSUtilClient.getPercentUsed` and `getPercentRemaining`: single-precision percentages. */
 
-import { javaFloat } from '../../../hadoop-common/door.ts';
+import { javaFloat } from '../../../../core/java/index.ts';
 
 /** @param otherwise the result without any capacity */
 export function percentOf(part: number, capacity: number, otherwise: number): unknown {

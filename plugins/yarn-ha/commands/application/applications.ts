@@ -1,5 +1,6 @@
 /** What `yarn application` does. */
 
+import { parseJavaInt } from '../../../../core/java/index.ts';
 import { isJava, JavaException } from '../../../hadoop-common/door.ts';
 import { clientProxy } from '../../client/yarn-client.ts';
 import { YARN } from '../../protocols/exceptions.ts';
@@ -206,10 +207,7 @@ async function updatePriority(context: ToolContext, line: CommandLine): Promise<
   const { sys } = context;
   const [applicationId, text] = [line.value('appId'), line.value('updatePriority')];
   parseApplicationId(applicationId);
-  if (!/^[+-]?\d+$/.test(text)) {
-    throw new JavaException('java.lang.NumberFormatException', `For input string: "${text}"`);
-  }
-  const priority = Number(text);
+  const priority = parseJavaInt(text);
   sys.print(`Updating priority of an application ${applicationId}`);
   const updated = await clientProxy(context).updateApplicationPriority({ applicationId, priority });
   sys.print(

@@ -1,6 +1,6 @@
 /** What `mapred job` does with one job, through its ApplicationMaster or the JobHistoryServer. */
 
-import { floatText } from '../../../hadoop-common/door.ts';
+import { floatText } from '../../../../core/java/index.ts';
 import {
   type ClientServiceDelegate,
   countersText,

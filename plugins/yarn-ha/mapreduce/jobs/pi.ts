@@ -1,11 +1,11 @@
 /** `pi`: estimates π by the part of a square's points that are inside its circle. */
 
+import { parseJavaInt, parseJavaLong } from '../../../../core/java/index.ts';
 import { GENERIC_USAGE, JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { readSequenceFile, SYNC_BYTES, sequenceFile } from '../io/sequence-file.ts';
 import { pathOf } from '../io/split.ts';
 import { BOOLEAN, LONG } from '../io/writable.ts';
 import { HaltonSequence } from './halton-sequence.ts';
-import { parseLong, parseNumber } from './java-number.ts';
 import type { JobTool, JobType, TaskContext } from './job-type.ts';
 import { limit } from './limits.ts';
 
@@ -33,8 +33,8 @@ export const pi: JobType<Samples, boolean, number> = {
     if (args.length !== 2) {
       return sys.fail(2, `Usage: ${CLASS} <nMaps> <nSamples>\n${GENERIC_USAGE.trimEnd()}\n`);
     }
-    const maps = parseNumber(args[0] as string);
-    const samples = parseLong(args[1] as string);
+    const maps = parseJavaInt(args[0] as string);
+    const samples = parseJavaLong(args[1] as string);
     limit(sys, 'tasks', maps);
     limit(sys, 'samples', maps * samples);
     sys.print(`Number of Maps  = ${maps}`);

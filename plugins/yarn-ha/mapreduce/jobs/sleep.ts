@@ -1,8 +1,8 @@
 /** `sleep`: a job whose tasks only sleep, for as long as its options say. */
 
+import { parseJavaInt, parseJavaLong } from '../../../../core/java/index.ts';
 import { type Configuration, GENERIC_USAGE, JavaException } from '../../../hadoop-common/door.ts';
 import { INT, NULL } from '../io/writable.ts';
-import { parseLong, parseNumber } from './java-number.ts';
 import type { JobType } from './job-type.ts';
 import { limit } from './limits.ts';
 
@@ -80,12 +80,12 @@ function pause(conf: Configuration, task: 'map' | 'reduce'): number {
 function readOptions(args: readonly string[]) {
   const options = { name: 'Sleep job', maps: 1, reduces: 1, map: 100, reduce: 100, record: 100 };
   const read: Readonly<Record<string, (value: string) => void>> = {
-    '-m': (value) => (options.maps = parseNumber(value)),
-    '-r': (value) => (options.reduces = parseNumber(value)),
-    '-mt': (value) => (options.map = parseLong(value)),
-    '-rt': (value) => (options.reduce = parseLong(value)),
+    '-m': (value) => (options.maps = parseJavaInt(value)),
+    '-r': (value) => (options.reduces = parseJavaInt(value)),
+    '-mt': (value) => (options.map = parseJavaLong(value)),
+    '-rt': (value) => (options.reduce = parseJavaLong(value)),
     '-name': (value) => (options.name = value),
-    '-recordt': (value) => (options.record = parseLong(value)),
+    '-recordt': (value) => (options.record = parseJavaLong(value)),
   };
   for (let at = 0; at < args.length; at++) {
     const option = read[args[at] as string];

@@ -1,11 +1,11 @@
 /** The beans of a ResourceManager. A standby has them too, with figures of 0. */
 
+import { json } from '../../../../core/java/index.ts';
 import {
   type Bean,
   type DaemonProcess,
   DEFAULT_RACK,
   type Figures,
-  json,
   metricsBean,
   VERSION,
 } from '../../../hadoop-common/door.ts';

@@ -1,12 +1,7 @@
 /** Applications, attempts, nodes and resources as the web pages show them (`AppInfo`, `NodeInfo`). */
 
-import {
-  DEFAULT_RACK,
-  javaFloat,
-  LARGEST_LONG,
-  repeated,
-  VERSION,
-} from '../../../hadoop-common/door.ts';
+import { javaFloat, LARGEST_LONG, repeated } from '../../../../core/java/index.ts';
+import { DEFAULT_RACK, VERSION } from '../../../hadoop-common/door.ts';
 import type { ApplicationReport, AttemptReport } from '../../records/application.ts';
 import { parseApplicationId, parseAttemptId } from '../../records/ids.ts';
 import type { NodeReport } from '../../records/node.ts';

@@ -1,5 +1,6 @@
 /** `-getfacl` and `-setfacl` */
 
+import { illegalArgument } from '../../../../../core/java/index.ts';
 import {
   type AclEntry,
   actionText,
@@ -12,7 +13,6 @@ import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
 import { permissionText } from '../format.ts';
 import { namenodeOf } from '../namenode.ts';
-import { illegalArgument } from '../path.ts';
 import type { PathData } from '../path-data.ts';
 
 export class Getfacl extends FsCommand {

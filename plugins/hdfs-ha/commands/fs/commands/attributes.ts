@@ -1,6 +1,11 @@
 /** `-getfattr` and `-setfattr`: extended attributes. */
 
-import { JavaException } from '../../../../hadoop-common/door.ts';
+import {
+  hadoopIllegalArgument,
+  illegalArgument,
+  inHashOrder,
+  javaHash,
+} from '../../../../../core/java/index.ts';
 import {
   checkXAttrName,
   decodeXAttrValue,
@@ -11,7 +16,6 @@ import {
 import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
 import { namenodeOf } from '../namenode.ts';
-import { illegalArgument } from '../path.ts';
 import type { PathData } from '../path-data.ts';
 
 const CODECS: readonly string[] = ['TEXT', 'HEX', 'BASE64'] satisfies XAttrCodec[];
@@ -22,8 +26,8 @@ abstract class AttributeCommand extends FsCommand {
   }
 
   protected takesOnePath(args: readonly string[]): void {
-    if (args.length === 0) throw illegal('<path> is missing.');
-    if (args.length > 1) throw illegal('Too many arguments.');
+    if (args.length === 0) throw hadoopIllegalArgument('<path> is missing.');
+    if (args.length > 1) throw hadoopIllegalArgument('Too many arguments.');
   }
 }
 
@@ -42,7 +46,7 @@ export class Getfattr extends AttributeCommand {
     this.recursive = options.has('R');
     this.wanted = options.has('d') ? undefined : values.get('n');
     if (!options.has('d') && this.wanted === undefined) {
-      throw illegal("Must specify '-n name' or '-d' option.");
+      throw hadoopIllegalArgument("Must specify '-n name' or '-d' option.");
     }
     this.takesOnePath(args);
   }
@@ -51,7 +55,7 @@ export class Getfattr extends AttributeCommand {
     this.sys.print(`# file: ${item.text}`);
     const names = this.wanted === undefined ? [] : [checkXAttrName(this.wanted)];
     const found = await namenodeOf(item, 'getXAttrs').getXAttrs({ src: item.path, names });
-    for (const { name, value } of inHashOrder(found)) {
+    for (const { name, value } of inHashOrder(found, (one) => javaHash(one.name))) {
       const shown = this.wanted ?? name;
       this.sys.print(value === '' ? shown : `${shown}=${encodeXAttrValue(value, this.codec)}`);
     }
@@ -67,10 +71,10 @@ export class Setfattr extends AttributeCommand {
     const [name, removed] = [values.get('n'), values.get('x')];
     const value = decodeXAttrValue(values.get('v') ?? '');
     if (name !== undefined && removed !== undefined) {
-      throw illegal("Can not specify both '-n name' and '-x name' option.");
+      throw hadoopIllegalArgument("Can not specify both '-n name' and '-x name' option.");
     }
     if (name === undefined && removed === undefined) {
-      throw illegal("Must specify '-n name' or '-x name' option.");
+      throw hadoopIllegalArgument("Must specify '-n name' or '-x name' option.");
     }
     this.takesOnePath(args);
     if (name !== undefined) this.added = { name, value };
@@ -114,20 +118,4 @@ function popOptions(
     } else args.push(word);
   }
   return { options, values, args };
-}
-
-/** The order of Java's `HashMap`, in which clients get attributes. */
-function inHashOrder(xattrs: readonly XAttr[]): readonly XAttr[] {
-  let buckets = 16;
-  while (xattrs.length > buckets * 0.75) buckets *= 2;
-  const bucket = ({ name }: XAttr): number => {
-    let hash = 0;
-    for (const unit of name.split('')) hash = (Math.imul(31, hash) + unit.charCodeAt(0)) | 0;
-    return (hash ^ (hash >>> 16)) & (buckets - 1);
-  };
-  return xattrs.toSorted((a, b) => bucket(a) - bucket(b));
-}
-
-function illegal(text: string): JavaException {
-  return new JavaException('org.apache.hadoop.HadoopIllegalArgumentException', text);
 }

@@ -1,9 +1,9 @@
 /** `-find <path> … [-name|-iname pattern] [-print|-print0]`, optionally joined with `-a`. */
 
+import { illegalArgument } from '../../../../../core/java/index.ts';
 import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
 import { globPattern } from '../glob-pattern.ts';
-import { illegalArgument } from '../path.ts';
 import type { PathData } from '../path-data.ts';
 
 /** Returns whether the next expression is evaluated. */

@@ -1,9 +1,9 @@
 /** `-help` and `-usage`. */
 
+import { illegalArgument } from '../../../../../core/java/index.ts';
 import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
 import { helpOf, helpOfAll, usageOf, usageOfAll } from '../help.ts';
-import { illegalArgument } from '../path.ts';
 
 abstract class About extends FsCommand {
   /** All arguments are command names. */

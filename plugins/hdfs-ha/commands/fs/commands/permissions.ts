@@ -1,10 +1,10 @@
 /** `-chmod`, `-chown` and `-chgrp`, each with `-R`. */
 
+import { illegalArgument } from '../../../../../core/java/index.ts';
 import { JAVA, JavaException } from '../../../../hadoop-common/door.ts';
 import type { FileStatus } from '../../../protocols/client-protocol.ts';
 import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
-import { illegalArgument } from '../path.ts';
 import type { PathData } from '../path-data.ts';
 import { changedMode, type Mode, parseMode } from '../permission.ts';
 

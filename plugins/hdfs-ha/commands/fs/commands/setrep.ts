@@ -1,8 +1,8 @@
 /** `-setrep [-R] [-w]`: sets the replication of the files in a tree. */
 
+import { illegalArgument } from '../../../../../core/java/index.ts';
 import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
-import { illegalArgument } from '../path.ts';
 import type { PathData } from '../path-data.ts';
 import { pathIO } from '../path-exception.ts';
 

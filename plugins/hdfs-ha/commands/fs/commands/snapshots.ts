@@ -1,9 +1,9 @@
 /** `-createSnapshot`, `-deleteSnapshot` and `-renameSnapshot` of a directory. */
 
+import { illegalArgument } from '../../../../../core/java/index.ts';
 import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
 import { type NameNode, namenodeOf } from '../namenode.ts';
-import { illegalArgument } from '../path.ts';
 import type { PathData } from '../path-data.ts';
 import { isNotDirectory } from '../path-exception.ts';
 

@@ -1,8 +1,8 @@
 /** `-test -[defswrz]`: returns the result as exit code. */
 
+import { illegalArgument } from '../../../../../core/java/index.ts';
 import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
-import { illegalArgument } from '../path.ts';
 import { PathData } from '../path-data.ts';
 import { mayAccess } from '../permission.ts';
 

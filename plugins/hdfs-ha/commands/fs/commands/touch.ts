@@ -1,10 +1,10 @@
 /** `-touchz` and `-touch [-a] [-m] [-t TIMESTAMP] [-c]`: create empty files and set file times. */
 
+import { illegalArgument } from '../../../../../core/java/index.ts';
 import type { FileStatus } from '../../../protocols/client-protocol.ts';
 import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
 import { parseTimestamp } from '../format.ts';
-import { illegalArgument } from '../path.ts';
 import type { PathData } from '../path-data.ts';
 import { isDirectory, notFound, pathIO } from '../path-exception.ts';
 

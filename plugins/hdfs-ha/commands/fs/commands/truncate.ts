@@ -1,9 +1,9 @@
 /** `-truncate [-w] <length>`: truncates files. */
 
+import { illegalArgument } from '../../../../../core/java/index.ts';
 import type { FileStatus } from '../../../protocols/client-protocol.ts';
 import { FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
-import { illegalArgument } from '../path.ts';
 import type { PathData } from '../path-data.ts';
 import { isDirectory } from '../path-exception.ts';
 

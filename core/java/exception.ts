@@ -1,12 +1,17 @@
-/** A Java exception, as sent over RPC. One that leaves `main` ends the process with exit code 1. */
+/**
+ * A Java exception, thrown here or sent over RPC.
+ * One that leaves `main` ends the process with exit code 1.
+ */
 
-import { ProgramError } from '../../../core/plugin/index.ts';
+import { ProgramError } from '../machine/system.ts';
 
 export const JAVA = {
   io: 'java.io.IOException',
   eof: 'java.io.EOFException',
   fileNotFound: 'java.io.FileNotFoundException',
   illegalArgument: 'java.lang.IllegalArgumentException',
+  hadoopIllegalArgument: 'org.apache.hadoop.HadoopIllegalArgumentException',
+  numberFormat: 'java.lang.NumberFormatException',
   illegalState: 'java.lang.IllegalStateException',
   unsupported: 'java.lang.UnsupportedOperationException',
   connect: 'java.net.ConnectException',
@@ -28,13 +33,16 @@ export class JavaException extends ProgramError {
   readonly remote: boolean;
   /** The class of the exception that this one is wrapped around; its own class otherwise. */
   readonly rootClass: string;
+  /** Java tells an empty message from none. */
+  readonly hasMessage: boolean;
 
   constructor(
     readonly javaClass: string,
-    message: string,
+    message?: string,
     options: { readonly remote?: boolean; readonly rootClass?: string } = {},
   ) {
-    super(message);
+    super(message ?? '');
+    this.hasMessage = message !== undefined;
     this.name = javaClass.slice(javaClass.lastIndexOf('.') + 1);
     this.remote = options.remote ?? false;
     this.rootClass = options.rootClass ?? javaClass;
@@ -42,10 +50,19 @@ export class JavaException extends ProgramError {
 
   /** `Throwable.toString`: `java.io.IOException: the message`. */
   get text(): string {
-    return `${this.javaClass}: ${this.message}`;
+    return this.hasMessage ? `${this.javaClass}: ${this.message}` : this.javaClass;
   }
 }
 
 export function isJava(error: unknown, javaClass: string): error is JavaException {
   return error instanceof JavaException && error.javaClass === javaClass;
+}
+
+export function illegalArgument(message: string): JavaException {
+  return new JavaException(JAVA.illegalArgument, message);
+}
+
+/** Hadoop's own subclass, which its messages name. */
+export function hadoopIllegalArgument(message: string): JavaException {
+  return new JavaException(JAVA.hadoopIllegalArgument, message);
 }

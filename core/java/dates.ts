@@ -1,4 +1,4 @@
-/** Dates (in UTC) and numbers in the text formats of the JDK, Logback and Jetty. */
+/** Dates (in UTC) in the text formats of the JDK, Logback and Jetty. */
 
 import { formatTime } from '../machine/calendar.ts';
 
@@ -39,37 +39,4 @@ export function mediumDate(epochMs: number): string {
 /** `DateFormat.getDateTimeInstance(SHORT, LONG)` of an English JDK: `11/26/26, 8:03:21 AM UTC`. */
 export function shortDate(epochMs: number): string {
   return formatTime(epochMs, '%-m/%-d/%y, %-I:%M:%S %p UTC');
-}
-
-/** `Long.toHexString`: negative numbers are in two's complement. */
-export function hex(value: bigint): string {
-  return BigInt.asUintN(64, value).toString(16);
-}
-
-/** Session ids and zxids (which may be -1) as the real server prints them: `0x10000185e840000`. */
-export function hexId(id: bigint): string {
-  return `0x${hex(id)}`;
-}
-
-const INT = /^[+-]?\d+$/;
-const INT_MIN = -2147483648;
-const INT_MAX = 2147483647;
-
-/** `Integer.parseInt`. @returns undefined where Java throws */
-export function javaInt(text: string): number | undefined {
-  if (!INT.test(text)) return undefined;
-  const value = Number(text);
-  return value >= INT_MIN && value <= INT_MAX ? value : undefined;
-}
-
-/** `Long.parseLong`, for ids that fit a double. @returns undefined where Java throws */
-export function javaLong(text: string): number | undefined {
-  if (!INT.test(text)) return undefined;
-  const value = Number(text);
-  return Number.isSafeInteger(value) ? value : undefined;
-}
-
-/** The message of Java's `NumberFormatException`. */
-export function notANumber(text: string): string {
-  return `For input string: "${text}"`;
 }

@@ -1,0 +1,109 @@
+/**
+ * The order in which Java's hash tables list their keys, which clients see in lists of znodes, files
+ * and reports: by bucket, and in a bucket by insertion. A table doubles when it is three quarters full.
+ */
+
+const FIRST_CAPACITY = 16;
+const LOAD_FACTOR = 0.75;
+
+/** `String.hashCode`; with `start` 1, that of an array of bytes in ASCII. */
+export function javaHash(text: string, start = 0): number {
+  let hash = start;
+  for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0;
+  return hash;
+}
+
+const bucketOf = (hash: number, capacity: number): number =>
+  (hash ^ (hash >>> 16)) & (capacity - 1);
+
+/** The number of buckets of a `HashMap` that has grown to `size` keys. */
+export function capacityFor(size: number): number {
+  let capacity = FIRST_CAPACITY;
+  while (size > capacity * LOAD_FACTOR) capacity *= 2;
+  return capacity;
+}
+
+/** As a `HashMap` or `HashSet` lists `items`, which are in the order of insertion. */
+export function inHashOrder<T>(
+  items: readonly T[],
+  hashOf: (item: T) => number,
+  capacity = capacityFor(items.length),
+): T[] {
+  return items.toSorted((a, b) => bucketOf(hashOf(a), capacity) - bucketOf(hashOf(b), capacity));
+}
+
+/** In the order of `new HashMap<Long, …>()`. `keys` are in the order of insertion. */
+export function hashMapOrder(keys: readonly bigint[]): bigint[] {
+  return inHashOrder(keys, (key) => Number(BigInt.asIntN(32, key ^ (key >> 32n))));
+}
+
+/**
+ * Distinct keys as `ConcurrentHashMap` and `Properties` list them. These differ from `HashMap` when they
+ * double: a key that a later key of its bucket parts from goes to the front, so such keys are reversed.
+ */
+export function concurrentMapOrder(keys: readonly string[]): string[] {
+  let order: string[] = [];
+  let capacity = FIRST_CAPACITY;
+  for (const added of new Set(keys)) {
+    if (order.push(added) < capacity * LOAD_FACTOR) continue;
+    const buckets = order.map((key) => bucketOf(javaHash(key), 2 * capacity));
+    const lastIn = new Map(buckets.map((bucket, at) => [bucket, at]));
+    const isParted = (at: number) => (lastIn.get(buckets[at]! ^ capacity) ?? -1) > at;
+    const parted = order.filter((_, at) => isParted(at));
+    order = [...parted.reverse(), ...order.filter((_, at) => !isParted(at))];
+    capacity *= 2;
+  }
+  return inHashOrder(order, javaHash, capacity);
+}
+
+/** A `HashSet` of strings. Its table does not shrink when members leave. */
+export class JavaStringSet {
+  private readonly members = new Map<string, number>();
+  private capacity: number;
+  private listed: readonly string[] | undefined;
+
+  /** @param capacity as in the Java constructor: a power of two */
+  constructor(capacity = FIRST_CAPACITY) {
+    this.capacity = capacity;
+  }
+
+  /** `HashSet.clone`: the new table has the minimum size, whatever the size of the source. */
+  static cloneOf(source: JavaStringSet): JavaStringSet {
+    if (source.size === 0) return new JavaStringSet();
+    const least = Math.floor(source.size / LOAD_FACTOR + 1);
+    let capacity = 1;
+    while (capacity < least) capacity *= 2;
+    const copy = new JavaStringSet(capacity);
+    for (const member of source.list()) copy.add(member);
+    return copy;
+  }
+
+  get size(): number {
+    return this.members.size;
+  }
+
+  has(member: string): boolean {
+    return this.members.has(member);
+  }
+
+  add(member: string): void {
+    if (this.members.has(member)) return;
+    this.members.set(member, javaHash(member));
+    if (this.members.size > this.capacity * LOAD_FACTOR) this.capacity *= 2;
+    this.listed = undefined;
+  }
+
+  delete(member: string): boolean {
+    this.listed = undefined;
+    return this.members.delete(member);
+  }
+
+  /** Returns the members in Java's order. The array is shared until the next change. */
+  list(): readonly string[] {
+    if (this.listed === undefined) {
+      const entries = inHashOrder([...this.members], (entry) => entry[1], this.capacity);
+      this.listed = entries.map((entry) => entry[0]);
+    }
+    return this.listed;
+  }
+}

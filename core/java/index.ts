@@ -1,0 +1,10 @@
+/**
+ * Habits of Java and its usual libraries that show in what ZooKeeper, Hadoop and HBase print and send.
+ * For core and the built-in plugins; not part of the public API.
+ */
+
+export * from './dates.ts';
+export * from './exception.ts';
+export * from './hash-order.ts';
+export * from './json.ts';
+export * from './numbers.ts';
