@@ -10,13 +10,13 @@ export async function runProcedure(
   submit: (master: Remote<MasterService>) => Promise<{ readonly procId: number }>,
 ): Promise<void> {
   const { procId } = await master.call(submit);
-  for (let tries = 0; ; tries++) {
+  for (const pauses = caller.pauses(); ; ) {
     const { state, error } = await master.call((one) => one.getProcedureResult({ procId }));
     if (error) throw new JavaException(error.javaClass, error.message, { remote: true });
     if (state === 'FINISHED') return;
     if (state === 'NOT_FOUND') {
       throw new JavaException(JAVA.io, `The procedure ${procId} is unknown to the master`);
     }
-    await sys.sleep(caller.pause(tries));
+    await sys.sleep(pauses.next().value);
   }
 }

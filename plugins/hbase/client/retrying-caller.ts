@@ -1,11 +1,14 @@
-/** `RpcRetryingCaller`: repeats a call with growing pauses, unless its error would come again. */
+/**
+ * How a client repeats a call. Its pauses grow along a fixed scale. It gives up when the error would come
+ * again, when it has no pause left, or when the next pause would end after the time limit.
+ */
 
-import type { Random, System } from '../../../core/plugin/index.ts';
+import type { System } from '../../../core/plugin/index.ts';
 import { type Configuration, JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
 
-/** `HConstants.RETRY_BACKOFF`, in units of `hbase.client.pause`. */
+/** The scale, in units of `hbase.client.pause`. */
 const BACKOFF = [1, 2, 3, 5, 10, 20, 40, 100, 100, 100, 100, 200, 200];
 
 /** `DoNotRetryIOException` and its subclasses. */
@@ -41,47 +44,35 @@ const FINAL: readonly string[] = [
 ];
 
 export class RetryingCaller {
-  private readonly attempts: number;
-  private readonly pauseMs: number;
-  private readonly limitMs: number;
-  private readonly random: Random;
-
   constructor(
     private readonly sys: System,
-    conf: Configuration,
-  ) {
-    this.attempts = conf.read(hbaseKeys['hbase.client.retries.number']) + 1;
-    this.pauseMs = conf.read(hbaseKeys['hbase.client.pause']);
-    this.limitMs = conf.read(hbaseKeys['hbase.client.operation.timeout']);
-    this.random = sys.random('RpcRetryingCaller');
-  }
+    private readonly conf: Configuration,
+  ) {}
 
   /** @throws JavaException the last error */
-  async call<T>(attempt: (tries: number) => Promise<T>): Promise<T> {
-    const start = this.sys.clock.monotonic();
-    for (let tries = 0; ; tries++) {
-      try {
-        return await attempt(tries);
-      } catch (error) {
-        if (!isWorthRetrying(error) || tries >= this.attempts - 1) throw error;
-        const pauseMs = this.pause(tries);
-        const passedMs = this.sys.clock.monotonic() - start + pauseMs;
-        if (passedMs > this.limitMs) {
-          const limit = `callTimeout=${this.limitMs}, callDuration=${Math.round(passedMs)}`;
-          throw new JavaException(JAVA.socketTimeout, `${limit}: ${error.message}`);
-        }
-        await this.sys.sleep(pauseMs);
-      }
+  call<T>(attempt: (isRepeated: boolean) => Promise<T>): Promise<T> {
+    const { sys, conf } = this;
+    const pauses = this.pauses(conf.read(hbaseKeys['hbase.client.retries.number']));
+    const limitMs = conf.read(hbaseKeys['hbase.client.operation.timeout']);
+    const startMs = sys.clock.monotonic();
+    const repeat = async (error: unknown): Promise<T> => {
+      if (!(error instanceof JavaException) || FINAL.includes(error.javaClass)) throw error;
+      const { done, value: pauseMs } = pauses.next();
+      if (done) throw error;
+      const wouldTakeMs = sys.clock.monotonic() - startMs + pauseMs;
+      if (wouldTakeMs <= limitMs) return sys.sleep(pauseMs).then(() => attempt(true).catch(repeat));
+      const text = `callTimeout=${limitMs}, callDuration=${Math.round(wouldTakeMs)}: ${error.message}`;
+      throw new JavaException(JAVA.socketTimeout, text);
+    };
+    return attempt(false).catch(repeat);
+  }
+
+  /** In ms, each up to 1% longer by chance. */
+  *pauses(count = Infinity): Generator<number> {
+    const unitMs = this.conf.read(hbaseKeys['hbase.client.pause']);
+    for (let at = 0; at < count; at++) {
+      const ms = unitMs * (BACKOFF[at] ?? BACKOFF.at(-1)!);
+      yield ms + this.sys.random('RpcRetryingCaller').int(0, Math.floor(ms / 100));
     }
   }
-
-  /** `ConnectionUtils.getPauseTime`: up to 1% longer by chance. */
-  pause(tries: number): number {
-    const pauseMs = this.pauseMs * BACKOFF[Math.min(tries, BACKOFF.length - 1)]!;
-    return pauseMs + this.random.int(0, Math.floor(pauseMs / 100));
-  }
-}
-
-export function isWorthRetrying(error: unknown): error is JavaException {
-  return error instanceof JavaException && !FINAL.includes(error.javaClass);
 }

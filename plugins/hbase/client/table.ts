@@ -38,8 +38,8 @@ export class Table {
   /** Calls the server of a row, until it answers. `RegionServerCallable` */
   private onRegion<T>(row: Bytes, call: RegionCall<T>): Promise<T> {
     const { caller, locator, servers } = this.cluster;
-    return caller.call(async (tries) => {
-      if (tries > 0) await this.requireEnabled();
+    return caller.call(async (isRepeated) => {
+      if (isRepeated) await this.requireEnabled();
       const location = await locator.locate(this.name, row);
       try {
         const server = servers.client(location.serverName);

@@ -9,18 +9,18 @@ import type { ServerName, TableName } from '../protocols/regions.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 import { HBaseServer } from '../server/hbase-server.ts';
 import { textContent } from '../zookeeper/znode-contents.ts';
-import { ActiveMasterManager } from './active-master-manager.ts';
 import { AssignmentManager } from './assignment/assignment-manager.ts';
 import { Balancer } from './balancer.ts';
 import { CatalogJanitor } from './catalog-janitor.ts';
+import { winElection } from './election.ts';
 import { createLayout } from './first-start.ts';
+import { followLiveServers } from './live-servers.ts';
 import { MasterStore } from './master-store.ts';
 import { Namespaces } from './namespaces.ts';
 import { ProcedureExecutor } from './procedure-executor.ts';
 import { archiveWal } from './procedures/server-crash.ts';
 import { transit } from './procedures/transit-region.ts';
 import { Quotas } from './quotas.ts';
-import { RegionServerTracker } from './region-server-tracker.ts';
 import { ReplicationPeers } from './replication-peers.ts';
 import { ServerManager } from './server-manager.ts';
 import { SnapshotManager } from './snapshots/snapshot-manager.ts';
@@ -56,7 +56,7 @@ export class HMaster {
   isServing = false;
   isInitialized = false;
   readonly store: MasterStore;
-  private readonly elections: ActiveMasterManager;
+
   private tellMetaLoaded = (): void => {};
 
   constructor(process: DaemonProcess) {
@@ -64,8 +64,7 @@ export class HMaster {
     this.server = new HBaseServer(process, { name: 'master', logger: MASTER_LOG, portKey });
     const { server } = this;
     const { sys } = server;
-    this.elections = new ActiveMasterManager(server);
-    server.zk.register(this.elections);
+
     this.store = new MasterStore(server);
     this.servers = new ServerManager(server, (name) => void this.recover(name));
     this.assignment = new AssignmentManager(server, this.store, this.servers);
@@ -93,8 +92,7 @@ export class HMaster {
     const { server } = this;
     await server.zk.createBaseNodes();
     server.sys.state('backup');
-    const infoPort = server.read('hbase.master.info.port');
-    if (await this.elections.blockUntilActive(infoPort)) {
+    if (await winElection(server)) {
       server.sys.state('initializing');
       await this.finishInitialization();
       await server.stopped;
@@ -124,7 +122,7 @@ export class HMaster {
     await zk.ensure(zk.paths.in('switch'));
     if (server.read('hbase.split.wal.zk.coordinated')) this.splitLogManager.start();
     this.isServing = true;
-    await new RegionServerTracker(server, servers).upgrade();
+    await followLiveServers(server, servers);
     await zk.create(zk.paths.running, textContent(dateText(sys.clock.wall())));
     await zk.exists(zk.paths.running);
     await createProcedureNodes(server);

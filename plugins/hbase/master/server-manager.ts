@@ -3,7 +3,7 @@
 import { JavaException } from '../../hadoop-common/door.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import type { ServerLoad } from '../protocols/cluster-status.ts';
-import { serverAddress } from '../protocols/names.ts';
+import { isSameAddress, serverAddress } from '../protocols/names.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import { YOU_ARE_DEAD } from '../protocols/servers.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
@@ -116,8 +116,7 @@ export class ServerManager {
       log.info(LOG, text);
       this.expire(old);
     }
-    const isSame = (name: ServerName) => name.startsWith(`${host},${port},`);
-    this.dead.splice(0, Infinity, ...this.dead.filter((name) => !isSame(name)));
+    this.dead.splice(0, Infinity, ...this.dead.filter((name) => !isSameAddress(name, server)));
     log.info(LOG, `Registering regionserver=${server}`);
     this.byAddress.set(`${host}:${port}`, server);
     this.setLoad(server, emptyLoad(server));
@@ -172,30 +171,26 @@ export class ServerManager {
     this.lastLoads.delete(server);
   }
 
-  /** `waitForRegionServers`: until enough have come, and no more come. */
+  /** Looks at intervals until the least time has passed and enough servers are online. */
   async waitForServers(): Promise<void> {
-    const { conf, sys, log } = this.server;
-    const minimum = conf.read(hbaseKeys['hbase.master.wait.on.regionservers.mintostart']);
-    const timeoutMs = conf.read(hbaseKeys['hbase.master.wait.on.regionservers.timeout']);
-    const intervalMs = conf.read(hbaseKeys['hbase.master.wait.on.regionservers.interval']);
-    const expected = `min=${minimum} server(s), max=NO_LIMIT server(s)`;
-    let waitedMs = 0;
-    let changedMs = 0;
-    let count = -1;
-    while (
-      this.online().length < minimum ||
-      waitedMs < timeoutMs ||
-      waitedMs - changedMs < intervalMs
-    ) {
-      if (this.online().length !== count) changedMs = waitedMs;
-      count = this.online().length;
-      const waited = `waited=${waitedMs}ms, expecting ${expected}, timeout=${timeoutMs}ms`;
-      log.info(LOG, `Waiting on regionserver count=${count}; ${waited}`);
-      await sys.sleep(intervalMs);
-      waitedMs += intervalMs;
-    }
-    const end = `waited=${waitedMs}ms, expected ${expected}, master is running`;
-    log.info(LOG, `Finished waiting on RegionServer count=${this.online().length}; ${end}`);
+    const { server } = this;
+    const least = server.read('hbase.master.wait.on.regionservers.mintostart');
+    const leastMs = server.read('hbase.master.wait.on.regionservers.timeout');
+    const intervalMs = server.read('hbase.master.wait.on.regionservers.interval');
+    const range = `min=${least} server(s), max=NO_LIMIT server(s)`;
+    let looks = 0;
+    const standing = (): string => `count=${this.loads.size}; waited=${looks * intervalMs}ms`;
+    do {
+      server.log.info(
+        LOG,
+        `Waiting on regionserver ${standing()}, expecting ${range}, timeout=${leastMs}ms`,
+      );
+      await server.sys.sleep(intervalMs);
+    } while (++looks * intervalMs < leastMs || this.loads.size < least);
+    server.log.info(
+      LOG,
+      `Finished waiting on RegionServer ${standing()}, expected ${range}, master is running`,
+    );
   }
 
   private setLoad(server: ServerName, load: ServerLoad): void {

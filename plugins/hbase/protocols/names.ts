@@ -19,6 +19,25 @@ export function serverAddress(name: ServerName): ServerAddress {
   return { host, port: Number(port), startCode: Number(startCode) };
 }
 
+/** Whether two servers have the same host and port, so that only one of them can be running. */
+export function isSameAddress(one: ServerName, other: ServerName): boolean {
+  return one.startsWith(other.replace(/\d*$/, '')) && other !== '';
+}
+
+/** Why a table or a snapshot cannot have this name: only letters, digits and `_.-`, and no `.-` first. */
+export function nameProblem(
+  kind: 'User-space table' | 'Snapshot',
+  name: string,
+): string | undefined {
+  const found = /^([.-])|[^\p{Alphabetic}\p{Nd}_.-]/u.exec(name);
+  if (!found) return undefined;
+  const [character, isStart] = found;
+  const code = character.charCodeAt(0);
+  return isStart
+    ? `Illegal first character <${code}> at 0. ${kind} qualifiers can only start with 'alphanumeric characters' from any language: ${name}`
+    : `Illegal character code:${code}, <${character}> at ${found.index}. ${kind} qualifiers may only contain 'alphanumeric characters' and digits: ${name}`;
+}
+
 /** Namespace and qualifier of a table. */
 export function tableParts(table: TableName): readonly [namespace: string, qualifier: string] {
   const colon = table.indexOf(':');
@@ -64,28 +83,16 @@ export function compareRows(a: Bytes, b: Bytes): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/**
- * `MetaCellComparator.compareRows`: by table, start key and region id, although a start key may contain
- * commas and characters below a comma. A row with a single comma is compared as a whole with the id of
- * the other, as in HBase.
- */
+/** Rows of `hbase:meta` are ordered by their parts: table, start key and region id. */
 export function compareMetaRows(a: Bytes, b: Bytes): number {
-  const [commaA, commaB] = [a.indexOf(','), b.indexOf(',')];
-  const byTable = compareRows(
-    commaA < 0 ? a : a.slice(0, commaA),
-    commaB < 0 ? b : b.slice(0, commaB),
-  );
-  if (byTable !== 0 || commaA < 0 || commaB < 0) {
-    return byTable || Number(commaB < 0) - Number(commaA < 0);
-  }
-  const [idA, idB] = [startOfId(a, commaA), startOfId(b, commaB)];
-  const keyA = a.slice(commaA + 1, idA === 0 ? undefined : idA - 1);
-  const keyB = b.slice(commaB + 1, idB === 0 ? undefined : idB - 1);
-  return compareRows(keyA, keyB) || compareRows(a.slice(idA), b.slice(idB));
+  const [one, other] = [metaParts(a), metaParts(b)];
+  const at = one.findIndex((part, index) => part !== other[index]);
+  return at < 0 ? one.length - other.length : compareRows(one[at]!, other[at] ?? '') || 1;
 }
 
-/** 0 if there is no second comma. */
-function startOfId(row: Bytes, firstComma: number): number {
-  const last = row.lastIndexOf(',');
-  return last === firstComma ? 0 : last + 1;
+/** A start key may contain commas. A row with a single comma stands for its own id, as in HBase. */
+function metaParts(row: Bytes): readonly Bytes[] {
+  const parts = row.split(',');
+  if (parts.length <= 2) return parts.length === 1 ? parts : [...parts, row];
+  return [parts[0]!, parts.slice(1, -1).join(','), parts.at(-1)!];
 }

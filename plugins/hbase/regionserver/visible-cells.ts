@@ -1,4 +1,7 @@
-/** Which cells of a row a query sees: `ScanQueryMatcher`, without the new version behaviour. */
+/**
+ * Which cells of a row a query sees. A value is visible unless a marker of deletion covers it, a later
+ * write has its time stamp, it is older than the TTL, or its column has enough newer versions.
+ */
 
 import type { Bytes } from '../protocols/bytes.ts';
 import type { Column, Query } from '../protocols/cells.ts';
@@ -7,13 +10,15 @@ import type { StoredCell } from './row-table.ts';
 
 export type Families = ReadonlyMap<Bytes, ColumnFamilyDescriptor>;
 
-interface Sight {
-  readonly families: Families;
-  readonly nowMs: number;
-  readonly columns: readonly Column[];
-  readonly maxVersions: number;
-  readonly timeRange?: readonly [from: number, to: number];
-}
+type Marker = Exclude<StoredCell['type'], 'Put'>;
+
+/** What a marker covers: all columns of its family or one, and also older time stamps or only its own. */
+const REACH: Readonly<Record<Marker, { readonly family: boolean; readonly older: boolean }>> = {
+  DeleteFamily: { family: true, older: true },
+  DeleteFamilyVersion: { family: true, older: false },
+  DeleteColumn: { family: false, older: true },
+  Delete: { family: false, older: false },
+};
 
 /** `cells` are sorted. Raw queries see deletions and what they hide. */
 export function visibleCells(
@@ -22,96 +27,52 @@ export function visibleCells(
   query: Query & { readonly raw?: boolean },
   nowMs: number,
 ): StoredCell[] {
-  const chosen = cells.filter((cell) => isChosen(cell, query.columns));
-  if (query.raw) return versionsOf(chosen, query.maxVersions, query.timeRange);
-  return livingCells(chosen, { ...query, families, nowMs });
+  const { columns, maxVersions, timeRange: [from, to] = [-Infinity, Infinity] } = query;
+  const isInRange = ({ timestamp }: StoredCell): boolean => from <= timestamp && timestamp < to;
+  const chosen = cells.filter(
+    (cell) => columns.length === 0 || columns.some((one) => isIn(one, cell)),
+  );
+  const markers = chosen.filter(({ type }) => type !== 'Put');
+  const values = chosen.filter((cell) => cell.type === 'Put' && isInRange(cell));
+  if (query.raw) {
+    const shown = new Set(byColumn(values).flatMap((versions) => versions.slice(0, maxVersions)));
+    return chosen.filter((cell) => (cell.type === 'Put' ? shown.has(cell) : isInRange(cell)));
+  }
+  return byColumn(values).flatMap((versions) => {
+    const family = families.get(versions[0]!.family);
+    if (!family) return [];
+    const { VERSIONS = 1, MIN_VERSIONS = 0, TTL = Infinity } = family.values;
+    return versions
+      .filter((cell, at) => cell.timestamp !== versions[at - 1]?.timestamp)
+      .filter((cell) => !markers.some((marker) => covers(marker, cell)))
+      .filter(
+        (cell, at) => at < Number(MIN_VERSIONS) || cell.timestamp + Number(TTL) * 1_000 > nowMs,
+      )
+      .slice(0, Math.min(maxVersions, Number(VERSIONS)));
+  });
 }
 
 /** What a major compaction keeps. */
 export function compacted(cells: readonly StoredCell[], families: Families, nowMs: number) {
-  return livingCells(cells, { families, nowMs, columns: [], maxVersions: Number.MAX_SAFE_INTEGER });
+  return visibleCells(cells, families, { columns: [], maxVersions: Infinity }, nowMs);
 }
 
-function livingCells(cells: readonly StoredCell[], sight: Sight): StoredCell[] {
-  const { families, nowMs, maxVersions, timeRange } = sight;
-  const living: StoredCell[] = [];
-  let family: Bytes | undefined;
-  let qualifier: Bytes | undefined;
-  let familyDeletedTo = -1;
-  let columnDeletedTo = -1;
-  const familyVersions = new Set<number>();
-  const versions = new Set<number>();
-  let lastSeen = -1;
-  let count = 0;
-  for (const cell of cells) {
-    const descriptor = families.get(cell.family);
-    if (!descriptor) continue;
-    if (cell.family !== family) {
-      family = cell.family;
-      qualifier = undefined;
-      familyDeletedTo = -1;
-      familyVersions.clear();
-    }
-    if (cell.type === 'DeleteFamily') {
-      familyDeletedTo = Math.max(familyDeletedTo, cell.timestamp);
-      continue;
-    }
-    if (cell.type === 'DeleteFamilyVersion') {
-      familyVersions.add(cell.timestamp);
-      continue;
-    }
-    if (cell.qualifier !== qualifier) {
-      qualifier = cell.qualifier;
-      columnDeletedTo = -1;
-      versions.clear();
-      lastSeen = -1;
-      count = 0;
-    }
-    if (cell.type === 'DeleteColumn') columnDeletedTo = Math.max(columnDeletedTo, cell.timestamp);
-    else if (cell.type === 'Delete') versions.add(cell.timestamp);
-    else {
-      const { timestamp } = cell;
-      const isDeleted =
-        timestamp <= familyDeletedTo ||
-        timestamp <= columnDeletedTo ||
-        versions.has(timestamp) ||
-        familyVersions.has(timestamp);
-      // Of several cells with one time stamp, the last written one counts.
-      if (isDeleted || timestamp === lastSeen) continue;
-      lastSeen = timestamp;
-      const isExpired = timestamp + Number(descriptor.values.TTL ?? Infinity) * 1_000 <= nowMs;
-      if (isExpired && count >= Number(descriptor.values.MIN_VERSIONS ?? 0)) continue;
-      if (timeRange && !(timeRange[0] <= timestamp && timestamp < timeRange[1])) continue;
-      if (count++ < Math.min(maxVersions, Number(descriptor.values.VERSIONS ?? 1))) {
-        living.push(cell);
-      }
-    }
+function isIn({ family, qualifier }: Column, cell: StoredCell): boolean {
+  const isWide = qualifier === undefined || (cell.type !== 'Put' && REACH[cell.type].family);
+  return family === cell.family && (isWide || qualifier === cell.qualifier);
+}
+
+function covers(marker: StoredCell, cell: StoredCell): boolean {
+  const age = marker.timestamp - cell.timestamp;
+  return (age === 0 || (age > 0 && REACH[marker.type as Marker].older)) && isIn(cell, marker);
+}
+
+function byColumn(values: readonly StoredCell[]): readonly StoredCell[][] {
+  const columns: StoredCell[][] = [];
+  for (const cell of values) {
+    const last = columns.at(-1);
+    if (last && isIn(last[0]!, cell)) last.push(cell);
+    else columns.push([cell]);
   }
-  return living;
-}
-
-function isChosen({ family, qualifier, type }: StoredCell, columns: readonly Column[]): boolean {
-  if (columns.length === 0) return true;
-  const isFamily = type === 'DeleteFamily' || type === 'DeleteFamilyVersion';
-  return columns.some(
-    (column) =>
-      column.family === family &&
-      (column.qualifier === undefined || isFamily || column.qualifier === qualifier),
-  );
-}
-
-function versionsOf(
-  cells: readonly StoredCell[],
-  maxVersions: number,
-  range: Query['timeRange'],
-): StoredCell[] {
-  const counts = new Map<Bytes, number>();
-  return cells.filter(({ family, qualifier, timestamp, type }) => {
-    if (range && !(range[0] <= timestamp && timestamp < range[1])) return false;
-    if (type !== 'Put') return true;
-    const column = `${family}:${qualifier}`;
-    const count = (counts.get(column) ?? 0) + 1;
-    counts.set(column, count);
-    return count <= maxVersions;
-  });
+  return columns;
 }

@@ -2,7 +2,7 @@
 
 import { type Bytes, bytesOfText, textOfBytes } from '../protocols/bytes.ts';
 import type { Column } from '../protocols/cells.ts';
-import { tableParts } from '../protocols/names.ts';
+import { nameProblem, tableParts } from '../protocols/names.ts';
 import type { TableName } from '../protocols/regions.ts';
 import { notModelled, RubyError } from './ruby/errors.ts';
 import { type Hash, inspect, isHash, isList, textOf, toBytes, type Value } from './ruby/values.ts';
@@ -11,8 +11,6 @@ export function argumentError(message: string): RubyError {
   return new RubyError('ArgumentError', message);
 }
 
-const IN_TABLE_NAME = /^[\p{Alphabetic}\p{Nd}_.-]$/u;
-
 /** `TableName.valueOf`. @throws RubyError ArgumentError */
 export function tableName(value: Value | undefined): TableName {
   if (typeof value !== 'string') throw argumentError('Table name must be of type String');
@@ -20,18 +18,9 @@ export function tableName(value: Value | undefined): TableName {
   const [namespace, qualifier] = tableParts(name);
   if (namespace === '') throw argumentError('Namespace name must not be empty');
   if (qualifier === '') throw argumentError('Table qualifier must not be empty');
-  const at = [...qualifier].findIndex((character) => !IN_TABLE_NAME.test(character));
-  const rule = "User-space table qualifiers may only contain 'alphanumeric characters' and digits";
-  if (at >= 0) {
-    const illegal = [...qualifier][at] as string;
-    const code = illegal.codePointAt(0);
-    throw argumentError(`Illegal character code:${code}, <${illegal}> at ${at}. ${rule}: ${name}`);
-  }
-  if (!/^[.-]/.test(qualifier)) return name;
-  const start = "User-space table qualifiers can only start with 'alphanumeric characters'";
-  throw argumentError(
-    `Illegal first character <${qualifier[0]}> at 0. ${start} from any language: ${name}`,
-  );
+  const problem = nameProblem('User-space table', qualifier);
+  if (problem) throw argumentError(problem);
+  return name;
 }
 
 /** Options at the end of a command: `{LIMIT => 5}`, or `LIMIT => 5` without braces. */

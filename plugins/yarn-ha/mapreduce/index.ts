@@ -1,9 +1,9 @@
 /** What the other parts of the plugin use of MapReduce. */
 
-export { ClientServiceDelegate, jobStateOf } from './client/client-service-delegate.ts';
 export { MAPREDUCE_JARS } from './client/jars.ts';
 export { JobClient } from './client/job-client.ts';
 export { submitJob } from './client/job-submitter.ts';
+export { jobStateOf, RemoteJob } from './client/remote-job.ts';
 export { hadoopStreaming, runJar } from './client/run-jar.ts';
 export { countersText, groupsOf } from './counters.ts';
 export {

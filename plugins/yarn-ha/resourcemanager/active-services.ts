@@ -116,17 +116,13 @@ export class ActiveServices {
       containerEnded: (live, status) => this.containerEnded(live, status),
     };
     const masterKey = yarnKeys['yarn.am.liveness-monitor.expiry-interval-ms'];
-    this.masters = new LivenessMonitor(process, {
-      expiryMs: conf.read(masterKey),
-      key: masterKey.name,
-      expired: (attemptId) => void this.applicationOf(attemptId)?.current?.expired(),
-    });
+    this.masters = new LivenessMonitor(
+      process,
+      masterKey,
+      (id) => void this.applicationOf(id)?.current?.expired(),
+    );
     const nodeKey = yarnKeys['yarn.nm.liveness-monitor.expiry-interval-ms'];
-    this.nodeMonitor = new LivenessMonitor(process, {
-      expiryMs: conf.read(nodeKey),
-      key: nodeKey.name,
-      expired: (nodeId) => this.tracker.expired(nodeId),
-    });
+    this.nodeMonitor = new LivenessMonitor(process, nodeKey, (id) => this.tracker.expired(id));
     this.tracker = new ResourceTrackerService(this.context, {
       heartbeatMs: conf.read(yarnKeys['yarn.resourcemanager.nodemanagers.heartbeat-interval-ms']),
       hosts,

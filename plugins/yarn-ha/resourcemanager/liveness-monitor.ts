@@ -1,60 +1,54 @@
-/** `AbstractLivelinessMonitor`: calls back when something has not reported for too long. */
+/**
+ * Nodes and ApplicationMasters hold a lease, which each sign of life renews. Leases that have run out are
+ * collected three times in each term, so an end is noticed up to a third of a term late.
+ */
 
-import type { System } from '../../../core/plugin/index.ts';
-import type { DaemonLoop, Logger } from '../../hadoop-common/door.ts';
-
-interface Settings {
-  readonly expiryMs: number;
-  /** The configuration key of the limit. */
-  readonly key: string;
-  expired(name: string): void;
-}
+import type { DaemonLoop, HadoopKey, HadoopProcess } from '../../hadoop-common/door.ts';
 
 export class LivenessMonitor {
-  private readonly seen = new Map<string, number>();
+  /** Name -> the end of its lease.  */
+  private readonly leases = new Map<string, number>();
+  private readonly termMs: number;
 
   constructor(
-    private readonly context: { readonly sys: System; readonly log: Logger },
-    private readonly settings: Settings,
-  ) {}
+    private readonly process: HadoopProcess,
+    private readonly key: HadoopKey<number>,
+    private readonly expired: (name: string) => void,
+  ) {
+    this.termMs = process.conf.read(key);
+  }
 
-  /** Also starts to watch it. */
   heard(name: string): void {
-    this.seen.set(name, this.now);
+    this.leases.set(name, this.process.sys.clock.monotonic() + this.termMs);
   }
 
   forget(name: string): void {
-    this.seen.delete(name);
+    this.leases.delete(name);
   }
 
-  /** Looks three times in each limit, as the real one does. */
   async run(loop: DaemonLoop): Promise<void> {
-    const { expiryMs } = this.settings;
+    const {
+      termMs: limitMs,
+      process: { log, sys },
+    } = this;
     while (loop.running) {
-      await loop.sleep(Math.floor(expiryMs / 3));
-      if (loop.running) this.check();
+      await loop.sleep(Math.floor(limitMs / 3));
+      const now = sys.clock.monotonic();
+      for (const [name] of [...this.leases].filter(([, endMs]) => loop.running && endMs < now)) {
+        this.forget(name);
+        log.info(
+          'util.AbstractLivelinessMonitor',
+          `Expired:${name} Timed out after ${Math.floor(limitMs / 1_000)} secs`,
+        );
+        // A timer of its own, so that the trace names the key behind the consequences.
+        const awaits = name.includes(':') ? name.split(':')[0]! : [];
+        sys.timer(0, () => this.expired(name), {
+          label: `no heartbeat of ${name}`,
+          key: this.key.name,
+          limitMs,
+          awaits,
+        });
+      }
     }
-  }
-
-  private check(): void {
-    const { expiryMs, key, expired } = this.settings;
-    const { log, sys } = this.context;
-    for (const [name, time] of [...this.seen]) {
-      if (this.now <= time + expiryMs) continue;
-      this.seen.delete(name);
-      const text = `Expired:${name} Timed out after ${Math.floor(expiryMs / 1_000)} secs`;
-      log.info('util.AbstractLivelinessMonitor', text);
-      // A timer of its own, so that the trace names the key behind the consequences.
-      sys.timer(0, () => expired(name), {
-        label: `no heartbeat of ${name}`,
-        key,
-        limitMs: expiryMs,
-        awaits: name.includes(':') ? name.split(':')[0]! : [],
-      });
-    }
-  }
-
-  private get now(): number {
-    return this.context.sys.clock.monotonic();
   }
 }

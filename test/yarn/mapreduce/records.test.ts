@@ -2,11 +2,12 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { rangesOf } from '../../../plugins/yarn-ha/mapreduce/io/file-input.ts';
 import { decodePairs, encodePairs } from '../../../plugins/yarn-ha/mapreduce/io/i-file.ts';
 import { readSplitInfo, writeSplits } from '../../../plugins/yarn-ha/mapreduce/io/split.ts';
 import { readLines } from '../../../plugins/yarn-ha/mapreduce/io/text-lines.ts';
 import { INT, TEXT } from '../../../plugins/yarn-ha/mapreduce/io/writable.ts';
-import { HaltonSequence } from '../../../plugins/yarn-ha/mapreduce/jobs/halton-sequence.ts';
+import { pointsInside } from '../../../plugins/yarn-ha/mapreduce/jobs/halton.ts';
 
 const utf8 = new TextEncoder();
 
@@ -91,11 +92,18 @@ test.each([
   [1_000, '3.14800000000000000000'],
   [86_415, '3.14135277440259214257'],
 ])('%i points estimate π as %s', (size, estimate) => {
-  const points = new HaltonSequence(0);
-  const inside = Array.from({ length: size }, () => points.nextIsInside()).filter(Boolean).length;
+  const inside = pointsInside(0, size);
   expect((4 * inside) / size).toBeCloseTo(Number(estimate), 12);
-  const later = new HaltonSequence(size - 1);
-  const last = new HaltonSequence(0);
-  for (let n = 1; n < size; n++) last.nextIsInside();
-  expect(later.nextIsInside()).toBe(last.nextIsInside());
+  expect(pointsInside(0, 777) + pointsInside(777, size - 777)).toBe(inside);
+});
+
+test.each([
+  [0, [0]],
+  [110, [110]],
+  [111, [100, 11]],
+  [310, [100, 100, 110]],
+])('a file of %i bytes has splits of %j', (length, sizes) => {
+  expect(rangesOf(length, 100)).toEqual(
+    sizes.map((size, at) => ({ start: at * 100, length: size })),
+  );
 });

@@ -1,9 +1,8 @@
 /** Reads the part of Ruby that people type into the shell. Names the rest. */
 
-import { notModelled, Unfinished } from './errors.ts';
+import { notModelled, RubyError, Unfinished } from './errors.ts';
 import { type Token, tokensOf } from './lexer.ts';
 import type { Block, Node } from './syntax.ts';
-import { KEYWORDS, TokenStream } from './token-stream.ts';
 import { Sym } from './values.ts';
 
 const LITERALS: Readonly<Record<string, Node>> = {
@@ -11,6 +10,20 @@ const LITERALS: Readonly<Record<string, Node>> = {
   true: { kind: 'value', value: true },
   false: { kind: 'value', value: false },
 };
+/** Keywords that this shell does not know. */
+const KEYWORDS =
+  /^(?:if|unless|while|until|case|def|class|module|begin|rescue|ensure|return|yield|lambda|proc|loop|require|load|java_import|include|and|or|not|defined\?)$/;
+const REFUSED_SIGNS: Readonly<Record<string, string>> = {
+  '::': 'Java and Ruby classes (`::`) are',
+  '&&': 'The operator && is',
+  '||': 'The operator || is',
+  '<<': 'The operator << is',
+  '**': 'The operator ** is',
+  '!': 'The operator ! is',
+  '&': 'The operator & is',
+  '?': 'The operator ? is',
+};
+
 /** From the loosest to the tightest. */
 const PRECEDENCE: readonly (readonly string[])[] = [
   ['..', '...'],
@@ -30,15 +43,14 @@ export function parse(source: string, variables: Iterable<string>, line = 1): re
   return parser.statements((token) => token.kind === 'end');
 }
 
-class Parser extends TokenStream {
+class Parser {
+  private at = 0;
   private openBlocks = 0;
 
   constructor(
-    tokens: readonly Token[],
+    private readonly tokens: readonly Token[],
     private readonly variables: Set<string>,
-  ) {
-    super(tokens);
-  }
+  ) {}
 
   statements(isEnd: (token: Token) => boolean): readonly Node[] {
     const nodes: Node[] = [];
@@ -268,5 +280,53 @@ class Parser extends TokenStream {
     this.advance();
     for (const name of isNew) this.variables.delete(name);
     return body;
+  }
+
+  // --- tokens ---
+
+  private get token(): Token {
+    return this.tokens[this.at] as Token;
+  }
+
+  private get next(): Token {
+    return this.tokens[this.at + 1] ?? this.token;
+  }
+
+  private advance(): Token {
+    const { token } = this;
+    if (token.kind !== 'end') this.at += 1;
+    return token;
+  }
+
+  private isSign(text: string): boolean {
+    return this.token.kind === 'sign' && this.token.text === text;
+  }
+
+  private take(text: string): boolean {
+    const found = this.isSign(text);
+    if (found) this.at += 1;
+    return found;
+  }
+
+  private expect(text: string): void {
+    while (text !== '=>' && this.take('\n'));
+    if (!this.take(text)) throw this.unexpected();
+  }
+
+  private unexpected(at = this.at): RubyError {
+    const { kind, text, line } = this.tokens[at] as Token;
+    const sign = `'${text === '\n' ? '\\n' : text}'`;
+    const what = kind === 'sign' ? sign : kind === 'text' ? 'string' : text;
+    return new RubyError('SyntaxError', `(hbase):${line}: syntax error, unexpected ${what}`);
+  }
+
+  private refusal(): RubyError {
+    const { kind, text } = this.token;
+    if (kind === 'name' && text.startsWith('@')) {
+      return notModelled('Instance variables such as @shell are');
+    }
+    if (kind === 'name' && KEYWORDS.test(text)) return notModelled(`The keyword ${text} is`);
+    const refused = kind === 'sign' ? REFUSED_SIGNS[text] : undefined;
+    return refused ? notModelled(refused) : this.unexpected();
   }
 }

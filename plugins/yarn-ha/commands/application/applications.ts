@@ -1,9 +1,9 @@
 /** What `yarn application` does. */
 
 import { parseJavaInt } from '../../../../core/java/index.ts';
-import { isJava, JavaException } from '../../../hadoop-common/door.ts';
+import { JavaException } from '../../../hadoop-common/door.ts';
+import { findApplication, killApplication } from '../../client/applications.ts';
 import { clientProxy } from '../../client/yarn-client.ts';
-import { YARN } from '../../protocols/exceptions.ts';
 import {
   APPLICATION_STATES,
   type ApplicationReport,
@@ -31,9 +31,6 @@ export interface Action {
 const VALID_STATES = `The valid application state can be one of the following: ALL,${APPLICATION_STATES.join(',')}`;
 export const ENDED: readonly ApplicationState[] = ['FINISHED', 'FAILED', 'KILLED'];
 const COLUMNS = [30, 20, 20, 10, 10, 18, 18, 15, 35];
-/** `yarn.client.application-client-protocol.poll-interval-ms` */
-const POLL_MS = 200;
-const POLLS_PER_LINE = 10;
 
 export const applicationActions: Readonly<Record<string, Action>> = {
   status: { beside: ['appTypes'], run: status },
@@ -144,12 +141,7 @@ export async function reportOf(
   applicationId: string,
 ): Promise<ApplicationReport | undefined> {
   parseApplicationId(applicationId);
-  try {
-    return await clientProxy(context).getApplicationReport({ applicationId });
-  } catch (error) {
-    if (isJava(error, YARN.applicationNotFound)) return undefined;
-    throw error;
-  }
+  return findApplication(clientProxy(context), applicationId);
 }
 
 /** Ends with 255 only if none of the applications exists. */
@@ -168,24 +160,9 @@ async function killAll(context: ToolContext, line: CommandLine): Promise<number>
       continue;
     }
     sys.print(`Killing application ${applicationId}`);
-    await kill(context, applicationId);
+    await killApplication(context, clientProxy(context), applicationId);
   }
   return code;
-}
-
-/** `YarnClientImpl.killApplication` */
-async function kill(context: ToolContext, applicationId: string): Promise<void> {
-  const { log, sys } = context;
-  const proxy = clientProxy(context);
-  for (let polls = 1; ; polls++) {
-    const { isKillCompleted } = await proxy.forceKillApplication({ applicationId });
-    if (isKillCompleted) break;
-    if (polls % POLLS_PER_LINE === 0) {
-      log.info('impl.YarnClientImpl', `Waiting for application ${applicationId} to be killed.`);
-    }
-    await sys.sleep(POLL_MS);
-  }
-  log.info('impl.YarnClientImpl', `Killed application ${applicationId}`);
 }
 
 async function move(context: ToolContext, applicationId: string, queue: string): Promise<number> {

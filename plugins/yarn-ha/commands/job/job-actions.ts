@@ -2,10 +2,10 @@
 
 import { floatText } from '../../../../core/java/index.ts';
 import {
-  type ClientServiceDelegate,
   countersText,
   groupsOf,
   type JobClient,
+  type RemoteJob,
   type TaskReport,
 } from '../../mapreduce/index.ts';
 import { FAILED } from '../cli/tool.ts';
@@ -28,14 +28,14 @@ export async function showStatus(
 ): Promise<number> {
   const job = await findJob(client, text);
   if (!job) return FAILED;
-  const { delegate, report } = job;
-  const counters = await delegate.invoke((proxy) => proxy.getCounters({}));
-  const maps = await delegate.invoke((proxy) => proxy.getTaskReports({ type: 'm' }));
-  const reduces = await delegate.invoke((proxy) => proxy.getTaskReports({ type: 'r' }));
+  const { remote, report } = job;
+  const counters = await remote.ask.getCounters({});
+  const maps = await remote.ask.getTaskReports({ type: 'm' });
+  const reduces = await remote.ask.getTaskReports({ type: 'r' });
   const lines = {
-    'Job: ': delegate.jobId,
-    'Job File: ': report.jobFile ?? client.jobFile(delegate.jobId, delegate.application?.user),
-    'Job Tracking URL : ': report.trackingUrl ?? delegate.application?.trackingUrl ?? '',
+    'Job: ': remote.jobId,
+    'Job File: ': report.jobFile ?? client.jobFile(remote.jobId, remote.application?.user),
+    'Job Tracking URL : ': report.trackingUrl ?? remote.application?.trackingUrl ?? '',
     'Uber job : ': false,
     'Number of maps: ': maps.length,
     'Number of reduces: ': reduces.length,
@@ -43,7 +43,7 @@ export async function showStatus(
     'reduce() completion: ': floatText(report.reduceProgress),
     'Job state: ': report.state,
     'retired: ': false,
-    'reason for failure: ': report.state === 'FAILED' ? await failureOf(delegate) : ' ',
+    'reason for failure: ': report.state === 'FAILED' ? await failureOf(remote) : ' ',
   };
   client.sys.print('');
   for (const [title, value] of Object.entries(lines)) client.sys.print(`${title}${value}`);
@@ -52,10 +52,8 @@ export async function showStatus(
 }
 
 /** `Job.getTaskFailureEventString` */
-async function failureOf(delegate: ClientServiceDelegate): Promise<string> {
-  const events = await delegate.invoke((proxy) =>
-    proxy.getTaskAttemptCompletionEvents({ from: 0, max: EVENTS }),
-  );
+async function failureOf(remote: RemoteJob): Promise<string> {
+  const events = await remote.ask.getTaskAttemptCompletionEvents({ from: 0, max: EVENTS });
   const failed = events.filter(({ status }) => status === 'FAILED');
   const last = failed.at(-1);
   if (!last) {
@@ -70,7 +68,7 @@ export async function countJob(client: JobClient, args: readonly string[]): Prom
   const [text = '', groupName, name] = args;
   const job = await findJob(client, text);
   if (!job) return FAILED;
-  const counters = await job.delegate.invoke((proxy) => proxy.getCounters({}));
+  const counters = await job.remote.ask.getCounters({});
   if (!counters) {
     client.sys.print(`Counters not available for retired job ${text}`);
     return FAILED;
@@ -93,7 +91,7 @@ export async function listAttempts(client: JobClient, args: readonly string[]): 
   const job = await findJob(client, text);
   if (!job) return FAILED;
   const taskType = type.toUpperCase() === 'MAP' ? 'm' : 'r';
-  const tasks = await job.delegate.invoke((proxy) => proxy.getTaskReports({ type: taskType }));
+  const tasks = await job.remote.ask.getTaskReports({ type: taskType });
   // The attempts of other tasks are not printed.
   const isShown = state === 'RUNNING' || state === 'SUCCEEDED';
   for (const task of isShown ? tasks.filter((one) => one.state === state) : []) {

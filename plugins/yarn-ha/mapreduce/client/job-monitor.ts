@@ -1,15 +1,15 @@
-/** `Job.monitorAndPrintJob`: prints the progress of a job until it ends. */
+/**
+ * What the client of a job prints while it waits: nothing before the job runs, then each new progress and
+ * each failed attempt, and last the result with the counters. It prints what it heard one pause earlier.
+ */
 
-import {
-  type HadoopProcess,
-  JAVA,
-  JavaException,
-  type Remote,
-} from '../../../hadoop-common/door.ts';
+import type { HadoopProcess, Remote } from '../../../hadoop-common/door.ts';
+import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { mapredKeys } from '../../keys/index.ts';
 import type { ApplicationClientProtocol } from '../../protocols/application-client-protocol.ts';
 import { countersText } from '../counters.ts';
-import { ClientServiceDelegate } from './client-service-delegate.ts';
+import type { CompletionEvent, JobReport } from '../protocols/mr-client-protocol.ts';
+import { RemoteJob } from './remote-job.ts';
 
 const LOG = 'mapreduce.Job';
 const EVENTS_AT_ONCE = 10;
@@ -18,53 +18,53 @@ const EVENTS_AT_ONCE = 10;
 export async function monitorJob(
   process: HadoopProcess,
   jobId: string,
-  client: Remote<ApplicationClientProtocol>,
+  manager: Remote<ApplicationClientProtocol>,
 ): Promise<boolean> {
-  const { sys, log, conf } = process;
-  const pollMs = conf.read(mapredKeys['mapreduce.client.progressmonitor.pollinterval']);
-  const delegate = new ClientServiceDelegate(process, jobId, client);
+  const { sys, log } = process;
+  const { ask } = new RemoteJob(process, jobId, manager);
+  const seen: CompletionEvent[] = [];
+  let shown: readonly string[] = [];
+  const show = async ({ mapProgress, reduceProgress }: JobReport): Promise<void> => {
+    const lines = [
+      `Job ${jobId} running in uber mode : false`,
+      ` map ${percent(mapProgress)} reduce ${percent(reduceProgress)}`,
+    ];
+    for (const line of lines) if (!shown.includes(line)) log.info(LOG, line);
+    shown = lines;
+    const news = await ask.getTaskAttemptCompletionEvents({
+      from: seen.length,
+      max: EVENTS_AT_ONCE,
+    });
+    seen.push(...news);
+    for (const { attemptId } of news.filter(({ status }) => status === 'FAILED')) {
+      log.info(LOG, `Task Id : ${attemptId}, Status : FAILED`);
+      for (const line of await ask.getDiagnostics({ attemptId })) sys.stderr.write(`${line}\n`);
+    }
+  };
+
   log.info(LOG, `Running job: ${jobId}`);
-  let isRunning = false;
-  let last = '';
-  for (let from = 0; ; ) {
-    const job = await delegate.invoke((proxy) => proxy.getJobReport({}));
-    if (!job) throw new JavaException(JAVA.io, 'Job status not available ');
-    const hasEnded = job.state !== 'PREP' && job.state !== 'RUNNING';
-    // What is printed after the pause is from before it.
-    if (!hasEnded) await sys.sleep(pollMs);
-    if (job.state === 'PREP') continue;
-    if (!isRunning) log.info(LOG, `Job ${jobId} running in uber mode : false`);
-    isRunning = true;
-    const progress = ` map ${percent(job.mapProgress)} reduce ${percent(job.reduceProgress)}`;
-    if (progress !== last) log.info(LOG, progress);
-    last = progress;
-    from += await printFailures(process, delegate, from);
-    if (!hasEnded) continue;
-    const isSuccessful = job.state === 'SUCCEEDED';
-    const why = `failed with state ${job.state} due to: ${job.diagnostics}`;
-    log.info(LOG, `Job ${jobId} ${isSuccessful ? 'completed successfully' : why}`);
-    const counters = await delegate.invoke((proxy) => proxy.getCounters({}));
-    if (counters) log.info(LOG, countersText(counters));
-    return isSuccessful;
+  const end = await untilEnded(process, ask, show);
+  await show(end);
+  const isSuccessful = end.state === 'SUCCEEDED';
+  const failed = `failed with state ${end.state} due to: ${end.diagnostics}`;
+  log.info(LOG, `Job ${jobId} ${isSuccessful ? 'completed successfully' : failed}`);
+  const counters = await ask.getCounters({});
+  if (counters) log.info(LOG, countersText(counters));
+  return isSuccessful;
+}
+
+async function untilEnded(
+  { sys, conf }: HadoopProcess,
+  job: RemoteJob['ask'],
+  whileRunning: (report: JobReport) => Promise<void>,
+): Promise<JobReport> {
+  for (;;) {
+    const report = await job.getJobReport({});
+    if (!report) throw new JavaException(JAVA.io, 'Job status not available ');
+    if (!['PREP', 'RUNNING'].includes(report.state)) return report;
+    await sys.sleep(conf.read(mapredKeys['mapreduce.client.progressmonitor.pollinterval']));
+    if (report.state === 'RUNNING') await whileRunning(report);
   }
 }
 
 const percent = (part: number): string => `${Math.round(part * 100)}%`;
-
-/** Prints why attempts failed, and returns the number of new events. */
-async function printFailures(
-  { sys, log }: HadoopProcess,
-  delegate: ClientServiceDelegate,
-  from: number,
-): Promise<number> {
-  const events = await delegate.invoke((proxy) =>
-    proxy.getTaskAttemptCompletionEvents({ from, max: EVENTS_AT_ONCE }),
-  );
-  for (const { attemptId, status } of events) {
-    if (status !== 'FAILED') continue;
-    log.info(LOG, `Task Id : ${attemptId}, Status : ${status}`);
-    const lines = await delegate.invoke((proxy) => proxy.getDiagnostics({ attemptId }));
-    for (const line of lines) sys.stderr.write(`${line}\n`);
-  }
-  return events.length;
-}

@@ -10,6 +10,7 @@ import {
   userOf,
 } from '../../../hadoop-common/door.ts';
 import { type DistributedFileSystem, getDelegationToken, PathData } from '../../../hdfs-ha/door.ts';
+import { submitApplication } from '../../client/applications.ts';
 import { clientProxy } from '../../client/yarn-client.ts';
 import { lookForResourceTypes } from '../../commands/cli/tool.ts';
 import { mapredKeys, yarnKeys } from '../../keys/index.ts';
@@ -19,7 +20,6 @@ import { fileSplits, only } from '../io/file-input.ts';
 import { writeSplits } from '../io/split.ts';
 import type { AnyJobType, JobSpec, JobTool } from '../jobs/job-type.ts';
 import { limit } from '../jobs/limits.ts';
-import { submitApplication } from './application-submitter.ts';
 import { uploadFiles } from './job-files.ts';
 import { masterSubmission } from './master-submission.ts';
 

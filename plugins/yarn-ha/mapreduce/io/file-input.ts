@@ -18,8 +18,6 @@ export const splitKeys = hadoopKeys('mapred-site.xml', {
   ),
 });
 
-/** The last split may be larger than the others by this factor. */
-const SLOP = 1.1;
 /** The old API aims at this number of splits. */
 const MAPS = 2;
 const INVALID_INPUT = 'org.apache.hadoop.mapreduce.lib.input.InvalidInputException';
@@ -56,17 +54,22 @@ export async function fileSplits(
   const splits: Split[] = [];
   for (const { path, length, blockSize } of files) {
     const hostsAt = await locate(fs, path, length);
-    const add = (start: number, size: number) => {
-      const file = { path: fs.qualify(path), start, length: size };
-      splits.push({ className: FILE_SPLIT, file, hosts: hostsAt(start) });
-    };
-    const splitSize = Math.max(least, Math.min(wanted, blockSize));
-    let left = length;
-    for (; left / splitSize > SLOP; left -= splitSize) add(length - left, splitSize);
-    if (left > 0 || length === 0) add(length - left, left);
+    for (const range of rangesOf(length, Math.max(least, Math.min(wanted, blockSize)))) {
+      const file = { path: fs.qualify(path), ...range };
+      splits.push({ className: FILE_SPLIT, file, hosts: hostsAt(range.start) });
+    }
   }
   // The largest splits run first.
   return splits.sort((one, other) => (other.file?.length ?? 0) - (one.file?.length ?? 0));
+}
+
+/** Equal parts of a file. The last one takes the rest, and may be a tenth larger than the others. */
+export function rangesOf(length: number, size: number): { start: number; length: number }[] {
+  const count = Math.max(1, Math.ceil((10 * length - size) / (10 * size)));
+  return Array.from({ length: count }, (_, at) => ({
+    start: at * size,
+    length: at < count - 1 ? size : length - at * size,
+  }));
 }
 
 /** Resolves paths of one file system, for {@link PathData}. */

@@ -5,7 +5,7 @@ import { GENERIC_USAGE, JAVA, JavaException } from '../../../hadoop-common/door.
 import { readSequenceFile, SYNC_BYTES, sequenceFile } from '../io/sequence-file.ts';
 import { pathOf } from '../io/split.ts';
 import { BOOLEAN, LONG } from '../io/writable.ts';
-import { HaltonSequence } from './halton-sequence.ts';
+import { pointsInside } from './halton.ts';
 import type { JobTool, JobType, TaskContext } from './job-type.ts';
 import { limit } from './limits.ts';
 
@@ -52,11 +52,10 @@ export const pi: JobType<Samples, boolean, number> = {
     return { records, bytes: bytes.length };
   },
   async map({ sleep }, { offset, size }, emit) {
-    const points = new HaltonSequence(offset);
     let inside = 0;
     for (let left = size; left > 0; left -= SAMPLES_AT_ONCE) {
       const count = Math.min(left, SAMPLES_AT_ONCE);
-      for (let n = 0; n < count; n++) if (points.nextIsInside()) inside++;
+      inside += pointsInside(offset + size - left, count);
       await sleep(count / SAMPLES_PER_MS);
     }
     emit(true, inside);

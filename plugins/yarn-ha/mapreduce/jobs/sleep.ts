@@ -50,11 +50,12 @@ export const sleep: JobType<SleepRecord, number, null> = {
   async read({ conf }) {
     const count = readCount(conf, 'map');
     const keys = readCount(conf, 'reduce') * Number(conf.get('mapreduce.job.reduces') ?? 1);
-    const records: SleepRecord[] = [];
-    for (let firstKey = 0; records.length < count; firstKey += records.at(-1)!.keys) {
-      const more = records.length < keys % count ? 1 : 0;
-      records.push({ firstKey, keys: Math.floor(keys / count) + more });
-    }
+    // The keys are dealt evenly; the first records get the remainder.
+    const keysBefore = (at: number) => at * Math.floor(keys / count) + Math.min(at, keys % count);
+    const records = Array.from({ length: count }, (_, at) => ({
+      firstKey: keysBefore(at),
+      keys: keysBefore(at + 1) - keysBefore(at),
+    }));
     return { records, bytes: 0 };
   },
   async map(context, { firstKey, keys }, emit) {

@@ -1,0 +1,45 @@
+/**
+ * A RegionServer lives as long as it has a znode in `/hbase/rs`. The master has a roll of servers that it
+ * expects there, and declares dead whoever is absent. At its start, the roll has the servers with logs.
+ */
+
+import { SPLITTING } from '../fs/layout.ts';
+import type { ServerName } from '../protocols/regions.ts';
+import type { HBaseServer } from '../server/hbase-server.ts';
+import type { ServerManager } from './server-manager.ts';
+
+const LOG = 'master.RegionServerTracker';
+
+export async function followLiveServers(
+  { zk, fs, log }: HBaseServer,
+  servers: ServerManager,
+): Promise<void> {
+  let roll: readonly ServerName[] = [];
+  zk.register({
+    name: 'RegionServerTracker',
+    async nodeChildrenChanged(path) {
+      if (path !== zk.paths.servers) return;
+      const present = await zk.children(path);
+      for (const name of new Set([...roll, ...present])) {
+        if (!roll.includes(name))
+          log.info(LOG, `RegionServer ephemeral node created, adding [${name}]`);
+        if (present.includes(name)) continue;
+        log.info(LOG, `RegionServer ephemeral node deleted, processing expiration [${name}]`);
+        servers.expire(name);
+      }
+      roll = present;
+    },
+  });
+  const present = await zk.children(zk.paths.servers);
+  const folders = await fs.names(fs.layout.wals);
+  const splitting = folders.filter((name) => name.endsWith(SPLITTING)).length;
+  log.info(
+    LOG,
+    `Upgrading RegionServerTracker to active master mode; ${present.length} possibly 'live' servers, and ${splitting} 'splitting'.`,
+  );
+  roll = present;
+  for (const name of present) servers.register(name);
+  for (const name of folders.map((folder) => folder.replace(SPLITTING, ''))) {
+    if (!present.includes(name)) servers.expire(name);
+  }
+}

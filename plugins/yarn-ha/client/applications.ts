@@ -1,0 +1,70 @@
+/**
+ * What clients do with an application. The ResourceManager answers at once and works later, so they ask
+ * again until it is done. One that took over before an application was stored gets it a second time.
+ */
+
+import type { HadoopProcess, Remote } from '../../hadoop-common/door.ts';
+import { isJava, JAVA, JavaException } from '../../hadoop-common/door.ts';
+import type { ApplicationClientProtocol } from '../protocols/application-client-protocol.ts';
+import { YARN } from '../protocols/exceptions.ts';
+import type { ApplicationReport, Submission } from '../records/application.ts';
+
+const LOG = 'impl.YarnClientImpl';
+/** `yarn.client.application-client-protocol.poll-interval-ms` */
+const POLL_MS = 200;
+const POLLS_PER_LINE = 10;
+
+type Manager = Remote<ApplicationClientProtocol>;
+type Client = Pick<HadoopProcess, 'sys' | 'log'>;
+
+/** Undefined if the ResourceManager does not know it. */
+export function findApplication(
+  manager: Manager,
+  applicationId: string,
+): Promise<ApplicationReport | undefined> {
+  return manager.getApplicationReport({ applicationId }).catch((error: unknown) => {
+    if (isJava(error, YARN.applicationNotFound)) return undefined;
+    throw error;
+  });
+}
+
+/** Returns when the application is stored. @throws JavaException if it was refused */
+export async function submitApplication(
+  { sys, log }: Client,
+  manager: Manager,
+  submission: Submission,
+): Promise<ApplicationReport> {
+  const { applicationId: id } = submission;
+  let report: ApplicationReport | undefined;
+  while (!report || report.state.startsWith('NEW')) {
+    await (report ? sys.sleep(POLL_MS) : manager.submitApplication({ submission }));
+    report = await findApplication(manager, id);
+    if (!report)
+      log.info(LOG, `Re-submit application ${id}with the same ApplicationSubmissionContext`);
+  }
+  if (report.state === 'FAILED' || report.state === 'KILLED') {
+    throw new JavaException(
+      JAVA.io,
+      `${YARN.yarn}: Failed to submit ${id} to YARN : ${report.diagnostics}`,
+    );
+  }
+  log.info(LOG, `Submitted application ${id}`);
+  return report;
+}
+
+export async function killApplication(
+  { sys, log }: Client,
+  manager: Manager,
+  applicationId: string,
+): Promise<void> {
+  for (
+    let polls = 1;
+    !(await manager.forceKillApplication({ applicationId })).isKillCompleted;
+    polls++
+  ) {
+    if (polls % POLLS_PER_LINE === 0)
+      log.info(LOG, `Waiting for application ${applicationId} to be killed.`);
+    await sys.sleep(POLL_MS);
+  }
+  log.info(LOG, `Killed application ${applicationId}`);
+}
