@@ -60,7 +60,7 @@ const rules = [
   {
     name: 'only-pages-import-pages',
     from: { path: '^(core|plugins)/' },
-    to: { path: '^ui/', pathNot: '^ui/page/embedded\\.ts$' },
+    to: { path: '^ui/' },
   },
   {
     name: 'only-tests-import-tests',

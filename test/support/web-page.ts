@@ -1,7 +1,7 @@
 /** Reads what a page has in its HTML, as its own script does. */
 
 import { gunzipSync } from 'node:zlib';
-import type { Embedded } from '../../ui/page/embedded.ts';
+import type { Embedded } from '../../core/report/web/embedded.ts';
 
 export function embeddedIn(html: string): Embedded {
   const [, packed = ''] = /<script id="quorate"[^>]*>([^<]*)<\/script>/.exec(html) ?? [];

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { ScenarioPlace } from '../../core/report/web/embedded.ts';
 import { webPage } from '../../core/report/web/page.ts';
-import type { ScenarioPlace } from '../../ui/page/embedded.ts';
 import { pack, withNamedFiles } from '../../ui/page/scenario-link.ts';
 import { type Browser, NO_BROWSER, startBrowser } from './browser.ts';
 

@@ -1,6 +1,6 @@
 /** What the page shows, as the fragment of its address: links, the back button and reloads work. */
 
-import type { ScenarioPlace } from './embedded.ts';
+import type { ScenarioPlace } from '../../core/report/web/embedded.ts';
 
 export type Address =
   | { readonly screen: 'overview' }

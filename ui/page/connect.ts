@@ -1,8 +1,8 @@
 /** Starts the engine in a worker: from the page itself, or from the file beside it. */
 
 import { proxy, wrap } from 'comlink';
+import { ELEMENTS } from '../../core/report/web/embedded.ts';
 import type { Engine } from '../engine/protocol.ts';
-import { ELEMENTS } from './embedded.ts';
 
 export function startEngine(onCrash: (message: string) => void): Engine {
   const worker = new Worker(addressOfEngine());

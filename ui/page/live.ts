@@ -1,6 +1,6 @@
 /** Follows files that change on disk, for `quorate ui`. */
 
-import type { Live, LiveNews } from './embedded.ts';
+import type { Live, LiveNews } from '../../core/report/web/embedded.ts';
 import type { Workspace } from './workspace.ts';
 
 export function followChanges(workspace: Workspace, { changes }: Live): void {

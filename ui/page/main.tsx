@@ -1,8 +1,8 @@
 /** Starts the page with the data that stands in its HTML. */
 
 import { render } from 'preact';
+import { ELEMENTS, type Embedded } from '../../core/report/web/embedded.ts';
 import { App } from './app.tsx';
-import { ELEMENTS, type Embedded } from './embedded.ts';
 import { followChanges } from './live.ts';
 import { Workspace } from './workspace.ts';
 

@@ -1,6 +1,6 @@
 /** Packs files into a text for the fragment of an address, compressed, and unpacks them. */
 
-import type { ScenarioPlace } from './embedded.ts';
+import type { ScenarioPlace } from '../../core/report/web/embedded.ts';
 
 export interface Carried {
   readonly files: Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 /** Links to this page that carry a scenario. */
 
+import type { Embedded } from '../../core/report/web/embedded.ts';
 import { toFragment } from './address.ts';
-import type { Embedded } from './embedded.ts';
 import { pack, withNamedFiles } from './scenario-link.ts';
 
 /** Whether others can open a link to this page: not to a file, nor to a server on this machine. */

@@ -1,6 +1,7 @@
 /** The files of the page, the engine that plays them, and the runs that there are. */
 
 import type { EventRef } from '../../core/kernel/trace.ts';
+import type { Embedded, ScenarioPlace } from '../../core/report/web/embedded.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type {
@@ -15,7 +16,6 @@ import type {
   SitRequest,
 } from '../engine/protocol.ts';
 import { startEngine } from './connect.ts';
-import type { Embedded, ScenarioPlace } from './embedded.ts';
 import { Store } from './store.ts';
 
 export interface Run extends ScenarioPlace {

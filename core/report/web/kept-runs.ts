@@ -3,7 +3,7 @@
  * kept without their steps and charts, which a page can play again, and at last only counted.
  */
 
-import type { EmbeddedRun } from '../../../ui/page/embedded.ts';
+import type { EmbeddedRun } from './embedded.ts';
 
 export interface Room {
   /** Letters of JSON in all runs that are kept whole. */

@@ -5,8 +5,8 @@
 
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { ELEMENTS, type Embedded } from '../../../ui/page/embedded.ts';
 import { element, written, type XmlElement } from '../xml.ts';
+import { ELEMENTS, type Embedded } from './embedded.ts';
 import { built, engineScript } from './engine.ts';
 import type { OwnPlugins } from './own-plugins.ts';
 

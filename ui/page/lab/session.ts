@@ -1,9 +1,9 @@
 /** A lab that the reader sits at: seats, steps, tasks and the growing chart. */
 
+import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
 import type { EditedFile, Lab, LabNews, SitRequest, Task } from '../../engine/protocol.ts';
-import type { ScenarioPlace } from '../embedded.ts';
 import { Store } from '../store.ts';
 import type { Workspace } from '../workspace.ts';
 import { Seat } from './seat.ts';

@@ -1,7 +1,7 @@
 /** What the overview lists: each scenario once, with its runs of all seeds. */
 
+import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
-import type { ScenarioPlace } from '../embedded.ts';
 import type { Run } from '../workspace.ts';
 
 export interface Entry extends ScenarioPlace {

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Embedded } from '../embedded.ts';
+import type { Embedded } from '../../../core/report/web/embedded.ts';
 
 interface TitleProps {
   readonly embedded: Embedded;

@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { LiveNews } from '../../../../ui/page/embedded.ts';
+import type { LiveNews } from '../../../report/web/embedded.ts';
 import { isOwnHost, isOwnOrigin, isToken } from '../../../serve/control/guard.ts';
 import { notListening } from '../../../serve/not-listening.ts';
 

@@ -1,7 +1,7 @@
 /** A page without runs: readers play the scenarios themselves. For `quorate ui` and for sites. */
 
-import type { Embedded } from '../../../../ui/page/embedded.ts';
 import { pluginNames } from '../../../plugin/registry.ts';
+import type { Embedded } from '../../../report/web/embedded.ts';
 import { ownPluginsOf } from '../../../report/web/own-plugins.ts';
 import type { WebPage } from '../../../report/web/page.ts';
 import { element } from '../../../report/xml.ts';

@@ -3,8 +3,8 @@
  * `quorate ui`, `--reporter html` and exported sites write it; the page reads it when it starts.
  */
 
-import type { RunChart } from '../../core/scenario/chart.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { RunChart } from '../../scenario/chart.ts';
+import type { ScenarioResult } from '../../scenario/result.ts';
 
 /** The ids of the elements that the page uses. */
 export const ELEMENTS = {
