@@ -3,7 +3,6 @@
 import type { Step } from '../../model.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
-import { EventTrace } from '../view/event-trace.ts';
 
 interface Pending {
   readonly step: Step<'fault'>;
@@ -29,9 +28,10 @@ export class Effects {
     if (!fault) return;
     this.pending.delete(id);
     const { step, path, options, beganAt } = fault;
-    const { registry, view, timeline } = this.context;
+    const { registry, timeline } = this.context;
     const { plugin, definition } = registry.faults.get(step.fault)!;
-    if (definition.tookEffect!(new EventTrace(view, plugin, beganAt), options)) return;
+    const trace = this.context.world(this.context, id).askedBy(plugin, beganAt);
+    if (definition.tookEffect!(trace, options)) return;
     const why = 'nothing that it is to change happened before it ended';
     if (step.orSkip) {
       timeline.lane.emit('timeline/skipped', { fault: step.fault, why });

@@ -11,15 +11,16 @@ import type {
   ProcessView,
   RoleDefinition,
   TraceEvent,
+  Verdict,
 } from '../../../plugin/define.ts';
 import { matchValue } from '../../../plugin/match.ts';
 import type { Matcher } from '../../../plugin/matcher.ts';
 import type { Measurement } from '../../../plugin/measurement.ts';
 import { expand } from '../../../plugin/placeholders.ts';
 import { describeSelector, type Selector } from '../../../plugin/selector.ts';
+import { allOf } from '../../../plugin/verdict.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { Alterations } from './alterations.ts';
-import { EventTrace } from './event-trace.ts';
 import type { Names } from './names.ts';
 import {
   matching,
@@ -47,7 +48,12 @@ export interface WorldSources {
   measure(name: string, within: Within, names: Names): Measurement;
 }
 
-export class StepWorld extends EventTrace implements CheckWorld, Selectable {
+type Which = (event: TraceEvent) => boolean;
+
+const EVERY: Which = () => true;
+
+export class StepWorld implements CheckWorld, Selectable {
+  private readonly asker = { plugin: '', from: 0 };
   readonly captured: Record<string, string> = {};
   private readonly resolved = new Map<Selector, readonly string[]>();
   private readonly targeted = new Map<Selector, readonly ProcessView[]>();
@@ -61,9 +67,7 @@ export class StepWorld extends EventTrace implements CheckWorld, Selectable {
     readonly names: Names,
     private readonly label: string,
     private readonly since = 0,
-  ) {
-    super(sources.view, '');
-  }
+  ) {}
 
   get now(): number {
     return this.sources.timeline.now;
@@ -114,9 +118,36 @@ export class StepWorld extends EventTrace implements CheckWorld, Selectable {
     return this.since === 0 ? all : all.filter(({ time }) => time >= this.since);
   }
 
-  /** Returns the same world, in which event kinds without a prefix belong to this plugin. */
-  askedBy(plugin: string): this {
-    return Object.create(this, { plugin: { value: plugin } }) as this;
+  /**
+   * Returns the same world for `last`, `any` and `all` of a plugin: event kinds without a prefix are
+   * its own, and events before `from` (microseconds) do not count.
+   */
+  askedBy(plugin: string, from = 0): this {
+    return Object.create(this, { asker: { value: { plugin, from } } }) as this;
+  }
+
+  last(kind: string, which: Which = EVERY): TraceEvent | undefined {
+    return this.named(kind).findLast((event) => event.time >= this.asker.from && which(event));
+  }
+
+  any(kind: string, which: Which = EVERY): boolean {
+    return this.last(kind, which) !== undefined;
+  }
+
+  all(kind: string, which: Which = EVERY): readonly TraceEvent[] {
+    return this.named(kind).filter((event) => event.time >= this.asker.from && which(event));
+  }
+
+  saw(text: string): Verdict {
+    return { holds: false, saw: text, absent: text };
+  }
+
+  both(...verdicts: readonly Verdict[]): Verdict {
+    return allOf(verdicts);
+  }
+
+  private named(kind: string): readonly TraceEvent[] {
+    return this.eventsOfRun(kind.includes('/') ? kind : `${this.asker.plugin}/${kind}`);
   }
 
   // --- selectors -------------------------------------------------------------------------------
