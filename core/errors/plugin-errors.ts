@@ -35,7 +35,7 @@ export const PLUGIN_ERRORS = {
   'plugin/bad-range': {
     message:
       'the plugin `{plugin}` requires `{needed}` `{range}`, which is not a valid version range',
-    cure: 'Use a range such as `^1`, `^1.2`, `~1.2`, `>=1.4`, `1.2.3` or `*`.',
+    cure: 'Use a range such as `^1.2`, `~1.2`, `>=1.4`, `1.x` or `^1 || ^2`.',
   },
   'plugin/unknown-key': {
     message: 'the plugin `{plugin}`: {where} has an unknown key `{key}`',

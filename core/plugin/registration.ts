@@ -1,5 +1,8 @@
 /** Validates a set of plugins: requirements, name conflicts and references. */
 
+import coerce from 'semver/functions/coerce.js';
+import satisfies from 'semver/functions/satisfies.js';
+import validRange from 'semver/ranges/valid.js';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { hasKnownFormat, isShort } from './configuration-keys.ts';
 import type { Options, PluginDefinition, RoleDefinition } from './define.ts';
@@ -8,7 +11,6 @@ import { didYouMean, nearest } from './names.ts';
 import { listOf, scalarAt } from './problem.ts';
 import { BUILT_IN_PLUGINS, PLUGIN_API_VERSION, STEP_WORDS } from './reserved.ts';
 import type { Standing } from './role.ts';
-import { isRange, satisfies } from './semver.ts';
 import type { Problem } from './source.ts';
 import { plainContext } from './type.ts';
 
@@ -41,7 +43,7 @@ function requirements(
 ): QuorateError[] {
   return Object.entries(plugin.requires ?? {}).flatMap(([needed, range]) => {
     const parameters = { plugin: plugin.name, needed, range };
-    if (!isRange(range)) return [new QuorateError('plugin/bad-range', parameters)];
+    if (validRange(range) === null) return [new QuorateError('plugin/bad-range', parameters)];
     const found =
       needed === 'quorate'
         ? { version: PLUGIN_API_VERSION }
@@ -54,7 +56,8 @@ function requirements(
       return [new QuorateError('plugin/missing', parameters, other)];
     }
     const version = found.version ?? '1.0.0';
-    if (satisfies(version, range)) return [];
+    // `1.2` and `1.2.0-beta` count as 1.2.0.
+    if (satisfies(coerce(version) ?? version, range)) return [];
     return [new QuorateError('plugin/version', { ...parameters, version })];
   });
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PluginDefinition } from '../../core/plugin/define.ts';
 import { importPlugin, resolveSpecifier } from '../../core/plugin/loader.ts';
+import { registrationErrors } from '../../core/plugin/registration.ts';
 import { makeRegistry, pieceName, roleIndex } from '../../core/plugin/registry.ts';
 import { linux, scheduler, zookeeper } from './plugins.ts';
 
@@ -38,6 +39,22 @@ describe('the registry', () => {
     const own = plugin({ commands: { top: command('mine') } });
     const { commands } = makeRegistry([system, own]);
     expect(commands.get('top')).toMatchObject({ plugin: 'mine', definition: { summary: 'mine' } });
+  });
+
+  test.each([
+    ['1.4.0', '^1', true],
+    ['1.4.0', '^1.5', false],
+    ['0.3.0', '^0.2.1', false],
+    ['1.2', '~1.2', true],
+    ['1.2.3-beta.1', '1.2.3', true],
+    ['3.0.0', '>= 1.4', true],
+    ['1.9.0', '1.x', true],
+    ['2.1.0', '^1 || ^2', true],
+    ['3.0.0', '^1 || ^2', false],
+    ['1.0.0', 'latest', false],
+  ])('version %s meets the requirement %s: %s', (version, range, holds) => {
+    const plugins = [plugin({ name: 'base', version }), plugin({ requires: { base: range } })];
+    expect(registrationErrors(plugins).length === 0).toBe(holds);
   });
 
   test.each([

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { formatDuration, parseDuration, parseDurationRange } from '../../core/plugin/duration.ts';
 import { nearest } from '../../core/plugin/names.ts';
 import { parseBandwidth, parseBytes, parsePercent } from '../../core/plugin/quantity.ts';
-import { satisfies } from '../../core/plugin/semver.ts';
 
 const unwrap = (parsed: object) => ('value' in parsed ? parsed.value : parsed);
 
@@ -73,27 +72,10 @@ describe('sizes, shares and speeds', () => {
   });
 });
 
-describe('spelling and versions', () => {
+describe('spelling', () => {
   test('swapped letters are one mistake, and what is far is not suggested', () => {
     expect(nearest('rnu', ['run', 'wait'])).toBe('run');
     expect(nearest('partitoin', ['partition', 'pause'])).toBe('partition');
     expect(nearest('xyz', ['run', 'wait'])).toBeUndefined();
-  });
-
-  test.each([
-    ['1.4.0', '^1', true],
-    ['2.0.0', '^1', false],
-    ['1.4.0', '^1.5', false],
-    ['0.2.3', '^0.2.1', true],
-    ['0.3.0', '^0.2.1', false],
-    ['1.2.9', '~1.2', true],
-    ['1.3.0', '~1.2.3', false],
-    ['3.0.0', '>=1.4', true],
-    ['1.2.3', '1.2.3', true],
-    ['1.2.4', '1.2.3', false],
-    ['9.9.9', '*', true],
-    ['1.0.0', 'latest', false],
-  ])('%s in %s: %s', (version, range, holds) => {
-    expect(satisfies(version, range)).toBe(holds);
   });
 });
