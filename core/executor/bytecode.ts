@@ -1,6 +1,7 @@
 /**
  * The bytecode that threads leave for later ones of their kind. Functions are compiled when they are
- * first called, so threads that run more of them than earlier ones add theirs.
+ * first called, so threads that run more of them than earlier ones add theirs. V8 checks only the
+ * length of the source, and crashes on damaged bytecode, so each file ends with a checksum of both.
  */
 
 import {
@@ -9,6 +10,7 @@ import {
   existsSync,
   mkdirSync,
   renameSync,
+  rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
@@ -17,9 +19,12 @@ import { isAbsolute, join } from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
 import type { Script } from 'node:vm';
 import { threadId } from 'node:worker_threads';
+import { crc32 } from 'node:zlib';
 import { readBetween } from './read-between.ts';
 
-/** The last byte of a file: whether the next thread should add what it compiles. */
+/** After the bytecode: the checksum, and one byte for the state. */
+const TRAILER_BYTES = 5;
+/** The state: whether the next thread should add what it compiles. */
 const GROWS = 0;
 const IS_WHOLE = 1;
 /** With less growth, writing takes longer than later threads save. */
@@ -29,6 +34,7 @@ interface Growing {
   readonly script: Script;
   /** Length of the bytecode that the script was loaded with. */
   readonly known: number;
+  readonly sourceSum: number;
 }
 
 export class Bytecode {
@@ -46,15 +52,16 @@ export class Bytecode {
     this.isWritable = canWrite(this.folder);
   }
 
-  /** Calls `compile` with the bytecode of a script, if there is any. */
-  use(name: string, compile: (bytecode: Buffer | undefined) => Script): Script {
+  /** Calls `compile` with the bytecode of a script, if there is any for this very source. */
+  use(name: string, source: Buffer, compile: (bytecode: Buffer | undefined) => Script): Script {
+    const sourceSum = crc32(source);
     const bytes = readBetween(join(this.folder, name));
-    const bytecode = bytes?.subarray(0, -1);
+    const bytecode = bytes && checked(bytes, sourceSum);
     const isWhole = bytes?.at(-1) === IS_WHOLE;
     const script = compile(bytecode);
     const isUsed = bytecode !== undefined && !script.cachedDataRejected;
     if (!isUsed || !isWhole) {
-      this.growing.set(name, { script, known: isUsed ? bytecode.length : 0 });
+      this.growing.set(name, { script, known: isUsed ? bytecode.length : 0, sourceSum });
     }
     return script;
   }
@@ -71,15 +78,29 @@ export class Bytecode {
   }
 }
 
-function write(file: string, { script, known }: Growing): void {
+function checked(bytes: Buffer, sourceSum: number): Buffer | undefined {
+  if (bytes.length <= TRAILER_BYTES) return undefined;
+  const bytecode = bytes.subarray(0, -TRAILER_BYTES);
+  return crc32(bytecode, sourceSum) === bytes.readUInt32BE(bytecode.length) ? bytecode : undefined;
+}
+
+function write(file: string, { script, known, sourceSum }: Growing): void {
   const bytecode = script.createCachedData();
   const kept = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   // Threads that end at the same time have loaded the same, and run different functions.
-  if (known > 0 && kept > bytecode.length + 1) return;
-  const state = bytecode.length > known * WORTH_WRITING ? GROWS : IS_WHOLE;
+  if (known > 0 && kept > bytecode.length + TRAILER_BYTES) return;
+  const trailer = Buffer.alloc(TRAILER_BYTES);
+  trailer.writeUInt32BE(crc32(bytecode, sourceSum));
+  trailer[TRAILER_BYTES - 1] = bytecode.length > known * WORTH_WRITING ? GROWS : IS_WHOLE;
   const draft = `${file}.${process.pid}-${threadId}`;
-  writeFileSync(draft, Buffer.concat([bytecode, Uint8Array.of(state)]));
-  renameSync(draft, file);
+  try {
+    writeFileSync(draft, Buffer.concat([bytecode, trailer]));
+    renameSync(draft, file);
+  } catch (error) {
+    // Windows does not replace a file that another process reads.
+    rmSync(draft, { force: true });
+    throw error;
+  }
 }
 
 function canWrite(folder: string): boolean {

@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { Script } from 'node:vm';
 import { isMainThread } from 'node:worker_threads';
+import { crc32 } from 'node:zlib';
 import { Bytecode } from './bytecode.ts';
 import { onKeepBytecode } from './compiled.ts';
 import { readBetween } from './read-between.ts';
@@ -24,7 +25,8 @@ const BUILD = new URL('../../', import.meta.url).href;
 const SCRIPTS = fileURLToPath(new URL('.', import.meta.url));
 const BYTECODE = fileURLToPath(new URL('../../bytecode', import.meta.url));
 const outside = createRequire(import.meta.url);
-const isOn = process.env.NODE_DISABLE_COMPILE_CACHE === undefined;
+/** Node 21 and 22.0 have no `crc32`. */
+const isOn = process.env.NODE_DISABLE_COMPILE_CACHE === undefined && crc32 !== undefined;
 
 const loaded = new Map<string, Exports>();
 let bytecode: Bytecode | undefined;
@@ -48,7 +50,7 @@ export function load(name: string): Exports {
   const compile = (cachedData?: Buffer) =>
     new Script(text, { filename, ...(cachedData && { cachedData }) });
   if (isOn) bytecode ??= new Bytecode(BYTECODE, kindOf(name));
-  const script = bytecode ? bytecode.use(name, compile) : compile();
+  const script = bytecode ? bytecode.use(name, source, compile) : compile();
   const exports: Exports = {};
   loaded.set(name, exports);
   const require = (id: string) => (id.startsWith('.') ? load(basename(id)) : outside(id));

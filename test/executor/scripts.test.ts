@@ -1,5 +1,7 @@
 /** The loader of the build, on two small scripts: with bytecode, without, and with damaged bytecode. */
 
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import {
   copyFileSync,
   mkdirSync,
@@ -58,17 +60,60 @@ function answer(after = ''): Promise<unknown> {
 const kept = (place = 'bytecode') =>
   globSync(`${place}/**/*.cjs`, { cwd: folder, absolute: true }).sort();
 
-test('a thread leaves its bytecode, which the next one takes', async () => {
+const second = () => join(folder, 'core/shared/second.cjs');
+const inodes = () => kept().map((file) => statSync(file).ino);
+
+/** Runs threads until the bytecode has stopped growing. */
+async function settle(): Promise<void> {
+  for (let round = 0; round < 3; round++) expect(await answer()).toBe(2);
+}
+
+test('a thread leaves its bytecode, which later ones take without writing it again', async () => {
+  await settle();
+  const before = inodes();
+  expect(before).toHaveLength(2);
   expect(await answer()).toBe(2);
-  const files = kept();
-  expect(files).toHaveLength(2);
-  // With other constants in the source: only the bytecode can still have the old one.
-  const second = join(folder, 'core/shared/second.cjs');
-  writeFileSync(second, readFileSync(second, 'utf8').replace('* 2', '* 3'));
-  expect(await answer()).toBe(2);
-  for (const file of files) writeFileSync(file, 'damaged');
+  expect(inodes()).toEqual(before);
+});
+
+test('an edit that keeps the length of the source takes effect', async () => {
+  await settle();
+  writeFileSync(second(), readFileSync(second(), 'utf8').replace('* 2', '* 3'));
   expect(await answer()).toBe(3);
-  expect(kept().map((file) => readFileSync(file, 'latin1'))).not.toContain('damaged');
+});
+
+test.each<[string, (bytes: Buffer) => Buffer]>([
+  ['zeros in the middle', (bytes) => bytes.fill(0, 100, 300)],
+  ['a missing end', (bytes) => bytes.subarray(0, 200)],
+  ['no bytes', (bytes) => bytes.subarray(0, 0)],
+])('bytecode with %s is ignored and written again', async (_, damage) => {
+  await settle();
+  const file = kept()[1]!;
+  const damaged = damage(readFileSync(file));
+  writeFileSync(file, damaged);
+  expect(await answer()).toBe(2);
+  expect(readFileSync(file).equals(damaged)).toBe(false);
+});
+
+test('processes that write at once leave whole files and no drafts', async () => {
+  const code = `
+    const { load } = require(${JSON.stringify(join(folder, 'core/shared/scripts.cjs'))});
+    load('first.cjs').answer().then((answer) => {
+      process.once('message', () => {
+        globalThis[Symbol.for('quorate.keepBytecode')]();
+        process.exit(answer);
+      });
+      process.send('ready');
+    });`;
+  const children = [1, 2, 3].map(() =>
+    spawn(process.execPath, ['-e', code], { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] }),
+  );
+  await Promise.all(children.map((child) => once(child, 'message')));
+  const ends = children.map((child) => once(child, 'exit'));
+  for (const child of children) child.send('write');
+  expect((await Promise.all(ends)).map(([code]) => code)).toEqual([2, 2, 2]);
+  expect(globSync('bytecode/**', { cwd: folder })).toHaveLength(2);
+  expect(await answer()).toBe(2);
 });
 
 test('a thread that runs other functions adds their bytecode', async () => {
