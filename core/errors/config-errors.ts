@@ -7,6 +7,10 @@ export const CONFIG_ERRORS = {
     message: 'there is no configuration file `{path}`',
     cure: 'Check the path. Without `--config`, Quorate uses the nearest configuration file.',
   },
+  'config/unreadable': {
+    message: 'the configuration file `{path}` cannot be read: {why}',
+    cure: 'Use a readable file in YAML, JSON, JavaScript or TypeScript.',
+  },
   'config/threw': {
     message: 'the configuration file `{path}` cannot be loaded: {why}',
     cure: 'See the stack trace below.',

@@ -3,7 +3,7 @@
  * is said about a wrong one.
  */
 
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -138,4 +138,25 @@ reporter: [json, tap]
     expect(code).toBe(2);
     expect(stderr).toContain('there is no configuration file `nope.yaml`');
   });
+});
+
+test.each([
+  ['config.js', "require('fs').writeFileSync(__dirname + '/ran', '');"],
+  ['config.json', '{ not JSON'],
+  ['config.yaml', 'cosmiconfig: { searchPlaces: [other.yaml] }\nquorate: { seed: 9 }'],
+])('.config/%s belongs to another program, and is left alone', async (file, text) => {
+  mkdirSync(join(folder, '.config'));
+  write(`.config/${file}`, text);
+  write('.quoraterc', 'seed: 7');
+  expect(await seedOf()).toBe(7);
+  expect(existsSync(join(folder, '.config/ran'))).toBe(false);
+});
+
+test.each([
+  ['x.toml', '`.toml` is not a supported format'],
+  ['x.toml/below.yaml', 'cannot be read: '],
+])('--config %s is wrong input', async (file, why) => {
+  write('x.toml', 'seed = 7');
+  const { code, stderr } = await run(['validate', 'tagged', '--config', file]);
+  expect([code, stderr]).toEqual([2, expect.stringContaining(why)]);
 });

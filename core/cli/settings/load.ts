@@ -3,10 +3,13 @@
  * (TypeScript through jiti). The result is a map of texts with locations.
  */
 
-import { basename } from 'node:path';
+import { basename, extname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { cosmiconfig, type Loader } from 'cosmiconfig';
+import type { Loader, PublicExplorer } from 'cosmiconfig';
+import * as internals from 'cosmiconfig/dist/Explorer.js';
+import { fileReason } from '../../errors/file-reason.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
+import { compiledModule } from '../../executor/compiled.ts';
 import { problem } from '../../plugin/problem.ts';
 import type { MapNode, Problem, SourceNode } from '../../plugin/source.ts';
 import { DISK } from '../../scenario/load/disk-files.ts';
@@ -23,14 +26,21 @@ export interface LoadedConfig {
   readonly sources: ReadonlyMap<string, string>;
 }
 
-/** Default: the nearest one. @throws QuorateError config/not-found, config/threw; ConfigProblems */
+/**
+ * The function `cosmiconfig()` first runs `.config/config.js` of the current folder, whichever program
+ * it belongs to, and has no option against that. Its class does not; the version is pinned.
+ */
+const { Explorer } = internals as unknown as { Explorer: new (options: object) => PublicExplorer };
+
+/** Default: the nearest one. @throws QuorateError with a code `config/…`; ConfigProblems */
 export async function loadConfig(named: string | undefined): Promise<LoadedConfig | undefined> {
   const reading = new Reading();
-  const explorer = cosmiconfig('quorate', {
-    // The default searches only the current folder.
+  const explorer = new Explorer({
+    moduleName: 'quorate',
     searchStrategy: 'project',
-    searchPlaces: [...SEARCH_PLACES],
-    cache: false,
+    searchPlaces: SEARCH_PLACES,
+    ignoreEmptySearchPlaces: true,
+    transform: (result: unknown) => result,
     loaders: reading.loaders(),
   });
   const result = named === undefined ? await explorer.search() : await load(explorer, named);
@@ -45,13 +55,15 @@ export async function loadConfig(named: string | undefined): Promise<LoadedConfi
   throw new ConfigProblems([problem('language/wrong-shape', parameters, root.at)], sources);
 }
 
-async function load(explorer: ReturnType<typeof cosmiconfig>, named: string) {
+async function load(explorer: PublicExplorer, named: string) {
   try {
     return await explorer.load(named);
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code !== 'ENOENT' && code !== 'EISDIR') throw error;
-    throw new QuorateError('config/not-found', { path: named });
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'EISDIR')
+      throw new QuorateError('config/not-found', { path: named });
+    if (!syscall) throw error;
+    throw new QuorateError('config/unreadable', { path: named, why: fileReason(error) });
   }
 }
 
@@ -73,6 +85,10 @@ class Reading {
       '.cjs': script,
       '.ts': typed,
       '.mts': typed,
+      default: (file) => {
+        const why = `\`${extname(file)}\` is not a supported format`;
+        throw new QuorateError('config/unreadable', { path: this.names.nameOf(file), why });
+      },
     };
   }
 
@@ -113,8 +129,7 @@ async function importPlain(file: string): Promise<unknown> {
 
 async function importTyped(file: string): Promise<unknown> {
   const { createJiti } = await import('jiti');
-  const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  const own = fileURLToPath(new URL(`../cli/settings/define.${ending}`, import.meta.url));
+  const own = fileURLToPath(compiledModule('core/cli/settings/define.js'));
   const jiti = createJiti(import.meta.url, { alias: { 'quorate/config': own } });
   return jiti.import(file, { default: true });
 }
