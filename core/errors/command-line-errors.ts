@@ -27,6 +27,10 @@ export const COMMAND_LINE_ERRORS = {
     message: '`{file}` cannot be merged: {why}',
     cure: 'Write the reports with `quorate run --reporter json=FILE`.',
   },
+  'command-line/other-sweep': {
+    message: '`{first}` and `{second}` are reports of different sweeps: {why}',
+    cure: 'Remove old reports, and run every shard with the same files and flags.',
+  },
   'command-line/missing-shards': {
     message: 'the reports of the shards {shards} are missing',
     cure: 'Check whether these machines wrote a report, and merge again.',

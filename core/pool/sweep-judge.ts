@@ -25,7 +25,7 @@ export class SweepJudge {
     this.plays = [];
     if (!report.passed || report.skipped !== undefined) return report;
     const failure = this.neverSeen(plays, report) ?? brokenLimit(plays, report);
-    return failure ? { ...report, passed: false, failure } : report;
+    return failure ? { ...report, passed: false, failure, failureOfSeeds: plays.length } : report;
   }
 
   private neverSeen(plays: readonly ScenarioReport[], last: ScenarioReport): Failure | undefined {

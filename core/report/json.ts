@@ -22,6 +22,7 @@ export interface JsonReport
   readonly scenarios: readonly JsonScenario[];
   /** With `--shard`. */
   readonly shard?: RunInfo['shard'];
+  readonly sweepId?: RunInfo['sweepId'];
 }
 
 /** Adds `file`, `line` and `column` to the failure, where other tools expect them. */
@@ -49,7 +50,7 @@ export function jsonReporter({ write }: ReporterOptions): Reporter {
         seed: run?.seed ?? 1,
         executor: run?.executor ?? 'threads',
         wallTimeMs: summary.wallTimeMs,
-        ...(run?.shard && { shard: run.shard }),
+        ...(run?.shard && { shard: run.shard, sweepId: run.sweepId }),
         scenarios: summary.scenarios.map(flat),
         notRun: summary.notRun,
         problems: summary.problems,

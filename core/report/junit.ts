@@ -5,7 +5,7 @@
 
 import type { Problem } from '../plugin/source.ts';
 import { drawFailure } from './failure.ts';
-import { caseName, factsOf, notesOf, outcomeOf } from './outcome.ts';
+import { caseName, casesOf, factsOf, notesOf, outcomeOf } from './outcome.ts';
 import { drawProblems } from './problems.ts';
 import type {
   PlainFault,
@@ -55,7 +55,8 @@ function document(
   }
   const checkedOnly = info?.mode === 'validate' ? info.scenarios : [];
   for (const { name, file } of checkedOnly) add(file, made(file, name, 'passed', 0));
-  for (const scenario of summary.scenarios) add(scenario.file, scenarioCase(scenario, options));
+  for (const scenario of summary.scenarios.flatMap(casesOf))
+    add(scenario.file, scenarioCase(scenario, options));
   for (const { name, file } of summary.notRun) {
     const message = summary.interrupted ? `not run: ${summary.interrupted}` : 'not run';
     add(file, made(file, name, 'skipped', 0, element('skipped', { message })));
@@ -114,7 +115,8 @@ function scenarioCase(scenario: ScenarioReport, options: ReporterOptions): Case 
     return made(file, name, 'passed', time, element('system-out', {}, lines.join('\n')));
   }
   lines.push('', ...transcript(scenario, { style: PLAIN, columns: undefined }));
-  const out = element('system-out', {}, lines.join('\n'));
+  // The session of the last seed says nothing about a failure of all seeds.
+  const out = element('system-out', {}, scenario.failureOfSeeds ? '' : lines.join('\n'));
   if (!failure) {
     const stopped = element('error', { message: 'interrupted', type: 'interrupted' });
     return made(file, name, 'error', time, stopped, out);

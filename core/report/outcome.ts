@@ -16,8 +16,19 @@ export function outcomeOf({ passed, interrupted, skipped, failure }: ScenarioRep
 }
 
 /** The name, with the seed if it is not the default: unique in a sweep. */
-export function caseName({ name, seed }: ScenarioReport): string {
+export function caseName({ name, seed, failureOfSeeds }: ScenarioReport): string {
+  if (failureOfSeeds !== undefined) return `${name} (all ${failureOfSeeds} seeds)`;
   return seed === 1 ? name : `${name} (seed ${seed})`;
+}
+
+/** A play as test cases. A failure of all seeds is a case of its own, after the seed that passed. */
+export function casesOf(report: ScenarioReport): readonly ScenarioReport[] {
+  const { failureOfSeeds, ...play } = report;
+  if (failureOfSeeds === undefined) return [report];
+  return [
+    { ...play, passed: true, failure: undefined },
+    { ...report, wallTimeMs: 0 },
+  ];
 }
 
 /** `3.2 s of virtual time in 0.21 s, seed 7, trace 7f3a…`: the facts that identify a run. */

@@ -21,6 +21,8 @@ export interface RunInfo {
   readonly scenarios: readonly ScenarioRef[];
   /** With `--shard`: which part of the plays this is. */
   readonly shard?: Shard | undefined;
+  /** With `--shard`: a hash of all plays and their files, the same in each shard of one sweep. */
+  readonly sweepId?: string | undefined;
   /** Notes about the selection, as sentences. */
   readonly notes?: readonly string[];
   /** With `run`: the text of every file that was read, by its name. */
@@ -61,6 +63,8 @@ export interface ScenarioReport extends ScenarioResult {
   readonly determinism?: DeterminismReport;
   /** Limits of the scenario over all seeds, for reports that are merged later. */
   readonly seedLimits?: readonly SeedLimit[];
+  /** Set if the failure concerns this many seeds together. The play with the last seed carries it. */
+  readonly failureOfSeeds?: number;
   /** Set for `file.yaml:42`: the steps after that line did not run. */
   readonly cut?: { readonly line: number; readonly notPlayed: number } | undefined;
 }

@@ -4,7 +4,7 @@ import type { Problem } from '../plugin/source.ts';
 import type { CauseLink } from '../scenario/result.ts';
 import { withoutControls } from './clean.ts';
 import { saidBeside } from './failure.ts';
-import { caseName, factsOf, notesOf } from './outcome.ts';
+import { caseName, casesOf, factsOf, notesOf } from './outcome.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from './reporter.ts';
 
 export function tapReporter({ write }: ReporterOptions): Reporter {
@@ -37,13 +37,18 @@ class TapReporter implements Reporter {
     if (mode === 'validate') this.checkedOnly = scenarios;
   }
 
-  async onScenarioEnd(scenario: ScenarioReport): Promise<void> {
+  async onScenarioEnd(report: ScenarioReport): Promise<void> {
+    for (const one of casesOf(report)) await this.tell(one);
+  }
+
+  private async tell(scenario: ScenarioReport): Promise<void> {
     const { file, passed, skipped } = scenario;
     if (skipped !== undefined) {
       const why = skipped.replaceAll('\n', ' ');
       return this.point(true, `${file} > ${caseName(scenario)}`, ` # SKIP ${why}`);
     }
     await this.point(passed, `${file} > ${caseName(scenario)}`, '', diagnosis(scenario));
+    if (scenario.failureOfSeeds) return;
     const notes = notesOf(scenario).map(({ text }) => text);
     for (const line of [factsOf(scenario).join(', '), ...notes]) {
       this.line(`# ${line.replaceAll('\n', ' ')}`);

@@ -1,5 +1,6 @@
 # Plays scenarios with many seeds in eight pods. Each pod writes its report to the volume `reports`.
 # The image has Node, your project and its packages; its working directory is the project.
+#   kubectl delete --ignore-not-found job/quorate-seeds job/quorate-report
 #   kubectl apply -f kubernetes-job.yaml
 #   kubectl wait --for=condition=complete --timeout=1h job/quorate-seeds
 #   kubectl apply -f kubernetes-merge.yaml && kubectl logs -f job/quorate-report
@@ -23,7 +24,7 @@ spec:
             - -c
             - >-
               npx quorate run clusters --seeds 1..800 --shard $((JOB_COMPLETION_INDEX + 1))/8
-              --reporter json=/reports/$JOB_COMPLETION_INDEX.json; test $? -lt 2
+              --reporter json=/reports/new/$JOB_COMPLETION_INDEX.json; test $? -lt 2
           resources: { requests: { cpu: "1", memory: 2Gi } }
           volumeMounts: [{ name: reports, mountPath: /reports }]
       volumes:

@@ -10,7 +10,13 @@ spec:
       containers:
         - name: quorate
           image: my-clusters:latest
-          command: [npx, quorate, merge-reports, /reports]
+          # The reports are moved away first, so that the next sweep starts with an empty folder.
+          command:
+            - sh
+            - -c
+            - >-
+              rm -rf /reports/judged && mv /reports/new /reports/judged
+              && npx quorate merge-reports /reports/judged
           volumeMounts: [{ name: reports, mountPath: /reports }]
       volumes:
         - name: reports

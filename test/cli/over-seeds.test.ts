@@ -66,6 +66,36 @@ describe('reports of several machines', () => {
     expect([merged.code, whole.code]).toEqual([1, 1]);
   });
 
+  test('blame no single seed for a limit over all seeds', async () => {
+    const { stdout } = await quorate(['merge-reports', reports, '--reporter', 'junit']);
+    const failed = [...stdout.matchAll(/<testcase name="(writes[^"]*)".*\n\s*<failure/g)];
+    expect(failed.map(([, name]) => name)).toEqual(['writes (all 4 seeds)']);
+    expect(stdout).toContain('"writes (seed 4)"');
+  });
+
+  test('are refused if seeds, shards or files differ', async () => {
+    const other = join(folder, 'other.json');
+    const refuses = async (seeds: string, shard: string) => {
+      const flags = ['--seeds', seeds, '--shard', shard, '--reporter', `json=${other}`];
+      await quorate(['run', LIMITED, SOMETIMES, ...flags, '-j', '1']);
+      const { code, stderr } = await quorate(['merge-reports', join(reports, '1.json'), other]);
+      expect([code, stderr]).toEqual([2, expect.stringContaining('reports of different sweeps')]);
+    };
+    await refuses('1,2,3,5', '2/3');
+    await refuses('1..4', '2/4');
+    writeFileSync(LIMITED, readFileSync(LIMITED, 'utf8').replace('300ms', '200ms'));
+    await refuses('1..4', '2/3');
+  });
+
+  test('of an earlier build are merged, unless their seeds do not fit together', async () => {
+    const merge = (...names: string[]) =>
+      quorate(['merge-reports', ...names.map((name) => `test/fixtures/shards/${name}.json`)]);
+    const { code, stdout } = await merge('first-of-1-4', 'second-of-1-4');
+    expect([code, stdout]).toEqual([0, expect.stringContaining('passes with 4 seeds')]);
+    const mixed = await merge('first-of-1-4', 'second-of-101-104');
+    expect([mixed.code, mixed.stderr]).toEqual([2, expect.stringContaining('different sweeps')]);
+  });
+
   test('are complete, or the merged report says which is missing', async () => {
     rmSync(join(reports, '2.json'));
     const merged = await quorate(['merge-reports', reports]);

@@ -30,6 +30,8 @@ export interface Criteria {
 }
 
 export interface Selection {
+  /** Set if this is one shard of the selected plays. */
+  readonly sweepId?: string;
   readonly plays: readonly Play[];
   readonly problems: readonly Problem[];
   readonly errors: readonly PlainFault[];

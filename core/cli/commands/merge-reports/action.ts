@@ -10,10 +10,11 @@ import { fileReader } from '../../output/outputs.ts';
 import { finish, openReporters } from '../../output/reporters.ts';
 import { summarize } from '../run/session.ts';
 import { type ReadReport, readReports } from './read-reports.ts';
+import { sweepsOf } from './sweeps.ts';
 
 export type MergeFlags = Pick<RunFlags, 'color' | 'reporter' | 'verbose'>;
 
-/** Returns the exit code. @throws QuorateError command-line/bad-report */
+/** Returns the exit code. @throws QuorateError command-line/bad-report, command-line/other-sweep */
 export async function mergeCommand(
   paths: readonly string[],
   flags: MergeFlags,
@@ -63,24 +64,6 @@ export async function mergeCommand(
     ],
   });
   return finish(reporter, summary);
-}
-
-/** The plays of each scenario by seed, in the order in which one machine would run them. */
-function sweepsOf(reports: readonly ReadReport[]): readonly (readonly ScenarioReport[])[] {
-  const dealt = reports.flatMap(({ scenarios, shard }, number) =>
-    scenarios.map((play, at) => ({
-      play,
-      place: shard ? at * shard.count + shard.index : number,
-    })),
-  );
-  const sweeps = new Map<string, Map<number, ScenarioReport>>();
-  for (const { play } of dealt.toSorted((one, other) => one.place - other.place)) {
-    const key = `${play.file} ${play.name}`;
-    const sweep = sweeps.get(key) ?? new Map<number, ScenarioReport>();
-    sweeps.set(key, sweep);
-    if (!sweep.has(play.seed)) sweep.set(play.seed, play);
-  }
-  return [...sweeps.values()].map((sweep) => [...sweep.values()].sort((a, b) => a.seed - b.seed));
 }
 
 function missingShards(reports: readonly ReadReport[]): readonly QuorateError[] {

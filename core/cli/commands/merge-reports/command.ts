@@ -13,7 +13,7 @@ Examples:
   $ quorate merge-reports reports
   $ quorate merge-reports reports --reporter pretty --reporter junit=report.xml
 
-Exit codes: those of \`quorate run\`, and 2 if the report of a shard is missing.
+Exit codes: those of \`quorate run\`, and 2 if a shard is missing or belongs to another sweep.
 `;
 
 export const addMergeReports: AddCommand = (program, context) => {

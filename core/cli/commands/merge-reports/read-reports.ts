@@ -6,7 +6,7 @@ import { fileReason } from '../../../errors/file-reason.ts';
 import { QuorateError, throwAll } from '../../../errors/quorate-error.ts';
 import { JSON_SCHEMA_VERSION, type JsonReport } from '../../../report/json.ts';
 
-export type ReadReport = JsonReport;
+export type ReadReport = JsonReport & { readonly file: string };
 
 /** @throws QuorateError command-line/bad-report, for all invalid files at once */
 export function readReports(paths: readonly string[]): readonly ReadReport[] {
@@ -56,5 +56,5 @@ function readReport(file: string): ReadReport {
       `it has version ${schemaVersion}, but this is version ${JSON_SCHEMA_VERSION}`,
     );
   }
-  return report as ReadReport;
+  return { ...(report as JsonReport), file };
 }

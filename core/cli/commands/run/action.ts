@@ -4,7 +4,7 @@ import { dirname, isAbsolute, resolve } from 'node:path';
 import { pluginNames } from '../../../plugin/registry.ts';
 import { openPool } from '../../../pool/open-pool.ts';
 import { refOf } from '../../../pool/play.ts';
-import type { RunInfo, RunSummary, Shard } from '../../../report/reporter.ts';
+import type { RunInfo, RunSummary } from '../../../report/reporter.ts';
 import { ownPluginsOf } from '../../../report/web/own-plugins.ts';
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
@@ -20,6 +20,7 @@ import { printConfig } from './print-config.ts';
 import { type LiveProgress, NO_PROGRESS, ProgressLine } from './progress.ts';
 import { playAll, summarize } from './session.ts';
 import { type RunSettings, settingsOf } from './settings.ts';
+import { shardOf } from './shard.ts';
 import { type RoundNews, tellWatcher } from './watch/round.ts';
 
 const DEFAULT_SEED = 1;
@@ -70,6 +71,7 @@ export async function runCommand(
     seed: plays[0]?.seed ?? settings.seed ?? DEFAULT_SEED,
     seeds: settings.sweep.length > 0 ? settings.sweep : undefined,
     shard: flags.shard,
+    sweepId: selection.sweepId,
     executor: settings.executor,
     scenarios: plays.map(refOf),
     notes: [...notes, ...warningNotes(loaded.warnings)],
@@ -156,23 +158,12 @@ function selectFrom(
     maxTime: settings.maxTime,
     flags: settings.playFlags,
   });
-  const chosen = partOf(
-    flags.shard,
-    flags.lastFailed
-      ? new LastFailed().choose(selection, seedsOf(settings) === undefined)
-      : selection,
-  );
+  const whole = flags.lastFailed
+    ? new LastFailed().choose(selection, seedsOf(settings) === undefined)
+    : selection;
+  const chosen = flags.shard ? shardOf(whole, flags.shard, loaded.sources) : whole;
   // Unread files may contain matching scenarios.
   return flags.passWithNoTests || loaded.unread.length > 0 ? withoutNothing(chosen) : chosen;
-}
-
-/** `--shard`: every eighth play, so that each shard gets some of each scenario. */
-function partOf(shard: Shard | undefined, selection: Selection): Selection {
-  if (!shard) return selection;
-  const { index, count } = shard;
-  const plays = selection.plays.filter((_, at) => at % count === index - 1);
-  const note = `shard ${index} of ${count}: ${plays.length} of ${selection.plays.length} plays`;
-  return { ...selection, plays, notes: [...selection.notes, note] };
 }
 
 function seedsOf({ sweep, seed }: RunSettings): readonly number[] | undefined {

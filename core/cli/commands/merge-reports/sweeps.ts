@@ -1,0 +1,86 @@
+/** Puts the plays of several reports in order, and refuses reports that do not belong together. */
+
+import { QuorateError, throwAll } from '../../../errors/quorate-error.ts';
+import type { ScenarioRef, ScenarioReport } from '../../../report/reporter.ts';
+import type { ReadReport } from './read-reports.ts';
+
+interface Dealt {
+  readonly play: ScenarioReport;
+  readonly report: ReadReport;
+  /** Its position in the run of one machine. */
+  readonly place: number;
+}
+
+/**
+ * The plays of each scenario by seed, in the order in which one machine would run them.
+ * @throws QuorateError command-line/other-sweep
+ */
+export function sweepsOf(reports: readonly ReadReport[]): readonly (readonly ScenarioReport[])[] {
+  const [first, ...others] = reports.filter(({ shard }) => shard);
+  throwAll(
+    others.flatMap((other) => {
+      const why = difference(first!, other);
+      return why ? [otherSweep(first!, other, why)] : [];
+    }),
+  );
+  const dealt = reports.flatMap((report, number) =>
+    report.scenarios.map((play, at): Dealt => {
+      const { shard } = report;
+      return { play, report, place: shard ? at * shard.count + shard.index : number };
+    }),
+  );
+  const sweeps = new Map<string, Map<number, Dealt>>();
+  for (const one of dealt.toSorted((a, b) => a.place - b.place)) {
+    const sweep = sweeps.get(keyOf(one.play)) ?? new Map<number, Dealt>();
+    sweeps.set(keyOf(one.play), sweep);
+    const known = sweep.get(one.play.seed);
+    sweep.set(one.play.seed, known ? eitherOf(known, one) : one);
+  }
+  return [...sweeps.values()].map((sweep) =>
+    [...sweep.values()].map(({ play }) => play).sort((a, b) => a.seed - b.seed),
+  );
+}
+
+function difference(one: ReadReport, other: ReadReport): string | undefined {
+  const [count, otherCount] = [one.shard!.count, other.shard!.count];
+  if (count !== otherCount) return `one is from ${count} shards, the other from ${otherCount}`;
+  if (one.quorate !== other.quorate)
+    return `Quorate ${one.quorate} and ${other.quorate} wrote them`;
+  const isSame = one.sweepId === other.sweepId && (one.sweepId || wereDealtInTurn(one, other));
+  return isSame ? undefined : 'their seeds, scenarios, files or parameters differ';
+}
+
+/** Older reports have no `sweepId`. Their sizes must match, and their seeds must rise in turn. */
+function wereDealtInTurn(one: ReadReport, other: ReadReport): boolean {
+  if (one.shard!.index > other.shard!.index) return wereDealtInTurn(other, one);
+  const [early = [], late = []] = [one, other].map((it) => [...it.scenarios, ...it.notRun]);
+  const surplus = early.length - late.length;
+  if (!one.interrupted && !other.interrupted && surplus !== 0 && surplus !== 1) return false;
+  const rises = (a: ScenarioRef, b: ScenarioRef | undefined) =>
+    !b || keyOf(a) !== keyOf(b) || a.seed <= b.seed;
+  return late.every(
+    (play, at) => (!early[at] || rises(early[at], play)) && rises(play, early[at + 1]),
+  );
+}
+
+/** A play that two reports have, as after a retry. A pass never hides a failure. */
+function eitherOf(one: Dealt, other: Dealt): Dealt {
+  const { name, seed, traceHash } = one.play;
+  const areWhole = [one, other].every(({ play }) => play.traceHash !== '' && !play.interrupted);
+  if (areWhole && traceHash !== other.play.traceHash) {
+    throw otherSweep(
+      one.report,
+      other.report,
+      `\`${name}\` has two different traces with seed ${seed}`,
+    );
+  }
+  return one.play.passed && other.play.failure ? other : one;
+}
+
+function keyOf({ file, name }: ScenarioRef): string {
+  return `${file} ${name}`;
+}
+
+function otherSweep(one: ReadReport, other: ReadReport, why: string): QuorateError {
+  return new QuorateError('command-line/other-sweep', { first: one.file, second: other.file, why });
+}
