@@ -64,7 +64,7 @@ export const ERRORS = {
   },
   'executor/timed-out': {
     message: 'the run took longer than {limit} of real time',
-    cure: 'Raise `--timeout`, or use `--trace` to see what happens in the run.',
+    cure: 'Raise `--timeout` (`timeoutMs` of `play`), or use `--trace` to see what happens in the run.',
     exit: 3,
   },
   'executor/not-deterministic': {

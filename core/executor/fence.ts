@@ -1,5 +1,6 @@
 /** Attributes forbidden calls and unhandled rejections in this thread to the current executor. */
 
+import { GONE } from '../machine/process.ts';
 import { forbidCalls } from './forbidden-calls.ts';
 import type { InlineExecutor } from './inline.ts';
 
@@ -18,4 +19,20 @@ export function fence(executor: InlineExecutor | undefined): void {
     const machine = behind.executor?.active ?? behind.executor?.machines[0];
     if (machine) machine.threw(machine.processInside, reason);
   });
+}
+
+let isFiltering = false;
+
+/**
+ * For a thread that belongs to somebody else, such as a test. A process that ends unwinds by rejecting
+ * its promises with `Gone`, and not all of them have a handler. Other rejections pass.
+ */
+export function hideEndedProcesses(): void {
+  if (isFiltering) return;
+  isFiltering = true;
+  // A listener is not enough: test runners have their own, which fail for every rejection.
+  const emit = process.emit as (...parameters: unknown[]) => boolean;
+  process.emit = function (this: unknown, name: unknown, ...rest: unknown[]) {
+    return (name === 'unhandledRejection' && rest[0] === GONE) || emit.call(this, name, ...rest);
+  } as typeof process.emit;
 }

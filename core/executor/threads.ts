@@ -19,6 +19,7 @@ export interface ThreadsOptions {
   /** Hosts per thread. */
   readonly perThread: number;
   readonly watch: WatchBoard;
+  readonly abort?: AbortSignal | undefined;
   /** True if the hosts' code keeps no state, so that threads can be reused by later runs. */
   readonly stateless: boolean;
 }
@@ -126,9 +127,9 @@ class HostThread {
   }
 
   async start(pool: Piscina, options: ThreadsOptions): Promise<WindowResult[]> {
-    const { worldUrl, specification, watch } = options;
+    const { worldUrl, specification, watch, abort = null } = options;
     const task: HostThreadTask = { ...this.task, worldUrl, specification, watch: watch.shared };
-    const running = pool.run(task, { transferList: [task.mailbox.port] });
+    const running = pool.run(task, { transferList: [task.mailbox.port], signal: abort });
     this.ended = running.then(
       () => true,
       (error: unknown) => {

@@ -4,6 +4,7 @@
  * With `threads`, every host has its own thread, which ends with the run.
  */
 
+import { setMaxListeners } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
@@ -13,11 +14,15 @@ import type { PluginDefinition, TraceEvent } from '../plugin/define.ts';
 import { IMPORTED, type PluginSource } from '../plugin/loader.ts';
 import { listOf } from '../plugin/problem.ts';
 import type { Registry } from '../plugin/registry.ts';
+import { Deadline } from '../pool/deadline.ts';
 import { prepareWidths } from '../report/width.ts';
 import { skippedResult } from '../scenario/blank.ts';
+import { brokenResult } from '../scenario/broken-run.ts';
 import { loadScenarios } from '../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
-import { runScenario } from '../scenario/run/run.ts';
+import type { StepResult } from '../scenario/result.ts';
+import type { RunOptions } from '../scenario/run/options.ts';
+import { type RunReport, runScenario } from '../scenario/run/run.ts';
 import { givenPlugins } from './given.ts';
 import { checkOptions, type SharedOptions, textsOf } from './options.ts';
 import { WrongScenario, wrongScenario } from './problems.ts';
@@ -34,11 +39,13 @@ export interface PlayOptions<P extends readonly PluginDefinition[] = readonly []
   readonly executor?: 'inline' | 'threads';
   /** The name of the scenario, if the file has several. */
   readonly name?: string;
+  /** The most real time for each run. Only `threads` can end a program that never returns. */
+  readonly timeoutMs?: number;
 }
 
 const OPTIONS: Readonly<Record<keyof PlayOptions, true>> = {
   ...{ seed: true, plugins: true, params: true, cluster: true, executor: true, folder: true },
-  name: true,
+  ...{ name: true, timeoutMs: true },
 };
 
 /**
@@ -85,6 +92,10 @@ async function load(
 ): Promise<Loaded> {
   const { plugins: given = [], executor = 'inline', folder = process.cwd(), cluster } = options;
   checkOptions(options, OPTIONS);
+  const { timeoutMs = 1 } = options;
+  if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) {
+    throw new RangeError(`\`${timeoutMs}\` is not a valid timeoutMs; use a number above 0`);
+  }
   if (executor === 'threads' && given.length > 0) {
     const why = 'plugin objects cannot be sent to other threads';
     throw new WrongScenario(
@@ -135,20 +146,7 @@ async function playOne<P extends readonly PluginDefinition[]>(
     const result = skippedResult(scenario, { seed, executor });
     return new PlayedRun<P>({ result, trace: [], kinds: [], readFile: () => undefined });
   }
-  const start = () =>
-    runScenario(scenario, {
-      seed,
-      executor,
-      perThread: 1,
-      windows: 'reach',
-      plugins,
-      fenced: false,
-      keepTrace: true,
-      watch: WatchBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
-      interrupted: () => false,
-      onStep: () => {},
-      onProgress: () => {},
-    });
+  const start = () => runInTime(scenario, { seed, executor, plugins }, options.timeoutMs);
   const running = executor === 'inline' ? last.then(start) : start();
   if (executor === 'inline') last = running.catch(() => {});
   const { result, trace } = await running;
@@ -161,6 +159,40 @@ async function playOne<P extends readonly PluginDefinition[]>(
     kinds: [...events],
     readFile: (file) => sources.get(file),
   });
+}
+
+async function runInTime(
+  scenario: ScenarioModel,
+  options: Pick<RunOptions, 'seed' | 'executor'> & { readonly plugins: PluginSource },
+  timeoutMs: number | undefined,
+): Promise<Pick<RunReport, 'result' | 'trace'>> {
+  const begun = performance.now();
+  const steps: StepResult[] = [];
+  const abort = new AbortController();
+  // Each host thread listens.
+  setMaxListeners(0, abort.signal);
+  const deadline = new Deadline(timeoutMs, { ask: () => {}, force: () => abort.abort() });
+  try {
+    const { result, trace } = await runScenario(scenario, {
+      ...options,
+      perThread: 1,
+      windows: 'reach',
+      keepTrace: true,
+      watch: WatchBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+      interrupted: () => deadline.error !== undefined,
+      abort: abort.signal,
+      onStep: (step) => steps.push(step),
+      onProgress: () => {},
+    });
+    return { result: deadline.judge(scenario, result), trace };
+  } catch (reason) {
+    const { error } = deadline;
+    if (!error) throw reason;
+    const times = { timeMs: steps.at(-1)?.endMs ?? 0, wallTimeMs: performance.now() - begun };
+    return { result: brokenResult({ scenario, options, error, steps, ...times }), trace: [] };
+  } finally {
+    deadline.stop();
+  }
 }
 
 function replay(seed: number): string {

@@ -8,6 +8,8 @@ import type { ScenarioResult } from '../scenario/result.ts';
 
 /** How long a run may take to report its state after the timeout. */
 const GRACE_MS = 1_000;
+/** 24 days. Node fires a longer timer at once. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 export interface DeadlineHands {
   /** Asks the run to stop. */
@@ -23,7 +25,7 @@ export class Deadline {
 
   /** `timeoutMs`: `undefined` means no limit. */
   constructor(timeoutMs: number | undefined, { ask, force }: DeadlineHands) {
-    if (timeoutMs === undefined) return;
+    if (timeoutMs === undefined || timeoutMs + GRACE_MS > LONGEST_TIMER_MS) return;
     const over = () => {
       this.error = new QuorateError('executor/timed-out', { limit: duration(timeoutMs) });
       ask();

@@ -14,7 +14,7 @@ import { runScenario } from '../scenario/run/run.ts';
 
 export type PlainRunOptions = Omit<
   RunOptions,
-  'plugins' | 'fenced' | 'interrupted' | 'onStep' | 'onProgress' | 'visitor'
+  'plugins' | 'fenced' | 'abort' | 'interrupted' | 'onStep' | 'onProgress' | 'visitor'
 >;
 
 export interface RunTask {

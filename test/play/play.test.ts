@@ -255,7 +255,7 @@ test('under node:test, from JavaScript, with what the package exports; the proce
     env: environment,
     timeout: 60_000,
   });
-  expect(stdout).toMatch(/^# pass 3$/m);
+  expect(stdout).toMatch(/^# pass 6$/m);
   expect(stdout).toMatch(/^# fail 0$/m);
 });
 

@@ -25,6 +25,8 @@ export interface RunOptions {
   /** Shared memory of the watchdog, one slot per lane (see `WatchBoard`). */
   readonly watch: SharedArrayBuffer;
   readonly interrupted: () => boolean;
+  /** Ends the threads of the hosts, also if a program hangs. The run then throws. */
+  readonly abort?: AbortSignal;
   readonly onStep: (step: StepResult) => void;
   /** Called occasionally with the virtual time in microseconds and the title of the step. */
   readonly onProgress: (time: number, title: string) => void;

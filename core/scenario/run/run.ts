@@ -2,7 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { compiledModule } from '../../executor/compiled.ts';
-import { fence } from '../../executor/fence.ts';
+import { fence, hideEndedProcesses } from '../../executor/fence.ts';
 import { ThreadsExecutor } from '../../executor/threads.ts';
 import { WatchBoard } from '../../executor/watch.ts';
 import type { Executor } from '../../kernel/executor.ts';
@@ -56,7 +56,13 @@ function listener(): () => Promise<void> | undefined {
 
 async function hostsOf(
   spec: RunSpecification,
-  { executor, perThread, fenced, plugins }: RunOptions & Required<Pick<RunOptions, 'plugins'>>,
+  {
+    executor,
+    perThread,
+    fenced,
+    plugins,
+    abort,
+  }: RunOptions & Required<Pick<RunOptions, 'plugins'>>,
   watch: WatchBoard,
 ): Promise<Executor> {
   if (executor === 'threads') {
@@ -67,10 +73,12 @@ async function hostsOf(
       hosts: new Map(spec.cluster.hosts.map(({ index, name }) => [index, name])),
       perThread: count > MOST_THREADS ? Math.ceil(count / THREADS_OF_MANY) : perThread,
       watch,
+      abort,
       stateless: areBuiltIn(spec.cluster.plugins),
     });
   }
   const hosts = await inlineHosts(spec, plugins, watch);
   if (fenced) fence(hosts);
+  else hideEndedProcesses();
   return hosts;
 }

@@ -37,7 +37,7 @@ export interface Simulated {
 }
 
 export interface SimulationOptions
-  extends Omit<RunOptions, 'plugins' | 'watch' | 'perThread' | 'fenced'> {
+  extends Omit<RunOptions, 'plugins' | 'watch' | 'perThread' | 'fenced' | 'abort'> {
   readonly plugins: PluginSource;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
   /** Hears which process runs. */
