@@ -41,7 +41,7 @@ test('a process that exits where nobody awaits it does not fail the test', async
 });
 
 test('a program that never returns is ended by the time limit, with its thread', async () => {
-  const run = await play('loops.yaml', { folder, executor: 'threads', timeoutMs: 1 });
+  const run = await play('loops.yaml', { folder, executor: 'threads', timeoutMs: 500 });
   run.expectFailed('executor/timed-out');
 });
 

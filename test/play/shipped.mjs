@@ -5,6 +5,6 @@ import { playAll } from 'quorate/test';
 for (const file of process.argv.slice(2)) {
   for (const run of await playAll(file)) {
     if (run.skipped === undefined) run.expectPassed();
-    console.log(`played ${file}`);
+    process.stdout.write(`played ${file}\n`);
   }
 }

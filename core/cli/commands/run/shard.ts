@@ -16,7 +16,8 @@ export function shardOf(
   const hash = createHash('sha256');
   for (const play of whole.plays) hash.update(JSON.stringify([play.scenario.name, wordsOf(play)]));
   // A checkout on Windows may have other line ends.
-  for (const text of [...sources.values()].sort()) hash.update(text.replaceAll('\r\n', '\n'));
+  const texts = [...sources.values()].map((text) => text.replaceAll('\r\n', '\n'));
+  for (const text of texts.sort()) hash.update(text);
   return {
     ...whole,
     plays,
