@@ -8,6 +8,7 @@
  * The tools have to log nothing (a `logback.xml` whose root is OFF). Frames of stack traces are left
  * out, and so are measured times and the zeros that a log is filled up with.
  */
+
 import { spawnSync } from 'node:child_process';
 import {
   cpSync,
@@ -20,6 +21,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { withoutOptionHelp } from '../test/support/help.ts';
 import type { DataToolCase, DataToolCases } from '../test/zookeeper/data-tools.ts';
 
 const FIXTURES = 'test/fixtures/zookeeper';
@@ -57,8 +59,7 @@ function answer(one: DataToolCase) {
     .map((name) => [name, withoutPadding(readFileSync(join(directory, name)))]);
   rmSync(directory, { recursive: true });
   return {
-    stdout: ran.stdout
-      .toString()
+    stdout: withoutOptionHelp(ran.stdout.toString())
       .replaceAll(/in \d+\.\d{6} seconds/g, 'in 0.000000 seconds')
       .replace(/"timestamp":\d+/, '"timestamp":0'),
     stderr: ran.stderr

@@ -3,6 +3,7 @@
  * For core and the built-in plugins; not part of the public API.
  */
 
+export * from './command-line.ts';
 export * from './dates.ts';
 export * from './exception.ts';
 export * from './hash-order.ts';

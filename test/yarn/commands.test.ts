@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { play } from '../../core/play/index.ts';
+import { apartFromHelp } from '../support/help.ts';
 
 interface Typed {
   readonly phase: string;
@@ -38,7 +39,7 @@ const OWN: readonly (readonly [pattern: RegExp, sign: string])[] = [
 function asRecorded(text: string): string {
   const told = OWN.reduce(
     (said, [pattern, sign]) => said.replace(pattern, sign),
-    text.replace(USAGE_TEXT, USAGE),
+    text.replace(USAGE, () => USAGE_TEXT),
   );
   return told
     .replace(/(^ +m\d:<port>.*\n)+/gm, (rows) => rows.split('\n').sort().join('\n'))
@@ -88,16 +89,18 @@ test('a session with the commands of YARN reads as on the real one', async () =>
   played.expectPassed();
   const commands = played.steps.filter(({ setup }) => !setup).flatMap((step) => step.commands);
   const typed = commands.filter(({ text }) => !text.includes('--daemon'));
-  const seen = typed.map(({ exit, output }, at) => {
-    const { phase, run } = RECORDED[at]!;
-    const on = (stream: string): string =>
-      asRecorded(output.map((part) => (part.stream === stream ? part.text : '')).join(''));
-    return { phase, run, exit, stdout: on('stdout'), stderr: on('stderr') };
-  });
   const recorded = RECORDED.map((one) => ({
     ...one,
     stdout: asRecorded(one.stdout ?? ''),
-    stderr: one.run === 'rmadmin' ? USAGE : asRecorded(one.stderr ?? ''),
+    stderr: asRecorded(one.stderr ?? ''),
   }));
+  const seen = typed.map(({ exit, output }, at) => {
+    const { phase, run, ...real } = recorded[at]!;
+    const on = (stream: 'stdout' | 'stderr'): string => {
+      const text = output.map((part) => (part.stream === stream ? part.text : '')).join('');
+      return apartFromHelp(asRecorded(text), real[stream]);
+    };
+    return { phase, run, exit, stdout: on('stdout'), stderr: on('stderr') };
+  });
   expect(seen).toEqual(recorded);
 });

@@ -1,14 +1,17 @@
 /** The options of `yarn rmadmin -refreshNodes`; `clusters/yarn-ha/node-leaves.yaml` has what they do. */
 
 import { expect, test } from 'vitest';
-import { parseRefresh } from '../../plugins/yarn-ha/commands/rm-admin/refresh-nodes.ts';
+import {
+  parseRefresh,
+  WrongRefresh,
+} from '../../plugins/yarn-ha/commands/rm-admin/refresh-nodes.ts';
 
 const refused = (...words: string[]) => {
   try {
     return parseRefresh(words);
   } catch (error) {
-    const { message, showsUsage } = error as { message: string; showsUsage: boolean };
-    return [message, showsUsage];
+    // The usage follows a `WrongRefresh`.
+    return [(error as Error).message, error instanceof WrongRefresh];
   }
 };
 

@@ -7,7 +7,6 @@ import { dirname, resolvePath } from '../../plugins/linux/door.ts';
 import { aclText, parseAcl } from '../../plugins/zookeeper/cli/acl-text.ts';
 import { cliError } from '../../plugins/zookeeper/cli/cli-error.ts';
 import { helpText } from '../../plugins/zookeeper/cli/commands.ts';
-import { parseOptions } from '../../plugins/zookeeper/cli/options.ts';
 import { wordsOf } from '../../plugins/zookeeper/cli/words.ts';
 import { Code, hex, javaDate, KeeperException, logDate } from '../../plugins/zookeeper/platform.ts';
 
@@ -29,31 +28,6 @@ describe('the words of a line', () => {
     // As in Java: a line of blanks is one blank word, a lone quote is none.
     expect(wordsOf('   ')).toEqual([' ']);
     expect(wordsOf('"')).toEqual([]);
-  });
-});
-
-describe('the options of a command', () => {
-  const spec = { s: 'flag', e: 'flag', v: 'value' } as const;
-
-  it('may stand anywhere and be joined', () => {
-    const options = parseOptions(spec, ['create', '/a', '-se', 'data']);
-    expect(options.args).toEqual(['create', '/a', 'data']);
-    expect([options.has('s'), options.has('e'), options.has('v')]).toEqual([true, true, false]);
-  });
-
-  it('take a value from the same word or the next', () => {
-    expect(parseOptions(spec, ['set', '-v', '3', '/a']).value('v')).toBe('3');
-    expect(parseOptions(spec, ['set', '-v3', '/a']).value('v')).toBe('3');
-    expect(parseOptions(spec, ['set', '-v', '-1', '/a']).value('v')).toBe('-1');
-  });
-
-  it('are refused in the words of Commons CLI', () => {
-    expect(() => parseOptions(spec, ['ls', '-x', '/'])).toThrow(
-      'org.apache.commons.cli.UnrecognizedOptionException: Unrecognized option: -x',
-    );
-    expect(() => parseOptions(spec, ['set', '/a', '-v'])).toThrow(
-      'org.apache.commons.cli.MissingArgumentException: Missing argument for option: v',
-    );
   });
 });
 

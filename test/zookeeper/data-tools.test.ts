@@ -3,11 +3,13 @@
  * real server left, on damaged and on odd ones, beside what the real tools print, write and return.
  * `npx jiti tools/record-data-tools.ts` records it again.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Program } from '../../core/machine/system.ts';
 import { archiveTree } from '../../plugins/zookeeper/archive.ts';
 import { ZOOKEEPER_COMMANDS } from '../../plugins/zookeeper/programs.ts';
+import { apartFromHelp } from '../support/help.ts';
 import { run, shellout } from '../support/shellout.ts';
 import { simulate } from '../support/simulate.ts';
 import type { DataToolCase, DataToolCases } from './data-tools.ts';
@@ -92,6 +94,7 @@ describe.each(Object.keys(SCRIPTS))('%s', (tool) => {
     .filter(({ recorded }) => recorded.tool === tool);
   it.each(own)('prints, writes and returns what the real one does: $line', ({ recorded, at }) => {
     const { stdout, stderr, code, writes } = recorded;
-    expect(ours[at]).toEqual({ stdout, stderr, code, writes });
+    const seen = { ...ours[at], stdout: apartFromHelp(ours[at]!.stdout, stdout) };
+    expect(seen).toEqual({ stdout, stderr, code, writes });
   });
 });

@@ -1,6 +1,13 @@
 /** `org.apache.hadoop.ha.HAAdmin` with the additions of `DFSHAAdmin`. */
 
-import { isJava, JAVA, JavaException } from '../../../core/java/index.ts';
+import {
+  type CommandLine,
+  isJava,
+  isParseException,
+  JAVA,
+  JavaException,
+  parseCommandLine,
+} from '../../../core/java/index.ts';
 import { confirmPrompt } from '../tool/confirm-prompt.ts';
 import {
   cliCheckLimit,
@@ -8,11 +15,17 @@ import {
   FailoverController,
   newActiveLimit,
 } from './failover-controller.ts';
-import { type AdminLine, parseAdminLine } from './ha-admin-line.ts';
 import { commandHelp, commandUsage, fullUsage, HA_ADMIN_USAGE } from './ha-admin-usage.ts';
 import type { HAContext } from './ha-context.ts';
 import type { RequestSource } from './ha-service-protocol.ts';
 import type { HAServiceTarget } from './ha-service-target.ts';
+
+const FLAGS: Readonly<Record<string, readonly string[]>> = {
+  '-failover': ['-forcefence', '-forceactive', '-forcemanual'],
+  '-transitionToActive': ['-forceactive', '-forcemanual'],
+  '-transitionToObserver': ['-forcemanual'],
+  '-transitionToStandby': ['-forcemanual'],
+};
 
 const LOGGER = 'ha.HAAdmin';
 const FAILED = 255;
@@ -75,7 +88,7 @@ export abstract class HAAdmin {
     if (command === '-help') return this.help(args);
     const line = parseAdminLine(command, args.slice(1));
     if (!line) return this.refuseCommand(command, 'incorrect arguments');
-    if (line.flags.has('forcemanual')) {
+    if (line.has('forcemanual')) {
       if (!(await confirmPrompt(this.context.sys, FORCE_MANUAL_QUESTION))) {
         this.context.log.error(LOGGER, 'Aborted');
         return FAILED;
@@ -84,13 +97,13 @@ export abstract class HAAdmin {
     }
     if (command === '-getAllServiceState') return this.getAllServiceState();
     if (command === '-failover') return this.failover(line);
-    const [id] = line.operands;
-    if (id === undefined || line.operands.length !== 1) {
+    const [id] = line.args;
+    if (id === undefined || line.args.length !== 1) {
       return this.refuseCommand(command, 'incorrect number of arguments');
     }
     switch (command) {
       case '-transitionToActive':
-        return this.transitionToActive(id, line.flags.has('forceactive'));
+        return this.transitionToActive(id, line.has('forceactive'));
       case '-transitionToStandby':
         return this.transitionToStandby(id);
       case '-transitionToObserver':
@@ -227,10 +240,10 @@ export abstract class HAAdmin {
     return false;
   }
 
-  private async failover({ flags, operands }: AdminLine): Promise<number> {
+  private async failover(line: CommandLine): Promise<number> {
     const { context } = this;
-    const [fromId, toId] = operands;
-    if (fromId === undefined || toId === undefined || operands.length !== 2) {
+    const [fromId, toId] = line.args;
+    if (fromId === undefined || toId === undefined || line.args.length !== 2) {
       return this.refuseCommand('-failover', 'incorrect arguments');
     }
     const from = this.resolveTarget(fromId);
@@ -241,7 +254,7 @@ export abstract class HAAdmin {
       const message = `Inconsistent auto-failover configs between ${from} and ${to}!`;
       throw new JavaException(JAVA.illegalState, message);
     }
-    const options = { forceFence: flags.has('forcefence'), forceActive: flags.has('forceactive') };
+    const options = { forceFence: line.has('forcefence'), forceActive: line.has('forceactive') };
     if (to.isAutoFailoverEnabled) {
       if (!options.forceFence && !options.forceActive) return this.gracefulFailover(to);
       return this.refuse(
@@ -265,5 +278,15 @@ export abstract class HAAdmin {
     await to.zkfcProxy(newActiveLimit(conf)).gracefulFailover({});
     sys.print(`Failover to ${to} successful`);
     return 0;
+  }
+}
+
+/** Undefined if a word looks like a flag that the command does not have. */
+function parseAdminLine(command: string, words: readonly string[]): CommandLine | undefined {
+  try {
+    return parseCommandLine({ parser: 'gnu', options: FLAGS[command] ?? [] }, words);
+  } catch (error) {
+    if (!isParseException(error)) throw error;
+    return undefined;
   }
 }

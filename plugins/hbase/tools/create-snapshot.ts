@@ -14,10 +14,11 @@ export const createSnapshot: CommandDefinition = {
     runTool(sys, given, {
       usage: 'hbase snapshot create <options>',
       options: {
-        t: { value: 'arg', isRequired: true, about: 'the table' },
-        n: { value: 'arg', isRequired: true, about: 'the name of the new snapshot' },
-        s: { value: 'arg', about: 'FLUSH, or SKIPFLUSH to leave out what is only in memory' },
+        '-t <arg>': 'the table',
+        '-n <arg>': 'the name of the new snapshot',
+        '-s <arg>': 'FLUSH, or SKIPFLUSH to leave out what is only in memory',
       },
+      required: ['t', 'n'],
       async run({ conf, options }) {
         const connection = new HBaseConnection(sys, conf);
         const type = (options.get('s') ?? 'FLUSH').toUpperCase();

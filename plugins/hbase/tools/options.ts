@@ -1,5 +1,12 @@
 /** `AbstractHBaseTool`: the options of a program, with one dash or two, and what is said about mistakes. */
 
+import {
+  type CommandLine,
+  isParseException,
+  type OptionTable,
+  optionHelp,
+  parseCommandLine,
+} from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   applyGenericOptions,
@@ -12,17 +19,11 @@ import { HBASE_SITE } from '../conf/places.ts';
 
 const LOG = 'util.AbstractHBaseTool';
 
-interface Option {
-  readonly about: string;
-  /** What stands for its value in the usage; none for a switch. */
-  readonly value?: string;
-  readonly isRequired?: boolean;
-}
-
 interface ToolDefinition {
   /** `hbase snapshot info [options]` */
   readonly usage: string;
-  readonly options: Readonly<Record<string, Option>>;
+  readonly options: OptionTable;
+  readonly required?: readonly string[];
   run(tool: Tool): Promise<number>;
 }
 
@@ -30,9 +31,8 @@ export interface Tool {
   readonly sys: System;
   readonly conf: Configuration;
   readonly log: Logger;
-  /** Given options; a switch has an empty text. */
-  readonly options: ReadonlyMap<string, string>;
-  /** What is left. */
+  readonly options: CommandLine;
+  /** The words that are no options. */
   readonly args: readonly string[];
   /** Ends the program with an error. */
   fail(text: string): number;
@@ -50,47 +50,18 @@ export async function runTool(
     log.error(LOG, 'Use -h or --help for usage instructions.');
     return 1;
   };
-  const known = definition.options;
-  const options = new Map<string, string>();
-  const args: string[] = [];
-  const left = applyGenericOptions(sys, conf, given).values();
-  for (const one of left) {
-    if (!/^-./.test(one)) {
-      args.push(one);
-      continue;
-    }
-    const [, name = '', value] = /^--?([^=]*)(?:=(.*))?$/s.exec(one) ?? [];
-    if (name === 'h' || name === 'help') {
-      sys.print(usageOf(definition));
-      return 0;
-    }
-    const option = Object.hasOwn(known, name) ? known[name] : undefined;
-    if (!option) return fail(`Unrecognized option: ${one}`);
-    const text = option.value === undefined ? '' : (value ?? left.next().value);
-    if (text === undefined) return fail(`Missing argument for option: ${name}`);
-    options.set(name, text);
-  }
-  const missing = Object.keys(known).filter(
-    (name) => known[name]?.isRequired && !options.has(name),
-  );
-  if (missing.length > 0) {
-    const what = missing.length > 1 ? 'options' : 'option';
-    return fail(`Missing required ${what}: ${missing.join(', ')}`);
+  const words = applyGenericOptions(sys, conf, given);
+  if (words.some((word) => /^--?h(elp)?$/.test(word))) {
+    sys.stdout.write(`usage: ${definition.usage}\nOptions:\n${optionHelp(definition.options)}`);
+    return 0;
   }
   try {
-    return await definition.run({ sys, conf, log, options, args, fail });
+    const options = parseCommandLine({ ...definition, parser: 'default' }, words);
+    return await definition.run({ sys, conf, log, options, args: options.args, fail });
   } catch (error) {
+    if (isParseException(error)) return fail(error.message);
     if (!(error instanceof JavaException)) throw error;
     log.error(LOG, 'Error running command-line tool', error);
     return 1;
   }
-}
-
-function usageOf({ usage, options }: ToolDefinition): string {
-  const names = Object.entries(options).map(
-    ([name, { value, about }]) => [`--${name}${value ? ` <${value}>` : ''}`, about] as const,
-  );
-  const width = Math.max(...names.map(([name]) => name.length)) + 3;
-  const lines = names.map(([name, about]) => `    ${name.padEnd(width)}${about}`);
-  return `usage: ${usage}\nOptions:\n${lines.join('\n')}`;
 }

@@ -17,10 +17,10 @@ export const rowCounter: CommandDefinition = {
     runTool(sys, given, {
       usage: 'hbase rowcounter <tablename> [options] [<column1> <column2>...]',
       options: {
-        starttime: { value: 'arg', about: 'count only rows with cells from this time on' },
-        endtime: { value: 'arg', about: 'count only rows with cells before this time' },
-        range: { value: 'arg', about: '[startKey],[endKey][;[startKey],[endKey]...]' },
-        expectedCount: { value: 'arg', about: 'fail if there are more rows, or fewer' },
+        '--starttime <arg>': 'count only rows with cells from this time on',
+        '--endtime <arg>': 'count only rows with cells before this time',
+        '--range <arg>': '[startKey],[endKey][;[startKey],[endKey]...]',
+        '--expectedCount <arg>': 'fail if there are more rows, or fewer',
       },
       run,
     }),
@@ -64,10 +64,7 @@ async function run({ sys, conf, log, options, args, fail }: Tool): Promise<numbe
 }
 
 /** One for each range, or what is wrong. */
-function scansOf(
-  options: ReadonlyMap<string, string>,
-  names: readonly string[],
-): readonly Scan[] | string {
+function scansOf(options: Tool['options'], names: readonly string[]): readonly Scan[] | string {
   for (const name of ['starttime', 'endtime', 'expectedCount']) {
     const value = options.get(name) ?? '0';
     if (!/^\d+$/.test(value)) return `--${name} needs a number, not ${value}`;

@@ -3,20 +3,19 @@
  * its nodes; those of one that has ended are in HDFS, if `yarn.log-aggregation-enable` is on.
  */
 
+import { type CommandLine, optionHelp } from '../../../core/java/index.ts';
 import { httpGet } from '../../hadoop-common/door.ts';
 import { clientProxy } from '../client/yarn-client.ts';
 import { missingLogFolders } from '../nodemanager/remote-logs.ts';
 import type { ApplicationReport } from '../records/application.ts';
 import { applicationOf, parseContainerId } from '../records/ids.ts';
 import { ENDED, reportOf } from './application/applications.ts';
-import help from './cli/help.json' with { type: 'json' };
-import { type CommandLine, optionsOf, parseLine, usageText } from './cli/options.ts';
-import { FAILED, notModelled, type ToolContext, tool } from './cli/tool.ts';
+import { LOGS_OPTIONS } from './cli/options.ts';
+import { FAILED, notModelled, parseLine, type ToolContext, tool } from './cli/tool.ts';
 import { printStored, STORED, storedLogs } from './stored-logs.ts';
 
-const SHOWN = optionsOf(help.logs);
 /** The help shows the required option in its first line only. */
-const OPTIONS = { ...SHOWN, ...optionsOf({ 'applicationId <Application ID>': '' }) };
+const OPTIONS = { ...LOGS_OPTIONS, '-applicationId <Application ID>': '' };
 
 const UNMODELLED = [
   'am',
@@ -29,10 +28,10 @@ const UNMODELLED = [
   'size',
 ];
 
-const HELP = `Retrieve logs for YARN applications.
-usage: yarn logs -applicationId <application ID> [OPTIONS]
+const HELP = `usage: yarn logs -applicationId <application ID> [OPTIONS]
 
-${usageText('general options are:', SHOWN)}`;
+general options are:
+${optionHelp(LOGS_OPTIONS)}`;
 
 export const logsCli = tool({
   summary: 'Prints the logs of an application: yarn logs',

@@ -5,8 +5,7 @@ import { DEFAULT_RACK, JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { clientProxy } from '../client/yarn-client.ts';
 import { NODE_STATES, type NodeReport, type NodeState } from '../records/node.ts';
 import { resourceText } from '../records/resource.ts';
-import help from './cli/help.json' with { type: 'json' };
-import { optionsOf } from './cli/options.ts';
+import { NODE_OPTIONS } from './cli/options.ts';
 import {
   FAILED,
   invalidUsage,
@@ -21,7 +20,6 @@ import {
 
 const STATES = `The valid node state can be one of the following: ${NODE_STATES.join(',')}.`;
 
-const OPTIONS = optionsOf(help.node);
 const COLUMNS = [16, 15, 17, 28];
 
 export const nodeCli = tool({
@@ -30,14 +28,14 @@ export const nodeCli = tool({
   async run(context, args) {
     const { sys } = context;
     const words = args.map((word) => (/^-all$/i.test(word) ? '-all' : word));
-    const line = readLine(sys, 'node', OPTIONS, words);
+    const line = readLine(sys, 'node', NODE_OPTIONS, words);
     if (typeof line === 'number') return line;
     if (line.has('status')) {
-      if (args.length !== 2) return printUsage(sys, 'node', OPTIONS, FAILED);
+      if (args.length !== 2) return printUsage(sys, 'node', NODE_OPTIONS, FAILED);
       return printStatus(context, line.value('status'));
     }
-    if (line.has('help')) return printUsage(sys, 'node', OPTIONS, 0);
-    if (!line.has('list')) return invalidUsage(sys, 'node', OPTIONS, 0);
+    if (line.has('help')) return printUsage(sys, 'node', NODE_OPTIONS, 0);
+    if (!line.has('list')) return invalidUsage(sys, 'node', NODE_OPTIONS, 0);
     const states = line.has('all') ? NODE_STATES : statesOf(sys, line.values('states'));
     if (!states) return FAILED;
     const nodes = await clientProxy(context).getClusterNodes({ states });

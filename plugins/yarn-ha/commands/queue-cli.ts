@@ -1,26 +1,23 @@
 /** `org.apache.hadoop.yarn.client.cli.QueueCLI`: `yarn queue`. */
 
 import { clientProxy } from '../client/yarn-client.ts';
-import help from './cli/help.json' with { type: 'json' };
-import { optionsOf } from './cli/options.ts';
+import { QUEUE_OPTIONS } from './cli/options.ts';
 import { FAILED, invalidUsage, printUsage, readLine, tool } from './cli/tool.ts';
-
-const OPTIONS = optionsOf(help.queue);
 
 export const queueCli = tool({
   summary: 'Shows a queue: yarn queue',
   usage: 'yarn queue -status QUEUE',
   async run(context, args) {
     const { sys } = context;
-    const line = readLine(sys, 'queue', OPTIONS, args);
+    const line = readLine(sys, 'queue', QUEUE_OPTIONS, args);
     if (typeof line === 'number') return line;
     if (!line.has('status')) {
       const hasHelp = line.has('help');
       return hasHelp
-        ? printUsage(sys, 'queue', OPTIONS, 0)
-        : invalidUsage(sys, 'queue', OPTIONS, FAILED);
+        ? printUsage(sys, 'queue', QUEUE_OPTIONS, 0)
+        : invalidUsage(sys, 'queue', QUEUE_OPTIONS, FAILED);
     }
-    if (args.length !== 2) return printUsage(sys, 'queue', OPTIONS, FAILED);
+    if (args.length !== 2) return printUsage(sys, 'queue', QUEUE_OPTIONS, FAILED);
     const name = line.value('status');
     const queue = await clientProxy(context).getQueueInfo({ queue: name });
     if (!queue) {

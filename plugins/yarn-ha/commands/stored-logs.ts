@@ -1,11 +1,11 @@
 /** The logs of an ended application, which its nodes have copied to HDFS, for `yarn logs`. */
 
+import type { CommandLine } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/door.ts';
 import { remoteLogFolder } from '../nodemanager/remote-logs.ts';
 import { type ContainerLog, logText } from '../records/container-log.ts';
 import { timeText } from '../web/times.ts';
-import type { CommandLine } from './cli/options.ts';
 import type { ToolContext } from './cli/tool.ts';
 
 /** Options that only stored logs have here. */

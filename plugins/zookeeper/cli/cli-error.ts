@@ -2,6 +2,7 @@
  * The error of a command in zkCli.sh, with its exit code (`CliException` and its subclasses;
  * `CliWrapperException` for the messages).
  */
+import { isParseException } from '../../../core/java/index.ts';
 import { Code, KeeperException, PathError } from '../platform.ts';
 
 export class CliError extends Error {
@@ -43,6 +44,7 @@ const SENTENCES: ReadonlyMap<number, string> = new Map([
 /** Converts a client error to the message of a command. Other errors are returned unchanged. */
 export function cliError(error: unknown): unknown {
   if (error instanceof PathError) return new CliError(error.message);
+  if (isParseException(error)) return new CliError(error.text);
   if (!(error instanceof KeeperException)) return error;
   const sentence = SENTENCES.get(error.code);
   if (sentence !== undefined) return new CliError(sentence);

@@ -1,6 +1,7 @@
 /** A command of zkCli.sh: its help line, its options, and its action. */
+
+import type { CommandLine, Syntax } from '../../../core/java/index.ts';
 import type { OutputStream, System, ZooKeeper } from '../platform.ts';
-import type { OptionGroup, OptionSpec, ParsedOptions } from './options.ts';
 
 export interface CliContext {
   readonly sys: System;
@@ -11,20 +12,18 @@ export interface CliContext {
   readonly kept: Map<string, string>;
 }
 
-export interface CliCommand {
+export interface CliCommand extends Omit<Syntax, 'parser'> {
   readonly name: string;
   /** Printed after the name in the help, and when there are too few words. */
   readonly usage: string;
-  readonly options: OptionSpec;
-  readonly group?: OptionGroup;
   /** Minimum number of words, including the command's name. Fewer print the usage. */
   readonly arity: number;
   /** The old form `name path [watch]`, where `-w` now replaces the third word. */
   readonly deprecated?: { readonly old: string; readonly now: string; readonly watch: boolean };
-  run(context: CliContext, options: ParsedOptions): Promise<void>;
+  run(context: CliContext, options: CommandLine): Promise<void>;
 }
 
 /** The path is the word after the name. */
-export function pathOf(options: ParsedOptions): string {
+export function pathOf(options: CommandLine): string {
   return options.args[1] ?? '';
 }

@@ -1,4 +1,6 @@
 /** The quota commands of zkCli.sh: setquota, listquota, delquota. */
+
+import type { CommandLine } from '../../../core/java/index.ts';
 import {
   is,
   limitsPath,
@@ -10,7 +12,6 @@ import {
 } from '../platform.ts';
 import { CliError } from './cli-error.ts';
 import { type CliCommand, type CliContext, pathOf } from './command.ts';
-import type { OptionGroup, ParsedOptions } from './options.ts';
 import { type QuotaKey, StatsTrack } from './quota-nodes.ts';
 import { visitSubTree } from './tree-walk.ts';
 
@@ -21,21 +22,17 @@ const KEYS: Readonly<Record<string, QuotaKey>> = {
   B: 'byteHardLimit',
 };
 
-const group = (required: boolean): OptionGroup => ({
-  options: {
-    n: 'num soft quota',
-    b: 'bytes soft quota',
-    N: 'num hard quota',
-    B: 'bytes hard quota',
-  },
-  required,
-});
-
 export const setquota: CliCommand = {
   name: 'setquota',
   usage: '-n|-b|-N|-B val path',
-  options: { n: 'value', b: 'value', N: 'value', B: 'value' },
-  group: group(true),
+  // The message about a missing option quotes these words.
+  options: {
+    '-n <arg>': 'num soft quota',
+    '-b <arg>': 'bytes soft quota',
+    '-N <arg>': 'num hard quota',
+    '-B <arg>': 'bytes hard quota',
+  },
+  choice: 'required',
   arity: 2,
   async run(context, options) {
     const path = pathOf(options);
@@ -53,9 +50,9 @@ export const setquota: CliCommand = {
 };
 
 /** `checkOptionValue`. @returns the limit to set, or the error message */
-function wantedLimit(options: ParsedOptions): readonly [QuotaKey, bigint] | string {
+function wantedLimit(options: CommandLine): readonly [QuotaKey, bigint] | string {
   const letter = Object.keys(KEYS).find((one) => options.has(one)) ?? 'n';
-  const text = options.value(letter) ?? '';
+  const text = options.get(letter) ?? '';
   const isCount = letter.toLowerCase() === 'n';
   const value = /^[+-]?\d+$/.test(text) ? BigInt(text) : undefined;
   const most = isCount ? 2n ** 31n : 2n ** 63n;
@@ -152,7 +149,7 @@ async function createParents(zk: ZooKeeper, path: string): Promise<void> {
 export const listquota: CliCommand = {
   name: 'listquota',
   usage: 'path',
-  options: {},
+  options: [],
   arity: 2,
   async run({ zk, out, err }, options) {
     const path = pathOf(options);
@@ -172,8 +169,8 @@ export const listquota: CliCommand = {
 export const delquota: CliCommand = {
   name: 'delquota',
   usage: '[-n|-b|-N|-B] path',
-  options: { n: 'flag', b: 'flag', N: 'flag', B: 'flag' },
-  group: group(false),
+  options: ['-n', '-b', '-N', '-B'],
+  choice: 'optional',
   arity: 2,
   async run({ zk, out, err }, options) {
     const path = pathOf(options);

@@ -13,7 +13,7 @@ const SYNC_TIMEOUT_MS = 30_000;
 export const ls: CliCommand = {
   name: 'ls',
   usage: '[-s] [-w] [-R] path',
-  options: { s: 'flag', w: 'flag', R: 'flag', '?': 'flag' },
+  options: ['-s', '-w', '-R', '-?'],
   arity: 2,
   deprecated: { old: 'ls path [watch]', now: 'ls [-w] path', watch: true },
   async run({ zk, out }, options) {
@@ -31,7 +31,7 @@ export const ls: CliCommand = {
 export const get: CliCommand = {
   name: 'get',
   usage: '[-s] [-w] path',
-  options: { s: 'flag', w: 'flag' },
+  options: ['-s', '-w'],
   arity: 2,
   deprecated: { old: 'get path [watch]', now: 'get [-s] [-w] path', watch: true },
   async run({ zk, out }, options) {
@@ -44,7 +44,7 @@ export const get: CliCommand = {
 export const stat: CliCommand = {
   name: 'stat',
   usage: '[-w] path',
-  options: { w: 'flag' },
+  options: ['-w'],
   arity: 2,
   deprecated: { old: 'stat path [watch]', now: 'stat [-w] path', watch: true },
   async run({ zk, out }, options) {
@@ -57,7 +57,7 @@ export const stat: CliCommand = {
 export const getAcl: CliCommand = {
   name: 'getAcl',
   usage: '[-s] path',
-  options: { s: 'flag' },
+  options: ['-s'],
   arity: 2,
   async run({ zk, out }, options) {
     const answer = await zk.getACL(pathOf(options));
@@ -69,7 +69,7 @@ export const getAcl: CliCommand = {
 export const getEphemerals: CliCommand = {
   name: 'getEphemerals',
   usage: 'path',
-  options: {},
+  options: [],
   arity: 1,
   async run({ zk, out }, options) {
     const paths = await zk.getEphemerals(options.args[1]);
@@ -80,7 +80,7 @@ export const getEphemerals: CliCommand = {
 export const getAllChildrenNumber: CliCommand = {
   name: 'getAllChildrenNumber',
   usage: 'path',
-  options: {},
+  options: [],
   arity: 2,
   async run({ zk, out }, options) {
     out.write(`${await zk.getAllChildrenNumber(pathOf(options))}\n`);
@@ -90,7 +90,7 @@ export const getAllChildrenNumber: CliCommand = {
 export const sync: CliCommand = {
   name: 'sync',
   usage: 'path',
-  options: {},
+  options: [],
   arity: 2,
   async run({ sys, zk, out }, options) {
     // A server error is shown as its code. A time-out has no message.
@@ -115,7 +115,7 @@ export const sync: CliCommand = {
 export const config: CliCommand = {
   name: 'config',
   usage: '[-c] [-w] [-s]',
-  options: { c: 'flag', w: 'flag', s: 'flag' },
+  options: ['-c', '-w', '-s'],
   arity: 1,
   async run({ zk, out }, options) {
     const node = await zk.getConfig(options.has('w'));
@@ -137,7 +137,7 @@ function clientAddresses(text: string): string {
 export const version: CliCommand = {
   name: 'version',
   usage: '',
-  options: {},
+  options: [],
   arity: 1,
   async run({ out }, options) {
     if (options.args.length > 1) throw new CliError('version ');
@@ -148,7 +148,7 @@ export const version: CliCommand = {
 export const whoami: CliCommand = {
   name: 'whoami',
   usage: '',
-  options: {},
+  options: [],
   arity: 1,
   async run({ zk, out }) {
     const clients = await zk.whoAmI();

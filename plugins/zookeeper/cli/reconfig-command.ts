@@ -1,9 +1,10 @@
 /** `reconfig` of zkCli.sh: changes the membership, incrementally or as a whole. */
+
+import type { CommandLine } from '../../../core/java/index.ts';
 import { resolvePath } from '../../linux/door.ts';
 import { type ServerChange, type System, SystemError, verifierFromText } from '../platform.ts';
 import { CliError } from './cli-error.ts';
 import type { CliCommand } from './command.ts';
-import type { ParsedOptions } from './options.ts';
 import { printStat } from './stat-printer.ts';
 
 const USAGE =
@@ -13,14 +14,7 @@ const USAGE =
 export const reconfig: CliCommand = {
   name: 'reconfig',
   usage: USAGE,
-  options: {
-    s: 'flag',
-    v: 'value',
-    file: 'value',
-    members: 'value',
-    add: 'value',
-    remove: 'value',
-  },
+  options: ['-s', '-v <arg>', '-file <arg>', '-members <arg>', '-add <arg>', '-remove <arg>'],
   arity: 0,
   async run({ sys, zk, out }, options) {
     const node = await zk.reconfig(changeOf(sys, options));
@@ -30,11 +24,11 @@ export const reconfig: CliCommand = {
 };
 
 /** @throws CliError for options that cannot be combined */
-function changeOf(sys: System, options: ParsedOptions): ServerChange {
+function changeOf(sys: System, options: CommandLine): ServerChange {
   const isWhole = options.has('file') || options.has('members');
   const isPartial = options.has('add') || options.has('remove');
   if (!isWhole && !isPartial) throw new CliError(`reconfig ${USAGE}`);
-  const version = options.value('v');
+  const version = options.get('v');
   if (version !== undefined && !/^[+-]?[\da-f]+$/i.test(version)) {
     throw new CliError('-v must be followed by a long (configuration version)');
   }
@@ -47,8 +41,8 @@ function changeOf(sys: System, options: ParsedOptions): ServerChange {
   if (options.has('file') && options.has('members')) {
     throw new CliError("Can't use -file and -members together (conflicting non-incremental modes)");
   }
-  const list = (option: string) => options.value(option)?.toLowerCase().split(',');
-  const file = options.value('file');
+  const list = (option: string) => options.get(option)?.toLowerCase().split(',');
+  const file = options.get('file');
   const [joining, leaving] = [list('add'), list('remove')];
   const members = file === undefined ? list('members') : [membersOf(sys, file)];
   return {

@@ -1,6 +1,10 @@
 /** A run of zkCli.sh (`ZooKeeperMain`): the connection, the history and the exit code. */
 
-import { JavaException, numberFormatException } from '../../../core/java/index.ts';
+import {
+  JavaException,
+  numberFormatException,
+  parseCommandLine,
+} from '../../../core/java/index.ts';
 import {
   type ClientOptions,
   eventText,
@@ -12,7 +16,6 @@ import {
 import { CliError, cliError } from './cli-error.ts';
 import type { CliCommand } from './command.ts';
 import { CLI_COMMANDS, helpText, SESSION_COMMANDS } from './commands.ts';
-import { parseOptions } from './options.ts';
 import { wordsOf } from './words.ts';
 
 /** Connection options of the command line. `readOnly` is `-r`. */
@@ -104,12 +107,13 @@ export class CliSession {
   async #run(command: CliCommand, words: readonly string[]): Promise<void> {
     const { stdout: out, stderr: err } = this.#sys;
     const usage = `${command.name} ${command.usage}`;
-    let options = parseOptions(command.options, words, command.group);
+    const syntax = { ...command, parser: 'default' } as const;
+    let options = parseCommandLine(syntax, words);
     if (options.args.length < command.arity) throw new CliError(usage);
     if (command.deprecated && options.args.length > 2) {
       const { old, now, watch } = command.deprecated;
       err.write(`'${old}' has been deprecated. Please use '${now}' instead.\n`);
-      if (watch) options = parseOptions(command.options, words.with(2, '-w'));
+      if (watch) options = parseCommandLine(syntax, words.with(2, '-w'));
     }
     await command.run({ sys: this.#sys, zk: this.#zk, out, err, kept: this.#kept }, options);
   }

@@ -12,10 +12,10 @@ const ADD_WATCH_USAGE =
 export const addWatch: CliCommand = {
   name: 'addWatch',
   usage: ADD_WATCH_USAGE,
-  options: { m: 'value' },
+  options: ['-m <arg>'],
   arity: 2,
   async run({ zk, kept }, options) {
-    const given = options.value('m')?.toUpperCase();
+    const given = options.get('m')?.toUpperCase();
     // The command object is reused and keeps the mode of its last call.
     const mode = given ?? kept.get('addWatch') ?? 'PERSISTENT_RECURSIVE';
     if (options.args.length !== 2 || !Object.hasOwn(MODES, mode)) {
@@ -34,7 +34,7 @@ export const addWatch: CliCommand = {
 export const removewatches: CliCommand = {
   name: 'removewatches',
   usage: 'path [-c|-d|-a] [-l]',
-  options: { c: 'flag', d: 'flag', a: 'flag', l: 'flag' },
+  options: ['-c', '-d', '-a', '-l'],
   arity: 2,
   run({ zk }, options) {
     const kind = options.has('c') ? 'children' : options.has('d') ? 'data' : 'any';

@@ -1,10 +1,11 @@
 /** The write commands of zkCli.sh. */
+
+import type { CommandLine } from '../../../core/java/index.ts';
 import { parseJavaInt } from '../../../core/java/index.ts';
 import { Code, type CreateOptions, KeeperException, OPEN_ACL } from '../platform.ts';
 import { parseAcl } from './acl-text.ts';
 import { CliError } from './cli-error.ts';
 import { type CliCommand, pathOf } from './command.ts';
-import type { ParsedOptions } from './options.ts';
 import { printStat } from './stat-printer.ts';
 import { listSubTree, visitSubTree } from './tree-walk.ts';
 
@@ -15,7 +16,7 @@ const DELETE_BATCH = 1000;
 export const create: CliCommand = {
   name: 'create',
   usage: '[-s] [-e] [-c] [-t ttl] path [data] [acl]',
-  options: { e: 'flag', s: 'flag', c: 'flag', t: 'value' },
+  options: ['-e', '-s', '-c', '-t <arg>'],
   arity: 2,
   async run({ zk, err }, options) {
     const [, path = '', data, list] = options.args;
@@ -32,14 +33,14 @@ export const create: CliCommand = {
   },
 };
 
-function createMode(options: ParsedOptions): CreateOptions {
+function createMode(options: CommandLine): CreateOptions {
   const [e, s, c, t] = ['e', 's', 'c', 't'].map((letter) => options.has(letter));
   if (c && (e || s)) {
     throw new CliError(
       '-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.',
     );
   }
-  const text = options.value('t') ?? '0';
+  const text = options.get('t') ?? '0';
   if (!/^[+-]?\d+$/.test(text)) throw new CliError('-t argument must be a long value');
   if (t && e) throw new CliError('TTLs cannot be used with Ephemeral znodes');
   if (t && c) throw new CliError('TTLs cannot be used with Container znodes');
@@ -54,15 +55,15 @@ function createMode(options: ParsedOptions): CreateOptions {
 }
 
 /** `-v`, or any version. An invalid number ends the program, as in Java. */
-function versionOf(options: ParsedOptions): number {
-  const text = options.value('v');
+function versionOf(options: CommandLine): number {
+  const text = options.get('v');
   return text === undefined ? -1 : parseJavaInt(text);
 }
 
 export const set: CliCommand = {
   name: 'set',
   usage: '[-s] [-v version] path data',
-  options: { s: 'flag', v: 'value' },
+  options: ['-s', '-v <arg>'],
   arity: 3,
   async run({ zk, out }, options) {
     const stat = await zk.setData(pathOf(options), options.args[2] ?? '', versionOf(options));
@@ -73,7 +74,7 @@ export const set: CliCommand = {
 export const remove: CliCommand = {
   name: 'delete',
   usage: '[-v version] path',
-  options: { v: 'value' },
+  options: ['-v <arg>'],
   arity: 2,
   deprecated: { old: 'delete path [version]', now: 'delete [-v version] path', watch: false },
   run: ({ zk }, options) => zk.delete(pathOf(options), versionOf(options)),
@@ -82,10 +83,10 @@ export const remove: CliCommand = {
 export const deleteall: CliCommand = {
   name: 'deleteall',
   usage: 'path [-b batch size]',
-  options: { b: 'value' },
+  options: ['-b <arg>'],
   arity: 2,
   async run({ zk, err }, options) {
-    const text = options.value('b') ?? String(DELETE_BATCH);
+    const text = options.get('b') ?? String(DELETE_BATCH);
     if (!/^[+-]?\d+$/.test(text)) throw new CliError('-b argument must be an int value');
     const leavesFirst = (await listSubTree(zk, pathOf(options))).reverse();
     const batch = Math.max(1, Number(text));
@@ -105,7 +106,7 @@ export const deleteall: CliCommand = {
 export const setAcl: CliCommand = {
   name: 'setAcl',
   usage: '[-s] [-v version] [-R] path acl',
-  options: { s: 'flag', v: 'value', R: 'flag' },
+  options: ['-s', '-v <arg>', '-R'],
   arity: 3,
   async run({ zk, out, err }, options) {
     const acl = parseAcl(options.args[2] ?? '', err);
@@ -129,7 +130,7 @@ export const setAcl: CliCommand = {
 export const addauth: CliCommand = {
   name: 'addauth',
   usage: 'scheme auth',
-  options: {},
+  options: [],
   arity: 2,
   async run({ zk }, options) {
     zk.addAuth(options.args[1] ?? '', options.args[2] ?? '');
@@ -139,7 +140,7 @@ export const addauth: CliCommand = {
 export const close: CliCommand = {
   name: 'close',
   usage: '',
-  options: {},
+  options: [],
   arity: 1,
   run: ({ zk }) => zk.close(),
 };

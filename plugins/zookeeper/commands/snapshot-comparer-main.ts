@@ -3,9 +3,14 @@
  * threshold, for all layers or interactively. Times are virtual, so reading takes none.
  */
 
-import { JavaException, parseJavaInt } from '../../../core/java/index.ts';
-import { CliError } from '../cli/cli-error.ts';
-import type { ParsedOptions } from '../cli/options.ts';
+import type { CommandLine } from '../../../core/java/index.ts';
+import {
+  isParseException,
+  JavaException,
+  optionHelp,
+  parseCommandLine,
+  parseJavaInt,
+} from '../../../core/java/index.ts';
 import { JuteReader, readUnsealed, type System } from '../platform.ts';
 import { fileName, filePath, javaProgram, javaTool, readFile } from './java-tool.ts';
 import {
@@ -15,42 +20,17 @@ import {
   sizedTree,
   treeSummary,
 } from './snapshot-delta.ts';
-import { parseToolOptions, type ToolOption, toolHelp } from './tool-options.ts';
 
 const EXIT_INVALID_INVOCATION = 2;
 const SYNTAX = 'java -cp <classPath> org.apache.zookeeper.server.SnapshotComparer';
-const OPTIONS: readonly ToolOption[] = [
-  {
-    letter: 'l',
-    word: 'left',
-    argument: 'LEFT',
-    required: true,
-    about: '(Required) The left snapshot file.',
-  },
-  {
-    letter: 'r',
-    word: 'right',
-    argument: 'RIGHT',
-    required: true,
-    about: '(Required) The right snapshot file.',
-  },
-  {
-    letter: 'b',
-    word: 'bytes',
-    argument: 'BYTETHRESHOLD',
-    required: true,
-    about: '(Required) The node data delta size threshold, in bytes, for printing the node.',
-  },
-  {
-    letter: 'n',
-    word: 'nodes',
-    argument: 'NODETHRESHOLD',
-    required: true,
-    about: '(Required) The descendant node delta size threshold, in nodes, for printing the node.',
-  },
-  { letter: 'd', word: 'debug', about: 'Use debug output.' },
-  { letter: 'i', word: 'interactive', about: 'Enter interactive mode.' },
-];
+const OPTIONS = {
+  '-l,--left <LEFT>': 'the first snapshot',
+  '-r,--right <RIGHT>': 'the second snapshot',
+  '-b,--bytes <BYTETHRESHOLD>': 'show a node if its data differs by more bytes than this',
+  '-n,--nodes <NODETHRESHOLD>': 'show a node if its descendants differ by more than this',
+  '-d,--debug': 'also say which nodes are left out',
+  '-i,--interactive': 'ask which depth or path to show next',
+};
 
 const CHOICES = `- Press enter to move to print current depth layer;
 - Type a number to jump to and print all nodes at a given depth;
@@ -65,24 +45,27 @@ export const snapshotComparerMain = javaProgram({
 });
 
 async function run(sys: System): Promise<number> {
-  let options: ParsedOptions;
+  let options: CommandLine;
   try {
-    options = parseToolOptions(OPTIONS, sys.argv.slice(1));
+    options = parseCommandLine(
+      { parser: 'default', options: OPTIONS, required: ['l', 'r', 'b', 'n'] },
+      sys.argv.slice(1),
+    );
   } catch (error) {
-    if (!(error instanceof CliError)) throw error;
+    if (!isParseException(error)) throw error;
     sys.stderr.write(`${error.message}\n`);
-    sys.stdout.write(toolHelp(SYNTAX, OPTIONS));
+    sys.stdout.write(`usage: ${SYNTAX}\n${optionHelp(OPTIONS)}`);
     return EXIT_INVALID_INVOCATION;
   }
   const delta: DeltaOptions = {
-    bytes: parseJavaInt(options.value('b') ?? ''),
-    nodes: parseJavaInt(options.value('n') ?? ''),
+    bytes: parseJavaInt(options.value('b')),
+    nodes: parseJavaInt(options.value('n')),
     debug: options.has('d'),
     interactive: options.has('i'),
   };
   sys.stdout.write('Successfully parsed options!\n');
-  const left = load(sys, options.value('l') ?? '');
-  const right = load(sys, options.value('r') ?? '');
+  const left = load(sys, options.value('l'));
+  const right = load(sys, options.value('r'));
   sys.stdout.write(`${treeSummary(left)}\n${treeSummary(right)}\n`);
   const comparison = new Comparison(sys, left, right, delta);
   await (delta.interactive ? comparison.onRequest() : comparison.throughout());

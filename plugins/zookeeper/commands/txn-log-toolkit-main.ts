@@ -1,9 +1,13 @@
 /** `org.apache.zookeeper.server.persistence.TxnLogToolkit`: prints, repairs or cuts a log. */
 
-import { JavaException } from '../../../core/java/index.ts';
+import type { CommandLine } from '../../../core/java/index.ts';
+import {
+  isParseException,
+  JavaException,
+  optionHelp,
+  parseCommandLine,
+} from '../../../core/java/index.ts';
 import { resolvePath } from '../../linux/door.ts';
-import { CliError } from '../cli/cli-error.ts';
-import type { ParsedOptions } from '../cli/options.ts';
 import {
   adler32,
   isSound,
@@ -28,41 +32,18 @@ import {
   Words,
 } from './java-tool.ts';
 import { chop, decodedLong, headerText } from './log-chopper.ts';
-import { parseToolOptions, type ToolOption, toolHelp } from './tool-options.ts';
 import { txnText } from './txn-text.ts';
 
 const SYNTAX = 'TxnLogToolkit [-dhrvc] <txn_log_file_name> (-z <zxid>)';
-const OPTIONS: readonly ToolOption[] = [
-  { letter: 'h', word: 'help', about: 'Print help message' },
-  {
-    letter: 'r',
-    word: 'recover',
-    about: 'Recovery mode. Re-calculate CRC for broken entries.',
-  },
-  {
-    letter: 'v',
-    word: 'verbose',
-    about: 'Be verbose in recovery mode: print all entries, not just fixed ones.',
-  },
-  {
-    letter: 'd',
-    word: 'dump',
-    about:
-      'Dump mode. Dump all entries of the log file with printing the content of a nodepath (default)',
-  },
-  {
-    letter: 'y',
-    word: 'yes',
-    about: 'Non-interactive mode: repair all CRC errors without asking',
-  },
-  { letter: 'c', word: 'chop', about: 'Chop mode. Chop txn file to a zxid.' },
-  {
-    letter: 'z',
-    word: 'zxid',
-    argument: 'arg',
-    about: 'Used with chop. Zxid to which to chop.',
-  },
-];
+const OPTIONS = {
+  '-h,--help': 'show this text',
+  '-r,--recover': 'write a copy of the log with mended checksums',
+  '-v,--verbose': 'with -r: show sound records too',
+  '-d,--dump': 'show every record; the default',
+  '-y,--yes': 'with -r: do not ask',
+  '-c,--chop': 'write a copy of the log that ends at -z',
+  '-z,--zxid <arg>': 'the last zxid that -c keeps',
+};
 
 /** `TxnLogToolkitException`: a message for stderr, and the exit code. */
 class Refusal extends Error {
@@ -84,18 +65,18 @@ export const txnLogToolkitMain = javaProgram({
 
 async function run(sys: System): Promise<number> {
   const help = (code: number): number => {
-    sys.stdout.write(toolHelp(SYNTAX, OPTIONS));
+    sys.stdout.write(`usage: ${SYNTAX}\n${optionHelp(OPTIONS)}`);
     return code;
   };
   try {
-    const options = parseToolOptions(OPTIONS, sys.argv.slice(1));
+    const options = parseCommandLine({ parser: 'default', options: OPTIONS }, sys.argv.slice(1));
     const [given] = options.args;
     if (options.has('h')) return help(0);
     if (given === undefined) return help(1);
     await handle(sys, filePath(given), options);
     return 0;
   } catch (error) {
-    if (error instanceof CliError) {
+    if (isParseException(error)) {
       sys.stderr.write(`${error.message}\n\n`);
       return help(1);
     }
@@ -105,11 +86,11 @@ async function run(sys: System): Promise<number> {
   }
 }
 
-async function handle(sys: System, path: string, options: ParsedOptions): Promise<void> {
+async function handle(sys: System, path: string, options: CommandLine): Promise<void> {
   if (!exists(sys, path)) {
     throw new Refusal(1, `File doesn't exist or not readable: ${path}`);
   }
-  const zxid = options.value('z');
+  const zxid = options.get('z');
   if (options.has('c') && zxid !== undefined) return chop(sys, path, decodedLong(zxid));
   const recovery = options.has('r') ? openRecovery(sys, path, options.has('y')) : undefined;
   await dump(sys, path, options.has('v'), recovery);

@@ -1,6 +1,6 @@
 /** `Mover.getNameNodePaths`: which files and directories to migrate, by nameservice. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
+import { illegalArgument, parseCommandLine } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { resolvePath } from '../../../zookeeper/door.ts';
@@ -34,26 +34,17 @@ export function pathsByNameservice(
 }
 
 function pathsOf(sys: System, args: readonly string[]): readonly string[] {
-  const [option, ...values] = args;
-  if (option !== '-p' && option !== '-f') return [];
-  const other = values.find((word) => word === '-p' || word === '-f');
-  if (values.length === 0)
-    throw parseError('MissingArgument', `Missing argument for option: ${option[1]}`);
-  if (other && other !== option) {
-    const text = `The option '${other[1]}' was specified but an option from this group has already been selected: '${option[1]}'`;
-    throw parseError('AlreadySelected', text);
-  }
-  if (option === '-p') return values;
-  const file = resolvePath(sys.cwd, values[0]!);
+  if (args[0] !== '-p' && args[0] !== '-f') return [];
+  const options = ['-p <paths>...', '-f <pathsFile>'];
+  const line = parseCommandLine({ parser: 'gnu', options, choice: 'optional' }, args);
+  const name = line.get('f');
+  if (name === undefined) return line.values('p');
+  const file = resolvePath(sys.cwd, name);
   if (!sys.disk.exists(file)) {
-    throw new JavaException(JAVA.fileNotFound, `${values[0]} (No such file or directory)`);
+    throw new JavaException(JAVA.fileNotFound, `${name} (No such file or directory)`);
   }
   return sys.disk
     .readText(file)
     .split('\n')
     .filter((line) => line.trim() !== '');
-}
-
-function parseError(kind: string, text: string): JavaException {
-  return new JavaException(`org.apache.commons.cli.${kind}Exception`, text);
 }

@@ -1,7 +1,12 @@
 /** `org.apache.hadoop.yarn.client.cli.ApplicationCLI`: `yarn application`, `applicationattempt`, `container`. */
 
-import help from '../cli/help.json' with { type: 'json' };
-import { type CliOptions, type CommandLine, optionsOf } from '../cli/options.ts';
+import type { CommandLine, OptionTable } from '../../../../core/java/index.ts';
+import {
+  APPLICATION_OPTIONS,
+  ATTEMPT_OPTIONS,
+  CONTAINER_OPTIONS,
+  SERVICE_OPTIONS,
+} from '../cli/options.ts';
 import {
   FAILED,
   invalidUsage,
@@ -16,24 +21,22 @@ import { attemptActions } from './attempts.ts';
 import { containerActions } from './containers.ts';
 
 interface Subject {
-  readonly options: CliOptions;
+  readonly options: OptionTable;
   /** In the order in which the tool looks for them. */
   readonly actions: Readonly<Record<string, Action>>;
 }
 
-/** For applications that YARN keeps running itself. */
-const SERVICES = optionsOf(help.service);
-
 const SUBJECTS: Readonly<Record<string, Subject>> = {
   application: {
-    options: { ...optionsOf(help.application), ...SERVICES },
+    options: { ...APPLICATION_OPTIONS, ...SERVICE_OPTIONS },
     actions: applicationActions,
   },
-  applicationattempt: { options: optionsOf(help.applicationattempt), actions: attemptActions },
-  container: { options: optionsOf(help.container), actions: containerActions },
+  applicationattempt: { options: ATTEMPT_OPTIONS, actions: attemptActions },
+  container: { options: CONTAINER_OPTIONS, actions: containerActions },
 };
 
-const UNMODELLED = [...Object.keys(SERVICES), 'updateLifetime', 'shell', 'signal'];
+const SERVICES = Object.keys(SERVICE_OPTIONS).map((form) => form.split(/[- ]/)[1]!);
+const UNMODELLED = [...SERVICES, 'updateLifetime', 'shell', 'signal'];
 
 export const applicationCli = tool({
   summary: 'Shows, moves and ends applications, their attempts and containers: yarn application',
@@ -45,7 +48,7 @@ export const applicationCli = tool({
     const { options } = subject;
     const line = readLine(context.sys, title, options, args);
     if (typeof line === 'number') return line;
-    if (line.rest.length > 0) return printUsage(context.sys, title, options, FAILED);
+    if (line.args.length > 0) return printUsage(context.sys, title, options, FAILED);
     return act(context, title, subject, line);
   },
 });

@@ -1,5 +1,6 @@
 /** What `yarn application` does. */
 
+import type { CommandLine } from '../../../../core/java/index.ts';
 import { parseJavaInt } from '../../../../core/java/index.ts';
 import { JavaException } from '../../../hadoop-common/door.ts';
 import { findApplication, killApplication } from '../../client/applications.ts';
@@ -10,7 +11,6 @@ import {
   type ApplicationState,
 } from '../../records/application.ts';
 import { parseApplicationId } from '../../records/ids.ts';
-import type { CommandLine } from '../cli/options.ts';
 import {
   FAILED,
   lookForResourceTypes,

@@ -1,128 +1,95 @@
-/** Command lines of YARN's tools, as `GnuParser` and `HelpFormatter` of Commons CLI 1.2. */
+/** The options of YARN's tools, for their parser and their help. */
 
-import { JavaException } from '../../../hadoop-common/door.ts';
+const NOT_MODELLED = 'not modelled';
 
-interface CliOption {
-  readonly about: string;
-  /** The name of the value in the help; undefined for a flag. */
-  readonly argument: string | undefined;
-  readonly most: number;
-  readonly isList: boolean;
-  readonly isOptional: boolean;
-}
-
-export type CliOptions = Readonly<Record<string, CliOption>>;
-
-/** How many words may follow an option, by the sign behind its argument. A comma means lists. */
-const MOST: Readonly<Record<string, number>> = {
-  '': 1,
-  '?': 1,
-  ',': Number.POSITIVE_INFINITY,
-  '*': Number.POSITIVE_INFINITY,
+export const APPLICATION_OPTIONS = {
+  '-status <Application Name or ID>': 'show the report of an application',
+  '-list': 'list applications; by default those that have not ended',
+  '-movetoqueue <Application ID>': 'the older form of -changeQueue; needs -queue',
+  '-queue <Queue Name>': 'the target of -movetoqueue',
+  '-help': 'show this text',
+  '-appTypes <Types>,...': 'with -list: only these types',
+  '-appStates <States>,...': 'with -list: only these states, or ALL',
+  '-appTags <Tags>,...': 'with -list: only these tags',
+  '-appId <Application ID>': 'the application for -changeQueue and -updatePriority',
+  '-updatePriority <Priority>': 'give -appId another priority',
+  '-updateLifetime <Timeout>': NOT_MODELLED,
+  '-changeQueue <Queue Name>': 'move -appId to another queue',
+  '-kill <Application ID>...': 'end these applications',
+  '-clusterId <Cluster ID>': 'without effect',
 };
 
-/** Reads a table of `help.json`: `states <States>,` -> what the option is for. */
-export function optionsOf(help: Readonly<Record<string, string>>): CliOptions {
-  const options = Object.entries(help).map(([form, about]): [string, CliOption] => {
-    const [, name = '', argument, sign = ''] = /^(\w+)(?: <(.*)>(\W|\d)?)?$/.exec(form) ?? [];
-    const most = argument === undefined ? 0 : (MOST[sign] ?? Number(sign));
-    return [name, { about, argument, most, isList: sign === ',', isOptional: sign === '?' }];
-  });
-  return Object.fromEntries(options);
-}
+/** For applications that YARN keeps running itself. */
+export const SERVICE_OPTIONS = {
+  '-launch <Application Name> <File Name>': NOT_MODELLED,
+  '-stop <Application Name or ID>': NOT_MODELLED,
+  '-start <Application Name>': NOT_MODELLED,
+  '-save <Application Name> <File Name>': NOT_MODELLED,
+  '-destroy <Application Name>': NOT_MODELLED,
+  '-flex <Application Name or ID>': NOT_MODELLED,
+  '-decommission <Application Name>': NOT_MODELLED,
+  '-component <Component Name> <Count>': NOT_MODELLED,
+  '-enableFastLaunch [<Destination Folder>]': NOT_MODELLED,
+  '-upgrade <Application Name>': NOT_MODELLED,
+  '-express <arg>': NOT_MODELLED,
+  '-initiate <File Name>': NOT_MODELLED,
+  '-instances <Component Instances>,...': NOT_MODELLED,
+  '-components <Components>,...': NOT_MODELLED,
+  '-finalize': NOT_MODELLED,
+  '-autoFinalize': NOT_MODELLED,
+  '-cancel': NOT_MODELLED,
+};
 
-export class CommandLine {
-  constructor(
-    private readonly found: ReadonlyMap<string, readonly string[]>,
-    /** Words that belong to no option. */
-    readonly rest: readonly string[],
-  ) {}
+export const ATTEMPT_OPTIONS = {
+  '-status <Application Attempt ID>': 'show the report of an attempt',
+  '-list <Application ID>': "list an application's attempts",
+  '-fail <Application Attempt ID>': 'end an attempt as failed',
+  '-help': 'show this text',
+  '-clusterId <Cluster ID>': 'without effect',
+};
 
-  has(name: string): boolean {
-    return this.found.has(name);
-  }
+export const CONTAINER_OPTIONS = {
+  '-shell <Container ID [bash|sh]>...': NOT_MODELLED,
+  '-status <Container ID>': 'show the report of a container',
+  '-list <Application Name or Attempt ID>': "list an attempt's containers",
+  '-help': 'show this text',
+  '-appTypes <Types>,...': NOT_MODELLED,
+  '-version <arg>': NOT_MODELLED,
+  '-components <arg>,...': NOT_MODELLED,
+  '-states <arg>,...': NOT_MODELLED,
+  '-signal <container ID [signal command]>...': NOT_MODELLED,
+  '-clusterId <Cluster ID>': 'without effect',
+};
 
-  /** Whether there are other options than these. */
-  hasOtherThan(...names: readonly string[]): boolean {
-    return [...this.found.keys()].some((name) => !names.includes(name));
-  }
+export const NODE_OPTIONS = {
+  '-help': 'show this text',
+  '-status <NodeId>': 'show the report of a node',
+  '-list': 'list nodes; by default the running ones',
+  '-states <States>,...': 'with -list: only these states',
+  '-all': 'with -list: every state',
+  '-showDetails': 'with -list: also resources and their use',
+};
 
-  value(name: string): string {
-    return this.found.get(name)?.[0] ?? '';
-  }
+export const QUEUE_OPTIONS = {
+  '-help': 'show this text',
+  '-status <Queue Name>': "show a queue's state and capacities",
+};
 
-  values(name: string): readonly string[] {
-    return this.found.get(name) ?? [];
-  }
-}
-
-/** @returns undefined if an option lacks its value. @throws JavaException for an unknown option */
-export function parseLine(options: CliOptions, words: readonly string[]): CommandLine | undefined {
-  const found = new Map<string, readonly string[]>();
-  const rest: string[] = [];
-  const nameOf = (word: string) => {
-    const name = word.replace(/^--?/, '');
-    return word.startsWith('-') && Object.hasOwn(options, name) ? name : undefined;
-  };
-  const tokens = words.flatMap((word) => {
-    const [, option = '', value] = /^(--?[^=]+)=(.*)$/s.exec(word) ?? [];
-    return value !== undefined && nameOf(word) === undefined && nameOf(option) !== undefined
-      ? [option, value]
-      : [word];
-  });
-  for (let at = 0; at < tokens.length; at++) {
-    const word = tokens[at] as string;
-    if (word === '--') return new CommandLine(found, [...rest, ...tokens.slice(at + 1)]);
-    if (!word.startsWith('-') || word === '-') {
-      rest.push(word);
-      continue;
-    }
-    const name = nameOf(word);
-    const option = name === undefined ? undefined : options[name];
-    if (name === undefined || !option) {
-      const unknown = 'org.apache.commons.cli.UnrecognizedOptionException';
-      throw new JavaException(unknown, `Unrecognized option: ${word}`);
-    }
-    const values: string[] = [];
-    while (values.length < option.most && at + 1 < tokens.length) {
-      const next = tokens[at + 1] as string;
-      if (nameOf(next) !== undefined) break;
-      values.push(...(option.isList ? next.split(',') : [next]));
-      at += 1;
-    }
-    if (option.most > 0 && values.length === 0 && !option.isOptional) return undefined;
-    found.set(name, [...(found.get(name) ?? []), ...values]);
-  }
-  return new CommandLine(found, rest);
-}
-
-// --- help ----------------------------------------------------------------------------------------
-
-const WIDTH = 74;
-const GAP = 3;
-
-/** `HelpFormatter.printHelp`. @param title `usage: node` */
-export function usageText(title: string, options: CliOptions): string {
-  const heads = Object.entries(options).map(([name, { argument }]) => ({
-    name,
-    head: ` -${name}${argument === undefined ? '' : ` <${argument}>`}`,
-  }));
-  const indent = Math.max(...heads.map(({ head }) => head.length)) + GAP;
-  const lines = heads
-    .sort((one, other) => (one.name.toLowerCase() < other.name.toLowerCase() ? -1 : 1))
-    .flatMap(({ name, head }) => wrapped(head.padEnd(indent) + options[name]?.about, indent));
-  return [title, ...lines, ''].join('\n');
-}
-
-/** `renderWrappedText`: a word that is too long for a line of its own is cut. */
-function wrapped(text: string, indent: number): string[] {
-  const lines: string[] = [];
-  let rest = text;
-  while (rest.length > WIDTH) {
-    const blank = rest.lastIndexOf(' ', WIDTH);
-    const end = blank < indent ? WIDTH : blank;
-    lines.push(rest.slice(0, end).trimEnd());
-    rest = ' '.repeat(indent) + rest.slice(end).trim();
-  }
-  return [...lines, rest];
-}
+export const LOGS_OPTIONS = {
+  '-help': 'show this text',
+  '-containerId <Container ID>': 'only this container; -applicationId is then optional',
+  '-clusterId <Cluster ID>': 'without effect',
+  '-nodeAddress <Node Address>': NOT_MODELLED,
+  '-appOwner <Application Owner>': 'who submitted the application',
+  '-am <AM Containers>,...': NOT_MODELLED,
+  '-log_files <Log File Name>,...': 'only these files, or ALL',
+  '-log_files_pattern <Log File Pattern>,...': NOT_MODELLED,
+  '-list_nodes': 'list the nodes that stored logs',
+  '-show_application_log_info': 'list the containers that have logs',
+  '-show_container_log_info': 'list the files, with their sizes',
+  '-out <Local Directory>': NOT_MODELLED,
+  '-size <size>': 'only the first bytes of each file; negative: the last',
+  '-client_max_retries <Max Retries>': 'without effect',
+  '-client_retry_interval_ms <Retry Interval>': 'without effect',
+  '-size_limit_mb <Size Limit>': 'without effect',
+};

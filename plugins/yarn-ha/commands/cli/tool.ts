@@ -1,5 +1,13 @@
 /** What all tools of YARN share: configuration, proxies, exit codes and the text of exceptions. */
 
+import {
+  type CommandLine,
+  isJava,
+  MISSING_ARGUMENT,
+  type OptionTable,
+  optionHelp,
+  parseCommandLine,
+} from '../../../../core/java/index.ts';
 import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
 import {
   COMMAND_STARTUP,
@@ -11,7 +19,6 @@ import {
   RpcClient,
 } from '../../../hadoop-common/door.ts';
 import { YARN_SITE } from '../../keys/index.ts';
-import { type CliOptions, type CommandLine, parseLine, usageText } from './options.ts';
 
 /** Exit code of a Java program that returns -1. */
 export const FAILED = 255;
@@ -50,11 +57,21 @@ export function notModelled(sys: System, what: string): number {
   return sys.fail(NOT_MODELLED, `yarn: not modelled: ${what}`);
 }
 
+/** Undefined if an option lacks its value. @throws JavaException for an unknown option */
+export function parseLine(options: OptionTable, args: readonly string[]): CommandLine | undefined {
+  try {
+    return parseCommandLine({ parser: 'gnu', options }, args);
+  } catch (error) {
+    if (!isJava(error, MISSING_ARGUMENT)) throw error;
+    return undefined;
+  }
+}
+
 /** The command line, or the exit code after the usage text: without options, or without a value. */
 export function readLine(
   sys: System,
   title: string,
-  options: CliOptions,
+  options: OptionTable,
   args: readonly string[],
 ): CommandLine | number {
   const line = parseLine(options, args);
@@ -63,8 +80,8 @@ export function readLine(
   return printUsage(sys, title, options, FAILED);
 }
 
-export function printUsage(sys: System, title: string, options: CliOptions, code: number): number {
-  sys.stdout.write(usageText(`usage: ${title}`, options));
+export function printUsage(sys: System, title: string, options: OptionTable, code: number): number {
+  sys.stdout.write(`usage: ${title}\n${optionHelp(options)}`);
   return code;
 }
 
@@ -72,7 +89,7 @@ export function printUsage(sys: System, title: string, options: CliOptions, code
 export function invalidUsage(
   sys: System,
   title: string,
-  options: CliOptions,
+  options: OptionTable,
   code: number,
 ): number {
   sys.stderr.write('Invalid Command Usage : \n');

@@ -1,5 +1,6 @@
 /** `yarn rmadmin -refreshNodes -g`: nodes leave when their work is done, and the client can wait for it. */
 
+import { javaInt, parseCommandLine } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import type { Remote } from '../../../hadoop-common/door.ts';
 import type { ResourceManagerAdministrationProtocol } from '../../protocols/resource-manager-administration-protocol.ts';
@@ -7,6 +8,7 @@ import type { ResourceManagerAdministrationProtocol } from '../../protocols/reso
 /** The ResourceManager ends the time itself; the client waits a little longer. */
 const GRACE_SECONDS = 5;
 const NO_LIMIT = -1;
+const OPTIONS = ['-refreshNodes', '-g,--graceful [<seconds>]', '-client', '-server'];
 
 export interface GracefulRefresh {
   readonly seconds: number;
@@ -14,36 +16,17 @@ export interface GracefulRefresh {
   readonly waits: boolean;
 }
 
-/** A wrong command line, and whether the usage follows its message. */
-export class WrongRefresh extends Error {
-  constructor(
-    message: string,
-    readonly showsUsage: boolean,
-  ) {
-    super(message);
-  }
-}
+/** A wrong command line; the usage follows its message. */
+export class WrongRefresh extends Error {}
 
-/** Undefined without `-g`. @throws WrongRefresh */
+/** Undefined without `-g`. @throws WrongRefresh, JavaException */
 export function parseRefresh(words: readonly string[]): GracefulRefresh | undefined {
-  const options = new Map<string, string>();
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!;
-    const name = word.replace(/^--?/, '');
-    if (!word.startsWith('-')) break;
-    if (name === 'g' || name === 'graceful') {
-      const next = words[at + 1];
-      const isValue = next !== undefined && !/^--?(client|server|refreshNodes)$/.test(next);
-      options.set('g', isValue ? next : `${NO_LIMIT}`);
-      if (isValue) at++;
-    } else if (name === 'client' || name === 'server') options.set(name, '');
-    else throw new WrongRefresh(`Unrecognized option: ${word}`, false);
-  }
-  const text = options.get('g');
-  if (text === undefined) return undefined;
-  const seconds = /^[+-]?\d+$/.test(text) ? Number(text) : Number.NaN;
-  if (!(seconds >= NO_LIMIT)) throw new WrongRefresh(`Invalid timeout specified : ${text}`, true);
-  if (!options.has('client') && !options.has('server')) throw new WrongRefresh('', true);
+  const options = parseCommandLine({ parser: 'gnu', options: OPTIONS }, words);
+  if (!options.has('g')) return undefined;
+  const text = options.get('g') ?? `${NO_LIMIT}`;
+  const seconds = javaInt(text) ?? Number.NaN;
+  if (!(seconds >= NO_LIMIT)) throw new WrongRefresh(`Invalid timeout specified : ${text}`);
+  if (!options.has('client') && !options.has('server')) throw new WrongRefresh('');
   return { seconds, waits: options.has('client') };
 }
 

@@ -80,7 +80,7 @@ class RMAdminCLI extends HAAdmin {
     } catch (error) {
       if (error instanceof WrongRefresh) {
         if (error.message !== '') sys.stderr.write(`${command.slice(1)}: ${error.message}\n`);
-        return error.showsUsage ? usage(command, FAILED) : FAILED;
+        return usage(command, FAILED);
       }
       if (!(error instanceof JavaException)) throw error;
       return sys.fail(FAILED, `${command.slice(1)}: ${error.message.split('\n')[0]}`);

@@ -6,15 +6,35 @@ import {
   type UsageInfo,
   type UsageTable,
 } from '../../../hadoop-common/door.ts';
-import texts from '../cli/help.json' with { type: 'json' };
 
-/** `ADMIN_USAGE`: name -> its arguments and help. */
-export const ADMIN_USAGE: UsageTable = Object.fromEntries(
-  Object.entries(texts.rmadmin).map(([form, help]) => {
-    const [name = '', args] = form.split(/ (.*)/s);
-    return [name, args === undefined ? { help } : { args, help }];
-  }),
-);
+export const ADMIN_USAGE: UsageTable = {
+  '-refreshQueues': { help: "Reads the scheduler's file again." },
+  '-refreshNodes': {
+    args: '[-g|graceful [timeout in seconds] -client|server]',
+    help: 'Reads the lists of hosts again. With -g, nodes finish their work first; -client waits for that.',
+  },
+  '-refreshNodesResources': { help: 'Reads the resources of nodes again.' },
+  '-refreshSuperUserGroupsConfiguration': { help: 'Reads again who may act for others.' },
+  '-refreshUserToGroupsMappings': { help: 'Forgets the groups that it has looked up.' },
+  '-refreshAdminAcls': { help: 'Reads again who is an administrator.' },
+  '-refreshServiceAcl': { help: 'Reads hadoop-policy.xml again.' },
+  '-getGroups': { args: '[username]', help: "Shows a user's groups." },
+  '-addToClusterNodeLabels': {
+    args: '<"label1(exclusive=true),label2(exclusive=false),label3">',
+    help: 'Not modelled.',
+  },
+  '-removeFromClusterNodeLabels': { args: '<label1,label2,label3>', help: 'Not modelled.' },
+  '-replaceLabelsOnNode': {
+    args: '<"node1[:port]=label1,label2 node2[:port]=label1,label2"> [-failOnUnknownNodes]',
+    help: 'Not modelled.',
+  },
+  '-directlyAccessNodeLabelStore': { help: 'Not modelled.' },
+  '-refreshClusterMaxPriority': { help: 'Reads the highest priority again.' },
+  '-updateNodeResource': {
+    args: '[NodeID] [MemSize] [vCores] ([OvercommitTimeout]) | [NodeID] [resourcetypes] ([OvercommitTimeout])',
+    help: 'Not modelled.',
+  },
+};
 
 const HA_COMMANDS = [
   '-transitionToActive',
@@ -28,16 +48,6 @@ const HA_COMMANDS = [
 export const HA_USAGE: UsageTable = Object.fromEntries(
   HA_COMMANDS.map((name) => [name, HA_ADMIN_USAGE[name] as UsageInfo]),
 );
-
-/** In the summary of `-help`, some arguments are written in another way. */
-const IN_SUMMARY: Readonly<Record<string, string>> = {
-  '-getGroups': '-getGroup [username]',
-  '-removeFromClusterNodeLabels': '-removeFromClusterNodeLabels <label1,label2,label3>',
-  '-replaceLabelsOnNode':
-    '-replaceLabelsOnNode <"node1[:port]=label1,label2 node2[:port]=label1"> [-failOnUnknownNodes]',
-  '-updateNodeResource':
-    '-updateNodeResource [NodeID] [MemSize] [vCores] ([OvercommitTimeout]) or -updateNodeResource [NodeID] [ResourceTypes] ([OvercommitTimeout])',
-};
 
 const entries = (hasSeveral: boolean): (readonly [string, UsageInfo])[] => [
   ...Object.entries(ADMIN_USAGE),
@@ -61,22 +71,9 @@ export function rmAdminUsage(command: string, hasSeveral: boolean): string {
   return `Usage: yarn rmadmin\n${lines.join('')}   -help [cmd]\n\n${GENERIC_USAGE}`;
 }
 
-/** `printHelp` */
 export function rmAdminHelp(hasSeveral: boolean): string {
-  const all = entries(hasSeveral);
-  const forms = all.map(
-    ([name, { args }]) =>
-      ` [${IN_SUMMARY[name] ?? (args === undefined ? name : `${name} ${args}`)}]`,
+  const lines = entries(hasSeveral).map(
+    ([name, { args, help }]) => `   ${args === undefined ? name : `${name} ${args}`}: ${help}\n`,
   );
-  const lines = all.map(([name, { args, help }]) => {
-    return `   ${args === undefined ? name : `${name} ${args}`}: ${help}\n`;
-  });
-  return `rmadmin is the command to execute YARN administrative commands.
-The full syntax is: 
-
-yarn rmadmin${forms.join('')} [-help [cmd]]
-
-${lines.join('')}   -help [cmd]: Displays help for the given command or all commands if none is specified.
-
-${GENERIC_USAGE}`;
+  return `Usage: yarn rmadmin\n${lines.join('')}   -help [cmd]: Shows this text.\n\n${GENERIC_USAGE}`;
 }

@@ -1,22 +1,54 @@
 /** The options of Hadoop Streaming (`StreamJob.parseArgv`). */
 
+import {
+  type CommandLine,
+  isParseException,
+  optionHelp,
+  parseCommandLine,
+} from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { GENERIC_USAGE } from '../../../hadoop-common/door.ts';
 import { resolvePath } from '../../../linux/door.ts';
 import type { JobTool } from './job-type.ts';
-import { NO_ARGUMENTS, OPTIONS } from './streaming-usage.ts';
 
 const HELP = 'Try -help for more information\nStreaming Command Failed!';
 const NOT_MODELLED = 2;
 const LOG = 'streaming.StreamJob';
-/** Accepted without effect. */
-const FLAGS = ['-lazyOutput', '-verbose'];
-/** Options with a value. The usage does not name the deprecated `-jobconf`. */
-const VALUED = new Set([
-  '-jobconf',
-  ...[...OPTIONS.matchAll(/^ {2}(-\w+) +</gm)].map(([, name = '']) => name),
-]);
+const OPTIONS = {
+  '-input <path>...': 'files or directories to read',
+  '-output <path>': 'a new directory for the result',
+  '-mapper <cmd|JavaClassName>': 'the command of the map tasks',
+  '-combiner <cmd|JavaClassName>': 'without effect',
+  '-reducer <cmd|JavaClassName>': 'the command of the reduce tasks, or NONE',
+  '-file <file>...': 'the older form of -files',
+  '-inputformat <JavaClassName>': 'only TextInputFormat is modelled',
+  '-outputformat <JavaClassName>': 'only TextOutputFormat is modelled',
+  '-partitioner <JavaClassName>': 'not modelled',
+  '-numReduceTasks <num>': 'how many reduce tasks run',
+  '-inputreader <spec>': 'not modelled',
+  '-cmdenv <n=v>': 'a variable for the commands',
+  '-jobconf <n=v>': 'the older form of -D',
+  '-mapdebug <cmd>': 'without effect',
+  '-reducedebug <cmd>': 'without effect',
+  '-io <identifier>': 'only text is modelled',
+  '-lazyOutput': 'without effect',
+  '-background': 'not modelled',
+  '-verbose': 'without effect',
+  '-info': 'show this text',
+  '-help': 'show this text',
+};
+const USAGE = `Usage: $HADOOP_HOME/bin/hadoop jar hadoop-streaming.jar [options]
+Options:
+${optionHelp(OPTIONS)}
+${GENERIC_USAGE}`;
+const NO_ARGUMENTS = `No Arguments Given!
+Usage: mapred streaming [options]
+Options:
+  dumptb <glob-pattern>   not modelled
+  loadtb <path>           not modelled
+  [streamjob] <args>      run a job; -help lists the arguments`;
 /** Classes that would change the result. */
-const CLASSES = ['-inputformat', '-inputreader', '-io', '-outputformat', '-partitioner'];
+const CLASSES = ['inputformat', 'inputreader', 'io', 'outputformat', 'partitioner'];
 const MODELLED_CLASS = /^(?:org\.apache\.hadoop\.mapred\.)?Text(?:In|Out)putFormat$|^text$/;
 
 export interface StreamingOptions {
@@ -28,8 +60,6 @@ export interface StreamingOptions {
   readonly files: readonly string[];
 }
 
-type Values = ReadonlyMap<string, readonly string[]>;
-
 /** Returns the exit code if the command must end. */
 export function readStreamingOptions(
   tool: JobTool,
@@ -38,66 +68,50 @@ export function readStreamingOptions(
   const { sys } = tool;
   const words = args[0] === 'streamjob' ? args.slice(1) : args;
   if (words.length === 0) return sys.fail(1, NO_ARGUMENTS);
-  const values = parse(tool, words);
-  if (typeof values === 'number') return values;
-  const last = (name: string) => values.get(name)?.at(-1);
-  const [input, output] = [values.get('-input') ?? [], last('-output')];
+  const line = parse(tool, words);
+  if (typeof line === 'number') return line;
+  const [input, output] = [line.values('input'), line.get('output')];
   if (input.length === 0) return sys.fail(1, `Required argument: -input <name>\n${HELP}`);
   if (output === undefined) return sys.fail(1, `Required argument: -output <name>\n${HELP}`);
-  const [mapper, reducer] = [last('-mapper'), last('-reducer')];
-  const refused = notModelled(sys, values);
+  const [mapper, reducer] = [line.get('mapper'), line.get('reducer')];
+  const refused = notModelled(sys, line);
   if (mapper === undefined || refused !== undefined) {
     const what = refused ?? 'a job without `-mapper`';
     return sys.fail(NOT_MODELLED, `streaming: not modelled: ${what}`);
   }
-  configure(tool, values);
-  const files = values.get('-file') ?? [];
+  configure(tool, line);
+  const files = line.values('file');
   return { input: input.flatMap((paths) => paths.split(',')), output, mapper, reducer, files };
 }
 
-/** Option -> its values. Returns the exit code for help and for mistakes. */
-function parse({ sys, log }: JobTool, words: readonly string[]): Values | number {
-  const values = new Map<string, string[]>();
-  const surplus: string[] = [];
-  const wrong = (text: string): number => {
-    log.error(LOG, text);
-    sys.print(OPTIONS);
+/** Returns the exit code for help and for mistakes. */
+function parse({ sys, log }: JobTool, words: readonly string[]): CommandLine | number {
+  try {
+    const line = parseCommandLine({ parser: 'basic', options: OPTIONS }, words);
+    const { args } = line;
+    if (args.length > 0) {
+      const text = `Found ${args.length} unexpected arguments on the command line [${args.join(', ')}]`;
+      return sys.fail(1, `${text}\n${HELP}`);
+    }
+    if (!line.has('help') && !line.has('info')) return line;
+    sys.stdout.write(USAGE);
+    return 0;
+  } catch (error) {
+    if (!isParseException(error)) throw error;
+    log.error(LOG, error.message);
+    sys.stdout.write(USAGE);
     return sys.fail(1, HELP);
-  };
-  for (let at = 0; at < words.length; at++) {
-    const name = words[at]!;
-    if (name === '-help' || name === '-info') {
-      sys.print(OPTIONS);
-      return 0;
-    }
-    if (FLAGS.includes(name)) continue;
-    if (name === '-background') {
-      return sys.fail(NOT_MODELLED, `streaming: not modelled: the option ${name}`);
-    }
-    if (!VALUED.has(name)) {
-      if (name.startsWith('-')) return wrong(`Unrecognized option: ${name}`);
-      surplus.push(name);
-      continue;
-    }
-    const value = words[++at];
-    if (value === undefined || VALUED.has(value)) {
-      return wrong(`Missing argument for option: ${name.slice(1)}`);
-    }
-    values.set(name, [...(values.get(name) ?? []), value]);
   }
-  if (surplus.length === 0) return values;
-  const list = `[${surplus.join(', ')}]`;
-  const text = `Found ${surplus.length} unexpected arguments on the command line ${list}`;
-  return sys.fail(1, `${text}\n${HELP}`);
 }
 
-function notModelled(sys: System, values: Values): string | undefined {
+function notModelled(sys: System, line: CommandLine): string | undefined {
+  if (line.has('background')) return 'the option -background';
   for (const name of CLASSES) {
-    const value = values.get(name)?.find((one) => !MODELLED_CLASS.test(one));
-    if (value !== undefined) return `${name} ${value}`;
+    const value = line.values(name).find((one) => !MODELLED_CLASS.test(one));
+    if (value !== undefined) return `-${name} ${value}`;
   }
-  for (const name of ['-mapper', '-reducer']) {
-    const command = values.get(name)?.at(-1);
+  for (const name of ['mapper', 'reducer']) {
+    const command = line.get(name);
     if (command === undefined) continue;
     if (command === 'aggregate' || command.startsWith('org.apache.')) return `the class ${command}`;
     const language = languageOf(sys, command);
@@ -108,16 +122,16 @@ function notModelled(sys: System, values: Values): string | undefined {
   return undefined;
 }
 
-function configure({ conf, log }: JobTool, values: Values): void {
-  const deprecated = { '-file': 'generic option -files', '-jobconf': '-D' };
+function configure({ conf, log }: JobTool, line: CommandLine): void {
+  const deprecated = { file: 'generic option -files', jobconf: '-D' };
   for (const [name, other] of Object.entries(deprecated)) {
-    const text = `${name} option is deprecated, please use ${other} instead.`;
-    if (values.has(name)) log.warn(LOG, text);
+    const text = `-${name} option is deprecated, please use ${other} instead.`;
+    if (line.has(name)) log.warn(LOG, text);
   }
-  const isMapOnly = values.get('-reducer')?.at(-1) === 'NONE';
-  const reduces = isMapOnly ? '0' : values.get('-numReduceTasks')?.at(-1);
+  const isMapOnly = line.get('reducer') === 'NONE';
+  const reduces = isMapOnly ? '0' : line.get('numReduceTasks');
   if (reduces !== undefined) conf.set('mapreduce.job.reduces', reduces);
-  for (const pair of ['-cmdenv', '-jobconf'].flatMap((name) => values.get(name) ?? [])) {
+  for (const pair of ['cmdenv', 'jobconf'].flatMap((name) => line.values(name))) {
     const [name = '', value = ''] = pair.split(/=(.*)/s);
     conf.set(name, value);
   }

@@ -1,0 +1,178 @@
+/** Command lines as the parsers of Commons CLI read them, with their messages, and help for options. */
+
+import { JavaException } from './exception.ts';
+
+/**
+ * Options by their form in the help, each with a short line about it.
+ *
+ * | Form | Values |
+ * |---|---|
+ * | `-list`, `--files`, `-d,--debug` | none |
+ * | `-status <ID>`, `-launch <Name> <File>` | one; up to two |
+ * | `-g [<seconds>]` | one or none |
+ * | `-kill <ID>...`, `-states <State>,...` | any number; also with commas |
+ */
+export type OptionTable = Readonly<Record<string, string>>;
+
+export interface Syntax {
+  /**
+   * `basic` takes whole names only. `gnu` also takes `-name=value` and `-vVALUE`. `default` also takes
+   * joined letters (`-sw`) and the beginning of a long name.
+   */
+  readonly parser: 'basic' | 'gnu' | 'default';
+  readonly options: OptionTable | readonly string[];
+  readonly required?: readonly string[] | undefined;
+  /** The options exclude each other. */
+  readonly choice?: 'optional' | 'required' | undefined;
+}
+
+interface Option {
+  /** The first of its names. */
+  readonly name: string;
+  readonly long: string | undefined;
+  readonly about: string;
+  readonly least: number;
+  readonly most: number;
+  readonly isList: boolean;
+}
+
+/** The options in one word, and a value that is attached to the last of them. */
+interface Reading {
+  readonly options: readonly Option[];
+  readonly value?: string | undefined;
+}
+
+export class CommandLine {
+  constructor(
+    private readonly found: ReadonlyMap<string, readonly string[]>,
+    /** Words that belong to no option. */
+    readonly args: readonly string[],
+  ) {}
+
+  has(name: string): boolean {
+    return this.found.has(name);
+  }
+
+  hasOtherThan(...names: readonly string[]): boolean {
+    return [...this.found.keys()].some((name) => !names.includes(name));
+  }
+
+  /** The first value, also if the option is repeated. */
+  get(name: string): string | undefined {
+    return this.found.get(name)?.[0];
+  }
+
+  /** Like `get`, but empty without the option. */
+  value(name: string): string {
+    return this.get(name) ?? '';
+  }
+
+  values(name: string): readonly string[] {
+    return this.found.get(name) ?? [];
+  }
+}
+
+const PACKAGE = 'org.apache.commons.cli';
+export const MISSING_ARGUMENT = `${PACKAGE}.MissingArgumentException`;
+
+const mistake = (kind: string, message: string) =>
+  new JavaException(`${PACKAGE}.${kind}Exception`, message);
+
+export function isParseException(error: unknown): error is JavaException {
+  return error instanceof JavaException && error.javaClass.startsWith(PACKAGE);
+}
+
+/** @throws JavaException see {@link isParseException} */
+export function parseCommandLine(syntax: Syntax, words: readonly string[]): CommandLine {
+  const options = optionsOf(syntax.options);
+  const read = (word: string) => readWord(syntax.parser, options, word);
+  const found = new Map<string, string[]>();
+  const args: string[] = [];
+  const left = [...words];
+  for (let word = left.shift(); word !== undefined; word = left.shift()) {
+    if (word === '--') args.push(...left.splice(0));
+    else if (!/^-./s.test(word)) args.push(word);
+    else {
+      const reading = read(word);
+      if (!reading) throw mistake('UnrecognizedOption', `Unrecognized option: ${word}`);
+      for (const { name } of reading.options) {
+        const other = syntax.choice && [...found.keys()].find((one) => one !== name);
+        if (other) {
+          const why = `an option from this group has already been selected: '${other}'`;
+          throw mistake('AlreadySelected', `The option '${name}' was specified but ${why}`);
+        }
+        found.set(name, found.get(name) ?? []);
+      }
+      const { name, least, most, isList } = reading.options.at(-1)!;
+      const values = reading.value === undefined ? [] : [reading.value];
+      // Anything but a known option is a value, such as `-1`.
+      while (values.length < most && left.length > 0 && left[0] !== '--' && !read(left[0]!)) {
+        values.push(left.shift()!.replace(/^"([^"]*)"$/, '$1'));
+      }
+      if (values.length < least) {
+        throw mistake('MissingArgument', `Missing argument for option: ${name}`);
+      }
+      found.get(name)!.push(...(isList ? values.flatMap((one) => one.split(',')) : values));
+    }
+  }
+  const missing = (syntax.required ?? []).filter((name) => !found.has(name));
+  if (syntax.choice === 'required' && found.size === 0) {
+    missing.push(`[${options.map(({ name, about }) => `-${name} ${about}`).join(', ')}]`);
+  }
+  if (missing.length === 0) return new CommandLine(found, args);
+  const what = missing.length > 1 ? 'options' : 'option';
+  throw mistake('MissingOption', `Missing required ${what}: ${missing.join(', ')}`);
+}
+
+function optionsOf(table: Syntax['options']): Option[] {
+  const forms = Array.isArray(table) ? table.map((form) => [form, '']) : Object.entries(table);
+  return forms.map(([form, about]) => {
+    const [, name = '', other, values = ''] = /^--?([^ ,]+)(?:,--(\S+))?(.*)$/.exec(form) ?? [];
+    const count = values.split('<').length - 1;
+    return {
+      name,
+      long: form.startsWith('--') ? name : other,
+      about,
+      least: values.startsWith(' <') ? 1 : 0,
+      most: values.endsWith('...') ? Number.POSITIVE_INFINITY : count,
+      isList: values.endsWith(',...'),
+    };
+  });
+}
+
+/** Undefined for a word that names no option. @throws JavaException if it could name several */
+function readWord(
+  parser: Syntax['parser'],
+  options: readonly Option[],
+  word: string,
+): Reading | undefined {
+  const [, dashes, text = ''] = /^(--?)(.+)$/s.exec(word) ?? [];
+  if (dashes === undefined) return undefined;
+  const [head = '', value] = parser === 'basic' ? [text] : text.split(/=(.*)/s);
+  const named = (name: string) => options.find((one) => one.name === name || one.long === name);
+  const begun = parser === 'default' ? options.filter(({ long }) => long?.startsWith(head)) : [];
+  if (!named(head) && begun.length > 1) {
+    const names = begun.map(({ long }) => `'${long}'`).join(', ');
+    throw mistake('AmbiguousOption', `Ambiguous option: '${dashes}${head}'  (could be: ${names})`);
+  }
+  const whole = named(head) ?? begun[0];
+  const isLongForm = dashes === '--' || (value !== undefined && head.length > 1);
+  if (parser === 'default' && isLongForm && !whole?.long) return undefined;
+  if (whole) return value === undefined || whole.most > 0 ? { options: [whole], value } : undefined;
+  if (parser === 'basic' || dashes === '--') return undefined;
+  // Letters, up to the first that takes a value: the rest of the word is that value.
+  const letters = [...text].map(named);
+  const last = letters.findIndex((one) => one === undefined || one.most > 0);
+  const joined = last < 0 ? letters : letters.slice(0, last + 1);
+  if (!joined.every((one) => one !== undefined)) return undefined;
+  if (parser === 'gnu' && last !== 0) return undefined;
+  return { options: joined, value: [...text].slice(joined.length).join('') || undefined };
+}
+
+/** A line for each option, sorted by name. */
+export function optionHelp(options: OptionTable): string {
+  const key = (form: string) => form.replace(/^-+/, '').toLowerCase();
+  const forms = Object.keys(options).sort((one, other) => (key(one) < key(other) ? -1 : 1));
+  const width = Math.max(...forms.map((form) => form.length)) + 3;
+  return forms.map((form) => ` ${form.padEnd(width)}${options[form]}\n`).join('');
+}
