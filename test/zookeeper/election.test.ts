@@ -39,7 +39,6 @@ const peer: Program = {
     const election = new Election(sys, config, new Membership(config, sid), {
       net: sys.net,
       sid,
-      isObserver: () => config.peerType === 'observer',
       initialVote: () => ({ zxid: BigInt(zxid), peerEpoch: BigInt(peerEpoch) }),
       peerState: () => state,
     });

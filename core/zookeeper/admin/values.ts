@@ -6,7 +6,6 @@ import type { ConnectedClients } from '../server/connected-clients.ts';
 import { directorySizes } from '../server/reports.ts';
 import type { ZooKeeperServer } from '../server/server.ts';
 import type { SizeStats } from '../server/server-stats.ts';
-import { ExpiringSessionTracker } from '../server/session-tracker.ts';
 import { SNAPSHOT_PREFIX, versionDirectory, zxidFiles } from '../storage/files.ts';
 import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
 
@@ -93,10 +92,10 @@ export function serverConf({ config }: ZooKeeperServer): Fields {
 }
 
 /** `getSessionExpiryMap`: session ids by expiry time on the monotonic clock. */
-export function expiryMap({ tracker }: ZooKeeperServer): Json {
-  if (!(tracker instanceof ExpiringSessionTracker)) return object([]);
+export function expiryMap({ sessions }: ZooKeeperServer): Json {
+  if (!sessions.queues.global) return object([]);
   return object(
-    tracker.queue
+    sessions.queues.global
       .sets()
       .map(({ timeMs, members }) => [`${timeMs}`, members.map(({ id }) => id)] as const),
   );

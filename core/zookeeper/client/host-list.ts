@@ -1,4 +1,9 @@
-/** The servers of a connect string (`StaticHostProvider`), shuffled once and tried in turn. */
+/**
+ * The order in which a client tries the servers of its connect string: shuffled once, then in turn.
+ * After a whole round without a session it rests a second. Once it has had a connection, it also
+ * waits a random time before each attempt, so that the clients of a dead server spread out.
+ */
+
 import type { Random } from '../../machine/system.ts';
 
 export interface ServerAddress {
@@ -6,56 +11,52 @@ export interface ServerAddress {
   readonly port: number;
 }
 
-/** `next(1000)`: the pause when the last connected server is reached again. */
 const ROUND_REST_MS = 1000;
-/** Maximum random sleep of `startConnect`, after the first connection. */
-const RECONNECT_MAX_MS = 999;
+const SPREAD_MAX_MS = 999;
 
 export class HostList {
-  readonly #servers: readonly ServerAddress[];
+  /** The next server is first, the present one last. */
+  readonly #line: ServerAddress[];
   readonly #random: Random;
-  #current = -1;
-  #last = -1;
-  /** True if the current server accepts writes and is to be used next. */
-  #found = false;
+  /** Turns since the last session. The very first turn does not count. */
+  #turns = -1;
+  #staysHere = false;
 
   constructor(servers: readonly ServerAddress[], random: Random) {
-    this.#servers = random.shuffle(servers);
+    this.#line = [...random.shuffle(servers)];
     this.#random = random;
   }
 
   /** Time for one server to respond. */
   shareOf(timeoutMs: number): number {
-    return Math.trunc(timeoutMs / this.#servers.length);
+    return Math.trunc(timeoutMs / this.#line.length);
   }
 
-  /** Returns the next server, and the delay before connecting to it. */
+  /** The server for the next connection, and the delay before it. */
   next(isReconnect: boolean): { readonly server: ServerAddress; readonly delayMs: number } {
-    const server = this.#found ? this.#server() : this.advance();
-    const restMs = this.#current === this.#last && !this.#found ? ROUND_REST_MS : 0;
-    this.#found = false;
-    // No pause before the first attempt.
-    if (this.#last === -1) this.#last = 0;
-    const backMs = isReconnect ? this.#random.int(0, RECONNECT_MAX_MS) : 0;
-    return { server, delayMs: restMs + backMs };
+    const moves = !this.#staysHere;
+    this.#staysHere = false;
+    if (moves) this.advance();
+    const isRoundOver = moves && this.#turns > 0 && this.#turns % this.#line.length === 0;
+    const spreadMs = isReconnect ? this.#random.int(0, SPREAD_MAX_MS) : 0;
+    const server = this.#line.at(-1) as ServerAddress;
+    return { server, delayMs: spreadMs + (isRoundOver ? ROUND_REST_MS : 0) };
   }
 
-  /** Returns the next server without a pause (`next(0)`), for a request without a session. */
+  /** The next server without a delay, for a question that needs no session. */
   advance(): ServerAddress {
-    this.#current = (this.#current + 1) % this.#servers.length;
-    return this.#server();
+    const server = this.#line.shift() as ServerAddress;
+    this.#line.push(server);
+    this.#turns++;
+    return server;
   }
 
-  /** Uses the server from {@link advance} for the next connection (`rwServerAddress`). */
+  /** The server from {@link advance} is to get the next connection. */
   found(): void {
-    this.#found = true;
+    this.#staysHere = true;
   }
 
   connected(): void {
-    this.#last = this.#current;
-  }
-
-  #server(): ServerAddress {
-    return this.#servers[this.#current] as ServerAddress;
+    this.#turns = 0;
   }
 }

@@ -10,7 +10,7 @@ export interface ElectionSelf {
   /** The last logged zxid and the current epoch, read from disk. */
   initialVote(): { zxid: bigint; peerEpoch: bigint };
   peerState(): PeerState;
-  isObserver(): boolean;
+
   /** Handles a peer's configuration. @returns true if a new election has replaced this one */
   heardMembership?(text: string): boolean;
 }

@@ -22,14 +22,14 @@ export type Candidate = Pick<Vote, 'leader' | 'zxid' | 'peerEpoch'>;
 export const NO_LEADER = -(2 ** 63);
 export const NO_ZXID = -(2n ** 63n);
 
-/** `FastLeaderElection.totalOrderPredicate`, without the weight, which needs the verifier. */
+/** The better candidate has the newer epoch, then the newer zxid, then the larger id. */
 export function beats(next: Candidate, current: Candidate): boolean {
   if (next.peerEpoch !== current.peerEpoch) return next.peerEpoch > current.peerEpoch;
   if (next.zxid !== current.zxid) return next.zxid > current.zxid;
   return next.leader > current.leader;
 }
 
-/** `Vote.equals`: all fields while a server is LOOKING, otherwise only leader and peer epoch. */
+/** Votes agree in all fields while a server is LOOKING, otherwise only leader and peer epoch. */
 export function sameVote(a: Vote, b: Vote): boolean {
   if (a.leader !== b.leader || a.peerEpoch !== b.peerEpoch) return false;
   if (a.state !== 'LOOKING' && b.state !== 'LOOKING') return true;

@@ -128,15 +128,11 @@ function scattered(count: number): number {
   return ((bits ^ (bits >>> 16)) >>> 0) / 0x1_0000_0000;
 }
 
-/** `UniformSnapshot.getValue`: interpolates between two samples. */
+/** Definition 6 of Hyndman and Fan: the k-th of n samples is the quantile k / (n + 1). */
 function quantileOf(sorted: readonly number[], quantile: number): number {
-  const place = quantile * (sorted.length + 1);
-  const index = Math.floor(place);
-  if (index < 1) return sorted[0] ?? 0;
-  const below = sorted[index - 1];
-  const above = sorted[index];
-  if (below === undefined || above === undefined) return sorted.at(-1) ?? 0;
-  return below + (place - index) * (above - below);
+  const rank = Math.min(Math.max(quantile * (sorted.length + 1), 1), sorted.length);
+  const [low = 0, high = 0] = [sorted[Math.floor(rank) - 1], sorted[Math.ceil(rank) - 1]];
+  return low + (rank % 1) * (high - low);
 }
 
 export class MetricSet<M extends Metric> implements Metric {

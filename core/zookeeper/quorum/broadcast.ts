@@ -8,14 +8,14 @@ import { mutant } from '../mutants.ts';
 import { decodeUtf8, JuteWriter } from '../protocol/jute.ts';
 import { Op } from '../protocol/opcodes.ts';
 import { encodePacket, PacketType } from '../protocol/quorum-packet.ts';
-import { verifierFromText } from '../quorum-verifier.ts';
+import { type QuorumVerifier, verifierFromText } from '../quorum-verifier.ts';
 import type { Request } from '../server/request.ts';
 import type { LearnerInfo } from '../server/server.ts';
 import { SizeStats } from '../server/server-stats.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
 import { shortDigest } from '../tree/checksum.ts';
-import { AckTracker } from './ack-tracker.ts';
-import { designatedLeader } from './designated-leader.ts';
+import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
+import { type Agreement, isReached, nextLeader } from './agreement.ts';
 import type { Proposer } from './leader-server.ts';
 import type { LearnerHandler } from './learner-handler.ts';
 import { tellMembership } from './membership.ts';
@@ -24,10 +24,10 @@ import type { PeerParts } from './role.ts';
 /** `zookeeper.leader.ackLoggingFrequency`: one in this many transactions is measured. */
 const ACKS_MEASURED = 1_000n;
 
-interface Proposal {
+interface Proposal extends Agreement {
   readonly request: Request;
   readonly entry: LogEntry;
-  readonly acks: AckTracker;
+  readonly acks: Set<number>;
 }
 
 export interface BroadcastHost {
@@ -73,8 +73,8 @@ export class Broadcast implements Proposer {
     this.proposalStats.add(entry.bytes.length);
     if (request.txn?.type === Op.reconfig) this.proposeMembership(request.txn.data);
     this.lastProposed = entry.zxid;
-    const acks = new AckTracker(this.parts.membership.verifiers);
-    this.outstanding.set(entry.zxid, { request, entry, acks });
+    const among = this.parts.membership.verifiers;
+    this.outstanding.set(entry.zxid, { request, entry, among, acks: new Set() });
     this.observe('zookeeper/proposed', entry);
     this.parts.metrics.proposal_count.add();
     const packet = encodePacket(PacketType.proposal, entry.zxid, entry.bytes);
@@ -173,11 +173,11 @@ export class Broadcast implements Proposer {
 
   private isCommitted(proposal: Proposal): boolean {
     const { sys, sid } = this.parts;
-    const { acks } = proposal;
+    const { among, acks } = proposal;
     if (mutant(sys, 'commit-without-quorum')) return acks.has(sid);
-    if (mutant(sys, 'commit-with-old-quorum')) return acks.oneByOne.before;
-    if (mutant(sys, 'commit-with-new-quorum')) return acks.oneByOne.after;
-    return acks.hasAllQuorums;
+    if (mutant(sys, 'commit-with-old-quorum')) return isReached({ among: among.slice(0, 1), acks });
+    if (mutant(sys, 'commit-with-new-quorum')) return isReached({ among: among.slice(-1), acks });
+    return isReached(proposal);
   }
 
   private commit(proposal: Proposal): void {
@@ -221,13 +221,15 @@ export class Broadcast implements Proposer {
    * COMMITANDACTIVATE, INFORMANDACTIVATE. If the membership names another leader, the followers
    * leave, and this leader commits nothing more.
    */
-  private activate({ entry, acks }: Proposal): void {
+  private activate(proposal: Proposal): void {
     const { membership, sid, sys } = this.parts;
-    const later = [...this.outstanding.values()].map((proposal) => proposal.acks);
-    const leader = designatedLeader(membership, acks, later);
-    this.parts.reconfigured(acks.newest.verifier, { sid: leader, zxid: this.lastProposed });
+    const leader = nextLeader(membership.self as ServerSpec, proposal, [
+      ...this.outstanding.values(),
+    ]);
+    const members = proposal.among.at(-1) as QuorumVerifier;
+    this.parts.reconfigured(members, { sid: leader, zxid: this.lastProposed });
     if (leader !== sid && !mutant(sys, 'removed-leader-commits')) this.isAllowedToCommit = false;
-    const { zxid, bytes } = entry;
+    const { zxid, bytes } = proposal.entry;
     const data = new JuteWriter(8 + bytes.length);
     data.long(BigInt(leader));
     const commit = encodePacket(PacketType.commitAndActivate, zxid, data.written().slice());

@@ -3,21 +3,19 @@
  * membership acknowledge.
  */
 
-import { AckTracker } from './ack-tracker.ts';
-import { designatedLeader } from './designated-leader.ts';
+import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
+import { isReached, nextLeader } from './agreement.ts';
 import { tellMembership } from './membership.ts';
 import type { Blocking, PeerParts } from './role.ts';
 
 export class LeaderMembership {
   /** Acknowledgements of NEWLEADER. */
-  private acks: AckTracker;
+  private readonly acks = new Set<number>();
 
   constructor(
     private readonly parts: PeerParts,
     private readonly step: Blocking,
-  ) {
-    this.acks = new AckTracker(parts.membership.verifiers);
-  }
+  ) {}
 
   /** Minimum number of servers in a quorum. */
   get quorum(): number {
@@ -26,7 +24,7 @@ export class LeaderMembership {
   }
 
   get isAcked(): boolean {
-    return this.acks.hasAllQuorums;
+    return isReached({ among: this.parts.membership.verifiers, acks: this.acks });
   }
 
   /**
@@ -41,7 +39,6 @@ export class LeaderMembership {
     this.step(
       (done) => membership.setLastSeen(verifier, () => done()),
       () => {
-        this.acks = new AckTracker(membership.verifiers);
         if (config.reconfigEnabled) {
           for (const one of membership.verifiers) tellMembership(sys, sid, one);
         }
@@ -58,7 +55,8 @@ export class LeaderMembership {
   complete(epochZxid: bigint): number {
     const { membership, config, sid } = this.parts;
     if (!config.reconfigEnabled) return sid;
-    const leader = designatedLeader(membership, this.acks, []);
+    const change = { among: membership.verifiers, acks: this.acks };
+    const leader = nextLeader(membership.self as ServerSpec, change, []);
     this.parts.reconfigured(membership.lastSeen, { sid: leader, zxid: epochZxid });
     return leader;
   }

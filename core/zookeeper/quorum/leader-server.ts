@@ -7,7 +7,6 @@ import type { Request } from '../server/request.ts';
 import type { LearnerReports } from '../server/server.ts';
 import { upgradeBefore } from '../server/session-upgrade.ts';
 import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
-import { LeaderSessionTracker } from './leader-session-tracker.ts';
 import type { LearnerHandler } from './learner-handler.ts';
 import type { Membership } from './membership.ts';
 import type { PeerParts } from './role.ts';
@@ -32,15 +31,6 @@ export class LeaderServer extends PrimaryServer {
       current: () => parts.membership.current,
       lastSeen: () => parts.membership.lastSeen,
       isQuorumSynced,
-      tracker: (known, expire, local) =>
-        new LeaderSessionTracker(
-          parts.sys,
-          parts.config.tickTimeMs,
-          known,
-          expire,
-          parts.sid,
-          local,
-        ),
     });
     this.members = parts.membership;
   }
@@ -48,15 +38,14 @@ export class LeaderServer extends PrimaryServer {
   /** `LeaderRequestProcessor`. */
   protected override accept(request: Request): void {
     const { localSessionsUpgradingEnabled } = this.config;
-    const upgrade = upgradeBefore(request, this.local, localSessionsUpgradingEnabled);
+    const upgrade = upgradeBefore(request, this.sessions, localSessionsUpgradingEnabled);
     if (upgrade !== undefined) super.accept(upgrade);
     super.accept(request);
   }
 
-  /** `checkIfValidGlobalSession`: a local session cannot come from another server. */
+  /** A local session cannot come from another server. */
   revalidateGlobal(session: bigint, timeoutMs: number): boolean {
-    if (this.local !== undefined && !this.tracker.has(session)) return false;
-    return this.tracker.touch(session, timeoutMs);
+    return this.sessions.scopeOf(session) === 'global' && this.sessions.touch(session, timeoutMs);
   }
 
   /** Accepts a write of a learner's client. Its owner is the learner's handler. */

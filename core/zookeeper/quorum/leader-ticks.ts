@@ -1,6 +1,7 @@
 /** Pings the learners twice per tick, and steps down if a quorum no longer responds. */
 
 import type { Timer } from '../../machine/system.ts';
+import { isReached } from './agreement.ts';
 import type { LearnerHandler } from './learner-handler.ts';
 import type { Limit, PeerParts } from './role.ts';
 
@@ -13,12 +14,12 @@ export interface TicksParts {
 }
 
 export class LeaderTicks {
-  count = 0;
+  private halfTicks = 0;
   private timer: Timer | undefined;
   /** The timer for stepping down. */
   private end: Timer | undefined;
   private halfTickMs = 0;
-  private skipsNext = false;
+
   private isStopped = false;
 
   constructor(
@@ -26,8 +27,13 @@ export class LeaderTicks {
     private readonly parts: TicksParts,
   ) {}
 
+  /** The number of whole ticks so far. */
+  get count(): number {
+    return this.halfTicks >> 1;
+  }
+
   start(): void {
-    this.schedule(true);
+    this.schedule();
   }
 
   stop(): void {
@@ -45,27 +51,25 @@ export class LeaderTicks {
     return this.count <= handler.aliveUntilTick;
   }
 
-  private schedule(skip: boolean): void {
+  private schedule(): void {
     const { sys, config } = this.peer;
     this.halfTickMs = sys.clock.monotonic() + config.tickTimeMs / 2;
-    this.skipsNext = skip;
+
     this.arm();
   }
 
   private arm(): void {
     const { sys } = this.peer;
-    const skip = this.skipsNext;
+
     this.timer?.cancel();
     this.timer = sys.timer(this.halfTickMs - sys.clock.monotonic(), () => {
-      if (skip) this.ping();
-      else this.tick();
-      if (!this.isStopped) this.schedule(!skip);
+      if (++this.halfTicks % 2 === 0) this.tick();
+      else this.ping();
+      if (!this.isStopped) this.schedule();
     });
   }
 
-  /** Runs every second half tick. */
   private tick(): void {
-    this.count++;
     const alive = new Set([this.peer.sid]);
     for (const handler of this.parts.handlers) {
       if (this.isAlive(handler)) alive.add(handler.sid);
@@ -92,7 +96,6 @@ export class LeaderTicks {
   }
 
   private haveAllQuorums(sids: ReadonlySet<number>): boolean {
-    const { verifiers } = this.peer.membership;
-    return verifiers.every((verifier) => verifier.containsQuorum(sids));
+    return isReached({ among: this.peer.membership.verifiers, acks: sids });
   }
 }

@@ -222,12 +222,12 @@ export class Leader extends Role implements BroadcastHost, LearnerMaster<Learner
   }
 
   touch(session: bigint, timeoutMs: number): void {
-    this.server?.tracker.touch(session, timeoutMs);
+    this.server?.sessions.touch(session, timeoutMs);
   }
 
   revalidate(session: bigint, timeoutMs: number, owner: LearnerHandler): void {
     const valid = this.server?.revalidateGlobal(session, timeoutMs) ?? false;
-    if (valid) this.server?.tracker.setOwner(session, owner);
+    if (valid) this.server?.sessions.setOwner(session, owner);
     owner.revalidated(session, valid);
   }
 

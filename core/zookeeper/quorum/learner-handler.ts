@@ -24,7 +24,6 @@ import type { HandlerMetrics } from './handler-metrics.ts';
 import type { LearnerMaster } from './learner-master.ts';
 import { LearnerStats } from './learner-stats.ts';
 import type { Limit, PeerParts } from './role.ts';
-import { SyncLimitCheck } from './sync-limit-check.ts';
 import type { SyncPlan } from './sync-plan.ts';
 
 type Phase = 'info' | 'epoch' | 'ack-epoch' | 'ack-new-leader' | 'broadcast';
@@ -40,7 +39,11 @@ export class LearnerHandler {
   private readonly counts: HandlerMetrics;
   private readonly reader: QuorumPacketReader;
   private readonly deadline: Deadline;
-  private readonly unacked = new SyncLimitCheck();
+  /**
+   * Proposals sent since the learner acknowledged NEWLEADER. Only the first is timed. Once that is
+   * acknowledged, the newest takes its place, so a learner may fall behind while it makes progress.
+   */
+  private owed: { readonly zxid: bigint; readonly sentMs: number }[] = [];
   private phase: Phase = 'info';
   /** The synchronization method; undefined once the learner has acknowledged NEWLEADER. */
   private method: SyncPlan['method'] | undefined;
@@ -81,7 +84,8 @@ export class LearnerHandler {
   }
 
   sendProposal(zxid: bigint, packet: Uint8Array): void {
-    this.unacked.proposed(zxid, this.parts.sys.clock.monotonic());
+    if (this.method === undefined)
+      this.owed.push({ zxid, sentMs: this.parts.sys.clock.monotonic() });
     this.send(packet);
   }
 
@@ -130,7 +134,8 @@ export class LearnerHandler {
   /** The leader's heartbeat. It also checks for an overdue acknowledgement. */
   ping(lastProposed: bigint): void {
     if (this.phase !== 'ack-new-leader' && this.phase !== 'broadcast') return;
-    if (this.unacked.isOverdue(this.parts.sys.clock.monotonic(), this.master.syncReadLimit.ms)) {
+    const [timed] = this.owed;
+    if (timed && this.parts.sys.clock.monotonic() - timed.sentMs >= this.master.syncReadLimit.ms) {
       this.warn('Closing connection to peer due to transaction timeout.');
       return this.close();
     }
@@ -230,15 +235,14 @@ export class LearnerHandler {
   }
 
   private ack(zxid: bigint): void {
-    if (this.phase === 'ack-new-leader' && !this.unacked.isStarted) {
-      this.unacked.start();
+    if (this.method !== undefined) {
       // The learner need not send anything while the leader waits for a quorum.
       this.deadline.stop();
       this.counts.syncEnds(this.method);
       this.method = undefined;
       return this.master.newLeaderAcked(this, zxid);
     }
-    this.unacked.acked(zxid);
+    if (zxid === this.owed[0]?.zxid) this.owed = this.owed.slice(1).slice(-1);
     this.master.acked(this, zxid);
   }
 

@@ -11,12 +11,10 @@ import type { ConnectedClient } from '../server/connected-client.ts';
 import { isWrite } from '../server/prep.ts';
 import { Request } from '../server/request.ts';
 import { type LearnerReports, ZooKeeperServer } from '../server/server.ts';
-import { SessionIds } from '../server/session-tracker.ts';
 import { upgradeBefore } from '../server/session-upgrade.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
 import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import { LearnerMetrics } from './learner-metrics.ts';
-import { LearnerSessionTracker } from './learner-session-tracker.ts';
 import type { Membership } from './membership.ts';
 import type { ObserverMaster } from './observer-master.ts';
 import type { PeerParts } from './role.ts';
@@ -31,8 +29,6 @@ interface Sync {
 }
 
 export class LearnerServer extends ZooKeeperServer {
-  readonly tracker: LearnerSessionTracker;
-  protected readonly ids: SessionIds;
   readonly counts: LearnerMetrics;
   private readonly membersNow: Membership;
   /** Proposed but not committed (`pendingTxns`). */
@@ -47,10 +43,16 @@ export class LearnerServer extends ZooKeeperServer {
     readonly mode: 'follower' | 'observer',
     private readonly send: (packet: Uint8Array) => void,
   ) {
-    super(parts, { syncWaits: true, isInEnsemble: true, hasCommitProcessor: true });
-    this.tracker = new LearnerSessionTracker(() => parts.db.sessions, this.local);
+    super(parts, {
+      serverId: parts.sid,
+      expiresGlobal: false,
+      syncWaits: true,
+      isInEnsemble: true,
+      hasCommitProcessor: true,
+    });
+
     this.membersNow = parts.membership;
-    this.ids = new SessionIds(parts.sys, parts.sid, parts.db.sessions);
+
     this.counts = new LearnerMetrics(parts.sys, parts.metrics);
   }
 
@@ -119,14 +121,14 @@ export class LearnerServer extends ZooKeeperServer {
 
   stop(): void {
     this.observerMaster?.stop();
-    this.tracker.stop();
+    this.sessions.stop();
     this.queue.clear();
   }
 
   /** `FollowerRequestProcessor`, `ObserverRequestProcessor`. */
   protected accept(request: Request): void {
     const { localSessionsUpgradingEnabled } = this.config;
-    const upgrade = upgradeBefore(request, this.local, localSessionsUpgradingEnabled);
+    const upgrade = upgradeBefore(request, this.sessions, localSessionsUpgradingEnabled);
     if (upgrade !== undefined) this.pass(upgrade);
     this.pass(request);
   }
@@ -149,8 +151,8 @@ export class LearnerServer extends ZooKeeperServer {
 
   protected revalidate(connection: ConnectedClient): void {
     const { session, timeoutMs } = connection;
-    if (this.local?.has(session)) {
-      return this.sessionReady(connection, this.tracker.touch(session, timeoutMs), false);
+    if (this.sessions.scopeOf(session) === 'local') {
+      return this.sessionReady(connection, this.sessions.touch(session, timeoutMs), false);
     }
     this.revalidations.set(session, connection);
     this.askFor(session, timeoutMs);

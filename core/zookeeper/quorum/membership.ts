@@ -44,10 +44,14 @@ export class Membership {
       : [this.current];
   }
 
-  /** `getCurrentAndNextConfigVoters`, ascending. */
+  /** The voters of both memberships, ascending. */
   get voters(): readonly number[] {
     if (this.lastSeen === this.current) return this.current.voters;
     return [...new Set([...this.current.voters, ...this.lastSeen.voters])].sort((a, b) => a - b);
+  }
+
+  get isObserver(): boolean {
+    return this.current.member(this.sid)?.role === 'observer';
   }
 
   /** Hosts of the other voters. */
@@ -65,7 +69,7 @@ export class Membership {
     return this.current.member(sid) ?? this.lastSeen.member(sid);
   }
 
-  /** `setLastSeenQuorumVerifier`. `done` runs once the proposal is on disk. */
+  /** Notes a proposed membership. `done` runs once the proposal is on disk. */
   setLastSeen(verifier: QuorumVerifier, done: () => void): void {
     if (verifier.version === this.lastSeen.version || this.files === undefined) return done();
     this.lastSeen = verifier;
@@ -73,16 +77,13 @@ export class Membership {
     this.files.writeNext(verifier, done);
   }
 
-  /** `setQuorumVerifier`: ignores a version that is not newer. @returns the previous membership */
-  setCurrent(verifier: QuorumVerifier): QuorumVerifier {
-    const before = this.current;
-    if (before.version >= verifier.version) return before;
+  /** Puts a newer membership in force. */
+  setCurrent(verifier: QuorumVerifier): void {
     this.current = verifier;
     if (verifier.version > this.lastSeen.version) this.lastSeen = verifier;
     const member = verifier.member(this.sid);
     const erasesClientPort = member?.clientPort !== undefined;
     this.files?.activate(verifier, erasesClientPort, verifier.version === this.lastSeen.version);
     if (member !== undefined) this.self = member;
-    return before;
   }
 }

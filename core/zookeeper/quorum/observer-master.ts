@@ -16,9 +16,8 @@ import { planFor } from './sync-plan.ts';
 
 /** Estimated size of a packet without its data, as in the real server. */
 const PACKET_BYTES = 28;
-/** Near the limit, this many old packets are dropped for each new one. */
-const GIVEN_UP = 5;
-const NEAR = 0.8;
+/** The share of `observerMaster.sizeLimit` that the real server keeps filled. */
+const FILLED = 0.8;
 
 interface Committed {
   readonly zxid: bigint;
@@ -34,7 +33,7 @@ interface Revalidation {
 }
 
 interface ObserversServer {
-  readonly tracker: { touch(session: bigint, timeoutMs: number): unknown };
+  readonly sessions: { touch(session: bigint, timeoutMs: number): unknown };
   askFor(session: bigint, timeoutMs: number): void;
   syncFor(request: Request, done: () => void): void;
   passOn(request: Request): void;
@@ -124,15 +123,11 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
   }
 
   private keep(committed: Committed): void {
-    const limit = this.parts.config.observerMasterBytesLimit;
+    const mostBytes = this.parts.config.observerMasterBytesLimit * FILLED;
     this.kept.push(committed);
     this.keptBytes += committed.bytes;
-    for (let count = 0; this.keptBytes > limit * NEAR && count < GIVEN_UP; count++) this.giveUp();
-    while (this.keptBytes > limit) this.giveUp();
-  }
-
-  private giveUp(): void {
-    this.keptBytes -= this.kept.shift()?.bytes ?? this.keptBytes;
+    while (this.keptBytes > Math.max(0, mostBytes))
+      this.keptBytes -= (this.kept.shift() as Committed).bytes;
   }
 
   // --- what handlers ask -------------------------------------------------------------------------
@@ -175,7 +170,7 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
   }
 
   touch(session: bigint, timeoutMs: number): void {
-    this.server.tracker.touch(session, timeoutMs);
+    this.server.sessions.touch(session, timeoutMs);
   }
 
   revalidate(session: bigint, timeoutMs: number, handler: LearnerHandler): void {

@@ -20,7 +20,7 @@ import { HandlerMetrics } from './handler-metrics.ts';
 import { Leader } from './leader.ts';
 import { Learner } from './learner.ts';
 import { Membership, tellMembership } from './membership.ts';
-import { ObserverMasters, sourceOf } from './observer-masters.ts';
+import { observerSources, sourceOf } from './observer-sources.ts';
 import { peerNetwork } from './peer-network.ts';
 import { ReadOnlyPhase } from './read-only-phase.ts';
 import { Reconfiguration } from './reconfiguration.ts';
@@ -47,7 +47,7 @@ export class QuorumPeer {
   private leader: Leader | undefined;
   private leaderId: number | undefined;
   private readonly readOnly: ReadOnlyPhase;
-  private readonly observerMasters: ObserverMasters;
+  private readonly nextSource: ReturnType<typeof observerSources>;
   private readonly reconfiguration: Reconfiguration;
 
   constructor(
@@ -84,7 +84,7 @@ export class QuorumPeer {
       restartElection: () => this.startElection(),
       placeMembership: () => this.setMembership(),
     });
-    this.observerMasters = new ObserverMasters(sys, config, this.membership);
+    this.nextSource = observerSources(sys, config);
     this.parts = this.makeParts();
     this.readOnly = new ReadOnlyPhase(this.parts);
   }
@@ -148,7 +148,7 @@ export class QuorumPeer {
       net: this.parts.net,
       initialVote: () => ({ zxid: this.db.lastZxid, peerEpoch: BigInt(this.epochs.current) }),
       peerState: () => this.state,
-      isObserver: () => this.reconfiguration.learnerType === 'observer',
+
       heardMembership: (text: string) => this.heardMembership(text),
     };
     const election = new Election(this.sys, this.config, this.membership, self, current);
@@ -178,7 +178,7 @@ export class QuorumPeer {
 
   /** Takes the role of this server under this leader. */
   private take(leader: number): void {
-    const isObserver = this.reconfiguration.learnerType === 'observer';
+    const { isObserver } = this.membership;
     this.times.found(isObserver && leader !== this.sid);
     if (leader === this.sid) {
       this.state = 'LEADING';
@@ -187,8 +187,8 @@ export class QuorumPeer {
     }
     this.state = isObserver ? 'OBSERVING' : 'FOLLOWING';
     if (!isObserver)
-      return new Learner(this.parts, sourceOf(this.membership, leader), false).start();
-    const { source, delayMs } = this.observerMasters.next(leader);
+      return new Learner(this.parts, sourceOf(this.membership.current, leader), false).start();
+    const { source, delayMs } = this.nextSource(this.membership.current, leader);
     this.leaderId = source.sid;
     this.restAtMost(delayMs, () => new Learner(this.parts, source, true).start());
   }
@@ -242,8 +242,7 @@ export class QuorumPeer {
       sid: this.sid,
       epochs: this.epochs,
       membership: this.membership,
-      reconfigured: (verifier, designated) =>
-        this.reconfiguration.process(verifier, designated, true),
+      reconfigured: (verifier, designated) => this.reconfiguration.committed(verifier, designated),
       placeMembership: () => this.setMembership(),
       isToChangeRole: () => this.reconfiguration.isToChangeRole,
       voteEpochChanged: (epoch) => {

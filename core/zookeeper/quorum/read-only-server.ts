@@ -8,8 +8,6 @@ import { Op } from '../protocol/opcodes.ts';
 import type { ConnectedClient } from '../server/connected-client.ts';
 import type { Request } from '../server/request.ts';
 import { ZooKeeperServer } from '../server/server.ts';
-import { SessionIds } from '../server/session-tracker.ts';
-import { LearnerSessionTracker } from './learner-session-tracker.ts';
 import type { PeerParts } from './role.ts';
 
 /** `ReadOnlyRequestProcessor`. */
@@ -30,17 +28,19 @@ const REFUSED: ReadonlySet<number> = new Set([
 
 export class ReadOnlyServer extends ZooKeeperServer {
   readonly mode = 'read-only';
-  readonly tracker: LearnerSessionTracker;
-  protected readonly ids: SessionIds;
 
   constructor(parts: PeerParts) {
-    super(parts, { syncWaits: false, isInEnsemble: true, hasCommitProcessor: false });
-    this.tracker = new LearnerSessionTracker(() => parts.db.sessions, this.local);
-    this.ids = new SessionIds(parts.sys, parts.sid, parts.db.sessions);
+    super(parts, {
+      serverId: parts.sid,
+      expiresGlobal: false,
+      syncWaits: false,
+      isInEnsemble: true,
+      hasCommitProcessor: false,
+    });
   }
 
   stop(): void {
-    this.tracker.stop();
+    this.sessions.stop();
     this.queue.clear();
   }
 
@@ -54,7 +54,7 @@ export class ReadOnlyServer extends ZooKeeperServer {
   protected revalidate(connection: ConnectedClient): void {
     const { session, timeoutMs } = connection;
     if (this.db.sessions.has(session)) return connection.close();
-    this.sessionReady(connection, this.tracker.touch(session, timeoutMs), false);
+    this.sessionReady(connection, this.sessions.touch(session, timeoutMs), false);
   }
 
   private refuse({ connection, cxid }: Request): void {

@@ -1,6 +1,11 @@
 /**
- * Applies a committed membership to this server (`QuorumPeer.processReconfig`): its election, its
- * client port and its role may change.
+ * What a new membership means for this server. Only a newer version with other members has effects:
+ *
+ * - The election starts anew, with the new addresses.
+ * - The client port moves to where the server's own line says.
+ * - A server whose role changes, or whose leader is replaced, gives up its present role. If the
+ *   change names the leader, the server takes its next role without an election.
+ * - A server that is no member any more follows without a vote.
  */
 
 import { type System, SystemError } from '../../machine/system.ts';
@@ -9,7 +14,8 @@ import { type QuorumVerifier, sameMembers, verifierFromText } from '../quorum-ve
 import type { ClientPort } from '../server/client-port.ts';
 import type { Logger } from '../server/logger.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
-import type { LearnerType, QuorumConfig, ServerSpec } from '../zoo-cfg/quorum-config.ts';
+import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
+import { isSameVoter } from './agreement.ts';
 import type { Membership } from './membership.ts';
 
 export interface ReconfiguredPeer {
@@ -21,7 +27,7 @@ export interface ReconfiguredPeer {
   election(): Election | undefined;
   /** Opens a new listener and new connections, and keeps the current vote. */
   restartElection(): void;
-  /** `initConfigInZKDatabase`. */
+  /** Writes the membership in force to /zookeeper/config. */
   placeMembership(): void;
 }
 
@@ -31,121 +37,81 @@ export interface Designated {
   readonly zxid: bigint;
 }
 
+const ROLE_TEXTS = {
+  observer: 'an observer',
+  participant: 'a voting participant',
+  none: 'a non-voting participant',
+};
+
 export class Reconfiguration {
-  /** A server that is not a member counts as a participant. */
-  learnerType: LearnerType;
-  /** `reconfigFlag`: the next role is already known and needs no election. */
+  /** The next role is already known and needs no election. */
   isToChangeRole = false;
 
   constructor(private readonly peer: ReconfiguredPeer) {
-    this.learnerType = peer.config.peerType;
-    peer.membership.proposed = (verifier) => this.connectNewPeers(verifier);
+    peer.membership.proposed = ({ servers }) => {
+      const joining = servers.filter(({ sid }) => !peer.membership.current.member(sid));
+      for (const { sid } of joining) peer.election()?.connectTo(sid);
+    };
   }
 
-  /** Puts a membership in force. @returns whether the server's role or leader changes */
-  process(
-    verifier: QuorumVerifier,
-    designated: Designated | undefined,
-    restartsElection: boolean,
-  ): boolean {
-    const { config, membership } = this.peer;
-    if (!config.reconfigEnabled) return false;
-    const own = membership.self;
-    const before = membership.setCurrent(verifier);
-    this.peer.placeMembership();
-    if (before.version >= verifier.version || sameMembers(before, verifier)) return false;
-    this.observe(verifier);
-    if (restartsElection) this.peer.restartElection();
-    this.moveClientPort(own, verifier.member(membership.sid));
-    const isRoleChanged = this.changeRole(verifier);
-    if (designated !== undefined) return this.follow(designated) || isRoleChanged;
-    const leader = this.peer.election()?.currentVote.leader ?? -1;
-    this.isToChangeRole = false;
-    return isRoleChanged || !isSameVoter(before.member(leader), verifier.member(leader));
+  /** A leader has committed a membership. @returns whether the present role is over */
+  committed(next: QuorumVerifier, named: Designated | undefined): boolean {
+    const { membership, logger } = this.peer;
+    const { current: before, isObserver: wasObserver } = membership;
+    if (!this.adopt(next, this.peer.restartElection)) return false;
+    const hasNewRole = membership.isObserver !== wasObserver;
+    const election = this.peer.election() as Election;
+    const { leader } = election.currentVote;
+    const isReplaced = named
+      ? named.sid !== leader
+      : !isSameVoter(before.member(leader), next.member(leader));
+    if (named && isReplaced) {
+      election.designate(named.sid, named.zxid);
+      logger.warn('QuorumPeer', `Suggested leader: ${named.sid}`);
+    }
+    const isOver = hasNewRole || isReplaced;
+    this.isToChangeRole = named !== undefined && (this.isToChangeRole || isOver);
+    return isOver;
   }
 
-  /** Adopts a peer's newer membership during an election. @returns whether it must restart */
+  /** A peer has told its membership during an election. @returns whether that must start anew */
   heard(text: string): boolean {
     const { config, logger, membership } = this.peer;
-    const { current } = membership;
-    if (text === current.text) return false;
-    const verifier = this.parsed(text);
-    if (verifier === undefined || verifier.version <= current.version) return false;
-    this.process(verifier, undefined, false);
-    if (!config.reconfigEnabled || sameMembers(verifier, current)) return false;
+    if (text === membership.current.text) return false;
+    try {
+      const next = verifierFromText(text, config.standaloneEnabled);
+      if (next.version <= membership.current.version || !this.adopt(next)) return false;
+    } catch (error) {
+      if (error instanceof ConfigError) return false;
+      throw error;
+    }
     logger.info('FastLeaderElection', 'restarting leader election');
     return true;
   }
 
-  /** `updateVote`. @returns whether the leader changes */
-  private follow({ sid, zxid }: Designated): boolean {
-    const election = this.peer.election();
-    if (election === undefined || sid === election.currentVote.leader) return false;
-    election.designate(sid, zxid);
-    this.isToChangeRole = true;
-    this.peer.logger.warn('QuorumPeer', `Suggested leader: ${sid}`);
-    return true;
-  }
-
-  /** `updateLearnerType`: a server that is not a member follows without a vote. */
-  private changeRole(verifier: QuorumVerifier): boolean {
-    const { sid } = this.peer.membership;
-    const type = verifier.member(sid)?.role ?? 'participant';
-    if (type === this.learnerType) return false;
-    this.learnerType = type;
-    this.isToChangeRole = true;
-    const voter = verifier.isVoter(sid) ? 'a voting participant' : 'a non-voting participant';
-    const text = `Becoming ${type === 'observer' ? 'an observer' : voter}`;
-    this.peer.logger.info('QuorumPeer', text);
-    return true;
-  }
-
-  private moveClientPort(from: ServerSpec | undefined, to: ServerSpec | undefined): void {
-    if (to?.clientPort === undefined) return;
-    const { config, clientPort, logger } = this.peer;
-    const isFromServerLine = from?.clientPort !== undefined;
-    const port = isFromServerLine ? from.clientPort : config.clientPort;
-    const addressNow = isFromServerLine ? from.clientAddress : config.clientPortAddress;
-    const address = anyAddress(to.clientAddress);
-    if (to.clientPort === port && address === anyAddress(addressNow)) return;
+  /** @returns whether the members are others now */
+  private adopt(next: QuorumVerifier, restartElection?: () => void): boolean {
+    const { config, membership, logger, sys } = this.peer;
+    if (!config.reconfigEnabled) return false;
+    const { current, isObserver } = membership;
+    const isNewer = next.version > current.version;
+    if (isNewer) membership.setCurrent(next);
+    this.peer.placeMembership();
+    if (!isNewer || sameMembers(current, next)) return false;
+    const { version, voters, minimum: quorum } = next;
+    sys.observe('zookeeper/reconfigured', { version, voters: voters.join(','), quorum });
+    restartElection?.();
+    const own = next.member(membership.sid);
     try {
-      clientPort.listen(to.clientPort, address);
+      if (own?.clientPort !== undefined)
+        this.peer.clientPort.moveTo(own.clientPort, own.clientAddress);
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
-      const text = `Error reconfiguring client port: ${error.message}`;
-      logger.error('NIOServerCnxnFactory', text);
+      logger.error('NIOServerCnxnFactory', `Error reconfiguring client port: ${error.message}`);
     }
-  }
-
-  private parsed(text: string): QuorumVerifier | undefined {
-    try {
-      return verifierFromText(text, this.peer.config.standaloneEnabled);
-    } catch (error) {
-      if (!(error instanceof ConfigError)) throw error;
-      return undefined;
+    if (membership.isObserver !== isObserver) {
+      logger.info('QuorumPeer', `Becoming ${ROLE_TEXTS[own?.role ?? 'none']}`);
     }
-  }
-
-  private connectNewPeers(verifier: QuorumVerifier): void {
-    const { current } = this.peer.membership;
-    for (const { sid } of verifier.servers) {
-      if (current.member(sid) === undefined) this.peer.election()?.connectTo(sid);
-    }
-  }
-
-  private observe(verifier: QuorumVerifier): void {
-    this.peer.sys.observe('zookeeper/reconfigured', {
-      version: verifier.version,
-      voters: verifier.voters.join(','),
-      quorum: verifier.minimum,
-    });
+    return true;
   }
 }
-
-function isSameVoter(a: ServerSpec | undefined, b: ServerSpec | undefined): boolean {
-  if (a?.role !== 'participant' || b?.role !== 'participant') return false;
-  return a.host === b.host && a.quorumPort === b.quorumPort;
-}
-
-const anyAddress = (address: string | undefined): string | undefined =>
-  address === '0.0.0.0' ? undefined : address;

@@ -83,7 +83,7 @@ export class ServingLearner {
 
   /** The reply lists the sessions active since the last one. */
   private pong(zxid: bigint): void {
-    const touched = this.parts.server.tracker.takeTouched();
+    const touched = this.parts.server.sessions.takeUnreported();
     const data = new JuteWriter(12 * touched.size);
     for (const [session, timeoutMs] of touched) {
       data.long(session);

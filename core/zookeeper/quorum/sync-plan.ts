@@ -1,6 +1,10 @@
 /**
- * Selects how to synchronize a learner: DIFF, TRUNC or SNAP (`LearnerHandler.syncFollower` and
- * `queueCommittedProposals`).
+ * How a learner gets the leader's history. The leader looks for the last point that both share:
+ *
+ * - It is the learner's own last zxid: DIFF, with what came after.
+ * - It is earlier, because the learner logged what was never committed: TRUNC, then the same.
+ * - It is unknown: SNAP. That is so if the leader no longer has that part of its history, or if the
+ *   learner's surplus is of another epoch than what it lacks.
  */
 
 import { hexId } from '../../java/index.ts';
@@ -45,44 +49,33 @@ export function planFor({ db, logger }: ServerParts, sid: number, zxid: bigint):
 
 export function planSync(history: LeaderHistory, peer: bigint): SyncPlan {
   const { lastProcessed, committed } = history;
-  const min = committed[0]?.zxid ?? lastProcessed;
-  const max = committed.at(-1)?.zxid ?? lastProcessed;
-  const snap: SyncPlan = { method: 'SNAP', zxid: lastProcessed, entries: [], upTo: lastProcessed };
-  if (lastProcessed === peer) return { method: 'DIFF', zxid: peer, entries: [], upTo: peer };
-  if (peer > max && !isEpochStart(peer)) {
-    return { method: 'TRUNC', zxid: max, entries: [], upTo: max };
-  }
-  if (peer <= max && peer >= min) return follow(committed, peer, max) ?? snap;
-  if (peer < min) {
-    const older = history.fromLog(peer).filter((entry) => entry.zxid <= min);
-    // There is a gap between the transactions on disk and those in memory.
-    if (older.at(-1)?.zxid !== min) return snap;
-    const all = [...older, ...committed.filter((entry) => entry.zxid > min)];
-    return follow(all, peer, max) ?? snap;
-  }
-  return snap;
+  if (peer === lastProcessed) return { method: 'DIFF', zxid: peer, entries: [], upTo: peer };
+  const upTo = committed.at(-1)?.zxid ?? lastProcessed;
+  const known = reachingBack(history, peer);
+  const entries = known?.filter(({ zxid }) => zxid > peer) ?? [];
+  const shared = known && sharedPoint(known, peer, upTo);
+  if (shared === undefined)
+    return { method: 'SNAP', zxid: lastProcessed, entries: [], upTo: lastProcessed };
+  return shared === peer
+    ? { method: 'DIFF', zxid: upTo, entries, upTo }
+    : { method: 'TRUNC', zxid: shared, entries, upTo };
 }
 
-/** Selects what to send to a peer within the range of `entries`; undefined if impossible. */
-function follow(entries: readonly LogEntry[], peer: bigint, max: bigint): SyncPlan | undefined {
-  const first = entries.findIndex((entry) => entry.zxid >= peer);
-  if (first < 0) {
-    return isEpochStart(peer) ? { method: 'DIFF', zxid: max, entries: [], upTo: peer } : undefined;
-  }
-  const next = entries[first] as LogEntry;
-  if (next.zxid === peer) return diff(entries.slice(first + 1), peer, max);
-  if (isEpochStart(peer)) return diff(entries.slice(first), peer, max);
-  // The peer has an uncommitted transaction: truncate it, but never across epochs.
-  const before = entries[first - 1];
-  if (before === undefined || next.zxid >> 32n !== peer >> 32n) return undefined;
-  const rest = entries.slice(first);
-  return { method: 'TRUNC', zxid: before.zxid, entries: rest, upTo: lastOf(rest, peer) };
+/** The history in memory, with the log before it if `zxid` needs that. Undefined if there is a gap. */
+function reachingBack(history: LeaderHistory, zxid: bigint): readonly LogEntry[] | undefined {
+  const { committed, lastProcessed } = history;
+  const joint = committed[0]?.zxid ?? lastProcessed;
+  if (zxid >= joint) return committed;
+  const logged = history.fromLog(zxid);
+  const length = logged.findIndex((entry) => entry.zxid === joint) + 1;
+  return length === 0 ? undefined : [...logged.slice(0, length), ...committed.slice(1)];
 }
 
-function diff(entries: readonly LogEntry[], peer: bigint, max: bigint): SyncPlan {
-  return { method: 'DIFF', zxid: max, entries, upTo: lastOf(entries, peer) };
-}
-
-function lastOf(entries: readonly LogEntry[], otherwise: bigint): bigint {
-  return entries.at(-1)?.zxid ?? otherwise;
+function sharedPoint(known: readonly LogEntry[], peer: bigint, end: bigint): bigint | undefined {
+  // No transaction has the first zxid of an epoch, so there is nothing to cut off.
+  if (isEpochStart(peer)) return peer <= end ? peer : undefined;
+  if (peer > end) return end;
+  const before = known.findLast(({ zxid }) => zxid <= peer)?.zxid;
+  const lacking = known.find(({ zxid }) => zxid > peer)?.zxid ?? peer;
+  return before === peer || lacking >> 32n === peer >> 32n ? before : undefined;
 }

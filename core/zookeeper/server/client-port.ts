@@ -12,6 +12,8 @@ import { usesNetty } from './connection-factory.ts';
 
 export class ClientPort {
   private listener: Listener | undefined;
+  /** `address:port` of that listener. */
+  private place = '';
   /** Undefined if no port has TLS. */
   private readonly tls: ClientTls | undefined;
   private readonly isUnified: boolean;
@@ -34,7 +36,7 @@ export class ClientPort {
   start(): void {
     const { clientPort, clientPortAddress, ...secure } = this.clients.config;
     this.tls?.check();
-    if (clientPort !== 0) this.listen(clientPort, clientPortAddress);
+    if (clientPort !== 0) this.moveTo(clientPort, clientPortAddress);
     const { secureClientPort: port, secureClientPortAddress: address } = secure;
     if (port === 0) return;
     const accept = (tcp: Connection) => this.secure(tcp, false);
@@ -42,14 +44,16 @@ export class ClientPort {
   }
 
   /** Listens here from now on; established connections stay. @throws SystemError EADDRINUSE */
-  listen(port: number, address: string | undefined): void {
-    const options = address === undefined ? {} : { address };
+  moveTo(port: number, address = '0.0.0.0'): void {
+    if (this.place === `${address}:${port}`) return;
+    const options = address === '0.0.0.0' ? {} : { address };
     const before = this.listener;
     const accept = (tcp: Connection) => {
       if (this.isUnified) this.secure(tcp, true);
       else this.accept(tcp);
     };
     this.listener = this.clients.sys.net.listen(port, accept, options);
+    this.place = `${address}:${port}`;
     before?.close();
   }
 

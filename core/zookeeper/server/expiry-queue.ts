@@ -1,20 +1,21 @@
 /**
- * Items that expire when not touched for some time (`ExpiryQueue`). Times are rounded up to whole
- * intervals, so that most touches change nothing. Each non-empty bucket has one timer.
+ * Things that expire when they are not touched for some time. A deadline is the first multiple of
+ * the interval after the time-out, so all that share it expire together, on one timer.
  */
 
 import type { Awaited, System, Timer, TimerOrigin } from '../../machine/system.ts';
 
-interface Bucket<T> {
-  readonly members: Set<T>;
-  readonly timer: Timer;
+interface Alarm {
+  /** Number of members with this deadline. There is a timer while there are any. */
+  count: number;
+  timer?: Timer;
 }
 
 export class ExpiryQueue<T> {
-  private readonly buckets = new Map<number, Bucket<T>>();
-  private readonly times = new Map<T, number>();
-  /** End times of buckets that had members. An empty bucket is listed until its end. */
-  private readonly ends = new Set<number>();
+  /** In the order in which the members got their deadlines. */
+  private readonly deadlines = new Map<T, number>();
+  /** Reports list an alarm until its time, even if nothing is left for it. */
+  private readonly alarms = new Map<number, Alarm>();
 
   /** `awaited` returns what must touch a member. */
   constructor(
@@ -26,75 +27,59 @@ export class ExpiryQueue<T> {
   ) {}
 
   touch(member: T, timeoutMs: number): void {
-    const now = Math.floor(this.sys.clock.monotonic());
-    const interval = this.intervalMs;
-    const time = (Math.floor((now + timeoutMs) / interval) + 1) * interval;
-    const before = this.times.get(member);
-    if (before === time) return;
-    this.times.set(member, time);
-    if (before !== undefined) this.leave(member, before);
-    const bucket = this.buckets.get(time);
-    if (bucket !== undefined) bucket.members.add(member);
-    else this.open(member, time, timeoutMs);
+    const earliestMs = Math.floor(this.sys.clock.monotonic()) + timeoutMs;
+    const dueMs = earliestMs - (earliestMs % this.intervalMs) + this.intervalMs;
+    if (this.deadlines.get(member) === dueMs) return;
+    this.remove(member);
+    this.deadlines.set(member, dueMs);
+    const alarm = this.alarms.get(dueMs) ?? { count: 0 };
+    if (alarm.count++ > 0) return;
+    this.forgetPast();
+    this.alarms.set(dueMs, alarm);
+    alarm.timer = this.ring(dueMs, timeoutMs);
   }
 
   remove(member: T): void {
-    const time = this.times.get(member);
-    if (time === undefined) return;
-    this.times.delete(member);
-    this.leave(member, time);
+    const alarm = this.alarms.get(this.deadlines.get(member) ?? -1);
+    this.deadlines.delete(member);
+    if (alarm && --alarm.count === 0) alarm.timer?.cancel();
   }
 
-  /** `dump`: members by expiry time, in order, on the monotonic clock. */
+  /** For `dump`: members by deadline, in order, on the monotonic clock. */
   sets(): readonly { readonly timeMs: number; readonly members: readonly T[] }[] {
     this.forgetPast();
-    return [...this.ends]
-      .sort((a, b) => a - b)
-      .map((timeMs) => ({ timeMs, members: [...(this.buckets.get(timeMs)?.members ?? [])] }));
+    const times = [...this.alarms.keys()].sort((a, b) => a - b);
+    return times.map((timeMs) => ({ timeMs, members: this.dueAt(timeMs) }));
   }
 
   stop(): void {
-    for (const bucket of this.buckets.values()) bucket.timer.cancel();
-    this.buckets.clear();
-    this.times.clear();
+    for (const member of this.deadlines.keys()) this.remove(member);
   }
 
-  private open(member: T, time: number, limitMs: number): void {
-    const delayMs = Math.max(0, time - this.sys.clock.monotonic());
-    const members = new Set([member]);
-    const { awaited } = this;
-    const timer = this.sys.timer(delayMs, () => this.fire(time), {
+  private dueAt(timeMs: number): T[] {
+    return [...this.deadlines.keys()].filter((member) => this.deadlines.get(member) === timeMs);
+  }
+
+  private ring(dueMs: number, limitMs: number): Timer {
+    const awaited = () => this.dueAt(dueMs).map(this.awaited);
+    const rung = () => {
+      for (const member of this.dueAt(dueMs)) {
+        this.remove(member);
+        this.expire(member);
+      }
+    };
+    return this.sys.timer(Math.max(0, dueMs - this.sys.clock.monotonic()), rung, {
       ...this.origin,
       limitMs,
       get awaits() {
-        return [...members].map(awaited);
+        return awaited();
       },
     });
-    this.buckets.set(time, { members, timer });
-    this.forgetPast();
-    this.ends.add(time);
   }
 
   private forgetPast(): void {
-    const now = this.sys.clock.monotonic();
-    for (const end of this.ends) if (end < now) this.ends.delete(end);
-  }
-
-  private leave(member: T, time: number): void {
-    const bucket = this.buckets.get(time);
-    if (bucket === undefined) return;
-    bucket.members.delete(member);
-    if (bucket.members.size > 0) return;
-    bucket.timer.cancel();
-    this.buckets.delete(time);
-  }
-
-  private fire(time: number): void {
-    const bucket = this.buckets.get(time);
-    this.buckets.delete(time);
-    for (const member of bucket?.members ?? []) {
-      this.times.delete(member);
-      this.expire(member);
-    }
+    const nowMs = this.sys.clock.monotonic();
+    for (const [dueMs, { count }] of this.alarms)
+      if (count === 0 && dueMs < nowMs) this.alarms.delete(dueMs);
   }
 }

@@ -98,7 +98,7 @@ function commonGauges(
     ['max_file_descriptor_count', MAX_OPEN_FILES],
     ['approximate_data_size', bytes],
     ['open_file_descriptor_count', OPEN_FILES + clients.connections.size],
-    ['local_sessions', server.local?.size ?? 0],
+    ['local_sessions', server.sessions.localCount],
     ['uptime', stats.uptimeMs(server.sys)],
     ['max_latency', stats.max],
     ['outstanding_tls_handshake', 0],

@@ -1,16 +1,16 @@
 /** Common parts of the checks of writes (`PrepRequestProcessor`). */
 
 import { Code } from '../protocol/codes.ts';
-import type { Acl, Id, StatPersisted } from '../protocol/records.ts';
+import type { Acl, Id } from '../protocol/records.ts';
 import type { TxnHeader } from '../protocol/txn.ts';
 import { fixupAcl, isAllowed } from '../tree/acl.ts';
 import { pathProblem } from '../tree/path.ts';
 import type { AuthProviders } from '../zoo-cfg/auth-providers.ts';
-import type { ChangeRecord, ChangeRecords } from './change-records.ts';
+import type { Draft, FutureNode } from './pending-tree.ts';
 import { KeeperError } from './request.ts';
 
 export interface PrepContext {
-  readonly changes: ChangeRecords;
+  readonly draft: Draft;
   readonly header: TxnHeader;
   readonly ids: readonly Id[];
   readonly auth: AuthProviders;
@@ -25,11 +25,8 @@ export interface PrepContext {
   invalidPath(path: string, reason?: string): void;
 }
 
-/** The pending state of an existing node. */
-export type Existing = ChangeRecord & { stat: StatPersisted };
-
-export function existing(context: PrepContext, path: string): Existing {
-  const record = context.changes.find(path);
+export function existing(context: PrepContext, path: string): FutureNode {
+  const record = context.draft.find(path);
   if (record === undefined) throw new KeeperError(Code.noNode, path);
   return record;
 }
@@ -56,7 +53,7 @@ export function allow(context: PrepContext, acl: readonly Acl[], perm: number, p
   throw new KeeperError(Code.noAuth, path);
 }
 
-/** `checkAndIncVersion`: versions overflow like a Java int. */
+/** Versions overflow like a Java int. */
 export function nextVersion(current: number, expected: number, path: string): number {
   if (expected !== -1 && expected !== current) throw new KeeperError(Code.badVersion, path);
   return (current + 1) | 0;

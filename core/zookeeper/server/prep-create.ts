@@ -1,7 +1,4 @@
-/**
- * The checks of a create, in the order of `PrepRequestProcessor.pRequest2TxnCreate`, which
- * determines the error a client gets.
- */
+/** The checks of a create. Their order decides which error a client gets. */
 
 import { Code } from '../protocol/codes.ts';
 import { CreateMode, Op, Perm } from '../protocol/opcodes.ts';
@@ -33,7 +30,7 @@ export function prepareCreate(
   request: CreateRequest,
   ttlMs: bigint | undefined,
 ): SingleTxn {
-  const { changes, header } = context;
+  const { draft, header } = context;
   const { data } = request;
   const mode = modeOf(request.flags);
   checkTtl(context, mode, request.path, ttlMs);
@@ -45,17 +42,13 @@ export function prepareCreate(
   allow(context, parent.acl, Perm.create, request.path);
   const path = mode.sequential ? request.path + sequence(parent.stat.cversion) : request.path;
   checkPath(context, path);
-  if (changes.find(path) !== undefined) throw new KeeperError(Code.nodeExists, path);
+  if (draft.find(path) !== undefined) throw new KeeperError(Code.nodeExists, path);
   if (ownerKind(parent.stat.ephemeralOwner) === 'session') {
     throw new KeeperError(Code.noChildrenForEphemerals, path);
   }
   context.checkQuota(path, data?.length ?? 0, 1);
-  const parentCVersion = (parent.stat.cversion + 1) | 0;
-  const { zxid, time } = header;
-  const parentStat = { ...parent.stat, cversion: parentCVersion, pzxid: zxid };
-  changes.add({ ...parent, zxid, stat: parentStat, childCount: parent.childCount + 1 });
-  const stat = newStat(zxid, time, ownerOf(mode, header.clientId, ttlMs));
-  changes.add({ zxid, path, stat, childCount: 0, acl, data });
+  const stat = newStat(header.zxid, header.time, ownerOf(mode, header.clientId, ttlMs));
+  const parentCVersion = draft.create(path, { stat, acl, data });
   if (type === Op.createContainer) return { type, path, data, acl, parentCVersion };
   if (type === Op.createTTL) return { type, path, data, acl, parentCVersion, ttlMs: ttlMs ?? 0n };
   return { type, path, data, acl, ephemeral: mode.ephemeral, parentCVersion };

@@ -1,6 +1,6 @@
 /**
- * The checks of each single write, in the order of `PrepRequestProcessor.pRequest2Txn`, which
- * determines the error a client gets. Each returns a transaction and adds change records.
+ * The checks of each single write. Their order decides which error a client gets. Each edits the
+ * draft and returns a transaction.
  */
 
 import { Code } from '../protocol/codes.ts';
@@ -15,10 +15,10 @@ import {
 import type { SingleTxn } from '../protocol/txn.ts';
 import { ownerKind } from '../tree/ephemeral-owner.ts';
 import { isSpecialPath, parentOf } from '../tree/path.ts';
+import type { FutureNode } from './pending-tree.ts';
 import {
   allow,
   checkPath,
-  type Existing,
   existing,
   nextVersion,
   type PrepContext,
@@ -72,35 +72,28 @@ function prepareDelete(context: PrepContext, request: PathVersionRequest): Singl
   const node = existing(context, path);
   nextVersion(node.stat.version, request.version, path);
   if (node.childCount > 0) throw new KeeperError(Code.notEmpty, path);
-  addDeletion(context, parent, path);
+  context.draft.delete(path);
   return { type: Op.delete, path };
 }
 
 /** Only for the container manager, which has no session. It fails if the node has changed. */
 function prepareDeleteContainer(context: PrepContext, path: string): SingleTxn {
   if (context.header.clientId !== 0n) throw new KeeperError(Code.badArguments, path);
-  const parent = parentForDelete(context, path);
+  parentForDelete(context, path);
   const node = existing(context, path);
   if (node.childCount > 0) throw new KeeperError(Code.notEmpty, path);
   if (ownerKind(node.stat.ephemeralOwner) === 'session') {
     throw new KeeperError(Code.badVersion, path);
   }
-  addDeletion(context, parent, path);
+  context.draft.delete(path);
   return { type: Op.deleteContainer, path };
 }
 
-function parentForDelete(context: PrepContext, path: string): Existing {
+function parentForDelete(context: PrepContext, path: string): FutureNode {
   if (!path.includes('/') || path.includes('\0') || isSpecialPath(path)) {
     throw new KeeperError(Code.badArguments, path);
   }
   return existing(context, parentOf(path));
-}
-
-function addDeletion(context: PrepContext, parent: Existing, path: string): void {
-  const { zxid } = context.header;
-  const stat = { ...parent.stat, pzxid: zxid };
-  context.changes.add({ ...parent, zxid, stat, childCount: parent.childCount - 1 });
-  context.changes.add({ zxid, path, stat: null, childCount: -1, acl: [], data: null });
 }
 
 function prepareSetData(context: PrepContext, request: SetDataRequest): SingleTxn {
@@ -112,8 +105,7 @@ function prepareSetData(context: PrepContext, request: SetDataRequest): SingleTx
   context.checkQuota(path, (data?.length ?? 0) - (node.data?.length ?? 0), 0);
   const version = nextVersion(node.stat.version, request.version, path);
   const { zxid, time } = context.header;
-  const stat = { ...node.stat, version, mzxid: zxid, mtime: time };
-  context.changes.add({ ...node, zxid, stat, data });
+  context.draft.change(path, { data, stat: { version, mzxid: zxid, mtime: time } });
   return { type: Op.setData, path, data, version };
 }
 
@@ -125,8 +117,7 @@ function prepareSetAcl(context: PrepContext, request: SetAclRequest): SingleTxn 
   const node = existing(context, path);
   allow(context, node.acl, Perm.admin, path);
   const version = nextVersion(node.stat.aversion, request.version, path);
-  const { zxid } = context.header;
-  context.changes.add({ ...node, zxid, stat: { ...node.stat, aversion: version }, acl });
+  context.draft.change(path, { acl, stat: { aversion: version } });
   return { type: Op.setACL, path, acl, version };
 }
 

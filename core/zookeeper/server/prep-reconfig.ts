@@ -16,10 +16,8 @@ import { ConfigError } from '../zoo-cfg/config-error.ts';
 import { readMembership } from '../zoo-cfg/members.ts';
 import type { QuorumConfig, ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import { parseServerLine } from '../zoo-cfg/server-line.ts';
-import type { LocalSessions } from './local-sessions.ts';
-import type { PrepContext } from './prep-context.ts';
+import { existing, type PrepContext } from './prep-context.ts';
 import { KeeperError } from './request.ts';
-import type { ExpiringSessionTracker } from './session-tracker.ts';
 
 const CONFIG_NODE = '/zookeeper/config';
 
@@ -28,15 +26,6 @@ export interface EnsembleState {
   lastSeen(): QuorumVerifier;
   /** Whether enough voters of this membership follow the leader to form a quorum. */
   isQuorumSynced(verifier: QuorumVerifier): boolean;
-}
-
-export interface EnsembleParts extends EnsembleState {
-  /** Creates the tracker of all sessions if local sessions are enabled. */
-  tracker(
-    known: ReadonlyMap<bigint, number>,
-    expire: (session: bigint, timeoutMs: number) => void,
-    local: LocalSessions,
-  ): ExpiringSessionTracker;
 }
 
 /** @throws KeeperError with the error for the client; JuteError for an invalid request */
@@ -69,13 +58,13 @@ export function prepareReconfig(
 }
 
 function changeNode(context: PrepContext, data: Uint8Array): SetDataTxn {
-  const { changes, header, ids, auth, skipAcl } = context;
-  const node = changes.find(CONFIG_NODE);
-  if (node === undefined) throw new KeeperError(Code.noNode, CONFIG_NODE);
-  if (!skipAcl && !isAllowed(node.acl, Perm.write, ids, auth)) throw new KeeperError(Code.noAuth);
-  const { zxid, time } = header;
-  const stat = { ...node.stat, version: -1, mtime: time, mzxid: zxid };
-  changes.add({ ...node, zxid, stat, data });
+  const { draft, header, ids, auth, skipAcl } = context;
+  const { acl } = existing(context, CONFIG_NODE);
+  if (!skipAcl && !isAllowed(acl, Perm.write, ids, auth)) throw new KeeperError(Code.noAuth);
+  draft.change(CONFIG_NODE, {
+    data,
+    stat: { version: -1, mtime: header.time, mzxid: header.zxid },
+  });
   return { type: Op.reconfig, path: CONFIG_NODE, data, version: -1 };
 }
 

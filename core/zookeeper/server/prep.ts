@@ -11,16 +11,15 @@ import { CreateMode, Op } from '../protocol/opcodes.ts';
 import type { CreateRequest } from '../protocol/requests.ts';
 import { type SingleTxn, type Txn, type TxnHeader, writeTxnEntry } from '../protocol/txn.ts';
 import { DIGEST_VERSION } from '../tree/digest.ts';
-import { parentOf } from '../tree/path.ts';
-import { ChangeRecords } from './change-records.ts';
+import { Draft, PendingTree } from './pending-tree.ts';
 import type { PrepContext } from './prep-context.ts';
 import { prepareOperation, readOperation } from './prep-operations.ts';
 import { type EnsembleState, prepareReconfig } from './prep-reconfig.ts';
-import { QuotaCheck } from './quota-check.ts';
+import { type QuotaCheck, quotaCheck } from './quota-check.ts';
 import { KeeperError, type Request } from './request.ts';
 import { logInvalidPath, logRefusal, logUnreadable } from './request-log.ts';
 import type { ServerParts } from './server-parts.ts';
-import type { ExpiringSessionTracker } from './session-tracker.ts';
+import type { Sessions } from './sessions.ts';
 
 /** Types that become a transaction. All others are reads here. */
 const WRITES: ReadonlySet<number> = new Set([
@@ -43,48 +42,49 @@ export function isWrite(type: number): boolean {
 }
 
 export class Prep {
-  readonly changes: ChangeRecords;
+  readonly pending: PendingTree;
   private readonly quotas: QuotaCheck | undefined;
   private readonly output = new JuteWriter(1024);
   private readonly tree = () => this.parts.db.tree;
 
   constructor(
     private readonly parts: ServerParts,
-    private readonly tracker: ExpiringSessionTracker,
+    private readonly sessions: Sessions,
     /** On a leader: what reconfigurations are checked against. */
     private readonly ensemble: EnsembleState | undefined,
     /** The last assigned zxid. */
     public zxid: bigint,
   ) {
-    const { config, logger, metrics } = parts;
-    this.changes = new ChangeRecords(this.tree, metrics);
+    const { config, metrics } = parts;
+    this.pending = new PendingTree(this.tree, metrics);
     metrics.prep_processor_queue_size.add(0);
-    this.quotas = config.enforceQuota ? new QuotaCheck(this.tree, logger, metrics) : undefined;
+    this.quotas = config.enforceQuota ? quotaCheck(parts) : undefined;
   }
 
   /** Sets the header, transaction and entry of a write. For a read, checks the session. */
   prepare(request: Request): void {
     if (!isWrite(request.type)) {
-      request.error = this.tracker.check(request.session, request.owner);
+      request.error = this.sessions.check(request.session, request.owner);
       return;
     }
     this.zxid++;
-    const mark = this.changes.mark();
+    const isBlind = mutant(this.parts.sys, 'decide-on-applied') && request.type !== Op.closeSession;
+    const base = isBlind ? new PendingTree(this.tree, this.parts.metrics) : this.pending;
+    const draft = new Draft(base, this.zxid);
     const time = this.parts.sys.clock.wall();
     const { session, cxid, type } = request;
     const header = { clientId: session, cxid, zxid: this.zxid, time, type };
     try {
-      const txn = this.transaction(request, header);
+      const txn = this.transaction(request, this.context(request, header, draft));
+      base.keep(draft);
       this.finish(request, header, txn);
     } catch (error) {
-      this.changes.rollback(mark);
       request.error = codeOf(error);
       const txn: Txn = { type: Op.error, err: request.error };
       this.finish(request, { ...header, type: Op.error }, txn);
       if (error instanceof KeeperError) logRefusal(this.parts.logger, request, error);
       else logUnreadable(this.parts.logger, 'PrepRequestProcessor', request, header, error);
     }
-    this.changes.seal(mark);
   }
 
   /** Counts a request. This queue is always empty and takes no time. */
@@ -97,15 +97,14 @@ export class Prep {
     metrics.proposal_process_time.add(0);
   }
 
-  private transaction(request: Request, header: TxnHeader): Txn {
-    const context = this.context(request, header);
+  private transaction(request: Request, context: PrepContext): Txn {
     switch (request.type) {
       case Op.multi:
         return this.multi(request, context);
       case Op.createSession: {
         const timeoutMs = new JuteReader(request.body).int();
-        this.tracker.track(request.session, timeoutMs);
-        this.tracker.setOwner(request.session, request.owner);
+        this.sessions.track(request.session, timeoutMs);
+        this.sessions.setOwner(request.session, request.owner);
         return { type: Op.createSession, timeoutMs };
       }
       case Op.closeSession:
@@ -117,23 +116,22 @@ export class Prep {
     }
   }
 
-  private context(request: Request, header: TxnHeader): PrepContext {
-    const { sys, config, metrics, logger } = this.parts;
-    const isBlind = mutant(sys, 'decide-on-applied');
+  private context(request: Request, header: TxnHeader, draft: Draft): PrepContext {
+    const { sys, config, logger } = this.parts;
     return {
-      changes: isBlind ? new ChangeRecords(this.tree, metrics) : this.changes,
+      draft,
       header,
       ids: request.ids,
       auth: config.auth,
       skipAcl: config.skipACL || mutant(sys, 'write-without-permission'),
       extendedTypes: config.extendedTypesEnabled,
-      checkSession: () => this.demand(this.tracker.check(request.session, request.owner)),
+      checkSession: () => this.demand(this.sessions.check(request.session, request.owner)),
       checkGlobalSession: () => {
         this.demand(request.upgradeError);
-        this.demand(this.tracker.checkGlobal(request.session, request.owner));
+        this.demand(this.sessions.check(request.session, request.owner, true));
       },
       checkQuota: (path, bytes, count) => {
-        if (!mutant(sys, 'ignore-quota')) this.quotas?.check(path, bytes, count);
+        if (!mutant(sys, 'ignore-quota')) this.quotas?.(path, { bytes, count });
       },
       invalidPath: (path, reason) => logInvalidPath(logger, request, path, reason),
     };
@@ -147,7 +145,7 @@ export class Prep {
   private multi(request: Request, context: PrepContext): Txn {
     const operations = MultiRequest.read(new JuteReader(request.body));
     if (operations.some(isReadOperation)) throw new JuteError('a multi holds a read');
-    const mark = this.changes.mark();
+
     const txns: SingleTxn[] = [];
     let failed = false;
     for (const operation of operations) {
@@ -164,7 +162,7 @@ export class Prep {
         txns.push({ type: Op.error, err: error.code });
         request.header = context.header;
         logRefusal(this.parts.logger, request, error);
-        this.changes.rollback(mark);
+        context.draft.clear();
       }
     }
     return { type: Op.multi, txns };
@@ -172,22 +170,9 @@ export class Prep {
 
   /** Lists the ephemeral nodes to delete, including those not applied yet. */
   private closeSession(session: bigint, context: PrepContext): Txn {
-    const paths = this.tree().ephemeralsOf(session);
-    for (const change of this.changes.outstanding()) {
-      if (change.stat === null) paths.delete(change.path);
-      else if (change.stat.ephemeralOwner === session) paths.add(change.path);
-    }
-    const list = paths.list();
-    const { zxid } = context.header;
-    for (const path of list) {
-      const parent = this.changes.find(parentOf(path));
-      if (parent !== undefined) {
-        const stat = { ...parent.stat, pzxid: zxid };
-        this.changes.add({ ...parent, zxid, stat, childCount: parent.childCount - 1 });
-      }
-      this.changes.add({ zxid, path, stat: null, childCount: -1, acl: [], data: null });
-    }
-    this.tracker.setClosing(session);
+    const list = this.pending.ephemeralsOf(session).list();
+    for (const path of list) context.draft.delete(path);
+    this.sessions.setClosing(session);
     this.parts.metrics.close_session_prep_time.add(0);
     return { type: Op.closeSession, paths: list };
   }
@@ -196,7 +181,7 @@ export class Prep {
     const digest =
       txn.type === Op.error
         ? undefined
-        : { version: DIGEST_VERSION, treeDigest: this.changes.treeDigest };
+        : { version: DIGEST_VERSION, treeDigest: this.pending.digest };
     writeTxnEntry(this.output, { header, txn, digest });
     request.header = header;
     request.txn = txn;

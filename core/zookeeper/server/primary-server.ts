@@ -1,43 +1,34 @@
 /** A server that prepares writes and expires sessions: the leader, or a server on its own. */
 
-import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 import { Op } from '../protocol/opcodes.ts';
 import type { ConnectedClient } from './connected-client.ts';
-import { ContainerManager } from './container-manager.ts';
 import { tellContents } from './contents.ts';
 import { Prep } from './prep.ts';
-import type { EnsembleParts } from './prep-reconfig.ts';
+import type { EnsembleState } from './prep-reconfig.ts';
 import { Request, THIS_SERVER } from './request.ts';
 import { ZooKeeperServer } from './server.ts';
 import type { ServerParts } from './server-parts.ts';
-import { ExpiringSessionTracker, SessionIds } from './session-tracker.ts';
+import { startSweeping } from './sweeper.ts';
 
 export abstract class PrimaryServer extends ZooKeeperServer {
-  readonly tracker: ExpiringSessionTracker;
-  protected readonly ids: SessionIds;
   protected readonly prep: Prep;
-  private readonly cleaner: ContainerManager;
+  private readonly stopSweeping: () => void;
 
   /** `serverId` is part of the session ids. `zxid` is the last one before the first to assign. */
-  constructor(parts: ServerParts, serverId: number, zxid: bigint, ensemble?: EnsembleParts) {
+  constructor(parts: ServerParts, serverId: number, zxid: bigint, ensemble?: EnsembleState) {
     const isInEnsemble = ensemble !== undefined;
-    super(parts, { syncWaits: false, isInEnsemble, hasCommitProcessor: isInEnsemble });
-    const { sys, config, db } = parts;
-    this.ids = new SessionIds(sys, serverId, db.sessions);
-    const expire = (session: bigint, timeoutMs: number) => this.expired(session, timeoutMs);
-    this.tracker =
-      ensemble === undefined || this.local === undefined
-        ? new ExpiringSessionTracker(sys, config.tickTimeMs, db.sessions, expire)
-        : ensemble.tracker(db.sessions, expire, this.local);
-    this.prep = new Prep(parts, this.tracker, ensemble, zxid);
-    this.cleaner = new ContainerManager(
-      sys,
-      () => db.tree,
-      config,
-      this.logger,
-      (path) => this.accept(new Request(0n, 0, Op.deleteContainer, encodeUtf8(path))),
+    super(parts, {
+      serverId,
+      expiresGlobal: true,
+      syncWaits: false,
+      isInEnsemble,
+      hasCommitProcessor: isInEnsemble,
+    });
+    this.prep = new Prep(parts, this.sessions, ensemble, zxid);
+    this.stopSweeping = startSweeping(parts, (path) =>
+      this.accept(new Request(0n, 0, Op.deleteContainer, encodeUtf8(path))),
     );
   }
 
@@ -53,13 +44,13 @@ export abstract class PrimaryServer extends ZooKeeperServer {
   }
 
   protected revalidate(connection: ConnectedClient): void {
-    const valid = this.tracker.touch(connection.session, connection.timeoutMs);
-    if (valid) this.tracker.setOwner(connection.session, THIS_SERVER);
+    const valid = this.sessions.touch(connection.session, connection.timeoutMs);
+    if (valid) this.sessions.setOwner(connection.session, THIS_SERVER);
     this.sessionReady(connection, valid, false);
   }
 
   protected override applied(request: Request): void {
-    if (request.header !== undefined) this.prep.changes.release(request.header.zxid);
+    if (request.header !== undefined) this.prep.pending.applied(request.header.zxid);
   }
 
   /** For the fault `expire-session`. @returns false if the session is not tracked */
@@ -67,26 +58,18 @@ export abstract class PrimaryServer extends ZooKeeperServer {
     const timeoutMs = this.db.sessions.get(session);
     if (
       timeoutMs === undefined ||
-      this.tracker.check(session, THIS_SERVER) === Code.sessionExpired
+      this.sessions.check(session, THIS_SERVER) === Code.sessionExpired
     ) {
       return false;
     }
-    this.tracker.setClosing(session);
-    this.expired(session, timeoutMs);
+    this.sessions.setClosing(session);
+    this.expire(session, timeoutMs);
     return true;
   }
 
   stop(): void {
-    this.tracker.stop();
-    this.local?.stop();
-    this.cleaner.stop();
+    this.sessions.stop();
+    this.stopSweeping();
     this.queue.clear();
-  }
-
-  private expired(session: bigint, timeoutMs: number): void {
-    this.observeExpiry(session, timeoutMs);
-    if (mutant(this.sys, 'expire-without-closing')) return this.tracker.remove(session);
-    this.requests.arrived();
-    this.accept(new Request(session, 0, Op.closeSession));
   }
 }

@@ -6,7 +6,7 @@ import type { ConnectedClient } from './connected-client.ts';
 import type { ConnectedClients } from './connected-clients.ts';
 import type { ExpiryQueue } from './expiry-queue.ts';
 import type { ZooKeeperServer } from './server.ts';
-import { ExpiringSessionTracker, type TrackedSession } from './session-tracker.ts';
+import type { TrackedSession } from './sessions.ts';
 
 /** `ServerStats.toString`, the number of nodes, and a leader's proposal sizes. */
 export function statusText(server: ZooKeeperServer, clients: ConnectedClients): string {
@@ -72,12 +72,13 @@ export function dumpText(server: ZooKeeperServer, clients: ConnectedClients): st
 
 /** Local sessions come first. The others are labelled global only if local sessions are enabled. */
 function sessionsText(server: ZooKeeperServer): string {
-  const { tracker, db } = server;
+  const { db } = server;
+  const { queues } = server.sessions;
   const sets = (queue: ExpiryQueue<TrackedSession>) =>
     queueText(queue, server, ({ id }) => hexId(id));
-  const local = server.local === undefined ? '' : `Local Session ${sets(server.local.queue)}`;
-  if (tracker instanceof ExpiringSessionTracker) {
-    return `${local}${local && 'Global '}Session ${sets(tracker.queue)}`;
+  const local = queues.local ? `Local Session ${sets(queues.local)}` : '';
+  if (queues.global) {
+    return `${local}${local && 'Global '}Session ${sets(queues.global)}`;
   }
   const sorted = [...db.sessions].sort(([a], [b]) => (a < b ? -1 : 1));
   const lines = sorted.map(([id, timeoutMs]) => `${hexId(id)}\t${timeoutMs}ms\n`);

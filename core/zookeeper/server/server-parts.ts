@@ -28,6 +28,10 @@ export interface ServedClients {
 }
 
 export interface Pipeline {
+  /** The top byte of its session ids. */
+  readonly serverId: number;
+  /** False for a server that leaves the expiry of global sessions to the leader. */
+  readonly expiresGlobal: boolean;
   /** Whether a sync waits for the leader. */
   readonly syncWaits: boolean;
   readonly isInEnsemble: boolean;

@@ -6,6 +6,7 @@
 import { hexId } from '../../java/index.ts';
 import type { System } from '../../machine/system.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
+import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
 import { OP_NAMES, Op } from '../protocol/opcodes.ts';
 import type { Database } from '../storage/database.ts';
@@ -16,7 +17,6 @@ import { CommitMetrics } from './commit-metrics.ts';
 import { CommitQueue } from './commit-queue.ts';
 import type { ConnectedClient } from './connected-client.ts';
 import type { ConnectionLog } from './connection-log.ts';
-import { LocalSessions } from './local-sessions.ts';
 import type { Logger } from './logger.ts';
 import { isMoved, Replies } from './replies.ts';
 import { Request } from './request.ts';
@@ -24,7 +24,7 @@ import { RequestMetrics } from './request-metrics.ts';
 import type { Pipeline, ServedClients, ServerParts } from './server-parts.ts';
 import type { SizeStats } from './server-stats.ts';
 import { isPassword } from './session-id.ts';
-import type { SessionIds, SessionTracker } from './session-tracker.ts';
+import { Sessions } from './sessions.ts';
 
 /** Names and values that a leader reports about a learner (`getLearnerHandlerInfo`). */
 export type LearnerInfo = readonly (readonly [string, string | number | bigint])[];
@@ -58,8 +58,7 @@ const KNOWN: ReadonlySet<number> = new Set(
 
 export abstract class ZooKeeperServer {
   abstract readonly mode: ServerMode;
-  abstract readonly tracker: SessionTracker;
-  protected abstract readonly ids: SessionIds;
+  readonly sessions: Sessions;
   readonly sys: System;
   readonly config: QuorumConfig;
   readonly db: Database;
@@ -71,10 +70,9 @@ export abstract class ZooKeeperServer {
   /** Unanswered requests of this server's clients (`getOutstandingRequests`). */
   inProcess = 0;
   private readonly replies: Replies;
-  /** Set in an ensemble if `localSessionsEnabled` is set. */
-  readonly local: LocalSessions | undefined;
 
-  constructor(parts: ServerParts, { syncWaits, isInEnsemble, hasCommitProcessor }: Pipeline) {
+  constructor(parts: ServerParts, pipeline: Pipeline) {
+    const { syncWaits, isInEnsemble, hasCommitProcessor, serverId, expiresGlobal } = pipeline;
     this.sys = parts.sys;
     this.config = parts.config;
     this.db = parts.db;
@@ -85,14 +83,14 @@ export abstract class ZooKeeperServer {
     this.replies = new Replies(parts, () => this.membership());
     const commits = hasCommitProcessor ? new CommitMetrics(parts.sys, parts.metrics) : undefined;
     this.queue = new CommitQueue((request) => this.finish(request), syncWaits, commits);
-    const { localSessionsEnabled, tickTimeMs } = parts.config;
-    if (!isInEnsemble || !localSessionsEnabled) return;
-    const expire = (session: bigint, timeoutMs: number) => {
-      this.observeExpiry(session, timeoutMs);
-      this.requests.arrived();
-      this.start(new Request(session, 0, Op.closeSession));
-    };
-    this.local = new LocalSessions(parts.sys, tickTimeMs, expire);
+    this.sessions = new Sessions(parts.sys, {
+      serverId,
+      expiresGlobal,
+      tickTimeMs: parts.config.tickTimeMs,
+      hasLocal: isInEnsemble && parts.config.localSessionsEnabled,
+      known: () => parts.db.sessions,
+      expire: (session, timeoutMs) => this.expire(session, timeoutMs),
+    });
   }
 
   /** The first processor. The request is valid and its session is alive. */
@@ -111,9 +109,8 @@ export abstract class ZooKeeperServer {
     log: ConnectionLog,
   ): void {
     if (session === 0n) {
-      connection.session = this.ids.take();
-      this.local?.create(connection.session, connection.timeoutMs);
       const { timeoutMs } = connection;
+      connection.session = this.sessions.open(timeoutMs);
       this.requests.arrived();
       return this.start(Request.ofNewSession(connection.session, timeoutMs, connection));
     }
@@ -157,7 +154,7 @@ export abstract class ZooKeeperServer {
     if (connection === undefined) return;
     this.requests.arrived();
     // No reply if the leader has expired the session. Its connection will be closed.
-    if (!this.tracker.touch(request.session, connection.timeoutMs)) return;
+    if (!this.sessions.touch(request.session, connection.timeoutMs)) return;
     if (!KNOWN.has(request.type)) {
       const text = `Received packet at server of unknown type ${request.type}`;
       this.logger.warn('ZooKeeperServer', text);
@@ -171,8 +168,8 @@ export abstract class ZooKeeperServer {
   private start(request: Request): void {
     request.createdMs = this.sys.clock.monotonic();
     const { type, session, connection } = request;
-    if (type === Op.createSession) request.isLocal = this.local !== undefined;
-    else if (type === Op.closeSession) request.isLocal = this.local?.has(session) ?? false;
+    if (type === Op.createSession) request.isLocal = this.sessions.hasLocal;
+    else if (type === Op.closeSession) request.isLocal = this.sessions.scopeOf(session) === 'local';
     if (connection !== undefined) {
       this.inProcess++;
       connection.outstanding++;
@@ -206,15 +203,18 @@ export abstract class ZooKeeperServer {
     if (!endsHere) this.requests.applied(request);
   }
 
-  protected observeExpiry(session: bigint, timeoutMs: number): void {
-    const text = `Expiring session ${this.sessionName(session)}, timeout of ${timeoutMs}ms exceeded`;
+  protected expire(session: bigint, timeoutMs: number): void {
+    const text = `Expiring session ${hexId(session)}, timeout of ${timeoutMs}ms exceeded`;
     this.logger.info('ZooKeeperServer', text);
     this.metrics.stale_sessions_expired.add();
     this.sys.observe('zookeeper/session-expired', { session, timeoutMs });
+    if (mutant(this.sys, 'expire-without-closing')) return this.sessions.closed(session);
+    this.requests.arrived();
+    this.start(new Request(session, 0, Op.closeSession));
   }
 
   private closeLocal(session: bigint): void {
-    this.tracker.remove(session);
+    this.sessions.closed(session);
     this.sys.observe('zookeeper/session-closed', { session, ephemerals: 0 });
   }
 
@@ -222,8 +222,8 @@ export abstract class ZooKeeperServer {
     const { header, txn, entry } = request;
     if (header === undefined || txn === undefined || entry === undefined) return undefined;
     const result = this.db.apply(header, txn, entry.bytes, request.digest);
-    if (txn.type === Op.createSession) this.tracker.commit(header.clientId, txn.timeoutMs);
-    else if (txn.type === Op.closeSession) this.tracker.remove(header.clientId);
+    if (txn.type === Op.createSession) this.sessions.track(header.clientId, txn.timeoutMs);
+    else if (txn.type === Op.closeSession) this.sessions.closed(header.clientId);
     this.applied(request);
     this.sys.observe('zookeeper/delivered', {
       zxid: header.zxid,
@@ -261,8 +261,4 @@ export abstract class ZooKeeperServer {
 
   /** Called after a transaction is applied to the tree. */
   protected applied(_request: Request): void {}
-
-  protected sessionName(session: bigint): string {
-    return hexId(session);
-  }
 }

@@ -12,8 +12,8 @@ const RESERVED = -(2n ** 63n);
 
 /** The sid in the top byte, 40 bits of the monotonic clock, then a counter. */
 export function firstSessionId(serverId: number, elapsedMs: number): bigint {
-  const elapsed = BigInt.asUintN(64, BigInt(Math.floor(elapsedMs)) << 24n) >> 8n;
-  const id = BigInt.asIntN(64, elapsed | (BigInt(serverId) << 56n));
+  const clock = BigInt(Math.floor(elapsedMs) % 2 ** 40);
+  const id = BigInt.asIntN(64, (BigInt(serverId) << 56n) + (clock << 16n));
   return id === RESERVED ? id + 1n : id;
 }
 

@@ -1,15 +1,12 @@
-/**
- * Makes a local session global before its first ephemeral node is created
- * (`QuorumZooKeeperServer.checkUpgradeSession`).
- */
+/** Makes a local session global before its first ephemeral node is created. */
 
 import { Code } from '../protocol/codes.ts';
 import { JuteError, JuteReader } from '../protocol/jute.ts';
 import { MultiRequest } from '../protocol/multi.ts';
 import { CreateMode, Op } from '../protocol/opcodes.ts';
 import { CreateRequest } from '../protocol/requests.ts';
-import type { LocalSessions } from './local-sessions.ts';
 import { Request } from './request.ts';
+import type { Sessions } from './sessions.ts';
 
 /**
  * @returns a request that must precede this one to create the global session, if any. If upgrading
@@ -17,19 +14,17 @@ import { Request } from './request.ts';
  */
 export function upgradeBefore(
   request: Request,
-  local: LocalSessions | undefined,
+  sessions: Sessions,
   isEnabled: boolean,
 ): Request | undefined {
-  if (local === undefined || !local.has(request.session) || !makesEphemeral(request)) {
+  if (sessions.scopeOf(request.session) !== 'local' || !makesEphemeral(request)) {
     return undefined;
   }
   if (!isEnabled) {
     request.upgradeError = Code.ephemeralOnLocalSession;
     return undefined;
   }
-  const timeoutMs = local.upgrade(request.session);
-  if (timeoutMs === undefined) return undefined;
-  return Request.ofNewSession(request.session, timeoutMs);
+  return Request.ofNewSession(request.session, sessions.raise(request.session));
 }
 
 /** Unreadable bytes are rejected later, when the request is prepared. */

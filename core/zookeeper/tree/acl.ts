@@ -1,6 +1,7 @@
 /**
- * Access control (`PrepRequestProcessor.fixupACL`, `ZooKeeperServer.checkACL`,
- * `DigestAuthenticationProvider`, `IPAuthenticationProvider`), as pure functions.
+ * Access control, as pure functions. An entry gives permissions to a circle of clients:
+ * `world:anyone`, one id of `digest`, `sasl` or `x509`, or a range of `ip`. In a new list, `auth`
+ * stands for the ids that the client has proved. An empty list is open, and `super` may do anything.
  */
 
 import { createHash } from 'node:crypto';
@@ -35,58 +36,36 @@ function ipRange(text: string): { bits: number; length: number } | undefined {
   return { bits, length: value };
 }
 
-interface Provider {
-  /** True if an ACL may contain this id. */
-  isValid(id: string): boolean;
-  matches(proved: string, wanted: string): boolean;
-  /** True if `auth` expands to ids of this scheme. */
-  readonly isAuthenticated: boolean;
+/** The schemes whose ids a client proves. An address is not proved. */
+const PROVED = ['digest', 'sasl', 'x509'] as const;
+
+function isProved(scheme: string, auth: AuthProviders): boolean {
+  return PROVED.some((one) => one === scheme && auth[one] !== undefined);
 }
 
-const DIGEST: Provider = {
-  isValid(id) {
-    const parts = id.split(':');
-    while (parts.length > 0 && parts.at(-1) === '') parts.pop();
-    return parts.length === 2;
-  },
-  matches: (proved, wanted) => proved === wanted,
-  isAuthenticated: true,
-};
+/** The ids that a list may name. */
+const WELL_FORMED = new Map<string, (id: string) => unknown>([
+  ['world', (id) => id === 'anyone'],
+  ['ip', ipRange],
+  ['digest', (id) => /^[^:]*:[^:]+:*$/.test(id)],
+  ['sasl', kerberosName],
+  ['x509', encodeName],
+]);
 
-const IP: Provider = {
-  isValid: (id) => ipRange(id) !== undefined,
-  matches(proved, wanted) {
-    const range = ipRange(wanted);
-    const bits = ipBits(proved);
-    if (range === undefined || bits === undefined) return false;
-    const mask = range.length === 0 ? 0 : -1 << (32 - range.length);
-    return (bits & mask) === (range.bits & mask);
-  },
-  isAuthenticated: false,
-};
-
-/** `super` is a user of the server's JAAS file. */
-function saslProvider(anyUser: string | undefined): Provider {
-  return {
-    isValid: (id) => kerberosName(id) !== undefined,
-    matches: (proved, wanted) => ['super', wanted].includes(proved) || wanted === anyUser,
-    isAuthenticated: true,
-  };
+function covers({ scheme, id }: Id, ids: readonly Id[], auth: AuthProviders): boolean {
+  if (scheme === 'world') return id === 'anyone';
+  const own = ids.filter((one) => one.scheme === scheme).map((one) => one.id);
+  if (scheme === 'ip') return own.some((address) => isInRange(address, id));
+  if (own.length === 0 || !isProved(scheme, auth)) return false;
+  // `super` is a user of the server's JAAS file.
+  return (
+    own.includes(id) || (scheme === 'sasl' && (own.includes('super') || id === auth.sasl?.anyUser))
+  );
 }
 
-/** Ids are the subjects of certificates. */
-const X509: Provider = {
-  isValid: (id) => encodeName(id) !== undefined,
-  matches: (proved, wanted) => proved === wanted,
-  isAuthenticated: true,
-};
-
-/** The ensemble scheme authenticates no clients and is not allowed in an ACL. */
-function providerOf(scheme: string, auth: AuthProviders): Provider | undefined {
-  if (scheme === 'sasl') return auth.sasl && saslProvider(auth.sasl.anyUser);
-  if (scheme === 'x509') return auth.x509 && X509;
-  if (scheme === 'digest') return auth.digest === undefined ? undefined : DIGEST;
-  return scheme === 'ip' ? IP : undefined;
+function isInRange(address: string, text: string): boolean {
+  const [bits, range] = [ipBits(address), ipRange(text)];
+  return bits !== undefined && range !== undefined && Math.clz32(bits ^ range.bits) >= range.length;
 }
 
 /** `user:` and the base64 hash of `user:password`. */
@@ -149,31 +128,18 @@ export function fixupAcl(
   acl: readonly Acl[] | null,
   auth: AuthProviders,
 ): Acl[] | undefined {
-  if (acl === null || acl.length === 0) return undefined;
-  const result: Acl[] = [];
-  for (const entry of withoutDuplicates(acl)) {
-    if (entry.scheme === 'world' && entry.id === 'anyone') {
-      result.push(entry);
-    } else if (entry.scheme === 'auth') {
-      const proved = ids.filter((id) => providerOf(id.scheme, auth)?.isAuthenticated);
-      if (proved.length === 0) return undefined;
-      for (const id of proved) result.push({ perms: entry.perms, scheme: id.scheme, id: id.id });
-    } else {
-      if (!providerOf(entry.scheme, auth)?.isValid(entry.id)) return undefined;
-      result.push(entry);
+  const distinct = new Map(
+    acl?.map((one) => [JSON.stringify([one.perms, one.scheme, one.id]), one]),
+  );
+  const meant = [...distinct.values()].map((entry): Acl[] => {
+    const { perms, scheme, id } = entry;
+    if (scheme === 'auth') {
+      return ids.filter((one) => isProved(one.scheme, auth)).map((one) => ({ perms, ...one }));
     }
-  }
-  return result;
-}
-
-function withoutDuplicates(acl: readonly Acl[]): Acl[] {
-  const unique: Acl[] = [];
-  for (const entry of acl) if (!unique.some((other) => sameEntry(entry, other))) unique.push(entry);
-  return unique;
-}
-
-function sameEntry(a: Acl, b: Acl): boolean {
-  return a.perms === b.perms && a.scheme === b.scheme && a.id === b.id;
+    const isOffered = scheme === 'world' || scheme === 'ip' || isProved(scheme, auth);
+    return isOffered && WELL_FORMED.get(scheme)?.(id) ? [entry] : [];
+  });
+  return meant.length > 0 && meant.every(({ length }) => length > 0) ? meant.flat() : undefined;
 }
 
 export function isAllowed(
@@ -182,18 +148,8 @@ export function isAllowed(
   ids: readonly Id[],
   auth: AuthProviders,
 ): boolean {
-  if (acl.length === 0) return true;
-  const first = acl[0] as Acl;
-  if ((first.perms & perms) !== 0 && first.scheme === 'world' && first.id === 'anyone') return true;
-  if (ids.some((id) => id.scheme === 'super')) return true;
-  return acl.some((entry) => (entry.perms & perms) !== 0 && satisfies(entry, ids, auth));
-}
-
-function satisfies(entry: Acl, ids: readonly Id[], auth: AuthProviders): boolean {
-  if (entry.scheme === 'world' && entry.id === 'anyone') return true;
-  const provider = providerOf(entry.scheme, auth);
-  if (provider === undefined) return false;
-  return ids.some((id) => id.scheme === entry.scheme && provider.matches(id.id, entry.id));
+  const isGiven = acl.some((entry) => (entry.perms & perms) !== 0 && covers(entry, ids, auth));
+  return isGiven || acl.length === 0 || ids.some(({ scheme }) => scheme === 'super');
 }
 
 /** The reply to getACL: without ADMIN, the secret part of a digest is `x`. */

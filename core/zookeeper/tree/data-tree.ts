@@ -139,7 +139,10 @@ export class DataTree {
       case Op.createSession:
         return { type: txn.type, err: Code.ok };
       case Op.closeSession:
-        this.killSession(header.clientId, header.zxid, txn.paths);
+        for (const path of txn.paths) this.delete(path, header.zxid);
+        // Logs of older servers list no paths.
+        for (const path of this.ephemerals.get(header.clientId)?.list() ?? [])
+          this.delete(path, header.zxid);
         return { type: txn.type, err: Code.ok };
       default:
         return this.applySingle(header, txn);
@@ -255,16 +258,6 @@ export class DataTree {
       this.dataWatches.trigger(path || '/', EventType.nodeDataChanged, node.acl);
     }
     return { type, path, err: Code.ok, stat };
-  }
-
-  private killSession(session: bigint, zxid: bigint, paths: readonly string[]): void {
-    const local = this.ephemerals.get(session);
-    this.ephemerals.delete(session);
-    for (const path of paths) {
-      this.delete(path, zxid);
-      local?.delete(path);
-    }
-    for (const path of local?.list() ?? []) this.delete(path, zxid);
   }
 
   private rehash(path: string, node: ZNode): void {

@@ -1,4 +1,7 @@
-/** Validation of paths (`org.apache.zookeeper.common.PathUtils`), for clients and servers. */
+/**
+ * Paths of znodes, for clients and servers. A path is absolute, has no empty name, no `.` or `..`,
+ * and no control or private characters.
+ */
 
 /**
  * The message of `PathUtils.validatePath`, or undefined for a valid path. For sequential creates,
@@ -12,51 +15,24 @@ export function pathProblem(
   return problemOf(isSequential ? `${path}1` : path);
 }
 
+/** The first offence, at the position that the message names. Surrogates count as invalid. */
+const OFFENCE =
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what it looks for.
+  /(?<=\/)\/|(?<=\/\.?)\.(?=\/|$)|[\0-\x1f\x7f-\x9f\ud800-\uf8ff\ufff0-\uffff]/;
+const REASONS: Readonly<Record<string, string>> = {
+  '\0': 'null character not allowed',
+  '/': 'empty node name specified',
+  '.': 'relative paths not allowed',
+};
+
 function problemOf(path: string): string | undefined {
-  if (path.length === 0) return 'Path length must be > 0';
-  if (path.charCodeAt(0) !== SLASH) return 'Path must start with / character';
-  if (path.length === 1) return undefined;
-  if (path.charCodeAt(path.length - 1) === SLASH) return 'Path must not end with / character';
-  for (let i = 1; i < path.length; i++) {
-    const reason = reasonAt(path, i);
-    if (reason !== undefined) return `Invalid path string "${path}" caused by ${reason} @${i}`;
-  }
-  return undefined;
-}
-
-const SLASH = 0x2f;
-const DOT = 0x2e;
-
-function reasonAt(path: string, i: number): string | undefined {
-  const code = path.charCodeAt(i);
-  if (code === 0) return 'null character not allowed';
-  const previous = path.charCodeAt(i - 1);
-  if (code === SLASH && previous === SLASH) return 'empty node name specified';
-  if (
-    code === DOT &&
-    previous === DOT &&
-    endsSegment(path, i) &&
-    path.charCodeAt(i - 2) === SLASH
-  ) {
-    return 'relative paths not allowed';
-  }
-  if (code === DOT && previous === SLASH && endsSegment(path, i)) {
-    return 'relative paths not allowed';
-  }
-  return isForbidden(code) ? 'invalid character' : undefined;
-}
-
-function endsSegment(path: string, i: number): boolean {
-  return i + 1 === path.length || path.charCodeAt(i + 1) === SLASH;
-}
-
-function isForbidden(code: number): boolean {
-  return (
-    (code > 0x00 && code <= 0x1f) ||
-    (code >= 0x7f && code <= 0x9f) ||
-    (code >= 0xd800 && code <= 0xf8ff) ||
-    (code >= 0xfff0 && code <= 0xffff)
-  );
+  if (!path.startsWith('/'))
+    return path === '' ? 'Path length must be > 0' : 'Path must start with / character';
+  if (path !== '/' && path.endsWith('/')) return 'Path must not end with / character';
+  const found = OFFENCE.exec(path);
+  if (!found) return undefined;
+  const reason = REASONS[found[0]] ?? 'invalid character';
+  return `Invalid path string "${path}" caused by ${reason} @${found.index}`;
 }
 
 /** The parent of `/a/b` is `/a`. That of `/a` is the empty path, an alias of the root. */

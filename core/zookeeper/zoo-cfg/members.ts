@@ -53,25 +53,27 @@ export function isDistributed(members: Membership, standaloneEnabled: boolean): 
 
 const voters = (servers: readonly ServerSpec[]) => servers.filter((s) => s.role === 'participant');
 
-function checkCount(servers: readonly ServerSpec[], options: Options): void {
-  const participants = voters(servers).length;
-  const observers = servers.length - participants;
-  if (participants === 0) {
-    if (!options.standaloneEnabled) {
-      throw illegal('standaloneEnabled = false then number of participants should be >0');
-    }
-    if (observers > 0) throw illegal('Observers w/o participants is an invalid configuration');
-  } else if (participants === 1 && options.standaloneEnabled) {
-    const text = 'Invalid configuration, only one server specified (ignoring)';
-    options.log.push({ level: 'ERROR', text });
-    if (observers > 0) throw illegal('Observers w/o quorum is an invalid configuration');
-  } else if (participants <= 2) {
-    const text = 'No server failure will be tolerated. You need at least 3 servers.';
-    options.log.push({ level: 'WARN', text });
-  } else if (participants % 2 === 0) {
-    const text = 'Non-optimal configuration, consider an odd number of servers.';
-    options.log.push({ level: 'WARN', text });
+/** A single voter runs without a quorum unless `standaloneEnabled` is off, and then has no observers. */
+function checkCount(servers: readonly ServerSpec[], { standaloneEnabled, log }: Options): void {
+  const count = voters(servers).length;
+  const isQuorum = count >= (standaloneEnabled ? 2 : 1);
+  if (isQuorum) {
+    const few = 'No server failure will be tolerated. You need at least 3 servers.';
+    const even = 'Non-optimal configuration, consider an odd number of servers.';
+    if (count < 3 || count % 2 === 0) log.push({ level: 'WARN', text: count < 3 ? few : even });
+    return;
   }
+  if (!standaloneEnabled)
+    throw illegal('standaloneEnabled = false then number of participants should be >0');
+  if (count === 1)
+    log.push({
+      level: 'ERROR',
+      text: 'Invalid configuration, only one server specified (ignoring)',
+    });
+  if (servers.length === count) return;
+  throw illegal(
+    `Observers w/o ${count === 0 ? 'participants' : 'quorum'} is an invalid configuration`,
+  );
 }
 
 /** The missing spaces are those of the real server. */

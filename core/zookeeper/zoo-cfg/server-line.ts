@@ -74,14 +74,16 @@ function port(host: string, digits: string): number {
   return value;
 }
 
-/** `ConfigUtils.getHostAndPort`: splits at colons, except in an IPv6 address in brackets. */
+/** Splits at colons, except in an IPv6 address in brackets. */
 function hostAndPort(text: string): string[] {
-  if (!text.startsWith('[')) return javaSplit(text, ':');
-  const end = text.indexOf(']');
-  if (end < 0) throw new ConfigError(`${text} starts with '[' but has no matching ']:'`);
-  if (end + 2 === text.length) throw new ConfigError(`${text} doesn't have a port after colon`);
-  if (end + 2 > text.length) return [text.slice(1, end)];
-  return [text.slice(1, end), ...javaSplit(text.slice(end + 2), ':')];
+  const [isBracketed, host = '', joint, rest] = /^\[([^\]]*)(\].?)?(.*)$/s.exec(text) ?? [];
+  if (!isBracketed) return javaSplit(text, ':');
+  if (rest) return [host, ...javaSplit(rest, ':')];
+  if (joint === ']') return [host];
+  const lack = joint
+    ? "doesn't have a port after colon"
+    : "starts with '[' but has no matching ']:'";
+  throw new ConfigError(`${text} ${lack}`);
 }
 
 /** `String.split`: drops trailing empty parts. */

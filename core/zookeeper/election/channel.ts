@@ -1,0 +1,54 @@
+/**
+ * The way to one peer on the election port. Only the newest vote matters, so there is no queue: each
+ * new connection begins with that vote, which an earlier connection may have lost.
+ */
+
+import type { Connection } from '../../machine/system.ts';
+import { Deframer, framed } from './messages.ts';
+
+export class Channel {
+  /** `unused`: there never was a vote or a connection. `owing`: the vote waits for a connection. */
+  state: 'unused' | 'owing' | 'served' = 'unused';
+  /** A connection that is being opened. */
+  attempt: Connection | undefined;
+  /** `host:port` from its handshake, for a server that is in no membership yet. */
+  saysAt: string | undefined;
+  private link: Connection | undefined;
+  private vote: Uint8Array | undefined;
+
+  constructor(private readonly receive: (payload: Uint8Array) => void) {}
+
+  get needsConnection(): boolean {
+    return !this.link && !this.attempt;
+  }
+
+  send(payload: Uint8Array): void {
+    this.vote = framed(payload);
+    this.link?.write(this.vote);
+    this.state = this.link ? 'served' : 'owing';
+  }
+
+  /** Uses this connection from now on. @param first what has come after the handshake */
+  use(connection: Connection, first: Uint8Array = new Uint8Array(0)): void {
+    this.hangUp();
+    this.link = connection;
+    this.state = 'served';
+    const deframer = new Deframer();
+    const end = () => this.hangUp(connection);
+    const feed = (bytes: Uint8Array) => {
+      const payloads = deframer.push(bytes);
+      if (payloads === 'invalid') end();
+      else for (const payload of payloads) this.receive(payload);
+    };
+    connection.onData = feed;
+    connection.onEnd = end;
+    connection.onError = end;
+    if (this.vote) connection.write(this.vote);
+    feed(first);
+  }
+
+  hangUp(connection = this.link): void {
+    connection?.close();
+    if (this.link === connection) this.link = undefined;
+  }
+}

@@ -1,0 +1,141 @@
+/**
+ * The tree as it will be once all prepared transactions are applied. Writes are checked against it,
+ * so that many can be under way at once. Each transaction edits a draft of its own, which is kept
+ * if it succeeds and forgotten when the real tree has caught up.
+ */
+
+import type { JavaStringSet } from '../../java/hash-order.ts';
+import type { ServerMetrics } from '../metrics/server-metrics.ts';
+import type { Acl, StatPersisted } from '../protocol/records.ts';
+import type { DataTree } from '../tree/data-tree.ts';
+import { nodeKey, parentOf } from '../tree/path.ts';
+
+interface Content {
+  readonly stat: StatPersisted;
+  readonly childCount: number;
+  readonly acl: readonly Acl[];
+  readonly data: Uint8Array | null;
+}
+
+export interface FutureNode extends Content {
+  readonly digest: number;
+}
+
+type Change = Partial<Omit<Content, 'stat'>> & { readonly stat: Partial<StatPersisted> };
+
+export class PendingTree {
+  /** By zxid, oldest first. */
+  private readonly drafts = new Map<bigint, Draft>();
+  /** For each path that a draft has edited, the last such draft. */
+  private readonly editors = new Map<string, Draft>();
+  private newest: Draft | undefined;
+
+  constructor(
+    readonly tree: () => DataTree,
+    readonly metrics: ServerMetrics,
+  ) {}
+
+  get digest(): number {
+    return this.newest?.digest ?? this.tree().digest;
+  }
+
+  find(key: string): FutureNode | undefined {
+    const editor = this.editors.get(key);
+    return editor ? editor.nodes.get(key) : this.tree().get(key);
+  }
+
+  ephemeralsOf(session: bigint): JavaStringSet {
+    const paths = this.tree().ephemeralsOf(session);
+    for (const { nodes } of this.drafts.values()) {
+      for (const [path, node] of nodes) {
+        if (node === undefined) paths.delete(path);
+        else if (node.stat.ephemeralOwner === session) paths.add(path);
+      }
+    }
+    return paths;
+  }
+
+  keep(draft: Draft): void {
+    if (draft.edits === 0) return;
+    this.drafts.set(draft.zxid, draft);
+    this.newest = draft;
+    for (const key of draft.nodes.keys()) this.editors.set(key, draft);
+  }
+
+  /** The real tree has this transaction now. They come in order. */
+  applied(zxid: bigint): void {
+    const draft = this.drafts.get(zxid);
+    if (draft === undefined) return;
+    this.drafts.delete(zxid);
+    if (this.newest === draft) this.newest = undefined;
+    for (const key of draft.nodes.keys())
+      if (this.editors.get(key) === draft) this.editors.delete(key);
+    this.metrics.outstanding_changes_removed.add(draft.edits);
+  }
+}
+
+export class Draft {
+  /** Undefined for a node that is deleted. */
+  readonly nodes = new Map<string, FutureNode | undefined>();
+  edits = 0;
+  /** Of the whole tree. */
+  digest: number;
+
+  constructor(
+    private readonly base: PendingTree,
+    readonly zxid: bigint,
+  ) {
+    this.digest = base.digest;
+  }
+
+  find(path: string): FutureNode | undefined {
+    const key = nodeKey(path);
+    return this.nodes.has(key) ? this.nodes.get(key) : this.base.find(key);
+  }
+
+  /** Does nothing if the node does not exist. */
+  change(path: string, change: Change): void {
+    const node = this.find(path);
+    if (node === undefined) return;
+    const { childCount, acl, data } = node;
+    this.put(path, { childCount, acl, data, ...change, stat: { ...node.stat, ...change.stat } });
+  }
+
+  /** @returns the new `cversion` of the parent, which must exist */
+  create(path: string, content: Omit<Content, 'childCount'>): number {
+    const { stat, childCount } = this.find(parentOf(path)) as FutureNode;
+    const cversion = (stat.cversion + 1) | 0;
+    this.change(parentOf(path), {
+      stat: { cversion, pzxid: this.zxid },
+      childCount: childCount + 1,
+    });
+    this.put(path, { ...content, childCount: 0 });
+    return cversion;
+  }
+
+  delete(path: string): void {
+    const childCount = (this.find(parentOf(path))?.childCount ?? 1) - 1;
+    this.change(parentOf(path), { stat: { pzxid: this.zxid }, childCount });
+    this.put(path, undefined);
+  }
+
+  /** Takes back all edits. */
+  clear(): void {
+    this.nodes.clear();
+    this.edits = 0;
+    this.digest = this.base.digest;
+  }
+
+  private put(path: string, content: Content | undefined): void {
+    const key = nodeKey(path);
+    const { calculator } = this.base.tree();
+    const node = content && {
+      ...content,
+      digest: calculator.nodeDigest(key, content.data, content.stat),
+    };
+    this.digest += (node?.digest ?? 0) - (this.find(key)?.digest ?? 0);
+    this.nodes.set(key, node);
+    this.edits++;
+    this.base.metrics.outstanding_changes_queued.add();
+  }
+}

@@ -1,0 +1,167 @@
+/**
+ * The sessions that one server answers for, in any role.
+ *
+ * - A global session is in the history. Only a leader or a standalone server expires it. A learner
+ *   notes which clients it hears from, and reports them with its next ping.
+ * - A local session is known to one server, which expires it. It becomes global before it creates an
+ *   ephemeral node.
+ * - A session belongs to the server through which it came last. Requests through another one fail
+ *   with SessionMoved.
+ * - With local sessions, an unknown id from another server may be local there, and passes.
+ */
+
+import type { System } from '../../machine/system.ts';
+import { Code } from '../protocol/codes.ts';
+import { ExpiryQueue } from './expiry-queue.ts';
+import type { SessionOwner } from './request.ts';
+import { firstSessionId } from './session-id.ts';
+
+export interface TrackedSession {
+  readonly id: bigint;
+  /** `rising`: no longer local, and its transaction is on the way. */
+  readonly scope: 'local' | 'rising' | 'global';
+  timeoutMs: number;
+  owner?: SessionOwner;
+  isClosing?: boolean;
+}
+
+export interface SessionRules {
+  /** The top byte of the ids that this server gives out. */
+  readonly serverId: number;
+  readonly tickTimeMs: number;
+  readonly expiresGlobal: boolean;
+  readonly hasLocal: boolean;
+  /** The sessions in the history, with their time-outs. */
+  known(): ReadonlyMap<bigint, number>;
+  expire(id: bigint, timeoutMs: number): void;
+}
+
+const ORIGIN = { label: 'no word from the client of a session', key: 'sessionTimeout' };
+
+export class Sessions {
+  /** Deadlines of the scopes that this server expires. */
+  readonly queues: { [scope in TrackedSession['scope']]?: ExpiryQueue<TrackedSession> } = {};
+  private readonly table = new Map<bigint, TrackedSession>();
+  private unreported = new Map<bigint, number>();
+  private nextId: bigint;
+
+  /** Each session of the history starts with its full time-out. */
+  constructor(
+    sys: System,
+    private readonly rules: SessionRules,
+  ) {
+    this.nextId = firstSessionId(rules.serverId, sys.clock.monotonic());
+    const holder = ({ id }: TrackedSession) => `0x${id.toString(16)}`;
+    const queue = () =>
+      new ExpiryQueue(sys, rules.tickTimeMs, ORIGIN, holder, (session) => {
+        session.isClosing = true;
+        rules.expire(session.id, session.timeoutMs);
+      });
+    if (rules.hasLocal) this.queues.local = queue();
+    if (!rules.expiresGlobal) return;
+    this.queues.global = queue();
+    for (const [id, timeoutMs] of rules.known()) this.track(id, timeoutMs);
+  }
+
+  get hasLocal(): boolean {
+    return this.rules.hasLocal;
+  }
+
+  get localCount(): number {
+    return [...this.table.values()].filter(({ scope }) => scope === 'local').length;
+  }
+
+  scopeOf(id: bigint): TrackedSession['scope'] | undefined {
+    return this.table.get(id)?.scope;
+  }
+
+  /** The id for a new client. An earlier run may have begun at the same millisecond of its clock. */
+  open(timeoutMs: number): bigint {
+    while (this.rules.known().has(this.nextId)) this.nextId++;
+    if (this.hasLocal) this.enter({ id: this.nextId, scope: 'local', timeoutMs });
+    return this.nextId++;
+  }
+
+  /** Begins to make a local session global. @returns its time-out */
+  raise(id: bigint): number {
+    const { timeoutMs } = this.table.get(id) as TrackedSession;
+    this.enter({ id, scope: 'rising', timeoutMs });
+    return timeoutMs;
+  }
+
+  /** The transaction that creates a global session is prepared, or applied. */
+  track(id: bigint, timeoutMs: number): void {
+    if (!this.rules.expiresGlobal) {
+      this.remove(id);
+      this.unreported.set(id, timeoutMs);
+    } else if (this.scopeOf(id) === 'global') this.touch(id, timeoutMs);
+    else this.enter({ id, scope: 'global', timeoutMs });
+  }
+
+  /** The client was heard. @returns false if the session is over, as far as this server knows */
+  touch(id: bigint, timeoutMs: number): boolean {
+    const session = this.table.get(id);
+    const queue = session && this.queues[session.scope];
+    if (session && queue) {
+      if (session.isClosing) return false;
+      session.timeoutMs = timeoutMs;
+      queue.touch(session, timeoutMs);
+      return true;
+    }
+    const { expiresGlobal, hasLocal, known } = this.rules;
+    const mayLive = !expiresGlobal && (!hasLocal || session !== undefined || known().has(id));
+    if (mayLive) this.unreported.set(id, timeoutMs);
+    return mayLive;
+  }
+
+  /** The body of a learner's next ping. */
+  takeUnreported(): ReadonlyMap<bigint, number> {
+    const { unreported } = this;
+    this.unreported = new Map();
+    return unreported;
+  }
+
+  /** @returns the `Code` for a request that came through `owner` */
+  check(id: bigint, owner: SessionOwner, mustBeGlobal = false): number {
+    const session = this.table.get(id);
+    if (mustBeGlobal && session?.scope !== 'global') return Code.sessionExpired;
+    const mayBeLocalElsewhere = this.hasLocal && Number(id >> 56n) !== this.rules.serverId;
+    if (!session) return mayBeLocalElsewhere ? Code.ok : Code.sessionExpired;
+    if (session.isClosing) return Code.sessionExpired;
+    session.owner ??= owner;
+    return session.owner === owner ? Code.ok : Code.sessionMoved;
+  }
+
+  setOwner(id: bigint, owner: SessionOwner): void {
+    const session = this.table.get(id);
+    if (session) session.owner = owner;
+  }
+
+  /** Later requests of the session fail with SessionExpired. */
+  setClosing(id: bigint): void {
+    const session = this.table.get(id);
+    if (session) session.isClosing = true;
+  }
+
+  /** The end of a session is applied. */
+  closed(id: bigint): void {
+    this.remove(id);
+    this.unreported.delete(id);
+  }
+
+  stop(): void {
+    for (const queue of Object.values(this.queues)) queue.stop();
+  }
+
+  private enter(session: TrackedSession): void {
+    this.remove(session.id);
+    this.table.set(session.id, session);
+    this.queues[session.scope]?.touch(session, session.timeoutMs);
+  }
+
+  private remove(id: bigint): void {
+    const session = this.table.get(id);
+    if (session) this.queues[session.scope]?.remove(session);
+    this.table.delete(id);
+  }
+}
