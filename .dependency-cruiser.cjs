@@ -5,7 +5,7 @@ const LAYERS = [
   'errors',
   'kernel',
   'machine',
-  'executor|java',
+  'executor|java|http',
   'zookeeper|formats',
   'plugin',
   'scenario',

@@ -19,15 +19,10 @@ export {
   type XmlProperty,
 } from '../formats/hadoop-xml.ts';
 export { remembered } from '../formats/remembered.ts';
+export { encodeMessage, type HttpMessage, MessageReader, writeMessage } from '../http/message.ts';
 export { Decoder, Encoder, type PlainValue } from '../kernel/codec.ts';
 export { formatTime } from '../machine/calendar.ts';
 export type { DiskFault } from '../machine/disk/device.ts';
-export {
-  encodeMessage,
-  type HttpMessage,
-  MessageReader,
-  writeMessage,
-} from '../machine/http-message.ts';
 export { type FileContent, type FileTree, programHeader } from '../machine/image.ts';
 export { javaProperties, ownProperties } from '../machine/java-properties.ts';
 export type { LinkRule } from '../machine/network/links.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type HttpMessage, MessageReader } from '../../core/machine/http-message.ts';
+import { type HttpMessage, MessageReader } from '../../core/http/message.ts';
 
 const bytes = fc.uint8Array({ maxLength: 300 });
 const text = (one: string) => Buffer.from(one, 'latin1');

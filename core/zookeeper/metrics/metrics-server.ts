@@ -1,7 +1,7 @@
 /** The port of `PrometheusMetricsProvider`, with `/metrics`. It closes connections after each answer. */
 
+import { serveHttp } from '../../http/index.ts';
 import { httpDate } from '../../java/index.ts';
-import { encodeMessage, MessageReader } from '../../machine/http-message.ts';
 import type { System } from '../../machine/system.ts';
 import { errorPage, SERVER } from '../admin/pages.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
@@ -16,9 +16,9 @@ export function serveMetrics(
   { address, port }: MetricsConfig,
   clients: ConnectedClients,
 ): void {
-  const answer = (path: string): Uint8Array => {
+  serveHttp(sys, { address, port }, ({ path }) => {
     const isKnown = path === PATH;
-    const text = isKnown
+    const body = isKnown
       ? prometheusText(clients)
       : errorPage(404, 'Not Found', path, { isCommand: false });
     const headers = {
@@ -28,22 +28,6 @@ export function serveMetrics(
         : 'text/html;charset=iso-8859-1',
       Server: SERVER,
     };
-    const first = isKnown ? 'HTTP/1.1 200 OK' : 'HTTP/1.1 404 Not Found';
-    return encodeMessage(first, headers, new TextEncoder().encode(text));
-  };
-  const options = address === '0.0.0.0' ? {} : { address };
-  sys.net.listen(
-    port,
-    (connection) => {
-      const reader = new MessageReader();
-      connection.onData = (bytes) => {
-        const message = reader.push(bytes);
-        if (!message) return;
-        connection.write(answer(message.first.split(/[ ?]/)[1] ?? ''));
-        connection.close();
-      };
-      connection.onEnd = () => connection.close();
-    },
-    options,
-  );
+    return { status: isKnown ? 200 : 404, headers, body };
+  });
 }

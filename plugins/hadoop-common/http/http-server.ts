@@ -1,60 +1,19 @@
 /** `HttpServer2`: serves images and edits to daemons, and pages to commands. */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
 import {
-  type Connection,
-  encodeMessage,
-  type HttpMessage,
-  type Listener,
-  MessageReader,
-  type System,
-  SystemError,
-} from '../../../core/plugin/index.ts';
+  type HttpHandler,
+  type HttpRequest,
+  type HttpResponse,
+  serveHttp,
+  urlDecoded,
+} from '../../../core/http/index.ts';
+import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { type Listener, type System, SystemError } from '../../../core/plugin/index.ts';
 import { boundTo } from '../ipc/net-utils.ts';
 
-const METHODS = ['GET', 'PUT', 'POST', 'DELETE'] as const;
+export type { HttpHandler, HttpRequest, HttpResponse };
 
-export interface HttpRequest {
-  /** `GET` also for those that have no meaning here, such as `HEAD`. */
-  readonly method: (typeof METHODS)[number];
-  /** Without the query: `/imagetransfer`. */
-  readonly path: string;
-  readonly query: ReadonlyMap<string, string>;
-  /** Keys are in lower case. */
-  readonly headers: ReadonlyMap<string, string>;
-  readonly body: Uint8Array;
-  /** Path and query as sent. */
-  readonly target: string;
-  /** Client address in dotted-quad form. */
-  readonly address: string;
-}
-
-export interface HttpResponse {
-  readonly status: number;
-  /** The reason phrase: `HttpURLConnection.getResponseMessage`. */
-  readonly reason?: string;
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: Uint8Array | string;
-}
-
-export type HttpHandler = (request: HttpRequest) => HttpResponse | Promise<HttpResponse>;
-
-const REASONS: Readonly<Record<number, string>> = {
-  200: 'OK',
-  201: 'Created',
-  302: 'Found',
-  307: 'Temporary Redirect',
-  400: 'Bad Request',
-  403: 'Forbidden',
-  404: 'Not Found',
-  405: 'Method Not Allowed',
-  409: 'Conflict',
-  500: 'Server Error',
-  501: 'Not Implemented',
-};
-
-const TLS_HANDSHAKE = 22;
-const CONTINUE = new TextEncoder().encode('HTTP/1.1 100 Continue\r\n\r\n');
+const CHANGES = ['PUT', 'POST', 'DELETE'];
 
 export class HttpServer {
   private readonly handlers = new Map<string, HttpHandler>();
@@ -86,8 +45,8 @@ export class HttpServer {
     const { port } = this.options;
     const bind = boundTo(this.options.bind);
     try {
-      const options = bind === undefined ? {} : { address: bind };
-      this.listener = this.sys.net.listen(port, (connection) => this.accept(connection), options);
+      const options = { port, address: bind, onError: serverError };
+      this.listener = serveHttp(this.sys, options, (request) => this.serve(request));
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       throw new JavaException(JAVA.bind, `Port in use: ${bind ?? '0.0.0.0'}:${port}`);
@@ -99,29 +58,6 @@ export class HttpServer {
     this.listener = undefined;
   }
 
-  private accept(connection: Connection): void {
-    const reader = new MessageReader({
-      onHead: (headers) => {
-        if (headers.get('expect')?.toLowerCase() === '100-continue') connection.write(CONTINUE);
-      },
-    });
-    connection.onData = (bytes) => {
-      const message = reader.push(bytes);
-      // A client with TLS would wait for ever.
-      if (reader.unfinished[0] === TLS_HANDSHAKE) connection.close();
-      if (!message) return;
-      const hasBody = !message.first.startsWith('HEAD ');
-      const reply = (response: HttpResponse) => answer(connection, response, hasBody);
-      try {
-        this.serve(requestOf(message, connection.remote.address), reply);
-      } catch (error) {
-        if (!(error instanceof URIError)) throw error;
-        reply({ status: 400 });
-      }
-    };
-    connection.onEnd = () => connection.close();
-  }
-
   private handlerOf(path: string): HttpHandler {
     const own = this.handlers.get(path);
     if (own) return own;
@@ -131,47 +67,16 @@ export class HttpServer {
     return this.others;
   }
 
-  private serve(request: HttpRequest, reply: (response: HttpResponse) => void): void {
-    const handler = this.handlerOf(request.path);
-    const fail = (error: unknown): void => {
-      if (!(error instanceof JavaException || error instanceof SystemError)) throw error;
-      reply({ status: 500, reason: error.message });
-    };
-    let response: HttpResponse | Promise<HttpResponse>;
-    try {
-      response = handler(request);
-    } catch (error) {
-      return fail(error);
-    }
-    if (!(response instanceof Promise)) return reply(response);
-    response.then(reply, fail);
+  /** Handlers see `GET` also for methods that have no meaning here, such as `HEAD`. */
+  private serve(request: HttpRequest): ReturnType<HttpHandler> {
+    const query = request.target.slice(request.path.length);
+    if (query.includes('%') && urlDecoded(query) === query) return { status: 400 };
+    const method = CHANGES.includes(request.method) ? request.method : 'GET';
+    return this.handlerOf(request.path)({ ...request, method });
   }
 }
 
-/** @throws URIError for a query with an incomplete `%` */
-function requestOf({ first, headers, body }: HttpMessage, address: string): HttpRequest {
-  const [method, target = '/'] = first.split(' ');
-  // The query may have further question marks.
-  const [, path = '/', text = ''] = /^([^?]*)\??(.*)$/s.exec(target) ?? [];
-  const query = new Map<string, string>();
-  for (const pair of text.split('&').filter((one) => one !== '')) {
-    const [, ...words] = /^([^=]*)=?(.*)$/s.exec(pair.replaceAll('+', ' ')) ?? [];
-    const [name = '', value = ''] = words.map(decodeURIComponent);
-    // `getParameter` returns the first value.
-    if (!query.has(name)) query.set(name, value);
-  }
-  const known = METHODS.find((one) => one === method) ?? 'GET';
-  return { method: known, path, query, headers, body, target, address };
-}
-
-function answer(connection: Connection, response: HttpResponse, hasBody: boolean): void {
-  if (connection.state !== 'open') return;
-  const { status, reason = REASONS[status] ?? '', headers = {}, body = '' } = response;
-  const bytes = typeof body === 'string' ? new TextEncoder().encode(body) : body;
-  // The reason must be one line, but exception messages may have several.
-  const line = `HTTP/1.1 ${status} ${reason.replaceAll(/[\r\n]+/g, ' ')}`;
-  const message = encodeMessage(line, headers, bytes);
-  // The answer to `HEAD` has the length of the body, but not the body.
-  connection.write(hasBody ? message : message.subarray(0, message.length - bytes.length));
-  connection.close();
+function serverError(error: unknown): HttpResponse {
+  if (!(error instanceof JavaException || error instanceof SystemError)) throw error;
+  return { status: 500, reason: error.message };
 }

@@ -41,7 +41,7 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
   const { method, address } = request;
   const parameters = new WebHdfsParameters(request);
   const op = parameters.text('op')?.toUpperCase() ?? 'NULL';
-  const operation = OPERATIONS[method][op];
+  const operation = OPERATIONS[method]?.[op];
   const user = webUserOf(parts, request, parameters);
   if (context.state === 'initializing') {
     throw new JavaException(JAVA.retriable, 'Namenode is in startup mode');
@@ -73,7 +73,7 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
 }
 
 function unknown(method: HttpRequest['method'], op: string): JavaException {
-  if (op === 'NULL' || ABSENT[method].includes(op)) {
+  if (op === 'NULL' || ABSENT[method]?.includes(op)) {
     return new JavaException(JAVA.unsupported, `op=${op} is not supported`);
   }
   return invalid('op', `${op} is not a valid ${method} operation.`);

@@ -1,12 +1,18 @@
 /** curl: one HTTP request to a host of the cluster, with the messages and exit codes of 7.88. */
 
+import {
+  exchange,
+  HttpFailure,
+  type HttpResult,
+  type HttpTarget,
+  hostHeader,
+} from '../../../core/http/index.ts';
 import { negotiation } from '../kerberos/service-ticket.ts';
 import { command } from '../lib/command.ts';
-import { exchange, HttpFailure, type HttpTarget, hostHeader } from '../lib/http.ts';
 import { NotModelled } from '../lib/not-modelled.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
-import { type HttpMessage, type System, SystemError } from '../lib/system.ts';
+import { type System, SystemError } from '../lib/system.ts';
 
 /** NUL, LF and CR. */
 const LINE_ENDS = [0, 10, 13];
@@ -65,7 +71,7 @@ export const curl = command({
     }
     if (options.operands.length > 1) throw new NotModelled('several URLs');
     const startedMs = sys.clock.monotonic();
-    let message: HttpMessage | undefined;
+    let message: HttpResult | undefined;
     let code = 0;
     try {
       const target = targetOf(url);
@@ -90,11 +96,11 @@ export const curl = command({
 function summary(
   format: string,
   url: string,
-  message: HttpMessage | undefined,
+  message: HttpResult | undefined,
   ms: number,
   code: number,
 ): string {
-  const status = (message?.first.split(' ')[1] ?? '').padStart(3, '0');
+  const status = String(message?.status ?? 0).padStart(3, '0');
   const values: Readonly<Record<string, string | number>> = {
     content_type: message?.headers.get('content-type') ?? '',
     exitcode: code,
@@ -129,7 +135,7 @@ async function follow(
   options: Options,
   first: HttpTarget,
   login: Headers,
-): Promise<HttpMessage> {
+): Promise<HttpResult> {
   let target = first;
   for (let redirects = 0; ; redirects++) {
     const isKnown = target.host === first.host && target.port === first.port;
@@ -167,7 +173,7 @@ async function ask(
   options: Options,
   target: HttpTarget,
   login: Headers,
-): Promise<HttpMessage> {
+): Promise<HttpResult> {
   const seconds = options.value('m');
   const startedMs = sys.clock.monotonic();
   try {
@@ -249,8 +255,8 @@ function upload(sys: System, file: string): Uint8Array {
   }
 }
 
-function show(sys: System, options: Options, message: HttpMessage): void {
-  const status = Number(message.first.split(' ')[1]);
+function show(sys: System, options: Options, message: HttpResult): void {
+  const { status } = message;
   if (options.has('f') && status >= 400) {
     throw new Failure(22, `The requested URL returned error: ${status}`);
   }

@@ -1,11 +1,17 @@
 /** Downloads of `wget` from hosts of the cluster, with the messages of wget 1.21. */
 
+import {
+  exchange,
+  HttpFailure,
+  type HttpResult,
+  type HttpTarget,
+  hostHeader,
+} from '../../../core/http/index.ts';
 import { reasonOf } from './failure.ts';
-import { exchange, HttpFailure, type HttpTarget, hostHeader } from './http.ts';
 import { NotModelled } from './not-modelled.ts';
 import type { Options } from './options.ts';
 import { resolvePath } from './paths.ts';
-import { formatTime, type HttpMessage, type System } from './system.ts';
+import { formatTime, type System } from './system.ts';
 import { progressText, rateText, roundedLength } from './wget-progress.ts';
 
 const MOST_REDIRECTS = 20;
@@ -41,10 +47,10 @@ export class Download {
     for (let redirects = 0; redirects <= MOST_REDIRECTS; redirects++) {
       const { message, ms } = await this.retry(target, address);
       if (!message) return NETWORK_FAILURE;
-      const [, status = '', ...words] = message.first.split(' ');
+      const status = `${message.status}`;
       const to = message.headers.get('location');
       if (!/^30[12378]$/.test(status) || to === undefined) {
-        if (!status.startsWith('2')) return this.refuse(address, status, words.join(' '));
+        if (!status.startsWith('2')) return this.refuse(address, status, message.reason);
         return this.save(message, ms, address, nameOf(first));
       }
       this.say(`Location: ${to} [following]\n`);
@@ -78,7 +84,7 @@ export class Download {
     }
   }
 
-  private async ask(target: HttpTarget): Promise<HttpMessage> {
+  private async ask(target: HttpTarget): Promise<HttpResult> {
     const { sys, options } = this;
     const { host, port } = target;
     const data = options.value('D');
@@ -145,7 +151,7 @@ export class Download {
     return SERVER_ERROR;
   }
 
-  private save({ headers, body }: HttpMessage, ms: number, address: string, name: string): number {
+  private save({ headers, body }: HttpResult, ms: number, address: string, name: string): number {
     const { sys, options } = this;
     const told = headers.get('content-length');
     const kind = headers.get('content-type')?.replace(/;.*/, '');

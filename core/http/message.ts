@@ -1,6 +1,6 @@
-/** The subset of HTTP/1.1 that ZooKeeper's admin server and Hadoop's daemons use. */
+/** Messages of HTTP/1.1, from bytes and to bytes. */
 
-import { concat } from './streams.ts';
+import { concat } from '../machine/streams.ts';
 
 export interface HttpMessage {
   /** First line, headers and the blank line, unmodified. */

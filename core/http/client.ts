@@ -1,0 +1,107 @@
+/** An HTTP client for simulated programs: one request on a connection of its own. */
+
+import { ProgramError, type System, type SystemError, type Timer } from '../machine/system.ts';
+import { type HttpMessage, MessageReader, writeMessage } from './message.ts';
+
+export interface HttpTarget {
+  readonly host: string;
+  readonly port: number;
+  /** Path and query. */
+  readonly path: string;
+}
+
+export interface HttpCall {
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: Uint8Array;
+  /** False if only the head of the answer counts. */
+  readonly hasAnswerBody?: boolean;
+  /** From the start of the connection to the whole answer. */
+  readonly timeoutMs?: number;
+  /** By default that of Linux. */
+  readonly connectTimeoutMs?: number;
+  /** The longest wait for bytes. */
+  readonly readTimeoutMs?: number;
+  /** The configuration key of these two, for failure reports. */
+  readonly timeoutKey?: string;
+  readonly onOpen?: () => void;
+  /** Hears the head of `100 Continue`, for which a request with `Expect` waits before its body. */
+  readonly onContinue?: (head: string) => void;
+}
+
+export interface HttpResult extends HttpMessage {
+  readonly status: number;
+  readonly reason: string;
+}
+
+/** No answer. Without an error of the connection, the server closed it, or the time was over. */
+export class HttpFailure extends ProgramError {
+  constructor(
+    readonly kind: 'not connected' | 'reset' | 'closed' | 'late',
+    readonly error?: SystemError,
+  ) {
+    super(kind);
+  }
+}
+
+/** The header `Host`. */
+export function hostHeader({ host, port }: HttpTarget): string {
+  return port === 80 ? host : `${host}:${port}`;
+}
+
+/** Sends a request and waits for the answer. @throws HttpFailure */
+export function exchange(sys: System, target: HttpTarget, request: HttpCall): Promise<HttpResult> {
+  const { method, headers, body = new Uint8Array(0), hasAnswerBody = method !== 'HEAD' } = request;
+  const { timeoutMs, connectTimeoutMs, readTimeoutMs, timeoutKey } = request;
+  return sys.promise((resolve, reject) => {
+    const connection = sys.net.connect(target.host, target.port, {
+      ...(connectTimeoutMs ? { timeoutMs: connectTimeoutMs } : {}),
+      ...(timeoutKey !== undefined && { timeoutKey }),
+    });
+    const reader = new MessageReader({ hasBodies: hasAnswerBody });
+    let isOpen = false;
+    let silence: Timer | undefined;
+    const end = () => {
+      deadline?.cancel();
+      silence?.cancel();
+      connection.close();
+    };
+    const fail = (kind: HttpFailure['kind'], error?: SystemError) => {
+      end();
+      reject(new HttpFailure(kind, error));
+    };
+    const late = () => fail('late');
+    const deadline = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, late);
+    const waitForBytes = () => {
+      silence?.cancel();
+      if (!readTimeoutMs) return;
+      const origin = { label: `no answer from http://${hostHeader(target)}`, awaits: connection };
+      silence = sys.timer(
+        readTimeoutMs,
+        late,
+        timeoutKey ? { ...origin, key: timeoutKey } : origin,
+      );
+    };
+    connection.onOpen = () => {
+      isOpen = true;
+      request.onOpen?.();
+      const first = request.onContinue ? new Uint8Array(0) : body;
+      connection.write(writeMessage(`${method} ${target.path} HTTP/1.1`, headers, first));
+      waitForBytes();
+    };
+    connection.onData = (bytes) => {
+      let message = reader.push(bytes);
+      if (message !== undefined && /^\S+ 100 /.test(message.first)) {
+        request.onContinue?.(message.head);
+        connection.write(body);
+        message = reader.push(new Uint8Array(0));
+      }
+      if (message === undefined) return waitForBytes();
+      end();
+      const [, status = '0', ...reason] = message.first.split(' ');
+      resolve({ ...message, status: Number(status), reason: reason.join(' ') });
+    };
+    connection.onEnd = () => fail('closed');
+    connection.onError = (error) => fail(isOpen ? 'reset' : 'not connected', error);
+  });
+}
