@@ -108,6 +108,10 @@ export const SERVE_ERRORS = {
     message: 'the cluster is no longer served: {why}',
     cure: 'Start it again.',
   },
+  'serve/plugin-moved': {
+    message: 'the recording `{recording}` needs the plugin `{plugin}`, which was not found',
+    cure: 'Replay it in the project that has the plugin, or put the plugin beside the recording.',
+  },
   'serve/no-recording': {
     message: '`{path}` is not a recording of a served cluster: {why}',
     cure: 'Use a file that `quorate serve --record` wrote.',

@@ -9,6 +9,7 @@ import type { NeighbourPlan } from '../scenario/run/specification.ts';
 import { ownBuild } from '../scenario/version.ts';
 import { readJson } from './plain-json.ts';
 import { messageOf } from './real-time.ts';
+import { withFoundPlugins } from './recorded-plugins.ts';
 import {
   RECORDING,
   type RecordedInput,
@@ -31,7 +32,7 @@ export interface Recording {
 /** Extra microseconds for a recording without an end, so that the last inputs take effect. */
 const AFTERMATH_MICROS = 10_000_000;
 
-/** @throws QuorateError serve/no-recording */
+/** @throws QuorateError serve/no-recording, serve/plugin-moved */
 export function readRecording(path: string): Recording {
   const [header, ...lines] = linesOf(path);
   const { build, scenario, seed, neighbours } = headerOf(header, path);
@@ -83,9 +84,12 @@ function headerOf(line: Line | undefined, path: string): RecordingHeader {
   const none = () => noRecording(path, 'its first line is not a header');
   if (header.recording !== RECORDING) throw none();
   const { seed, neighbours, scenario } = header;
-  const lists = [neighbours, scenario?.cluster?.hosts];
+  const lists = [neighbours, scenario?.cluster?.hosts, scenario?.cluster?.plugins];
   if (!Number.isSafeInteger(seed) || !lists.every(Array.isArray)) throw none();
-  return { ...(header as RecordingHeader), scenario: { ...LATER, ...(scenario as ScenarioModel) } };
+  return {
+    ...(header as RecordingHeader),
+    scenario: { ...LATER, ...withFoundPlugins(path, scenario!) },
+  };
 }
 
 /** What scenarios have since the first recordings were made. */

@@ -1,6 +1,7 @@
 /**
  * The recording of a served run: the complete scenario and all inputs with their times, for a
- * replay in virtual time on any machine, without the original files. Each line is a JSON object:
+ * replay in virtual time on any machine, without the original files except plugins.
+ * Each line is a JSON object:
  *   header   version, seed and scenario
  *   inputs   `time` in microseconds, `lane` (0 is the timeline), and the input
  *   end      the end time, and the hash of the trace, which a replay must reproduce
@@ -14,6 +15,7 @@ import { untilLost } from '../report/lost-output.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { NeighbourPlan } from '../scenario/run/specification.ts';
 import { writeJson } from './plain-json.ts';
+import { withPluginsFrom } from './recorded-plugins.ts';
 
 export interface Arrival {
   readonly to: number;
@@ -58,7 +60,7 @@ export class Recorder {
       throw new QuorateError('command-line/unwritable', { path: file, why: fileReason(error) });
     }
     this.append = untilLost(file, (text) => appendFileSync(this.descriptor, text));
-    this.write([header]);
+    this.write([{ ...header, scenario: withPluginsFrom(file, header.scenario) }]);
   }
 
   /** Writes synchronously: the recording must contain the input even if a program then hangs. */

@@ -1,6 +1,18 @@
 /** Recordings of released versions of Quorate open, and their steps do what they did. */
 
-import { expect, test } from 'vitest';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { serve } from '../../core/play/index.ts';
 import { quorate } from '../support/cli.ts';
 
 test.each([
@@ -15,4 +27,32 @@ test.each([
   const typed = played.filter(({ byHand }: { byHand: boolean }) => byHand);
   expect(typed).toHaveLength(steps);
   expect(typed.every(({ passed }: { passed: boolean }) => passed)).toBe(true);
+});
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-moved-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('a recording with the absolute path of a plugin finds it in the current project', async () => {
+  const file = join(folder, 'old.jsonl');
+  cpSync('test/fixtures/recordings/own-plugin.jsonl', file);
+  const found = await quorate(['run', '--replay', file], {}, 'test/fixtures');
+  expect([found.code, found.stderr]).toEqual([0, expect.stringMatching(/^replayed: /)]);
+  const lost = await quorate(['run', '--replay', file], {}, folder);
+  expect([lost.code, lost.stderr]).toEqual([2, expect.stringContaining('needs the plugin')]);
+});
+
+test('a recording moves with the folder that has its plugin', async () => {
+  const [before, after] = [join(folder, 'before'), join(folder, 'after')];
+  mkdirSync(before);
+  cpSync('test/fixtures/plugins/ticks.js', join(before, 'ticks.js'));
+  writeFileSync(
+    join(before, 'cluster.yaml'),
+    'plugins: [zookeeper, ./ticks.js]\nhosts: { m1: { roles: zookeeper } }',
+  );
+  const cluster = await serve('cluster.yaml', { folder: before, record: join(before, 'a.rec') });
+  await cluster.close();
+  expect(readFileSync(join(before, 'a.rec'), 'utf8')).not.toContain(before);
+  renameSync(before, after);
+  const { code, stderr } = await quorate(['run', '--replay', join(after, 'a.rec')]);
+  expect([code, stderr]).toEqual([0, expect.stringContaining('the same trace as recorded')]);
 });

@@ -25,7 +25,7 @@ const HOSTS = [{ name: 'm1' }, { name: 'm2' }];
 /** Of two hosts, with an input from outside and a step. */
 function recorded(name: string, hasEnd = true): string {
   const path = join(folder, name);
-  const scenario = { cluster: { hosts: HOSTS } } as unknown as ScenarioModel;
+  const scenario = { cluster: { hosts: HOSTS, plugins: [] } } as unknown as ScenarioModel;
   const header = { recording: RECORDING, version: ownVersion(), seed: 1, neighbours: [], scenario };
   const recorder = new Recorder(path, header as never);
   recorder.came([{ to: 3, body: ['input', { kind: 'end', connection: 0 }] }], MOMENTS[0]!);

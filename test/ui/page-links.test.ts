@@ -1,5 +1,6 @@
 /** Addresses of the browser page, and scenarios that a link carries. */
 
+import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Address, fromFragment, toFragment } from '../../ui/page/address.ts';
@@ -45,4 +46,11 @@ test('a link carries a scenario with the files that it names, and no others', as
   expect(await unpack(packed)).toEqual(carried);
   await expect(unpack(packed.slice(0, -9))).rejects.toThrow('not complete');
   expect(beside('x/a/d.yaml', '../b/./c.yaml')).toBe('x/b/c.yaml');
+});
+
+test('a link without a version opens, and one of a later version says so', async () => {
+  const old = 'q1ZKy8xJLVayqlZK1KtMzM1RslLKS8xNtVJ4smPts2ntSrU6SvkFqXkgBSCVSlYwdTpKmXkpqRVKVga1tQA';
+  expect((await unpack(old)).files).toEqual({ 'a.yaml': 'name: 中文' });
+  const later = deflateRawSync('{ "version": 2 }').toString('base64url');
+  await expect(unpack(later)).rejects.toThrow('newer version');
 });

@@ -7,22 +7,33 @@ export interface Carried {
   readonly open: ScenarioPlace;
 }
 
+/** Links without a version are of version 1. */
+const VERSION = 1;
+
 export async function pack(carried: Carried): Promise<string> {
-  const bytes = new TextEncoder().encode(JSON.stringify(carried));
+  const bytes = new TextEncoder().encode(JSON.stringify({ version: VERSION, ...carried }));
   const packed = await through(bytes, new CompressionStream('deflate-raw'));
   const letters = Array.from(packed, (byte) => String.fromCharCode(byte)).join('');
   return btoa(letters).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
 }
 
-/** @throws Error for a link that was cut off or changed */
+/** @throws Error for a link that was cut off or changed, or that a later version made */
 export async function unpack(packed: string): Promise<Carried> {
+  const { version = 1, files, open } = (await contentOf(packed)) ?? {};
+  if (version !== VERSION) throw new Error('This link needs a newer version of Quorate.');
+  if (!files || !open)
+    throw new Error('This link is not complete. Copy it again, to its last character.');
+  return { files, open };
+}
+
+async function contentOf(packed: string): Promise<Partial<Carried & { version: number }> | null> {
   try {
     const letters = atob(packed.replace(/-/g, '+').replace(/_/g, '/'));
     const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
     const text = await through(bytes, new DecompressionStream('deflate-raw'));
-    return JSON.parse(new TextDecoder().decode(text)) as Carried;
+    return JSON.parse(new TextDecoder().decode(text));
   } catch {
-    throw new Error('This link is not complete. Copy it again, to its last character.');
+    return null;
   }
 }
 
