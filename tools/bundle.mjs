@@ -8,7 +8,7 @@
 
 import { createHash } from 'node:crypto';
 import { chmodSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, dirname, join, posix } from 'node:path';
 import { rolldown } from 'rolldown';
 import { globSync } from 'tinyglobby';
 import { licencesIn } from './licences.mjs';
@@ -91,7 +91,8 @@ function importing(code) {
 function writeEntry(name, script, names) {
   const isThread = THREADS.includes(name);
   const file = join(folder, `${name}.${isThread ? 'cjs' : 'js'}`);
-  const path = relative(dirname(file), join(folder, LOADER));
+  // It becomes a string in code, so it has `/` on every system.
+  const path = posix.relative(posix.dirname(name), LOADER);
   const values = names.filter((name) => name !== 'default');
   const isProgram = name === 'core/cli/main';
   const lines = isThread

@@ -6,7 +6,9 @@ import { globSync } from 'tinyglobby';
 
 /** `output`: what the bundler has written. */
 export function licencesIn(output) {
-  const paths = output.flatMap(({ moduleIds = [] }) => moduleIds);
+  const paths = output
+    .flatMap(({ moduleIds = [] }) => moduleIds)
+    .map((id) => id.replaceAll('\\', '/'));
   const roots = paths.flatMap(
     (path) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? [],
   );

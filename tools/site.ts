@@ -5,7 +5,7 @@
  */
 
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, normalize, relative } from 'node:path';
+import { dirname, join, normalize, relative } from 'node:path/posix';
 import { Marked } from 'marked';
 import { globSync } from 'tinyglobby';
 import { PageFolder } from '../core/cli/commands/ui/page-files.ts';

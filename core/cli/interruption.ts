@@ -11,6 +11,8 @@ export class Interruption {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) {
       process.on(signal, () => this.received(signal));
     }
+    // Windows has no SIGTERM. Programs stop each other with Ctrl-Break.
+    if (process.platform === 'win32') process.on('SIGBREAK', () => this.received('SIGTERM'));
   }
 
   /** Whether a signal has come, also one that Node has not handled yet. */

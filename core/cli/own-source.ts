@@ -1,7 +1,8 @@
 /** Where this installation of Quorate came from, as npm writes it in a package.json. */
 
 import { readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import { referenceFrom } from '../plugin/paths.ts';
 import { packageRoot } from './scaffold.ts';
 
 interface HiddenLockFile {
@@ -18,8 +19,7 @@ export function ownSource(folder: string): string {
   const resolved = installedFrom(join(dirname(root), '.package-lock.json')) ?? `file:${root}`;
   if (!resolved.startsWith('file:')) return resolved;
   const path = resolve(project, resolved.slice('file:'.length));
-  const near = relative(folder, path).replaceAll('\\', '/');
-  return `file:${near.startsWith('.') ? near : `./${near}`}`;
+  return `file:${referenceFrom(folder, path)}`;
 }
 
 function installedFrom(lockFile: string): string | undefined {

@@ -5,10 +5,11 @@
 
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { fileReason } from '../errors/file-reason.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
+import { shownFrom } from '../plugin/paths.ts';
 import { listOf } from '../plugin/problem.ts';
 
 export interface Scaffold {
@@ -72,8 +73,7 @@ export function writeScaffold(
 
 /** A path relative to the current folder, for display. */
 export function shown(path: string): string {
-  const near = relative(process.cwd(), resolve(path));
-  return near === '' ? '.' : near.startsWith('..') ? resolve(path) : near;
+  return shownFrom(process.cwd(), path);
 }
 
 export function packageRoot(): string {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { QuorateError, throwAll } from '../errors/quorate-error.ts';
 import type { PluginDefinition } from './define.ts';
 import { moduleState } from './module-state.ts';
+import { slashed } from './paths.ts';
 import { checkedPlugin, loadPluginsFrom, type PluginSource } from './plugin-source.ts';
 import { BUILT_IN_PLUGINS } from './reserved.ts';
 import { resolveSpecifier } from './resolve.ts';
@@ -70,7 +71,7 @@ async function importOwn(path: string): Promise<{ readonly default?: unknown }> 
 
 /** Skips published packages: their authors test them, and they may bundle foreign code. */
 function checkModule(path: string): void {
-  if (path.includes('/node_modules/')) return;
+  if (slashed(path).includes('/node_modules/')) return;
   let source: string;
   try {
     source = readFileSync(path, 'utf8');

@@ -4,9 +4,10 @@
  */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { nearest } from './names.ts';
+import { isPath } from './paths.ts';
 import { BUILT_IN_PLUGINS } from './reserved.ts';
 
 const PREFIX = 'quorate-plugin-';
@@ -14,7 +15,7 @@ const PREFIX = 'quorate-plugin-';
 /** `baseDir`: the folder of the file with the name. @throws QuorateError plugin/unknown */
 export function resolveSpecifier(specifier: string, baseDir: string): string {
   if (BUILT_IN_PLUGINS.includes(specifier)) return specifier;
-  if (/^\.{1,2}\//.test(specifier) || isAbsolute(specifier)) {
+  if (isPath(specifier)) {
     const path = resolve(baseDir, specifier);
     if (existsSync(path)) return path;
     throw unknown(specifier, `there is no file ${path}`);

@@ -4,10 +4,11 @@
  */
 
 import { existsSync } from 'node:fs';
-import { isAbsolute, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { didYouMean } from '../plugin/names.ts';
+import { isPath } from '../plugin/paths.ts';
 import { listOf } from '../plugin/problem.ts';
 import type { Reporter, ReporterFactory, ReporterOptions } from './reporter.ts';
 
@@ -52,7 +53,7 @@ export function threw(name: string, where: string, error: unknown): QuorateError
 }
 
 async function resolved(name: string, folder: string, known: readonly string[]): Promise<string> {
-  if (/^\.{1,2}\//.test(name) || isAbsolute(name)) {
+  if (isPath(name)) {
     const path = resolve(folder, name);
     if (existsSync(path)) return pathToFileURL(path).href;
     throw unknown(name, known, `there is no file ${path}`);

@@ -7,6 +7,7 @@ import { readdirSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { didYouMean } from '../plugin/names.ts';
+import { slashed } from '../plugin/paths.ts';
 import { problem } from '../plugin/problem.ts';
 import type { Problem } from '../plugin/source.ts';
 import { placeOf } from './load/plain.ts';
@@ -35,7 +36,7 @@ export function findFiles(
       if (named || !files.has(name)) files.set(name, { name, named });
     }
   };
-  for (const path of paths.length === 0 ? ['.'] : paths) {
+  for (const path of paths.length === 0 ? ['.'] : paths.map((one) => slashed(one))) {
     if (sources.texts.has(sources.nameOf(path))) {
       add([path], true);
       continue;

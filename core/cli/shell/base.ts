@@ -1,6 +1,6 @@
 /** Builds the base of a session, a scenario without steps. `:save` adds the typed steps. */
 
-import { basename, dirname, relative, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import {
   Document,
   isMap,
@@ -12,6 +12,7 @@ import {
   Scalar,
   type YAMLMap,
 } from 'yaml';
+import { isPath, referenceFrom } from '../../plugin/paths.ts';
 
 /** Keys of a scenario that describe the setup; the others describe the timeline. */
 const HEAD = ['params', 'cluster', 'start', 'let', 'seed', 'without'];
@@ -77,7 +78,7 @@ function move(head: YAMLMap, from: string, to: string): void {
   movePath(cluster.get('extends', true), from, to);
   const plugins = cluster.get('plugins', true) as unknown;
   for (const plugin of isSeq(plugins) ? plugins.items : []) {
-    if (isScalar(plugin) && /^\.\.?\//.test(String(plugin.value))) movePath(plugin, from, to);
+    if (isScalar(plugin) && isPath(String(plugin.value))) movePath(plugin, from, to);
   }
   moveConf(cluster.get('conf', true), from, to);
   const hosts = cluster.get('hosts', true) as unknown;
@@ -98,6 +99,5 @@ function moveConf(conf: unknown, from: string, to: string): void {
 
 function movePath(node: unknown, from: string, to: string): void {
   if (!isScalar(node)) return;
-  const path = relative(to, resolve(from, String(node.value)));
-  node.value = path.startsWith('.') ? path : `./${path}`;
+  node.value = referenceFrom(to, resolve(from, String(node.value)));
 }

@@ -2,6 +2,7 @@
 
 import { dirname, join } from 'node:path';
 import { QuorateError } from '../../errors/quorate-error.ts';
+import { slashed } from '../../plugin/paths.ts';
 import { type LoadedFiles, loadScenarios } from '../../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { type BaseChoices, baseText } from './base.ts';
@@ -38,7 +39,7 @@ export async function loadBase(file: string, options: BaseOptions): Promise<Base
   if (things !== 1) throw new QuorateError('shell/one-scenario', { flag, count: things });
   const model = named.scenarios[0] ?? named.clusters[0]!;
   const source = named.sources.get(model.file)!;
-  const name = join(dirname(model.file), UNSAVED);
+  const name = slashed(join(dirname(model.file), UNSAVED));
   texts.set(name, baseText(model.file, source, { start, seed }));
   const files = await loadScenarios([name], { params, cwd, texts });
   const [scenario] = files.problems.length > 0 ? [] : files.scenarios;

@@ -6,15 +6,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { QuorateError } from '../../errors/quorate-error.ts';
 
+const IS_WINDOWS = process.platform === 'win32';
+
 /** Returns undefined if nothing was changed. @throws QuorateError shell/no-editor */
 export function editText(name: string, text: string, typed: string): string | undefined {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-edit-'));
   try {
-    const file = join(folder, name);
+    const file = join(folder, name.replace(/[^\p{L}\p{N}._-]/gu, '_'));
     writeFileSync(file, text);
-    const editor = process.env.VISUAL || process.env.EDITOR || typed;
+    const editor = process.env.VISUAL || process.env.EDITOR || (IS_WINDOWS ? 'notepad' : typed);
     const [program = typed, ...args] = editor.split(/\s+/);
-    const { error, status } = spawnSync(program, [...args, file], { stdio: 'inherit' });
+    // On Windows, editors such as `code` are batch files, which only a shell can start.
+    const { error, status } = IS_WINDOWS
+      ? spawnSync(`${editor} "${file}"`, { stdio: 'inherit', shell: true })
+      : spawnSync(program, [...args, file], { stdio: 'inherit' });
     if (error) throw new QuorateError('shell/no-editor', { editor, why: error.message });
     const changed = readFileSync(file, 'utf8');
     return status !== 0 || changed === text ? undefined : changed;

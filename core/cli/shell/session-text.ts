@@ -1,6 +1,7 @@
 /** The typed steps of a session as a readable scenario. */
 
-import { basename, dirname, relative, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
+import { referenceFrom } from '../../plugin/paths.ts';
 import { type BaseChoices, headText } from './base.ts';
 import type { TypedStep } from './plain-step.ts';
 import { stepText } from './step-text.ts';
@@ -27,8 +28,8 @@ function schemaLine({ file, source }: Saving, path: string): string {
   const [, schema] = /^# yaml-language-server: \$schema=(\S+)$/m.exec(source) ?? [];
   if (schema === undefined) return '';
   const own = schema.replace(/[^/]*$/, 'scenario.json');
-  const moved = relative(dirname(resolve(path)), resolve(dirname(file), own));
+  const moved = referenceFrom(dirname(resolve(path)), resolve(dirname(file), own));
   const isUrl = /^\w+:\/\//.test(schema);
-  const written = isUrl ? own : moved.startsWith('.') ? moved : `./${moved}`;
+  const written = isUrl ? own : moved;
   return `# yaml-language-server: $schema=${written}\n`;
 }

@@ -5,7 +5,8 @@
 
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import { slashed } from '../../plugin/paths.ts';
 import type { ClusterModel } from '../../scenario/model.ts';
 
 /** The name that the page has for a plugin -> its file. */
@@ -14,7 +15,7 @@ export type OwnPlugins = ReadonlyMap<string, string>;
 /** `folder`: the one from which the page names its files. */
 export function ownPluginsOf(clusters: Iterable<ClusterModel>, folder: string): OwnPlugins {
   const paths = [...clusters].flatMap(({ plugins }) => plugins.filter((one) => isAbsolute(one)));
-  return new Map(paths.map((path) => [relative(folder, path).split(sep).join('/'), path]));
+  return new Map(paths.map((path) => [slashed(relative(folder, path)), path]));
 }
 
 const IMPORTS = /\brequire\("(\.[^"]*)"\)/g;

@@ -1,7 +1,7 @@
 /** The files read so far, by display name. Paths in a file are relative to its folder. */
 
-import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
-
+import { dirname, resolve } from 'node:path';
+import { shownFrom, slashed } from '../../plugin/paths.ts';
 import { type Decoded, decodeText } from './decode.ts';
 import type { Files } from './files.ts';
 
@@ -14,7 +14,7 @@ export class Sources {
     readonly cwd: string,
     given: ReadonlyMap<string, string> = new Map(),
   ) {
-    this.#texts = new Map(given);
+    this.#texts = new Map([...given].map(([name, text]) => [this.nameOf(name), text]));
   }
 
   /** Display name -> text, for all files read so far. */
@@ -24,10 +24,8 @@ export class Sources {
 
   /** Returns the display name: relative to the current folder, with `/`; absolute if outside it. */
   nameOf(path: string): string {
-    const absolute = resolve(this.cwd, path);
-    const near = relative(this.cwd, absolute);
-    const outside = near === '' || near.startsWith('..') || isAbsolute(near);
-    return (outside ? absolute : near).split(sep).join('/');
+    const name = shownFrom(this.cwd, path);
+    return name === '.' ? slashed(resolve(this.cwd)) : name;
   }
 
   beside(from: string, path: string): string {

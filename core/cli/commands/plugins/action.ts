@@ -1,7 +1,6 @@
 /** Implements `quorate plugins`: shows built-in plugins and those that clusters load. */
 
 import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
 import { isDynamicPattern } from 'tinyglobby';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import type { PluginDefinition } from '../../../plugin/define.ts';
@@ -13,6 +12,7 @@ import { table, widthOf } from '../../../report/width.ts';
 import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
 import { fileReader } from '../../output/outputs.ts';
 import { Page } from '../../output/page.ts';
+import { shown } from '../../scaffold.ts';
 import type { SharedFlags } from '../command.ts';
 import { type PluginField, type PluginPart, partsOf } from './parts.ts';
 
@@ -67,11 +67,6 @@ async function knownPlugins(registries: LoadedFiles['registries']): Promise<Know
     }
   }
   return [...known.values()];
-}
-
-function shown(path: string): string {
-  const near = relative(process.cwd(), path);
-  return near.startsWith('..') ? path : near;
 }
 
 function named(name: string, known: readonly KnownPlugin[]): KnownPlugin {

@@ -1,12 +1,12 @@
 /** Finds exercises and known troubles by name, file or error message. */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { basename, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parse } from 'yaml';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { nearest } from '../../../plugin/names.ts';
-import { packageRoot } from '../../scaffold.ts';
+import { packageRoot, shown } from '../../scaffold.ts';
 
 export interface Trouble {
   /** For the command line: `troubles/safe-mode`. */
@@ -45,10 +45,4 @@ export function troubles(): readonly Trouble[] {
     const texts = { message: message.trim(), reason: reason.trim(), cure: cure.trim() };
     return [{ name: path.replace(/\.yaml$/, ''), file: shown(file), title: name, ...texts }];
   });
-}
-
-/** As short as a path can be from here. */
-function shown(file: string): string {
-  const path = relative(process.cwd(), file);
-  return path.startsWith('..') ? file : path;
 }

@@ -2,6 +2,7 @@
 
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { slashed } from '../../../plugin/paths.ts';
 import type { Play } from '../../../pool/play.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import { count } from '../../../report/units.ts';
@@ -72,7 +73,7 @@ export class LastFailed {
   }
 
   private nameOf(file: string): string {
-    return relative(this.project, resolve(file)).replaceAll('\\', '/');
+    return slashed(relative(this.project, resolve(file)));
   }
 
   private read(): readonly FailedPlay[] {

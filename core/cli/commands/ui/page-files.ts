@@ -6,6 +6,7 @@
 import { realpathSync, statSync } from 'node:fs';
 import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { QuorateError } from '../../../errors/quorate-error.ts';
+import { shownFrom } from '../../../plugin/paths.ts';
 import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
 
 export interface PageFiles {
@@ -44,7 +45,7 @@ export class PageFolder {
       else problems.push(`${name} is not shown, because it is outside of ${this.folder} or hidden`);
     }
     const { folder, target } = this;
-    const opened = this.isFile ? relative(folder, resolve(target)).split(sep).join('/') : undefined;
+    const opened = this.isFile ? shownFrom(folder, resolve(target)) : undefined;
     return { loaded, files, problems, folder, opened, targetName: basename(resolve(target)) };
   }
 

@@ -1,0 +1,47 @@
+# Builds and tests Quorate, and checks that Linux, macOS and Windows give the same traces.
+name: ci
+on:
+  push: { branches: [main] }
+  pull_request:
+permissions: { contents: read }
+
+jobs:
+  tests:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 20, cache: npm }
+      - run: npm ci
+      - run: npm run check
+      - run: npm test
+
+  # Many tests of the command line need a POSIX shell and signals, so the other systems run a part.
+  systems:
+    strategy:
+      fail-fast: false
+      matrix: { os: [ubuntu-latest, macos-latest, windows-latest] }
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 22, cache: npm }
+      - run: npm ci
+      - run: npx vitest run --project short test/systems.test.ts test/kernel
+      - run: node --test test/play/node-test.mjs
+      - run: node dist/core/cli/main.js run "clusters/*/lab.yaml" --reporter pretty --reporter json=reports/${{ matrix.os }}.json --reporter html=report.html
+      - uses: actions/upload-artifact@v4
+        with: { name: "report-${{ matrix.os }}", path: reports }
+
+  same-traces:
+    needs: systems
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 22, cache: npm }
+      - run: npm ci
+      - uses: actions/download-artifact@v4
+        with: { path: reports, pattern: "report-*", merge-multiple: true }
+      # Fails if one scenario and seed has two different traces.
+      - run: node dist/core/cli/main.js merge-reports reports
