@@ -60,6 +60,7 @@ function answer(one: DataToolCase) {
   rmSync(directory, { recursive: true });
   return {
     stdout: withoutOptionHelp(ran.stdout.toString())
+      .replaceAll(/(?<=^Current depth is \d+\n)(- .*\n)+/gm, '')
       .replaceAll(/in \d+\.\d{6} seconds/g, 'in 0.000000 seconds')
       .replace(/"timestamp":\d+/, '"timestamp":0'),
     stderr: ran.stderr

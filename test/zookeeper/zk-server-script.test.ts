@@ -85,15 +85,8 @@ Error contacting service. It is probably not running.
 Client port not found in the server configs
 Client port not found. Looking for secureClientPort in the static config.
 Client port found: 2182. Client address: localhost. Client SSL: true.
-\u0020
-Note: We used secureClientPort (2182) to establish connection, but we failed. The 'status'
-  command establishes a client connection to the server to execute diagnostic commands. Please make sure you
-  provided all the Client SSL connection related parameters in the CLIENT_JVMFLAGS environment variable! E.g.:
-  CLIENT_JVMFLAGS="-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
-  -Dzookeeper.ssl.trustStore.location=/tmp/clienttrust.jks -Dzookeeper.ssl.trustStore.password=password
-  -Dzookeeper.ssl.keyStore.location=/tmp/client.jks -Dzookeeper.ssl.keyStore.password=password
-  -Dzookeeper.client.secure=true" ./zkServer.sh status
-\u0020
+Note: We used secureClientPort (2182) to establish connection, but we failed.
+For TLS, status needs the key stores and the other settings of a client in CLIENT_JVMFLAGS.
 Error contacting service. It is probably not running.
 `);
     expect(ran?.code).toBe(1);

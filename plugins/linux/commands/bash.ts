@@ -5,11 +5,12 @@ import { NotModelled } from '../lib/not-modelled.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { ERRNO_TEXT, type System, SystemError } from '../lib/system.ts';
 import { type ForkedState, takeForkedState } from '../shell/fork.ts';
+import { newShell } from '../shell/interpreter.ts';
 import { parseShell } from '../shell/parser.ts';
 import { ShellSyntaxError } from '../shell/refusal.ts';
 import { runText } from '../shell/run-text.ts';
 import { codeOf, isJump, ShellSession } from '../shell/session.ts';
-import { Shell } from '../shell/shell.ts';
+import type { Shell } from '../shell/shell.ts';
 import { readStartFiles, setUpVariables } from '../shell/start.ts';
 import { OWN_STREAMS } from '../shell/streams.ts';
 import { Variables } from '../shell/variables.ts';
@@ -46,7 +47,7 @@ async function start(sys: System, name: string, args: readonly string[]): Promis
   if (typeof call === 'number') return call;
   const { text, operands } = call;
   if (sys.terminal) return serveTerminal(sys, call);
-  const shell = new Shell(sys);
+  const shell = newShell(sys);
   shell.name = name;
   shell.exitsOnError = call.exitsOnError;
   setUpVariables(shell);
@@ -146,7 +147,7 @@ function isUnfinished(text: string): boolean {
 }
 
 async function runForked(sys: System, state: ForkedState): Promise<number> {
-  const shell = new Shell(sys);
+  const shell = newShell(sys);
   shell.name = state.name;
   shell.positional = state.positional;
   shell.variables = Variables.restore(state.variables);
@@ -161,8 +162,8 @@ async function runForked(sys: System, state: ForkedState): Promise<number> {
   return ending(shell, () => {
     const { body } = state;
     return 'lines' in body
-      ? shell.runScript(body, OWN_STREAMS)
-      : shell.runCommand(body, OWN_STREAMS);
+      ? shell.runner.runScript(body, OWN_STREAMS)
+      : shell.runner.runCommand(body, OWN_STREAMS);
   });
 }
 
@@ -172,7 +173,7 @@ async function ending(shell: Shell, run: () => Promise<number>): Promise<number>
   if (!shell.traps.has('EXIT')) return code;
   shell.status = code;
   return endOf(shell, async () => {
-    await shell.runTrap('EXIT', OWN_STREAMS);
+    await shell.runner.runTrap('EXIT', OWN_STREAMS);
     return code;
   });
 }

@@ -1,4 +1,7 @@
-/** comm: compares two sorted files line by line. */
+/**
+ * comm: compares two sorted files line by line. A file that is out of order is reported once, but
+ * only from the first line on that just one file has: equal files need no order.
+ */
 
 import { command } from '../lib/command.ts';
 import { reasonOf } from '../lib/failure.ts';
@@ -23,31 +26,39 @@ export const comm = command({
         return sys.fail(1, `comm: ${path}: ${reasonOf(error)}`);
       }
     }
-    const [left = [], right = []] = files;
-    const print = (column: 1 | 2 | 3, line: string) => {
-      if (options.has(`${column}`)) return;
+    const rows = merged(files);
+    const firstLone = rows.findIndex(({ taken }) => taken.length === 1);
+    const disorders = files.map((lines, file) =>
+      rows.findIndex(({ taken }, row) => {
+        const at = taken.find((one) => one.file === file)?.at;
+        if (at === undefined || firstLone < 0 || row < firstLone) return false;
+        const from = Math.min(at, lines.length - 2);
+        return from >= 0 && lines[from]! > lines[from + 1]!;
+      }),
+    );
+    for (const [row, { line, taken }] of rows.entries()) {
+      const column = taken.reduce((sum, { file }) => sum + file + 1, 0);
       const before = ['1', '2'].slice(0, column - 1).filter((letter) => !options.has(letter));
-      sys.stdout.write(`${'\t'.repeat(before.length)}${line}\n`);
-    };
-    /** The order counts only after a line that just one file has. */
-    let isOrderSeen = false;
-    const unsorted = new Set<number>();
-    const check = (number: 1 | 2, lines: readonly string[], next: number) => {
-      const at = Math.min(next, lines.length - 1);
-      if (!isOrderSeen || at < 1 || lines[at - 1]! <= lines[at]! || unsorted.has(number)) return;
-      unsorted.add(number);
-      sys.stderr.write(`comm: file ${number} is not in sorted order\n`);
-    };
-    let [a, b] = [0, 0];
-    while (a < left.length || b < right.length) {
-      const [one, other] = [left[a], right[b]];
-      const isFirst = other === undefined || (one !== undefined && one <= other);
-      const isSecond = one === undefined || (other !== undefined && other <= one);
-      print(isFirst && isSecond ? 3 : isFirst ? 1 : 2, isFirst ? one! : other!);
-      isOrderSeen ||= isFirst !== isSecond;
-      if (isFirst) check(1, left, ++a);
-      if (isSecond) check(2, right, ++b);
+      if (!options.has(`${column}`)) sys.print(`${'\t'.repeat(before.length)}${line}`);
+      for (const [file, at] of disorders.entries()) {
+        if (at === row) sys.stderr.write(`comm: file ${file + 1} is not in sorted order\n`);
+      }
     }
-    return unsorted.size > 0 ? sys.fail(1, 'comm: input is not in sorted order') : 0;
+    return disorders.some((at) => at >= 0) ? sys.fail(1, 'comm: input is not in sorted order') : 0;
   },
 });
+
+/** Each row is the least of the files' next lines, with the places that have it. */
+function merged(files: readonly string[][]) {
+  const rows: { line: string; taken: { file: number; at: number }[] }[] = [];
+  const next = files.map(() => 0);
+  for (;;) {
+    const heads = files.map((lines, file) => lines[next[file]!]);
+    const [line] = heads.toSorted();
+    if (line === undefined) return rows;
+    const taken = heads.flatMap((head, file) =>
+      head === line ? [{ file, at: next[file]!++ }] : [],
+    );
+    rows.push({ line, taken });
+  }
+}

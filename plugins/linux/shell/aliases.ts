@@ -3,14 +3,14 @@
 import type { Script, SimpleCommand } from './ast.ts';
 import { plainText } from './ast.ts';
 import { parseShell } from './parser.ts';
-import type { ShellState } from './shell-state.ts';
+import type { Shell } from './shell.ts';
 
 export interface Unaliased {
   readonly name: string;
   readonly script: Script;
 }
 
-export function unaliased(shell: ShellState, command: SimpleCommand): Unaliased | undefined {
+export function unaliased(shell: Shell, command: SimpleCommand): Unaliased | undefined {
   const [first] = command.words;
   if (!shell.interactive || !first || command.assignments.length > 0) return undefined;
   const name = plainText(first) ?? '';
@@ -21,7 +21,7 @@ export function unaliased(shell: ShellState, command: SimpleCommand): Unaliased 
 
 /** While it runs, the name is no alias: `alias ls='ls -l'`. */
 export async function runUnaliased(
-  shell: ShellState,
+  shell: Shell,
   { name, script }: Unaliased,
   run: (script: Script) => Promise<number>,
 ): Promise<number> {

@@ -6,7 +6,7 @@ import type { Case, Command, CountingFor, For, If, Script, While, Word } from '.
 import { evaluateCondition } from './conditional.ts';
 import { fork } from './fork.ts';
 import { LoopJump } from './jumps.ts';
-import type { ShellState } from './shell-state.ts';
+import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 
 /** Duration of a loop iteration in ms. Without it, an endless loop would stop virtual time. */
@@ -14,16 +14,16 @@ const LOOP_TURN_MS = 0.01;
 
 /** Runs a compound command with open redirections. @returns the exit code */
 export async function runCompound(
-  shell: ShellState,
+  shell: Shell,
   command: Exclude<Command, { kind: 'simple' }>,
   streams: Streams,
 ): Promise<number> {
   switch (command.kind) {
     case 'group':
-      return shell.runScript(command.body, streams);
+      return shell.runner.runScript(command.body, streams);
     case 'subshell': {
       const child = fork(shell, command.body, streams);
-      return shell.waitFor([child], undefined, streams, command);
+      return shell.runner.waitFor([child], undefined, streams, command);
     }
     case 'if':
       return runIf(shell, command, streams);
@@ -45,34 +45,36 @@ export async function runCompound(
   }
 }
 
-async function runCase(shell: ShellState, command: Case, streams: Streams): Promise<number> {
-  const value = await shell.expander().text(command.word, { assignment: false });
+async function runCase(shell: Shell, command: Case, streams: Streams): Promise<number> {
+  const value = await shell.runner.expander().text(command.word, { assignment: false });
   let status = 0;
   let runsNext = false;
   for (const { patterns, body, end } of command.branches) {
     let matches = runsNext;
     for (const pattern of matches ? [] : patterns) {
-      matches ||= compilePattern(await shell.expander().pattern(pattern)).test(value);
+      matches ||= compilePattern(await shell.runner.expander().pattern(pattern)).test(value);
     }
     if (!matches) continue;
-    status = body.lines.length === 0 ? 0 : await shell.runScript(body, streams);
+    status = body.lines.length === 0 ? 0 : await shell.runner.runScript(body, streams);
     if (end === ';;') return status;
     runsNext = end === ';&';
   }
   return status;
 }
 
-async function runIf(shell: ShellState, command: If, streams: Streams): Promise<number> {
+async function runIf(shell: Shell, command: If, streams: Streams): Promise<number> {
   for (const { condition, body } of command.branches) {
-    const status = await shell.runCondition(() => shell.runScript(condition, streams));
-    if (status === 0) return shell.runScript(body, streams);
+    const status = await shell.runner.runCondition(() =>
+      shell.runner.runScript(condition, streams),
+    );
+    if (status === 0) return shell.runner.runScript(body, streams);
   }
-  return command.otherwise ? shell.runScript(command.otherwise, streams) : 0;
+  return command.otherwise ? shell.runner.runScript(command.otherwise, streams) : 0;
 }
 
-async function runFor(shell: ShellState, command: For, streams: Streams): Promise<number> {
+async function runFor(shell: Shell, command: For, streams: Streams): Promise<number> {
   const values = command.words
-    ? await shell.expander().fields(command.words)
+    ? await shell.runner.expander().fields(command.words)
     : [...shell.positional];
   let status = 0;
   for (const value of values) {
@@ -84,8 +86,8 @@ async function runFor(shell: ShellState, command: For, streams: Streams): Promis
   return status;
 }
 
-async function numberOf(shell: ShellState, expression: Word): Promise<bigint> {
-  const text = await shell.expander().text(expression, { assignment: false });
+async function numberOf(shell: Shell, expression: Word): Promise<bigint> {
+  const text = await shell.runner.expander().text(expression, { assignment: false });
   try {
     return evaluateArithmetic(text, shell.variables);
   } catch (error) {
@@ -95,7 +97,7 @@ async function numberOf(shell: ShellState, expression: Word): Promise<bigint> {
 }
 
 async function runCountingFor(
-  shell: ShellState,
+  shell: Shell,
   command: CountingFor,
   streams: Streams,
 ): Promise<number> {
@@ -108,7 +110,7 @@ async function runCountingFor(
   }
 }
 
-async function runWhile(shell: ShellState, command: While, streams: Streams): Promise<number> {
+async function runWhile(shell: Shell, command: While, streams: Streams): Promise<number> {
   let status = 0;
   for (;;) {
     const condition = await runTurn(shell, command.condition, streams, true);
@@ -121,7 +123,7 @@ async function runWhile(shell: ShellState, command: While, streams: Streams): Pr
 }
 
 async function runTurn(
-  shell: ShellState,
+  shell: Shell,
   body: Script,
   streams: Streams,
   isCondition = false,
@@ -129,8 +131,8 @@ async function runTurn(
   await shell.sys.sleep(LOOP_TURN_MS);
   shell.loopDepth += 1;
   try {
-    const run = () => shell.runScript(body, streams);
-    return { status: await (isCondition ? shell.runCondition(run) : run()), leaves: false };
+    const run = () => shell.runner.runScript(body, streams);
+    return { status: await (isCondition ? shell.runner.runCondition(run) : run()), leaves: false };
   } catch (error) {
     if (!(error instanceof LoopJump)) throw error;
     shell.status = 0;

@@ -5,10 +5,10 @@ import { translateRegex } from '../lib/posix-regex.ts';
 import { evaluateTest } from '../lib/test-expression.ts';
 import { evaluateArithmetic } from './arithmetic.ts';
 import type { Condition } from './ast.ts';
-import type { ShellState } from './shell-state.ts';
+import type { Shell } from './shell.ts';
 
-export async function evaluateCondition(shell: ShellState, one: Condition): Promise<boolean> {
-  const expander = shell.expander();
+export async function evaluateCondition(shell: Shell, one: Condition): Promise<boolean> {
+  const expander = shell.runner.expander();
   const asText = { assignment: false };
   switch (one.kind) {
     case 'and':

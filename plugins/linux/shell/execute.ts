@@ -4,7 +4,7 @@ import { resolvePath } from '../lib/paths.ts';
 import { type Child, SystemError } from '../lib/system.ts';
 import { type Lookup, lookUpCommand } from './lookup.ts';
 import { NotModelled } from './refusal.ts';
-import type { ShellState } from './shell-state.ts';
+import type { Shell } from './shell.ts';
 import { childStreams, type Streams } from './streams.ts';
 
 const SHELLS = /^#!\s*(?:\/usr)?\/bin\/(?:env\s+)?(?:ba|da)?sh\b/;
@@ -13,7 +13,7 @@ const SHELLS = /^#!\s*(?:\/usr)?\/bin\/(?:env\s+)?(?:ba|da)?sh\b/;
 export type NotStarted = number;
 
 export function launch(
-  shell: ShellState,
+  shell: Shell,
   argv: readonly string[],
   environment: ReadonlyMap<string, string>,
   search: string | undefined,
@@ -46,7 +46,7 @@ export function launch(
 }
 
 function explain(
-  shell: ShellState,
+  shell: Shell,
   word: string,
   { found }: Lookup,
   streams: Streams,

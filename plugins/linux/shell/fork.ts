@@ -6,7 +6,7 @@
 
 import type { Child } from '../lib/system.ts';
 import type { Command, Script } from './ast.ts';
-import type { ShellOption, ShellState } from './shell-state.ts';
+import type { Shell, ShellOption } from './shell.ts';
 import { childStreams, type Streams } from './streams.ts';
 import type { VariableSnapshot } from './variables.ts';
 
@@ -29,10 +29,10 @@ export interface ForkedState {
 }
 
 export function fork(
-  shell: ShellState,
+  shell: Shell,
   body: Script | Command,
   streams: Streams,
-  exitsOnError = shell.endsOnFailure,
+  exitsOnError = shell.runner.endsOnFailure,
 ): Child {
   const state: ForkedState = {
     name: shell.name,
@@ -58,7 +58,7 @@ export function fork(
 }
 
 /** A child that only exits with `code`, and holds the streams of a failed command until then. */
-export function forkFailure(shell: ShellState, code: number, streams: Streams): Child {
+export function forkFailure(shell: Shell, code: number, streams: Streams): Child {
   const word = (text: string) => ({ parts: [{ kind: 'quoted', text } as const] });
   const words = [word('exit'), word(String(code))];
   return fork(

@@ -4,7 +4,7 @@ import { resolvePath } from '../lib/paths.ts';
 import { ERRNO_TEXT, SystemError } from '../lib/system.ts';
 import type { Redirect, Word } from './ast.ts';
 import type { Expander } from './expander.ts';
-import type { ShellState } from './shell-state.ts';
+import type { Shell } from './shell.ts';
 import { type Sink, type Source, type Streams, TextInput } from './streams.ts';
 
 /** A failed redirection, with bash's message but without its prefix. */
@@ -14,7 +14,7 @@ export class RedirectFailure extends Error {
 
 /** @throws RedirectFailure */
 export async function openRedirects(
-  shell: ShellState,
+  shell: Shell,
   redirects: readonly Redirect[],
   streams: Streams,
   expander: Expander,
@@ -66,7 +66,7 @@ function sourceOf(part: Word['parts'][number]): string {
 }
 
 function openSink(
-  shell: ShellState,
+  shell: Shell,
   target: string,
   append: boolean,
   open: { readonly stdout: Sink; readonly stderr: Sink },
@@ -87,7 +87,7 @@ function openSink(
   return { to: 'file', path };
 }
 
-function openSource(shell: ShellState, target: string, stdin: Source): Source {
+function openSource(shell: Shell, target: string, stdin: Source): Source {
   const path = resolvePath(shell.sys.cwd, target);
   if (path === '/dev/null') return { from: 'null' };
   if (path === '/dev/stdin') return stdin;

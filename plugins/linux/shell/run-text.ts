@@ -3,7 +3,7 @@
 import { quotedWord } from './ast.ts';
 import { parseShell } from './parser.ts';
 import { NotModelled, type ShellSyntaxError } from './refusal.ts';
-import type { ShellState } from './shell-state.ts';
+import type { Shell } from './shell.ts';
 import { type Streams, writeTo } from './streams.ts';
 
 export interface RunTextOptions {
@@ -20,7 +20,7 @@ export interface RunTextOptions {
  * @throws ExitShell, LoopJump, ReturnFromSource, Interrupted
  */
 export async function runText(
-  shell: ShellState,
+  shell: Shell,
   text: string,
   streams: Streams,
   options: RunTextOptions,
@@ -38,7 +38,7 @@ export async function runText(
   if (script.lines.length === 0 && !error) shell.status = 0;
   for (const [at, line] of script.lines.entries()) {
     options.onLine?.(text.slice(starts[at], starts[at + 1]).trimEnd());
-    await shell.runList(line, streams);
+    await shell.runner.runList(line, streams);
     if (options.stopOnError && shell.status !== 0) return shell.status;
   }
   if (!error) return shell.status;
@@ -48,7 +48,7 @@ export async function runText(
 }
 
 function reportSyntaxError(
-  shell: ShellState,
+  shell: Shell,
   error: ShellSyntaxError,
   streams: Streams,
   source: string | undefined,
@@ -64,12 +64,12 @@ function reportSyntaxError(
 
 /** Runs already expanded words as a simple command. */
 export function runWords(
-  shell: ShellState,
+  shell: Shell,
   words: readonly string[],
   streams: Streams,
   line: number,
 ): Promise<number> {
-  return shell.runCommand(
+  return shell.runner.runCommand(
     {
       kind: 'simple',
       assignments: [],

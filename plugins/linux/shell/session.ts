@@ -4,10 +4,11 @@
  */
 
 import type { System } from '../lib/system.ts';
+import { newShell } from './interpreter.ts';
 import { ExitShell, Interrupted, LoopJump, ReturnFromSource } from './jumps.ts';
 import { DEFAULT_PROMPT, expandPrompt } from './prompt.ts';
 import { runText } from './run-text.ts';
-import { Shell } from './shell.ts';
+import type { Shell } from './shell.ts';
 import { readStartFiles, setUpVariables } from './start.ts';
 import { OWN_STREAMS, type Streams, TextInput, writeTo } from './streams.ts';
 
@@ -29,7 +30,7 @@ export class ShellSession {
   exited: number | undefined;
 
   constructor(sys: System) {
-    this.shell = new Shell(sys);
+    this.shell = newShell(sys);
     this.shell.interactive = true;
     setUpVariables(this.shell);
     if (this.shell.variables.get('PS1') === undefined) {
@@ -74,7 +75,7 @@ export class ShellSession {
 
   /** Ctrl-C: ends the foreground processes and skips the rest of the text. */
   interrupt(): void {
-    this.shell.interrupt();
+    this.shell.runner.interrupt();
   }
 
   /** The prompt before the next line: `root@m1:~# `. */

@@ -1,297 +1,103 @@
-/** A shell process: runs lists and pipelines. Subshells are separate processes (see fork.ts). */
+/** What a shell process knows: variables, options, jobs, traps. `interpreter.ts` makes one. */
 
-import { accountOf } from '../lib/accounts.ts';
-import { translateSignal } from '../lib/signals.ts';
-import type { Child, ExitStatus } from '../lib/system.ts';
-import { ArithmeticError } from './arithmetic.ts';
-import {
-  type Chain,
-  type Command,
-  type List,
-  type Pipeline,
-  quotedWord,
-  type Script,
-} from './ast.ts';
-import { runCompound } from './compound.ts';
-import { Expander, ExpansionFailure } from './expander.ts';
-import { fork } from './fork.ts';
-import { describeSignal } from './jobs.ts';
-import { ExitShell, Interrupted } from './jumps.ts';
-import { openRedirects, RedirectFailure } from './redirects.ts';
-import { NotModelled } from './refusal.ts';
-import { runText } from './run-text.ts';
-import { ShellState, type TrapName } from './shell-state.ts';
-import { runSimple, startSimple } from './simple-command.ts';
-import { stopwatch } from './stopwatch.ts';
+import type { Child, System } from '../lib/system.ts';
+import type { Command, List, Pipeline, Script } from './ast.ts';
+import type { Expander } from './expander.ts';
+import { Jobs } from './jobs.ts';
 import { type Streams, writeTo } from './streams.ts';
+import { type SavedVariable, Variables } from './variables.ts';
 
-export class Shell extends ShellState {
-  private readonly foreground = new Set<number>();
-  private isInterrupted = false;
-  private stopWaiting: () => void = () => {};
-  private conditions = 0;
-  private readonly pending: TrapName[] = [];
-  private isInTrap = false;
-  private lineNumber = 0;
-  private nextDescriptor = 63;
-  private readonly startedMs = this.sys.clock.monotonic();
+/** `nounset`: an unset variable is an error. `pipefail`: a pipeline fails if one command does. */
+export type ShellOption = 'nounset' | 'pipefail' | 'xtrace';
 
-  // --- running -----------------------------------------------------------------------------
+export type TrapName = 'EXIT' | 'ERR' | 'HUP' | 'INT' | 'TERM';
 
-  override async runScript(script: Script, streams: Streams): Promise<number> {
-    for (const line of script.lines) await this.runList(line, streams);
-    return this.status;
-  }
+/** What runs commands. They call back into it, so it is an interface here. */
+export interface Runner {
+  /** Whether a command that fails now ends this shell. */
+  readonly endsOnFailure: boolean;
 
-  override async runList(list: List, streams: Streams): Promise<number> {
-    for (const { chain, background } of list.items) {
-      if (background) await this.runInBackground(chain, streams);
-      else await this.runChain(chain, streams);
-    }
-    return this.status;
-  }
+  /** @throws ExitShell, LoopJump, ReturnFromSource, Interrupted */
+  runScript(script: Script, streams: Streams): Promise<number>;
 
-  override get endsOnFailure(): boolean {
-    return this.exitsOnError && this.conditions === 0;
-  }
+  runList(list: List, streams: Streams): Promise<number>;
 
-  override async runCondition(run: () => Promise<number>): Promise<number> {
-    this.conditions += 1;
-    try {
-      return await run();
-    } finally {
-      this.conditions -= 1;
-    }
-  }
+  runCommand(command: Command, streams: Streams): Promise<number>;
 
-  private async runChain({ first, rest }: Chain, streams: Streams): Promise<number> {
-    const steps = [{ when: '&&', pipeline: first }, ...rest];
-    for (const [i, { when, pipeline }] of steps.entries()) {
-      if (i > 0 && (this.status === 0) !== (when === '&&')) continue;
-      const run = () => this.runPipeline(pipeline, streams);
-      const isChecked = i === steps.length - 1 && !pipeline.negated;
-      const status = await (isChecked ? run() : this.runCondition(run));
-      if (isChecked && status !== 0 && this.conditions === 0) await this.runTrap('ERR', streams);
-      if (isChecked && status !== 0 && this.endsOnFailure) throw new ExitShell(status);
-      for (const name of this.pending.splice(0)) await this.runTrap(name, streams);
-    }
-    return this.status;
-  }
+  /** Runs a condition: its failure does not end a shell with `set -e`. */
+  runCondition(run: () => Promise<number>): Promise<number>;
 
-  override signalled(name: 'HUP' | 'INT' | 'TERM'): void {
-    // After `trap - TERM` it ends the shell again.
-    if (!this.traps.has(name)) this.sys.exit(128 + Number(translateSignal(name)));
-    this.pending.push(name);
-  }
-
-  /** Runs the text of a trap. `$?` is the same before and after it. */
-  async runTrap(name: TrapName, streams: Streams): Promise<void> {
-    const text = this.traps.get(name);
-    if (text === undefined || this.isInTrap) return;
-    const { status } = this;
-    this.isInTrap = true;
-    try {
-      await runText(this, text, streams, { source: 'trap' });
-    } finally {
-      this.isInTrap = false;
-    }
-    this.status = status;
-  }
-
-  private async runPipeline(pipeline: Pipeline, streams: Streams): Promise<number> {
-    const [only] = pipeline.commands;
-    const tellTime = pipeline.timed && stopwatch(this, pipeline.timed);
-    const status =
-      pipeline.commands.length === 1 && only
-        ? await this.runCommand(only, streams)
-        : await this.waitFor(await this.startPipeline(pipeline, streams), pipeline, streams);
-    if (tellTime) writeTo(this.sys, streams.stderr, tellTime());
-    this.status = pipeline.negated ? Number(status === 0) : status;
-    return this.status;
-  }
-
-  private async startPipeline(pipeline: Pipeline, streams: Streams): Promise<Child[]> {
-    const children: Child[] = [];
-    let { stdin } = streams;
-    const last = pipeline.commands.length - 1;
-    for (const [index, command] of pipeline.commands.entries()) {
-      const pipe = index === last ? undefined : this.sys.pipe();
-      const stdout = pipe ? ({ to: 'pipe', pipe } as const) : streams.stdout;
-      children.push(await this.startCommand(command, { ...streams, stdin, stdout }));
-      if (pipe) stdin = { from: 'pipe', pipe };
-    }
-    return children;
-  }
-
-  private startCommand(command: Command, streams: Streams): Promise<Child> | Child {
-    if (command.kind === 'simple') return startSimple(this, command, streams);
-    return fork(this, command, streams);
-  }
-
-  private async runInBackground(chain: Chain, outer: Streams): Promise<void> {
-    const streams: Streams = { ...outer, stdin: { from: 'null' } };
-    const { first } = chain;
-    const isPipeline = chain.rest.length === 0 && !first.negated && !first.timed;
-    const children = isPipeline
-      ? await this.startPipeline(first, streams)
-      : [fork(this, { lines: [{ items: [{ chain, background: false }] }] }, streams)];
-    const child = children.at(-1)!;
-    const job = this.jobs.add(child.pid, chain.text, child.exited);
-    this.lastBackgroundPid = child.pid;
-    if (this.interactive) writeTo(this.sys, outer.stderr, `[${job.id}] ${child.pid}\n`);
-    this.status = 0;
-  }
-
-  override async runCommand(command: Command, streams: Streams): Promise<number> {
-    if (this.isInterrupted) throw this.interruption();
-    if (!this.isInTrap) this.lineNumber = command.line;
-    try {
-      if (command.kind === 'simple') return await runSimple(this, command, streams);
-      const open = await openRedirects(this, command.redirects, streams, this.expander());
-      return await runCompound(this, command, open);
-    } catch (error) {
-      if (error instanceof RedirectFailure || error instanceof ArithmeticError) {
-        this.complain(streams, error.message, command.line);
-        return 1;
-      }
-      if (error instanceof NotModelled) {
-        this.complain(streams, error.message, command.line);
-        return 2;
-      }
-      if (!(error instanceof ExpansionFailure)) throw error;
-      this.complain(streams, error.message, command.line);
-      throw this.interactive ? new Interrupted(1) : new ExitShell(127);
-    }
-  }
-
-  // --- children ----------------------------------------------------------------------------
-
-  override async waitFor(
+  /** Waits for foreground children. @returns the exit code of the last one */
+  waitFor(
     children: readonly Child[],
     source: Pipeline | undefined,
     streams: Streams,
-    command: Command | undefined = source?.commands.at(-1),
-  ): Promise<number> {
-    let status: ExitStatus = { code: 0 };
-    let failed = 0;
-    for (const { pid } of children) this.foreground.add(pid);
-    for (const { pid, exited } of children) {
-      status = await exited;
-      failed = status.code || failed;
-      this.foreground.delete(pid);
-    }
-    if (status.signal === 'INT' || this.isInterrupted) throw this.interruption();
-    const notice = describeSignal(status);
-    if (notice !== undefined && command)
-      this.notify(children.at(-1)!.pid, notice, command, streams);
-    return this.options.has('pipefail') ? failed : status.code;
-  }
+    command?: Command,
+  ): Promise<number>;
 
-  private notify(pid: number, notice: string, command: Command, streams: Streams): void {
-    if (this.interactive) return writeTo(this.sys, streams.stderr, `${notice}\n`);
-    const text = `${String(pid).padStart(5)} ${notice.padEnd(24)}${command.text}`;
-    if (notice === 'Terminated') writeTo(this.sys, streams.stderr, `${notice}\n`);
-    else this.complain(streams, text, command.line);
-  }
+  /** Waits for something outside the foreground, until Ctrl-C. @throws Interrupted */
+  untilInterrupted<T>(ended: Promise<T>): Promise<T>;
 
-  /** Ctrl-C: sends INT to the foreground processes and skips the rest of the text. */
-  interrupt(): void {
-    this.isInterrupted = true;
-    this.stopWaiting();
-    this.passOn('INT');
-  }
+  /** A signal with a trap has come, which runs after the current command. */
+  signalled(name: 'HUP' | 'INT' | 'TERM'): void;
 
-  override passOn(signal: 'TERM' | 'INT' | 'HUP'): void {
-    for (const pid of this.foreground) {
-      if (this.sys.processes().some((process) => process.pid === pid)) this.sys.kill(pid, signal);
-    }
-  }
+  /** Sends a signal to the foreground processes. */
+  passOn(signal: 'TERM' | 'INT' | 'HUP'): void;
 
-  override async untilInterrupted<T>(ended: Promise<T>): Promise<T> {
-    const interrupted = this.sys.promise<undefined>((resolve) => {
-      this.stopWaiting = () => resolve(undefined);
-    });
-    const first = await Promise.race([ended.then((value) => ({ value })), interrupted]);
-    if (!first) throw this.interruption();
-    return first.value;
-  }
+  /** @param variables a copy, if a subshell would expand the words */
+  expander(variables?: Variables): Expander;
 
-  private interruption(): Interrupted {
-    this.isInterrupted = false;
-    return new Interrupted(130);
-  }
+  runTrap(name: TrapName, streams: Streams): Promise<void>;
 
-  // --- expansion ---------------------------------------------------------------------------
-
-  override expander(variables = this.variables): Expander {
-    return new Expander({
-      disk: this.sys.disk,
-      cwd: this.sys.cwd,
-      variables,
-      failsUnset: this.options.has('nounset'),
-      positional: this.positional,
-      special: (name) => this.special(name),
-      homeOf: (user) => accountOf(this.sys, user)?.home,
-      substitute: (body) => this.substitute(body),
-      outputFile: (body) => this.outputFile(body),
-    });
-  }
-
-  private special(name: string): string | undefined {
-    if (name === '?') return String(this.status);
-    if (name === '$') return String(this.shellPid);
-    if (name === '!') return this.lastBackgroundPid?.toString();
-    if (name === 'LINENO') return String(this.lineNumber);
-    if (name === 'RANDOM') return String(this.sys.random('RANDOM').int(0, 32_767));
-    if (name === 'SECONDS')
-      return String(Math.floor((this.sys.clock.monotonic() - this.startedMs) / 1_000));
-    if (name === 'BASH_SOURCE') return this.sources.at(-1) ?? this.name;
-    if (name === 'BASH_VERSION') return '5.2.15(1)-release'; // of Debian 12
-    return name === '0' ? this.name : undefined;
-  }
-
-  /** The command runs to its end before its output is read; the real one runs at the same time. */
-  private async outputFile(body: Script): Promise<string> {
-    const { status } = this;
-    const text = await this.substitute(body);
-    const path = `/dev/fd/${this.nextDescriptor--}`;
-    this.sys.disk.mkdir('/dev/fd', { parents: true });
-    this.sys.disk.write(path, text);
-    this.status = status;
-    return path;
-  }
-
-  private async substitute(body: Script): Promise<string> {
-    const decoder = new TextDecoder();
-    let output = '';
-    const collect = (bytes: Uint8Array) => (output += decoder.decode(bytes, { stream: true }));
-    const streams: Streams = {
-      stdin: { from: 'stdin' },
-      stdout: { to: 'collect', collect },
-      stderr: { to: 'stderr' },
-    };
-    // A command substitution does not inherit -e in bash.
-    const child = fork(this, fileReader(body) ?? body, streams, false);
-    this.substitutionStatus = await this.waitFor([child], undefined, {
-      stdin: { from: 'stdin' },
-      stdout: { to: 'null' },
-      stderr: { to: 'stderr' },
-    });
-    this.status = this.substitutionStatus;
-    return output;
-  }
+  /** Ctrl-C. */
+  interrupt(): void;
 }
 
-/** Converts `$(< file)` to `cat < file`, which has the same result. */
-function fileReader({ lines: [line, ...others] }: Script): Script | undefined {
-  const [item, ...more] = line?.items ?? [];
-  if (!item || others.length + more.length + item.chain.rest.length > 0) return undefined;
-  const [command, ...next] = item.chain.first.commands;
-  if (command?.kind !== 'simple' || next.length > 0) return undefined;
-  const { words, assignments, redirects } = command;
-  const isFile = redirects.length === 1 && redirects[0]?.kind === 'read';
-  if (words.length + assignments.length > 0 || !isFile) return undefined;
-  const cat: Command = { ...command, words: [quotedWord('cat')] };
-  const chain = { ...item.chain, first: { ...item.chain.first, commands: [cat] } };
-  return { lines: [{ items: [{ ...item, chain }] }] };
+export class Shell {
+  readonly runner: Runner;
+  variables = new Variables();
+  positional: readonly string[] = [];
+  /** `$0`, also the prefix of error messages. */
+  name = 'bash';
+  status = 0;
+  shellPid: number;
+  lastBackgroundPid: number | undefined;
+  readonly jobs = new Jobs();
+  /** The lines that were typed, for `history`. */
+  readonly history: string[] = [];
+  functions = new Map<string, Command>();
+  readonly aliases = new Map<string, string>();
+  /** Of each running function, innermost last: the values that `local` hides. */
+  readonly calls: Map<string, SavedVariable>[] = [];
+  /** Whether errors name the line. False in an interactive shell. */
+  tellsLines = true;
+  /** Reports jobs and continues after an interrupt. */
+  interactive = false;
+  /** Files being sourced, innermost last. */
+  sources: string[] = [];
+  /** Number of loops around the current command. */
+  loopDepth = 0;
+  /** `set -e`. It ignores conditions and all but the last command of `&&` and `||`. */
+  exitsOnError = false;
+  /** Further options that `set` has turned on. */
+  options = new Set<ShellOption>();
+  /** What `trap` has set. */
+  readonly traps = new Map<TrapName, string>();
+  /** Exit code of the last `$(…)` of the current command. */
+  substitutionStatus: number | undefined;
+
+  constructor(
+    readonly sys: System,
+    runnerOf: (shell: Shell) => Runner,
+  ) {
+    this.runner = runnerOf(this);
+    this.shellPid = sys.pid;
+  }
+
+  /** Prints an error of the shell itself: `bash: …`, `x.sh: line 3: …`. */
+  complain(streams: Streams, message: string, line: number): void {
+    const name = this.interactive ? 'bash' : (this.sources.at(-1) ?? this.name);
+    const place = this.tellsLines && !this.interactive ? `line ${line}: ` : '';
+    writeTo(this.sys, streams.stderr, `${name}: ${place}${message}\n`);
+  }
 }

@@ -16,7 +16,7 @@ import { type Expander, ExpansionFailure } from './expander.ts';
 import { fork, forkFailure } from './fork.ts';
 import { openRedirects, RedirectFailure } from './redirects.ts';
 import { NotModelled } from './refusal.ts';
-import type { ShellState } from './shell-state.ts';
+import type { Shell } from './shell.ts';
 import { OWN_STREAMS, type Streams, writeTo } from './streams.ts';
 import type { Variables } from './variables.ts';
 
@@ -27,13 +27,13 @@ interface Prepared {
 }
 
 export async function runSimple(
-  shell: ShellState,
+  shell: Shell,
   command: SimpleCommand,
   streams: Streams,
 ): Promise<number> {
   shell.substitutionStatus = undefined;
   const other = unaliased(shell, command);
-  if (other) return runUnaliased(shell, other, (script) => shell.runScript(script, streams));
+  if (other) return runUnaliased(shell, other, (script) => shell.runner.runScript(script, streams));
   const prepared = await prepare(shell, command, streams, shell.variables);
   const { argv, assignments } = prepared;
   if (shell.options.has('xtrace')) trace(shell, prepared);
@@ -47,17 +47,17 @@ export async function runSimple(
   if (builtin) {
     const status = await runBuiltin(shell, builtin, prepared, command);
     for (const array of command.arrays ?? []) {
-      await assignArray(shell.variables, shell.expander(), array);
+      await assignArray(shell.variables, shell.runner.expander(), array);
     }
     return status;
   }
   const child = launchPrepared(shell, prepared, command, shell.variables);
   if (typeof child === 'number') return child;
-  return shell.waitFor([child], undefined, prepared.streams, command);
+  return shell.runner.waitFor([child], undefined, prepared.streams, command);
 }
 
 /** `set -x`: assignments have a line of their own if no command follows. */
-function trace(shell: ShellState, { argv, assignments }: Prepared): void {
+function trace(shell: Shell, { argv, assignments }: Prepared): void {
   const set = assignments.map(([name, value]) => `${name}=${quoted(value)}`);
   const lines = argv.length === 0 ? set : [...set, [...argv.map(quoted)].join(' ')];
   const text = lines.map((line) => `${shell.variables.get('PS4') ?? '+ '}${line}\n`).join('');
@@ -71,7 +71,7 @@ function quoted(word: string): string {
 
 /** Starts a simple command in a separate process, for pipelines and `&`. */
 export async function startSimple(
-  shell: ShellState,
+  shell: Shell,
   command: SimpleCommand,
   streams: Streams,
 ): Promise<Child> {
@@ -108,12 +108,12 @@ export async function startSimple(
 }
 
 async function prepare(
-  shell: ShellState,
+  shell: Shell,
   command: SimpleCommand,
   streams: Streams,
   variables: Variables,
 ): Promise<Prepared> {
-  const expander = shell.expander(variables);
+  const expander = shell.runner.expander(variables);
   const argv = await expandWords(expander, command.words);
   const open = await openRedirects(shell, command.redirects, streams, expander);
   const assignments: [string, string][] = [];
@@ -162,7 +162,7 @@ async function expandWords(expander: Expander, words: readonly Word[]): Promise<
 }
 
 function launchPrepared(
-  shell: ShellState,
+  shell: Shell,
   { argv, assignments, streams }: Prepared,
   command: SimpleCommand,
   variables: Variables,
@@ -175,7 +175,7 @@ function launchPrepared(
 
 /** Assignments before a builtin apply only while it runs. */
 async function runBuiltin(
-  shell: ShellState,
+  shell: Shell,
   builtin: Builtin,
   { argv, assignments, streams }: Prepared,
   command: SimpleCommand,

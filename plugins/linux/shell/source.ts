@@ -2,12 +2,12 @@
 
 import { resolvePath } from '../lib/paths.ts';
 import type { System } from '../lib/system.ts';
+import { newShell } from './interpreter.ts';
 import { ReturnFromSource } from './jumps.ts';
 import { parseShell } from './parser.ts';
 import { NotModelled } from './refusal.ts';
 import { runText } from './run-text.ts';
 import { codeOf, isJump } from './session.ts';
-import { Shell } from './shell.ts';
 import { OWN_STREAMS } from './streams.ts';
 import type { Variables } from './variables.ts';
 
@@ -45,7 +45,7 @@ export async function sourceFile(
     sys.stderr.write(`${path}: line ${refused.line}: not modelled: ${refused.construct}\n`);
     return 2;
   }
-  const shell = new Shell(sys);
+  const shell = newShell(sys);
   shell.variables = variables;
   shell.name = sys.argv[0] ?? 'bash';
   shell.sources.push(path);

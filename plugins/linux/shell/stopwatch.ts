@@ -1,7 +1,7 @@
 /** The keyword `time`. Programs take no CPU time here, so that `user` and `sys` are 0. */
 
 import type { Pipeline } from './ast.ts';
-import type { ShellState } from './shell-state.ts';
+import type { Shell } from './shell.ts';
 
 const FORMATS = {
   usual: '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS',
@@ -10,7 +10,7 @@ const FORMATS = {
 
 /** Starts to measure. @returns a function that tells the time since then */
 export function stopwatch(
-  { sys, variables }: ShellState,
+  { sys, variables }: Shell,
   kind: NonNullable<Pipeline['timed']>,
 ): () => string {
   const startedMs = sys.clock.monotonic();

@@ -1,24 +1,35 @@
-/** The picture of a fingerprint that ssh-keygen draws: where a bishop has walked by its bits. */
+/**
+ * The picture of a fingerprint that ssh-keygen draws. A bishop starts in the middle and moves by
+ * each pair of bits, lowest first; it slides along walls. A square shows how often it was visited.
+ */
 
 const WIDTH = 17;
 const HEIGHT = 9;
-const MARKS = ' .o+=*BOX@%&#/^SE';
+const MARKS = ' .o+=*BOX@%&#/^';
 
 /** @param title `RSA 3072` */
 export function drawing(fingerprint: Uint8Array, title: string): string {
-  const visits = Array.from({ length: HEIGHT }, () => Array<number>(WIDTH).fill(0));
-  let [x, y] = [WIDTH >> 1, HEIGHT >> 1];
-  for (const byte of fingerprint) {
-    for (let bits = byte, left = 4; left > 0; left--, bits >>= 2) {
-      x = Math.min(WIDTH - 1, Math.max(0, x + (bits & 1 ? 1 : -1)));
-      y = Math.min(HEIGHT - 1, Math.max(0, y + (bits & 2 ? 1 : -1)));
-      visits[y]![x] = Math.min(visits[y]![x]! + 1, MARKS.length - 3);
-    }
+  const moves = [...fingerprint].flatMap((byte) => [0, 2, 4, 6].map((shift) => byte >> shift));
+  const [columns, rows] = [track(moves, 1, WIDTH), track(moves, 2, HEIGHT)];
+  const squares = rows.map((row, step) => row * WIDTH + columns[step]!);
+  const picture = Array.from({ length: WIDTH * HEIGHT }, (_, square) => {
+    if (square === squares.at(-1)) return 'E';
+    return square === squares[0]
+      ? 'S'
+      : (MARKS[squares.filter((one) => one === square).length] ?? '^');
+  });
+  const framed = picture.join('').replace(new RegExp(`.{${WIDTH}}`, 'g'), '|$&|\n');
+  return `${border(`[${title}]`)}${framed}${border('[SHA256]')}`;
+}
+
+/** The places along one axis, which one bit of each move decides. */
+function track(moves: readonly number[], bit: number, size: number): number[] {
+  const places = [size >> 1];
+  for (const move of moves) {
+    const wanted = places.at(-1)! + (move & bit ? 1 : -1);
+    places.push(wanted < 0 || wanted === size ? places.at(-1)! : wanted);
   }
-  visits[HEIGHT >> 1]![WIDTH >> 1] = MARKS.length - 2;
-  visits[y]![x] = MARKS.length - 1;
-  const rows = visits.map((row) => `|${row.map((count) => MARKS[count]).join('')}|\n`);
-  return `${border(`[${title}]`)}${rows.join('')}${border('[SHA256]')}`;
+  return places;
 }
 
 function border(label: string): string {

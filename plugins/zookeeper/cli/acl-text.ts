@@ -15,25 +15,19 @@ const PERMS: ReadonlyMap<string, number> = new Map([
 
 export function parseAcl(text: string, err: OutputStream): Acl[] {
   return text.split(',').flatMap((entry) => {
-    const first = entry.indexOf(':');
-    const last = entry.lastIndexOf(':');
-    if (first === last) {
+    const [, scheme, id = '', letters = ''] = /^(.*?):(.*):(.*)$/s.exec(entry) ?? [];
+    if (scheme === undefined) {
       err.write(`${entry} does not have the form scheme:id:perm\n`);
       return [];
     }
-    const perms = parsePerms(entry.slice(last + 1), err);
-    return [{ perms, scheme: entry.slice(0, first), id: entry.slice(first + 1, last) }];
+    for (const letter of letters)
+      if (!PERMS.has(letter)) err.write(`Unknown perm type: ${letter}\n`);
+    const perms = [...PERMS].reduce(
+      (sum, [letter, bit]) => sum + (letters.includes(letter) ? bit : 0),
+      0,
+    );
+    return [{ perms, scheme, id }];
   });
-}
-
-function parsePerms(text: string, err: OutputStream): number {
-  let perms = 0;
-  for (const letter of text) {
-    const bit = PERMS.get(letter);
-    if (bit === undefined) err.write(`Unknown perm type: ${letter}\n`);
-    else perms |= bit;
-  }
-  return perms;
 }
 
 /** `Id.toString` is `'scheme,'id` and a newline. */

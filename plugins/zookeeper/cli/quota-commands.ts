@@ -1,10 +1,12 @@
-/** The quota commands of zkCli.sh: setquota, listquota, delquota. */
+/**
+ * The quota commands of zkCli.sh. They only edit nodes below /zookeeper/quota, which mirrors the
+ * paths that have limits. Quotas do not nest, and a mirror without a quota is deleted.
+ */
 
 import type { CommandLine } from '../../../core/java/index.ts';
 import {
   is,
   limitsPath,
-  OPEN_ACL,
   QUOTA_LIMITS,
   QUOTA_ROOT,
   statsPath,
@@ -12,8 +14,36 @@ import {
 } from '../platform.ts';
 import { CliError } from './cli-error.ts';
 import { type CliCommand, type CliContext, pathOf } from './command.ts';
-import { type QuotaKey, StatsTrack } from './quota-nodes.ts';
-import { visitSubTree } from './tree-walk.ts';
+import { childrenOf, listSubTree } from './tree-walk.ts';
+
+type QuotaKey = 'count' | 'bytes' | 'countHardLimit' | 'byteHardLimit';
+
+/** The numbers in a quota node; -1 for no limit. Only `count` and `bytes` are always there. */
+type Numbers = Readonly<Record<string, bigint>> & Readonly<Record<'count' | 'bytes', bigint>>;
+
+const NO_LIMITS: Numbers = { count: -1n, bytes: -1n, countHardLimit: -1n, byteHardLimit: -1n };
+
+async function numbersAt(zk: ZooKeeper, node: string): Promise<Numbers> {
+  const pairs = [...(await zk.getData(node)).text.matchAll(/([^,;=]+)=([^,;=]*)/g)];
+  return {
+    count: -1n,
+    bytes: -1n,
+    ...Object.fromEntries(pairs.map(([, key, value]) => [key, BigInt(value || -1)])),
+  };
+}
+
+/** `count=3,bytes=-1=;byteHardLimit=-1`: old servers stop reading at the `=` after the bytes. */
+function textOf({ count, bytes, ...newer }: Numbers): string {
+  const rest = Object.entries(newer)
+    .map(([key, value]) => `;${key}=${value}`)
+    .sort();
+  return `count=${count},bytes=${bytes}${rest.length > 0 ? '=' : ''}${rest.join('')}`;
+}
+
+/** `/a` and `/a/b` for `/a/b`. */
+function stepsTo(path: string): string[] {
+  return [...path.matchAll(/\/[^/]*/g)].map((name) => path.slice(0, name.index + name[0].length));
+}
 
 const KEYS: Readonly<Record<string, QuotaKey>> = {
   n: 'count',
@@ -49,7 +79,7 @@ export const setquota: CliCommand = {
   },
 };
 
-/** `checkOptionValue`. @returns the limit to set, or the error message */
+/**  @returns the limit to set, or the error message */
 function wantedLimit(options: CommandLine): readonly [QuotaKey, bigint] | string {
   const letter = Object.keys(KEYS).find((one) => options.has(one)) ?? 'n';
   const text = options.get(letter) ?? '';
@@ -70,79 +100,42 @@ async function createQuota(
   [key, limit]: readonly [QuotaKey, bigint],
 ): Promise<void> {
   if ((await zk.exists(path)) === undefined) throw new CliError(`${path} does not exist.`);
-  await checkChildren(zk, path);
-  await checkParents(zk, path);
-  await createParents(zk, path);
-  const has = (await zk.exists(limitsPath(path))) !== undefined;
-  const limits = new StatsTrack(has ? (await zk.getData(limitsPath(path))).text : '');
-  if (!has) for (const each of Object.values(KEYS)) limits.set(each, -1n);
-  limits.set(key, limit);
-  if (!has) {
-    await zk.create(limitsPath(path), `${limits}`);
-    await zk.create(statsPath(path), 'count=0,bytes=0');
+  const has = async (node: string) => (await zk.exists(node)) !== undefined;
+  const below = (await has(QUOTA_ROOT + path)) ? await listSubTree(zk, QUOTA_ROOT + path) : [];
+  const inner = below
+    .sort()
+    .find((node) => node.endsWith(`/${QUOTA_LIMITS}`) && node !== limitsPath(path));
+  if (inner !== undefined) {
+    const child = inner.slice(QUOTA_ROOT.length, inner.lastIndexOf('/'));
+    throw new CliError(`${path} has a child ${child} which has a quota`);
   }
-  const usage = new StatsTrack((await zk.getData(statsPath(path))).text);
-  for (const [what, hard] of [
-    ['count', 'countHardLimit'],
-    ['bytes', 'byteHardLimit'],
-  ] as const) {
-    const used = usage.get(what);
-    const isShort = [what, hard].some((one) => limits.get(one) > -1n && limits.get(one) < used);
-    if (isShort) {
-      const text = `the ${what} quota you create is less than the existing ${what}`;
-      out.write(`[Warning]: ${text}:${used}\n`);
-    }
-  }
-  if (has) await zk.setData(limitsPath(path), `${limits}`);
-}
-
-/** No node below may have a quota. */
-async function checkChildren(zk: ZooKeeper, path: string): Promise<void> {
-  const root = QUOTA_ROOT + path;
-  try {
-    await visitSubTree(zk, root, false, async (node) => {
-      const children = await childrenOf(zk, node);
-      if (node === root || !children.includes(QUOTA_LIMITS)) return;
-      const other = node.slice(QUOTA_ROOT.length);
-      throw new CliError(`${path} has a child ${other} which has a quota`);
-    });
-  } catch (error) {
-    if (!is(error, 'noNode')) throw error;
-  }
-}
-
-/** No node above may have a quota. */
-async function checkParents(zk: ZooKeeper, path: string): Promise<void> {
-  const names = path.split('/').slice(1, -1);
-  let node = QUOTA_ROOT;
-  for (const name of names) {
-    node += `/${name}`;
-    const children = await childrenOf(zk, node);
-    if (children.length === 0) return;
-    if (!children.includes(QUOTA_LIMITS)) continue;
-    throw new CliError(`${path} has a parent ${node.slice(QUOTA_ROOT.length)} which has a quota`);
-  }
-}
-
-async function childrenOf(zk: ZooKeeper, path: string): Promise<readonly string[]> {
-  try {
-    return (await zk.getChildren(path)).children;
-  } catch (error) {
-    if (is(error, 'noNode')) return [];
-    throw error;
-  }
-}
-
-async function createParents(zk: ZooKeeper, path: string): Promise<void> {
-  let node = QUOTA_ROOT;
-  for (const name of path.split('/').slice(1)) {
-    node += `/${name}`;
-    if ((await zk.exists(node)) !== undefined) continue;
-    try {
-      await zk.create(node, null, { acl: OPEN_ACL });
-    } catch (error) {
+  for (const step of stepsTo(path)) {
+    if (step !== path && (await has(limitsPath(step))))
+      throw new CliError(`${path} has a parent ${step} which has a quota`);
+    if (await has(QUOTA_ROOT + step)) continue;
+    await zk.create(QUOTA_ROOT + step, null).catch((error: unknown) => {
       if (!is(error, 'nodeExists')) throw error;
-    }
+    });
+  }
+  const isNew = !below.includes(limitsPath(path));
+  const limits: Numbers = {
+    ...(isNew ? NO_LIMITS : await numbersAt(zk, limitsPath(path))),
+    [key]: limit,
+  };
+  if (isNew) {
+    await zk.create(limitsPath(path), textOf(limits));
+    await zk.create(statsPath(path), textOf({ count: 0n, bytes: 0n }));
+  } else await zk.setData(limitsPath(path), textOf(limits));
+  const used = await numbersAt(zk, statsPath(path));
+  const limitsOf = {
+    count: [limits.count, limits.countHardLimit],
+    bytes: [limits.bytes, limits.byteHardLimit],
+  };
+  for (const what of ['count', 'bytes'] as const) {
+    if (!limitsOf[what].some((one = -1n) => one >= 0n && one < used[what])) continue;
+    out.write(
+      `[Warning]: the ${what} quota you create is less than the existing ${what}:${used[what]}\n`,
+    );
   }
 }
 
@@ -155,10 +148,10 @@ export const listquota: CliCommand = {
     const path = pathOf(options);
     err.write(`absolute path is ${limitsPath(path)}\n`);
     try {
-      const limits = await zk.getData(limitsPath(path));
-      const usage = await zk.getData(statsPath(path));
-      out.write(`Output quota for ${path} ${new StatsTrack(limits.text)}\n`);
-      out.write(`Output stat for ${path} ${new StatsTrack(usage.text)}\n`);
+      const limits = await numbersAt(zk, limitsPath(path));
+      const usage = await numbersAt(zk, statsPath(path));
+      out.write(`Output quota for ${path} ${textOf(limits)}\n`);
+      out.write(`Output stat for ${path} ${textOf(usage)}\n`);
     } catch (error) {
       if (!is(error, 'noNode')) throw error;
       err.write(`quota for ${path} does not exist.\n`);
@@ -179,11 +172,12 @@ export const delquota: CliCommand = {
         out.write(`Quota does not exist for ${path}\n`);
         return;
       }
-      const limits = new StatsTrack((await zk.getData(limitsPath(path))).text);
-      const letter = Object.keys(KEYS).find((one) => options.has(one));
-      if (letter === undefined) return await deleteQuota(zk, path);
-      limits.set(KEYS[letter] as QuotaKey, -1n);
-      await zk.setData(limitsPath(path), `${limits}`);
+      const [, key] = Object.entries(KEYS).find(([letter]) => options.has(letter)) ?? [];
+      if (key === undefined) return await deleteQuota(zk, path);
+      await zk.setData(
+        limitsPath(path),
+        textOf({ ...(await numbersAt(zk, limitsPath(path))), [key]: -1n }),
+      );
     } catch (error) {
       if (!is(error, 'noNode')) throw error;
       err.write(`quota for ${path} does not exist.\n`);
@@ -191,15 +185,11 @@ export const delquota: CliCommand = {
   },
 };
 
-/** Deletes limits and statistics, then all ancestors without children (`trimProcQuotas`). */
 async function deleteQuota(zk: ZooKeeper, path: string): Promise<void> {
-  for (const child of await childrenOf(zk, QUOTA_ROOT + path)) {
-    await zk.delete(`${QUOTA_ROOT + path}/${child}`);
-  }
-  for (let node = QUOTA_ROOT + path; node !== QUOTA_ROOT; node = parentOf(node)) {
-    if ((await childrenOf(zk, node)).length > 0) return;
-    await zk.delete(node);
+  for (const name of await childrenOf(zk, QUOTA_ROOT + path))
+    await zk.delete(`${QUOTA_ROOT + path}/${name}`);
+  for (const mirror of stepsTo(path).reverse()) {
+    if ((await childrenOf(zk, QUOTA_ROOT + mirror)).length === 0)
+      await zk.delete(QUOTA_ROOT + mirror);
   }
 }
-
-const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));

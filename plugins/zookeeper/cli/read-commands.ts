@@ -5,7 +5,7 @@ import { aclText } from './acl-text.ts';
 import { CliError } from './cli-error.ts';
 import { type CliCommand, pathOf } from './command.ts';
 import { printStat } from './stat-printer.ts';
-import { byCodeUnit, visitSubTree } from './tree-walk.ts';
+import { visitSubTree } from './tree-walk.ts';
 
 /** `SyncCommand.SYNC_TIMEOUT`. */
 const SYNC_TIMEOUT_MS = 30_000;
@@ -23,7 +23,7 @@ export const ls: CliCommand = {
       return;
     }
     const { children, stat } = await zk.getChildren(pathOf(options), watch);
-    out.write(`[${[...children].sort(byCodeUnit).join(', ')}]\n`);
+    out.write(`[${[...children].sort().join(', ')}]\n`);
     if (options.has('s')) printStat(out, stat);
   },
 };

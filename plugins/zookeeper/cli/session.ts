@@ -1,4 +1,11 @@
-/** A run of zkCli.sh (`ZooKeeperMain`): the connection, the history and the exit code. */
+/**
+ * A run of zkCli.sh: its connection, and the lines typed so far.
+ *
+ * - The exit code is that of the last command before `quit`.
+ * - A line without words (a lone quote) runs the command before it again.
+ * - `redo` takes the place of its own line in the history.
+ * - Without a live session, commands print "Not connected" and succeed.
+ */
 
 import {
   JavaException,
@@ -29,13 +36,13 @@ export class CliSession {
   readonly #options: CliConnection;
   #zk: ZooKeeper;
   #servers: string;
-  #words: readonly string[] = [];
   readonly #kept = new Map<string, string>();
-  readonly #history = new Map<number, string>();
-  #count = 0;
-  #printWatches = true;
-  #exitCode = 0;
-  #quit = false;
+  /** The lines that are done, and the one that runs now. */
+  readonly #past: string[] = [];
+  #line: string | null = null;
+  #showsEvents = true;
+  exitCode = 0;
+  quitting = false;
 
   /** @throws JavaException for an invalid connect string */
   constructor(sys: System, servers: string, options: CliConnection) {
@@ -49,60 +56,72 @@ export class CliSession {
     return this.#zk;
   }
 
-  /** The exit code of the last command. */
-  get exitCode(): number {
-    return this.#exitCode;
-  }
-
-  get quitting(): boolean {
-    return this.#quit;
-  }
-
   get prompt(): string {
-    return `[zk: ${this.#servers}(${this.#zk.state}) ${this.#count}] `;
+    return `[zk: ${this.#servers}(${this.#zk.state}) ${this.#past.length}]  `;
   }
 
-  /** `executeLine`. @throws JavaException, which ends the program */
+  /** @throws JavaException, which ends the program */
   async line(text: string): Promise<void> {
     if (text === '') return;
-    const words = wordsOf(text);
-    // A line without words (a lone quote) runs the previous command again.
-    if (words.length > 0) this.#words = words;
-    this.#history.set(this.#count, text);
-    if (this.#words.length > 0) await this.command(this.#words);
-    this.#count++;
+    this.#line = text;
+    const meant =
+      wordsOf(text).length > 0 ? text : this.#past.findLast((one) => wordsOf(one).length > 0);
+    if (meant !== undefined) await this.command(wordsOf(meant));
+    this.#past.push(this.#line);
   }
 
-  /** `processCmd`. @throws JavaException */
+  /** @throws JavaException */
   async command(words: readonly string[]): Promise<void> {
-    this.#words = words;
+    const [name = '', argument] = words;
+    const command = CLI_COMMANDS.get(name);
     try {
-      await this.#process(words);
-      // `quit` keeps the exit code of the previous command.
-      if (!this.#quit) this.#exitCode = 0;
+      if (SESSION_COMMANDS.has(name)) await this.#own[name]?.(argument);
+      else if (!command) {
+        this.#sys.stderr.write(helpText());
+        throw new CliError(`Command not found: Command not found ${name}`, 127);
+      }
+      if (this.quitting) return;
+      if (!this.#zk.isAlive) this.#sys.print('Not connected');
+      else if (command) await this.#run(command, words);
+      this.exitCode = 0;
     } catch (error) {
       const shown = cliError(error);
       if (!(shown instanceof CliError)) throw error;
-      this.#exitCode = shown.exitCode;
-      this.#sys.stderr.write(`${shown.message}\n`);
+      this.exitCode = this.#sys.fail(shown.exitCode, shown.message);
     }
   }
 
-  async #process(words: readonly string[]): Promise<void> {
-    const [name = '', argument] = words;
-    const command = CLI_COMMANDS.get(name);
-    if (!command && !SESSION_COMMANDS.has(name)) {
-      this.#sys.stderr.write(helpText());
-      throw new CliError(`Command not found: Command not found ${name}`, 127);
-    }
-    if (!command) await this.#sessionCommand(name, argument);
-    if (this.#quit) return;
-    if (!this.#zk.isAlive) {
-      this.#sys.stdout.write('Not connected\n');
-      return;
-    }
-    if (command) await this.#run(command, words);
-  }
+  /** The commands about the run itself. */
+  readonly #own: Readonly<Record<string, (argument: string | undefined) => Promise<void> | void>> =
+    {
+      connect: async (servers = this.#servers) => {
+        if (this.#zk.isAlive) await this.#zk.close();
+        this.#servers = servers;
+        this.#zk = this.#connect();
+      },
+      history: () => {
+        const lines = [...this.#past, this.#line].map((line, number) => `${number} - ${line}`);
+        this.#sys.print(lines.slice(-11).join('\n'));
+      },
+      printwatches: (wish) => {
+        if (wish === undefined)
+          this.#sys.print(`printwatches is ${this.#showsEvents ? 'on' : 'off'}`);
+        else this.#showsEvents = wish === 'on';
+      },
+      quit: async () => {
+        await this.#zk.close();
+        this.quitting = true;
+      },
+      redo: async (number) => {
+        if (number === undefined) return;
+        if (!/^[+-]?(?:0[xX][\da-fA-F]+|\d+)$/.test(number)) throw numberFormatException(number);
+        const line = this.#past[Number(number)];
+        if (line === undefined) throw new CliError('Command index out of range');
+        if (wordsOf(line)[0] === 'redo') throw new CliError('No redoing redos');
+        this.#line = line;
+        await this.command(wordsOf(line));
+      },
+    };
 
   async #run(command: CliCommand, words: readonly string[]): Promise<void> {
     const { stdout: out, stderr: err } = this.#sys;
@@ -118,37 +137,6 @@ export class CliSession {
     await command.run({ sys: this.#sys, zk: this.#zk, out, err, kept: this.#kept }, options);
   }
 
-  async #sessionCommand(name: string, argument: string | undefined): Promise<void> {
-    if (name === 'quit') {
-      await this.#zk.close();
-      this.#quit = true;
-    } else if (name === 'redo' && argument !== undefined) {
-      await this.#redo(argument);
-    } else if (name === 'history') {
-      for (let i = Math.max(0, this.#count - 10); i <= this.#count; i++) {
-        this.#sys.stdout.write(`${i} - ${this.#history.get(i) ?? null}\n`);
-      }
-    } else if (name === 'printwatches') {
-      if (argument !== undefined) this.#printWatches = argument === 'on';
-      else this.#sys.stdout.write(`printwatches is ${this.#printWatches ? 'on' : 'off'}\n`);
-    } else if (name === 'connect') {
-      if (this.#zk.isAlive) await this.#zk.close();
-      this.#servers = argument ?? this.#servers;
-      this.#zk = this.#connect();
-    }
-  }
-
-  async #redo(argument: string): Promise<void> {
-    if (!/^[+-]?(?:0[xX][\da-fA-F]+|\d+)$/.test(argument)) throw numberFormatException(argument);
-    const index = Number(argument);
-    if (this.#count <= index || index < 0) throw new CliError('Command index out of range');
-    const line = this.#history.get(index) ?? '';
-    const words = wordsOf(line);
-    if (words[0] === 'redo') throw new CliError('No redoing redos');
-    this.#history.set(this.#count, line);
-    await this.command(words);
-  }
-
   #connect(): ZooKeeper {
     try {
       return new ZooKeeper(this.#sys, this.#servers, {
@@ -162,6 +150,6 @@ export class CliSession {
   }
 
   #heard(event: WatchedEvent): void {
-    if (this.#printWatches) this.#sys.stdout.write(`\nWATCHER::\n\n${eventText(event)}\n`);
+    if (this.#showsEvents) this.#sys.stdout.write(`\nWATCHER::\n\n${eventText(event)}\n`);
   }
 }

@@ -1,7 +1,7 @@
-/** Walks subtrees in the orders of `ZKUtil`, one request at a time. */
+/** Walks subtrees one request at a time, in the orders that zkCli.sh shows. */
 import { is, type ZooKeeper } from '../platform.ts';
 
-/** `visitSubTreeDFS`: visits all children of a node before it descends into the first. */
+/** Visits all children of a node before it descends into the first. */
 export async function visitSubTree(
   zk: ZooKeeper,
   root: string,
@@ -10,22 +10,20 @@ export async function visitSubTree(
 ): Promise<void> {
   await zk.getData(root, watch);
   await visit(root);
-  await visitChildren(zk, root, watch, visit);
+  const open = [root];
+  for (let path = open.pop(); path !== undefined; path = open.pop()) {
+    const names = [...(await childrenOf(zk, path, watch))].sort();
+    for (const name of names) await visit(join(path, name));
+    for (const name of names.reverse()) open.push(join(path, name));
+  }
 }
 
-async function visitChildren(
+/** None for a node that is gone. */
+export async function childrenOf(
   zk: ZooKeeper,
   path: string,
-  watch: boolean,
-  visit: (path: string) => void | Promise<void>,
-): Promise<void> {
-  const children = await childrenOf(zk, path, watch);
-  const paths = [...children].sort(byCodeUnit).map((name) => join(path, name));
-  for (const child of paths) await visit(child);
-  for (const child of paths) await visitChildren(zk, child, watch, visit);
-}
-
-async function childrenOf(zk: ZooKeeper, path: string, watch: boolean): Promise<readonly string[]> {
+  watch = false,
+): Promise<readonly string[]> {
   try {
     return (await zk.getChildren(path, watch)).children;
   } catch (error) {
@@ -34,7 +32,7 @@ async function childrenOf(zk: ZooKeeper, path: string, watch: boolean): Promise<
   }
 }
 
-/** `listSubTreeBFS`: parents before their children. */
+/** Parents before their children. */
 export async function listSubTree(zk: ZooKeeper, root: string): Promise<string[]> {
   const tree = [root];
   for (const path of tree) {
@@ -43,7 +41,5 @@ export async function listSubTree(zk: ZooKeeper, root: string): Promise<string[]
   }
   return tree;
 }
-
-export const byCodeUnit = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 const join = (path: string, name: string): string => `${path === '/' ? '' : path}/${name}`;

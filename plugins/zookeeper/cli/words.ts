@@ -1,12 +1,10 @@
 /**
- * Splits a line of zkCli.sh into words (`MyCommandOptions.parseCommand`) at blanks. Quotes around a
- * whole word group it and are removed; there is no other syntax.
+ * Splits a line of zkCli.sh into words. Quotes group a word only at its start, and one without a
+ * partner is dropped. There is no other syntax. A line of blanks is one word, and no command.
  */
-const WORD = /\s*([^"']\S*|"[^"]*"|'[^']*')\s*/g;
-const QUOTED = /^(["'])(.*)\1$/;
 
 export function wordsOf(line: string): string[] {
-  return [...line.matchAll(WORD)]
-    .map((match) => match[1] as string)
-    .map((word) => (QUOTED.test(word) ? word.slice(1, -1) : word));
+  if (/^\s+$/.test(line)) return [line.slice(-1)];
+  const found = line.matchAll(/(["'])(?<quoted>.*?)\1|(?![\s"'])\S+/g);
+  return [...found].map((match) => match.groups?.quoted ?? match[0]);
 }

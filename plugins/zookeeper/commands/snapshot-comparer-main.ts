@@ -1,25 +1,20 @@
 /**
- * `org.apache.zookeeper.server.SnapshotComparer`: prints the differences of two snapshots above a
- * threshold, for all layers or interactively. Times are virtual, so reading takes none.
+ * `zkSnapshotComparer.sh`: where two snapshots differ. Each node counts with its whole subtree, in
+ * bytes and descendants. A node is shown if either number differs by more than its threshold. The
+ * nodes come by depth, or as the user asks. Times are virtual, so reading takes none.
  */
 
 import type { CommandLine } from '../../../core/java/index.ts';
 import {
   isParseException,
   JavaException,
+  javaInt,
   optionHelp,
   parseCommandLine,
   parseJavaInt,
 } from '../../../core/java/index.ts';
 import { JuteReader, readUnsealed, type System } from '../platform.ts';
 import { fileName, filePath, javaProgram, javaTool, readFile } from './java-tool.ts';
-import {
-  type DeltaOptions,
-  differences,
-  type SizedTree,
-  sizedTree,
-  treeSummary,
-} from './snapshot-delta.ts';
 
 const EXIT_INVALID_INVOCATION = 2;
 const SYNTAX = 'java -cp <classPath> org.apache.zookeeper.server.SnapshotComparer';
@@ -32,10 +27,8 @@ const OPTIONS = {
   '-i,--interactive': 'ask which depth or path to show next',
 };
 
-const CHOICES = `- Press enter to move to print current depth layer;
-- Type a number to jump to and print all nodes at a given depth;
-- Enter an ABSOLUTE path to print the immediate subtree of a node. Path must start with '/'.
-`;
+const CHOICES =
+  'Enter: this depth. A number: that depth. An absolute path: the children of that node.';
 
 export const snapshotComparerMain = javaProgram({
   name: 'SnapshotComparer',
@@ -57,124 +50,121 @@ async function run(sys: System): Promise<number> {
     sys.stdout.write(`usage: ${SYNTAX}\n${optionHelp(OPTIONS)}`);
     return EXIT_INVALID_INVOCATION;
   }
-  const delta: DeltaOptions = {
+  const limit = {
     bytes: parseJavaInt(options.value('b')),
     nodes: parseJavaInt(options.value('n')),
-    debug: options.has('d'),
-    interactive: options.has('i'),
   };
-  sys.stdout.write('Successfully parsed options!\n');
-  const left = load(sys, options.value('l'));
-  const right = load(sys, options.value('r'));
-  sys.stdout.write(`${treeSummary(left)}\n${treeSummary(right)}\n`);
-  const comparison = new Comparison(sys, left, right, delta);
-  await (delta.interactive ? comparison.onRequest() : comparison.throughout());
-  sys.stdout.write('All layers compared.\n');
+  sys.print('Successfully parsed options!');
+  const [left, right] = [load(sys, options.value('l')), load(sys, options.value('r'))];
+  sys.print(`${summaryOf(left)}\n${summaryOf(right)}`);
+  const paths = [...new Set([...left.keys(), ...right.keys()])].sort();
+  const deepest = paths.reduce((most, path) => Math.max(most, depthOf(path)), 0);
+  const tell = (title: string, isChosen: (path: string) => boolean) => {
+    sys.print(`Analysis for ${title}`);
+    for (const line of differences(paths.filter(isChosen), { left, right, limit, options }))
+      sys.print(line);
+  };
+  const tellDepth = (depth: number) => tell(`depth ${depth}`, (path) => depthOf(path) === depth);
+  const thresholds = `Printing analysis for nodes difference larger than ${limit.bytes} bytes or node count difference larger than ${limit.nodes}.`;
+  const range = `Depth must be in range [0, ${deepest}]`;
+
+  if (!options.has('i')) sys.print(thresholds);
+  for (let depth = 0; depth <= deepest; ) {
+    if (!options.has('i')) {
+      tellDepth(depth++);
+      continue;
+    }
+    sys.print(`Current depth is ${depth}\n${CHOICES}`);
+    const typed = await sys.stdin.readLine();
+    if (typed === undefined)
+      throw new JavaException('java.util.NoSuchElementException', 'No line found');
+    sys.print(thresholds);
+    const number = typed === '' ? depth : javaInt(typed);
+    if (number !== undefined && (number < 0 || number > deepest)) {
+      sys.print(range);
+      continue;
+    }
+    if (number !== undefined) {
+      tellDepth(number);
+      depth = typed === '' ? number + 1 : number;
+    } else if (typed.startsWith('/')) {
+      tell(`node ${typed}`, (path) => path !== '' && parentOf(path) === typed);
+      if (!paths.includes(typed))
+        sys.print(`Path ${typed} is neither found in left tree nor right tree.`);
+    } else {
+      sys.print(
+        `Input ${typed} is not valid. ${range}. Path must be an absolute path which starts with '/'.`,
+      );
+    }
+    sys.print('');
+  }
+  sys.print('All layers compared.');
   return 0;
 }
 
-function load(sys: System, given: string): SizedTree {
-  const path = filePath(given);
-  const bytes = readFile(sys, path);
-  const timed = <T>(what: string, work: () => T): T => {
-    const began = sys.clock.monotonic();
-    const result = work();
-    const seconds = (sys.clock.monotonic() - began) / 1000;
-    sys.stdout.write(`${what} in ${seconds.toFixed(6)} seconds\n`);
-    return result;
-  };
-  const { tree } = timed(`Deserialized snapshot in ${fileName(path)}`, () =>
-    readUnsealed(new JuteReader(bytes)),
-  );
-  return timed('Processed data tree', () => sizedTree(tree));
+interface Size {
+  bytes: number;
+  /** Descendants. */
+  nodes: number;
 }
 
-/** `compareTrees`. */
-class Comparison {
-  private readonly depths: number;
+/** The size of each subtree. The root has the empty path. */
+type Sizes = ReadonlyMap<string, Size>;
 
-  constructor(
-    private readonly sys: System,
-    private readonly left: SizedTree,
-    private readonly right: SizedTree,
-    private readonly options: DeltaOptions,
-  ) {
-    this.depths = Math.max(left.layers.length, right.layers.length);
+const depthOf = (path: string): number => path.split('/').length - 1;
+const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
+
+function load(sys: System, given: string): Sizes {
+  const path = filePath(given);
+  const { tree } = readUnsealed(new JuteReader(readFile(sys, path)));
+  sys.print(`Deserialized snapshot in ${fileName(path)} in 0.000000 seconds`);
+  const sizes = new Map(
+    [...tree.entries()].map(([at, { data }]) => [at, { bytes: data?.length ?? 0, nodes: 0 }]),
+  );
+  // Parents come before their children, so each size is complete when it is added to its parent.
+  for (const [at, size] of [...sizes].slice(1).reverse()) {
+    const parent = sizes.get(parentOf(at)) as Size;
+    parent.bytes += size.bytes;
+    parent.nodes += size.nodes + 1;
   }
+  sys.print('Processed data tree in 0.000000 seconds');
+  return sizes;
+}
 
-  /** Compares all layers, from the root down. */
-  async throughout(): Promise<void> {
-    this.sayThresholds();
-    for (let depth = 0; depth < this.depths; depth++) this.layer(depth);
-  }
+function summaryOf(sizes: Sizes): string {
+  const counts: number[] = [];
+  for (const path of sizes.keys()) counts[depthOf(path)] = (counts[depthOf(path)] ?? 0) + 1;
+  const layers = counts.map((count, depth) => `Count of nodes at depth ${depth}: ${count}\n`);
+  return `Node count: ${sizes.size}\nTotal size: ${sizes.get('')?.bytes}\nMax depth: ${counts.length}\n${layers.join('')}`;
+}
 
-  /** @throws JavaException if the input ends before the last layer is passed */
-  async onRequest(): Promise<void> {
-    let depth = 0;
-    while (depth < this.depths) {
-      this.say(`Current depth is ${depth}\n${CHOICES}`.trimEnd());
-      const input = await this.sys.stdin.readLine();
-      if (input === undefined) {
-        throw new JavaException('java.util.NoSuchElementException', 'No line found');
-      }
-      this.sayThresholds();
-      if (input === '') this.layer(depth++);
-      else if (input.startsWith('/')) this.below(input);
-      else {
-        const wanted = this.depthIn(input);
-        if (wanted !== undefined && (wanted < 0 || wanted >= this.depths)) {
-          this.say(`Depth must be in range [0, ${this.depths - 1}]`);
-          continue;
-        }
-        if (wanted !== undefined) {
-          depth = wanted;
-          this.layer(depth);
-        }
-      }
-      this.say('');
+/** @param paths sorted */
+function* differences(
+  paths: readonly string[],
+  { left, right, limit, options }: { left: Sizes; right: Sizes; limit: Size; options: CommandLine },
+): Generator<string> {
+  for (const [at, path] of paths.entries()) {
+    const [before, after] = [left.get(path), right.get(path)];
+    if (options.has('d')) {
+      const [one, other] = [left, right].map((side) =>
+        paths.find((next, i) => i >= at && side.has(next)),
+      );
+      const order = before && after ? 'same' : `${before ? 'left' : 'right'} is less`;
+      if (one !== undefined && other !== undefined) yield `Comparing ${one} to ${other}\n${order}`;
     }
-  }
-
-  /** The typed depth; undefined, after a message, if it is not a number. */
-  private depthIn(input: string): number | undefined {
-    try {
-      return parseJavaInt(input);
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      const range = `Depth must be in range [0, ${this.depths - 1}]`;
-      const path = "Path must be an absolute path which starts with '/'.";
-      this.say(`Input ${input} is not valid. ${range}. ${path}`);
-      return undefined;
+    const change = (key: keyof Size) => (after?.[key] ?? 0) - (before?.[key] ?? 0);
+    const [bytes, nodes] = [change('bytes'), change('nodes')];
+    const isShown = Math.abs(bytes) > limit.bytes || Math.abs(nodes) > limit.nodes;
+    if (!isShown && !options.has('d') && !options.has('i')) continue;
+    const side = before ? 'left' : 'right';
+    if (before && after) {
+      yield isShown
+        ? `Node ${path} found in both trees. Delta: ${bytes} bytes, ${nodes} descendants`
+        : `Filtered node ${path} of left size ${before.bytes}, right size ${after.bytes}`;
+    } else {
+      yield isShown
+        ? `Node ${path} found only in ${side} tree. Descendant size: ${Math.abs(bytes)}. Descendant count: ${Math.abs(nodes)}`
+        : `Filtered ${side} node ${path} of size ${Math.abs(bytes)}`;
     }
-  }
-
-  private layer(depth: number): void {
-    this.say(`Analysis for depth ${depth}`);
-    const { left, right, options } = this;
-    const lines = differences(left.layers[depth] ?? [], right.layers[depth] ?? [], options);
-    for (const line of lines) this.say(line);
-  }
-
-  private below(path: string): void {
-    this.say(`Analysis for node ${path}`);
-    const [left, right] = [this.left.byPath.get(path), this.right.byPath.get(path)];
-    if (left === undefined && right === undefined) {
-      return this.say(`Path ${path} is neither found in left tree nor right tree.`);
-    }
-    for (const line of differences(left?.children ?? [], right?.children ?? [], this.options)) {
-      this.say(line);
-    }
-  }
-
-  private sayThresholds(): void {
-    const { bytes, nodes } = this.options;
-    this.say(
-      `Printing analysis for nodes difference larger than ${bytes} bytes ` +
-        `or node count difference larger than ${nodes}.`,
-    );
-  }
-
-  private say(text: string): void {
-    this.sys.stdout.write(`${text}\n`);
   }
 }

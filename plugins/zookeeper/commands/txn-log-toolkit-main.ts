@@ -1,4 +1,10 @@
-/** `org.apache.zookeeper.server.persistence.TxnLogToolkit`: prints, repairs or cuts a log. */
+/**
+ * `zkTxnLogToolkit.sh`: prints a transaction log, or writes a copy beside it.
+ *
+ * - `-r`: the copy has right checksums where the user agrees. It has no preallocated zeros.
+ * - `-c`: the copy ends before the first record that is damaged or later than `-z`. It is a success
+ *   only if that record is sound and the zxid was in the log. A failure is printed; the exit code is 0.
+ */
 
 import type { CommandLine } from '../../../core/java/index.ts';
 import {
@@ -10,14 +16,13 @@ import {
 import { resolvePath } from '../../linux/door.ts';
 import {
   adler32,
-  isSound,
+  JuteError,
   JuteReader,
+  JuteUnderflow,
   JuteWriter,
   LOG_MAGIC,
-  readEndOfRecord,
-  readLogHeader,
-  readRecord,
   type System,
+  TxnHeader,
   writeLogHeader,
   writeRecord,
 } from '../platform.ts';
@@ -31,7 +36,7 @@ import {
   readFile,
   Words,
 } from './java-tool.ts';
-import { chop, decodedLong, headerText } from './log-chopper.ts';
+import { headerText, PARTIAL, type StoredLog, type StoredRecord, storedLog } from './stored-log.ts';
 import { txnText } from './txn-text.ts';
 
 const SYNTAX = 'TxnLogToolkit [-dhrvc] <txn_log_file_name> (-z <zxid>)';
@@ -45,7 +50,7 @@ const OPTIONS = {
   '-z,--zxid <arg>': 'the last zxid that -c keeps',
 };
 
-/** `TxnLogToolkitException`: a message for stderr, and the exit code. */
+/** A message for stderr, and the exit code. */
 class Refusal extends Error {
   constructor(
     readonly exitCode: number,
@@ -92,94 +97,155 @@ async function handle(sys: System, path: string, options: CommandLine): Promise<
   }
   const zxid = options.get('z');
   if (options.has('c') && zxid !== undefined) return chop(sys, path, decodedLong(zxid));
-  const recovery = options.has('r') ? openRecovery(sys, path, options.has('y')) : undefined;
-  await dump(sys, path, options.has('v'), recovery);
-  if (recovery === undefined) return;
-  sys.stdout.write(
-    `Recovery file ${recovery.path} has been written with ${recovery.fixed} fixed CRC error(s)\n`,
-  );
-}
-
-/** `dump`. @throws Refusal */
-async function dump(
-  sys: System,
-  path: string,
-  verbose: boolean,
-  recovery: Recovery | undefined,
-): Promise<void> {
-  const input = new JuteReader(readFile(sys, path));
-  const header = readLogHeader(input);
-  if (header.magic !== LOG_MAGIC) {
-    throw new Refusal(2, `Invalid magic number for ${fileName(path)}`);
-  }
-  sys.stdout.write(headerText(header));
-  recovery?.write((output) => writeLogHeader(output, header));
-  let count = 0;
-  for (let record = readRecord(input); record !== undefined; record = readRecord(input)) {
-    const { bytes } = record;
-    if (bytes === null) throw nullRecord();
-    let { checksum } = record;
-    if (!isSound(checksum, bytes)) {
-      if (recovery === undefined) sys.stdout.write(`CRC ERROR - ${txnText(bytes)}`);
-      else if (await recovery.mend(bytes)) checksum = BigInt(adler32(bytes));
-    }
-    if (recovery === undefined || verbose) sys.stdout.write(txnText(bytes));
-    if (!readEndOfRecord(input)) throw new Refusal(1, 'Last transaction was partial.');
-    recovery?.write((output) => writeRecord(output, bytes, checksum));
-    count++;
-  }
-  sys.stdout.write(`EOF reached after ${count} txns.\n`);
-}
-
-function nullRecord(): JavaException {
-  const text = 'Cannot read the array length because "bytes" is null';
-  return new JavaException('java.lang.NullPointerException', text);
-}
-
-/** @throws Refusal if the file already exists */
-function openRecovery(sys: System, path: string, force: boolean): Recovery {
   const target = `${path}.fixed`;
-  if (exists(sys, target)) {
+  const isRepair = options.has('r');
+  if (isRepair && exists(sys, target))
     throw new Refusal(1, `Recovery file ${target} already exists or not writable`);
-  }
-  readFile(sys, path);
-  createFile(sys, target);
-  return new Recovery(sys, target, force);
+  const file = readFile(sys, path);
+  if (isRepair) createFile(sys, target);
+  const log = storedLog(file);
+  if (log.header.magic !== LOG_MAGIC)
+    throw new Refusal(2, `Invalid magic number for ${fileName(path)}`);
+  sys.print(headerText(log.header));
+  const mended = isRepair ? await repair(sys, log, target, options) : show(sys, log);
+  if (log.flaw) throw log.flaw.message === PARTIAL ? new Refusal(1, PARTIAL) : log.flaw;
+  sys.print(`EOF reached after ${log.records.length} txns.`);
+  if (isRepair)
+    sys.print(`Recovery file ${target} has been written with ${mended} fixed CRC error(s)`);
 }
 
-/** The repaired log, without the preallocated zeros of the real one. */
-class Recovery {
-  fixed = 0;
-  private readonly answers: Words;
-  private readonly output = new JuteWriter();
-
-  constructor(
-    private readonly sys: System,
-    readonly path: string,
-    private readonly force: boolean,
-  ) {
-    this.answers = new Words(sys);
+function show(sys: System, { records }: StoredLog): void {
+  for (const { bytes, isSound } of records) {
+    const text = txnText(bytes);
+    sys.stdout.write(isSound ? text : `CRC ERROR - ${text}${text}`);
   }
+}
 
-  write(put: (output: JuteWriter) => void): void {
-    put(this.output);
-    this.sys.disk.append(resolvePath(this.sys.cwd, this.path), this.output.take());
-  }
-
-  /** Whether to repair a wrong checksum. @throws Refusal if the user aborts */
-  async mend(bytes: Uint8Array): Promise<boolean> {
-    this.sys.stdout.write(`CRC ${this.force ? 'FIXED' : 'ERROR'} - ${txnText(bytes)}`);
-    const agreed = this.force || (await this.ask());
-    if (agreed) this.fixed++;
-    return agreed;
-  }
-
-  private async ask(): Promise<boolean> {
-    for (;;) {
-      this.sys.stdout.write('Would you like to fix it (Yes/No/Abort) ? ');
-      const answer = (await this.answers.next()).charAt(0).toUpperCase();
-      if (answer === 'A') throw new Refusal(0, 'Recovery aborted.');
-      if (answer === 'Y' || answer === 'N') return answer === 'Y';
+/** @returns the number of mended checksums */
+async function repair(
+  sys: System,
+  log: StoredLog,
+  target: string,
+  options: CommandLine,
+): Promise<number> {
+  const answers = new Words(sys);
+  const output = new JuteWriter();
+  const save = () => sys.disk.append(resolvePath(sys.cwd, target), output.take());
+  writeLogHeader(output, log.header);
+  save();
+  let mended = 0;
+  for (const { bytes, checksum, isSound, isWhole } of log.records) {
+    let answer = isSound ? 'N' : options.has('y') ? 'Y' : '';
+    if (!isSound) sys.stdout.write(`CRC ${answer ? 'FIXED' : 'ERROR'} - ${txnText(bytes)}`);
+    while (!/^[YNA]$/.test(answer)) {
+      sys.stdout.write('Would you like to fix it (Yes/No/Abort) ? ');
+      answer = (await answers.next()).charAt(0).toUpperCase();
     }
+    if (answer === 'A') throw new Refusal(0, 'Recovery aborted.');
+    if (answer === 'Y') mended++;
+    if (options.has('v')) sys.stdout.write(txnText(bytes));
+    if (!isWhole) break;
+    writeRecord(output, bytes, answer === 'Y' ? undefined : checksum);
+    save();
   }
+  return mended;
+}
+
+function chop(sys: System, path: string, zxid: bigint): void {
+  if (zxid < 0n) {
+    const text =
+      'Cannot invoke "org.apache.jute.InputArchive.startRecord(String)" because "a_" is null';
+    throw new JavaException('java.lang.NullPointerException', text);
+  }
+  const target = `${path}.chopped${zxid}`;
+  try {
+    const file = readFile(sys, path);
+    createFile(sys, target);
+    const log = storedLog(file);
+    if (log.header.magic !== LOG_MAGIC) sys.stderr.write('Invalid magic number in txn log file\n');
+    else if (writeUpTo(sys, log, zxid, target)) return;
+    throw new JuteError(`Failed to chop ${fileName(path)}`);
+  } catch (error) {
+    if (!(error instanceof JuteError || error instanceof JavaException)) throw error;
+    const { message } = error;
+    if (message === PARTIAL) sys.print(PARTIAL);
+    sys.print(`Got exception: ${error instanceof JuteUnderflow ? null : message}`);
+  }
+}
+
+/** @returns whether it is a success. @throws the damage that comes first */
+function writeUpTo(
+  sys: System,
+  { header, records, flaw }: StoredLog,
+  last: bigint,
+  target: string,
+): boolean {
+  const damagedAt = records.findIndex((record) => !record.isWhole || damageOf(record));
+  const usable = damagedAt < 0 ? records : records.slice(0, damagedAt);
+  const zxids = usable.map(({ bytes }) => TxnHeader.read(new JuteReader(bytes)).zxid);
+  const laterAt = zxids.findIndex((zxid) => zxid > last);
+  const kept = laterAt < 0 ? usable : usable.slice(0, laterAt);
+
+  const output = new JuteWriter();
+  writeLogHeader(output, header);
+  for (const { bytes } of kept) writeRecord(output, bytes);
+  sys.disk.write(resolvePath(sys.cwd, target), output.finish());
+
+  for (const line of [headerText(header), ...gapsIn(zxids.slice(0, kept.length + 1))])
+    sys.print(line);
+  if (laterAt < 0) {
+    const damage = (damagedAt >= 0 && damageOf(records[damagedAt] as StoredRecord)) || flaw;
+    if (damage) throw damage;
+    sys.print(`EOF reached after ${kept.length} txns.`);
+    return false;
+  }
+  const isFound = zxids.slice(0, laterAt).includes(last);
+  const name = last.toString(16);
+  sys.print(
+    isFound
+      ? `Chopping at ${name} new log has ${kept.length} records`
+      : `This log does not contain zxid ${name}`,
+  );
+  return isFound;
+}
+
+function damageOf({ bytes, checksum, isSound }: StoredRecord): JuteError | undefined {
+  if (!isSound) return new JuteError(`CRC doesn't match ${checksum} vs ${adler32(bytes)}`);
+  try {
+    txnText(bytes);
+    return undefined;
+  } catch (error) {
+    if (error instanceof JuteError) return error;
+    throw error;
+  }
+}
+
+/** Zxids count up by one, and a new epoch begins with 1. */
+function gapsIn(zxids: readonly bigint[]): string[] {
+  return zxids.slice(1).flatMap((zxid, at) => {
+    const before = zxids[at] as bigint;
+    const kind = zxid >> 32n === before >> 32n ? 'intra' : 'inter';
+    const isNext = zxid === before + 1n || (kind === 'inter' && (zxid & 0xffffffffn) === 1n);
+    return isNext
+      ? []
+      : [`There is ${kind}-epoch gap between ${before.toString(16)} and ${zxid.toString(16)}`];
+  });
+}
+
+/** `Long.decode`: decimal, `0x`, `#` or octal. @throws JavaException */
+function decodedLong(text: string): bigint {
+  const [, sign, prefix = '', digits = ''] = /^([+-]?)(0[xX]|#|0(?=.))?(.*)$/s.exec(text) ?? [];
+  const radix = prefix === '' ? 10 : prefix === '0' ? 8 : 16;
+  const refusal = (): JavaException => {
+    const under = radix === 10 ? '' : ` under radix ${radix}`;
+    const wrong = `For input string: "${sign === '-' ? '-' : ''}${digits}"${under}`;
+    const message = text === '' ? 'Zero length string' : wrong;
+    return new JavaException('java.lang.NumberFormatException', message);
+  };
+  const isNumber = { 8: /^[0-7]+$/, 10: /^[0-9]+$/, 16: /^[0-9a-fA-F]+$/ }[radix];
+  if (!isNumber.test(digits)) throw refusal();
+  const size = BigInt(`${{ 8: '0o', 10: '', 16: '0x' }[radix]}${digits}`);
+  const value = sign === '-' ? -size : size;
+  if (BigInt.asIntN(64, value) !== value) throw refusal();
+  return value;
 }

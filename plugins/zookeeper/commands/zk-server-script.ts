@@ -45,33 +45,31 @@ export function head(sys: System, env: ZkEnv): ServerScript | number {
 
 export const MAIN = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 
-function jmx(sys: System): string {
-  const disabled = sys.env.get('JMXDISABLE') ?? '';
-  if (disabled !== '' && disabled !== 'false') {
-    sys.stderr.write('JMX disabled by user request\n');
-    return MAIN;
-  }
-  sys.stderr.write('ZooKeeper JMX enabled by default\n');
-  const get = (name: string, fallback: string) => sys.env.get(name) || fallback;
-  const flag = '-Dcom.sun.management.jmxremote';
-  const port = get('JMXPORT', '');
-  if (port === '') return `${flag} ${flag}.local.only=${get('JMXLOCALONLY', 'false')} ${MAIN}`;
-  const [auth, ssl, log4j] = [
-    get('JMXAUTH', 'false'),
-    get('JMXSSL', 'false'),
-    get('JMXLOG4J', 'true'),
-  ];
-  const name = get('JMXHOSTNAME', '');
-  sys.stderr.write(`ZooKeeper remote JMX Port set to ${port}\n`);
-  sys.stderr.write(`ZooKeeper remote JMX authenticate set to ${auth}\n`);
-  sys.stderr.write(`ZooKeeper remote JMX ssl set to ${ssl}\n`);
-  sys.stderr.write(`ZooKeeper remote JMX log4j set to ${log4j}\n`);
-  if (name !== '') sys.stderr.write(`ZooKeeper remote JMX Hostname set to ${name}\n`);
-  const host = name === '' ? '' : `-Djava.rmi.server.hostname=${name} `;
-  return (
-    `${flag} ${host}${flag}.port=${port} ${flag}.authenticate=${auth} ${flag}.ssl=${ssl} ` +
-    `-Dzookeeper.jmx.log4j.disable=${log4j} ${MAIN}`
-  );
+const JMX = '-Dcom.sun.management.jmxremote';
+
+/** With `JMXPORT`: the variable, its default, its name on stderr, and the flag that it sets. */
+const REMOTE_JMX = [
+  ['JMXPORT', '', 'Port', `${JMX}.port`],
+  ['JMXAUTH', 'false', 'authenticate', `${JMX}.authenticate`],
+  ['JMXSSL', 'false', 'ssl', `${JMX}.ssl`],
+  ['JMXLOG4J', 'true', 'log4j', '-Dzookeeper.jmx.log4j.disable'],
+  ['JMXHOSTNAME', '', 'Hostname', '-Djava.rmi.server.hostname'],
+] as const;
+
+/** Says how JMX is set up. @returns its flags and the main class */
+function jmx({ env, stderr }: System): string {
+  const isOn = (env.get('JMXDISABLE') || 'false') === 'false';
+  stderr.write(isOn ? 'ZooKeeper JMX enabled by default\n' : 'JMX disabled by user request\n');
+  if (!isOn) return MAIN;
+  if (!env.get('JMXPORT'))
+    return `${JMX} ${JMX}.local.only=${env.get('JMXLOCALONLY') || 'false'} ${MAIN}`;
+  const flags = REMOTE_JMX.flatMap(([variable, usual, name, flag]) => {
+    const value = env.get(variable) || usual;
+    if (value) stderr.write(`ZooKeeper remote JMX ${name} set to ${value}\n`);
+    return value ? [`${flag}=${value}`] : [];
+  });
+  // The host name is told last, and is the first flag.
+  return [JMX, ...flags.slice(4), ...flags.slice(0, 4), MAIN].join(' ');
 }
 
 /** `grep pattern file | sed -e 's/.*=//'`, including grep's error message. */

@@ -1,4 +1,8 @@
-/** `zkServer.sh status`: finds the client port in the files, and queries the server's mode. */
+/**
+ * `zkServer.sh status`: asks the server for its mode. The port is the first of: a clean `clientPort`,
+ * the server's own line in zoo.cfg or in the dynamic file, any `clientPort`, `secureClientPort`.
+ * Each place that has none is reported.
+ */
 import { resolvePath } from '../../linux/door.ts';
 import type { System } from '../platform.ts';
 import { grepValues, type ServerScript } from './zk-server-script.ts';
@@ -29,17 +33,9 @@ export async function serverStatus(sys: System, script: ServerScript): Promise<n
   return 1;
 }
 
-/** The note that the script adds after trying a TLS port. */
-const sslNote = (port: string): string => `\u0020
-Note: We used secureClientPort (${port}) to establish connection, but we failed. The 'status'
-  command establishes a client connection to the server to execute diagnostic commands. Please make sure you
-  provided all the Client SSL connection related parameters in the CLIENT_JVMFLAGS environment variable! E.g.:
-  CLIENT_JVMFLAGS="-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
-  -Dzookeeper.ssl.trustStore.location=/tmp/clienttrust.jks -Dzookeeper.ssl.trustStore.password=password
-  -Dzookeeper.ssl.keyStore.location=/tmp/client.jks -Dzookeeper.ssl.keyStore.password=password
-  -Dzookeeper.client.secure=true" ./zkServer.sh status
-\u0020
-`;
+const sslNote = (port: string): string =>
+  `Note: We used secureClientPort (${port}) to establish connection, but we failed.\n` +
+  'For TLS, status needs the key stores and the other settings of a client in CLIENT_JVMFLAGS.\n';
 
 /** `FourLetterWordMain … srvr | grep Mode`, with lines joined as by an unquoted echo. */
 async function askMode(sys: System, { address, port, ssl }: Target): Promise<string> {
@@ -72,57 +68,55 @@ function shellWords(...texts: readonly string[]): string[] {
   return texts.flatMap((text) => text.split(/[ \t\n]+/)).filter((word) => word !== '');
 }
 
-function findTarget(sys: System, script: ServerScript): Target | undefined {
-  const value = (pattern: RegExp) => grepValues(sys, script.cfg, pattern);
-  const address = value(/^\s*clientPortAddress[^A-Za-z]/) || 'localhost';
-  const port = value(/^\s*clientPort[^A-Za-z]/);
-  if (/^[0-9]+$/.test(port)) return { port, address, ssl: false };
-  const listed = fromServerLine(sys, script, address);
-  if (listed) return { ...listed, ssl: false };
-  // With blanks behind it, the port is found here after all: the shell splits the words.
-  if (port !== '') return { port, address, ssl: false };
-  sys.stdout.write('Client port not found. Looking for secureClientPort in the static config.\n');
-  const secure = value(/^\s*secureClientPort[^A-Za-z]/);
-  if (secure === '') return undefined;
-  const bound = value(/^\s*secureClientPortAddress[^A-Za-z]/) || 'localhost';
-  return { port: secure, address: bound, ssl: true };
+function findTarget(sys: System, { cfg }: ServerScript): Target | undefined {
+  const setting = (key: string, file = cfg) => grepValues(sys, file, new RegExp(`^\\s*${key}`));
+  const named = (key: string, ssl: boolean): Target => ({
+    address: setting(`${key}Address[^A-Za-z]`) || 'localhost',
+    port: setting(`${key}[^A-Za-z]`),
+    ssl,
+  });
+  const plain = named('clientPort', false);
+  if (/^\d+$/.test(plain.port)) return plain;
+
+  const myid = readMyid(sys, setting('dataDir'));
+  const listed = (file: string): Target => {
+    const client = setting(`server.${myid}=.*;`, file).replace(/.*;/, '');
+    const [, bracketed, host] = /^(?:\[(.*)\]|([^:]*).*):\d/.exec(client) ?? [];
+    return {
+      address: bracketed ?? host ?? plain.address,
+      port: client.replace(/.*:/, ''),
+      ssl: false,
+    };
+  };
+  type Place = readonly [look: () => Target | undefined, lack?: string];
+  const lines: Place[] = myid
+    ? [
+        [
+          () => listed(cfg),
+          'Client port not found in static config file. Looking in dynamic config file.',
+        ],
+        [() => listed(setting('dynamicConfigFile')), 'Client port not found in the server configs'],
+      ]
+    : [
+        [
+          () => undefined,
+          'myid could not be determined, will not able to locate clientPort in the server configs.',
+        ],
+      ];
+  const places: Place[] = [
+    ...lines,
+    [() => plain, 'Client port not found. Looking for secureClientPort in the static config.'],
+    [() => (setting('secureClientPort[^A-Za-z]') ? named('secureClientPort', true) : undefined)],
+  ];
+  for (const [look, lack] of places) {
+    const target = look();
+    if (target?.port) return target;
+    if (lack) sys.print(lack);
+  }
+  return undefined;
 }
 
-/** The part after `;` in this server's line, from the static or the dynamic file. */
-function fromServerLine(
-  sys: System,
-  script: ServerScript,
-  address: string,
-): { port: string; address: string } | undefined {
-  const myid = readMyid(sys, grepValues(sys, script.cfg, /^\s*dataDir/));
-  if (!/^[0-9]+$/.test(myid)) {
-    sys.stdout.write(
-      'myid could not be determined, will not able to locate clientPort in the server configs.\n',
-    );
-    return undefined;
-  }
-  const own = new RegExp(`^\\s*server.${myid}=.*;.*`);
-  let found = grepValues(sys, script.cfg, own);
-  if (found === '') {
-    sys.stdout.write(
-      'Client port not found in static config file. Looking in dynamic config file.\n',
-    );
-    const dynamic = grepValues(sys, script.cfg, /^\s*dynamicConfigFile/);
-    found = grepValues(sys, dynamic, own);
-  }
-  const text = found.replace(/.*;/, '');
-  if (text === '') {
-    sys.stdout.write('Client port not found in the server configs\n');
-    return undefined;
-  }
-  const port = text.replace(/.*:/, '');
-  if (!/^.*:[0-9]+/.test(text)) return { port, address };
-  const inBrackets = /\[.*\]:[0-9]+/.test(text);
-  const host = inBrackets ? text.replace('[', '').replace(/\]:.*/, '') : text.replace(/:.*/, '');
-  return { port, address: host };
-}
-
-function readMyid(sys: System, dataDir: string): string {
+function readMyid(sys: System, dataDir: string): string | undefined {
   const file = resolvePath(sys.cwd, `${dataDir}/myid`);
-  return sys.disk.exists(file) ? sys.disk.readText(file).replace(/\n+$/, '') : '';
+  return sys.disk.exists(file) ? /^(\d+)\n*$/.exec(sys.disk.readText(file))?.[1] : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * `zkServer.sh` of ZooKeeper 3.8.4, with a pid file in the data directory. It follows the script
- * step by step, including greps and sleeps, because they affect output and timing.
+ * `zkServer.sh` of ZooKeeper 3.8.4, with a pid file in the data directory. Its messages and
+ * pauses are those of the real script.
  */
 import { resolvePath } from '../../linux/door.ts';
 import { ERRNO_TEXT, type System, SystemError } from '../platform.ts';

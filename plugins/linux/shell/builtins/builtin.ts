@@ -1,10 +1,10 @@
 /** What a builtin receives: the shell, its arguments and its streams. */
 
-import type { ShellState } from '../shell-state.ts';
+import type { Shell } from '../shell.ts';
 import type { Streams } from '../streams.ts';
 
 export interface BuiltinCall {
-  readonly shell: ShellState;
+  readonly shell: Shell;
   /** The name it was called by: `.` or `source`. */
   readonly name: string;
   readonly args: readonly string[];

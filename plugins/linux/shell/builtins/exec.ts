@@ -9,7 +9,7 @@ export const exec: Builtin = async ({ shell, args, streams, line }) => {
   if (args.length === 0) throw new NotModelled('exec without a command');
   if (args[0]?.startsWith('-')) throw new NotModelled(`option ${args[0]}`);
   for (const signal of ['TERM', 'INT', 'HUP'] as const) {
-    shell.sys.onSignal(signal, () => shell.passOn(signal));
+    shell.sys.onSignal(signal, () => shell.runner.passOn(signal));
   }
   throw new ExitShell(await runWords(shell, args, streams, line));
 };

@@ -11,7 +11,7 @@ export const wait: Builtin = async ({ shell, args, complain }) => {
   if (option !== undefined) throw new NotModelled(`option ${option}`);
   if (args.length === 0) {
     for (const job of jobs.open()) {
-      await shell.untilInterrupted(job.ended);
+      await shell.runner.untilInterrupted(job.ended);
       job.settled = true;
     }
     return 0;
@@ -30,7 +30,7 @@ export const wait: Builtin = async ({ shell, args, complain }) => {
       status = 127;
       continue;
     }
-    status = await shell.untilInterrupted(job.ended);
+    status = await shell.runner.untilInterrupted(job.ended);
     job.settled = true;
   }
   return status;

@@ -3,7 +3,7 @@
 import type { Command } from '../ast.ts';
 import { ReturnFromSource } from '../jumps.ts';
 import { NotModelled } from '../refusal.ts';
-import type { ShellOption } from '../shell-state.ts';
+import type { ShellOption } from '../shell.ts';
 import type { SavedVariable } from '../variables.ts';
 import { type Builtin, type BuiltinCall, NAME } from './builtin.ts';
 
@@ -15,7 +15,7 @@ export function functionOf(body: Command): Builtin {
     shell.positional = args;
     shell.calls.push(hidden);
     try {
-      return await shell.runCommand(body, streams);
+      return await shell.runner.runCommand(body, streams);
     } catch (error) {
       if (error instanceof ReturnFromSource) return error.code;
       throw error;

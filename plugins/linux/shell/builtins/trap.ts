@@ -2,7 +2,7 @@
 
 import { singleQuoted } from '../../lib/quotes.ts';
 import { NotModelled } from '../refusal.ts';
-import type { ShellState, TrapName } from '../shell-state.ts';
+import type { Shell, TrapName } from '../shell.ts';
 import type { Builtin } from './builtin.ts';
 
 const NAMES: Readonly<Record<string, TrapName>> = {
@@ -41,11 +41,11 @@ export const trap: Builtin = ({ shell, args, print, complain }) => {
   return status;
 };
 
-function set(shell: ShellState, name: TrapName, text: string | undefined): void {
+function set(shell: Shell, name: TrapName, text: string | undefined): void {
   const isNew = !shell.traps.has(name);
   if (text === undefined) shell.traps.delete(name);
   else shell.traps.set(name, text);
   if (text !== undefined && isNew && name !== 'EXIT' && name !== 'ERR') {
-    shell.sys.onSignal(name, () => shell.signalled(name));
+    shell.sys.onSignal(name, () => shell.runner.signalled(name));
   }
 }

@@ -1,0 +1,306 @@
+/** Runs the lists and pipelines of a shell. Subshells are separate processes (see fork.ts). */
+
+import { accountOf } from '../lib/accounts.ts';
+import { translateSignal } from '../lib/signals.ts';
+import type { Child, ExitStatus, System } from '../lib/system.ts';
+import { ArithmeticError } from './arithmetic.ts';
+import {
+  type Chain,
+  type Command,
+  type List,
+  type Pipeline,
+  quotedWord,
+  type Script,
+} from './ast.ts';
+import { runCompound } from './compound.ts';
+import { Expander, ExpansionFailure } from './expander.ts';
+import { fork } from './fork.ts';
+import { describeSignal } from './jobs.ts';
+import { ExitShell, Interrupted } from './jumps.ts';
+import { openRedirects, RedirectFailure } from './redirects.ts';
+import { NotModelled } from './refusal.ts';
+import { runText } from './run-text.ts';
+import { type Runner, Shell, type TrapName } from './shell.ts';
+import { runSimple, startSimple } from './simple-command.ts';
+import { stopwatch } from './stopwatch.ts';
+import { type Streams, writeTo } from './streams.ts';
+
+export function newShell(sys: System): Shell {
+  return new Shell(sys, (shell) => new Interpreter(shell));
+}
+
+class Interpreter implements Runner {
+  private readonly foreground = new Set<number>();
+  private isInterrupted = false;
+  private stopWaiting: () => void = () => {};
+  private conditions = 0;
+  private readonly pending: TrapName[] = [];
+  private isInTrap = false;
+  private lineNumber = 0;
+  private nextDescriptor = 63;
+  private readonly startedMs: number;
+
+  constructor(private readonly shell: Shell) {
+    this.startedMs = shell.sys.clock.monotonic();
+  }
+
+  // --- running -----------------------------------------------------------------------------
+
+  async runScript(script: Script, streams: Streams): Promise<number> {
+    for (const line of script.lines) await this.runList(line, streams);
+    return this.shell.status;
+  }
+
+  async runList(list: List, streams: Streams): Promise<number> {
+    for (const { chain, background } of list.items) {
+      if (background) await this.runInBackground(chain, streams);
+      else await this.runChain(chain, streams);
+    }
+    return this.shell.status;
+  }
+
+  get endsOnFailure(): boolean {
+    return this.shell.exitsOnError && this.conditions === 0;
+  }
+
+  async runCondition(run: () => Promise<number>): Promise<number> {
+    this.conditions += 1;
+    try {
+      return await run();
+    } finally {
+      this.conditions -= 1;
+    }
+  }
+
+  private async runChain({ first, rest }: Chain, streams: Streams): Promise<number> {
+    const steps = [{ when: '&&', pipeline: first }, ...rest];
+    for (const [i, { when, pipeline }] of steps.entries()) {
+      if (i > 0 && (this.shell.status === 0) !== (when === '&&')) continue;
+      const run = () => this.runPipeline(pipeline, streams);
+      const isChecked = i === steps.length - 1 && !pipeline.negated;
+      const status = await (isChecked ? run() : this.runCondition(run));
+      if (isChecked && status !== 0 && this.conditions === 0) await this.runTrap('ERR', streams);
+      if (isChecked && status !== 0 && this.endsOnFailure) throw new ExitShell(status);
+      for (const name of this.pending.splice(0)) await this.runTrap(name, streams);
+    }
+    return this.shell.status;
+  }
+
+  signalled(name: 'HUP' | 'INT' | 'TERM'): void {
+    // After `trap - TERM` it ends the shell again.
+    if (!this.shell.traps.has(name)) this.shell.sys.exit(128 + Number(translateSignal(name)));
+    this.pending.push(name);
+  }
+
+  /** Runs the text of a trap. `$?` is the same before and after it. */
+  async runTrap(name: TrapName, streams: Streams): Promise<void> {
+    const text = this.shell.traps.get(name);
+    if (text === undefined || this.isInTrap) return;
+    const { status } = this.shell;
+    this.isInTrap = true;
+    try {
+      await runText(this.shell, text, streams, { source: 'trap' });
+    } finally {
+      this.isInTrap = false;
+    }
+    this.shell.status = status;
+  }
+
+  private async runPipeline(pipeline: Pipeline, streams: Streams): Promise<number> {
+    const [only] = pipeline.commands;
+    const tellTime = pipeline.timed && stopwatch(this.shell, pipeline.timed);
+    const status =
+      pipeline.commands.length === 1 && only
+        ? await this.runCommand(only, streams)
+        : await this.waitFor(await this.startPipeline(pipeline, streams), pipeline, streams);
+    if (tellTime) writeTo(this.shell.sys, streams.stderr, tellTime());
+    this.shell.status = pipeline.negated ? Number(status === 0) : status;
+    return this.shell.status;
+  }
+
+  private async startPipeline(pipeline: Pipeline, streams: Streams): Promise<Child[]> {
+    const children: Child[] = [];
+    let { stdin } = streams;
+    const last = pipeline.commands.length - 1;
+    for (const [index, command] of pipeline.commands.entries()) {
+      const pipe = index === last ? undefined : this.shell.sys.pipe();
+      const stdout = pipe ? ({ to: 'pipe', pipe } as const) : streams.stdout;
+      children.push(await this.startCommand(command, { ...streams, stdin, stdout }));
+      if (pipe) stdin = { from: 'pipe', pipe };
+    }
+    return children;
+  }
+
+  private startCommand(command: Command, streams: Streams): Promise<Child> | Child {
+    if (command.kind === 'simple') return startSimple(this.shell, command, streams);
+    return fork(this.shell, command, streams);
+  }
+
+  private async runInBackground(chain: Chain, outer: Streams): Promise<void> {
+    const streams: Streams = { ...outer, stdin: { from: 'null' } };
+    const { first } = chain;
+    const isPipeline = chain.rest.length === 0 && !first.negated && !first.timed;
+    const children = isPipeline
+      ? await this.startPipeline(first, streams)
+      : [fork(this.shell, { lines: [{ items: [{ chain, background: false }] }] }, streams)];
+    const child = children.at(-1)!;
+    const job = this.shell.jobs.add(child.pid, chain.text, child.exited);
+    this.shell.lastBackgroundPid = child.pid;
+    if (this.shell.interactive) writeTo(this.shell.sys, outer.stderr, `[${job.id}] ${child.pid}\n`);
+    this.shell.status = 0;
+  }
+
+  async runCommand(command: Command, streams: Streams): Promise<number> {
+    if (this.isInterrupted) throw this.interruption();
+    if (!this.isInTrap) this.lineNumber = command.line;
+    try {
+      if (command.kind === 'simple') return await runSimple(this.shell, command, streams);
+      const open = await openRedirects(this.shell, command.redirects, streams, this.expander());
+      return await runCompound(this.shell, command, open);
+    } catch (error) {
+      if (error instanceof RedirectFailure || error instanceof ArithmeticError) {
+        this.shell.complain(streams, error.message, command.line);
+        return 1;
+      }
+      if (error instanceof NotModelled) {
+        this.shell.complain(streams, error.message, command.line);
+        return 2;
+      }
+      if (!(error instanceof ExpansionFailure)) throw error;
+      this.shell.complain(streams, error.message, command.line);
+      throw this.shell.interactive ? new Interrupted(1) : new ExitShell(127);
+    }
+  }
+
+  // --- children ----------------------------------------------------------------------------
+
+  async waitFor(
+    children: readonly Child[],
+    source: Pipeline | undefined,
+    streams: Streams,
+    command: Command | undefined = source?.commands.at(-1),
+  ): Promise<number> {
+    let status: ExitStatus = { code: 0 };
+    let failed = 0;
+    for (const { pid } of children) this.foreground.add(pid);
+    for (const { pid, exited } of children) {
+      status = await exited;
+      failed = status.code || failed;
+      this.foreground.delete(pid);
+    }
+    if (status.signal === 'INT' || this.isInterrupted) throw this.interruption();
+    const notice = describeSignal(status);
+    if (notice !== undefined && command)
+      this.notify(children.at(-1)!.pid, notice, command, streams);
+    return this.shell.options.has('pipefail') ? failed : status.code;
+  }
+
+  private notify(pid: number, notice: string, command: Command, streams: Streams): void {
+    if (this.shell.interactive) return writeTo(this.shell.sys, streams.stderr, `${notice}\n`);
+    const text = `${String(pid).padStart(5)} ${notice.padEnd(24)}${command.text}`;
+    if (notice === 'Terminated') writeTo(this.shell.sys, streams.stderr, `${notice}\n`);
+    else this.shell.complain(streams, text, command.line);
+  }
+
+  /** Ctrl-C: sends INT to the foreground processes and skips the rest of the text. */
+  interrupt(): void {
+    this.isInterrupted = true;
+    this.stopWaiting();
+    this.passOn('INT');
+  }
+
+  passOn(signal: 'TERM' | 'INT' | 'HUP'): void {
+    for (const pid of this.foreground) {
+      if (this.shell.sys.processes().some((process) => process.pid === pid))
+        this.shell.sys.kill(pid, signal);
+    }
+  }
+
+  async untilInterrupted<T>(ended: Promise<T>): Promise<T> {
+    const interrupted = this.shell.sys.promise<undefined>((resolve) => {
+      this.stopWaiting = () => resolve(undefined);
+    });
+    const first = await Promise.race([ended.then((value) => ({ value })), interrupted]);
+    if (!first) throw this.interruption();
+    return first.value;
+  }
+
+  private interruption(): Interrupted {
+    this.isInterrupted = false;
+    return new Interrupted(130);
+  }
+
+  // --- expansion ---------------------------------------------------------------------------
+
+  expander(variables = this.shell.variables): Expander {
+    return new Expander({
+      disk: this.shell.sys.disk,
+      cwd: this.shell.sys.cwd,
+      variables,
+      failsUnset: this.shell.options.has('nounset'),
+      positional: this.shell.positional,
+      special: (name) => this.special(name),
+      homeOf: (user) => accountOf(this.shell.sys, user)?.home,
+      substitute: (body) => this.substitute(body),
+      outputFile: (body) => this.outputFile(body),
+    });
+  }
+
+  private special(name: string): string | undefined {
+    if (name === '?') return String(this.shell.status);
+    if (name === '$') return String(this.shell.shellPid);
+    if (name === '!') return this.shell.lastBackgroundPid?.toString();
+    if (name === 'LINENO') return String(this.lineNumber);
+    if (name === 'RANDOM') return String(this.shell.sys.random('RANDOM').int(0, 32_767));
+    if (name === 'SECONDS')
+      return String(Math.floor((this.shell.sys.clock.monotonic() - this.startedMs) / 1_000));
+    if (name === 'BASH_SOURCE') return this.shell.sources.at(-1) ?? this.shell.name;
+    if (name === 'BASH_VERSION') return '5.2.15(1)-release'; // of Debian 12
+    return name === '0' ? this.shell.name : undefined;
+  }
+
+  /** The command runs to its end before its output is read; the real one runs at the same time. */
+  private async outputFile(body: Script): Promise<string> {
+    const { status } = this.shell;
+    const text = await this.substitute(body);
+    const path = `/dev/fd/${this.nextDescriptor--}`;
+    this.shell.sys.disk.mkdir('/dev/fd', { parents: true });
+    this.shell.sys.disk.write(path, text);
+    this.shell.status = status;
+    return path;
+  }
+
+  private async substitute(body: Script): Promise<string> {
+    const decoder = new TextDecoder();
+    let output = '';
+    const collect = (bytes: Uint8Array) => (output += decoder.decode(bytes, { stream: true }));
+    const streams: Streams = {
+      stdin: { from: 'stdin' },
+      stdout: { to: 'collect', collect },
+      stderr: { to: 'stderr' },
+    };
+    // A command substitution does not inherit -e in bash.
+    const child = fork(this.shell, fileReader(body) ?? body, streams, false);
+    this.shell.substitutionStatus = await this.waitFor([child], undefined, {
+      stdin: { from: 'stdin' },
+      stdout: { to: 'null' },
+      stderr: { to: 'stderr' },
+    });
+    this.shell.status = this.shell.substitutionStatus;
+    return output;
+  }
+}
+
+/** Converts `$(< file)` to `cat < file`, which has the same result. */
+function fileReader({ lines: [line, ...others] }: Script): Script | undefined {
+  const [item, ...more] = line?.items ?? [];
+  if (!item || others.length + more.length + item.chain.rest.length > 0) return undefined;
+  const [command, ...next] = item.chain.first.commands;
+  if (command?.kind !== 'simple' || next.length > 0) return undefined;
+  const { words, assignments, redirects } = command;
+  const isFile = redirects.length === 1 && redirects[0]?.kind === 'read';
+  if (words.length + assignments.length > 0 || !isFile) return undefined;
+  const cat: Command = { ...command, words: [quotedWord('cat')] };
+  const chain = { ...item.chain, first: { ...item.chain.first, commands: [cat] } };
+  return { lines: [{ items: [{ ...item, chain }] }] };
+}

@@ -1,0 +1,57 @@
+/** A transaction log as tools see it: all records, also damaged ones, and what ends the reading. */
+
+import { JavaException } from '../../../core/java/index.ts';
+import {
+  isSound,
+  JuteError,
+  JuteReader,
+  type LogHeader,
+  readEndOfRecord,
+  readLogHeader,
+  readRecord,
+} from '../platform.ts';
+
+export interface StoredRecord {
+  readonly bytes: Uint8Array;
+  readonly checksum: bigint;
+  readonly isSound: boolean;
+  /** Whether its end mark is there. Only the last one can lack it. */
+  isWhole: boolean;
+}
+
+export interface StoredLog {
+  readonly header: LogHeader;
+  readonly records: readonly StoredRecord[];
+  /** What a reader meets after the last record, unless that is a proper end. */
+  readonly flaw?: Error;
+}
+
+export const PARTIAL = 'Last transaction was partial.';
+
+/** @throws JuteUnderflow without a whole header */
+export function storedLog(file: Uint8Array): StoredLog {
+  const input = new JuteReader(file);
+  const header = readLogHeader(input);
+  const records: StoredRecord[] = [];
+  try {
+    for (let read = readRecord(input); read; read = readRecord(input)) {
+      const { bytes, checksum } = read;
+      if (bytes === null) {
+        const text = 'Cannot read the array length because "bytes" is null';
+        return { header, records, flaw: new JavaException('java.lang.NullPointerException', text) };
+      }
+      const record = { bytes, checksum, isSound: isSound(checksum, bytes), isWhole: false };
+      records.push(record);
+      record.isWhole = readEndOfRecord(input);
+      if (!record.isWhole) throw new JuteError(PARTIAL);
+    }
+    return { header, records };
+  } catch (flaw) {
+    if (!(flaw instanceof JuteError)) throw flaw;
+    return { header, records, flaw };
+  }
+}
+
+export function headerText({ dbid, version }: LogHeader): string {
+  return `ZooKeeper Transactional Log File with dbid ${dbid} txnlog format version ${version}`;
+}
