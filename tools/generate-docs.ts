@@ -10,6 +10,7 @@ import { commandLinePage } from './command-line-page.ts';
 import { errorsPage } from './errors-page.ts';
 import { historicalBugsPage } from './historical-bugs-page.ts';
 import { languagePage } from './language-page.ts';
+import { limitsPage } from './limits-page.ts';
 import { pluginApiPage } from './plugin-api-page.ts';
 import { pluginPages } from './plugins-page.ts';
 import { proofPage } from './proof-page.ts';
@@ -24,6 +25,7 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'docs/errors.md': errorsPage,
   'docs/historical-bugs.md': historicalBugsPage,
   'docs/language.md': languagePage,
+  'docs/limits.md': limitsPage,
   'docs/plugin-api.md': pluginApiPage,
   'docs/proof.md': proofPage,
   ...(await pluginPages()),

@@ -54,7 +54,7 @@ export const ERRORS = {
   },
   'executor/did-not-return': {
     message: '{process} on {host} did not return from event {event} within {seconds} s',
-    cure: 'Look for an endless loop without a sleep.',
+    cure: 'Look for a loop without a sleep, or for very large input. On a slow machine, raise `QUORATE_WATCHDOG_SECONDS`.',
     exit: 3,
   },
   'executor/thread-died': {

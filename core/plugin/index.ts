@@ -12,6 +12,7 @@ import type {
 import type { Configuration, Events, Hooks, None, Plugin, PluginSpec, States } from './typed.ts';
 import type { MeasureDefinition, WorkloadDefinition } from './workload.ts';
 
+export { pastLimit, SIZE_LIMITS, type SizeLimit } from '../errors/limits.ts';
 export {
   type IncludeReader,
   readHadoopXml,

@@ -1,6 +1,6 @@
 /** `recipes.properties`: where ZooKeeper is, and how the programs work. */
 
-import { t } from '../../core/plugin/index.ts';
+import { SIZE_LIMITS, t } from '../../core/plugin/index.ts';
 
 export const configuration = {
   'recipes.properties': {
@@ -15,6 +15,11 @@ export const configuration = {
       about: '`queue` wakes the next in line, `naive` wakes all who wait',
       default: 'queue',
     }),
-    clients: t.int({ about: 'how many sessions a `lock-user` opens', min: 1, default: '1' }),
+    clients: t.int({
+      about: 'how many sessions a `lock-user` opens',
+      min: 1,
+      max: SIZE_LIMITS.clients.most,
+      default: '1',
+    }),
   },
 };

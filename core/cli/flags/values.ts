@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
+import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { type ErrorParameters, fill } from '../../errors/quorate-error.ts';
 import { ERRORS, type ErrorCode } from '../../errors/table.ts';
 import { parseDuration } from '../../plugin/duration.ts';
@@ -9,10 +10,6 @@ import { didYouMean } from '../../plugin/names.ts';
 import type { Shard } from '../../report/reporter.ts';
 import type { PortMap } from '../../serve/neighbourhood.ts';
 import type { WantedPorts } from '../../serve/ports.ts';
-
-/** More would take hours. */
-const MOST_SEEDS = 1_000_000;
-const MOST_JOBS = 256;
 
 export interface ReporterChoice {
   /** A built-in reporter, a path to a module, or a package. */
@@ -76,7 +73,8 @@ export function readSeeds(text: string): readonly number[] {
       refuse('command-line/bad-seeds', { text });
     }
     if (to < from) refuse('command-line/bad-seeds', { text }, `write \`${to}..${from}\``);
-    if (to - from >= MOST_SEEDS) refuse('command-line/too-many-seeds', { text, most: MOST_SEEDS });
+    if (to - from >= SIZE_LIMITS.seeds.most)
+      refuse('command-line/too-many-seeds', { text, most: SIZE_LIMITS.seeds.most });
     for (let seed = from; seed <= to; seed++) seeds.add(seed);
   }
   return [...seeds].sort((a, b) => a - b);
@@ -91,8 +89,8 @@ export function readShard(text: string): Shard {
 
 export function readJobs(text: string): number {
   const jobs = Number(text);
-  if (!/^\d+$/.test(text) || jobs < 1 || jobs > MOST_JOBS) {
-    refuse('command-line/bad-jobs', { text, most: MOST_JOBS });
+  if (!/^\d+$/.test(text) || jobs < 1 || jobs > SIZE_LIMITS.jobs.most) {
+    refuse('command-line/bad-jobs', { text, most: SIZE_LIMITS.jobs.most });
   }
   return jobs;
 }

@@ -1,5 +1,6 @@
 /** The names known at a point of a scenario, which types use as their context. */
 
+import { SIZE_LIMITS } from '../../errors/limits.ts';
 import type { ErrorCode } from '../../errors/table.ts';
 import { kindOf, problem } from '../../plugin/problem.ts';
 import { type Registry, roleIndex } from '../../plugin/registry.ts';
@@ -9,13 +10,7 @@ import type { BoundKind, ReadContext } from '../../plugin/types.ts';
 import type { WorkloadDefinition } from '../../plugin/workload.ts';
 import type { ClusterModel } from '../cluster-model.ts';
 import type { StepBase } from '../step-parts.ts';
-import {
-  MAX_STEPS,
-  nowhere,
-  type OpenTerminal,
-  type StepsFile,
-  type Surroundings,
-} from './surroundings.ts';
+import { nowhere, type OpenTerminal, type StepsFile, type Surroundings } from './surroundings.ts';
 
 /** The machine's name for the default terminal. */
 const MAIN_TERMINAL = 'main';
@@ -144,7 +139,7 @@ export class Scope implements ReadContext {
     this.around.budget.steps--;
     if (this.hasRoom) return true;
     const parameters = { what: 'the timeline', count: 'too many', things: 'steps' };
-    this.report('language/too-many', { ...parameters, limit: MAX_STEPS }, at);
+    this.report('language/too-many', { ...parameters, limit: SIZE_LIMITS.steps.most }, at);
     return false;
   }
 

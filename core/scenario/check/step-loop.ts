@@ -1,5 +1,6 @@
 /** Parses `repeat` and `each`. Each round is parsed separately and has its own names. */
 
+import { SIZE_LIMITS } from '../../errors/limits.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 import { blankStep } from '../blank.ts';
 import { type Axis, combinations } from '../expand/combinations.ts';
@@ -7,7 +8,7 @@ import { readAxis } from '../expand/matrix.ts';
 import { inMap } from '../expand/substitute.ts';
 import type { Step } from '../model.ts';
 import type { StepSource } from '../verbs/define-verb.ts';
-import { steps as group, MAX_ROUNDS } from '../verbs/steps.ts';
+import { steps as group } from '../verbs/steps.ts';
 import type { Scope } from './scope.ts';
 import { entryOf, inOneLine, mapOf } from './shape.ts';
 
@@ -86,10 +87,10 @@ function readEach(entry: MapEntry, scope: Scope): Round[] | undefined {
     return scope.report('language/wrong-shape', parameters, map.at);
   }
   if (axes.length < map.entries.length) return undefined;
-  const found = combinations(axes, MAX_ROUNDS);
+  const found = combinations(axes, SIZE_LIMITS.rounds.most);
   if (!found) {
     const count = axes.reduce((product, { values }) => product * values.length, 1);
-    const parameters = { what: '`each`', count, things: 'rounds', limit: MAX_ROUNDS };
+    const parameters = { what: '`each`', count, things: 'rounds', limit: SIZE_LIMITS.rounds.most };
     return scope.report('language/too-many', parameters, entry.keyAt);
   }
   return found.map((values) => ({

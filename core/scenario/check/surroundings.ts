@@ -1,13 +1,11 @@
 /** The context of a scope: enclosing loops and files, and the remaining number of steps. */
 
+import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { problem } from '../../plugin/problem.ts';
 import type { Selector } from '../../plugin/selector.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode } from '../../plugin/source.ts';
 import type { WorkloadDefinition } from '../../plugin/workload.ts';
 import type { StepBase } from '../step-parts.ts';
-
-/** Far more than a manual scenario needs, but nested loops can reach it. */
-export const MAX_STEPS = 10_000;
 
 /** A named terminal. It has no host if its first step was invalid. */
 export interface OpenTerminal {
@@ -48,7 +46,7 @@ export function nowhere(): Surroundings {
     },
     chain: [],
     loops: new Map(),
-    budget: { steps: MAX_STEPS },
+    budget: { steps: SIZE_LIMITS.steps.most },
     written: new Map(),
     terminals: new Map(),
     workloads: new Map(),

@@ -1,12 +1,10 @@
 /** `matrix`: one scenario per combination of values. Titles contain their text or `name`. */
 
+import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { report } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, Problem } from '../../plugin/source.ts';
 import { mapOf, type Reporter } from '../check/shape.ts';
 import { type Axis, type Choice, combinations } from './combinations.ts';
-
-/** An upper limit to catch mistakes and keep CI runs short. */
-export const MAX_CELLS = 256;
 
 /** One combination. A scenario without a matrix has one cell without values. */
 export interface Cell {
@@ -24,10 +22,15 @@ export function readMatrix(entry: MapEntry | undefined, root: MapNode, reporter:
   if (!map) return [none];
   const axes = map.entries.flatMap((one) => readAxis(one, 'matrix', reporter) ?? []);
   if (axes.length < map.entries.length) return firstOf(axes, none);
-  const cells = combinations(axes, MAX_CELLS);
+  const cells = combinations(axes, SIZE_LIMITS.matrixCells.most);
   if (cells) return cells.map(cellOf(map));
   const count = axes.reduce((product, { values }) => product * values.length, 1);
-  const parameters = { what: '`matrix`', count, things: 'scenarios', limit: MAX_CELLS };
+  const parameters = {
+    what: '`matrix`',
+    count,
+    things: 'scenarios',
+    limit: SIZE_LIMITS.matrixCells.most,
+  };
   report(reporter, 'language/too-many', parameters, entry.keyAt);
   return firstOf(axes, none);
 }

@@ -17,14 +17,12 @@ import {
   type Scalar,
   type YAMLMap,
 } from 'yaml';
+import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { problem, scalarAt } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, Problem, SourceNode, Span } from '../../plugin/source.ts';
 import { Places } from './places.ts';
 import { cutText } from './scalar-habits.ts';
 import { syntaxProblems } from './syntax-problems.ts';
-
-/** Protects against alias expansion attacks. */
-const MAX_NODES = 200_000;
 
 export interface ReadFile {
   /** Undefined if the file is empty or its structure is unreliable. */
@@ -85,7 +83,7 @@ class Walk {
 
   /** `aliases`: names being resolved, to detect cycles. */
   node(node: Node, path: Path, aliases: readonly string[]): SourceNode {
-    if (++this.#nodes > MAX_NODES) return this.#tooMany(node);
+    if (++this.#nodes > SIZE_LIMITS.yamlValues.most) return this.#tooMany(node);
     if (isAlias(node)) return this.#alias(node, path, aliases);
     if (node.tag !== undefined && this.#hasTag(node)) this.#refuseTag(node);
     if (isMap(node)) return this.#map(node, path, aliases);
@@ -98,8 +96,8 @@ class Walk {
 
   #tooMany(node: Node): SourceNode {
     const at = this.places.ofNode(node);
-    if (this.#nodes === MAX_NODES + 1) {
-      const why = `the aliases unfold to more than ${MAX_NODES} values`;
+    if (this.#nodes === SIZE_LIMITS.yamlValues.most + 1) {
+      const why = `the aliases unfold to more than ${SIZE_LIMITS.yamlValues.most} values`;
       this.problems.push(problem('yaml/alias', { why }, at));
     }
     return scalarAt('', at);

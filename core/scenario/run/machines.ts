@@ -1,5 +1,6 @@
 /** Builds the machines of a run, with the files and programs of the plugins. */
 
+import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { InlineExecutor } from '../../executor/inline.ts';
 import type { Progress } from '../../kernel/lane.ts';
 import type { MachineOptions } from '../../machine/host.ts';
@@ -15,8 +16,6 @@ import { areBuiltIn } from '../../plugin/reserved.ts';
 import type { RunSpecification } from './specification.ts';
 import { workloadProgram } from './workloads/operations.ts';
 
-/** Maximum number of events on one host at one instant. More indicate a livelock. */
-const MOST_AT_ONCE = 100_000;
 const ROLE_STARTUP = { minMs: 500, maxMs: 900 };
 const COMMAND_STARTUP = { minMs: 1, maxMs: 3 };
 const BIN = '/usr/local/bin';
@@ -93,7 +92,7 @@ function buildMachine(
     disk: cluster.disk,
     epochMs: cluster.epochMs,
     startup: cluster.startup,
-    limits: { instant: MOST_AT_ONCE, events: limits.events, bytes: limits.bytes },
+    limits: { instant: SIZE_LIMITS.eventsAtOnce.most, events: limits.events, bytes: limits.bytes },
     ...parts,
   };
   return new Machine(options, image);

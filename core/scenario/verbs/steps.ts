@@ -1,12 +1,10 @@
 /** `steps`: a group that runs once or several times. */
 
+import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { t } from '../../plugin/types.ts';
 import { lastingChecks } from '../grammar/takes.ts';
 import type { Check } from '../step-parts.ts';
 import { defineVerb } from './define-verb.ts';
-
-/** An upper limit to catch mistakes. */
-export const MAX_ROUNDS = 1_000;
 
 /**
  * `open`: later steps see the names that the group binds. Otherwise they are local, and the group
@@ -39,7 +37,7 @@ export const steps = defineVerb({
     },
     repeat: {
       about: 'How many times the group is played',
-      takes: t.int({ min: 1, max: MAX_ROUNDS }),
+      takes: t.int({ min: 1, max: SIZE_LIMITS.rounds.most }),
       example: 'repeat: 3',
     },
     each: {

@@ -1,5 +1,6 @@
 /** Reads column families, table attributes and split points, as `create` and `alter` take them. */
 
+import { pastLimit } from '../../../core/plugin/index.ts';
 import { type Bytes, bytesOf, textOfBytes } from '../protocols/bytes.ts';
 import { familyDescriptor } from '../protocols/table-text.ts';
 import type { ColumnFamilyDescriptor } from '../protocols/tables.ts';
@@ -154,6 +155,8 @@ export function splitKeys(
   if (!options.has('SPLITALGO')) throw argumentError('Split algorithm must be specified');
   const regions = integer(options.get('NUMREGIONS'), 'NUMREGIONS');
   if (regions <= 1) throw argumentError('Number of regions must be greater than 1');
+  const past = pastLimit('regions', regions);
+  if (past) throw notModelled(`Creating ${past} is`);
   return evenSplits(textOf(options.get('SPLITALGO') ?? null), regions);
 }
 

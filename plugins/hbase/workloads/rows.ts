@@ -7,6 +7,7 @@ import {
   defineWorkload,
   type Operations,
   type Random,
+  SIZE_LIMITS,
   type System,
   t,
 } from '../../../core/plugin/index.ts';
@@ -28,7 +29,11 @@ export const rows = defineWorkload({
   summary: 'Clients write and read rows in all regions; no acknowledged write may be lost',
   options: {
     table: t.text({ about: 'the table; created if it is missing', default: 'rows' }),
-    regions: t.int({ about: 'the number of its regions', default: '4' }),
+    regions: t.int({
+      about: 'the number of its regions',
+      max: SIZE_LIMITS.regions.most,
+      default: '4',
+    }),
     every: t.duration({
       about: 'average time between two operations in a region',
       positive: true,

@@ -1,6 +1,6 @@
 /** Runs an awk program over lines of text. */
 
-import { NotModelled } from '../lib/not-modelled.ts';
+import { demandWithin, NotModelled } from '../lib/not-modelled.ts';
 import { printfText } from '../lib/printf.ts';
 import { callFunction, type Evaluator } from './functions.ts';
 import type { Expression, Rule, Statement } from './tree.ts';
@@ -11,8 +11,6 @@ class Jump extends Error {
     super(to);
   }
 }
-
-const MAX_TURNS = 1_000_000;
 
 export class AwkRun implements Evaluator {
   exitCode = 0;
@@ -145,7 +143,7 @@ export class AwkRun implements Evaluator {
   /** @returns false after `break` */
   private turn(body: Statement): boolean {
     this.turns += 1;
-    if (this.turns > MAX_TURNS) throw new NotModelled(`more than ${MAX_TURNS} turns of a loop`);
+    demandWithin('awkRounds', this.turns);
     try {
       this.run(body);
     } catch (error) {
@@ -239,6 +237,7 @@ export class AwkRun implements Evaluator {
     } else if (target.kind === 'field') {
       const number = this.number(this.value(target.number));
       if (number === 0) return this.setRecord(this.text(value));
+      demandWithin('awkFields', number);
       while (this.fields.length < number) this.fields.push('');
       this.fields[number - 1] = this.text(value);
       this.record = this.fields.join(this.text(this.get('OFS')));

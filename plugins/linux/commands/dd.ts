@@ -3,6 +3,7 @@
  * measure whether a disk is fast enough for ZooKeeper.
  */
 
+import { pastLimit } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { reasonOf } from '../lib/failure.ts';
 import { readBytes } from '../lib/files.ts';
@@ -17,9 +18,6 @@ const UNITS: Readonly<Record<string, number>> = {
 };
 const OPERANDS = ['if', 'of', 'bs', 'count', 'skip', 'status', 'conv', 'oflag'];
 const FLAGS = ['direct', 'dsync', 'sync', 'fdatasync', 'fsync'];
-/** The contents of simulated disks are in memory. */
-const MOST_BYTES = 64 * 1_048_576;
-
 export const dd = command({
   name: 'dd',
   summary: 'Copies blocks, and measures how long it takes',
@@ -85,9 +83,8 @@ function sizeOf(text: string): number {
 async function readInput(sys: System, path: string, length: number): Promise<Uint8Array> {
   const isRandom = path === '/dev/urandom' || path === '/dev/random';
   if (path !== '/dev/zero' && !isRandom) return readBytes(sys, path);
-  if (length > MOST_BYTES) {
-    throw new NotModelled('more than 64 MiB; a fault of the disk fills it');
-  }
+  const past = pastLimit('generatedBytes', length);
+  if (past) throw new NotModelled(`${past}; to fill a disk, use the fault \`disk\``);
   return isRandom ? sys.random('bytes').bytes(length) : new Uint8Array(length);
 }
 

@@ -1,7 +1,7 @@
 /** seq: prints a sequence of numbers. */
 
 import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
+import { demandWithin, NotModelled } from '../lib/not-modelled.ts';
 import { UsageError } from '../lib/options.ts';
 
 export const seq = command({
@@ -22,6 +22,9 @@ export const seq = command({
     const first = numbers.length > 1 ? (numbers[0] ?? 1) : 1;
     const step = numbers.length > 2 ? (numbers[1] ?? 1) : 1;
     if (step === 0) throw new UsageError(`invalid Zero increment value: ‘${args[1]}’`);
+    demandWithin('sequence', Math.floor((last - first) / step) + 1);
+    // Adding to such numbers may not change them.
+    if (!numbers.every(Number.isSafeInteger)) throw new NotModelled('numbers above 2^53');
     for (let n = first; step > 0 ? n <= last : n >= last; n += step) sys.stdout.write(`${n}\n`);
     return 0;
   },

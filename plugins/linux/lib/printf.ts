@@ -1,5 +1,6 @@
 /** The output of `printf`: bash's conversions, repeated until all arguments are used. */
 
+import { pastLimit } from '../../../core/plugin/index.ts';
 import { expandEscapes, readEscape } from '../shell/ansi-string.ts';
 
 export interface Printed {
@@ -10,7 +11,7 @@ export interface Printed {
 
 const CONVERSION = /%([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d+))?([a-zA-Z%])/y;
 
-/** @returns the name of the conversion if it is not modelled */
+/** @returns what is not modelled, as a string */
 export function printfText(format: string, args: readonly string[]): Printed | string {
   const errors: string[] = [];
   const left = [...args];
@@ -57,6 +58,12 @@ function formatOnce(
     }
     const size = Number(width === '*' ? (args.shift() ?? 0) : width);
     const digits = precision === '*' ? args.shift() : precision;
+    const past = pastLimit(
+      'fieldWidth',
+      Math.max(Math.abs(size), letter === 's' ? 0 : Number(digits ?? 0)),
+    );
+    if (past) return past;
+    if (/[fF]/.test(letter) && Number(digits) > 100) return 'more than 100 decimal places';
     const converted = convert(letter, args.shift(), digits, errors);
     if (converted === undefined) return `conversion %${letter}`;
     if (typeof converted === 'object') return { text: text + converted.text, stopped: true };

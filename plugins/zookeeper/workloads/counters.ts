@@ -3,7 +3,13 @@
  * the end, acknowledged increments must be present, those without a reply may be.
  */
 
-import { defineWorkload, type Operations, type System, t } from '../../../core/plugin/index.ts';
+import {
+  defineWorkload,
+  type Operations,
+  SIZE_LIMITS,
+  type System,
+  t,
+} from '../../../core/plugin/index.ts';
 import { type Client, connect, is } from '../../../core/plugin/zookeeper.ts';
 import { addsUp, formatCounter, incremented, parseCounter } from './counter-value.ts';
 import { type Findings, Increments } from './increments.ts';
@@ -12,8 +18,18 @@ import { serversOf } from './servers-of.ts';
 export const counters = defineWorkload({
   summary: 'Clients increment counters by compare-and-set; no acknowledged increment may be lost',
   options: {
-    counters: t.int({ about: 'the number of counters', min: 1, default: '3' }),
-    clients: t.int({ about: 'the number of clients on each host', min: 1, default: '3' }),
+    counters: t.int({
+      about: 'the number of counters',
+      min: 1,
+      max: SIZE_LIMITS.clients.most,
+      default: '3',
+    }),
+    clients: t.int({
+      about: 'the number of clients on each host',
+      min: 1,
+      max: SIZE_LIMITS.clients.most,
+      default: '3',
+    }),
     every: t.duration({
       about: 'the average time between two increments of a client',
       positive: true,

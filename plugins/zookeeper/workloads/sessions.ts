@@ -7,6 +7,7 @@ import {
   defineWorkload,
   type Operations,
   type Random,
+  SIZE_LIMITS,
   type System,
   t,
 } from '../../../core/plugin/index.ts';
@@ -18,7 +19,12 @@ import { tapped } from './wire/tap.ts';
 export const sessions = defineWorkload({
   summary: 'Sessions read, write and watch at random; invariants check every answer',
   options: {
-    sessions: t.int({ about: 'the number of sessions on each host', min: 1, default: '3' }),
+    sessions: t.int({
+      about: 'the number of sessions on each host',
+      min: 1,
+      max: SIZE_LIMITS.clients.most,
+      default: '3',
+    }),
     every: t.duration({
       about: 'the average time between two bursts of operations of a session',
       positive: true,

@@ -1,5 +1,6 @@
 /** Runs statements. Names that are no variables are commands of the shell. */
 
+import { SIZE_LIMITS } from '../../../../core/plugin/index.ts';
 import { notModelled, RubyError } from './errors.ts';
 import type { Block, Call, Node } from './syntax.ts';
 import { classOf, type Hash, inspect, isHash, isList, Sym, toBytes, type Value } from './values.ts';
@@ -9,9 +10,6 @@ export interface Names {
   /** @throws RubyError NameError or NoMethodError, for an unknown name */
   call(name: string, args: readonly Value[]): Promise<Value>;
 }
-
-/** A `for` over more is a mistake, or would take too long. */
-const LONGEST_RANGE = 1_000_000;
 
 export class Evaluator {
   private readonly variables = new Map<string, Value>();
@@ -123,8 +121,8 @@ function valuesFor(name: string, target: Value, args: readonly Value[]): readonl
 function rangeOf(from: Value, to: Value, isOpen: boolean): readonly Value[] {
   const values: Value[] = [];
   const add = (value: Value): void => {
-    if (values.length >= LONGEST_RANGE) {
-      throw notModelled(`A range of more than ${LONGEST_RANGE} values is`);
+    if (values.length >= SIZE_LIMITS.rubyRange.most) {
+      throw notModelled(`A range of more than ${SIZE_LIMITS.rubyRange.most} values is`);
     }
     values.push(value);
   };

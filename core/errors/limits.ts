@@ -1,0 +1,37 @@
+/**
+ * The sizes past which Quorate refuses input at once, where the work would exhaust time or memory.
+ * docs/limits.md is generated from this table. Limits of the real software stay with their plugins.
+ */
+
+const MIB = 1_048_576;
+
+/** `of`: what is counted, as it reads after the number. */
+export const SIZE_LIMITS = {
+  seeds: { most: 1_000_000, of: 'seeds in one range of `--seeds`' },
+  jobs: { most: 256, of: 'plays at once (`--jobs`)' },
+  yamlValues: { most: 200_000, of: 'values in a YAML file, with its aliases expanded' },
+  matrixCells: { most: 256, of: 'scenarios from one `matrix`' },
+  steps: { most: 10_000, of: 'steps in a scenario, with its loops expanded' },
+  rounds: { most: 1_000, of: 'rounds of `repeat` or `each`' },
+  clients: { most: 10_000, of: 'clients, sessions or counters of a workload on one host' },
+  eventsAtOnce: { most: 100_000, of: 'events of one host at the same virtual time' },
+  sequence: { most: 5_000_000, of: 'numbers from `seq`' },
+  braceWords: { most: 1_000_000, of: 'words from a brace expansion' },
+  fieldWidth: { most: 16 * MIB, of: 'characters in a field of `printf`' },
+  generatedBytes: { most: 64 * MIB, of: 'bytes from /dev/zero or /dev/urandom' },
+  awkRounds: { most: 1_000_000, of: 'rounds of loops in `awk`' },
+  awkFields: { most: 1_000_000, of: 'fields in a record of `awk`' },
+  tasks: { most: 10_000, of: 'tasks in a MapReduce job' },
+  records: { most: 1_000_000, of: 'records in a task of the `sleep` job' },
+  samples: { most: 200_000_000, of: 'samples in the `pi` job' },
+  regions: { most: 10_000, of: 'regions in a new table' },
+  rubyRange: { most: 1_000_000, of: 'values in a range of the HBase shell' },
+} as const;
+
+export type SizeLimit = keyof typeof SIZE_LIMITS;
+
+/** `more than 256 scenarios from …` if `count` is past the limit, and undefined otherwise. */
+export function pastLimit(limit: SizeLimit, count: number): string | undefined {
+  const { most, of } = SIZE_LIMITS[limit];
+  return count > most ? `more than ${most} ${of.replaceAll('`', '')}` : undefined;
+}
