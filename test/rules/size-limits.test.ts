@@ -15,15 +15,17 @@ test.each<[string, SizeLimit]>([
   [`awk 'BEGIN { $999999999 = 1 }'`, 'awkFields'],
 ])('%s', async (run, limit) => {
   const refusal = `not modelled: more than ${SIZE_LIMITS[limit].most} `;
-  const timeline = [{ host: 'm1', run, exit: 2, stderr: { contains: refusal } }];
+  const timeline = [
+    { host: 'm1', run: `{ ${run}; } 2>&1`, exit: 2, expect: { contains: refusal } },
+  ];
   const cluster = { plugins: [], hosts: { m1: {} } };
   (await play({ cluster, start: 'bare', timeline })).expectPassed();
 });
 
 test('a table with too many regions', async () => {
   const create = "create 't', 'f', {NUMREGIONS => 100000000, SPLITALGO => 'HexStringSplit'}";
-  const run = `echo "${create}" | hbase shell -n`;
-  const timeline = [{ host: 'm1', run, exit: 1, stderr: { contains: 'more than 10000 regions' } }];
+  const run = `echo "${create}" | hbase shell -n 2>&1`;
+  const timeline = [{ host: 'm1', run, exit: 1, expect: { contains: 'more than 10000 regions' } }];
   const cluster = './clusters/hbase/cluster.yaml';
   (await play({ cluster, start: 'configured', timeline })).expectPassed();
 });
