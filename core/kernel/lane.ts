@@ -68,6 +68,7 @@ export class Lane {
   private readonly limits: LaneLimits;
   private readonly trace: TraceWriter;
   private queue = new TinyQueue<LaneEvent>([], byOrder);
+  private readonly topics = new Set<string>();
   private outbox: Message[] = [];
   private sequence = 0;
   private cancelled = 0;
@@ -156,6 +157,13 @@ export class Lane {
     this.cause = ref;
     this.reachNoFurther();
     return ref;
+  }
+
+  /** Tells the reader of the trace something that is no event. Only the first of a topic counts. */
+  aside(topic: string, words: readonly string[]): void {
+    if (this.topics.has(topic)) return;
+    this.topics.add(topic);
+    this.trace.aside(this.now, words);
   }
 
   /** Call when a kernel promise settles: the woken code then finishes before the next event. */

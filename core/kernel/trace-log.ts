@@ -6,7 +6,7 @@
 
 import { createHash } from 'node:crypto';
 import { RunningHash } from './running-hash.ts';
-import type { TraceRecord } from './trace.ts';
+import type { Aside, TraceRecord } from './trace.ts';
 import { ALL, type Passage, type ReadingPlace, TraceReader } from './trace-reader.ts';
 
 type Wants = (kind: string) => boolean;
@@ -53,6 +53,12 @@ export class TraceLog {
     return this.lanes.reduce((sum, lane) => sum + lane.sealed, 0);
   }
 
+  /** The asides before `time`, in merged order. None is ever dropped. */
+  asides(time: number): Aside[] {
+    const all = this.lanes.flatMap(({ reader }) => reader.asides);
+    return all.filter((aside) => aside.time < time).sort((a, b) => a.time - b.time);
+  }
+
   /** All kept records before `time` in merged order, sealed or not. */
   before(time: number, wants: Wants = ALL): TraceRecord[] {
     const all = this.lanes.flatMap((lane) => lane.records(wants));
@@ -86,7 +92,7 @@ interface Pending {
 }
 
 class LaneLog {
-  private readonly reader: TraceReader;
+  readonly reader: TraceReader;
   private readonly sum = new RunningHash();
   private pending: Pending[] = [];
   private readonly blocks: Block[] = [];

@@ -4,6 +4,7 @@
  */
 
 import { Decoder } from './codec.ts';
+import type { Aside } from './trace.ts';
 import { because, type TraceRecord } from './trace.ts';
 
 /** A record in its chunk. */
@@ -25,12 +26,17 @@ export interface ReadingPlace {
 
 const START: ReadingPlace = { time: 0, sequence: 0, names: 0 };
 
-type Hint = readonly [reason: readonly [lane: number, sequence: number] | null, readonly string[]];
+type Hint = readonly [
+  reason: readonly [lane: number, sequence: number] | null,
+  words: readonly string[],
+  asideAt?: number,
+];
 const NO_HINT: Hint = [null, []];
 
 export const ALL = (): boolean => true;
 
 export class TraceReader {
+  readonly asides: Aside[] = [];
   private readonly decoder: Decoder;
   private time: number;
   private sequence: number;
@@ -62,6 +68,10 @@ export class TraceReader {
       let length = decoder.length();
       const isHint = length === 0;
       const hint = isHint ? (decoder.value() as unknown as Hint) : NO_HINT;
+      if (hint[2] !== undefined) {
+        this.asides.push({ time: hint[2], lane: this.lane, words: hint[1] });
+        continue;
+      }
       if (isHint) length = decoder.length();
       const begin = decoder.at - 4;
       const end = decoder.at + length;

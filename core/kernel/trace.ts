@@ -37,6 +37,13 @@ export interface TraceRecord {
   readonly awaits: readonly string[];
 }
 
+/** Words that travel with the trace, but are no event: they have no number and are not hashed. */
+export interface Aside {
+  readonly time: number;
+  readonly lane: number;
+  readonly words: readonly string[];
+}
+
 /**
  * Writes the records of a lane: length, time delta, pid, kind, cause, data. The hints `reason` and
  * `awaits` precede the record, after a length of 0, and are not hashed. Each chunk begins with a
@@ -75,6 +82,14 @@ export class TraceWriter {
     encoder.patchLength(start);
     this.lastTime = time;
     return { lane: this.lane, sequence: this.written++ };
+  }
+
+  /** Written as a hint without a record. */
+  aside(time: number, words: readonly string[]): void {
+    const { encoder } = this;
+    if (encoder.isCut) encoder.byte(0);
+    encoder.patchLength(encoder.reserveLength());
+    encoder.value([null, words, time]);
   }
 
   take(): Uint8Array {

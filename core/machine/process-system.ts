@@ -1,5 +1,6 @@
 /** The system calls of a process. A dead process unwinds; a non-kernel wake-up ends the run. */
 
+import { type Caveat, wordsOf } from './caveat.ts';
 import { findExecutable } from './executables.ts';
 import type { Host, ProcessStreams, StartOptions } from './host.ts';
 import { programOf } from './image.ts';
@@ -184,6 +185,12 @@ export class ProcessSystem implements System {
     if (machine.control.armed.any) this.pass('before', kind);
     machine.lane.emit(kind, data, process.pid, awaits);
     if (machine.control.armed.any) this.pass('after', kind);
+  }
+
+  caveat(caveat: Caveat): void {
+    this.guard('caveat');
+    const [kind, name, text] = wordsOf(caveat);
+    this.machine.lane.aside(`${kind} ${name}`, [kind, name, text, this.process.program.name]);
   }
 
   state(name: string, rank = 0): void {

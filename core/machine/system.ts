@@ -9,6 +9,8 @@
  * {@link SystemError} with the errno of Linux.
  */
 
+import type { Caveat } from './caveat.ts';
+
 /** The Linux errno values that the simulation uses. */
 export type Errno =
   | 'EACCES'
@@ -433,6 +435,11 @@ export interface System {
    * explanations look for a fault there.
    */
   observe(kind: string, data?: TraceData, awaits?: readonly string[]): void;
+  /**
+   * Says in the result that the run has passed a known bug, or met what is not modelled. It changes
+   * neither the verdict nor the trace. Repeated calls for the same name cost nothing.
+   */
+  caveat(caveat: Caveat): void;
   /**
    * Sets the role's state, until the next call or the end of the process. `rank` orders candidates
    * in a selector (the leader of the highest epoch wins).

@@ -23,6 +23,7 @@ export { remembered } from '../formats/remembered.ts';
 export { encodeMessage, type HttpMessage, MessageReader, writeMessage } from '../http/message.ts';
 export { Decoder, Encoder, type PlainValue } from '../kernel/codec.ts';
 export { formatTime } from '../machine/calendar.ts';
+export type { Caveat } from '../machine/caveat.ts';
 export type { DiskFault } from '../machine/disk/device.ts';
 export { type FileContent, type FileTree, programHeader } from '../machine/image.ts';
 export { javaProperties, ownProperties } from '../machine/java-properties.ts';

@@ -60,6 +60,8 @@ class GitHubActionsReporter extends DrawingReporter<GitHubOptions> {
       this.annotate('error', failure.at, title, message.filter(Boolean).join('\n'));
       this.print(['', ...drawFailure(scenario, { ...options, style }), '']);
     }
+    for (const { text } of scenario.caveats ?? [])
+      this.annotate('warning', { file: scenario.file, line: 1, column: 1, length: 0 }, name, text);
     // Notes without a location would repeat under every scenario.
     for (const { text, at } of notesOf(scenario)) if (at) this.annotate('notice', at, name, text);
   }

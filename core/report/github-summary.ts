@@ -43,14 +43,15 @@ function verdict({ passed }: RunSummary, { mode }: RunInfo): string {
 }
 
 function table(scenarios: readonly ScenarioReport[]): string[] {
-  const passed = scenarios.filter((one) => one.passed);
+  const passed = scenarios.filter((one) => one.passed && !one.caveats);
   const hidden = new Set(passed.slice(MOST_PASSED_ROWS));
   const shown = scenarios.filter((one) => !hidden.has(one));
   const rows = shown.map((scenario) => {
-    const { name, file, seed, virtualTimeMs, wallTimeMs, failure } = scenario;
+    const { name, file, seed, virtualTimeMs, wallTimeMs, failure, caveats = [] } = scenario;
+    const remarks = [...(failure ? [inShort(failure)] : []), ...caveats.map(({ text }) => text)];
     const cells = [
       MARKS[outcomeOf(scenario)],
-      inline(name) + (failure ? `<br>${inline(inShort(failure))}` : ''),
+      [name, ...remarks].map(inline).join('<br>'),
       `\`${file}\``,
       String(seed),
       duration(virtualTimeMs),

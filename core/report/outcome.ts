@@ -1,7 +1,7 @@
 /** The outcome and unique name of a scenario, shared by machine-readable reporters. */
 
 import type { Span } from '../plugin/source.ts';
-import type { Failure } from '../scenario/result.ts';
+import type { CaveatResult, Failure } from '../scenario/result.ts';
 import type { ScenarioReport } from './reporter.ts';
 import { count, duration, moment } from './units.ts';
 
@@ -61,6 +61,7 @@ export function notesOf(scenario: ScenarioReport, invariants = true): Note[] {
   if (invariants && idle.length > 0) {
     say(`${count(idle.length, 'invariant')} had nothing to check: ${idle.join(', ')}`);
   }
+  for (const caveat of scenario.caveats ?? []) say(caveatText(caveat));
   if (cut) {
     const left = `skipped ${count(cut.notPlayed, 'step')} after it and the checks at the end`;
     say(`played up to line ${cut.line}; ${left}`);
@@ -81,6 +82,10 @@ export function notesOf(scenario: ScenarioReport, invariants = true): Note[] {
     say(`failed as expected: ${said}   at ${moment(atMs)} s`);
   }
   return notes;
+}
+
+export function caveatText({ text, program, hosts, atMs }: CaveatResult): string {
+  return `${text}   ${program} on ${hosts.join(', ')}, at ${moment(atMs)} s`;
 }
 
 /** A failure on one line, for lists: `expected active, last saw standby`. */

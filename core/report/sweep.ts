@@ -1,5 +1,6 @@
 /** Reports many seeds of one scenario: the first failure in full, others on one line. */
 
+import { caveatText } from './outcome.ts';
 import type { ScenarioReport } from './reporter.ts';
 import type { Style } from './style.ts';
 import { count, duration } from './units.ts';
@@ -63,7 +64,19 @@ export class Sweep {
     const rest = left > 0 ? `, ${left} not played to the end` : '';
     const virtual = reports.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
     const facts = style.dim(`   ${duration(virtual)} of virtual time`);
-    return [`${badge} ${style.bold(one.name)}   ${said}${rest}${facts}`];
+    return [...this.caveats(style), `${badge} ${style.bold(one.name)}   ${said}${rest}${facts}`];
+  }
+
+  /** Each caveat once, as the first seed met it, with all seeds that did. */
+  private caveats(style: Style): string[] {
+    const all = this.reports.flatMap(({ caveats = [] }) => caveats);
+    const firsts = all.filter((one) => all.find(({ name }) => name === one.name) === one);
+    return firsts.map((first) => {
+      const met = this.reports.filter(({ caveats }) =>
+        caveats?.some(({ name }) => name === first.name),
+      );
+      return `${style.yellow(' note ')} ${caveatText(first)}, with ${met.length > 1 ? 'seeds' : 'seed'} ${named(met)}`;
+    });
   }
 }
 

@@ -30,6 +30,8 @@ export interface ScenarioResult {
   readonly sightings: readonly Sighting[];
   /** Checks whose subject never existed, so they had no effect. */
   readonly vacuous: readonly VacuousCheck[];
+  /** Where the real software may not do as this run did, earliest first. Absent if nowhere. */
+  readonly caveats?: readonly CaveatResult[];
   readonly workloads: readonly WorkloadResult[];
   /** Measures of plugins: `zookeeper.without-leader`. */
   readonly measures: Readonly<Record<string, MeasureResult>>;
@@ -41,6 +43,18 @@ export interface ScenarioResult {
   readonly traceEvents: number;
   readonly virtualTimeMs: number;
   readonly wallTimeMs: number;
+}
+
+/** A known bug that the run has passed, or something not modelled that it has met. */
+export interface CaveatResult {
+  readonly kind: 'known-bug' | 'not-modelled';
+  /** `HDFS-16689`, or the key or option. Once in a result. */
+  readonly name: string;
+  /** `Hadoop 3.3.6 would fail here (HDFS-16689): …`. It, the program and the time are of the first host. */
+  readonly text: string;
+  readonly program: string;
+  readonly atMs: number;
+  readonly hosts: readonly string[];
 }
 
 /** Lines of a transcript that differ from the actual output, with `-u`. */

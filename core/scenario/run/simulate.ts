@@ -8,11 +8,12 @@ import { Coordinator, type RunOutcome } from '../../kernel/coordinator.ts';
 import type { Executor } from '../../kernel/executor.ts';
 import { FAILED, failureOf } from '../../kernel/failure.ts';
 import type { Progress } from '../../kernel/lane.ts';
+import type { Aside } from '../../kernel/trace.ts';
 import { OutsideHost } from '../../machine/outside.ts';
 import type { PluginSource } from '../../plugin/plugin-source.ts';
 import { blankResult } from '../blank.ts';
 import type { ScenarioModel } from '../model.ts';
-import type { ScenarioResult } from '../result.ts';
+import type { CaveatResult, ScenarioResult } from '../result.ts';
 import { watchInvariants } from './checks/invariants.ts';
 import { unseen } from './checks/last-demands.ts';
 import { type Judgement, judge } from './checks/must-fail.ts';
@@ -115,6 +116,7 @@ export async function simulate(
     const result = summarize(scenario, options, director, outcome, judgement, {
       interrupted,
       vacuous: broke ? [] : [...director.monitors.vacuous, ...silent()],
+      ...caveatsOf(outcome.log.asides(outcome.end), names),
       wallTimeMs: performance.now() - startedAt,
     });
     return { result, past };
@@ -213,13 +215,26 @@ function failIdle(director: Director, scenario: ScenarioModel, outcome: RunOutco
   };
 }
 
+function caveatsOf(
+  asides: readonly Aside[],
+  lanes: readonly string[],
+): Pick<ScenarioResult, 'caveats'> {
+  const byName = new Map<string, CaveatResult>();
+  for (const { time, lane, words } of asides) {
+    const [kind, name, text, program] = words as [CaveatResult['kind'], string, string, string];
+    const first = byName.get(name) ?? { kind, name, text, program, atMs: time / 1_000, hosts: [] };
+    byName.set(name, { ...first, hosts: [...first.hosts, lanes[lane]!] });
+  }
+  return byName.size > 0 ? { caveats: [...byName.values()] } : {};
+}
+
 function summarize(
   scenario: ScenarioModel,
   options: SimulationOptions,
   director: Director,
   outcome: RunOutcome,
   { failure, brokeAsTold }: Judgement,
-  more: Pick<ScenarioResult, 'interrupted' | 'vacuous' | 'wallTimeMs'>,
+  more: Pick<ScenarioResult, 'interrupted' | 'vacuous' | 'caveats' | 'wallTimeMs'>,
 ): ScenarioResult {
   return {
     ...blankResult(scenario, options),

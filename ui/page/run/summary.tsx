@@ -1,5 +1,6 @@
 /** What a run that held measured. */
 
+import { caveatText } from '../../../core/report/outcome.ts';
 import { duration } from '../../../core/report/units.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
 
@@ -16,6 +17,11 @@ export function Summary({ result }: { result: ScenarioResult }) {
       <h2>{skipped === undefined ? 'Everything held' : 'Skipped'}</h2>
       {skipped && <p>{skipped}</p>}
       {brokeAsTold && <p>It failed as the scenario requires: {brokeAsTold.message}.</p>}
+      {result.caveats?.map((caveat) => (
+        <p key={caveat.name}>
+          <strong>Note:</strong> {caveatText(caveat)}
+        </p>
+      ))}
       {takeovers.length > 0 && <h3>Takeovers</h3>}
       <ul class="plain">
         {takeovers.map(({ of, before, after, fromMs, toMs }) => (
