@@ -14,7 +14,7 @@ import { events } from './events.ts';
 import { application } from './expectations/application.ts';
 import { behaviour } from './history/behaviour.ts';
 import { jobHistoryServer } from './historyserver/role.ts';
-import { configured, FILES, running } from './install.ts';
+import { configured, FILES, ONE_QUEUE, running } from './install.ts';
 import { invariants } from './invariants/index.ts';
 import { CAPACITY_SCHEDULER, MAPRED_SITE, YARN_SITE } from './keys/index.ts';
 import { hadoopStreaming, mrAppMaster, runJar, yarnChild } from './mapreduce/index.ts';
@@ -38,7 +38,7 @@ export default definePlugin({
   configuration: {
     'yarn-site.xml': siteFile(YARN_SITE, ['core-site.xml']),
     'mapred-site.xml': siteFile(MAPRED_SITE, ['core-site.xml', 'yarn-site.xml']),
-    'capacity-scheduler.xml': siteFile(CAPACITY_SCHEDULER),
+    'capacity-scheduler.xml': { ...siteFile(CAPACITY_SCHEDULER), base: ONE_QUEUE },
     'yarn-env.sh': textFile('yarn-env.sh'),
     'mapred-env.sh': textFile('mapred-env.sh'),
   },

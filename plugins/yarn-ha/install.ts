@@ -25,6 +25,12 @@ const YARN_ENV = `# yarn-env.sh: read by the scripts of YARN after hadoop-env.sh
 
 const MAPRED_ENV = '# mapred-env.sh: read by bin/mapred after hadoop-env.sh.\n';
 
+/** Without these no ResourceManager starts. Keys of a cluster are added to them. */
+export const ONE_QUEUE = {
+  'yarn.scheduler.capacity.root.queues': 'default',
+  'yarn.scheduler.capacity.root.default.capacity': '100',
+};
+
 /** The settings that the distribution ships: one queue. */
 const CAPACITY_SCHEDULER = writeHadoopXml(
   Object.entries({
@@ -32,8 +38,7 @@ const CAPACITY_SCHEDULER = writeHadoopXml(
     'yarn.scheduler.capacity.maximum-am-resource-percent': '0.1',
     'yarn.scheduler.capacity.resource-calculator':
       'org.apache.hadoop.yarn.util.resource.DefaultResourceCalculator',
-    'yarn.scheduler.capacity.root.queues': 'default',
-    'yarn.scheduler.capacity.root.default.capacity': '100',
+    ...ONE_QUEUE,
     'yarn.scheduler.capacity.root.default.user-limit-factor': '1',
     'yarn.scheduler.capacity.root.default.maximum-capacity': '100',
     'yarn.scheduler.capacity.root.default.state': 'RUNNING',

@@ -6,7 +6,9 @@
 name: a decommissioned node is still listed after a failover
 cluster:
   extends: ../yarn-only.yaml
-  conf: { yarn-site.xml: { yarn.resourcemanager.nodes.exclude-path: /root/exclude } }
+  conf:
+    yarn-site.xml: { yarn.resourcemanager.nodes.exclude-path: /root/exclude }
+    /root/exclude: ""
 matrix: { behaviour: [fixed, old] }
 let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:

@@ -1,6 +1,6 @@
 /** Keys of `capacity-scheduler.xml`; names with `*` belong to one queue. */
 
-import { float, hadoopKeys, int, list, text } from '../../hadoop-common/door.ts';
+import { bool, float, hadoopKeys, int, list, text } from '../../hadoop-common/door.ts';
 
 const UNENFORCED = { inert: true } as const;
 
@@ -23,14 +23,20 @@ export const capacityKeys = hadoopKeys('capacity-scheduler.xml', {
     'org.apache.hadoop.yarn.util.resource.DefaultResourceCalculator',
     'whether cores are counted too (`DominantResourceCalculator`)',
   ),
+  'yarn.scheduler.capacity.application.fail-fast': bool(
+    false,
+    'whether recovery fails if the queue of an application is gone; else the application is killed',
+  ),
   'yarn.scheduler.capacity.root.*.queues': list('', 'queues below this one'),
   'yarn.scheduler.capacity.root.*.state': text('RUNNING', 'a `STOPPED` queue takes no jobs'),
   'yarn.scheduler.capacity.root.*.capacity': float(
-    100,
-    'promised part of the cluster in percent',
-    UNENFORCED,
+    0,
+    'promised part of its parent in percent; checked, but not enforced',
   ),
-  'yarn.scheduler.capacity.root.*.maximum-capacity': float(100, 'largest part', UNENFORCED),
+  'yarn.scheduler.capacity.root.*.maximum-capacity': float(
+    100,
+    'largest part; checked, but not enforced',
+  ),
   'yarn.scheduler.capacity.root.*.user-limit-factor': float(1, 'part of one user', UNENFORCED),
 });
 
@@ -45,7 +51,7 @@ const SHIPPED: Readonly<Record<string, string>> = {
   'queue-mappings': 'queues of users and groups',
   'queue-mappings-override.enable': 'whether these count for applications that name a queue',
   'per-node-heartbeat.maximum-offswitch-assignments': 'containers far from their data',
-  'application.fail-fast': 'whether recovery fails if the queue of an application is gone',
+
   'workflow-priority-mappings': 'priorities of workflows',
   'workflow-priority-mappings-override.enable': 'whether these count for all applications',
 };

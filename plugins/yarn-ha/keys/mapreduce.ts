@@ -21,8 +21,11 @@ export const mapReduceKeys = hadoopKeys('mapred-site.xml', {
     '$HADOOP_MAPRED_HOME/share/hadoop/mapreduce/*,$HADOOP_MAPRED_HOME/share/hadoop/mapreduce/lib/*',
     'class path of tasks; without a set HADOOP_MAPRED_HOME the ApplicationMaster is not found',
   ),
-  'mapreduce.map.memory.mb': int(-1, 'memory of a map task; -1 means 1024'),
-  'mapreduce.reduce.memory.mb': int(-1, 'memory of a reduce task; -1 means 1024'),
+  'mapreduce.map.memory.mb': int(-1, 'memory of a map task; -1 means what its heap needs, or 1024'),
+  'mapreduce.reduce.memory.mb': int(
+    -1,
+    'memory of a reduce task; -1 means what its heap needs, or 1024',
+  ),
   'mapreduce.map.cpu.vcores': int(1, 'cores of a map task'),
   'mapreduce.reduce.cpu.vcores': int(1, 'cores of a reduce task'),
   'mapreduce.map.maxattempts': int(4, 'attempts of a map task'),
@@ -59,7 +62,19 @@ export const mapReduceKeys = hadoopKeys('mapred-site.xml', {
     'time between two searches for finished jobs; a question about a job causes one, too',
   ),
   'mapreduce.map.speculative': bool(true, 'whether slow tasks run twice', { inert: true }),
-  'yarn.app.mapreduce.am.command-opts': text('-Xmx1024m', 'options of Java', { inert: true }),
-  'mapreduce.map.java.opts': text('', 'options of Java', { inert: true }),
-  'mapreduce.reduce.java.opts': text('', 'options of Java', { inert: true }),
+  'yarn.app.mapreduce.am.command-opts': text(
+    '-Xmx1024m',
+    'options of Java; `-Xmx` counts against the virtual memory of the container',
+  ),
+  'mapred.child.java.opts': text('', 'options of Java for tasks that have none of their own'),
+  'mapreduce.job.heap.memory-mb.ratio': float(0.8, 'part of the memory of a task that is its heap'),
+  'mapreduce.job.tags': list('', 'tags by which `yarn application -list -appTags` finds the job'),
+  'mapreduce.map.java.opts': text(
+    '',
+    'options of Java; `-Xmx` counts against the virtual memory of the container',
+  ),
+  'mapreduce.reduce.java.opts': text(
+    '',
+    'options of Java; `-Xmx` counts against the virtual memory of the container',
+  ),
 });

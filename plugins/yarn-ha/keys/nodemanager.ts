@@ -76,11 +76,10 @@ export const nodeManagerKeys = hadoopKeys('yarn-site.xml', {
     0,
     'how much space must be free',
   ),
-  'yarn.nodemanager.vmem-check-enabled': bool(true, 'whether virtual memory is limited', {
-    inert: true,
-  }),
+  'yarn.nodemanager.vmem-check-enabled': bool(
+    true,
+    'whether a container is killed whose JVM reserves more virtual memory than it may',
+  ),
   'yarn.nodemanager.pmem-check-enabled': bool(true, 'whether memory is limited', { inert: true }),
-  'yarn.nodemanager.vmem-pmem-ratio': text('2.1', 'virtual memory for each MB of memory', {
-    inert: true,
-  }),
+  'yarn.nodemanager.vmem-pmem-ratio': float(2.1, 'virtual memory for each MB of memory'),
 });

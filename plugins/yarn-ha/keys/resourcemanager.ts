@@ -86,6 +86,14 @@ export const resourceManagerKeys = hadoopKeys('yarn-site.xml', {
     'time after a failover in which no new containers are started',
   ),
   'yarn.resourcemanager.am.max-attempts': int(2, 'attempts of an application'),
+  'yarn.resourcemanager.am.global.max-attempts': int(
+    undefined,
+    'most attempts that an application may ask for; by default the key above',
+  ),
+  'yarn.resourcemanager.rm.container-allocation.expiry-interval-ms': ms(
+    600_000,
+    'how long the token of a container is valid, by the clock of its node',
+  ),
   'yarn.resourcemanager.max-completed-applications': int(
     1_000,
     'ended applications that the ResourceManager remembers',

@@ -31,6 +31,12 @@ export class ContainerManager implements Protocol {
 
   startContainer: Protocol['startContainer'] = ({ container, launch, user }) => {
     const { containerId, resource } = container;
+    const now = this.process.sys.clock.wall();
+    if ((container.expiresAt ?? now) < now) {
+      const text = `Unauthorized request to start container. \nThis token is expired. current time is ${now} found ${container.expiresAt}\nNote: System times on machines may be out of sync. Check system time and time zones.`;
+      this.process.log.error(LOGGER, text);
+      throw yarnException(text);
+    }
     if (this.containers.has(containerId)) {
       throw yarnException(`Container ${containerId} already is running on this node!!`);
     }

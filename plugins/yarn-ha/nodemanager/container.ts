@@ -11,6 +11,7 @@ import { CONTAINER_EXECUTOR } from './container-executor.ts';
 import { type ContainerProgram, programIn } from './launch-command.ts';
 import type { Localizer } from './localizer.ts';
 import type { NMStateStore, StoredContainer } from './state-store.ts';
+import { overrunOf } from './virtual-memory.ts';
 
 const LOGGER = 'container.ContainerImpl';
 const KILLED_BY_SIGNAL: readonly number[] = [137, 143];
@@ -110,11 +111,25 @@ export class NodeContainer {
     const { createdAt, container, launch, places, user } = this;
     if (child) {
       this.gone = child.exited;
+      void this.watchMemory(child.pid);
       await places.store?.store({ container, launch, user, createdAt, pid: child.pid });
     }
     const { code } = child ? await child.exited : { code: 1 };
-    this.exitStatus = code;
+    if (this.exitStatus === EXIT.invalid) this.exitStatus = code;
     this.ended(code);
+  }
+
+  private async watchMemory(pid: number): Promise<void> {
+    const { conf, log, sys } = this.process;
+    const overrun = overrunOf(conf, this.launch.command, this.container.resource);
+    if (!overrun) return;
+    await sys.sleep(overrun.afterMs);
+    if (this.state !== 'RUNNING') return;
+    const text = `Container [pid=${pid},containerID=${this.container.containerId}] ${overrun.text}`;
+    log.warn('monitor.ContainersMonitorImpl', text);
+    this.say(text);
+    this.exitStatus = EXIT.beyondVirtualMemory;
+    await this.stop();
   }
 
   /** `RecoveredContainerLaunch`: an earlier NodeManager has started the process. */

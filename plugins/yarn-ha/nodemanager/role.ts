@@ -58,6 +58,9 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
   const { conf, sys } = process;
   sys.state('connecting');
   const services = servicesOf(process);
+  const ratio = yarnKeys['yarn.nodemanager.vmem-pmem-ratio'];
+  if (conf.read(ratio) <= 0.99)
+    throw new JavaException(JAVA.illegalArgument, `${ratio.name} should be at least 1.0`);
   const { host, port } = parseAddress(conf.read(yarnKeys['yarn.nodemanager.address']));
   const server = new RpcServer(sys, { name: host, port, bind: host, handlers: 20 });
   const web = parseAddress(conf.read(yarnKeys['yarn.nodemanager.webapp.address']));
@@ -107,6 +110,11 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
 /** @throws JavaException YarnRuntimeException for a service without a class */
 function servicesOf({ conf }: DaemonProcess): readonly string[] {
   const services = conf.read(yarnKeys['yarn.nodemanager.aux-services']);
+  const invalid = services.find((name) => !/^[A-Za-z_]\w*$/.test(name));
+  if (invalid !== undefined) {
+    const text = `The auxiliary service name: ${invalid} is invalid. The valid service name should only contain a-zA-Z0-9_ and cannot start with numbers.`;
+    throw new JavaException(JAVA.illegalArgument, text);
+  }
   // Services of other software, such as Spark's shuffle, have a class, and do nothing here.
   const unknown = services.find(
     (name) => !SERVICES.includes(name) && !conf.get(`yarn.nodemanager.aux-services.${name}.class`),

@@ -24,6 +24,7 @@ export interface ApplicationClientProtocol {
   getApplications(params: {
     states?: readonly ApplicationState[];
     types?: readonly string[];
+    tags?: readonly string[];
   }): readonly ApplicationReport[];
   /** Repeated by the client until the application has ended. */
   forceKillApplication(params: { applicationId: string }): { readonly isKillCompleted: boolean };

@@ -48,6 +48,8 @@ export interface Submission {
   readonly type: string;
   readonly queue: string;
   readonly priority: number;
+  /** In lower case; absent without any. */
+  readonly tags?: readonly string[];
   /** 0 means the limit of the ResourceManager. */
   readonly maxAttempts: number;
   /** The container of the ApplicationMaster. */
@@ -63,6 +65,7 @@ export interface ApplicationReport {
   readonly user: string;
   readonly queue: string;
   readonly priority: number;
+  readonly tags?: readonly string[];
   readonly state: ApplicationState;
   readonly finalStatus: FinalStatus;
   /** From 0 to 1. */

@@ -10,6 +10,8 @@ export interface Container {
   readonly nodeHttpAddress: string;
   readonly resource: Resource;
   readonly priority: number;
+  /** The end of its token, by the clock of the ResourceManager. Absent once it has been started. */
+  readonly expiresAt?: number;
 }
 
 /** `ContainerExitStatus`: codes that no process returns. */
@@ -18,6 +20,7 @@ export const EXIT = {
   invalid: -1000,
   /** Released or killed by the framework, or lost with its node. */
   aborted: -100,
+  beyondVirtualMemory: -103,
   killedByResourceManager: -106,
   killedByApplicationMaster: -105,
   killedAfterAppCompletion: -107,

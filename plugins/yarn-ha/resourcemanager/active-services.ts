@@ -8,7 +8,6 @@ import {
   type Bean,
   DaemonLoop,
   type DaemonProcess,
-  HadoopProcess,
   type JavaException,
   type NetAddress,
   RackMapping,
@@ -17,8 +16,7 @@ import {
 } from '../../hadoop-common/door.ts';
 import { type AddressKey, addressOfRM } from '../client/rm-addresses.ts';
 import { yarnBug } from '../history/bugs.ts';
-import { capacityKeys } from '../keys/capacity-scheduler.ts';
-import { CAPACITY_SCHEDULER, yarnKeys } from '../keys/index.ts';
+import { yarnKeys } from '../keys/index.ts';
 import { APPLICATION_CLIENT_PROTOCOL } from '../protocols/application-client-protocol.ts';
 import { APPLICATION_MASTER_PROTOCOL } from '../protocols/application-master-protocol.ts';
 import { RESOURCE_TRACKER } from '../protocols/resource-tracker.ts';
@@ -33,9 +31,9 @@ import { Nodes } from './nodes.ts';
 import type { StateBackend } from './recovery/state-backend.ts';
 import { RMStateStore } from './recovery/state-store.ts';
 import { ResourceTrackerService } from './resource-tracker-service.ts';
-import { type Queue, readQueues } from './scheduler/queues.ts';
-import { Scheduler, type SchedulerLimits } from './scheduler/scheduler.ts';
+import { Scheduler } from './scheduler/scheduler.ts';
 import type { LiveContainer } from './scheduler/scheduler-node.ts';
+import type { SchedulerSettings } from './scheduler/settings.ts';
 import type { ServiceContext } from './service-context.ts';
 import { TokenRenewer } from './token-renewer.ts';
 
@@ -47,6 +45,7 @@ export interface ActivationOptions {
   readonly id: string | undefined;
   readonly backend: StateBackend;
   readonly hosts: HostLists;
+  readonly settings: SchedulerSettings;
   /** A write to the state store has failed. */
   storeFailed(services: ActiveServices, why: JavaException): void;
 }
@@ -60,7 +59,7 @@ export class ActiveServices {
   private readonly servers: RpcServer[] = [];
   /** For monitoring. */
   readonly rpcActivity: Bean[] = [];
-  private readonly masters: LivenessMonitor;
+
   private readonly nodeMonitor: LivenessMonitor;
   private readyAt = Number.POSITIVE_INFINITY;
   private epoch = 0;
@@ -70,20 +69,23 @@ export class ActiveServices {
     private readonly options: ActivationOptions,
   ) {
     const { conf, log, sys } = process;
-    const { id, backend, hosts } = options;
+    const { id, backend, hosts, settings } = options;
     const clusterTimestamp = sys.clock.wall();
     const scheduler = new Scheduler(
       {
         sys,
         log,
+        tokenMs: conf.read(
+          yarnKeys['yarn.resourcemanager.rm.container-allocation.expiry-interval-ms'],
+        ),
         masterAllocated: (attemptId, container) => {
           const application = this.applicationOf(attemptId);
           application?.ranOn.add(container.nodeId);
-          void application?.current?.masterAllocated(container);
+          application?.current?.masterAllocated(container);
         },
       },
-      queuesOf(process),
-      schedulerLimits(process),
+      settings.queues,
+      settings.limits,
     );
     const nodes = new Nodes(process, scheduler);
     const random = sys.random('RMContainerTokenSecretManager');
@@ -107,7 +109,11 @@ export class ActiveServices {
       get epoch() {
         return services.epoch;
       },
-      mostAttempts: conf.read(yarnKeys['yarn.resourcemanager.am.max-attempts']),
+      masters: new LivenessMonitor(
+        process,
+        yarnKeys['yarn.am.liveness-monitor.expiry-interval-ms'],
+        (id) => this.applicationOf(id)?.current?.expired(),
+      ),
       store,
       scheduler,
       nodes,
@@ -115,12 +121,6 @@ export class ActiveServices {
       applications: this.applications,
       containerEnded: (live, status) => this.containerEnded(live, status),
     };
-    const masterKey = yarnKeys['yarn.am.liveness-monitor.expiry-interval-ms'];
-    this.masters = new LivenessMonitor(
-      process,
-      masterKey,
-      (id) => void this.applicationOf(id)?.current?.expired(),
-    );
     const nodeKey = yarnKeys['yarn.nm.liveness-monitor.expiry-interval-ms'];
     this.nodeMonitor = new LivenessMonitor(process, nodeKey, (id) => this.tracker.expired(id));
     this.tracker = new ResourceTrackerService(this.context, {
@@ -159,11 +159,11 @@ export class ActiveServices {
     sys.observe('yarn-ha/activated', { epoch: this.epoch, recovers, applications });
     await sys.sleep(sys.random('RMActiveServices').int(STARTUP.minMs, STARTUP.maxMs));
     this.serve('yarn.resourcemanager.resource-tracker.address', RESOURCE_TRACKER, this.tracker);
-    const masters = new ApplicationMasterService(this.context, this.masters);
+    const masters = new ApplicationMasterService(this.context);
     this.serve('yarn.resourcemanager.scheduler.address', APPLICATION_MASTER_PROTOCOL, masters);
     this.serve('yarn.resourcemanager.address', APPLICATION_CLIENT_PROTOCOL, this.client);
     void this.nodeMonitor.run(this.loop);
-    void this.masters.run(this.loop);
+    void this.context.masters.run(this.loop);
   }
 
   private async recover(): Promise<void> {
@@ -175,8 +175,6 @@ export class ActiveServices {
       const application = new Application(this.context, submission, user, submitTime, startTime);
       this.applications.set(application.applicationId, application);
       application.recover(one);
-      const { current } = application;
-      if (current?.state === 'LAUNCHED') this.masters.heard(current.attemptId);
     }
     const text = `Successfully recovered ${stored.length} out of ${stored.length} applications`;
     log.info('resourcemanager.RMAppManager', text);
@@ -200,10 +198,6 @@ export class ActiveServices {
     await this.context.store.close();
   }
 
-  refreshQueues(): void {
-    this.context.scheduler.reinitialize(queuesOf(this.process), schedulerLimits(this.process));
-  }
-
   /** New containers wait until nodes have had time to report the old ones. */
   private isReady(): boolean {
     const { log, sys } = this.process;
@@ -223,44 +217,10 @@ export class ActiveServices {
       ({ attemptId }) => attemptId === live.attemptId,
     );
     if (attempt?.master?.containerId !== containerId) return scheduler.report(live, status);
-    this.masters.forget(live.attemptId);
-    void attempt.masterEnded(status);
+    attempt.masterEnded(status);
   }
 
   private applicationOf(attemptId: string): Application | undefined {
     return this.applications.get(applicationIdText(parseAttemptId(attemptId)));
   }
-}
-
-/** @throws JavaException IllegalArgumentException for capacities that do not add up to 100 */
-export function queuesOf(process: DaemonProcess): Queue {
-  return readQueues(schedulerConf(process));
-}
-
-/** `capacity-scheduler.xml` is read again at each activation and by `-refreshQueues`. */
-function schedulerConf({ sys }: DaemonProcess) {
-  return new HadoopProcess(sys, CAPACITY_SCHEDULER).conf;
-}
-
-function schedulerLimits(process: DaemonProcess): SchedulerLimits {
-  const { conf } = process;
-  const capacity = schedulerConf(process);
-  return {
-    minimum: {
-      memoryMb: conf.read(yarnKeys['yarn.scheduler.minimum-allocation-mb']),
-      vcores: conf.read(yarnKeys['yarn.scheduler.minimum-allocation-vcores']),
-    },
-    maximum: {
-      memoryMb: conf.read(yarnKeys['yarn.scheduler.maximum-allocation-mb']),
-      vcores: conf.read(yarnKeys['yarn.scheduler.maximum-allocation-vcores']),
-    },
-    nodesReturnMs: conf.read(
-      yarnKeys['yarn.resourcemanager.work-preserving-recovery.scheduling-wait-ms'],
-    ),
-    masters: capacity.read(capacityKeys['yarn.scheduler.capacity.maximum-am-resource-percent']),
-    countsCores: capacity
-      .read(capacityKeys['yarn.scheduler.capacity.resource-calculator'])
-      .endsWith('DominantResourceCalculator'),
-    localityDelay: capacity.read(capacityKeys['yarn.scheduler.capacity.node-locality-delay']),
-  };
 }

@@ -1,5 +1,6 @@
 /** `AdminService`: state changes and `-refresh…` commands, on port 8033 of every ResourceManager. */
 
+import type { HadoopProcess } from '../../hadoop-common/door.ts';
 import {
   type HAServiceProtocol,
   type HAServiceState,
@@ -9,6 +10,7 @@ import {
   type RpcCall,
   type Served,
 } from '../../hadoop-common/door.ts';
+import { yarnException } from '../protocols/exceptions.ts';
 import type { ResourceManagerAdministrationProtocol } from '../protocols/resource-manager-administration-protocol.ts';
 
 import type { Graceful } from './resource-tracker-service.ts';
@@ -31,7 +33,10 @@ interface Managed {
 }
 
 export class AdminService implements Served<HAServiceProtocol>, Administration {
-  constructor(private readonly manager: Managed) {}
+  constructor(
+    private readonly manager: Managed,
+    private readonly process: HadoopProcess,
+  ) {}
 
   // --- HAServiceProtocol -----------------------------------------------------------------------
 
@@ -84,7 +89,11 @@ export class AdminService implements Served<HAServiceProtocol>, Administration {
   refreshSuperUserGroupsConfiguration = () => this.whenActive();
   refreshUserToGroupsMappings = () => this.whenActive();
   refreshAdminAcls = () => this.whenActive();
-  refreshServiceAcls = () => this.whenActive();
+  refreshServiceAcls = () => {
+    const key = 'hadoop.security.authorization';
+    if (this.process.conf.get(key)?.trim().toLowerCase() === 'true') return this.whenActive();
+    throw yarnException(`${JAVA.io}: Service Authorization (${key}) not enabled.`);
+  };
   refreshClusterMaxPriority = () => this.whenActive();
   getGroupsForUser = ({ user }: { user: string }, _call: RpcCall) => [user];
 
@@ -94,7 +103,13 @@ export class AdminService implements Served<HAServiceProtocol>, Administration {
       const name = this.manager.id === undefined ? '' : ` ${this.manager.id}`;
       throw new JavaException(JAVA.standby, `ResourceManager${name} is not Active!`);
     }
-    task();
-    return null;
+    try {
+      task();
+      return null;
+    } catch (error) {
+      if (!(error instanceof JavaException)) throw error;
+      this.process.log.warn('resourcemanager.AdminService', 'Exception in a refresh', error);
+      throw yarnException(error.text);
+    }
   }
 }

@@ -11,16 +11,12 @@ import { applicationIdText, parseAttemptId } from '../records/ids.ts';
 import type { Resource } from '../records/resource.ts';
 import type { Application } from './application.ts';
 import type { Attempt } from './attempt.ts';
-import type { LivenessMonitor } from './liveness-monitor.ts';
 import type { ServiceContext } from './service-context.ts';
 
 const LOGGER = 'resourcemanager.DefaultAMSProcessor';
 
 export class ApplicationMasterService implements Served<ApplicationMasterProtocol> {
-  constructor(
-    private readonly context: ServiceContext,
-    private readonly liveness: LivenessMonitor,
-  ) {}
+  constructor(private readonly context: ServiceContext) {}
 
   registerApplicationMaster: Served<ApplicationMasterProtocol>['registerApplicationMaster'] = (
     params,
@@ -31,7 +27,7 @@ export class ApplicationMasterService implements Served<ApplicationMasterProtoco
       const message = `Application Master is already registered : ${application.applicationId}`;
       throw new JavaException(YARN.invalidMasterRequest, message);
     }
-    this.liveness.heard(attemptId);
+    this.context.masters.heard(attemptId);
     this.context.process.log.info(LOGGER, `AM registration ${attemptId}`);
     attempt.registered(host, rpcPort, trackingUrl);
     const { queue } = application.submission;
@@ -47,7 +43,7 @@ export class ApplicationMasterService implements Served<ApplicationMasterProtoco
       this.context.process.log.info(LOGGER, message);
       throw new JavaException(YARN.notRegistered, message);
     }
-    this.liveness.heard(attemptId);
+    this.context.masters.heard(attemptId);
     attempt.progress = progress;
     const { containerEnded, scheduler } = this.context;
     attempt.scheduled.ask(asks.map((ask) => ({ ...ask, resource: this.normalized(ask) })));
@@ -77,14 +73,16 @@ export class ApplicationMasterService implements Served<ApplicationMasterProtoco
     // Also for an attempt that ended before a failover, and does not know it yet.
     const ended = this.context.applications.get(applicationIdText(parseAttemptId(attemptId)));
     if (ended?.isFinalStored) return { isUnregistered: true };
+    if (ended?.current?.attemptId === attemptId && ended.current.final?.state === 'FINISHED')
+      return { isUnregistered: false };
     const { application, attempt } = this.find(attemptId);
-    this.liveness.heard(attemptId);
-    if (attempt.final) return { isUnregistered: false };
+    this.context.masters.heard(attemptId);
+
     if (attempt.state !== 'RUNNING') {
       const message = `Application Master is trying to unregister before registering for: ${application.applicationId}`;
       throw new JavaException(YARN.notRegistered, message);
     }
-    void attempt.unregistered(finalStatus, diagnostics, trackingUrl);
+    attempt.unregistered(finalStatus, diagnostics, trackingUrl);
     return { isUnregistered: false };
   };
 

@@ -1,9 +1,14 @@
-/** `RMAppImpl`: an application, its attempts, and its way into and out of the state store. */
+/** An application, its attempts, and its way into and out of the state store. */
 
+import { JavaException } from '../../hadoop-common/door.ts';
+import { yarnKeys } from '../keys/index.ts';
 import { mutant } from '../mutants.ts';
 import type { ApplicationReport, ApplicationState, Submission } from '../records/application.ts';
+import { parseAttemptId } from '../records/ids.ts';
 import { timeText } from '../web/times.ts';
 import { Attempt, type AttemptOwner } from './attempt.ts';
+import type { StateOf } from './lifecycle.ts';
+import { Lifecycle, table } from './lifecycle.ts';
 import type { Recovered } from './recovery/state-store.ts';
 import type { StoredApplication } from './recovery/stored-records.ts';
 import type { RMContext } from './rm-context.ts';
@@ -12,14 +17,33 @@ import { usageOf } from './scheduler/usage.ts';
 
 const LOGGER = 'rmapp.RMAppImpl';
 
-type State = ApplicationState | 'FINAL_SAVING' | 'FINISHING' | 'KILLING';
+// biome-ignore format: a table
+const TABLE = table(
+  [['NEW'], ['NEW_SAVING'], ['SUBMITTED'], ['ACCEPTED'], ['RUNNING'], ['KILLING'], ['FINAL_SAVING'], ['FINISHING'], ['FINISHED', 'FAILED', 'KILLED']],
+  {
+    //                     NEW      NEW_SAVING  SUBMITTED  ACCEPTED  RUNNING   KILLING   FINAL_SAVING  FINISHING  over
+    START:                ['store', '-',        '-',       '-',      '-',      '-',      '-',          '-',       '-'],
+    APP_NEW_SAVED:        ['-',     'admit',    '-',       '-',      '-',      '-',      '-',          '-',       '-'],
+    APP_REJECTED:         ['fail',  'fail',     'fail',    '-',      '-',      '-',      '-',          '-',       '-'],
+    ATTEMPT_REGISTERED:   ['-',     '-',        '-',       'run',    '-',      '-',      '-',          '-',       '-'],
+    ATTEMPT_UNREGISTERED: ['-',     '-',        '-',       'store',  'store',  'store',  '-',          '-',       '-'],
+    ATTEMPT_FINISHED:     ['-',     '-',        '-',       'store',  'store',  'store',  'later',      'finish',  '-'],
+    ATTEMPT_FAILED:       ['-',     '-',        '-',       'retry',  'retry',  'killed', '-',          '-',       '-'],
+    ATTEMPT_KILLED:       ['-',     '-',        '-',       'killed', 'killed', 'killed', '-',          '-',       '-'],
+    KILL:                 ['end',   'end',      'end',     'stop',   'stop',   '-',      '-',          '-',       '-'],
+  },
+);
+
+type State = StateOf<typeof TABLE>;
 type Final = NonNullable<StoredApplication['final']>;
 
 export class Application implements AttemptOwner {
   readonly attempts: Attempt[] = [];
   /** Nodes that ran its containers, and clean up after it. */
   readonly ranOn = new Set<string>();
-  private state: State = 'NEW';
+  private readonly life = new Lifecycle(TABLE, 'NEW');
+  /** Of a request to kill it. */
+  private killedBecause: string | undefined;
   /** What clients see while a final state is being saved. */
   private shown: ApplicationState = 'NEW';
   private final: Final | undefined;
@@ -32,6 +56,10 @@ export class Application implements AttemptOwner {
     readonly submitTime: number,
     private readonly startTime: number,
   ) {}
+
+  private get state(): State {
+    return this.life.state;
+  }
 
   get applicationId(): string {
     return this.submission.applicationId;
@@ -58,21 +86,35 @@ export class Application implements AttemptOwner {
   // --- start -----------------------------------------------------------------------------------
 
   async submit(): Promise<void> {
-    const { process, scheduler, store } = this.context;
-    const invalid =
-      this.submission.master.tokens && (await this.context.tokens.failureOf(this.submission));
-    if (invalid) return this.end('FAILED', 'APP_REJECTED', invalid);
-    process.log.info(LOGGER, `Storing application with id ${this.applicationId}`);
-    this.move('NEW_SAVING', 'START');
-    if (!mutant(process.sys, 'forget-application')) await store.storeApplication(this.stored, true);
-    if (this.state !== 'NEW_SAVING') return;
+    const { process, store, tokens } = this.context;
+    const invalid = this.submission.master.tokens && (await tokens.failureOf(this.submission));
+    if (invalid) return this.reject(invalid);
+    this.life.on('START', {
+      store: async () => {
+        process.log.info(LOGGER, `Storing application with id ${this.applicationId}`);
+        this.move('NEW_SAVING', 'START');
+        if (!mutant(process.sys, 'forget-application'))
+          await store.storeApplication(this.stored, true);
+        this.life.on('APP_NEW_SAVED', { admit: () => this.admit() });
+      },
+    });
+  }
+
+  private admit(): void {
     this.move('SUBMITTED', 'APP_NEW_SAVED');
     const refused = this.refusal();
-    if (refused !== undefined) return this.end('FAILED', 'APP_REJECTED', refused);
+    if (refused !== undefined) {
+      this.reject(refused);
+      return;
+    }
     const text = `Accepted application ${this.applicationId} from user: ${this.user}, in queue: ${this.submission.queue}`;
-    process.log.info('capacity.CapacityScheduler', text);
+    this.context.process.log.info('capacity.CapacityScheduler', text);
     this.move('ACCEPTED', 'APP_ACCEPTED');
-    if (scheduler) this.tryAgain();
+    this.tryAgain();
+  }
+
+  private reject(why: string): void {
+    this.life.on('APP_REJECTED', { fail: () => this.end('FAILED', 'APP_REJECTED', why) });
   }
 
   private refusal(): string | undefined {
@@ -86,7 +128,7 @@ export class Application implements AttemptOwner {
   }
 
   private tryAgain(): void {
-    const attempt = new Attempt(this.context, this, this.attempts.length + 1);
+    const attempt = new Attempt(this.context, this, (this.current?.number ?? 0) + 1);
     this.attempts.push(attempt);
     const text = `Registering app attempt : ${attempt.attemptId}`;
     this.context.process.log.info('resourcemanager.ApplicationMasterService', text);
@@ -100,33 +142,33 @@ export class Application implements AttemptOwner {
   }
 
   attemptRegistered(): void {
-    if (this.state === 'ACCEPTED') this.move('RUNNING', 'ATTEMPT_REGISTERED');
+    this.life.on('ATTEMPT_REGISTERED', { run: () => this.move('RUNNING', 'ATTEMPT_REGISTERED') });
   }
 
   // --- ends --------------------------------------------------------------------------------------
 
-  async attemptUnregistered({ final }: Attempt): Promise<void> {
-    const isGood = final?.status === 'SUCCEEDED' || final?.status === 'UNDEFINED';
-    this.saveFinal({
-      state: 'FINISHED',
-      diagnostics: isGood ? undefined : final?.diagnostics,
-      finishTime: this.context.process.sys.clock.wall(),
+  attemptUnregistered(attempt: Attempt): void {
+    this.life.on('ATTEMPT_UNREGISTERED', {
+      store: () => this.end('FINISHING', 'ATTEMPT_UNREGISTERED', complaintOf(attempt)),
     });
-    this.sayFinal('FINISHING');
-    this.move('FINAL_SAVING', 'ATTEMPT_UNREGISTERED');
-    await this.context.store.storeApplication(this.stored, false);
-    this.move('FINISHING', 'APP_UPDATE_SAVED');
   }
 
   /** An attempt has reached its final state. */
   attemptFinished(attempt: Attempt): void {
-    if (attempt !== this.current || this.isFinal) return;
-    if (attempt.state === 'FINISHED') {
-      this.move('FINISHED', 'ATTEMPT_FINISHED');
-      this.cleanUp();
-    } else if (attempt.state === 'KILLED') {
-      void this.end('KILLED', 'ATTEMPT_KILLED', attempt.diagnostics);
-    } else this.attemptFailed(attempt);
+    const event = `ATTEMPT_${attempt.state}`;
+    const killed = () => this.end('KILLED', event, this.killedBecause ?? attempt.diagnostics);
+    if (attempt.state === 'KILLED') this.life.on('ATTEMPT_KILLED', { killed });
+    else if (attempt.state === 'FAILED')
+      this.life.on('ATTEMPT_FAILED', { killed, retry: () => this.attemptFailed(attempt) });
+    else {
+      this.life.on('ATTEMPT_FINISHED', {
+        store: () => this.end('FINISHED', event, complaintOf(attempt)),
+        finish: () => {
+          this.move('FINISHED', event);
+          this.cleanUp();
+        },
+      });
+    }
   }
 
   private attemptFailed(attempt: Attempt): void {
@@ -137,7 +179,7 @@ export class Application implements AttemptOwner {
       `The number of failed attempts is ${failures}. The max attempts is ${most}`,
     );
     const isAllowed = failures < most || mutant(process.sys, 'ignore-attempt-limit');
-    if (isAllowed && this.state !== 'KILLING') {
+    if (isAllowed) {
       this.move('ACCEPTED', 'ATTEMPT_FAILED');
       this.tryAgain();
       return;
@@ -151,34 +193,41 @@ export class Application implements AttemptOwner {
     return this.attempts.filter(({ isToBlame }) => isToBlame).length;
   }
 
-  /** The limit of the ResourceManager, or a lower one of the application. */
+  /** Its own limit, up to the largest that the ResourceManager allows. */
   get mostAttempts(): number {
-    const global = this.context.mostAttempts;
-    const own = this.submission.maxAttempts;
-    return own > 0 && own < global ? own : global;
+    const { conf } = this.context.process;
+    const usual = conf.read(yarnKeys['yarn.resourcemanager.am.max-attempts']);
+    const largest = conf.read(yarnKeys['yarn.resourcemanager.am.global.max-attempts']) ?? usual;
+    return this.submission.maxAttempts > 0 ? Math.min(this.submission.maxAttempts, largest) : usual;
   }
 
-  async kill(diagnostics: string): Promise<void> {
-    if (this.isFinal || this.state === 'KILLING' || this.state === 'FINAL_SAVING') return;
-    const attempt = this.current;
-    if (!attempt) return this.end('KILLED', 'KILL', diagnostics);
-    this.move('KILLING', 'KILL');
-    await attempt.kill(diagnostics);
+  kill(diagnostics: string): void {
+    this.life.on('KILL', {
+      end: () => this.end('KILLED', 'KILL', diagnostics),
+      stop: () => {
+        this.killedBecause = diagnostics;
+        this.move('KILLING', 'KILL');
+        this.current?.kill(diagnostics);
+      },
+    });
   }
 
-  private async end(state: Final['state'], event: string, diagnostics: string): Promise<void> {
+  /** Stores the end. `FINISHING` is an end whose ApplicationMaster still runs. */
+  private async end(
+    to: Final['state'] | 'FINISHING',
+    event: string,
+    diagnostics: string | undefined,
+  ): Promise<void> {
     const { process, store } = this.context;
-    this.saveFinal({ state, diagnostics, finishTime: process.sys.clock.wall() });
-    this.sayFinal(state);
+    const state = to === 'FINISHING' ? 'FINISHED' : to;
+    this.final = { state, diagnostics, finishTime: process.sys.clock.wall() };
+    this.sayFinal(to);
     this.move('FINAL_SAVING', event);
     await store.storeApplication(this.stored, false);
-    if (state === 'FAILED') process.log.info(LOGGER, diagnostics);
-    this.move(state, 'APP_UPDATE_SAVED');
-    this.cleanUp();
-  }
-
-  private saveFinal(final: Final): void {
-    this.final = final;
+    if (to === 'FAILED') process.log.info(LOGGER, diagnostics ?? '');
+    this.move(to, 'APP_UPDATE_SAVED');
+    if (this.isFinal) this.cleanUp();
+    this.life.catchUp();
   }
 
   private cleanUp(): void {
@@ -200,23 +249,47 @@ export class Application implements AttemptOwner {
       LOGGER,
       `Recovering app: ${this.applicationId} with ${count} attempts and final state = ${known}`,
     );
-    for (const [index, stored] of attempts.entries()) {
-      const attempt = new Attempt(this.context, this, index + 1, stored.startTime);
+    for (const stored of attempts) {
+      const attempt = new Attempt(
+        this.context,
+        this,
+        parseAttemptId(stored.attemptId).attempt,
+        stored.startTime,
+      );
       this.attempts.push(attempt);
       attempt.recover(stored);
     }
-    if (!this.final) void this.context.tokens.recover(this.submission);
-    const { current } = this;
-    if (this.final) this.move(this.final.state, 'RECOVER');
-    else if (!current) {
-      this.move('SUBMITTED', 'RECOVER');
-      this.move('ACCEPTED', 'APP_ACCEPTED');
-      this.tryAgain();
-    } else {
-      this.move('ACCEPTED', 'RECOVER');
-      if (runsAgain) this.tryAgain();
-      else if (current.final) this.attemptFinished(current);
+    if (this.final) {
+      this.move(this.final.state, 'RECOVER');
+      return;
     }
+    void this.context.tokens.recover(this.submission);
+    const { current } = this;
+    const lost = this.lostQueue();
+    this.move(current ? 'ACCEPTED' : 'SUBMITTED', 'RECOVER');
+    if (current?.final && !runsAgain) this.attemptFinished(current);
+    if (lost !== undefined) this.kill(lost);
+    else if (!current || runsAgain) {
+      if (!current) this.move('ACCEPTED', 'APP_ACCEPTED');
+      this.tryAgain();
+    }
+  }
+
+  /** Why this ResourceManager has no queue for it. @throws JavaException with `application.fail-fast` */
+  private lostQueue(): string | undefined {
+    const { queues, limits } = this.context.scheduler;
+    const { queue } = this.submission;
+    const found = queueNamed(queues, queue);
+    if (found?.children.length === 0) return undefined;
+    if (limits.failsFast) {
+      const text = `Queue named ${queue} ${found ? 'is no longer a leaf queue' : 'missing'} during application recovery.`;
+      throw new JavaException(
+        'org.apache.hadoop.yarn.server.resourcemanager.scheduler.QueueInvalidException',
+        text,
+      );
+    }
+    const why = found ? 'is no longer a leaf queue' : 'no longer exists';
+    return `Application killed on recovery as it was submitted to queue ${queue} which ${why} after restart.`;
   }
 
   // --- reports ---------------------------------------------------------------------------------------
@@ -232,6 +305,7 @@ export class Application implements AttemptOwner {
       user: this.user,
       queue: submission.queue,
       priority: submission.priority,
+      ...(submission.tags && { tags: submission.tags }),
       state,
       finalStatus: this.finalStatus,
       progress: state === 'FINISHED' ? 1 : (current?.progress ?? 0),
@@ -289,7 +363,7 @@ export class Application implements AttemptOwner {
     const text = `${this.applicationId} State change from ${this.state} to ${to} on event = ${event}`;
     log.info(LOGGER, text);
     const before = this.state === 'NEW' ? undefined : this.shown;
-    this.state = to;
+    this.life.state = to;
     this.context.scheduler.counts.application(this, to, event);
     if (to === 'FINISHING') this.shown = 'FINISHED';
     else if (to !== 'FINAL_SAVING' && to !== 'KILLING') this.shown = to;
@@ -297,4 +371,11 @@ export class Application implements AttemptOwner {
     const { applicationId: application, shown } = this;
     sys.observe('yarn-ha/application', { application, name: this.submission.name, state: shown });
   }
+}
+
+/** What an ApplicationMaster has said about a job that did not succeed. */
+function complaintOf({ final }: Attempt): string | undefined {
+  return final?.status === 'SUCCEEDED' || final?.status === 'UNDEFINED'
+    ? undefined
+    : final?.diagnostics;
 }

@@ -1,13 +1,11 @@
-/** `RMAppAttemptImpl`: one try to run an application, from its container to its final state. */
+/** One try to run an application, from its container to its final state. */
 
-import type {
-  AttemptReport,
-  AttemptState,
-  FinalStatus,
-  Submission,
-} from '../records/application.ts';
+import { JavaException } from '../../hadoop-common/door.ts';
+import type { AttemptReport, FinalStatus, Submission } from '../records/application.ts';
 import { type Container, type ContainerStatus, EXIT } from '../records/container.ts';
 import { attemptIdText, parseApplicationId } from '../records/ids.ts';
+import type { StateOf } from './lifecycle.ts';
+import { Lifecycle, table } from './lifecycle.ts';
 import { launchMaster } from './master-launcher.ts';
 import type { StoredAttempt } from './recovery/stored-records.ts';
 import type { RMContext } from './rm-context.ts';
@@ -18,7 +16,25 @@ const NONE = 'N/A';
 /** Ends of a container that are not the application's fault. */
 const EXCUSED: readonly number[] = [EXIT.aborted, EXIT.killedByResourceManager];
 
-type State = AttemptState | 'FINAL_SAVING';
+// biome-ignore format: a table
+const TABLE = table(
+  [['NEW', 'SUBMITTED', 'SCHEDULED'], ['ALLOCATED_SAVING'], ['ALLOCATED'], ['LAUNCHED'], ['RUNNING'], ['FINAL_SAVING'], ['FINISHING'], ['FINISHED', 'FAILED', 'KILLED']],
+  {
+    //                    waiting  being stored  ALLOCATED  LAUNCHED  RUNNING  FINAL_SAVING  FINISHING  over
+    CONTAINER_ALLOCATED: ['store', '-',          '-',       '-',      '-',     '-',          '-',       '-'],
+    ATTEMPT_NEW_SAVED:   ['-',     'launch',     '-',       '-',      '-',     '-',          '-',       '-'],
+    LAUNCHED:            ['-',     '-',          'watch',   '-',      'note',  '-',          '-',       '-'],
+    LAUNCH_FAILED:       ['-',     '-',          'fail',    '-',      '-',     '-',          '-',       '-'],
+    REGISTERED:          ['-',     '-',          'run',     'run',    '-',     '-',          '-',       '-'],
+    UNREGISTERED:        ['-',     '-',          '-',       '-',      'store', '-',          '-',       '-'],
+    CONTAINER_FINISHED:  ['-',     'fail',       'fail',    'fail',   'fail',  'later',      'finish',  '-'],
+    EXPIRE:              ['-',     '-',          '-',       'fail',   'fail',  'later',      'finish',  '-'],
+    FAIL:                ['fail',  'fail',       'fail',    'fail',   'fail',  '-',          '-',       '-'],
+    KILL:                ['kill',  'kill',       'kill',    'kill',   'kill',  '-',          '-',       '-'],
+  },
+);
+
+type State = StateOf<typeof TABLE>;
 type Final = NonNullable<StoredAttempt['final']>;
 
 /** The application, as its attempts need it. */
@@ -32,8 +48,7 @@ export interface AttemptOwner {
   readonly mostAttempts: number;
   launched(): void;
   attemptRegistered(): void;
-  /** Resolves when the end of the application is in the state store. */
-  attemptUnregistered(attempt: Attempt): Promise<void>;
+  attemptUnregistered(attempt: Attempt): void;
   attemptFinished(attempt: Attempt): void;
 }
 
@@ -41,7 +56,7 @@ export class Attempt {
   readonly attemptId: string;
   readonly scheduled: SchedulerAttempt;
   readonly startTime: number;
-  state: State = 'NEW';
+
   master: Container | undefined;
   host = NONE;
   rpcPort = -1;
@@ -50,6 +65,7 @@ export class Attempt {
   progress = 0;
   diagnostics = '';
   final: Final | undefined;
+  private readonly life = new Lifecycle(TABLE, 'NEW');
 
   constructor(
     private readonly context: RMContext,
@@ -73,6 +89,11 @@ export class Attempt {
     );
   }
 
+  get state(): State {
+    return this.life.state;
+  }
+
+  /** Its end is decided, and its ApplicationMaster is not wanted any more. */
   get isFinal(): boolean {
     return this.final !== undefined && this.state !== 'FINISHING';
   }
@@ -95,93 +116,120 @@ export class Attempt {
     this.move('SCHEDULED', 'ATTEMPT_ADDED');
   }
 
-  async masterAllocated(container: Container): Promise<void> {
-    const { process, store } = this.context;
-    this.master = container;
-    this.move('ALLOCATED_SAVING', 'CONTAINER_ALLOCATED');
-    await store.storeAttempt(this.stored(container), this.application.user);
-    if (this.final) return;
+  masterAllocated(container: Container): void {
+    this.life.on('CONTAINER_ALLOCATED', {
+      store: async () => {
+        this.master = container;
+        this.move('ALLOCATED_SAVING', 'CONTAINER_ALLOCATED');
+        await this.context.store.storeAttempt(this.stored(container), this.application.user);
+        this.life.on('ATTEMPT_NEW_SAVED', { launch: () => this.launch(container) });
+      },
+    });
+  }
+
+  private async launch(container: Container): Promise<void> {
+    const {
+      application,
+      attemptId,
+      context: { process, masters },
+    } = this;
+    const { submission, submitTime, user } = application;
     this.move('ALLOCATED', 'ATTEMPT_NEW_SAVED');
-    process.log.info('amlauncher.AMLauncher', `Launching master${this.attemptId}`);
+    process.log.info('amlauncher.AMLauncher', `Launching master${attemptId}`);
     try {
-      const { submission, submitTime, user } = this.application;
-      const { attemptId } = this;
       await launchMaster(process, container, { attemptId, submission, submitTime, user });
     } catch (error) {
-      if (this.final) return;
-      const why = error instanceof Error ? error.message : String(error);
-      const text = `Error launching ${this.attemptId}. Got exception: ${why}`;
-      await this.end('FAILED', 'LAUNCH_FAILED', { diagnostics: text, exitStatus: EXIT.invalid });
-      return;
+      if (!(error instanceof JavaException)) throw error;
+      const text = `Error launching ${attemptId}. Got exception: ${error.text}`;
+      return this.life.on('LAUNCH_FAILED', {
+        fail: () => this.end('FAILED', 'LAUNCH_FAILED', text),
+      });
     }
-    if (this.final) return;
-    this.move('LAUNCHED', 'LAUNCHED');
-    this.application.launched();
+    this.life.on('LAUNCHED', {
+      note: () => application.launched(),
+      watch: () => {
+        masters.heard(attemptId);
+        this.move('LAUNCHED', 'LAUNCHED');
+        application.launched();
+      },
+    });
   }
 
   // --- the ApplicationMaster -------------------------------------------------------------------
 
   registered(host: string, rpcPort: number, trackingUrl: string): void {
-    this.host = host;
-    this.rpcPort = rpcPort;
-    this.originalTrackingUrl = trackingUrl || NONE;
-    this.move('RUNNING', 'REGISTERED');
-    this.application.attemptRegistered();
+    this.life.on('REGISTERED', {
+      run: () => {
+        this.host = host;
+        this.rpcPort = rpcPort;
+        this.originalTrackingUrl = trackingUrl || NONE;
+        this.move('RUNNING', 'REGISTERED');
+        this.application.attemptRegistered();
+      },
+    });
   }
 
   /** The ApplicationMaster says that it is done; its container ends a little later. */
-  async unregistered(status: FinalStatus, diagnostics: string, trackingUrl: string): Promise<void> {
-    const final = this.finalOf('FINISHED', { diagnostics, exitStatus: EXIT.invalid, status });
-    this.final = { ...final, trackingUrl: trackingUrl || this.pageUrl };
-    this.sayFinal('FINISHING', EXIT.invalid);
-    this.move('FINAL_SAVING', 'UNREGISTERED');
-    const saved = this.save();
-    const applicationSaved = this.application.attemptUnregistered(this);
-    await saved;
-    this.move('FINISHING', 'ATTEMPT_UPDATE_SAVED');
-    await applicationSaved;
+  unregistered(status: FinalStatus, diagnostics: string, trackingUrl: string): void {
+    this.life.on('UNREGISTERED', {
+      store: async () => {
+        const final = this.finalOf('FINISHED', { diagnostics, exitStatus: EXIT.invalid, status });
+        this.final = { ...final, trackingUrl: trackingUrl || this.pageUrl };
+        this.sayFinal('FINISHING', EXIT.invalid);
+        this.move('FINAL_SAVING', 'UNREGISTERED');
+        const saved = this.save();
+        this.application.attemptUnregistered(this);
+        await saved;
+        this.move('FINISHING', 'ATTEMPT_UPDATE_SAVED');
+        this.life.catchUp();
+      },
+    });
   }
 
   // --- ends ------------------------------------------------------------------------------------
 
   /** The container of the ApplicationMaster has ended. */
-  async masterEnded({ exitStatus, diagnostics }: ContainerStatus): Promise<void> {
-    if (this.state === 'FINISHING') {
-      this.move('FINISHED', 'CONTAINER_FINISHED');
-      this.release();
-      this.application.attemptFinished(this);
-      return;
-    }
-    if (this.final) return;
+  masterEnded({ exitStatus, diagnostics }: ContainerStatus): void {
     const text = `AM Container for ${this.attemptId} exited with  exitCode: ${exitStatus}\nFailing this attempt.Diagnostics: ${diagnostics}For more detailed output, check the application tracking page: ${this.pageUrl} Then click on links to logs of each attempt.\n`;
-    await this.end('FAILED', 'CONTAINER_FINISHED', { diagnostics: text, exitStatus });
+    this.life.on('CONTAINER_FINISHED', {
+      fail: () => this.end('FAILED', 'CONTAINER_FINISHED', text, exitStatus),
+      finish: () => this.conclude('FINISHED', 'CONTAINER_FINISHED'),
+    });
   }
 
-  expired(): Promise<void> {
-    const diagnostics = `ApplicationMaster for attempt ${this.attemptId} timed out`;
-    return this.end('FAILED', 'EXPIRE', { diagnostics, exitStatus: EXIT.invalid });
+  expired(): void {
+    const text = `ApplicationMaster for attempt ${this.attemptId} timed out`;
+    this.life.on('EXPIRE', {
+      fail: () => this.end('FAILED', 'EXPIRE', text),
+      finish: () => this.conclude('FINISHED', 'EXPIRE'),
+    });
   }
 
-  failed(diagnostics: string): Promise<void> {
-    return this.end('FAILED', 'FAIL', { diagnostics, exitStatus: EXIT.invalid });
+  failed(diagnostics: string): void {
+    this.life.on('FAIL', { fail: () => this.end('FAILED', 'FAIL', diagnostics) });
   }
 
-  kill(diagnostics: string): Promise<void> {
-    return this.end('KILLED', 'KILL', { diagnostics, exitStatus: EXIT.invalid });
+  kill(diagnostics: string): void {
+    this.life.on('KILL', { kill: () => this.end('KILLED', 'KILL', diagnostics) });
   }
 
   private async end(
     state: 'FAILED' | 'KILLED',
     event: string,
-    how: { readonly diagnostics: string; readonly exitStatus: number },
+    diagnostics: string,
+    exitStatus: number = EXIT.invalid,
   ): Promise<void> {
-    if (this.final) return;
-    this.diagnostics = how.diagnostics;
-    this.final = this.finalOf(state, how);
-    this.sayFinal(state, how.exitStatus);
+    this.diagnostics = diagnostics;
+    this.final = this.finalOf(state, { diagnostics, exitStatus });
+    this.sayFinal(state, exitStatus);
     this.move('FINAL_SAVING', event);
     await this.save();
-    this.move(state, 'ATTEMPT_UPDATE_SAVED');
+    this.conclude(state, 'ATTEMPT_UPDATE_SAVED');
+  }
+
+  private conclude(state: Final['state'], event: string): void {
+    this.move(state, event);
+    this.context.masters.forget(this.attemptId);
     this.release();
     this.application.attemptFinished(this);
   }
@@ -230,7 +278,7 @@ export class Attempt {
     const text = `Recovering attempt: ${this.attemptId} with final state = ${known}`;
     this.context.process.log.info(LOGGER, text);
     if (final) {
-      this.state = final.state;
+      this.life.state = final.state;
       this.diagnostics = final.diagnostics;
       this.scheduled.memorySeconds = final.usage.memorySeconds;
       this.scheduled.vcoreSeconds = final.usage.vcoreSeconds;
@@ -238,6 +286,7 @@ export class Attempt {
     }
     this.context.scheduler.addAttempt(this.scheduled);
     this.move('LAUNCHED', 'RECOVER');
+    this.context.masters.heard(this.attemptId);
   }
 
   // --- reports -----------------------------------------------------------------------------------
@@ -294,7 +343,7 @@ export class Attempt {
       LOGGER,
       `${this.attemptId} State change from ${this.state} to ${to} on event = ${event}`,
     );
-    this.state = to;
+    this.life.state = to;
     sys.observe('yarn-ha/attempt', { attempt: this.attemptId, state: to });
   }
 }

@@ -1,6 +1,12 @@
 /** `ClientRMService`: answers clients, on port 8032 and behind the web pages. */
 
-import { JavaException, type RpcCall, type Served, userOf } from '../../hadoop-common/door.ts';
+import {
+  JAVA,
+  JavaException,
+  type RpcCall,
+  type Served,
+  userOf,
+} from '../../hadoop-common/door.ts';
 import type { ApplicationClientProtocol } from '../protocols/application-client-protocol.ts';
 import { YARN, yarnException } from '../protocols/exceptions.ts';
 import type { ContainerReport } from '../records/container.ts';
@@ -42,6 +48,7 @@ export class ClientRMService implements Protocol {
       process.log.info(LOGGER, `This is an earlier submitted application: ${applicationId}`);
       return null;
     }
+    checkTags(submission.tags ?? []);
     const resource = scheduler.sizes.normalize(submission.resource);
     const now = process.sys.clock.wall();
     const own = { ...submission, queue: submission.queue || 'default', resource };
@@ -70,11 +77,14 @@ export class ClientRMService implements Protocol {
   getApplicationReport: Plain['getApplicationReport'] = ({ applicationId }) =>
     this.application(applicationId).report;
 
-  getApplications: Plain['getApplications'] = ({ states = [], types = [] }) =>
+  getApplications: Plain['getApplications'] = ({ states = [], types = [], tags = [] }) =>
     [...this.applications.values()]
       .map(({ report }) => report)
       .filter(({ state }) => states.length === 0 || states.includes(state))
-      .filter(({ type }) => types.length === 0 || types.includes(type));
+      .filter(({ type }) => types.length === 0 || types.includes(type))
+      .filter(
+        (one) => tags.length === 0 || tags.some((tag) => one.tags?.includes(tag.toLowerCase())),
+      );
 
   forceKillApplication: Protocol['forceKillApplication'] = ({ applicationId }, call) => {
     const application = this.applications.get(applicationId);
@@ -82,10 +92,10 @@ export class ClientRMService implements Protocol {
       const message = `Trying to kill an absent application ${applicationId}`;
       throw new JavaException(YARN.applicationNotFound, message);
     }
-    if (application.isFinal) return { isKillCompleted: true };
+    if (application.isFinalStored) return { isKillCompleted: true };
     const user = userIn(call) ?? userOf(this.context.process.sys);
     const where = call?.address ? ` at ${call.address}` : '';
-    void application.kill(`Application ${applicationId} was killed by user ${user}${where}`);
+    application.kill(`Application ${applicationId} was killed by user ${user}${where}`);
     return { isKillCompleted: false };
   };
 
@@ -93,9 +103,13 @@ export class ClientRMService implements Protocol {
   moveApplicationAcrossQueues: Protocol['moveApplicationAcrossQueues'] = (params) => {
     const { applicationId, queue } = params;
     const application = this.application(applicationId);
-    if (!queueNamed(this.context.scheduler.queues, queue)) {
-      throw yarnException(`The specified Queue: ${queue} doesn't exist`);
-    }
+    const found = queueNamed(this.context.scheduler.queues, queue);
+    if (!found) throw yarnException(`The specified Queue: ${queue} doesn't exist`);
+    if (found.children.length > 0)
+      throw yarnException(
+        `The specified Queue: ${queue} is not a Leaf Queue. Move is supported only for Leaf Queues.`,
+      );
+    if (application.current) this.context.scheduler.move(application.current.scheduled, found);
     application.submission = { ...application.submission, queue };
     void this.context.store.storeApplication(application.stored, false);
     return null;
@@ -115,7 +129,7 @@ export class ClientRMService implements Protocol {
 
   failApplicationAttempt: Protocol['failApplicationAttempt'] = ({ attemptId }) => {
     const user = userOf(this.context.process.sys);
-    void this.attempt(attemptId).failed(`Attempt failed by user ${user}`);
+    this.attempt(attemptId).failed(`Attempt failed by user ${user}`);
     return null;
   };
 
@@ -148,7 +162,7 @@ export class ClientRMService implements Protocol {
       name: found.name,
       path: found.path,
       state: found.state,
-      capacity: found.capacity,
+      capacity: found.part,
       maximumCapacity: found.maximumCapacity,
       currentCapacity: cluster === 0 ? 0 : used / (cluster * (found.capacity || 1)),
       applications: own.map(({ applicationId }) => ({ applicationId })),
@@ -171,6 +185,21 @@ export class ClientRMService implements Protocol {
     const message = `ApplicationAttempt with id '${attemptId}' doesn't exist in RM.`;
     throw new JavaException(YARN.attemptNotFound, message);
   }
+}
+
+const MOST_TAGS = 10;
+const TAG_LENGTH = 100;
+
+/** @throws JavaException YarnException */
+function checkTags(tags: readonly string[]): void {
+  const long = tags.find(({ length }) => length > TAG_LENGTH);
+  const strange = tags.find((tag) => /[^ -~]/.test(tag));
+  const problem =
+    (tags.length > MOST_TAGS &&
+      `Too many applicationTags, a maximum of only ${MOST_TAGS} are allowed!`) ||
+    (long && `Tag ${long} is too long, maximum allowed length of a tag is ${TAG_LENGTH}`) ||
+    (strange && `A tag can only have ASCII characters! Invalid tag - ${strange}`);
+  if (problem) throw yarnException(`${JAVA.illegalArgument}: ${problem}`);
 }
 
 /** The caller; undefined for the web pages, which call without RPC. */

@@ -29,6 +29,8 @@ import { openBackend } from './recovery/open-store.ts';
 import type { StateBackend } from './recovery/state-backend.ts';
 import { ZkBackend } from './recovery/zk-backend.ts';
 import type { Graceful } from './resource-tracker-service.ts';
+import type { SchedulerSettings } from './scheduler/settings.ts';
+import { readSchedulerSettings } from './scheduler/settings.ts';
 import { startWeb } from './web/web-app.ts';
 
 const LOGGER = 'resourcemanager.ResourceManager';
@@ -37,6 +39,8 @@ export class ResourceManager {
   readonly id: string | undefined;
   readonly isAutomatic: boolean;
   readonly hosts: HostLists;
+  /** A standby has them too, and compares the files with them when it becomes active. */
+  settings: SchedulerSettings;
   state: HAServiceState = 'initializing';
   active: ActiveServices | undefined;
   /** When it entered its state, on the clock of its host. */
@@ -54,6 +58,7 @@ export class ResourceManager {
     const key = yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled'];
     this.isAutomatic = this.isHa && conf.read(key);
     this.hosts = new HostLists(process);
+    this.settings = readSchedulerSettings(sys);
     this.changing = sys.lock('ResourceManager');
   }
 
@@ -75,7 +80,7 @@ export class ResourceManager {
       this.id,
     );
     const server = new RpcServer(sys, { name: host, port, bind: host, handlers: 1 });
-    const admin = new AdminService(this);
+    const admin = new AdminService(this, this.process);
     server.serve<ResourceManagerAdministrationProtocol>(ADMINISTRATION_PROTOCOL, admin);
     server.serve<HAServiceProtocol>(HA_SERVICE_PROTOCOL, admin);
     server.start();
@@ -96,7 +101,7 @@ export class ResourceManager {
     return this.exclusively(async () => {
       const { log } = this.process;
       if (this.state === 'active') return log.info(LOGGER, 'Already in active state');
-      this.hosts.refresh();
+      if (this.isHa) this.refreshAll();
       log.info(LOGGER, 'Transitioning to active state');
       const { conf } = this.process;
       const { host } = addressOfRM(conf, 'yarn.resourcemanager.address', this.id);
@@ -105,6 +110,7 @@ export class ResourceManager {
         id: this.id,
         backend,
         hosts: this.hosts,
+        settings: this.settings,
         storeFailed: (failed, why) => this.storeFailed(failed, why),
       });
       this.active = services;
@@ -137,6 +143,7 @@ export class ResourceManager {
       // Clients are refused from now on, even if closing the store takes time.
       this.enter('standby');
       await services?.stop();
+      if (services) this.rereadAsStandby();
       log.info(LOGGER, 'Transitioned to standby state');
     });
   }
@@ -146,8 +153,38 @@ export class ResourceManager {
     if (!yarnBug(this.process.sys, 'YARN-11870')) await this.elector?.rejoin();
   }
 
+  /** Files that an active ResourceManager would refuse keep this one standby. @throws JavaException */
+  private refreshAll(): void {
+    try {
+      this.refreshQueues();
+      this.hosts.refresh();
+    } catch (error) {
+      if (!(error instanceof JavaException)) throw error;
+      const cause = `${JAVA.serviceFailed}: RefreshAll operation failed\nCaused by: ${error.text}`;
+      this.process.log.error(
+        LOGGER,
+        `Received RMFatalEvent of type TRANSITION_TO_ACTIVE_FAILED, caused by failure to refresh configuration settings: ${cause}`,
+      );
+      throw new JavaException(
+        JAVA.serviceFailed,
+        `Error on refreshAll during transition to Active\nCaused by: ${cause}`,
+      );
+    }
+  }
+
+  /** One that steps down starts over from the present files. */
+  private rereadAsStandby(): void {
+    try {
+      this.settings = readSchedulerSettings(this.process.sys);
+    } catch (error) {
+      if (!(error instanceof JavaException)) throw error;
+      this.process.log.error(LOGGER, 'RM could not transition to Standby', error);
+    }
+  }
+
   refreshQueues(): void {
-    this.active?.refreshQueues();
+    this.settings = readSchedulerSettings(this.process.sys, this.settings);
+    this.active?.context.scheduler.reinitialize(this.settings.queues, this.settings.limits);
   }
 
   refreshNodes(graceful: Graceful | undefined): void {

@@ -56,8 +56,13 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
     const { nodeId, httpPort, resource, containers, applications } = params;
     const { nodes, process, scheduler } = this.context;
     const host = nodeId.slice(0, nodeId.indexOf(':'));
-    if (!this.settings.hosts.isValid(host)) {
-      const diagnostics = `Disallowed NodeManager from  ${host}, Sending SHUTDOWN signal to the NodeManager.`;
+    const { memoryMb, vcores } = scheduler.limits.minimum;
+    const goAway = 'Sending SHUTDOWN signal to the NodeManager.';
+    const diagnostics = !this.settings.hosts.isValid(host)
+      ? `Disallowed NodeManager from  ${host}, ${goAway}`
+      : (resource.memoryMb < memoryMb || resource.vcores < vcores) &&
+        `NodeManager from  ${host} doesn't satisfy minimum allocations, ${goAway} Node capabilities are ${resourceText(resource)}; minimums are ${memoryMb}mb and ${vcores} vcores`;
+    if (diagnostics) {
       process.log.info(LOGGER, diagnostics);
       return { action: 'SHUTDOWN', diagnostics };
     }
@@ -100,9 +105,10 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
     const id = parseContainerId(containerId);
     const application = applications.get(applicationIdText(id));
     const attempt = application?.attempts.find((one) => one.attemptId === attemptIdText(id));
-    if (!application || !attempt || attempt.final) {
+    if (!application || !attempt || !scheduler.attempts.has(attempt.attemptId)) {
       const text = `Skip recovering container ${containerId} for unknown application.`;
       process.log.info('scheduler.AbstractYarnScheduler', text);
+      if (status.state === 'RUNNING') this.context.nodes.clean(node.nodeId, containerId);
       return;
     }
     const container = {

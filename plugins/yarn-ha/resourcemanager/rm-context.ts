@@ -2,6 +2,7 @@
 
 import type { DaemonProcess } from '../../hadoop-common/door.ts';
 import type { ContainerStatus } from '../records/container.ts';
+import type { LivenessMonitor } from './liveness-monitor.ts';
 import type { Nodes } from './nodes.ts';
 import type { RMStateStore } from './recovery/state-store.ts';
 import type { Scheduler } from './scheduler/scheduler.ts';
@@ -14,8 +15,8 @@ export interface RMContext {
   readonly webAddress: string;
   readonly clusterTimestamp: number;
   readonly epoch: number;
-  /** `yarn.resourcemanager.am.max-attempts` */
-  readonly mostAttempts: number;
+  /** Of ApplicationMasters, from their launch on. */
+  readonly masters: LivenessMonitor;
   readonly store: RMStateStore;
   readonly scheduler: Scheduler;
   readonly nodes: Nodes;

@@ -92,6 +92,7 @@ function checkConfiguration({ conf, sys }: DaemonProcess): void {
     const text = `not modelled: ${scheduler}`;
     throw new JavaException('java.lang.UnsupportedOperationException', text);
   }
+  checkLimits(conf);
   if (!isHaEnabled(conf)) return;
   const ids = conf.read(yarnKeys['yarn.resourcemanager.ha.rm-ids']);
   if (ids.length < 2) {
@@ -110,6 +111,27 @@ function checkConfiguration({ conf, sys }: DaemonProcess): void {
   if (ids.includes(own)) return;
   throw yarnRuntimeException(
     `Invalid configuration! yarn.resourcemanager.ha.rm-ids([${ids.join(', ')}]) need to contain yarn.resourcemanager.ha.id(${own}) in HA configuration.`,
+  );
+}
+
+function checkLimits(conf: Configuration): void {
+  const attempts = {
+    'rm am': yarnKeys['yarn.resourcemanager.am.max-attempts'],
+    global: yarnKeys['yarn.resourcemanager.am.global.max-attempts'],
+  };
+  for (const [what, key] of Object.entries(attempts)) {
+    const count = conf.read<number | undefined>(key) ?? 1;
+    if (count <= 0)
+      throw yarnRuntimeException(
+        `Invalid ${what} max attempts configuration, ${key.name}=${count}, it should be a positive integer.`,
+      );
+  }
+  const expiry = yarnKeys['yarn.nm.liveness-monitor.expiry-interval-ms'];
+  const heartbeat = yarnKeys['yarn.resourcemanager.nodemanagers.heartbeat-interval-ms'];
+  if (conf.read(expiry) >= conf.read(heartbeat)) return;
+  const values = [expiry, heartbeat].map((key) => `${key.name}=${conf.read(key)}`).join(', ');
+  throw yarnRuntimeException(
+    `Nodemanager expiry interval should be no less than heartbeat interval, ${values}`,
   );
 }
 

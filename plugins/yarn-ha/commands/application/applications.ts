@@ -62,9 +62,11 @@ async function list(context: ToolContext, line: CommandLine): Promise<number> {
   const states = APPLICATION_STATES.filter((state) => isAll || chosen.includes(state));
   const types = upper(line.values('appTypes'));
   const tags = line.values('appTags').map((tag) => tag.trim());
-  const found = await clientProxy(context).getApplications({ states, types });
-  // No application has tags.
-  const shown = tags.length === 0 ? found : [];
+  const shown = await clientProxy(context).getApplications({
+    states,
+    types,
+    ...(tags.length > 0 && { tags }),
+  });
   const filters = `application-types: [${types.join(', ')}], states: [${states.join(', ')}] and tags: [${tags.join(', ')}]`;
   sys.print(`Total number of applications (${filters}):${shown.length}`);
   const titles = ['Application-Id', 'Application-Name', 'Application-Type', 'User', 'Queue'];

@@ -25,8 +25,12 @@ export async function masterSubmission(
   const localResources = await Promise.all(
     RESOURCES.map((name) => localResource(fs, folder, name)),
   );
+  const tags = [
+    ...new Set(conf.read(mapredKeys['mapreduce.job.tags']).map((tag) => tag.toLowerCase())),
+  ];
   return {
     applicationId,
+    ...(tags.length > 0 && { tags }),
     name: conf.get('mapreduce.job.name') ?? '',
     type: 'MAPREDUCE',
     queue: conf.read(mapredKeys['mapreduce.job.queuename']),

@@ -20,8 +20,9 @@ import type { FinalStatus } from '../../records/application.ts';
 import { type Container, type ContainerStatus, EXIT } from '../../records/container.ts';
 import { difference, NOTHING, type Resource, resourceText } from '../../records/resource.ts';
 import type { Job } from './job.ts';
-import { memoryOf, progressOf } from './job-report.ts';
+import { progressOf } from './job-report.ts';
 import type { TaskAttempt } from './task.ts';
+import { memoryOf } from './task-size.ts';
 
 const LOG = 'rm.RMContainerAllocator';
 const COMMUNICATOR = 'rm.RMCommunicator';

@@ -15,6 +15,7 @@ import type { LaunchContext, LocalResource } from '../../records/application.ts'
 import type { Container } from '../../records/container.ts';
 import { environmentOf, javaCommand } from '../client/master-submission.ts';
 import type { TaskAttempt } from './task.ts';
+import { javaOptionsOf } from './task-size.ts';
 
 const LOG = 'launcher.ContainerLauncherImpl';
 const YARN_CHILD = 'org.apache.hadoop.mapred.YarnChild';
@@ -59,11 +60,7 @@ export class ContainerLauncher {
     const args = [sys.host.address, String(this.port), id];
     const tokens = kerberosUserOf(sys)?.tokens ?? [];
     return {
-      command: javaCommand(
-        conf.read(mapredKeys[`mapreduce.${kind}.java.opts`]),
-        YARN_CHILD,
-        ...args,
-      ),
+      command: javaCommand(javaOptionsOf(kind, conf), YARN_CHILD, ...args),
       environment: environmentOf(conf, conf.read(mapredKeys[`mapreduce.${kind}.env`])),
       localResources: this.localResources,
       services: ['mapreduce_shuffle'],

@@ -6,6 +6,7 @@ import { type Counters, sumOf } from '../counters.ts';
 import type { JobReport, TaskReport } from '../protocols/mr-client-protocol.ts';
 import type { Job } from './job.ts';
 import type { Task, TaskAttempt } from './task.ts';
+import { memoryOf } from './task-size.ts';
 
 /** @param isUnregistered until then, the job counts as running */
 export function reportOf(job: Job, isUnregistered: boolean): JobReport {
@@ -101,11 +102,4 @@ function placesOf(maps: readonly TaskAttempt[]): Counters {
     'Data-local map tasks': count((hosts, host) => hosts.includes(host)),
     'Rack-local map tasks': count((hosts, host) => hosts.length > 0 && !hosts.includes(host)),
   };
-}
-
-const USUAL_MEMORY_MB = 1_024;
-
-export function memoryOf(kind: 'map' | 'reduce', conf: Configuration): number {
-  const memoryMb = conf.read(mapredKeys[`mapreduce.${kind}.memory.mb`]);
-  return memoryMb > 0 ? memoryMb : USUAL_MEMORY_MB;
 }

@@ -4,13 +4,14 @@ import type { RoleDefinition, System } from '../../../../core/plugin/index.ts';
 import {
   type HadoopProcess,
   ioException,
+  JavaException,
   parseAddress,
   RpcServer,
   type Served,
   userOf,
 } from '../../../hadoop-common/door.ts';
 import { DistributedFileSystem } from '../../../hdfs-ha/door.ts';
-import { mapredKeys } from '../../keys/index.ts';
+import { mapredKeys, yarnKeys } from '../../keys/index.ts';
 import type { Container } from '../../records/container.ts';
 import { applicationIdText, attemptIdText, parseContainerId } from '../../records/ids.ts';
 import { findsMainClass } from '../class-path.ts';
@@ -58,9 +59,32 @@ export const mrAppMaster: RoleDefinition = {
     const containerId = sys.env.get('CONTAINER_ID');
     if (containerId === undefined) return sys.fail(1, 'MRAppMaster: CONTAINER_ID is null');
     if (!findsMainClass(sys)) return 1;
-    return new MRAppMaster(containerProcess(sys), containerId).run();
+    const process = containerProcess(sys);
+    return hasWebAddresses(process) ? new MRAppMaster(process, containerId).run() : 1;
   },
 };
+
+/**
+ * Its web pages need the web address of every id in `yarn.resourcemanager.ha.rm-ids`; a host name is not
+ * enough. Without pages it has no port to register with, and ends.
+ */
+function hasWebAddresses({ conf, log }: HadoopProcess): boolean {
+  const isHttps = conf.get('yarn.http.policy') === 'HTTPS_ONLY';
+  const key = `yarn.resourcemanager.webapp${isHttps ? '.https' : ''}.address`;
+  const ids = conf.read(yarnKeys['yarn.resourcemanager.ha.rm-ids']);
+  if (ids.every((id) => conf.get(`${key}.${id}`) !== undefined)) return true;
+  const failure = (where: string) =>
+    new JavaException('java.lang.NullPointerException', `\n\tat org.apache.hadoop.${where}`);
+  log.error(
+    'client.MRClientService',
+    'Webapps failed to start. Ignoring for now:',
+    failure('yarn.server.webproxy.amfilter.AmFilterInitializer.initFilter'),
+  );
+  const why = failure('mapreduce.v2.app.client.MRClientService.getHttpPort');
+  log.error('rm.RMCommunicator', 'Exception while registering', why);
+  log.error(LOG, 'Error starting MRAppMaster', why);
+  return false;
+}
 
 class MRAppMaster {
   private readonly attemptId: string;

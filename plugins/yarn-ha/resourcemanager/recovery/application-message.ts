@@ -77,6 +77,7 @@ export function encodeApplication(application: StoredApplication): Uint8Array {
           }),
       resource: capability,
       applicationType: submission.type,
+      applicationTags: [...(submission.tags ?? [])],
       amContainerResourceRequest: [
         {
           priority: { priority: 0 },
@@ -137,6 +138,7 @@ function submissionOf({ applicationSubmissionContext: context }: ApplicationStat
     }),
     name: context?.applicationName ?? '',
     type: context?.applicationType ?? '',
+    ...(context?.applicationTags.length && { tags: context.applicationTags }),
     queue: context?.queue ?? '',
     priority: context?.priority?.priority ?? 0,
     maxAttempts: context?.maxAppAttempts ?? 0,

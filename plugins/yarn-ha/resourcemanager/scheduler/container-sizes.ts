@@ -18,7 +18,7 @@ export class ContainerSizes {
 
   constructor(
     private readonly sys: System,
-    private readonly limits: SizeLimits,
+    private readonly limits: () => SizeLimits,
     private readonly nodes: ReadonlyMap<string, SchedulerNode>,
   ) {
     this.startedAt = sys.clock.monotonic();
@@ -26,7 +26,7 @@ export class ContainerSizes {
 
   /** `getMaxAllowedAllocation`: no container is larger than the largest node. */
   get most(): Resource {
-    const { maximum, nodesReturnMs } = this.limits;
+    const { maximum, nodesReturnMs } = this.limits();
     const isStarting = this.sys.clock.monotonic() - this.startedAt <= nodesReturnMs;
     if (isStarting || this.nodes.size === 0) return maximum;
     const nodes = [...this.nodes.values()].map(({ capability }) => capability);
@@ -41,7 +41,7 @@ export class ContainerSizes {
    * @throws JavaException InvalidResourceRequestException
    */
   normalize({ memoryMb, vcores }: Resource): Resource {
-    const { minimum, maximum } = this.limits;
+    const { minimum, maximum } = this.limits();
     const { most } = this;
     const kind = memoryMb > most.memoryMb ? 'memory-mb' : vcores > most.vcores && 'vcores';
     if (kind) {

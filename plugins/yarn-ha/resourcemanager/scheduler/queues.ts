@@ -1,7 +1,7 @@
 /** The queues of `capacity-scheduler.xml`. They take jobs; their capacities are not enforced. */
 
-import { type Configuration, JAVA, JavaException } from '../../../hadoop-common/door.ts';
-import { capacityKeys } from '../../keys/capacity-scheduler.ts';
+import { floatText } from '../../../../core/java/index.ts';
+import { type Configuration, JAVA, JavaException, readList } from '../../../hadoop-common/door.ts';
 
 export interface Queue {
   /** `default` */
@@ -9,45 +9,112 @@ export interface Queue {
   /** `root.default` */
   readonly path: string;
   readonly state: 'RUNNING' | 'STOPPED';
+  /** Its part of its parent, from 0 to 1. */
+  readonly part: number;
+  /** Its part of the cluster. */
   readonly capacity: number;
   readonly maximumCapacity: number;
   readonly children: readonly Queue[];
 }
 
-/** @throws JavaException IllegalArgumentException for capacities that do not add up to 100 */
-export function readQueues(conf: Configuration): Queue {
-  return readQueue(conf, 'root', 1, 100);
+const PREFIX = 'yarn.scheduler.capacity';
+/** How far the parts of siblings may be from 1 together. */
+const TOLERANCE = 0.0005;
+
+/**
+ * @param before the queues in use, which may vanish or get children only when they are stopped
+ * @throws JavaException for what a ResourceManager refuses
+ */
+export function readQueues(conf: Configuration, before?: Queue): Queue {
+  const root = readQueue(conf, 'root', { capacity: 1, most: 1, isStopped: false }, before);
+  if (root.children.length === 0) {
+    throw new JavaException(
+      'java.lang.IllegalStateException',
+      'Queue configuration missing child queue names for root',
+    );
+  }
+  for (const { path, state, children } of before ? allOf(before) : []) {
+    if (state === 'STOPPED' || conf.get(`${PREFIX}.${path}.state`) === 'STOPPED') continue;
+    const now = queueNamed(root, path);
+    const running = `yet in stopped state. Current State : ${state}`;
+    const problem = !now
+      ? `${path} cannot be deleted from the capacity scheduler configuration, as the queue is not ${running}`
+      : children.length === 0 &&
+        now.children.length > 0 &&
+        `Can not convert the leaf queue: ${path} to parent queue since it is not ${running}`;
+    if (problem) throw new JavaException(JAVA.io, problem);
+  }
+  return root;
 }
 
-/** @param usual its capacity in percent if it has none; an only child gets all */
-function readQueue(conf: Configuration, path: string, share: number, usual: number): Queue {
-  const of = (key: keyof typeof capacityKeys) => conf.get(key.replace('root.*', path))?.trim();
-  const given =
-    of('yarn.scheduler.capacity.root.*.queues') ??
-    (path === 'root' ? capacityKeys['yarn.scheduler.capacity.root.queues'].default : '');
-  const names = (given ?? '')
-    .split(',')
-    .map((name) => name.trim())
-    .filter((name) => name !== '');
-  const capacity = (Number(of('yarn.scheduler.capacity.root.*.capacity') ?? usual) / 100) * share;
-  const isStopped = of('yarn.scheduler.capacity.root.*.state')?.toUpperCase() === 'STOPPED';
-  const children = names.map((name) =>
-    readQueue(conf, `${path}.${name}`, capacity, names.length === 1 ? 100 : 0),
-  );
-  const sum = children.reduce((total, child) => total + child.capacity, 0);
-  if (children.length > 0 && Math.abs(sum - capacity) > 1e-5) {
-    const message = `Illegal capacity of ${Math.round((sum / capacity) * 1_000) / 1_000} for children of queue ${path} for label=`;
-    throw new JavaException(JAVA.illegalArgument, message);
-  }
+/** What a queue takes over from its parent. */
+interface Above {
+  readonly capacity: number;
+  readonly most: number;
+  readonly isStopped: boolean;
+}
+
+function readQueue(
+  conf: Configuration,
+  path: string,
+  above: Above,
+  before: Queue | undefined,
+): Queue {
+  const setting = (of: string, key: string) => conf.get(`${PREFIX}.${of}.${key}`)?.trim();
+  const name = path.slice(path.lastIndexOf('.') + 1);
+  const part = path === 'root' ? 1 : partIn(setting(path, 'capacity'), 0);
+  const maximum = setting(path, 'maximum-capacity');
+  const maximumCapacity = Number(maximum) === -1 ? 1 : partIn(maximum, 1);
+  const written = setting(path, 'state')?.toUpperCase();
+  // A queue in use keeps its state unless the file names one.
+  const old = before && queueNamed(before, path);
+  const state = written ?? old?.state ?? (above.isStopped ? 'STOPPED' : 'RUNNING');
+  const own = {
+    capacity: above.capacity * part,
+    most: above.most * maximumCapacity,
+    isStopped: state === 'STOPPED',
+  };
+  const paths = readList(setting(path, 'queues') ?? '').map((child) => `${path}.${child}`);
+  const children = paths.map((child) => readQueue(conf, child, own, before));
+  const sum = children.reduce((total, child) => total + child.part, 0);
+  const isInResources = paths.some((child) => setting(child, 'capacity')?.startsWith('['));
+  const isWhole = part === 0 ? sum === 0 : isInResources || Math.abs(1 - sum) <= TOLERANCE;
+  const problem =
+    ((part < 0 || part > 1) && `Illegal capacity of ${floatText(part * 100)} for queue ${path}`) ||
+    ((maximumCapacity < 0 || maximumCapacity > 1) &&
+      `Illegal value of maximumCapacity ${floatText(maximumCapacity)} used in call to setMaxCapacity for queue ${path}`) ||
+    (Math.fround(own.capacity) > Math.fround(own.most) &&
+      `Illegal queue capacity setting (abs-capacity=${floatText(own.capacity)}) > (abs-maximum-capacity=${floatText(own.most)}) for queue=[${path}],label=[]`) ||
+    (state !== 'RUNNING' &&
+      state !== 'STOPPED' &&
+      `No enum constant org.apache.hadoop.yarn.api.records.QueueState.${state}`) ||
+    (written === 'RUNNING' &&
+      above.isStopped &&
+      `The parent queue:${path.slice(0, -name.length - 1)} cannot be STOPPED as the child queue:${path} is in RUNNING state.`) ||
+    (children.length > 0 &&
+      !isWhole &&
+      `Illegal capacity of ${floatText(sum)} for children of queue ${name}`);
+  if (problem) throw new JavaException(JAVA.illegalArgument, problem);
   return {
-    name: path.slice(path.lastIndexOf('.') + 1),
+    name,
     path,
-    state: isStopped ? 'STOPPED' : 'RUNNING',
-    capacity,
-    maximumCapacity: Number(of('yarn.scheduler.capacity.root.*.maximum-capacity') ?? 100) / 100,
+    state: own.isStopped ? 'STOPPED' : 'RUNNING',
+    part,
+    capacity: own.capacity,
+    maximumCapacity,
     children,
   };
 }
+
+/** A percentage, from 0 to 1. Amounts of resources, such as `[memory=4096]`, count as not given. */
+function partIn(text: string | undefined, usual: number): number {
+  if (text === undefined || text.startsWith('[')) return usual;
+  const percent = Number(text.replace(/(?<=[\d.])[fd]$/i, ''));
+  if (text !== '' && !Number.isNaN(percent)) return percent / 100;
+  throw new JavaException('java.lang.NumberFormatException', `For input string: "${text}"`);
+}
+
+const allOf = (queue: Queue): readonly Queue[] => [queue, ...queue.children.flatMap(allOf)];
 
 export function leavesOf(queue: Queue): readonly Queue[] {
   return queue.children.length === 0 ? [queue] : queue.children.flatMap(leavesOf);

@@ -32,7 +32,7 @@ export class SchedulerAttempt {
 
   constructor(
     readonly attemptId: string,
-    readonly queue: string,
+    public queue: string,
     readonly user: string,
     readonly priority: number,
     readonly master: Resource,

@@ -22,11 +22,15 @@ export interface SchedulerLimits extends SizeLimits {
   readonly localityDelay: number;
   /** Whether a node can run out of cores, and not only of memory. */
   readonly countsCores: boolean;
+  /** Whether an application without a queue ends the recovery, and is not killed. */
+  readonly failsFast: boolean;
 }
 
 interface Context {
   readonly sys: System;
   readonly log: Logger;
+  /** How long the token of a container lets a node start it. */
+  readonly tokenMs: number;
   /** The container of an ApplicationMaster was allocated. */
   masterAllocated(attemptId: string, container: Container): void;
 }
@@ -40,9 +44,9 @@ export class Scheduler {
   constructor(
     private readonly context: Context,
     public queues: Queue,
-    private limits: SchedulerLimits,
+    public limits: SchedulerLimits,
   ) {
-    this.sizes = new ContainerSizes(context.sys, limits, this.nodes);
+    this.sizes = new ContainerSizes(context.sys, () => this.limits, this.nodes);
   }
 
   /** `-refreshQueues`. Applications that waited for a limit may start now. */
@@ -95,6 +99,11 @@ export class Scheduler {
       LOGGER,
       `Added Application Attempt ${attempt.attemptId} to scheduler from user ${attempt.user} in queue ${attempt.queue}`,
     );
+  }
+
+  move(attempt: SchedulerAttempt, { path }: Queue): void {
+    attempt.queue = path;
+    this.activate();
   }
 
   /** Returns its containers, which must be stopped. */
@@ -156,8 +165,11 @@ export class Scheduler {
     return total(active.map(({ master }) => master));
   }
 
+  /** With the queues below it. */
   usedBy(queue: string): Resource {
-    const own = [...this.attempts.values()].filter((one) => one.queue === queue);
+    const own = [...this.attempts.values()].filter((one) =>
+      `${one.queue}.`.startsWith(`${queue}.`),
+    );
     return total(
       own.flatMap(({ containers }) =>
         [...containers.values()].map(({ container }) => container.resource),
@@ -207,6 +219,7 @@ export class Scheduler {
       nodeHttpAddress: node.httpAddress,
       resource,
       priority,
+      expiresAt: sys.clock.wall() + this.context.tokenMs,
     };
     const { containerId } = container;
     const live: LiveContainer = {

@@ -2,6 +2,7 @@
 
 import type { Bean, HAServiceState } from '../../../hadoop-common/door.ts';
 import type { ActiveServices } from '../active-services.ts';
+import type { SchedulerSettings } from '../scheduler/settings.ts';
 
 export interface ClusterView {
   /** `rm1`; undefined without high availability. */
@@ -13,5 +14,6 @@ export interface ClusterView {
   readonly zooKeeperState: string | undefined;
   readonly rpcActivity: readonly Bean[];
   /** Undefined in a standby. */
+  readonly settings: SchedulerSettings;
   readonly active: ActiveServices | undefined;
 }

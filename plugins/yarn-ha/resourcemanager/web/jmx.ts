@@ -12,7 +12,6 @@ import {
 import { addressOfRM } from '../../client/rm-addresses.ts';
 import type { NodeReport } from '../../records/node.ts';
 import { NOTHING } from '../../records/resource.ts';
-import { queuesOf } from '../active-services.ts';
 import { isPresent } from '../nodes.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { CLUSTER } from './metrics.ts';
@@ -31,7 +30,7 @@ export function resourceManagerBeans(process: DaemonProcess, view: ClusterView):
   });
   return [
     metricsBean(`${PREFIX}ClusterMetrics`, CLUSTER, () => clusterMetrics(sys.host.name, view)),
-    ...queueBeans(sys.host.name, scheduler?.queues ?? queuesOf(process), scheduler),
+    ...queueBeans(sys.host.name, view.settings.queues, scheduler),
     info('RMNMInfo', () => {
       const live = nodesOf(view).filter(isPresent);
       return { LiveNodeManagers: json(live.map(liveNode)) };

@@ -54,7 +54,7 @@ export function applicationInfo(
     diagnostics: report.diagnostics,
     clusterId: parseApplicationId(applicationId).clusterTimestamp,
     applicationType: report.type,
-    applicationTags: '',
+    applicationTags: report.tags?.join(',') ?? '',
     priority: report.priority,
     startedTime: startTime,
     launchTime: report.launchTime,

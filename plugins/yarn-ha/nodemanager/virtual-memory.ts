@@ -1,0 +1,48 @@
+/**
+ * The limit on the virtual memory of a container. Quorate counts only what every 64-bit JVM reserves: its
+ * heap, and the space for classes and compiled code. Real processes are larger, so more of them are killed.
+ */
+
+import type { Configuration } from '../../hadoop-common/door.ts';
+import { binaryPrefix } from '../../hdfs-ha/door.ts';
+import { yarnKeys } from '../keys/index.ts';
+import type { Resource } from '../records/resource.ts';
+
+const MEGABYTE = 1_048_576;
+const UNITS: Readonly<Record<string, number>> = { '': 1 / MEGABYTE, k: 1 / 1_024, m: 1, g: 1_024 };
+/** In MB, and the options that make them smaller. */
+const RESERVED = [
+  [1_024, /-XX:(CompressedClassSpaceSize|MaxMetaspaceSize|-UseCompressed)/],
+  [240, /-XX:(ReservedCodeCacheSize|-TieredCompilation|TieredStopAtLevel)/],
+] as const;
+/** The monitor looks every 3 s. It kills at twice the limit at once, and else at its second look. */
+const FIRST_LOOK_MS = 500;
+const SECOND_LOOK_MS = 4_500;
+
+/** The last `-Xmx` among options of Java, in MB. */
+export function heapMbIn(options: string): number | undefined {
+  const [, count, unit = ''] = /.*(?:^|\s)-Xmx(\d+)([kmg]?)(?:\s|$)/is.exec(options) ?? [];
+  return count === undefined ? undefined : Math.floor(Number(count) * UNITS[unit.toLowerCase()]!);
+}
+
+/** When a container is killed, and the rest of the message; undefined if it stays within its limit. */
+export function overrunOf(
+  conf: Configuration,
+  command: string,
+  { memoryMb }: Resource,
+): { readonly afterMs: number; readonly text: string } | undefined {
+  const heapMb = heapMbIn(command);
+  if (heapMb === undefined || !conf.read(yarnKeys['yarn.nodemanager.vmem-check-enabled']))
+    return undefined;
+  const usedMb = RESERVED.reduce(
+    (sum, [mb, option]) => (option.test(command) ? sum : sum + mb),
+    heapMb,
+  );
+  const limitMb = memoryMb * conf.read(yarnKeys['yarn.nodemanager.vmem-pmem-ratio']);
+  if (usedMb <= limitMb) return undefined;
+  const size = (mb: number): string => `${binaryPrefix(Math.round(mb * MEGABYTE), '', 1)}B`;
+  return {
+    afterMs: usedMb > 2 * limitMb ? FIRST_LOOK_MS : SECOND_LOOK_MS,
+    text: `is running ${Math.round((usedMb - limitMb) * MEGABYTE)}B beyond the 'VIRTUAL' memory limit. Current usage: 0B of ${size(memoryMb)} physical memory used; ${size(usedMb)} of ${size(limitMb)} virtual memory used. Killing container.`,
+  };
+}

@@ -1,0 +1,51 @@
+/** What the scheduler reads from `yarn-site.xml` and `capacity-scheduler.xml`: at the start, and at each refresh. */
+
+import type { System } from '../../../../core/plugin/index.ts';
+import { Configuration, JAVA, JavaException } from '../../../hadoop-common/door.ts';
+import { capacityKeys } from '../../keys/capacity-scheduler.ts';
+import { CAPACITY_SCHEDULER, YARN_SITE, yarnKeys } from '../../keys/index.ts';
+import { yarnRuntimeException } from '../../protocols/exceptions.ts';
+import type { Queue } from './queues.ts';
+import { readQueues } from './queues.ts';
+import type { SchedulerLimits } from './scheduler.ts';
+
+export interface SchedulerSettings {
+  readonly queues: Queue;
+  readonly limits: SchedulerLimits;
+}
+
+/** @param before the settings in use. @throws JavaException for what a ResourceManager refuses */
+export function readSchedulerSettings(sys: System, before?: SchedulerSettings): SchedulerSettings {
+  const conf = Configuration.load(sys, YARN_SITE, CAPACITY_SCHEDULER);
+  const [memory, cores] = [rangeOf(conf, 'mb'), rangeOf(conf, 'vcores')];
+  const limits = {
+    // Only a restart changes the smallest container.
+    minimum: before?.limits.minimum ?? { memoryMb: memory.least, vcores: cores.least },
+    maximum: { memoryMb: memory.most, vcores: cores.most },
+    nodesReturnMs: conf.read(
+      yarnKeys['yarn.resourcemanager.work-preserving-recovery.scheduling-wait-ms'],
+    ),
+    masters: conf.read(capacityKeys['yarn.scheduler.capacity.maximum-am-resource-percent']),
+    countsCores: conf
+      .read(capacityKeys['yarn.scheduler.capacity.resource-calculator'])
+      .endsWith('DominantResourceCalculator'),
+    localityDelay: conf.read(capacityKeys['yarn.scheduler.capacity.node-locality-delay']),
+    failsFast: conf.read(capacityKeys['yarn.scheduler.capacity.application.fail-fast']),
+  };
+  try {
+    return { limits, queues: readQueues(conf, before?.queues) };
+  } catch (error) {
+    if (!before || !(error instanceof JavaException)) throw error;
+    throw new JavaException(JAVA.io, `Failed to re-init queues : ${error.message}`);
+  }
+}
+
+function rangeOf(conf: Configuration, unit: 'mb' | 'vcores'): { least: number; most: number } {
+  const low = yarnKeys[`yarn.scheduler.minimum-allocation-${unit}`];
+  const high = yarnKeys[`yarn.scheduler.maximum-allocation-${unit}`];
+  const [least, most] = [conf.read(low), conf.read(high)];
+  if (least > 0 && least <= most) return { least, most };
+  throw yarnRuntimeException(
+    `Invalid resource scheduler ${unit === 'mb' ? 'memory' : unit} allocation configuration, ${low.name}=${least}, ${high.name}=${most}, min and max should be greater than 0, max should be no smaller than min.`,
+  );
+}
