@@ -21,7 +21,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { withoutOptionHelp } from '../test/support/help.ts';
+import { withoutHelp } from '../test/support/help.ts';
 import type { DataToolCase, DataToolCases } from '../test/zookeeper/data-tools.ts';
 
 const FIXTURES = 'test/fixtures/zookeeper';
@@ -59,12 +59,10 @@ function answer(one: DataToolCase) {
     .map((name) => [name, withoutPadding(readFileSync(join(directory, name)))]);
   rmSync(directory, { recursive: true });
   return {
-    stdout: withoutOptionHelp(ran.stdout.toString())
-      .replaceAll(/(?<=^Current depth is \d+\n)(- .*\n)+/gm, '')
+    stdout: withoutHelp(ran.stdout.toString())
       .replaceAll(/in \d+\.\d{6} seconds/g, 'in 0.000000 seconds')
       .replace(/"timestamp":\d+/, '"timestamp":0'),
-    stderr: ran.stderr
-      .toString()
+    stderr: withoutHelp(ran.stderr.toString())
       .replaceAll(/^(\tat |Caused by: |\t\.\.\. ).*\n/gm, '')
       .replaceAll(directory, '$PWD'),
     code: ran.status ?? -1,

@@ -124,6 +124,16 @@ export function parseCommandLine(syntax: Syntax, words: readonly string[]): Comm
   throw mistake('MissingOption', `Missing required ${what}: ${missing.join(', ')}`);
 }
 
+/** Undefined for any mistake, for tools that then only print their usage. */
+export function tryCommandLine(syntax: Syntax, words: readonly string[]): CommandLine | undefined {
+  try {
+    return parseCommandLine(syntax, words);
+  } catch (error) {
+    if (!isParseException(error)) throw error;
+    return undefined;
+  }
+}
+
 function optionsOf(table: Syntax['options']): Option[] {
   const forms = Array.isArray(table) ? table.map((form) => [form, '']) : Object.entries(table);
   return forms.map(([form, about]) => {

@@ -79,3 +79,4 @@ export * from './security/token.ts';
 export { SITE } from './shipped-conf.ts';
 export { confirmPrompt } from './tool/confirm-prompt.ts';
 export { applyGenericOptions, configureTool, GENERIC_USAGE } from './tool/generic-options.ts';
+export * from './tool/help-table.ts';

@@ -15,7 +15,6 @@ const USAGE = `${TITLE}
     [-transitionToStandby <serviceId>]
 
 Generic options supported are:
--conf <configuration file>        specify an application configuration file
 `;
 const NN1 = 'NameNode at m1/192.168.0.2:9000';
 const NN2 = 'NameNode at m2/192.168.0.3:9000';
@@ -91,7 +90,7 @@ test('a wrong line is answered with what is wrong and the usage', async () => {
       const help = await admin(cluster, '-help failover');
       expect(help.code).toBe(0);
       expect(help.stdout).toBe(
-        '-failover [[--forcefence] [--forceactive] <serviceId> <serviceId>]: Failover from the first service to the second.\nUnconditionally fence services if the --forcefence option is used.\nTry to failover to the target service even if it is not ready if the --forceactive option is used.\n',
+        '-failover [[--forcefence] [--forceactive] <serviceId> <serviceId>]: Makes the first service standby and the second one active.\n',
       );
       expect((await admin(cluster, '-help')).stdout.startsWith(USAGE)).toBe(true);
     },

@@ -96,8 +96,8 @@ const yarn = hadoop.hadoopScript({
   summary: 'Runs daemons and tools of YARN',
   hasDaemons: true,
   subcommands: {
-    resourcemanager: hadoop.subcommand.daemon('run the ResourceManager', 'yarn.ResourceManager'),
-    rmadmin: hadoop.subcommand.admin('admin tools', 'yarn.RMAdminCLI'),
+    resourcemanager: hadoop.subcommand.daemon('yarn.ResourceManager'),
+    rmadmin: hadoop.subcommand.admin('yarn.RMAdminCLI'),
   },
 });
 

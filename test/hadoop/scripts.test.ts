@@ -95,16 +95,15 @@ describe('hdfs --daemon', () => {
 });
 
 describe('hdfs', () => {
-  it('prints its help in three groups, folded as for a terminal', async () => {
+  it('prints its help in three groups', async () => {
     const [help, none, wrong] = await typed(['hdfs --help', 'hdfs', 'hdfs frobnicate']);
     expect(help).toMatchObject({ code: 0, stderr: '' });
     expect(help?.stdout).toContain(`    Client Commands:
 
-classpath            prints the class path needed to get the hadoop jar and
-                     the required libraries
-dfs                  run a filesystem command on the file system
+classpath            show the class path
+dfs                  work with files
 `);
-    expect(help?.stdout).toContain('zkfc                 run the ZK Failover Controller daemon\n');
+    expect(help?.stdout).toContain('\nnfs3                 not modelled\n');
     expect(none).toMatchObject({ code: 1, stdout: help?.stdout });
     expect(wrong).toMatchObject({
       code: 1,
@@ -318,7 +317,7 @@ describe('hdfs getconf', () => {
       'Did not expect argument: more\n',
     ]);
     expect(seen[5]?.stderr).toMatch(
-      /^hdfs getconf is utility for getting configuration information from the config file\.\n\nhadoop getconf \n\t\[-namenodes\]\t\t\tgets list of namenodes in the cluster\.\n/,
+      /^hadoop getconf \n\t\[-namenodes\]\t\t\thosts of the NameNodes\n/,
     );
   });
 });

@@ -129,9 +129,7 @@ test('a wrong word is answered with the usage, and a host without a NameNode wit
     async script(cluster) {
       const wrong = await cluster.type('m1', 'DFSZKFailoverController -formatZK -farce');
       expect(wrong.code).toBe(1);
-      expect(wrong.output).toContain(
-        'Usage: hdfs zkfc [ -formatZK [-force] [-nonInteractive] ]\n\t-force: formats the znode if the znode exists.\n',
-      );
+      expect(wrong.output).toContain('Usage: hdfs zkfc [ -formatZK [-force] [-nonInteractive] ]\n');
       expect(wrong.output).toContain('HadoopIllegalArgumentException: Bad argument: -farce');
       const elsewhere = await cluster.type('m3', 'DFSZKFailoverController');
       expect(elsewhere.code).toBe(1);

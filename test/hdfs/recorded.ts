@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
+import { apartFromHelp } from '../support/help.ts';
 import { onPair } from './pair.ts';
 
 interface Recorded {
@@ -41,6 +42,6 @@ export async function expectAsRecorded(
     stdout: one.stdout.trimEnd(),
     stderr: one.stderr.trimEnd(),
   }));
-  expect(seen).toEqual(trimmed);
+  expect(apartFromHelp(seen, trimmed)).toEqual(trimmed);
   played.expectPassed();
 }

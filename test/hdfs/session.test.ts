@@ -6,6 +6,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { apartFromHelp } from '../support/help.ts';
 import { onPair } from './pair.ts';
 
 interface Typed {
@@ -54,10 +55,7 @@ const OWN: readonly (readonly [pattern: RegExp, sign: string])[] = [
 ];
 
 const asRecorded = (text: string): string =>
-  OWN.reduce(
-    (said, [pattern, sign]) => said.replace(pattern, sign),
-    text.replace(USAGE_TEXT, USAGE),
-  );
+  OWN.reduce((said, [pattern, sign]) => said.replace(pattern, sign), text);
 
 test('a session on HDFS reads as on the real one', async () => {
   const timeline = RECORDED.map(({ run }) => ({ host: 'm1', run, expect: { exit: 'any' } }));
@@ -72,5 +70,10 @@ test('a session on HDFS reads as on the real one', async () => {
       asRecorded(output.map((part) => (part.stream === stream ? part.text : '')).join(''));
     return { run, exit, stdout: on('stdout'), stderr: on('stderr') };
   });
-  expect(typed).toEqual(RECORDED);
+  const recorded = RECORDED.map((one) =>
+    one.stderr === undefined
+      ? one
+      : { ...one, stderr: one.stderr.replace(USAGE, () => USAGE_TEXT) },
+  );
+  expect(apartFromHelp(typed, recorded)).toEqual(recorded);
 });

@@ -6,6 +6,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { apartFromHelp } from '../support/help.ts';
 import { onPair } from './pair.ts';
 
 const RECORDED: readonly { readonly run: string; readonly stdout: string }[] = JSON.parse(
@@ -82,5 +83,6 @@ test('the web pages of HDFS read as on the real one', async () => {
       output.map(({ stream, text }) => (stream === 'stdout' ? text : '')).join(''),
     ),
   }));
-  expect(seen).toEqual(RECORDED.map(({ run, stdout }) => ({ run, stdout: asRecorded(stdout) })));
+  const recorded = RECORDED.map(({ run, stdout }) => ({ run, stdout: asRecorded(stdout) }));
+  expect(apartFromHelp(seen, recorded)).toEqual(recorded);
 });

@@ -5,13 +5,21 @@
 
 const MARK = '<help>';
 
-/** The recorded text if `seen` differs from it only at its marks, otherwise `seen`. */
-export function apartFromHelp(seen: string, recorded: string): string {
-  const parts = recorded.split(MARK).map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
-  return parts.length > 1 && new RegExp(`^${parts.join('.+?')}$`, 's').test(seen) ? recorded : seen;
+/** `seen`, with the recorded text for each text in it that differs only at the marks. */
+export function apartFromHelp(seen: unknown, recorded: unknown): unknown {
+  if (typeof seen === 'string' && typeof recorded === 'string' && recorded.includes(MARK)) {
+    const parts = recorded.split(MARK).map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+    return new RegExp(`^${parts.join('.+?')}$`, 's').test(seen) ? recorded : seen;
+  }
+  if (typeof seen !== 'object' || !seen || typeof recorded !== 'object' || !recorded) return seen;
+  const inside = (one: unknown, key: PropertyKey) => apartFromHelp(one, Reflect.get(recorded, key));
+  if (Array.isArray(seen)) return seen.map(inside);
+  return Object.fromEntries(Object.entries(seen).map(([key, one]) => [key, inside(one, key)]));
 }
 
-/** For recorders: marks what Commons CLI prints beside each option. */
-export function withoutOptionHelp(text: string): string {
-  return text.replace(/^( -\w,--\S+(?: <\w+>)?) {3,}.*/gm, `$1${MARK}`);
+/** For the recorder of ZooKeeper's tools: marks their help. */
+export function withoutHelp(text: string): string {
+  return text
+    .replace(/^( -\w,--\S+(?: <\w+>)?(?= {3})| {7}-(?:d|json) ).*/gm, `$1${MARK}`)
+    .replace(/^- Press enter.*\n.*\n.*/gm, MARK);
 }

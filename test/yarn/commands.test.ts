@@ -95,12 +95,10 @@ test('a session with the commands of YARN reads as on the real one', async () =>
     stderr: asRecorded(one.stderr ?? ''),
   }));
   const seen = typed.map(({ exit, output }, at) => {
-    const { phase, run, ...real } = recorded[at]!;
-    const on = (stream: 'stdout' | 'stderr'): string => {
-      const text = output.map((part) => (part.stream === stream ? part.text : '')).join('');
-      return apartFromHelp(asRecorded(text), real[stream]);
-    };
+    const { phase, run } = RECORDED[at]!;
+    const on = (stream: string): string =>
+      asRecorded(output.map((part) => (part.stream === stream ? part.text : '')).join(''));
     return { phase, run, exit, stdout: on('stdout'), stderr: on('stderr') };
   });
-  expect(seen).toEqual(recorded);
+  expect(apartFromHelp(seen, recorded)).toEqual(recorded);
 });

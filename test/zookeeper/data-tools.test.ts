@@ -94,10 +94,7 @@ describe.each(Object.keys(SCRIPTS))('%s', (tool) => {
     .filter(({ recorded }) => recorded.tool === tool);
   it.each(own)('prints, writes and returns what the real one does: $line', ({ recorded, at }) => {
     const { stdout, stderr, code, writes } = recorded;
-    const seen = {
-      ...ours[at],
-      stdout: apartFromHelp(ours[at]!.stdout.replaceAll(/^Enter: this depth.*\n/gm, ''), stdout),
-    };
-    expect(seen).toEqual({ stdout, stderr, code, writes });
+    const real = { stdout, stderr, code, writes };
+    expect(apartFromHelp(ours[at], real)).toEqual(real);
   });
 });

@@ -17,11 +17,11 @@ const FILES: FileTree = {
 };
 const USAGE = `usage: ${HOME}/bin/${SCRIPT} <parameters>
   Optional parameters:
-     -h                                                    Display this message
-     --help                                                Display this message
-     --configfile=${CFG.padEnd(40)} ZooKeeper config file
-     --myid=#                                              Set the myid to be used, if any (1-255)
-     --force                                               Force creation of the data/txnlog dirs
+     -h                                                    show this text
+     --help                                                show this text
+     --configfile=${CFG.padEnd(40)} the zoo.cfg to read
+     --myid=#                                              write this number to the file myid
+     --force                                               delete data that is there already
 `;
 const EXISTS = 'already exists at';
 const HINT = '(or use --force to force re-initialization)';

@@ -13,27 +13,24 @@ export type UsageTable = Readonly<Record<string, UsageInfo>>;
 export const HA_ADMIN_USAGE: UsageTable = {
   '-checkHealth': {
     args: '<serviceId>',
-    help: 'Requests that the service perform a health check.\nThe HAAdmin tool will exit with a non-zero exit code\nif the check fails.',
+    help: 'Ends with an error if the service is not healthy.',
   },
   '-failover': {
     args: '[--forcefence] [--forceactive] <serviceId> <serviceId>',
-    help: 'Failover from the first service to the second.\nUnconditionally fence services if the --forcefence option is used.\nTry to failover to the target service even if it is not ready if the --forceactive option is used.',
+    help: 'Makes the first service standby and the second one active.',
   },
-  '-getAllServiceState': { help: 'Returns the state of all the services' },
-  '-getServiceState': { args: '<serviceId>', help: 'Returns the state of the service' },
-  '-help': { args: '<command>', help: 'Displays help on the specified command' },
+  '-getAllServiceState': { help: 'Shows the state of each service.' },
+  '-getServiceState': {
+    args: '<serviceId>',
+    help: 'Shows whether a service is active, standby or observer.',
+  },
+  '-help': { args: '<command>', help: 'Explains a command.' },
   '-transitionToActive': {
     args: '[--forceactive] <serviceId>',
-    help: 'Transitions the service into Active state',
+    help: 'Makes a service active, without fencing.',
   },
-  '-transitionToObserver': {
-    args: '<serviceId>',
-    help: 'Transitions the service into Observer state',
-  },
-  '-transitionToStandby': {
-    args: '<serviceId>',
-    help: 'Transitions the service into Standby state',
-  },
+  '-transitionToObserver': { args: '<serviceId>', help: 'Makes a standby an observer.' },
+  '-transitionToStandby': { args: '<serviceId>', help: 'Makes a service standby.' },
 };
 
 const bracketed = (name: string, { args }: UsageInfo): string =>

@@ -3,10 +3,9 @@
 import {
   type CommandLine,
   isJava,
-  isParseException,
   JAVA,
   JavaException,
-  parseCommandLine,
+  tryCommandLine,
 } from '../../../core/java/index.ts';
 import { confirmPrompt } from '../tool/confirm-prompt.ts';
 import {
@@ -86,7 +85,7 @@ export abstract class HAAdmin {
       return this.refuseWithUsage(`${command.slice(1)}: Unknown command`);
     }
     if (command === '-help') return this.help(args);
-    const line = parseAdminLine(command, args.slice(1));
+    const line = tryCommandLine({ parser: 'gnu', options: FLAGS[command] ?? [] }, args.slice(1));
     if (!line) return this.refuseCommand(command, 'incorrect arguments');
     if (line.has('forcemanual')) {
       if (!(await confirmPrompt(this.context.sys, FORCE_MANUAL_QUESTION))) {
@@ -278,15 +277,5 @@ export abstract class HAAdmin {
     await to.zkfcProxy(newActiveLimit(conf)).gracefulFailover({});
     sys.print(`Failover to ${to} successful`);
     return 0;
-  }
-}
-
-/** Undefined if a word looks like a flag that the command does not have. */
-function parseAdminLine(command: string, words: readonly string[]): CommandLine | undefined {
-  try {
-    return parseCommandLine({ parser: 'gnu', options: FLAGS[command] ?? [] }, words);
-  } catch (error) {
-    if (!isParseException(error)) throw error;
-    return undefined;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The beans of a daemon, which `/jmx` shows. Those of `metrics2` are at `/prom`, too: a record says what the
- * page tells of each figure.
+ * The beans of a daemon, which `/jmx` shows. Those of `metrics2` are at `/prom`, too: a record says of what
+ * type each figure is.
  */
 
 export interface Bean {
@@ -13,16 +13,8 @@ export interface Bean {
   readonly record?: MetricsRecord;
 }
 
-export interface Metric {
-  readonly type: 'gauge' | 'counter';
-  /** The name of the metric, unless the real software has a text. */
-  readonly help: string | undefined;
-}
-
-export const gauge = (help?: string): Metric => ({ type: 'gauge', help });
-
-/** A figure that only grows, until its daemon ends. */
-export const counter = (help?: string): Metric => ({ type: 'counter', help });
+/** A counter only grows, until its daemon ends. */
+export type Metric = 'gauge' | 'counter';
 
 export interface MetricsRecord<M extends string = string> {
   /** The first part of the names at `/prom`: `FSNamesystem`. */

@@ -12,7 +12,10 @@ const PER_USER = 'numopenconnectionsperuser';
 const WORDS = /(?<!^|[A-Z_])(?=[A-Z])|(?<!^)(?=[A-Z][a-z])/;
 
 /** The values of one metric, by their tags. Of several with the same tags, the last one counts. */
-interface Family extends Metric {
+interface Family {
+  readonly type: Metric;
+  /** The name in the bean. Hadoop has a sentence here for some metrics. */
+  readonly help: string;
   readonly values: Map<string, unknown>;
 }
 
@@ -40,7 +43,7 @@ function collect(families: Map<string, Family>, record: MetricsRecord, attribute
     const name = prometheusName(record.name, attribute);
     let family = families.get(name);
     if (!family) {
-      family = { ...metric, help: metric.help ?? attribute, values: new Map() };
+      family = { type: metric, help: attribute, values: new Map() };
       families.set(name, family);
     }
     family.values.set(tags.join(','), value);

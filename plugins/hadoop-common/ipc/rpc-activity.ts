@@ -1,14 +1,14 @@
 /** `RpcMetrics`: the bean `RpcActivityForPort9000` of an RPC server. */
 
-import { type Bean, counter, gauge, metricsBean, metricsRecord } from '../http/metrics.ts';
+import { type Bean, metricsBean, metricsRecord } from '../http/metrics.ts';
 import type { RpcServer } from './rpc-server.ts';
 
 const RPC = metricsRecord('rpc', {
-  RpcProcessingTimeNumOps: counter('Number of ops for processing time'),
-  RpcQueueTimeNumOps: counter('Number of ops for queue time'),
-  TotalRequests: gauge('Number of total requests'),
-  NumOpenConnections: gauge('Number of open connections'),
-  CallQueueLength: gauge('Length of the call queue'),
+  RpcProcessingTimeNumOps: 'counter',
+  RpcQueueTimeNumOps: 'counter',
+  TotalRequests: 'gauge',
+  NumOpenConnections: 'gauge',
+  CallQueueLength: 'gauge',
 });
 
 /**

@@ -34,7 +34,7 @@ export function hadoopScript(spec: ScriptSpec): CommandDefinition {
   };
 }
 
-const DAEMON_OPTION = { '--daemon (start|status|stop)': 'operate on a daemon' };
+const DAEMON_OPTION = { '--daemon (start|status|stop)': 'in the background, with a pid file' };
 
 async function run(sys: System, spec: ScriptSpec): Promise<number> {
   const { name: command, subcommands } = spec;

@@ -1,59 +1,37 @@
 /** `bin/hadoop` and the table of its subcommands. */
 
 import { hadoopScript } from './hadoop-script.ts';
-import { type Subcommands, subcommand } from './subcommands.ts';
+import { COMMON_SUBCOMMANDS, type Subcommands, subcommand } from './subcommands.ts';
 
 const { admin, client, daemon } = subcommand;
 const HADOOP = 'org.apache.hadoop';
 
 const SUBCOMMANDS: Subcommands = {
-  archive: client('create a Hadoop archive', `${HADOOP}.tools.HadoopArchives`),
-  checknative: client(
-    'check native Hadoop and compression libraries availability',
-    `${HADOOP}.util.NativeLibraryChecker`,
-  ),
-  classpath: client(
-    'prints the class path needed to get the Hadoop jar and the required libraries',
-  ),
-  conftest: client('validate configuration XML files', `${HADOOP}.util.ConfTest`),
-  credential: client(
-    'interact with credential providers',
-    `${HADOOP}.security.alias.CredentialShell`,
-  ),
-  daemonlog: admin('get/set the log level for each daemon', `${HADOOP}.log.LogLevel`),
-  distch: client('distributed metadata changer', `${HADOOP}.tools.DistCh`),
-  distcp: client('copy file or directories recursively', `${HADOOP}.tools.DistCp`),
-  dtutil: client('operations related to delegation tokens', `${HADOOP}.security.token.DtUtilShell`),
-  envvars: client('display computed Hadoop environment variables'),
-  fs: client('run a generic filesystem user client', `${HADOOP}.fs.FsShell`),
-  gridmix: client(
-    'submit a mix of synthetic job, modeling a profiled from production load',
-    `${HADOOP}.mapred.gridmix.Gridmix`,
-  ),
+  ...COMMON_SUBCOMMANDS,
+  archive: client(`${HADOOP}.tools.HadoopArchives`),
+  checknative: client(`${HADOOP}.util.NativeLibraryChecker`),
+  conftest: client(`${HADOOP}.util.ConfTest`),
+  credential: client(`${HADOOP}.security.alias.CredentialShell`),
+  daemonlog: admin(`${HADOOP}.log.LogLevel`),
+  distch: client(`${HADOOP}.tools.DistCh`),
+  distcp: client(`${HADOOP}.tools.DistCp`),
+  dtutil: client(`${HADOOP}.security.token.DtUtilShell`),
+  fs: client(`${HADOOP}.fs.FsShell`, 'work with files'),
+  gridmix: client(`${HADOOP}.mapred.gridmix.Gridmix`),
   'jar <jar>': {
-    ...client(
-      'run a jar file. NOTE: please use "yarn jar" to launch YARN applications, not this command.',
-      `${HADOOP}.util.RunJar`,
-    ),
+    ...client(`${HADOOP}.util.RunJar`, 'run a program of a jar'),
     usage: 'Usage: hadoop jar <jar> [mainClass] args...',
   },
-  jnipath: client('prints the java.library.path', `${HADOOP}.util.PlatformName`),
-  kdiag: client('Diagnose Kerberos Problems', `${HADOOP}.security.KDiag`),
-  kerbname: client(
-    'show auth_to_local principal conversion',
-    `${HADOOP}.security.HadoopKerberosName`,
-  ),
-  key: client('manage keys via the KeyProvider', `${HADOOP}.crypto.key.KeyShell`),
-  kms: daemon('run KMS, the Key Management Server', `${HADOOP}.crypto.key.kms.server.KMSWebServer`),
-  registrydns: daemon(
-    'run the registry DNS server',
-    `${HADOOP}.registry.server.dns.RegistryDNSServer`,
-  ),
-  rumenfolder: client('scale a rumen input trace', `${HADOOP}.tools.rumen.Folder`),
-  rumentrace: client('convert logs into a rumen trace', `${HADOOP}.tools.rumen.TraceBuilder`),
-  s3guard: client('S3 Commands', `${HADOOP}.fs.s3a.s3guard.S3GuardTool`),
-  trace: client('view and modify Hadoop tracing settings', `${HADOOP}.tracing.TraceAdmin`),
-  version: client('print the version', `${HADOOP}.util.VersionInfo`),
+  jnipath: client(`${HADOOP}.util.PlatformName`),
+  kdiag: client(`${HADOOP}.security.KDiag`),
+  kerbname: client(`${HADOOP}.security.HadoopKerberosName`, 'show the user of a principal'),
+  key: client(`${HADOOP}.crypto.key.KeyShell`),
+  kms: daemon(`${HADOOP}.crypto.key.kms.server.KMSWebServer`),
+  registrydns: daemon(`${HADOOP}.registry.server.dns.RegistryDNSServer`),
+  rumenfolder: client(`${HADOOP}.tools.rumen.Folder`),
+  rumentrace: client(`${HADOOP}.tools.rumen.TraceBuilder`),
+  s3guard: client(`${HADOOP}.fs.s3a.s3guard.S3GuardTool`),
+  trace: client(`${HADOOP}.tracing.TraceAdmin`),
 };
 
 export const hadoop = hadoopScript({

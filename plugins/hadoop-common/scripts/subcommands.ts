@@ -3,7 +3,8 @@
 export type SubcommandKind = 'admin' | 'client' | 'daemon';
 
 export interface Subcommand {
-  readonly about: string;
+  /** A line for the help; none if the subcommand is not modelled. */
+  readonly about: string | undefined;
   readonly kind: SubcommandKind;
   /** Fully qualified name; undefined when the script itself handles the subcommand. */
   readonly javaClass?: string;
@@ -26,18 +27,21 @@ export function findSubcommand(subcommands: Subcommands, name: string): Subcomma
 }
 
 export const subcommand = {
-  admin: (about: string, javaClass: string): Subcommand => ({ about, kind: 'admin', javaClass }),
-  client: (about: string, javaClass?: string): Subcommand => ({
-    about,
-    kind: 'client',
-    ...(javaClass === undefined ? {} : { javaClass }),
-  }),
-  daemon: (about: string, javaClass: string): Subcommand => ({
+  admin: (javaClass: string, about?: string): Subcommand => ({ about, kind: 'admin', javaClass }),
+  client: (javaClass: string, about?: string): Subcommand => ({ about, kind: 'client', javaClass }),
+  daemon: (javaClass: string, about?: string): Subcommand => ({
     about,
     kind: 'daemon',
     javaClass,
     daemon: true,
   }),
+};
+
+/** What each script answers by itself, and `version`. */
+export const COMMON_SUBCOMMANDS: Subcommands = {
+  classpath: { kind: 'client', about: 'show the class path' },
+  envvars: { kind: 'client', about: 'show the variables that the script has set' },
+  version: subcommand.client('org.apache.hadoop.util.VersionInfo', 'show the version'),
 };
 
 /** The simulated program of a class: its name without the package, `DFSZKFailoverController`. */

@@ -1,18 +1,16 @@
-/** `hadoop_generate_usage`: the help of a script in two columns, as wide as the terminal. */
+/** `hadoop_generate_usage`: the help of a script in two columns. */
 
 import type { Subcommand, SubcommandKind } from './subcommands.ts';
 
-const COLUMNS = 75;
-
 const COMMON_OPTIONS: Readonly<Record<string, string>> = {
-  '--buildpaths': 'attempt to add class files from build tree',
-  '--config dir': 'Hadoop config directory',
-  '--debug': 'turn on shell script debug mode',
-  '--help': 'usage information',
-  '--hostnames list[,of,host,names]': 'hosts to use in worker mode',
-  '--hosts filename': 'list of hosts to use in worker mode',
-  '--loglevel level': 'set the log4j level for this command',
-  '--workers': 'turn on worker mode',
+  '--buildpaths': 'without effect',
+  '--config dir': 'read the configuration from here',
+  '--debug': 'without effect',
+  '--help': 'show this text',
+  '--hostnames list[,of,host,names]': 'with --workers: these hosts',
+  '--hosts filename': 'with --workers: the hosts in this file',
+  '--loglevel level': 'log from this level on',
+  '--workers': 'run on every worker, through ssh',
 };
 
 const KINDS: readonly (readonly [SubcommandKind, string])[] = [
@@ -33,17 +31,12 @@ export function usageOf(
   const sections = KINDS.flatMap(([kind, title]) => {
     const ofKind = all.filter(([, subcommand]) => subcommand.kind === kind);
     if (ofKind.length === 0) return [];
-    const rows = ofKind.map(([name, { about }]) => [name, about] as const);
+    const rows = ofKind.map(([name, { about }]) => [name, about ?? 'not modelled'] as const);
     return ['', `    ${title} Commands:`, '', ...columns(rows, widest(names))];
   });
   return [
     `Usage: ${command} [OPTIONS] SUBCOMMAND [SUBCOMMAND OPTIONS]`,
-    ...(takesClass
-      ? [
-          ` or    ${command} [OPTIONS] CLASSNAME [CLASSNAME OPTIONS]`,
-          '  where CLASSNAME is a user-provided Java class',
-        ]
-      : []),
+    ...(takesClass ? [` or    ${command} [OPTIONS] CLASSNAME [CLASSNAME OPTIONS]`] : []),
     '',
     '  OPTIONS is none or any of:',
     '',
@@ -53,8 +46,6 @@ export function usageOf(
     '',
     ...sections,
     '',
-    'SUBCOMMAND may print help when invoked w/o parameters or with -h.',
-    '',
   ].join('\n');
 }
 
@@ -62,22 +53,5 @@ const widest = (texts: readonly string[]): number => Math.max(...texts.map(({ le
 
 function columns(rows: readonly (readonly [string, string])[], width: number): string[] {
   const sorted = [...rows].sort(([a], [b]) => (a < b ? -1 : 1));
-  return sorted.flatMap(([name, about]) =>
-    fold(about, COLUMNS - width).map((line, at) => {
-      return `${(at === 0 ? name : ' ').padEnd(width)}   ${line}`;
-    }),
-  );
-}
-
-/** `fold -s -w`: breaks lines after a space. */
-function fold(text: string, width: number): string[] {
-  const lines: string[] = [];
-  let rest = text;
-  while (rest.length > width) {
-    const blank = rest.lastIndexOf(' ', width - 1);
-    const end = blank < 0 ? width : blank + 1;
-    lines.push(rest.slice(0, end).trimEnd());
-    rest = rest.slice(end);
-  }
-  return [...lines, rest];
+  return sorted.map(([name, about]) => `${name.padEnd(width)}   ${about}`);
 }

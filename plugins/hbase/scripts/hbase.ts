@@ -14,21 +14,21 @@ interface Command {
 }
 
 const COMMANDS: Readonly<Record<string, Command>> = {
-  shell: { about: 'Run the HBase shell', program: 'HBaseShell' },
-  hbck: { about: "Run the HBase 'fsck' tool. Defaults read-only hbck1.", program: 'HBaseFsck' },
-  snapshot: { about: 'Tool for managing snapshots', program: 'snapshot' },
-  wal: { about: 'Write-ahead-log analyzer' },
-  hfile: { about: 'Store file analyzer' },
-  zkcli: { about: 'Run the ZooKeeper shell', program: 'zkCli.sh' },
-  master: { about: 'Run an HBase HMaster node', program: 'HMaster' },
-  regionserver: { about: 'Run an HBase HRegionServer node', program: 'HRegionServer' },
-  zookeeper: { about: 'Run a ZooKeeper server' },
-  rest: { about: 'Run an HBase REST server' },
-  thrift: { about: 'Run the HBase Thrift server' },
-  thrift2: { about: 'Run the HBase Thrift2 server' },
-  clean: { about: 'Run the HBase clean up script' },
-  classpath: { about: 'Dump hbase CLASSPATH' },
-  version: { about: 'Print the version' },
+  shell: { about: 'work with tables and the cluster', program: 'HBaseShell' },
+  hbck: { about: 'check the regions, without changing them', program: 'HBaseFsck' },
+  snapshot: { about: 'create, show or export snapshots', program: 'snapshot' },
+  wal: { about: 'not modelled' },
+  hfile: { about: 'not modelled' },
+  zkcli: { about: 'look into the ZooKeeper of this cluster', program: 'zkCli.sh' },
+  master: { about: 'run a master in the foreground', program: 'HMaster' },
+  regionserver: { about: 'run a RegionServer in the foreground', program: 'HRegionServer' },
+  zookeeper: { about: 'not modelled' },
+  rest: { about: 'not modelled' },
+  thrift: { about: 'not modelled' },
+  thrift2: { about: 'not modelled' },
+  clean: { about: 'not modelled' },
+  classpath: { about: 'show the class path' },
+  version: { about: 'show the version' },
 };
 
 /** Classes behind other words that the script knows. */
@@ -47,8 +47,8 @@ const SNAPSHOT_TOOLS: Readonly<Record<string, string>> = {
 };
 
 const OPTIONS = `Options:
-  --config DIR         Configuration direction to use. Default: ./conf
-  --hosts HOSTS        Override the list in 'regionservers' file`;
+  --config DIR         read the configuration from here
+  --hosts HOSTS        a file to use instead of conf/regionservers`;
 
 const VERSION = `HBase ${HBASE_VERSION}-hadoop3
 Source code repository git://buildbox.localdomain/home/apurtell/tmp/RM/hbase revision=6bdecfeb172bb0c19a94b6639546500fd7b3bb65
@@ -96,9 +96,9 @@ function snapshotTool(script: HBaseScript, [name = '', ...args]: readonly string
   const program = Object.hasOwn(SNAPSHOT_TOOLS, name) ? SNAPSHOT_TOOLS[name] : undefined;
   if (program) return runProgram(script, program, args);
   const subcommands = `Subcommands:
-  create          Create a new snapshot of a table
-  info            Tool for dumping snapshot information
-  export          Export an existing snapshot`;
+  create          take a snapshot
+  info            list snapshots, or the files of one
+  export          copy a snapshot to another place`;
   script.sys.print(
     `Usage: hbase [<options>] snapshot <subcommand> [<args>]\n${OPTIONS}\n\n${subcommands}`,
   );
@@ -131,7 +131,6 @@ async function runProgram(
 
 function usage(): string {
   const lines = Object.entries(COMMANDS).map(([name, { about }]) => `  ${name.padEnd(17)}${about}`);
-  const more = 'Some commands take arguments. Pass no args or -h for usage.';
-  const head = `Usage: hbase [<options>] <command> [<args>]\n${OPTIONS}\n\nCommands:\n${more}`;
-  return `${head}\n${lines.join('\n')}\n  CLASSNAME        Run the class named CLASSNAME`;
+  const head = `Usage: hbase [<options>] <command> [<args>]\n${OPTIONS}\n\nCommands:`;
+  return `${head}\n${lines.join('\n')}\n  CLASSNAME        run a tool by its class`;
 }

@@ -10,9 +10,9 @@ import { ZKWatcher } from '../zookeeper/zk-watcher.ts';
 import { textOf } from './environment.ts';
 
 const USAGE = `Usage: Master [opts] start|stop|clear
- start  Start Master. If local mode, start Master and RegionServer in same JVM
- stop   Start cluster shutdown; Master signals RegionServer shutdown
- clear  Delete the master znode in ZooKeeper after a master crashes`;
+ start  run a master
+ stop   with --shutDownCluster: end the master and all RegionServers
+ clear  remove the znode that a dead master has left`;
 
 const NO_SHUTDOWN =
   'To shutdown the master run hbase-daemon.sh stop master or send a kill signal to the HMaster pid, and to shutdown HBase Cluster run stop-hbase.sh or hbase master stop --shutDownCluster';

@@ -15,11 +15,8 @@ import type { ClusterStatus } from '../protocols/cluster-status.ts';
 import { META_TABLE, SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
 import type { ServerName, TableName } from '../protocols/regions.ts';
 
-const USAGE = `-----------------------------------------------------------------------
-NOTE: As of HBase version 2.0, the hbck tool is significantly changed.
-Only options that read are supported; HBCK2 repairs.
------------------------------------------------------------------------
-Usage: hbase hbck [-details] [-summary] [table]...
+const USAGE = `Usage: hbase hbck [-details] [-summary] [table]...
+Checks regions, and repairs nothing.
   -details   all regions with their servers
   -summary   only the status`;
 const OPTIONS = ['-details', '-summary'];

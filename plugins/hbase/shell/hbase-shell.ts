@@ -13,15 +13,10 @@ import { ShellSession } from './session.ts';
 
 const USAGE = `Usage: shell [OPTIONS] [SCRIPTFILE [ARGUMENTS]]
 
- -d | --debug            Set DEBUG log levels.
- -h | --help             This help.
- -n | --noninteractive   Do not run within an IRB session and exit with non-zero
-                         status on first error.
- -Dkey=value             Pass hbase-*.xml Configuration overrides. For example, to
-                         use an alternate zookeeper ensemble, pass:
-                           -Dhbase.zookeeper.quorum=zookeeper.example.org
-                         For faster fail, pass the below and vary the values:
-                           -Dhbase.client.retries.number=7`;
+ -d | --debug            without effect
+ -h | --help             show this text
+ -n | --noninteractive   read commands from stdin, and fail at the first error
+ -Dkey=value             set a key for this session`;
 
 const BANNER = `HBase Shell
 Use "help" to get list of supported commands.

@@ -17,15 +17,13 @@ import { cancelToken, getDelegationToken } from '../client/delegation-token.ts';
 import { DistributedFileSystem } from '../client/distributed-file-system.ts';
 import { HDFS_SITE } from '../keys/index.ts';
 
-const USAGE = `fetchdt retrieves delegation tokens from the NameNode
-
-fetchdt <opts> <token file>
+const USAGE = `fetchdt <opts> <token file>
 Options:
-  --webservice <url>  URL to contact NN on (starts with http:// or https://), or other filesystem URL
-  --renewer <name>    Name of the delegation token renewer
-  --cancel            Cancel the delegation token
-  --renew             Renew the delegation token.  Delegation token must have been fetched using the --renewer <name> option.
-  --print [--verbose] Print the delegation token, when --verbose is passed, print more information about the token
+  --webservice <url>  not modelled
+  --renewer <name>    who may renew the new token
+  --cancel            end the token in the file
+  --renew             extend the token in the file
+  --print [--verbose] show the token in the file
 
 `;
 

@@ -41,39 +41,39 @@ interface GetConfOption {
 const OPTIONS: readonly GetConfOption[] = [
   {
     usage: '-namenodes',
-    about: 'gets list of namenodes in the cluster.',
+    about: 'hosts of the NameNodes',
     print: (conf) => hostsOf(nameNodes(conf)),
   },
   {
     usage: '-secondaryNameNodes',
-    about: 'gets list of secondary namenodes in the cluster.',
+    about: 'hosts of the SecondaryNameNodes',
     print: (conf) =>
       hostsOf(sideNodes(conf, 'secondary namenode', 'dfs.namenode.secondary.http-address', 9868)),
   },
   {
     usage: '-backupNodes',
-    about: 'gets list of backup nodes in the cluster.',
+    about: 'hosts of the backup nodes',
     print: (conf) => hostsOf(sideNodes(conf, 'backup node', 'dfs.namenode.backup.address', 50_100)),
   },
   {
     usage: '-journalNodes',
-    about: 'gets list of journal nodes in the cluster.',
+    about: 'hosts of the JournalNodes',
     print: (conf, sys) =>
       inHashOrder([...new Set(journalNodeHosts(conf, sys))], javaHash).join(' '),
   },
   {
     usage: '-includeFile',
-    about: 'gets the include file path that defines the datanodes that can join the cluster.',
+    about: 'the value of dfs.hosts',
     print: (conf) => settingOf(conf, 'dfs.hosts'),
   },
   {
     usage: '-excludeFile',
-    about: 'gets the exclude file path that defines the datanodes that need to decommissioned.',
+    about: 'the value of dfs.hosts.exclude',
     print: (conf) => settingOf(conf, 'dfs.hosts.exclude'),
   },
   {
     usage: '-nnRpcAddresses',
-    about: 'gets the namenode rpc addresses',
+    about: 'host and port of each NameNode',
     print: (conf) =>
       nameNodes(conf)
         .map(({ host, port }) => `${host}:${port}`)
@@ -81,14 +81,12 @@ const OPTIONS: readonly GetConfOption[] = [
   },
   {
     usage: '-confKey [key]',
-    about: 'gets a specific key from the configuration',
+    about: 'the value of a key',
     print: (conf, _, [key = '']) => settingOf(conf, key),
   },
 ];
 
-const USAGE = `hdfs getconf is utility for getting configuration information from the config file.
-
-hadoop getconf 
+const USAGE = `hadoop getconf 
 ${OPTIONS.map(({ usage, about }) => `\t[${usage}]\t\t\t${about}\n`).join('')}`;
 
 export const getConf: CommandDefinition = {

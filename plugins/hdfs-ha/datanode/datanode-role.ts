@@ -19,11 +19,7 @@ import { checkSecureDataNode } from './secure-config.ts';
 import { locationText } from './storage-location.ts';
 
 const USAGE = `Usage: hdfs datanode [-regular | -rollback | -rollingupgrade rollback ]
-    -regular                 : Normal DataNode startup (default).
-    -rollback                : Rollback a standard or rolling upgrade.
-    -rollingupgrade rollback : Rollback a rolling upgrade operation.
-  Refer to HDFS documentation for the difference between standard
-  and rolling upgrades.
+  Starts a DataNode. Upgrades are not modelled.
 `;
 
 export const dataNode = daemon({

@@ -1,30 +1,30 @@
 /** `bin/mapred` and the table of its subcommands. */
 
-import { hadoopScript, type Subcommands, subcommand } from '../../hadoop-common/door.ts';
+import {
+  COMMON_SUBCOMMANDS,
+  hadoopScript,
+  type Subcommands,
+  subcommand,
+} from '../../hadoop-common/door.ts';
 
 const { admin, client, daemon } = subcommand;
 const MAPRED = 'org.apache.hadoop.mapred';
 const MAPREDUCE = 'org.apache.hadoop.mapreduce';
 
 const SUBCOMMANDS: Subcommands = {
-  classpath: client('prints the class path needed for running mapreduce subcommands'),
-  envvars: client('display computed Hadoop environment variables'),
-  frameworkuploader: admin('mapreduce framework upload', `${MAPRED}.uploader.FrameworkUploader`),
-  historyserver: daemon(
-    'run job history servers as a standalone daemon',
-    `${MAPREDUCE}.v2.hs.JobHistoryServer`,
-  ),
-  hsadmin: admin('job history server admin interface', `${MAPREDUCE}.v2.hs.client.HSAdmin`),
-  job: client('manipulate MapReduce jobs', `${MAPRED}.JobClient`),
-  minicluster: client('CLI MiniCluster', `${MAPREDUCE}.MiniHadoopClusterManager`),
-  pipes: client('run a Pipes job', `${MAPRED}.pipes.Submitter`),
-  queue: client('get information regarding JobQueues', `${MAPRED}.JobQueueClient`),
-  sampler: client('sampler', `${MAPRED}.lib.InputSampler`),
+  ...COMMON_SUBCOMMANDS,
+  frameworkuploader: admin(`${MAPRED}.uploader.FrameworkUploader`),
+  historyserver: daemon(`${MAPREDUCE}.v2.hs.JobHistoryServer`, 'keep the reports of finished jobs'),
+  hsadmin: admin(`${MAPREDUCE}.v2.hs.client.HSAdmin`),
+  job: client(`${MAPRED}.JobClient`, 'list, show or end jobs'),
+  minicluster: client(`${MAPREDUCE}.MiniHadoopClusterManager`),
+  pipes: client(`${MAPRED}.pipes.Submitter`),
+  queue: client(`${MAPRED}.JobQueueClient`),
+  sampler: client(`${MAPRED}.lib.InputSampler`),
   streaming: client(
-    'launch a mapreduce streaming job',
     'org.apache.hadoop.streaming.HadoopStreaming',
+    'run commands as map and reduce tasks',
   ),
-  version: client('print the version', 'org.apache.hadoop.util.VersionInfo'),
 };
 
 export const mapred = hadoopScript({

@@ -1,69 +1,53 @@
 /** `bin/yarn` and the table of its subcommands. */
 
-import { hadoopScript, type Subcommands, subcommand } from '../../hadoop-common/door.ts';
+import {
+  COMMON_SUBCOMMANDS,
+  hadoopScript,
+  type Subcommands,
+  subcommand,
+} from '../../hadoop-common/door.ts';
 
 const { admin, client, daemon } = subcommand;
 const YARN = 'org.apache.hadoop.yarn';
 const CLI = `${YARN}.client.cli`;
 const SERVER = `${YARN}.server`;
 
-/** In the order of the real help text. */
 const SUBCOMMANDS: Subcommands = {
+  ...COMMON_SUBCOMMANDS,
   'app|application': {
-    ...client(
-      'prints application(s) report/kill application/manage long running application',
-      `${CLI}.ApplicationCLI`,
-    ),
+    ...client(`${CLI}.ApplicationCLI`, 'list, show or end them'),
     passesName: true,
   },
   applicationattempt: {
-    ...client('prints applicationattempt(s) report', `${CLI}.ApplicationCLI`),
+    ...client(`${CLI}.ApplicationCLI`, 'list, show or end them'),
     passesName: true,
   },
-  classpath: client(
-    'prints the class path needed to get the hadoop jar and the required libraries',
-  ),
-  cluster: client('prints cluster information', `${CLI}.ClusterCLI`),
-  container: { ...client('prints container(s) report', `${CLI}.ApplicationCLI`), passesName: true },
-  daemonlog: admin('get/set the log level for each daemon', 'org.apache.hadoop.log.LogLevel'),
-  envvars: client('display computed Hadoop environment variables'),
+  cluster: client(`${CLI}.ClusterCLI`, 'list node labels'),
+  container: { ...client(`${CLI}.ApplicationCLI`, 'list, show or end them'), passesName: true },
+  daemonlog: admin('org.apache.hadoop.log.LogLevel'),
   fs2cs: client(
-    'converts Fair Scheduler configuration to Capacity Scheduler (EXPERIMENTAL)',
     `${SERVER}.resourcemanager.scheduler.fair.converter.FSConfigToCSConfigConverterMain`,
   ),
-  'jar <jar>': client('run a jar file', 'org.apache.hadoop.util.RunJar'),
-  logs: client('dump container logs', `${CLI}.LogsCLI`),
-  node: admin('prints node report(s)', `${CLI}.NodeCLI`),
-  nodeattributes: client('node attributes cli client', `${CLI}.NodeAttributesCLI`),
-  nodemanager: daemon('run a nodemanager on each worker', `${SERVER}.nodemanager.NodeManager`),
-  proxyserver: daemon('run the web app proxy server', `${SERVER}.webproxy.WebAppProxyServer`),
-  queue: client('prints queue information', `${CLI}.QueueCLI`),
-  registrydns: daemon(
-    'run the registry DNS server',
-    'org.apache.hadoop.registry.server.dns.RegistryDNSServer',
-  ),
-  resourcemanager: daemon('run the ResourceManager', `${SERVER}.resourcemanager.ResourceManager`),
-  rmadmin: admin('admin tools', `${CLI}.RMAdminCLI`),
-  router: daemon('run the Router daemon', `${SERVER}.router.Router`),
-  schedulerconf: client('Updates scheduler configuration', `${CLI}.SchedConfCLI`),
-  scmadmin: admin('SharedCacheManager admin tools', `${YARN}.client.SCMAdmin`),
-  sharedcachemanager: daemon(
-    'run the SharedCacheManager daemon',
-    `${SERVER}.sharedcachemanager.SharedCacheManager`,
-  ),
+  'jar <jar>': client('org.apache.hadoop.util.RunJar', 'run a program of a jar'),
+  logs: client(`${CLI}.LogsCLI`, 'show the logs of an application'),
+  node: admin(`${CLI}.NodeCLI`, 'list or show nodes'),
+  nodeattributes: client(`${CLI}.NodeAttributesCLI`),
+  nodemanager: daemon(`${SERVER}.nodemanager.NodeManager`, 'run containers'),
+  proxyserver: daemon(`${SERVER}.webproxy.WebAppProxyServer`),
+  queue: client(`${CLI}.QueueCLI`, 'show a queue'),
+  registrydns: daemon('org.apache.hadoop.registry.server.dns.RegistryDNSServer'),
+  resourcemanager: daemon(`${SERVER}.resourcemanager.ResourceManager`, 'schedule applications'),
+  rmadmin: admin(`${CLI}.RMAdminCLI`, 'administer YARN'),
+  router: daemon(`${SERVER}.router.Router`),
+  schedulerconf: client(`${CLI}.SchedConfCLI`),
+  scmadmin: admin(`${YARN}.client.SCMAdmin`),
+  sharedcachemanager: daemon(`${SERVER}.sharedcachemanager.SharedCacheManager`),
   timelinereader: {
-    ...client(
-      'run the timeline reader server',
-      `${SERVER}.timelineservice.reader.TimelineReaderServer`,
-    ),
+    ...client(`${SERVER}.timelineservice.reader.TimelineReaderServer`),
     daemon: true,
   },
-  timelineserver: daemon(
-    'run the timeline server',
-    `${SERVER}.applicationhistoryservice.ApplicationHistoryServer`,
-  ),
-  top: client('view cluster information', `${CLI}.TopCLI`),
-  version: client('print the version', 'org.apache.hadoop.util.VersionInfo'),
+  timelineserver: daemon(`${SERVER}.applicationhistoryservice.ApplicationHistoryServer`),
+  top: client(`${CLI}.TopCLI`),
 };
 
 export const yarn = hadoopScript({

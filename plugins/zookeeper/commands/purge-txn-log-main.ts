@@ -7,9 +7,9 @@ import { javaProgram } from './java-tool.ts';
 const LEAST_COUNT = 3;
 const USAGE = `Usage:
 PurgeTxnLog dataLogDir [snapDir] -n count
-\tdataLogDir -- path to the txn log directory
-\tsnapDir -- path to the snapshot directory
-\tcount -- the number of old snaps/logs you want to keep, value should be greater than or equal to 3
+\tdataLogDir -- where the logs are
+\tsnapDir -- where the snapshots are, if not with the logs
+\tcount -- how many snapshots stay, with their logs; at least 3
 `;
 
 export const purgeTxnLogMain = javaProgram({

@@ -18,8 +18,8 @@ import { exists, fileName, filePath, javaProgram, javaTool, readFile } from './j
 
 const EXIT_INVALID_INVOCATION = 2;
 const USAGE = `USAGE: SnapshotFormatter [-d|-json] snapshot_file
-       -d dump the data for each znode
-       -json dump znode info in json format
+       -d show data too, in Base64
+       -json print JSON
 `;
 /** The number before the first inode. Each znode gets an inode number, like a file. */
 const FIRST_INODE = 1000;

@@ -50,10 +50,10 @@ function usage(script: string, cfg: string): string {
   const line = (option: string, about: string) => `     ${option.padEnd(54)}${about}\n`;
   return `usage: ${script} <parameters>
   Optional parameters:
-${line('-h', 'Display this message')}${line('--help', 'Display this message')}\
-     --configfile=${cfg.padEnd(40)} ZooKeeper config file
-${line('--myid=#', 'Set the myid to be used, if any (1-255)')}\
-${line('--force', 'Force creation of the data/txnlog dirs')}`;
+${line('-h', 'show this text')}${line('--help', 'show this text')}\
+     --configfile=${cfg.padEnd(40)} the zoo.cfg to read
+${line('--myid=#', 'write this number to the file myid')}\
+${line('--force', 'delete data that is there already')}`;
 }
 
 function initialize(sys: System, { cfg, myid, force }: Wishes): number {

@@ -23,9 +23,8 @@ const LOGGER = 'ha.ZKFailoverController';
 const HANDLERS = 3;
 
 export const ZKFC_USAGE = `Usage: hdfs zkfc [ -formatZK [-force] [-nonInteractive] ]
-\t-force: formats the znode if the znode exists.
-\t-nonInteractive: formats the znode aborts if the znode exists,
-\tunless -force option is specified.
+\t-force: replace the znode without asking
+\t-nonInteractive: do not ask; fail if there is something to replace
 `;
 
 export abstract class ZKFailoverController {

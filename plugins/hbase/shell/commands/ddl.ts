@@ -20,7 +20,7 @@ export const ddl: CommandGroup = {
   ...schema,
   describe: {
     takes: [1, 1],
-    about: 'Describe the named table.',
+    about: 'Show whether a table is enabled, and its families.',
     examples: ["describe 't1'", "describe 'ns1:t1'", "desc 't1'"],
     async run(shell, table) {
       const name = tableName(table);
@@ -40,50 +40,49 @@ export const ddl: CommandGroup = {
   },
   disable: {
     takes: [1, 1],
-    about: 'Start disable of named table:',
+    about: 'Close all regions of a table.',
     examples: ["disable 't1'", "disable 'ns1:t1'"],
     run: (shell, table) => disable(shell, tableName(table)),
   },
   enable: {
     takes: [1, 1],
-    about: 'Start enable of named table:',
+    about: 'Open the regions of a disabled table.',
     examples: ["enable 't1'", "enable 'ns1:t1'"],
     run: (shell, table) => enable(shell, tableName(table)),
   },
   drop: {
     takes: [1, 1],
-    about: 'Drop the named table. Table must first be disabled:',
+    about: 'Delete a disabled table.',
     examples: ["drop 't1'", "drop 'ns1:t1'"],
     run: (shell, table) => drop(shell, tableName(table)),
   },
   truncate: {
     takes: [1, 1],
-    about: 'Disables, drops and recreates the specified table.',
+    about: 'Delete all rows of a table. It then has one region.',
     examples: ["truncate 't1'"],
     run: (shell, table) => truncate(shell, tableName(table), false),
   },
   truncate_preserve: {
     takes: [1, 1],
-    about:
-      'Disables, drops and recreates the specified table while still maintaining the previous region boundaries.',
+    about: 'Delete all rows of a table, and keep where its regions begin.',
     examples: ["truncate_preserve 't1'"],
     run: (shell, table) => truncate(shell, tableName(table), true),
   },
   is_enabled: {
     takes: [1, 1],
-    about: 'Is named table enabled? For example:',
+    about: 'Tell whether a table is enabled.',
     examples: ["is_enabled 't1'"],
     run: (shell, table) => isIn(shell, table, 'ENABLED'),
   },
   is_disabled: {
     takes: [1, 1],
-    about: 'Is named table disabled? For example:',
+    about: 'Tell whether a table is disabled.',
     examples: ["is_disabled 't1'"],
     run: (shell, table) => isIn(shell, table, 'DISABLED'),
   },
   exists: {
     takes: [1, 1],
-    about: 'Does the named table exist?',
+    about: 'Tell whether there is such a table.',
     examples: ["exists 't1'"],
     async run(shell, table) {
       const name = tableName(table);
@@ -95,8 +94,7 @@ export const ddl: CommandGroup = {
   },
   list: {
     takes: [0, 1],
-    about:
-      'List all user tables in hbase. Optional regular expression parameter could\nbe used to filter the output. Examples:',
+    about: 'List the tables, or those that match a pattern.',
     examples: ['list', "list 'abc.*'", "list 'ns:abc.*'"],
     async run(shell, pattern?: Value) {
       shell.console.header('TABLE');
@@ -109,7 +107,7 @@ export const ddl: CommandGroup = {
   list_regions: listRegions,
   locate_region: {
     takes: [2, 2],
-    about: 'Locate the region given a table name and a row-key',
+    about: 'Show which region and server have a row.',
     examples: ["locate_region 'tableName', 'key0'"],
     async run(shell, table, row) {
       await shell.admin();
@@ -124,8 +122,7 @@ export const ddl: CommandGroup = {
   },
   get_table: {
     takes: [1, ANY_NUMBER],
-    about:
-      'Get the given table name and return it as an actual object to\nbe manipulated by the user.',
+    about: 'Return a table for a variable; see table_help.',
     examples: ["t1 = get_table 't1'", "t1.put 'r', 'cf:q', 'v'"],
     run: (shell, table) => new TableReference(tableName(table), shell),
   },
@@ -202,7 +199,7 @@ function onAll(
 ): CommandGroup[string] {
   return {
     takes: [1, 1],
-    about: `${verb} all of tables matching the given regex:`,
+    about: `${verb} each table that matches a pattern, after a question.`,
     examples: [`${verb.toLowerCase()}_all 't.*'`, `${verb.toLowerCase()}_all 'ns:t.*'`],
     async run(shell, pattern) {
       const names = await userTables(shell, pattern);

@@ -27,8 +27,7 @@ const WHOLE = 2 ** 31;
 export const dml: CommandGroup = {
   put: {
     takes: [4, 6],
-    about:
-      "Put a cell 'value' at specified table/row/column and optionally\ntimestamp coordinates.",
+    about: 'Write a cell: table, row, column, value, and perhaps a timestamp.',
     examples: ["put 't1', 'r1', 'c1', 'value'"],
     async run(shell, table, row, column, value, timestamp?: Value, options?: Value) {
       refuse(optionsOf(isHash(timestamp) ? timestamp : options), WRITE_OPTIONS);
@@ -39,8 +38,7 @@ export const dml: CommandGroup = {
   },
   get: {
     takes: [2, ANY_NUMBER],
-    about:
-      'Get row or cell contents; pass table name, row, and optionally\na dictionary of column(s), timestamp, timerange and versions.',
+    about: 'Read one row, or some of its columns or versions.',
     examples: [
       "get 't1', 'r1'",
       "get 't1', 'r1', 'cf:a', 'cf:b'",
@@ -66,7 +64,7 @@ export const dml: CommandGroup = {
   scan: {
     takes: [1, 2],
     about:
-      'Scan a table; pass table name and optionally a dictionary of scanner\nspecifications: TIMERANGE, FILTER, LIMIT, STARTROW, STOPROW, ROWPREFIXFILTER,\nTIMESTAMP, MAXLENGTH, COLUMNS, CACHE, RAW, VERSIONS, REVERSED.',
+      'Read rows in order. Options choose rows (STARTROW, STOPROW, ROWPREFIXFILTER, FILTER, LIMIT)\nand cells (COLUMNS, VERSIONS, TIMERANGE).',
     examples: [
       "scan 'hbase:meta'",
       "scan 't1', {COLUMNS => ['cf:a', 'cf:n:toLong'], LIMIT => 10, STARTROW => 'xyz'}",
@@ -89,8 +87,7 @@ export const dml: CommandGroup = {
   },
   count: {
     takes: [1, 2],
-    about:
-      'Count the number of rows in a table. The current count is shown every 1000 rows by\ndefault (INTERVAL).',
+    about: 'Count rows, with a line of progress after each INTERVAL.',
     examples: ["count 't1'", "count 't1', INTERVAL => 100000"],
     async run(shell, table, given?: Value) {
       const options = typeof given === 'bigint' ? new Map([['INTERVAL', given]]) : optionsOf(given);
@@ -107,24 +104,21 @@ export const dml: CommandGroup = {
   },
   delete: {
     takes: [3, 5],
-    about:
-      'Put a delete cell value at specified table/row/column and optionally\ntimestamp coordinates. It hides the newest version of the cell.',
+    about: 'Hide the newest version of a cell, or the version with a timestamp.',
     examples: ["delete 't1', 'r1', 'cf:a'", "delete 't1', 'r1', 'cf:a', 1700000000000"],
     run: (shell, table, row, column, timestamp?: Value) =>
       deleteCells(shell, [table, row, column, timestamp], ['Delete', 'DeleteFamilyVersion']),
   },
   deleteall: {
     takes: [2, 5],
-    about:
-      'Delete all cells in a given row; pass a table name, row, and optionally\na column and timestamp. ROWPREFIXFILTER deletes all rows with a prefix.',
+    about: 'Hide a whole row or column. ROWPREFIXFILTER does so for many rows.',
     examples: ["deleteall 't1', 'r1'", "deleteall 't1', 'r1', 'cf:a'"],
     run: (shell, table, row, column?: Value, timestamp?: Value) =>
       deleteCells(shell, [table, row, column, timestamp], ['DeleteColumn', 'DeleteFamily']),
   },
   incr: {
     takes: [3, 5],
-    about:
-      "Increments a cell 'value' at specified table/row/column coordinates by 1,\nor by a given number.",
+    about: 'Add 1, or another number, to a counter.',
     examples: ["incr 't1', 'r1', 'cf:n'", "incr 't1', 'r1', 'cf:n', 10"],
     async run(shell, table, row, column, amount?: Value) {
       const by = isHash(amount) || amount === undefined ? 1n : long(amount ?? 1n, 'The value');
@@ -135,7 +129,7 @@ export const dml: CommandGroup = {
   },
   get_counter: {
     takes: [3, 3],
-    about: 'Return a counter cell value at specified table/row/column coordinates.',
+    about: 'Read a cell as a counter.',
     examples: ["get_counter 't1', 'r1', 'cf:n'"],
     async run(shell, table, row, column) {
       const options: Hash = new Map([['COLUMNS', column]]);
@@ -150,7 +144,7 @@ export const dml: CommandGroup = {
   },
   append: {
     takes: [4, 5],
-    about: "Appends a cell 'value' at specified table/row/column coordinates.",
+    about: 'Add bytes to the end of a cell.',
     examples: ["append 't1', 'r1', 'cf:a', 'value'"],
     async run(shell, table, row, column, value) {
       const result = await update(shell, 'APPEND', table, row, column, rowOf(value));
@@ -159,7 +153,7 @@ export const dml: CommandGroup = {
   },
   get_splits: {
     takes: [1, 1],
-    about: 'Get the splits of the named table.',
+    about: 'Show the rows at which regions begin.',
     examples: ["get_splits 't1'"],
     async run(shell, table) {
       const regions = await shell.connection.admin.regions(tableName(table));

@@ -15,8 +15,7 @@ import { replicationText } from './replication-status.ts';
 export const general: CommandGroup = {
   status: {
     takes: [0, 2],
-    about:
-      "Show cluster status. Can be 'summary', 'simple', 'detailed', or 'replication'. The\ndefault is 'summary'. Examples:",
+    about: "Show the servers and their load: 'summary', 'simple', 'detailed' or 'replication'.",
     examples: ['status', "status 'simple'", "status 'summary'", "status 'detailed'"],
     async run(shell, format?: Value) {
       const wanted = textOf(format ?? 'summary');
@@ -33,7 +32,7 @@ export const general: CommandGroup = {
   },
   version: {
     takes: [0, 0],
-    about: 'Output this HBase version',
+    about: 'Show the version.',
     examples: [],
     run: (shell) => {
       shell.console.line(versionText());
@@ -41,7 +40,7 @@ export const general: CommandGroup = {
   },
   whoami: {
     takes: [0, 0],
-    about: 'Show the current hbase user.\nSyntax : whoami\nFor example:',
+    about: 'Show your user and groups.',
     examples: ['whoami'],
     run: (shell) => {
       const user = userOf(shell.sys);

@@ -19,8 +19,7 @@ const COLUMNS: Readonly<Record<string, number>> = {
 
 export const listRegions: ShellCommand = {
   takes: [1, 3],
-  about:
-    'List all regions for a particular table as an array and also filter them by server name (optional) as prefix\nand maximum locality (optional).',
+  about: 'List the regions of a table with their servers, sizes and requests.',
   examples: [
     "list_regions 'table_name'",
     "list_regions 'table_name', 'server_name'",

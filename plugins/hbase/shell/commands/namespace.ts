@@ -11,8 +11,7 @@ import { printQuotasOf } from './quotas.ts';
 export const namespace: CommandGroup = {
   create_namespace: {
     takes: [1, ANY_NUMBER],
-    about:
-      'Create namespace; pass namespace name,\nand optionally a dictionary of namespace configuration.',
+    about: 'Make a namespace, perhaps with properties.',
     examples: ["create_namespace 'ns1'"],
     async run(shell, name, options?: Value) {
       const descriptor = { name: namespaceName(name), configuration: textsOf(options) };
@@ -21,7 +20,7 @@ export const namespace: CommandGroup = {
   },
   alter_namespace: {
     takes: [2, 2],
-    about: 'Alter namespace properties.',
+    about: 'Set or unset a property of a namespace.',
     examples: ["alter_namespace 'ns1', {METHOD => 'set', 'PROPERTY_NAME' => 'PROPERTY_VALUE'}"],
     async run(shell, name, options) {
       const { METHOD: method, NAME: unset = '', ...changes } = textsOf(options);
@@ -35,7 +34,7 @@ export const namespace: CommandGroup = {
   },
   drop_namespace: {
     takes: [1, 1],
-    about: 'Drop the named namespace. The namespace must be empty.',
+    about: 'Delete a namespace that has no tables.',
     examples: ["drop_namespace 'ns1'"],
     async run(shell, name) {
       await shell.change((master) =>
@@ -45,7 +44,7 @@ export const namespace: CommandGroup = {
   },
   describe_namespace: {
     takes: [1, 1],
-    about: 'Describe the named namespace.',
+    about: 'Show the properties of a namespace.',
     examples: ["describe_namespace 'ns1'"],
     async run(shell, name) {
       const descriptor = await described(shell, namespaceName(name));
@@ -59,8 +58,7 @@ export const namespace: CommandGroup = {
   },
   list_namespace: {
     takes: [0, 1],
-    about:
-      'List all namespaces in hbase. Optional regular expression parameter could\nbe used to filter the output. Examples:',
+    about: 'List the namespaces, or those that match a pattern.',
     examples: ['list_namespace', "list_namespace 'abc.*'"],
     async run(shell, pattern?: Value) {
       shell.console.header('NAMESPACE');
@@ -71,7 +69,7 @@ export const namespace: CommandGroup = {
   },
   list_namespace_tables: {
     takes: [1, 1],
-    about: 'List all tables that are members of the namespace.',
+    about: 'List the tables of a namespace.',
     examples: ["list_namespace_tables 'ns1'"],
     async run(shell, name) {
       shell.console.header('TABLE');

@@ -8,7 +8,7 @@ import { type Hash, inspect } from '../ruby/values.ts';
 export const procedures: CommandGroup = {
   list_procedures: {
     takes: [0, 0],
-    about: 'List all procedures in hbase. For example:',
+    about: 'List the procedures of the master.',
     examples: ['list_procedures'],
     async run(shell) {
       shell.console.header('PID', 'Name', 'State', 'Submitted', 'Last_Update', 'Parameters');
@@ -22,7 +22,7 @@ export const procedures: CommandGroup = {
   },
   list_locks: {
     takes: [0, 0],
-    about: 'List all locks in hbase. Examples:',
+    about: 'List the locks that procedures hold.',
     examples: ['list_locks'],
     async run(shell) {
       const locks = await shell.ask((master) => master.getLocks({}));

@@ -14,7 +14,7 @@ import { inspect, textOf, toBytes, type Value } from '../ruby/values.ts';
 export const regions: CommandGroup = {
   flush: {
     takes: [1, 2],
-    about: 'Flush all regions in passed table or pass a region row to\nflush an individual region.',
+    about: 'Write what a table or region has in memory to store files.',
     examples: ["flush 'TABLENAME'", "flush 'TABLENAME','FAMILYNAME'", "flush 'REGIONNAME'"],
     async run(shell, name, family?: Value) {
       const only = family ? { family: textOf(family) } : {};
@@ -26,22 +26,19 @@ export const regions: CommandGroup = {
   },
   compact: {
     takes: [1, 3],
-    about:
-      'Compact all regions in passed table or pass a region row\nto compact an individual region. You can also compact a single column\nfamily within a region.',
+    about: 'Join some store files of a table, region or family.',
     examples: ["compact 't1'", "compact 'r1'", "compact 't1', 'c1'"],
     run: (shell, name, family?: Value) => compact(shell, name, family, false),
   },
   major_compact: {
     takes: [1, 3],
-    about:
-      'Run major compaction on passed table or pass a region row\nto major compact an individual region.',
+    about: 'Join all store files of a table, region or family, and drop deleted cells.',
     examples: ["major_compact 't1'", "major_compact 'r1'", "major_compact 't1', 'c1'"],
     run: (shell, name, family?: Value) => compact(shell, name, family, true),
   },
   split: {
     takes: [1, 2],
-    about:
-      'Split entire table or pass a region to split individual region.  With the\nsecond parameter, you can specify an explicit split key for the region.\nExamples:',
+    about: 'Split a region, or each region of a table, in the middle or at a row.',
     examples: ["split 'TABLENAME'", "split 'REGIONNAME'", "split 'ENCODED_REGIONNAME'"],
     async run(shell, name, key?: Value) {
       const splitRow = key ? rowOf(key) : undefined;
@@ -57,8 +54,7 @@ export const regions: CommandGroup = {
   },
   merge_region: {
     takes: [0, ANY_NUMBER],
-    about:
-      "Merge multiple (2 or more) regions. Passing 'true' as the optional third parameter will force\na merge ('force' merges regardless else merge will fail unless passed\nadjacent regions. 'force' is for expert use only).",
+    about: 'Make one region of neighbours; with true, also of others.',
     examples: ["merge_region 'FULL_REGIONNAME', 'FULL_REGIONNAME'"],
     async run(shell, ...given) {
       const names = given.flat() as Value[];
@@ -74,8 +70,7 @@ export const regions: CommandGroup = {
   },
   move: {
     takes: [1, 2],
-    about:
-      'Move a region.  Optionally specify target regionserver else we choose one\nat random.  NOTE: You pass the encoded region name, not the region name so\nthis command is a little different to the others.  The encoded region name\nis the hash suffix on region names: e.g. if the region name were\nTestTable,0094429456,1289497600452.527db22f95c8a9e0116f0cc13c680396. then\nthe encoded region name portion is 527db22f95c8a9e0116f0cc13c680396\nA server name is its host, port plus startcode. For example:\nhost187.example.com,60020,1289493121758\nExamples:',
+    about: 'Move a region, by its encoded name, to a server; without one, to any.',
     examples: ["move 'ENCODED_REGIONNAME'", "move 'ENCODED_REGIONNAME', 'SERVER_NAME'"],
     async run(shell, region, server?: Value) {
       const destination = server ? { destServerName: textOf(server) } : {};

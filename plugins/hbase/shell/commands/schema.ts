@@ -14,8 +14,7 @@ const IS_META = { IS_META: 'false' };
 export const schema: CommandGroup = {
   create: {
     takes: [1, ANY_NUMBER],
-    about:
-      'Creates a table. Pass a table name, and a set of column family\nspecifications (at least one), and, optionally, table configuration.\nColumn specification can be a simple string (name), or a dictionary\n(dictionaries are described below in main help output), necessarily\nincluding NAME attribute.\nExamples:',
+    about: 'Make a table with at least one family, given by a name or a hash.',
     examples: [
       "create 't1', 'f1', 'f2'",
       "create 'ns1:t1', {NAME => 'f1', VERSIONS => 5}",
@@ -61,7 +60,7 @@ export const schema: CommandGroup = {
   alter: {
     takes: [1, ANY_NUMBER],
     about:
-      'Alter a table. Column families and table attributes can be added, changed and deleted.\nThe master applies the change to one region after the other.',
+      'Add, change or delete families and attributes of a table.\nThe master applies the change to one region after the other.',
     examples: [
       "alter 't1', NAME => 'f1', VERSIONS => 5",
       "alter 't1', 'f1', {NAME => 'f2', IN_MEMORY => true}",
@@ -78,7 +77,7 @@ export const schema: CommandGroup = {
   },
   alter_async: {
     takes: [1, ANY_NUMBER],
-    about: 'Alter a table, and do not wait until all regions have received the change.',
+    about: 'Like alter, but without waiting for the regions.',
     examples: ["alter_async 't1', NAME => 'f1', VERSIONS => 5"],
     async run(shell, table, ...given) {
       await alter(shell, table, given);
@@ -86,8 +85,7 @@ export const schema: CommandGroup = {
   },
   alter_status: {
     takes: [1, 1],
-    about:
-      'Get the status of the alter command. Indicates the number of regions of the\ntable that have received the updated schema.',
+    about: 'Show how many regions have the new schema.',
     examples: ["alter_status 't1'"],
     async run(shell, table) {
       await alterStatus(shell, tableName(table));

@@ -9,7 +9,7 @@ const FILTERS = `DependentColumn KeyOnly ColumnCountGet SingleColumnValue Prefix
 
 export const showFilters: ShellCommand = {
   takes: [0, 0],
-  about: 'Show all the filters in hbase.',
+  about: 'List the names of filters.',
   examples: ['show_filters'],
   run(shell) {
     for (const name of FILTERS) shell.console.line(`${name}Filter`);

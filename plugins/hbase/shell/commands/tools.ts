@@ -13,8 +13,7 @@ type Master = Remote<MasterService>;
 export const tools: CommandGroup = {
   balancer: {
     takes: [0, 1],
-    about:
-      'Trigger the cluster balancer. Returns true if balancer ran and was able to\ntell the region servers to unassign all the regions to balance  (the re-assignment itself is async).\nOtherwise false (Will not run if regions in transition).\nParameter tells master whether we should force balance even if there is region in transition.',
+    about: 'Spread the regions evenly now. Returns whether the balancer ran.',
     examples: ['balancer', 'balancer "force"'],
     async run(shell, force?: Value) {
       const isForced = force !== undefined && textOf(force) === 'force';
@@ -27,7 +26,7 @@ export const tools: CommandGroup = {
   },
   balance_switch: {
     takes: [1, 1],
-    about: 'Enable/Disable balancer. Returns previous balancer state.\nExamples:',
+    about: 'Switch the balancer on or off. Returns what it was.',
     examples: ['balance_switch true', 'balance_switch false'],
     async run(shell, value) {
       const was = await shell.ask((master) => master.setBalancerRunning({ on: isTrue(value) }));
@@ -35,13 +34,12 @@ export const tools: CommandGroup = {
       return was;
     },
   },
-  balancer_enabled: question("Query the balancer's state.", (master) =>
+  balancer_enabled: question('Tell whether the balancer is switched on.', (master) =>
     master.isBalancerEnabled({}),
   ),
   splitormerge_switch: {
     takes: [2, 2],
-    about:
-      "Enable/Disable one switch. You can set switch type 'SPLIT' or 'MERGE'. Returns previous split state.",
+    about: "Allow or forbid 'SPLIT' or 'MERGE'. Returns what it was.",
     examples: ["splitormerge_switch 'SPLIT', true", "splitormerge_switch 'MERGE', false"],
     async run(shell, type, value) {
       const params = { switchType: switchType(type), enabled: isTrue(value) };
@@ -50,14 +48,14 @@ export const tools: CommandGroup = {
   },
   splitormerge_enabled: {
     takes: [1, 1],
-    about: "Query the switch's state. You can set switch type 'SPLIT' or 'MERGE'.",
+    about: "Tell whether 'SPLIT' or 'MERGE' is allowed.",
     examples: ["splitormerge_enabled 'SPLIT'"],
     run: (shell, type) =>
       told(shell, (master) => master.isSplitOrMergeEnabled({ switchType: switchType(type) })),
   },
   catalogjanitor_run: {
     takes: [0, 0],
-    about: 'Catalog janitor command to run the (garbage collection) scan from command line.',
+    about: 'Remove the parents of finished splits from hbase:meta now.',
     examples: ['catalogjanitor_run'],
     async run(shell) {
       return BigInt(await shell.ask((master) => master.runCatalogScan({})));
@@ -65,25 +63,24 @@ export const tools: CommandGroup = {
   },
   catalogjanitor_switch: {
     takes: [1, 1],
-    about: 'Enable/Disable CatalogJanitor. Returns previous CatalogJanitor state.',
+    about: 'Switch the janitor of hbase:meta on or off. Returns what it was.',
     examples: ['catalogjanitor_switch true'],
     run: (shell, value) =>
       told(shell, (master) => master.enableCatalogJanitor({ enable: isTrue(value) })),
   },
-  catalogjanitor_enabled: question(
-    'Query for the CatalogJanitor state (enabled/disabled?).',
-    (master) => master.isCatalogJanitorEnabled({}),
+  catalogjanitor_enabled: question('Tell whether the janitor is switched on.', (master) =>
+    master.isCatalogJanitorEnabled({}),
   ),
-  list_liveservers: servers('List all live region servers in hbase.', (status) =>
+  list_liveservers: servers('List the RegionServers that run.', (status) =>
     status.liveServers.map(({ serverName }) => serverName),
   ),
   list_deadservers: servers(
-    'List all dead region servers in hbase.',
+    'List the RegionServers that the master has lost.',
     (status) => status.deadServers,
   ),
   rit: {
     takes: [0, 0],
-    about: 'List all regions in transition.',
+    about: 'List the regions that are being opened or closed.',
     examples: ['rit'],
     async run(shell) {
       const { regionsInTransition } = await shell.ask((master) => master.getClusterStatus({}));
@@ -97,17 +94,16 @@ export const tools: CommandGroup = {
   },
   wal_roll: {
     takes: [1, 1],
-    about:
-      'Roll the log writer. That is, start writing log messages to a new file.\nThe name of the regionserver should be given as the parameter.',
-    examples: ["wal_roll 'host187.example.com,60020,1289493121758'"],
+    about: 'Let a RegionServer begin a new write-ahead log.',
+    examples: ["wal_roll 'm1,16020,1700000000000'"],
     async run(shell, server) {
       await shell.connection.servers.admin(textOf(server)).rollWALWriter({});
     },
   },
   stop_regionserver: {
     takes: [1, 1],
-    about: 'Stop regionserver. Pass its name, or its host and port.',
-    examples: ["stop_regionserver 'host187.example.com,16020'"],
+    about: 'End a RegionServer, by its name or by host and port.',
+    examples: ["stop_regionserver 'm1,16020'"],
     async run(shell, server) {
       const wanted = textOf(server).replace(':', ',');
       const admin = await shell.admin();
@@ -120,7 +116,7 @@ export const tools: CommandGroup = {
   },
   stop_master: {
     takes: [0, 0],
-    about: 'Stop active Master. For experts only.',
+    about: 'End the active master.',
     examples: ['stop_master'],
     async run(shell) {
       return shell.ask((master) => master.stopMaster({}));

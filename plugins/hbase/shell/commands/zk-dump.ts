@@ -11,7 +11,7 @@ const STAT_TIMEOUT_MS = 60_000;
 
 export const zkDump: ShellCommand = {
   takes: [0, 0],
-  about: 'Dump status of HBase cluster as seen by ZooKeeper.',
+  about: 'Show the znodes of HBase and the ZooKeeper servers.',
   examples: [],
   async run(shell) {
     const { registry } = shell.connection;

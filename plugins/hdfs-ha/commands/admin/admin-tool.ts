@@ -4,9 +4,11 @@ import { illegalArgument } from '../../../../core/java/index.ts';
 import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
 import {
   COMMAND_STARTUP,
+  type CommandHelp,
   type Configuration,
   configureTool,
   GENERIC_USAGE,
+  type HelpTable,
   JavaException,
 } from '../../../hadoop-common/door.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
@@ -33,8 +35,7 @@ export interface AdminTool {
   /** `storagepolicies` */
   readonly name: string;
   readonly summary: string;
-  /** By command: the line of the usage, and the whole help. */
-  readonly help: Readonly<Record<string, readonly [short: string, long: string]>>;
+  readonly help: HelpTable;
   readonly commands: Readonly<Record<string, (call: AdminCall) => Promise<number>>>;
 }
 
@@ -60,7 +61,7 @@ async function run(sys: System, words: readonly string[], tool: AdminTool): Prom
     return usage(sys, tool);
   }
   try {
-    return await command(callOf(sys, conf, rest, tool.help[name]![1]));
+    return await command(callOf(sys, conf, rest, textOf(tool.help.get(name.slice(1))!)));
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     return sys.fail(FAILED, prettify(error));
@@ -118,7 +119,7 @@ function prettify({ javaClass, message, remote }: JavaException): string {
 }
 
 function usage(sys: System, { name, help }: AdminTool): number {
-  const lines = [...Object.values(help).map(([short]) => short), '[-help <command-name>]'];
+  const lines = [...[...help.values()].map(({ synopsis }) => synopsis), '[-help <command-name>]'];
   const list = lines.map((line) => `          ${line}\n`).join('');
   sys.stderr.write(`Usage: bin/hdfs ${name} [COMMAND]\n${list}\n${GENERIC_USAGE}`);
   return 1;
@@ -126,19 +127,17 @@ function usage(sys: System, { name, help }: AdminTool): number {
 
 function help(sys: System, tool: AdminTool, [name]: readonly string[]): number {
   if (name === undefined) {
-    sys.stderr.write(
-      `${Object.values(tool.help)
-        .map(([, long]) => `${long}\n`)
-        .join('')}`,
-    );
+    for (const one of tool.help.values()) sys.stderr.write(`${textOf(one)}\n`);
     return 1;
   }
-  const found = tool.help[`-${name}`];
+  const found = tool.help.get(name);
   if (found) {
-    sys.stderr.write(`${found[1]}\n`);
+    sys.stderr.write(`${textOf(found)}\n`);
     return 0;
   }
-  const names = Object.keys(tool.help).map((one) => one.slice(1));
+  const names = [...tool.help.keys()];
   const list = `Valid help command names are:\n${names.join(', ')}`;
   return sys.fail(1, `Unknown command '${name}'.\n${list}\n`);
 }
+
+const textOf = ({ synopsis, about }: CommandHelp): string => `${synopsis}\n\n${about}\n`;

@@ -1,13 +1,12 @@
 /** `ECAdmin` (`hdfs ec`): which files are divided into units of data and parity. */
 
-import { isJava, JavaException } from '../../../hadoop-common/door.ts';
+import { helpTable, isJava, JavaException } from '../../../hadoop-common/door.ts';
 import { resolvePath } from '../../../zookeeper/door.ts';
 import type { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { policyText, REPLICATION } from '../../erasure/policies.ts';
 import { type TopologyResult, verifyTopology } from '../../erasure/topology.ts';
 import { HDFS } from '../../namenode/namesystem/exceptions.ts';
 import { type AdminCall, adminTool, onFileSystem } from './admin-tool.ts';
-import help from './erasure-coding.json' with { type: 'json' };
 
 type Command = (call: AdminCall) => Promise<number>;
 
@@ -58,7 +57,20 @@ async function isEmpty({ client }: DistributedFileSystem, src: string): Promise<
 export const erasureCoding = adminTool({
   name: 'ec',
   summary: 'Shows and sets which files are erasure-coded',
-  help: help as unknown as Parameters<typeof adminTool>[0]['help'],
+  help: helpTable({
+    '[-listPolicies]': 'Lists the policies, and whether each is enabled.',
+    '[-addPolicies -policyFile <file>]': 'Adds the policies of an XML file.',
+    '[-getPolicy -path <path>]': 'Shows the policy of a path.',
+    '[-removePolicy -policy <policy>]': 'Removes a policy that a user has added.',
+    '[-setPolicy -path <path> [-policy <policy>] [-replicate]]':
+      'Sets the policy for new files below a directory. -replicate chooses replicas instead.',
+    '[-unsetPolicy -path <path>]': 'Lets a directory inherit its policy again.',
+    '[-listCodecs]': 'Lists the codecs with their coders.',
+    '[-enablePolicy -policy <policy>]': 'Lets directories use a policy.',
+    '[-disablePolicy -policy <policy>]': 'Lets no more directories use a policy.',
+    '[-verifyClusterSetup [-policy <policy>...<policy>]]':
+      'Tells whether there are enough DataNodes and racks for policies.',
+  }),
   commands: {
     '-listPolicies': async (call) =>
       tooMany(call, '-listPolicies') ??

@@ -1,9 +1,9 @@
 /** `StoragePolicyAdmin` (`hdfs storagepolicies`): on which types of storage files are kept. */
 
+import { helpTable } from '../../../hadoop-common/door.ts';
 import type { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { policyById, policyText } from '../../protocols/storage-policy.ts';
 import { type AdminCall, adminTool, onFileSystem } from './admin-tool.ts';
-import help from './storage-policies.json' with { type: 'json' };
 
 type OnPath = (fs: DistributedFileSystem, src: string, path: string) => Promise<string>;
 
@@ -20,7 +20,15 @@ const onPath = (missing: string, body: OnPath) => async (call: AdminCall) => {
 export const storagePolicies = adminTool({
   name: 'storagepolicies',
   summary: 'Shows and sets on which types of storage files are kept',
-  help: help as unknown as Parameters<typeof adminTool>[0]['help'],
+  help: helpTable({
+    '[-listPolicies]': 'Lists the policies.',
+    '[-setStoragePolicy -path <path> -policy <policy>]':
+      'Sets the policy of a path. Blocks that exist stay where they are.',
+    '[-getStoragePolicy -path <path>]': 'Shows the policy of a path.',
+    '[-unsetStoragePolicy -path <path>]': 'Lets a path inherit its policy again.',
+    '[-satisfyStoragePolicy -path <path>]':
+      'Needs the satisfier, which is off here. `hdfs mover` moves the blocks.',
+  }),
   commands: {
     '-listPolicies': (call) =>
       onFileSystem(call, undefined, async ({ client }) => {

@@ -8,15 +8,15 @@ import { hostsIn } from '../../namenode/blocks/host-lists.ts';
 import { BALANCER_LOG } from './format.ts';
 
 export const USAGE = `Usage: hdfs balancer
-	[-policy <policy>]	the balancing policy: datanode or blockpool
-	[-threshold <threshold>]	Percentage of disk capacity
-	[-exclude [-f <hosts-file> | <comma-separated list of hosts>]]	Excludes the specified datanodes.
-	[-include [-f <hosts-file> | <comma-separated list of hosts>]]	Includes only the specified datanodes.
-	[-source [-f <hosts-file> | <comma-separated list of hosts>]]	Pick only the specified datanodes as source nodes.
-	[-blockpools <comma-separated list of blockpool ids>]	The balancer will only run on blockpools included in this list.
-	[-idleiterations <idleiterations>]	Number of consecutive idle iterations (-1 for Infinite) before exit.
-	[-runDuringUpgrade]	Whether to run the balancer during an ongoing HDFS upgrade.This is usually not desired since it will not affect used space on over-utilized machines.
-	[-asService]	Run as a long running service.`;
+	[-policy <policy>]	datanode or blockpool
+	[-threshold <threshold>]	how far a DataNode may be from the average, in percent
+	[-exclude [-f <hosts-file> | <comma-separated list of hosts>]]	leave these alone
+	[-include [-f <hosts-file> | <comma-separated list of hosts>]]	leave the others alone
+	[-source [-f <hosts-file> | <comma-separated list of hosts>]]	take blocks only from these
+	[-blockpools <comma-separated list of blockpool ids>]	only these
+	[-idleiterations <idleiterations>]	end after so many rounds without a move
+	[-runDuringUpgrade]
+	[-asService]`;
 
 /** The used space that counts: of all block pools on a DataNode, or of one. */
 const POLICIES = { datanode: 'Node', blockpool: 'Pool' } as const;

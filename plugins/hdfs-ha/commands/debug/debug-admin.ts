@@ -60,10 +60,6 @@ function usage(): string {
   const list = Object.values(COMMANDS).map((command) => `${command.usage}\n`);
   return `Usage: hdfs debug <command> [arguments]
 
-These commands are for advanced users only.
-
-Incorrect usages may result in data loss. Use at your own risk.
-
 ${list.join('')}
 ${GENERIC_USAGE}`;
 }

@@ -14,9 +14,7 @@ import { type DebugCommand, takeOption } from './debug-command.ts';
 
 export const verifyMeta: DebugCommand = {
   usage: 'verifyMeta -meta <metadata-file> [-block <block-file>]',
-  help: `  Verify HDFS metadata and block files.  If a block file is specified, we
-  will verify that the checksums in the metadata file match the block
-  file.`,
+  help: '  Reads a file of checksums, and compares it with its block.',
   async run(sys, args) {
     const blockFile = takeOption('-block', args);
     const metaFile = takeOption('-meta', args);
@@ -52,13 +50,7 @@ export const verifyMeta: DebugCommand = {
 
 export const computeMeta: DebugCommand = {
   usage: 'computeMeta -block <block-file> -out <output-metadata-file>',
-  help: `  Compute HDFS metadata from the specified block file, and save it to
-  the specified output metadata file.
-
-**NOTE: Use at your own risk!
- If the block file is corrupt and you overwrite it's meta file, 
- it will show up as good in HDFS, but you can't read the data.
- Only use as a last measure, and when you are 100% certain the block file is good.`,
+  help: '  Writes new checksums for a block. They hide any damage that the block has.',
   async run(sys, args) {
     const blockFile = takeOption('-block', args);
     if (blockFile === undefined) return sys.fail(2, 'You must specify a block file with -block');

@@ -9,8 +9,7 @@ const PAUSE_MS = 5_000;
 
 export const recoverLease: DebugCommand = {
   usage: 'recoverLease -path <path> [-retries <num-retries>]',
-  help: `  Recover the lease on the specified path.  The path must reside on an
-  HDFS filesystem.  The default number of retries is 1.`,
+  help: '  Closes a file whose writer is gone.',
   async run(sys, args, conf) {
     const typed = takeOption('-path', args);
     const retries = takeOption('-retries', args) ?? '1';

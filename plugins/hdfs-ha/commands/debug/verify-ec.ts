@@ -12,7 +12,7 @@ import { type DebugCommand, takeOption } from './debug-command.ts';
 
 export const verifyEC: DebugCommand = {
   usage: 'verifyEC -file <file>',
-  help: '  Verify HDFS erasure coding on all block groups of the file.',
+  help: '  Compares the parity blocks of a file with its data.',
   async run(sys, args, conf) {
     const src = takeOption('-file', args);
     if (src === undefined) return sys.fail(1, 'Missing -file option');

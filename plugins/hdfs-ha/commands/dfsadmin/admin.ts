@@ -28,7 +28,7 @@ export interface NameNodeProxy {
 export interface AdminCommand {
   readonly min: number;
   readonly max: number;
-  /** The text after `Usage: hdfs dfsadmin `, if it differs from the general usage. */
+  /** The text after `Usage: hdfs dfsadmin `, if it differs from the synopsis in the help. */
   readonly usage?: string;
   run(context: AdminContext, args: readonly string[]): Promise<number | undefined> | Promise<void>;
 }

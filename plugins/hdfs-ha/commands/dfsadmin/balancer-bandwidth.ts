@@ -18,7 +18,6 @@ const FAILED = 255;
 const setBalancerBandwidth: AdminCommand = {
   min: 1,
   max: 1,
-  usage: '[-setBalancerBandwidth <bandwidth in bytes per second>]',
   async run({ sys, client }, [bandwidth = '']) {
     const bytesPerSecond = readSize(bandwidth);
     if (bytesPerSecond < 0) return sys.fail(FAILED, 'Bandwidth should be a non-negative integer');
@@ -36,7 +35,6 @@ const setBalancerBandwidth: AdminCommand = {
 const getBalancerBandwidth: AdminCommand = {
   min: 1,
   max: 1,
-  usage: '[-getBalancerBandwidth <datanode_host:ipc_port>]',
   async run({ sys, client }, [datanode = '']) {
     const address = parseAddress(datanode);
     const proxy = client.rpc.proxy<ClientDatanodeProtocol>(CLIENT_DATANODE_PROTOCOL, address);

@@ -18,7 +18,6 @@ const WINDOW_PERIODS = 3;
 const saveNamespace: AdminCommand = {
   min: 0,
   max: 1,
-  usage: '[-saveNamespace [-beforeShutdown]]',
   async run(context, [option]) {
     const { conf, sys } = context;
     const isShutdown = option === '-beforeShutdown';
@@ -44,7 +43,6 @@ const saveNamespace: AdminCommand = {
 const rollEdits: AdminCommand = {
   min: 0,
   max: 0,
-  usage: '[-rollEdits]',
   async run({ sys, client }) {
     const txid = await client.namenode.rollEdits({});
     sys.print(`Successfully rolled edit logs.\nNew segment starts at txid ${txid}`);
@@ -54,7 +52,6 @@ const rollEdits: AdminCommand = {
 const refreshNodes: AdminCommand = {
   min: 0,
   max: 0,
-  usage: '[-refreshNodes]',
   run: (context) =>
     onAll(context, {
       call: (proxy) => proxy.refreshNodes({}),
@@ -66,7 +63,6 @@ const refreshNodes: AdminCommand = {
 const finalizeUpgrade: AdminCommand = {
   min: 0,
   max: 0,
-  usage: '[-finalizeUpgrade]',
   run: (context) =>
     onAll(context, {
       call: (proxy) => proxy.finalizeUpgrade({}),
@@ -78,7 +74,6 @@ const finalizeUpgrade: AdminCommand = {
 const metasave: AdminCommand = {
   min: 1,
   max: 1,
-  usage: '[-metasave filename]',
   async run(context, [filename = '']) {
     const { sys, client } = context;
     const created = `Created metasave file ${filename} in the log directory of namenode`;
@@ -111,7 +106,6 @@ const metasave: AdminCommand = {
 const printTopology: AdminCommand = {
   min: 0,
   max: 0,
-  usage: '[-printTopology]',
   async run({ sys, client }) {
     const nodes = await client.namenode.getDatanodeReport({ type: 'ALL' });
     if (nodes.length === 0) {
@@ -136,7 +130,6 @@ function inTopology({ address, xferPort, hostName, adminState }: DatanodeInfo): 
 const help: AdminCommand = {
   min: 0,
   max: 1,
-  usage: '[-help [cmd]]',
   async run({ sys }, [name]) {
     sys.stdout.write(helpOf(name));
   },

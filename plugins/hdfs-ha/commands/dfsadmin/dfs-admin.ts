@@ -10,7 +10,7 @@ import {
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { HDFS_SITE } from '../../keys/index.ts';
 import { ADMIN_COMMANDS } from './commands.ts';
-import { isSubcommand, usageOfAll } from './help.ts';
+import { usageOf, usageOfAll } from './help.ts';
 
 /** Exit code of a Java program that returns -1. */
 const FAILED = 255;
@@ -31,13 +31,13 @@ async function run(sys: System, args: readonly string[]): Promise<number> {
     return FAILED;
   }
   const name = word.slice(1);
-  if (!isSubcommand(name)) {
+  if (usageOf(name) === undefined) {
     sys.stderr.write(`${name}: Unknown command\n${usageOfAll()}`);
     return FAILED;
   }
   const command = ADMIN_COMMANDS[name];
   if (!command) return sys.fail(FAILED, `${name}: not modelled`);
-  const usage = `Usage: hdfs dfsadmin ${command.usage ?? ''}`;
+  const usage = `Usage: hdfs dfsadmin ${command.usage ?? usageOf(name)}`;
   if (words.length < command.min || words.length > command.max) return sys.fail(FAILED, usage);
   try {
     return (

@@ -1,35 +1,69 @@
-/** What `hdfs dfsadmin` says about its subcommands, as recorded from Hadoop 3.3.6. */
+/** The subcommands of `hdfs dfsadmin`: Hadoop's synopsis, and a line of ours. */
 
-import { GENERIC_USAGE } from '../../../hadoop-common/door.ts';
-import recorded from './help.json' with { type: 'json' };
+import { GENERIC_USAGE, helpTable } from '../../../hadoop-common/door.ts';
 
-const USAGES: Readonly<Record<string, string>> = recorded.usage;
-const HELP: Readonly<Record<string, string>> = recorded.help;
-const LIST = Object.values(USAGES)
-  .map((usage) => `\t${usage}\n`)
-  .join('');
+const NOT_MODELLED = 'Not modelled.';
+const COMMANDS = helpTable({
+  '[-report [-live] [-dead] [-decommissioning] [-enteringmaintenance] [-inmaintenance] [-slownodes]]':
+    'Shows capacity, endangered blocks, and each DataNode.',
+  '[-safemode <enter | leave | get | wait | forceExit>]':
+    'Shows or changes whether the NameNode refuses changes.',
+  '[-saveNamespace [-beforeShutdown]]': 'Writes an image. Needs safe mode.',
+  '[-rollEdits]': 'Begins a new segment of edits.',
+  '[-restoreFailedStorage true|false|check]': NOT_MODELLED,
+  '[-refreshNodes]': 'Reads the files of dfs.hosts and dfs.hosts.exclude again.',
+  '[-setQuota <quota> <dirname>...<dirname>]': 'Limits the number of files and directories.',
+  '[-clrQuota <dirname>...<dirname>]': 'Removes the limit of -setQuota.',
+  '[-setSpaceQuota <quota> [-storageType <storagetype>] <dirname>...<dirname>]':
+    'Limits the bytes of all replicas.',
+  '[-clrSpaceQuota [-storageType <storagetype>] <dirname>...<dirname>]':
+    'Removes the limit of -setSpaceQuota.',
+  '[-finalizeUpgrade]': 'Ends an upgrade for good.',
+  '[-rollingUpgrade [<query|prepare|finalize>]]': NOT_MODELLED,
+  '[-upgrade <query | finalize>]': NOT_MODELLED,
+  '[-refreshServiceAcl]': NOT_MODELLED,
+  '[-refreshUserToGroupsMappings]': NOT_MODELLED,
+  '[-refreshSuperUserGroupsConfiguration]': NOT_MODELLED,
+  '[-refreshCallQueue]': NOT_MODELLED,
+  '[-refresh <host:ipc_port> <key> [arg1..argn]': NOT_MODELLED,
+  '[-reconfig <namenode|datanode> <host:ipc_port|livenodes> <start|status|properties>]':
+    NOT_MODELLED,
+  '[-printTopology]': 'Lists the DataNodes by rack.',
+  '[-refreshNamenodes datanode_host:ipc_port]': NOT_MODELLED,
+  '[-getVolumeReport datanode_host:ipc_port]': NOT_MODELLED,
+  '[-deleteBlockPool datanode_host:ipc_port blockpoolId [force]]': NOT_MODELLED,
+  '[-setBalancerBandwidth <bandwidth in bytes per second>]':
+    'Sets how fast DataNodes move blocks, until they start again.',
+  '[-getBalancerBandwidth <datanode_host:ipc_port>]': 'Shows how fast a DataNode moves blocks.',
+  '[-fetchImage <local directory>]': NOT_MODELLED,
+  '[-allowSnapshot <snapshotDir>]': 'Lets a directory have snapshots.',
+  '[-disallowSnapshot <snapshotDir>]': 'Takes back -allowSnapshot.',
+  '[-shutdownDatanode <datanode_host:ipc_port> [upgrade]]': NOT_MODELLED,
+  '[-evictWriters <datanode_host:ipc_port>]': NOT_MODELLED,
+  '[-getDatanodeInfo <datanode_host:ipc_port>]': NOT_MODELLED,
+  '[-metasave filename]': 'Writes the work on blocks to a file in the log directory.',
+  '[-triggerBlockReport [-incremental] <datanode_host:ipc_port> [-namenode <namenode_host:ipc_port>]]':
+    'Makes a DataNode report its blocks now.',
+  '[-listOpenFiles [-blockingDecommission] [-path <path>]]': NOT_MODELLED,
+  '[-help [cmd]]': 'Shows these lines.',
+});
 
 export function usageOfAll(): string {
   const note = 'Note: Administrative commands can only be run as the HDFS superuser.';
-  return `Usage: hdfs dfsadmin\n${note}\n${LIST}\n${GENERIC_USAGE}`;
+  const list = [...COMMANDS.values()].map(({ synopsis }) => `\t${synopsis}\n`);
+  return `Usage: hdfs dfsadmin\n${note}\n${list.join('')}\n${GENERIC_USAGE}`;
 }
 
-export function isSubcommand(name: string): boolean {
-  return Object.hasOwn(USAGES, name);
-}
-
+/** Undefined if there is no such subcommand. */
 export function usageOf(name: string): string | undefined {
-  return USAGES[name];
+  return COMMANDS.get(name)?.synopsis;
 }
 
-export function helpOf(name: string | undefined): string {
-  if (name !== undefined && Object.hasOwn(HELP, name)) return HELP[name] as string;
-  const head = [
-    'hdfs dfsadmin performs DFS administrative commands.',
-    'Note: Administrative commands can only be run with superuser permission.',
-    'The full syntax is: ',
-    '',
-    'hdfs dfsadmin',
-  ].join('\n');
-  return `${head}\n${LIST}\n${Object.values(HELP).join('')}\n${GENERIC_USAGE}`;
+/** Of all subcommands, unless one is named. */
+export function helpOf(name = ''): string {
+  const one = COMMANDS.get(name);
+  const all = (one ? [one] : [...COMMANDS.values()]).map(
+    ({ synopsis, about }) => `${synopsis.replace(/^\[|\]$/g, '')}:\n\t${about}\n\n`,
+  );
+  return one ? all.join('') : `hdfs dfsadmin\n\n${all.join('')}${GENERIC_USAGE}`;
 }

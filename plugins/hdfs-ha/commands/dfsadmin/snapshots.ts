@@ -8,7 +8,6 @@ export const snapshotCommands: Readonly<Record<string, AdminCommand>> = {
   allowSnapshot: {
     min: 1,
     max: 1,
-    usage: '[-allowSnapshot <snapshotDir>]',
     async run({ sys, client }, [directory = '']) {
       const src = absolutePath(new DistributedFileSystem(client), directory);
       await client.namenode.allowSnapshot({ src });
@@ -18,7 +17,6 @@ export const snapshotCommands: Readonly<Record<string, AdminCommand>> = {
   disallowSnapshot: {
     min: 1,
     max: 1,
-    usage: '[-disallowSnapshot <snapshotDir>]',
     async run({ sys, client }, [directory = '']) {
       const src = absolutePath(new DistributedFileSystem(client), directory);
       await client.namenode.disallowSnapshot({ src });

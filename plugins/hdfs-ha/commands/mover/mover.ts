@@ -19,8 +19,8 @@ import { Migration, MOVER_LOG } from './migration.ts';
 import { pathsByNameservice } from './paths.ts';
 
 const USAGE = `Usage: hdfs mover [-p <files/dirs> | -f <local file>]
-\t-p <files/dirs>\ta space separated list of HDFS files/dirs to migrate.
-\t-f <local file>\ta local file containing a list of HDFS files/dirs to migrate.`;
+\t-p <files/dirs>\tthe paths whose blocks may move
+\t-f <local file>\tthe same, one path in each line`;
 
 /** `NameNodeConnector.DEFAULT_MAX_IDLE_ITERATIONS` */
 const MAX_IDLE_ITERATIONS = 5;

@@ -1,6 +1,6 @@
 /** `OfflineEditsViewer` (`hdfs oev`): shows the operations of an edit log file. */
 
-import { GENERIC_USAGE, JAVA, JavaException } from '../../../hadoop-common/door.ts';
+import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import {
   decodeHeader,
   decodeRecords,
@@ -38,15 +38,18 @@ ${shown.join('')}</EDITS>
 };
 
 export const editsViewer = viewerCommand({
-  name: 'oev',
   summary: 'Shows the operations of an edit log file: hdfs oev',
   usage: 'hdfs oev [-p xml|stats] -i FILE -o FILE',
   needsOutput: true,
   usualProcessor: 'xml',
   exiting: 'Encountered exception. Exiting: ',
-  generic: `${GENERIC_USAGE}\n`,
-  valued: {},
-  flags: ['v', 'verbose', 'f', 'fix-txids', 'r', 'recover'],
+  synopsis: 'bin/hdfs oev [OPTIONS] -i INPUT_FILE -o OUTPUT_FILE',
+  options: {
+    '-p,--processor <arg>': 'xml (the default) or stats',
+    '-f,--fix-txids': 'without effect',
+    '-r,--recover': 'without effect',
+    '-v,--verbose': 'without effect',
+  },
   missing: (file) => file,
   view(disk, { input, processor }) {
     const bytes = disk.read(input);

@@ -32,15 +32,21 @@ const PROCESSORS: Readonly<Record<string, (processed: Processed) => string>> = {
 const NOT_MODELLED = ['Web', 'ReverseXML', 'DetectCorruption'];
 
 export const imageViewer = viewerCommand({
-  name: 'oiv',
   summary: 'Shows the namespace of an image: hdfs oiv',
   usage: 'hdfs oiv -p XML|Delimited|FileDistribution -i FILE [-o FILE]',
   needsOutput: false,
   usualProcessor: 'Web',
   exiting: 'Encountered exception.  Exiting: ',
-  generic: '',
-  valued: { delimiter: 'delimiter', maxSize: 'maxSize', step: 'step', t: 'temp', temp: 'temp' },
-  flags: ['format', 'sp'],
+  synopsis: 'bin/hdfs oiv [OPTIONS] -i INPUTFILE -o OUTPUTFILE',
+  options: {
+    '-p,--processor <arg>': 'XML, Delimited or FileDistribution',
+    '-delimiter <arg>': 'Delimited: the text between columns',
+    '-sp': 'without effect',
+    '-maxSize <arg>': 'FileDistribution: the largest size that has a row',
+    '-step <arg>': 'FileDistribution: bytes from row to row',
+    '-format': 'without effect',
+    '-t,--temp <arg>': 'without effect',
+  },
   missing: (file) => `${file} (No such file or directory)`,
   view(disk, options) {
     const { input, processor } = options;

@@ -1,9 +1,14 @@
 /** What `hdfs oev` and `hdfs oiv` have in common: their options, their errors and their output. */
 
+import {
+  type CommandLine,
+  type OptionTable,
+  optionHelp,
+  tryCommandLine,
+} from '../../../../core/java/index.ts';
 import type { CommandDefinition, Disk, System } from '../../../../core/plugin/index.ts';
 import { COMMAND_STARTUP, JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { resolvePath } from '../../../zookeeper/door.ts';
-import usages from './usage.json' with { type: 'json' };
 
 /** Exit code of a Java program that returns -1. */
 const FAILED = 255;
@@ -12,33 +17,34 @@ export interface ViewerOptions {
   /** Absolute path of the file to show. */
   readonly input: string;
   readonly processor: string;
-  /** Options of single processors, with their blanks removed: `delimiter`. */
-  readonly more: ReadonlyMap<string, string>;
+  /** For the options of single processors. */
+  readonly more: CommandLine;
 }
 
 export interface Viewer {
-  readonly name: 'oev' | 'oiv';
   readonly summary: string;
   readonly usage: string;
   readonly needsOutput: boolean;
   readonly usualProcessor: string;
   /** Before the message of an exception. */
   readonly exiting: string;
-  /** Printed after the usage. */
-  readonly generic: string;
-  /** Options with a value, by each of their names. */
-  readonly valued: Readonly<Record<string, string>>;
-  readonly flags: readonly string[];
+  /** The first line of the help. */
+  readonly synopsis: string;
+  readonly options: OptionTable;
   /** A message for a file that does not exist. */
   missing(file: string): string;
   /** Returns the output, or undefined for an unknown processor. @throws JavaException */
   view(disk: Disk, options: ViewerOptions): string | undefined;
 }
 
-const SHARED = { i: 'input', inputFile: 'input', o: 'output', outputFile: 'output' };
+const SHARED = {
+  '-i,--inputFile <arg>': 'the file to show',
+  '-o,--outputFile <arg>': 'the file to write',
+  '-h,--help': 'show this text',
+};
 
 export function viewerCommand(viewer: Viewer): CommandDefinition {
-  const { name, summary, usage } = viewer;
+  const { summary, usage } = viewer;
   return {
     summary,
     usage,
@@ -48,38 +54,20 @@ export function viewerCommand(viewer: Viewer): CommandDefinition {
   };
 
   function run(sys: System, args: readonly string[]): number {
-    const help = () => sys.stdout.write(`${usages[name].join('\n')}\n${viewer.generic}`);
-    const names: Readonly<Record<string, string>> = {
-      ...SHARED,
-      p: 'processor',
-      processor: 'processor',
-      ...viewer.valued,
-    };
-    const given = new Map<string, string>();
-    const words = [...args];
-    let isWrong = false;
-    for (let word = words.shift(); word !== undefined; word = words.shift()) {
-      const option = word.replace(/^--?/, '');
-      const key = word.startsWith('-') ? names[option] : undefined;
-      const value = key === undefined ? '' : words.shift();
-      if (
-        value === undefined ||
-        (key === undefined && !['h', 'help', ...viewer.flags].includes(option))
-      ) {
-        isWrong = true;
-      } else given.set(key ?? option, value);
-    }
-    if (args.length === 0 || given.has('h') || given.has('help')) {
+    const options = { ...SHARED, ...viewer.options };
+    const help = () => sys.stdout.write(`Usage: ${viewer.synopsis}\n${optionHelp(options)}`);
+    if (args.length === 0 || args.some((word) => /^--?h(elp)?$/.test(word))) {
       help();
       return 0;
     }
-    const [input, output] = [given.get('input'), given.get('output')];
-    if (isWrong || input === undefined || (viewer.needsOutput && output === undefined)) {
+    const given = tryCommandLine({ parser: 'gnu', options }, args);
+    const [input, output] = [given?.get('i'), given?.get('o')];
+    if (!given || input === undefined || (viewer.needsOutput && output === undefined)) {
       sys.print('Error parsing command-line options: ');
       help();
       return FAILED;
     }
-    const processor = given.get('processor') ?? viewer.usualProcessor;
+    const processor = given.get('p') ?? viewer.usualProcessor;
     try {
       const path = resolvePath(sys.cwd, input);
       if (!sys.disk.exists(path)) throw new JavaException(JAVA.fileNotFound, viewer.missing(input));

@@ -9,8 +9,7 @@ import { dateTime, permissionText } from '../fs/format.ts';
 
 const USAGE = `Usage: 
 hdfs lsSnapshottableDir: 
-\tGet the list of snapshottable directories that are owned by the current user.
-\tReturn all the snapshottable directories if the current user is a super user.
+\tLists your directories that allow snapshots. The superuser sees all.
 `;
 
 export const lsSnapshottableDir: CommandDefinition = {

@@ -8,11 +8,7 @@ import { absolutePath } from '../fs/path-data.ts';
 
 const USAGE = `Usage: 
 hdfs snapshotDiff <snapshotDir> <from> <to>:
-\tGet the difference between two snapshots, 
-\tor between a snapshot and the current tree of a directory.
-\tFor <from>/<to>, users can use "." to present the current status,
-\tand use ".snapshot/snapshot_name" to present a snapshot,
-\twhere ".snapshot/" can be omitted
+\tLists what changed from one snapshot to another. "." is the directory as it is now.
 `;
 
 export const snapshotDiff: CommandDefinition = {

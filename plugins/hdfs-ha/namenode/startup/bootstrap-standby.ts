@@ -27,12 +27,9 @@ const ERR_CODE_ALREADY_FORMATTED = 5;
 const ERR_CODE_LOGS_UNAVAILABLE = 6;
 
 const USAGE = `Usage: BootstrapStandby [-force] [-nonInteractive] [-skipSharedEditsCheck]
-\t-force: formats if the name directory exists.
-\t-nonInteractive: formats aborts if the name directory exists,
-\tunless -force option is specified.
-\t-skipSharedEditsCheck: skips edits check which ensures that
-\twe have enough edits already in the shared directory to start
-\tup from the last checkpoint on the active.
+\t-force: replace the name directory without asking
+\t-nonInteractive: do not ask; fail if there is something to replace
+\t-skipSharedEditsCheck: do not look whether the edits after the image can be read
 `;
 
 const RULE = '='.repeat(53);

@@ -3,10 +3,8 @@
 import type { System } from '../../../../core/plugin/index.ts';
 import { GENERIC_USAGE } from '../../../hadoop-common/door.ts';
 
-const PRIORITIES =
-  '. Valid values for priorities are: VERY_HIGH HIGH NORMAL LOW VERY_LOW DEFAULT. In addition to this, integers also can be used.';
-const TASKS =
-  '. Valid values for <task-type> are MAP REDUCE. Valid values for <task-state> are pending, running, completed, failed, killed';
+const PRIORITIES = '. <priority>: VERY_HIGH HIGH NORMAL LOW VERY_LOW DEFAULT, or an integer';
+const TASKS = '. <task-type>: MAP REDUCE. <task-state>: pending running completed failed killed';
 
 interface OptionUsage {
   readonly args: string;
@@ -22,7 +20,7 @@ const OPTIONS: Readonly<Record<string, OptionUsage>> = {
   counter: { args: ' <job-id> <group-name> <counter-name>' },
   kill: { args: ' <job-id>' },
   'set-priority': { args: ' <job-id> <priority>', more: PRIORITIES },
-  events: { args: ' <job-id> <from-event-#> <#-of-events>', alone: '. Event #s start from 1.' },
+  events: { args: ' <job-id> <from-event-#> <#-of-events>', alone: '. The first event is 1.' },
   history: { args: ' [all] <jobHistoryFile|jobId> [-outfile <file>] [-format <human|json>]' },
   list: { args: ' [all]' },
   'list-active-trackers': { args: '' },
@@ -32,7 +30,7 @@ const OPTIONS: Readonly<Record<string, OptionUsage>> = {
   'fail-task': { args: ' <task-attempt-id>' },
   logs: {
     args: ' <job-id> <task-attempt-id>',
-    alone: '.  <task-attempt-id> is optional to get task attempt logs.',
+    alone: '. The attempt may be left out.',
   },
   config: { args: ' <job-id> <file>' },
 };

@@ -2,10 +2,22 @@
 
 import type { FileTree } from '../../../../core/plugin/index.ts';
 import { jarFile } from '../../../hadoop-common/door.ts';
-import programs from './programs.json' with { type: 'json' };
 
-/** Main class of a jar -> its programs with their descriptions. */
-export const DRIVERS: Readonly<Record<string, Readonly<Record<string, string>>>> = programs;
+const names = (text: string): readonly string[] => text.trim().split(/\s+/);
+
+/** Main class of a jar -> its programs. */
+export const DRIVERS: Readonly<Record<string, readonly string[]>> = {
+  'org.apache.hadoop.examples.ExampleDriver': names(`
+    aggregatewordcount aggregatewordhist bbp dbcount distbbp grep join multifilewc pentomino pi
+    randomtextwriter randomwriter secondarysort sort sudoku teragen terasort teravalidate
+    wordcount wordmean wordmedian wordstandarddeviation`),
+  'org.apache.hadoop.test.MapredTestDriver': names(`
+    DFSCIOTest DistributedFSCheck JHLogAnalyzer MRReliabilityTest NNdataGenerator
+    NNloadGenerator NNloadGeneratorMR NNstructureGenerator SliveTest TestDFSIO fail filebench
+    gsleep largesorter loadgen mapredtest minicluster mrbench nnbench nnbenchWithoutMR sleep
+    testbigmapoutput testfilesystem testmapredsort testsequencefile testsequencefileinputformat
+    testtextinputformat threadedmapbench timelineperformance`),
+};
 
 /** Stands for the manifest of a jar. A copy of the jar has it, too. */
 const MAIN_CLASS = 'Main-Class: ';

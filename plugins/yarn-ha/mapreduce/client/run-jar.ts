@@ -13,6 +13,13 @@ const USAGE = 'RunJar jarFile [mainClass] args...';
 /** Exit code of a Java program that returns -1. */
 const FAILED = 255;
 const NOT_MODELLED = 2;
+const ABOUT: Readonly<Record<string, string>> = {
+  fail: 'lets its map or reduce tasks fail',
+  grep: 'counts the matches of a pattern',
+  pi: 'estimates pi from points in a square',
+  sleep: 'occupies containers for a given time',
+  wordcount: 'counts how often each word occurs',
+};
 
 export const runJar: CommandDefinition = {
   summary: 'Runs a MapReduce program: yarn jar',
@@ -61,15 +68,15 @@ async function runDriver(
   mainClass: string,
   [name, ...args]: readonly string[],
 ): Promise<number> {
-  const programs = DRIVERS[mainClass] ?? {};
-  if (name === undefined || !Object.hasOwn(programs, name)) {
+  const programs = DRIVERS[mainClass] ?? [];
+  if (name === undefined || !programs.includes(name)) {
     sys.print(
       name === undefined
         ? 'An example program must be given as the first argument.'
         : `Unknown program '${name}' chosen.`,
     );
     sys.print('Valid program names are:');
-    for (const [one, about] of Object.entries(programs)) sys.print(`  ${one}: ${about}`);
+    for (const one of programs) sys.print(`  ${one}: ${ABOUT[one] ?? 'not modelled'}`);
     return FAILED;
   }
   const type = PROGRAMS.find(({ program }) => program === name);

@@ -44,7 +44,7 @@ export interface JobResult {
 export interface JobType<I, K, V> {
   /** `mapreduce.job.map.class`, by which tasks find this declaration. */
   readonly mapClass: string;
-  /** Name and description in the usage of its jar. */
+  /** Its name in the usage of its jar. */
   readonly program: string;
   /**
    * The command: reads its arguments, then submits jobs. Left out by jobs that another type submits.

@@ -2,8 +2,6 @@
 
 import {
   type Bean,
-  counter,
-  gauge,
   metricsBean,
   metricsRecord,
   type RpcServer,
@@ -15,17 +13,17 @@ import type { ContainerManager } from '../container-manager.ts';
 const GIGABYTE_MB = 1_024;
 
 const NODE = metricsRecord('NodeManagerMetrics', {
-  AllocatedContainers: gauge('Current # of allocated containers'),
-  AllocatedGB: gauge('Current allocated memory in GB'),
-  AllocatedVCores: gauge('Current allocated Virtual Cores'),
-  ApplicationsRunning: gauge('Current running apps'),
-  AvailableGB: gauge(),
-  AvailableVCores: gauge(),
-  ContainersCompleted: counter(),
-  ContainersFailed: counter(),
-  ContainersKilled: counter(),
-  ContainersLaunched: counter(),
-  ContainersRunning: gauge(),
+  AllocatedContainers: 'gauge',
+  AllocatedGB: 'gauge',
+  AllocatedVCores: 'gauge',
+  ApplicationsRunning: 'gauge',
+  AvailableGB: 'gauge',
+  AvailableVCores: 'gauge',
+  ContainersCompleted: 'counter',
+  ContainersFailed: 'counter',
+  ContainersKilled: 'counter',
+  ContainersLaunched: 'counter',
+  ContainersRunning: 'gauge',
 });
 
 export interface Node {

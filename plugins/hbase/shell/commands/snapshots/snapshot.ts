@@ -7,7 +7,7 @@ import { isHash, textOf, type Value } from '../../ruby/values.ts';
 export const snapshot: ShellCommand = {
   takes: [2, ANY_NUMBER],
   about:
-    'Take a snapshot of a table. SKIP_FLUSH leaves out what is only in memory, and the master\ndeletes the snapshot after TTL seconds. Examples:',
+    'Take a snapshot of a table. SKIP_FLUSH leaves out what is only in memory, and the master\ndeletes the snapshot after TTL seconds.',
   examples: [
     "snapshot 'sourceTable', 'snapshotName'",
     "snapshot 'namespace:sourceTable', 'snapshotName', {SKIP_FLUSH => true, TTL => 86400}",
