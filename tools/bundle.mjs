@@ -7,7 +7,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { chmodSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
 import { rolldown } from 'rolldown';
 import { globSync } from 'tinyglobby';
@@ -70,7 +70,9 @@ for (const { fileName, code, isEntry, name, exports } of output) {
   if (isEntry) writeEntry(name, basename(fileName), exports);
 }
 
-writeFileSync(join(folder, 'third-party.txt'), licencesIn(output));
+// Pages carry this file, and so the notice.
+const notice = readFileSync('NOTICE', 'utf8');
+writeFileSync(join(folder, 'third-party.txt'), `${notice}\n\n${licencesIn(output)}`);
 
 const entries = output
   .filter(({ isEntry }) => isEntry)

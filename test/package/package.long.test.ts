@@ -44,7 +44,13 @@ test('it is small, and holds what is used and nothing else', () => {
   expect(
     paths.filter((path) => /^(test|tools|bench|dist\/bench)\/|\.map$|\.ts$/.test(path)),
   ).toEqual(paths.filter((path) => /\.d\.ts$|^(clusters|templates)\/.*\.ts$/.test(path)));
-  const needed = ['schemas/scenario.json', 'schemas/cluster.json', 'docs/errors.md', 'LICENSE'];
+  const needed = [
+    'schemas/scenario.json',
+    'schemas/cluster.json',
+    'docs/errors.md',
+    'LICENSE',
+    'NOTICE',
+  ];
   expect(paths).toEqual(expect.arrayContaining(needed));
 });
 
