@@ -9,6 +9,10 @@ export interface WarningEntry {
 }
 
 export const WARNINGS = {
+  'cluster/port-twice': {
+    message: '{who} need the port {port} on one host, and only the first one gets it',
+    cure: 'Give each listener a port of its own.',
+  },
   'conf/deprecated': {
     message: '{old} is deprecated. Instead, use {current}',
     cure: 'Use the new name. Both names set the same value.',

@@ -25,12 +25,14 @@ export interface RoleDefinition {
   readonly startup?: Program['startup'];
   /** The command that starts it (`start: running`); default: its program, in the background. */
   readonly startedWith?: string;
-  /** Whether the configuration assigns this role to the host. Default: `roles:` in the cluster. */
-  runsOn?(host: Omit<HostPlan, 'roles'>): boolean;
+  /** Whether the configuration assigns this role to the host. If undefined, `roles:` decides. */
+  runsOn?(host: Omit<HostPlan, 'roles'>): boolean | undefined;
   /** The keys or files that `runsOn` reads, for messages: `the file workers`. */
   readonly decidedBy?: string;
   /** The client port, from the configuration of this host. */
   port?(host: Omit<HostPlan, 'roles'>): number;
+  /** All ports that it listens on, except `webPort`, for a warning if two are equal. Default: `port`. */
+  ports?(host: Omit<HostPlan, 'roles'>): readonly (number | undefined)[];
   /**
    * The port of its web pages (HTTP), from the configuration of this host. `quorate serve --web` opens
    * it. Also called for a host without the role, if a command has started it there.

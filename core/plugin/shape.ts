@@ -30,6 +30,7 @@ const PIECES: Readonly<Record<string, { readonly one: string; readonly shape: Sh
       runsOn: 'function',
       decidedBy: 'text',
       port: 'function',
+      ports: 'function',
       webPort: 'function',
       id: 'function',
       ready: 'map',

@@ -6,7 +6,7 @@ import {
   type HostPlan,
   programHeader,
 } from '../../core/plugin/index.ts';
-import { dirname, foldersNamed } from '../zookeeper/door.ts';
+import { assignmentsOf, dirname, foldersNamed, namedUsers } from '../zookeeper/door.ts';
 import { installed, jarFile, READ_BY_SCRIPTS, scriptFiles } from './archive.ts';
 import { HADOOP_CONF_DIR, HADOOP_HOME } from './conf/places.ts';
 import { readList } from './conf/values.ts';
@@ -66,16 +66,16 @@ export function usualFiles(
 }
 
 /**
- * Folders that an administrator prepares if daemons do not run as root: for logs, and around the
- * storage folders of the site files.
+ * Folders that an administrator prepares if daemons do not run as root: for logs and pid files, and
+ * around the storage folders of the site files.
  */
-function serviceFolders({ conf }: HostPlan): FileTree {
-  const scripts = Object.values(conf).filter(({ path }) => path.endsWith('-env.sh'));
-  const users = /^[^#\n]*\b[A-Z]+_[A-Z]+_USER=["']?(?!root\b)\w/m;
-  if (!scripts.some(({ text }) => users.test(text))) return {};
-  const sites = Object.values(conf).flatMap(({ keys }) => Object.entries(keys));
+function serviceFolders(host: HostPlan, installations: readonly string[]): FileTree {
+  if (namedUsers(host).every((user) => user === 'root')) return {};
+  const sites = Object.values(host.conf).flatMap(({ keys }) => Object.entries(keys));
   const folders = sites.flatMap(([key, value]) =>
-    /\.dirs?$/.test(key) ? readList(value).map((one) => one.replace(/^file:\/\//, '')) : [],
+    /\.dirs?$/.test(key)
+      ? readList(value).map((one) => one.replace(/^(\[\w+\])?(file:(\/\/)?)?/, ''))
+      : [],
   );
   const above = folders
     .filter((path) => path.startsWith('/'))
@@ -83,17 +83,29 @@ function serviceFolders({ conf }: HostPlan): FileTree {
       return dirname(path) === '/' ? path : dirname(path);
     });
   const shared = { directory: true, shared: true } as const;
-  return Object.fromEntries([`${HADOOP_HOME}/logs`, ...above].map((path) => [path, shared]));
+  const ofScripts = assignmentsOf(host).flatMap(([name, value]) => {
+    // Daemons make the part that a variable names, as in `/var/log/hadoop/$USER`.
+    const path = value.replace(/^\$\{?HADOOP_HOME\}?/, HADOOP_HOME).replace(/\/?[^/]*[$`].*/, '');
+    return /_(LOG|PID)_DIR$/.test(name) && /^\/./.test(path) ? [path] : [];
+  });
+  const paths = [`${HADOOP_HOME}/logs`, ...above, ...ofScripts].map((path) => {
+    const home = installations.find((folder) => `${path}/`.startsWith(`${folder}/`));
+    return home === undefined ? path : HADOOP_HOME + path.slice(home.length);
+  });
+  return Object.fromEntries(paths.map((path) => [path, shared]));
 }
 
 /** The installation, also where the scripts of the cluster say it is. */
 export function configured(host: HostPlan): FileTree {
-  const places = {
-    ...{ HADOOP_HOME, HADOOP_PREFIX: HADOOP_HOME, HADOOP_COMMON_HOME: HADOOP_HOME },
-    ...{ HADOOP_HDFS_HOME: HADOOP_HOME, HADOOP_CONF_DIR },
+  const variables = ['HOME', 'PREFIX', 'COMMON_HOME', 'HDFS_HOME', 'YARN_HOME', 'MAPRED_HOME'];
+  const homes = Object.fromEntries(variables.map((name) => [`HADOOP_${name}`, HADOOP_HOME]));
+  const named = foldersNamed(host, { ...homes, HADOOP_CONF_DIR });
+  const installations = Object.keys(foldersNamed(host, homes));
+  return {
+    ...serviceFolders(host, installations),
+    ...named,
+    ...(!named['/etc/hadoop'] && packageConf(host)),
   };
-  const named = foldersNamed(host, places);
-  return { ...serviceFolders(host), ...named, ...(!named['/etc/hadoop'] && packageConf(host)) };
 }
 
 /** Packages have the configuration in this folder, and their site files name others in it. */

@@ -1,6 +1,7 @@
 /** `hbase`: masters, RegionServers, the shell and scripts of HBase on ZooKeeper and HDFS. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
+import { advice } from './advice.ts';
 import { hbaseFiles } from './conf/places.ts';
 import { events } from './events.ts';
 import { regions } from './expectations/regions.ts';
@@ -25,6 +26,7 @@ export default definePlugin({
   requires: { zookeeper: '^1', 'hadoop-common': '^1', 'hdfs-ha': '^1' },
   configuration: hbaseFiles,
   namedHosts: firstMaster,
+  advice,
   events,
   roles: { HMaster: master, HRegionServer: regionServer },
   commands: {

@@ -85,15 +85,17 @@ export function nameNodeRpcAddress(
   );
 }
 
-/** Without a nameservice, falls back to the address of the default file system. */
+/** A single NameNode without an address of its own has that of the default file system. */
 export function nameNodeAddress(
   conf: ConfigurationSource,
   nameserviceId: string | undefined,
   nameNodeId: string | undefined,
 ): NetAddress | undefined {
   const told = nameNodeRpcAddress(conf, nameserviceId, nameNodeId);
-  if (told !== undefined || nameserviceId !== undefined) return told;
-  return fileSystemAddress(conf.get('fs.defaultFS'));
+  if (told !== undefined) return told;
+  const isSingle = nameNodeId === undefined && nameserviceId === onlyNameserviceId(conf);
+  if (nameserviceId !== undefined && !isSingle) return undefined;
+  return fileSystemAddress(conf.get('fs.defaultFS')?.trim());
 }
 
 /** `DFSUtilClient.getNNAddress`: the authority of an `hdfs://` URI. */
@@ -272,5 +274,5 @@ export function hasOwnNameNode(
 /** Whether failover controllers choose the active NameNode, by the planned keys. */
 export function isAutomatic(conf: ConfigurationSource, nameserviceId: string | undefined): boolean {
   const { name } = hdfsKeys['dfs.ha.automatic-failover.enabled'];
-  return (textOf(conf, `${name}.${nameserviceId}`) ?? textOf(conf, name)) === 'true';
+  return (textOf(conf, `${name}.${nameserviceId}`) ?? textOf(conf, name))?.toLowerCase() === 'true';
 }

@@ -2,8 +2,8 @@
 
 import type { ClusterPlan, HostPlan } from '../../core/plugin/index.ts';
 import { plannedKeys } from '../hadoop-common/door.ts';
+import { assignmentsOf } from '../zookeeper/door.ts';
 import {
-  hasOwnNameNode,
   isAutomatic,
   localTo,
   nameNodeAddress,
@@ -12,17 +12,15 @@ import {
   ownNameserviceIds,
 } from './nameservices.ts';
 
-type PlannedHost = Omit<HostPlan, 'roles'>;
-
-function runsNameNode(host: PlannedHost): boolean {
-  return hasOwnNameNode(plannedKeys(host), localTo(host));
+function runsNameNode({ roles }: HostPlan): boolean {
+  return roles.includes('NameNode');
 }
 
 /** The user that runs the NameNodes, to whom the root folder of HDFS belongs. */
 export function superuserOf({ hosts }: ClusterPlan): string {
-  const env = hosts.find(runsNameNode)?.conf['hadoop-env.sh']?.text ?? '';
-  const [, user = 'root'] = /^[^#\n]*\bHDFS_NAMENODE_USER=["']?([\w-]+)/m.exec(env) ?? [];
-  return user;
+  const first = hosts.find(runsNameNode);
+  const user = first && new Map(assignmentsOf(first)).get('HDFS_NAMENODE_USER');
+  return user && /^[\w.-]+$/.test(user) ? user : 'root';
 }
 
 /** A nameservice and its NameNodes in the order of their ids. */
@@ -43,7 +41,7 @@ export function plannedNameservices({ hosts }: ClusterPlan): readonly PlannedNam
     isAutomatic: isAutomatic(conf, id),
     nameNodes: orNone(nameNodeIds(conf, id)).flatMap((nameNodeId) => {
       const address = nameNodeAddress(conf, id, nameNodeId);
-      const host = hosts.find((one) => address && localTo(one)(address.host));
+      const host = hosts.find((one) => address && runsNameNode(one) && localTo(one)(address.host));
       return host ? [{ id: nameNodeId, host: host.name }] : [];
     }),
   }));

@@ -2,7 +2,7 @@
 
 export { accountOf, groupNamesOf, loginEnvironment } from './lib/accounts.ts';
 export { compilePattern, patternChars } from './lib/glob.ts';
-export { foldersNamed } from './lib/named-folders.ts';
+export { assignmentsOf, foldersNamed, isPlainPath, namedUsers } from './lib/named-folders.ts';
 export { directoryName as dirname, resolvePath } from './lib/paths.ts';
 export { sourceFile } from './shell/source.ts';
 export { Variables } from './shell/variables.ts';

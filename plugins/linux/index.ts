@@ -1,12 +1,13 @@
 /** `linux`: the base of every host: a shell and its commands, ssh, faults and checks. */
 
-import { definePlugin, type HostPlan } from '../../core/plugin/index.ts';
+import { definePlugin } from '../../core/plugin/index.ts';
 import { advice } from './advice.ts';
 import { COMMANDS, SSHD } from './commands/index.ts';
 import { events } from './events.ts';
 import { expectations } from './expectations/index.ts';
 import { faults } from './faults/index.ts';
 import { baseImage } from './image.ts';
+import { namedUsers } from './lib/named-folders.ts';
 
 export default definePlugin({
   name: 'linux',
@@ -33,11 +34,3 @@ export default definePlugin({
     },
   },
 });
-
-/** Users that run services according to the scripts of a host: `HDFS_NAMENODE_USER=hdfs`. */
-function namedUsers({ conf }: HostPlan): string[] {
-  return Object.values(conf).flatMap(({ text }) => {
-    const found = text.matchAll(/^\s*(?:export\s+)?\w+_USER=["']?([a-z_][a-z0-9_-]*)["']?\s*$/gm);
-    return [...found].map(([, user = '']) => user);
-  });
-}

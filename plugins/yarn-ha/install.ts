@@ -94,6 +94,7 @@ export function running(cluster: ClusterPlan): Steps {
     ...(nodes.length === 0
       ? []
       : [{ expect: { role: 'NodeManager', host: nodes, is: 'registered' }, within: '60s' }]),
+    ...each(hostsOf(cluster, 'JobHistoryServer'), 'mapred --daemon start historyserver'),
   ];
 }
 

@@ -8,7 +8,7 @@ import {
 } from '../../core/plugin/index.ts';
 import { assumedOptions, OPTIONS_SCRIPT, optionsScript } from './assumed-options.ts';
 import { factoryProblem, javaProperties, NETTY_FACTORY, parseZooCfg } from './platform.ts';
-import { zooCfg } from './zoo-cfg.ts';
+import { asStarted, zooCfg } from './zoo-cfg.ts';
 
 /** A line of a shell script that sets `dataDir`. */
 const ASSIGNMENT = /^\s*(export\s+)?dataDir=/;
@@ -43,7 +43,11 @@ const serverRefuses: AdviceDefinition = {
       const { path, text } = conf;
       const scripts = `${flagsOf(host)} ${optionsScript(host) ?? ''}`;
       const jvmProperties = javaProperties(scripts.split(/[\s"']+/));
-      const read = parseZooCfg(text, { path, readFile: (file) => files.get(file), jvmProperties });
+      const read = parseZooCfg(text, {
+        path,
+        readFile: (file) => files.get(asStarted(file)),
+        jvmProperties,
+      });
       const problem = read.ok ? factoryProblem(read.config) : undefined;
       if (problem !== undefined) {
         yield {

@@ -2,10 +2,13 @@
 
 export {
   accountOf,
+  assignmentsOf,
   dirname,
   foldersNamed,
   groupNamesOf,
+  isPlainPath,
   loginEnvironment,
+  namedUsers,
   resolvePath,
   sourceFile,
   Variables,

@@ -21,6 +21,7 @@ import {
   environmentFiles,
   runsServer,
   serverId,
+  serverPorts,
   zooCfg,
 } from './zoo-cfg.ts';
 
@@ -45,6 +46,7 @@ export default definePlugin({
       runsOn: runsServer,
       decidedBy: '`server.1: m1:2888:3888` and so on in `zoo.cfg`',
       port: clientPort,
+      ports: serverPorts,
       webPort: adminPort,
       id: (host) => serverId(host)?.toString(),
       main: quorumPeerMain.main,

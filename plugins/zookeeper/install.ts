@@ -5,13 +5,15 @@ import {
   type FileContent,
   type FileTree,
   type HostPlan,
+  isNamed,
   programHeader,
   type WrittenKeys,
 } from '../../core/plugin/index.ts';
 import { foldersNamed } from '../linux/door.ts';
+import { namedServers } from './advice.ts';
 import { archiveTree } from './archive.ts';
 import { keyStores } from './key-stores.ts';
-import { dataDirOf, HOME, PLACES, serverId, zooCfg } from './zoo-cfg.ts';
+import { dataDirOf, HOME, ownLine, PLACES, standsAlone, zooCfg } from './zoo-cfg.ts';
 
 const PROFILE = `export ZK_HOME=${HOME}
 export PATH=$PATH:$ZK_HOME/bin
@@ -44,32 +46,35 @@ export function started(cluster: ClusterPlan): readonly unknown[] {
   const hosts = cluster.hosts.filter(({ roles }) => roles.includes('QuorumPeerMain'));
   if (hosts.length === 0) return [];
   const names = hosts.map(({ name }) => name);
-  const voters = hosts.filter((host) => !isObserver(host));
-  const alone = hosts.length === 1 && standsAlone(hosts[0]!);
-  const leading = alone ? 'standalone QuorumPeerMain' : 'leader QuorumPeerMain';
-  const checks: unknown[] = [{ count: leading, is: 1 }];
-  if (!alone && voters.length > 1) {
-    checks.push({ count: 'follower QuorumPeerMain', is: voters.length - 1 });
-  }
-  if (voters.length < hosts.length) {
-    checks.push({ count: 'observer QuorumPeerMain', is: hosts.length - voters.length });
-  }
+  const members = hosts.filter((host) => !standsAlone(host) || hasDynamicFile(host));
+  const voters = members.filter((host) => !/:observer\b/.test(ownLine(host)));
+  const ensembles = new Set(members.map(ensembleOf(members))).size;
+  const counts = Object.entries({
+    standalone: hosts.length - members.length,
+    leader: ensembles,
+    follower: voters.length - ensembles,
+    observer: members.length - voters.length,
+  });
+  const checks = counts.flatMap(([state, is]) =>
+    is > 0 ? [{ count: `${state} QuorumPeerMain`, is }] : [],
+  );
   return [
     { host: names, run: 'zkServer.sh start' },
     { expect: checks, within: '60s' },
   ];
 }
 
-/** With at most one server in the file there are no elections, unless configured otherwise. */
-function standsAlone(host: HostPlan): boolean {
-  const keys = host.conf['zoo.cfg']?.keys ?? {};
-  const lines = Object.keys(keys).filter((key) => key.startsWith('server.'));
-  return lines.length === 0 || (lines.length === 1 && keys.standaloneEnabled !== 'false');
+function hasDynamicFile({ conf }: HostPlan): boolean {
+  return conf['zoo.cfg']?.keys.dynamicConfigFile !== undefined;
 }
 
-function isObserver(host: HostPlan): boolean {
-  const id = serverId(host);
-  return host.conf['zoo.cfg']?.keys[`server.${id}`]?.endsWith(':observer') ?? false;
+/** Members of one ensemble have the same first member in their files. */
+function ensembleOf(members: readonly HostPlan[]): (host: HostPlan) => HostPlan | undefined {
+  return (host) => {
+    const names = namedServers(host).map(([, name]) => name);
+    if (hasDynamicFile(host)) return members[0];
+    return members.find((one) => one === host || names.some((name) => isNamed(one, name)));
+  };
 }
 
 /**

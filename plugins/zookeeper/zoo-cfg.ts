@@ -8,6 +8,7 @@ import {
   t,
 } from '../../core/plugin/index.ts';
 import { ZOO_KEYS, type ZooKey } from '../../core/plugin/zookeeper.ts';
+import { resolvePath } from '../linux/door.ts';
 import { VERSION } from './platform.ts';
 
 /** The installation directory in the lab. */
@@ -88,7 +89,12 @@ function idOf(host: HostPlan): Readonly<Record<string, string>> {
 
 /** The server ignores blanks behind a value, which Java's properties keep. */
 export function dataDirOf(host: Omit<HostPlan, 'roles'>): string {
-  return host.conf['zoo.cfg']?.keys.dataDir?.trim() ?? '/tmp/zookeeper';
+  return asStarted(host.conf['zoo.cfg']?.keys.dataDir?.trim() ?? '/tmp/zookeeper');
+}
+
+/** The path as a server finds it that root starts after logging in. */
+export function asStarted(path: string): string {
+  return resolvePath('/root', path);
 }
 
 /**
@@ -98,7 +104,7 @@ export function dataDirOf(host: Omit<HostPlan, 'roles'>): string {
 export function serverId(host: Omit<HostPlan, 'roles'>): number | undefined {
   const members = Object.entries(host.conf['zoo.cfg']?.keys ?? {}).flatMap(([key, value]) => {
     const id = /^server\.(\d+)$/.exec(key)?.[1];
-    return id === undefined ? [] : [{ id: Number(id), name: value.split(':')[0] ?? '' }];
+    return id === undefined ? [] : [{ id: Number(id), name: value.split(':')[0]?.trim() ?? '' }];
   });
   const own = members.find(({ name }) => isNamed(host, name));
   const onAnyHost = members.filter(({ name }) =>
@@ -115,7 +121,27 @@ export function runsServer(host: Omit<HostPlan, 'roles'>): boolean {
 }
 
 export function clientPort(host: Omit<HostPlan, 'roles'>): number {
-  return Number(host.conf['zoo.cfg']?.keys.clientPort ?? 2181);
+  const inLine = /;(?:.*:)?(\d+)\s*$/.exec(ownLine(host))?.[1];
+  return Number(host.conf['zoo.cfg']?.keys.clientPort ?? inLine ?? 2181);
+}
+
+/** The ports for clients, and for the other servers if there are any. */
+export function serverPorts(host: Omit<HostPlan, 'roles'>): readonly number[] {
+  const keys = host.conf['zoo.cfg']?.keys ?? {};
+  const ofPeers = standsAlone(host) ? [] : ownLine(host).split(/[;|]/)[0]!.split(':').slice(1, 3);
+  const isOnlySecure = keys.secureClientPort !== undefined && keys.clientPort === undefined;
+  return [isOnlySecure ? 0 : clientPort(host), keys.secureClientPort, ...ofPeers].map(Number);
+}
+
+export function ownLine(host: Omit<HostPlan, 'roles'>): string {
+  return host.conf['zoo.cfg']?.keys[`server.${serverId(host)}`] ?? '';
+}
+
+/** With at most one server in the file there are no elections, unless configured otherwise. */
+export function standsAlone(host: Omit<HostPlan, 'roles'>): boolean {
+  const keys = host.conf['zoo.cfg']?.keys ?? {};
+  const lines = Object.keys(keys).filter((key) => key.startsWith('server.'));
+  return lines.length === 0 || (lines.length === 1 && keys.standaloneEnabled?.trim() !== 'false');
 }
 
 /** The port of the admin server. */

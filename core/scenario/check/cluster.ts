@@ -141,11 +141,13 @@ function planEach(
 ): HostPlan[] {
   const { registry, reporter } = source;
   return hosts.map((host, at) => {
-    const { name, address, aliases, index, claims } = host;
+    const { name, address, aliases, index, claims, isExact } = host;
     const conf = planFiles(name, layers[at] ?? [], source);
     const bare = { name, address, ...(aliases.length > 0 && { aliases }), index, conf };
     const roles = [...registry.roles].flatMap(([role, { definition }]) => {
-      const decides = readingValues([bare], ([one]) => definition.runsOn?.(one!));
+      const decides = isExact
+        ? undefined
+        : readingValues([bare], ([one]) => definition.runsOn?.(one!));
       if (decides !== undefined) return decides ? [role] : [];
       return claims.filter((claim) => claim.role === role).map(() => role);
     });

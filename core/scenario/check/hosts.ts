@@ -17,6 +17,8 @@ export interface HostSource {
   readonly index: number;
   readonly conf: MapEntry | undefined;
   readonly claims: readonly { readonly role: string; readonly node: ScalarNode }[];
+  /** The claims are from `daemons:`, so the configuration has no say. */
+  readonly isExact: boolean;
 }
 
 /** The network of hosts without an explicit address. The first host is 192.168.0.2. */
@@ -42,7 +44,8 @@ export function readHosts(cluster: MapNode, registry: Registry, reporter: Report
   const addresses = addressesOf(entries, bodies, reporter);
   return entries.map((one, at) => {
     const body = bodies[at];
-    const roles = body && entryOf(body, 'roles');
+    const daemons = body && entryOf(body, 'daemons');
+    const roles = daemons ?? (body && entryOf(body, 'roles'));
     return {
       name: one.key,
       address: addresses[at] ?? `${NETWORK}${FIRST + at}`,
@@ -50,6 +53,7 @@ export function readHosts(cluster: MapNode, registry: Registry, reporter: Report
       index: at + 1,
       conf: body && entryOf(body, 'conf'),
       claims: roles ? readClaims(roles, registry, reporter) : [],
+      isExact: daemons !== undefined,
     };
   });
 }
@@ -137,7 +141,7 @@ function isAddress(text: string): boolean {
 
 function readClaims(entry: MapEntry, registry: Registry, reporter: Reporter) {
   const roles = roleIndex(registry.roles);
-  return textsOf(entry.value, '`roles`', reporter).flatMap((node) => {
+  return textsOf(entry.value, `\`${entry.key}\``, reporter).flatMap((node) => {
     const known = roles.get(node.text.toLowerCase());
     if (known) return [{ role: known.role, node }];
     const names = [...registry.roles.keys()];

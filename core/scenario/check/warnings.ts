@@ -4,11 +4,12 @@ import { WARNINGS } from '../../errors/warnings.ts';
 import type { Advice } from '../../plugin/advice.ts';
 import type { ClusterPlan } from '../../plugin/define.ts';
 import { nameHint } from '../../plugin/names.ts';
-import { report } from '../../plugin/problem.ts';
+import { report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { MapNode, Problem, Span } from '../../plugin/source.ts';
 import type { ConfReporter } from './conf-layers.ts';
 import type { ConfOrigins } from './origins.ts';
+import { sharedPorts } from './ports.ts';
 import { entryOf, type Reporter, readWithout } from './shape.ts';
 import { readingValues } from './wrong-value.ts';
 
@@ -41,6 +42,17 @@ export class Warnings implements ConfReporter {
   }
 
   advise(cluster: ClusterPlan, origins: ConfOrigins): void {
+    for (const host of cluster.hosts) {
+      const shared = readingValues([host], ([one]) => sharedPorts(one!, this.registry));
+      for (const {
+        port,
+        roles: [first, second],
+        at,
+      } of shared) {
+        const who = first === second ? `two listeners of ${first}` : `${first} and ${second}`;
+        this.warning(warning('cluster/port-twice', { port, who }, this.placeOf(at, origins)));
+      }
+    }
     for (const [code, { definition }] of this.registry.advice) {
       const { hosts } = cluster;
       const found = readingValues(hosts, (hosts) => [...definition.check({ ...cluster, hosts })]);

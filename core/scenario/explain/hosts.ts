@@ -56,7 +56,7 @@ function whyHere(role: string, host: HostPlan, cluster: LoadedCluster): string {
   const definition = registry.roles.get(role)?.definition;
   const claim = claims.get(`${host.name} ${role}`);
   const claimed = claim ? `claimed in ${placeOf(claim)}` : undefined;
-  if (!definition?.runsOn) return claimed ?? 'a service of every host';
+  if (!definition?.runsOn?.(host)) return claimed ?? 'a service of every host';
   const keys = Object.values(host.conf).flatMap((file) =>
     decidingKeys(file, host, definition.runsOn!),
   );
@@ -70,7 +70,7 @@ function whyHere(role: string, host: HostPlan, cluster: LoadedCluster): string {
 function decidingKeys(
   file: ConfPlan,
   host: HostPlan,
-  runsOn: (host: Omit<HostPlan, 'roles'>) => boolean,
+  runsOn: (host: Omit<HostPlan, 'roles'>) => boolean | undefined,
 ): string[] {
   const runsWith = (other: Partial<ConfPlan>) =>
     runsOn({ ...host, conf: { ...host.conf, [file.name]: { ...file, ...other } } });

@@ -94,4 +94,10 @@ export const HOST_WORDS = {
     takes: 'roles',
     example: 'roles: [QuorumPeerMain]',
   },
+  daemons: {
+    about:
+      'Exactly the roles that run here, whatever the configuration implies, as when Docker Compose or Ambari starts each daemon; it replaces `roles`',
+    takes: 'roles',
+    example: 'daemons: [QuorumPeerMain]',
+  },
 } as const satisfies Words;

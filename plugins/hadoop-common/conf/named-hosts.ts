@@ -1,7 +1,7 @@
 /** The hosts that the configuration files of a host name, and where. */
 
 import type { AdvicePlace, HostPlan, NamedHost } from '../../../core/plugin/index.ts';
-import { partsOf, plannedKeys } from './planned.ts';
+import { hostsIn, partsOf, plannedKeys } from './planned.ts';
 
 /** Files that list hosts, one a line. */
 const LISTS = ['workers', 'slaves', 'regionservers', 'backup-masters'];
@@ -40,7 +40,7 @@ export function namedHosts(host: HostPlan): PlacedHost[] {
   for (const file of LISTS) {
     const lines = (host.conf[file]?.text ?? '').split('\n');
     for (const [at, line] of lines.entries()) {
-      add(line.replace(/#.*/, '').trim(), { file, line: at + 1 });
+      for (const name of hostsIn(line)) add(name, { file, line: at + 1 });
     }
   }
   const values = plannedKeys(host);

@@ -8,7 +8,7 @@ import {
 } from '../../../core/plugin/index.ts';
 import { expandVariables } from './expand.ts';
 import type { HadoopKey } from './hadoop-key.ts';
-import { readList } from './values.ts';
+import { readBool, readList } from './values.ts';
 
 type PlannedKey = Pick<HadoopKey<unknown>, 'name' | 'file'>;
 
@@ -30,6 +30,8 @@ export function plannedKeys(host: PlannedHost): { get(name: string): string | un
   return {
     get: (name) => {
       const text = property(name);
+      // Hadoop reads ` True` as `true`.
+      if (text && readBool(text) !== undefined) return String(readBool(text));
       return text && expandVariables(text, { property, env: () => undefined });
     },
   };
@@ -90,10 +92,18 @@ function planned(host: HostPlan): Planned {
  * which says `localhost`. Hadoop 2 called it `slaves`.
  */
 export function isWorker(host: PlannedHost): boolean | undefined {
-  const lines = (host.conf.workers?.text || host.conf.slaves?.text || '').split('\n');
-  const names = lines.map((line) => line.replace(/#.*/, '').trim()).filter((name) => name !== '');
+  const names = workersOf(host);
   const isUsual = names.every((name) => name === 'localhost');
   return isUsual ? undefined : names.some((name) => isNamed(host, name));
+}
+
+export function workersOf({ conf }: PlannedHost): readonly string[] {
+  return hostsIn(conf.workers?.text || conf.slaves?.text || '');
+}
+
+/** The words of a file such as `workers`, without comments. Scripts split them at any blank. */
+export function hostsIn(text: string): readonly string[] {
+  return text.replace(/#.*/g, '').match(/\S+/g) ?? [];
 }
 
 /** Parses `host:port`; `usual` is the default port. */

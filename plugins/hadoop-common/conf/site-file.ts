@@ -4,7 +4,7 @@ import { type ConfigurationFile, type Type, t } from '../../../core/plugin/index
 import type { HadoopKey, KeyKind, KeyTable } from './hadoop-key.ts';
 import type { HadoopSite } from './hadoop-site.ts';
 import { HADOOP_CONF_DIR } from './places.ts';
-import { UNIT_NAMES } from './values.ts';
+import { readBool, UNIT_NAMES } from './values.ts';
 
 const FORMS: Readonly<Record<Exclude<KeyKind, 'text' | 'list' | 'choice' | 'bool'>, string>> = {
   number: 'whole number',
@@ -27,7 +27,7 @@ function typeOf(key: HadoopKey<unknown>): Type<unknown> {
     case 'choice':
       return t.oneOf(key.choices ?? [], spec);
     case 'bool':
-      return t.oneOf(['true', 'false'], spec);
+      return inAnyCase(t.oneOf(['true', 'false'], spec));
     case 'time':
       return t.form(
         { kind: key.bare ? 'number without a unit' : 'time, as `30s`', parse: key.parse },
@@ -36,6 +36,17 @@ function typeOf(key: HadoopKey<unknown>): Type<unknown> {
     default:
       return t.form({ kind: FORMS[key.kind], parse: key.parse }, spec);
   }
+}
+
+/** Hadoop reads `True` and `FALSE` too. */
+function inAnyCase(type: Type<unknown>): Type<unknown> {
+  return {
+    ...type,
+    read(node, context) {
+      const isBool = node.kind === 'scalar' && readBool(node.text) !== undefined;
+      return type.read(isBool ? { ...node, text: node.text.trim().toLowerCase() } : node, context);
+    },
+  };
 }
 
 /** The keys of a table; keys that accept id suffixes are added with a `*`. */

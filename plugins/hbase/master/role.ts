@@ -1,6 +1,7 @@
 /** `hbase master`: the role, its RPC server, and the subcommands that only need ZooKeeper. */
 
-import { daemon, hookOf, plannedPort, RpcServer } from '../../hadoop-common/door.ts';
+import { isNamed } from '../../../core/plugin/index.ts';
+import { daemon, hookOf, hostsIn, plannedPort, RpcServer } from '../../hadoop-common/door.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { HBASE_SITE } from '../conf/places.ts';
 import { BUGS } from '../history/bugs.ts';
@@ -38,6 +39,11 @@ export const master = daemon({
     'mutant:accept-the-dead': MUTANTS['accept-the-dead'],
     'mutant:foreign-znode': MUTANTS['foreign-znode'],
   },
+  // No file names the first master.
+  runsOn: (host) =>
+    hostsIn(host.conf['backup-masters']?.text ?? '').some((name) => isNamed(host, name)) ||
+    undefined,
+  ports: (host) => [plannedPort(host, hbaseKeys['hbase.master.port'])],
   webPort: (host) => plannedPort(host, hbaseKeys['hbase.master.info.port']),
   startedWith: 'hbase-daemon.sh start master',
   begin: (process) => announce(process, MASTER_LOG, 'HMaster'),

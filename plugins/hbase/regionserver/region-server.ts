@@ -4,6 +4,7 @@ import { isNamed, type System } from '../../../core/plugin/index.ts';
 import {
   type DaemonProcess,
   daemon,
+  hostsIn,
   isJava,
   JavaException,
   plannedPort,
@@ -25,7 +26,6 @@ import {
   type RegionTransition,
   YOU_ARE_DEAD,
 } from '../protocols/servers.ts';
-import { hostsIn } from '../scripts/environment.ts';
 import { announce, HBaseServer } from '../server/hbase-server.ts';
 import { startInfoServer } from '../server/info-server.ts';
 import { NodeTracker } from '../zookeeper/node-tracker.ts';
@@ -268,6 +268,7 @@ export const regionServer = daemon({
   runsOn: (host) =>
     hostsIn(host.conf.regionservers?.text ?? '').some((name) => isNamed(host, name)),
   decidedBy: 'the file `regionservers`',
+  ports: (host) => [plannedPort(host, hbaseKeys['hbase.regionserver.port'])],
   begin: (process) => announce(process, LOGGER, 'HRegionServer'),
   login: ({ conf }) => [
     conf.read(hbaseKeys['hbase.regionserver.keytab.file']),

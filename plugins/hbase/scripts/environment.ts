@@ -50,9 +50,3 @@ export function textOf(sys: System, path: string): string | undefined {
     throw error;
   }
 }
-
-/** The words of a file such as `regionservers`, without comments. */
-export function hostsIn(text: string): readonly string[] {
-  const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim());
-  return lines.filter((line) => line !== '');
-}

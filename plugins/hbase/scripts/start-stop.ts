@@ -1,10 +1,10 @@
 /** `start-hbase.sh`, `stop-hbase.sh` and `hbase-daemons.sh`, which reach other hosts over ssh. */
 
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
-import { Configuration, runOnHost, SCRIPT_STARTUP } from '../../hadoop-common/door.ts';
+import { Configuration, hostsIn, runOnHost, SCRIPT_STARTUP } from '../../hadoop-common/door.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { HBASE_SITE } from '../conf/places.ts';
-import { type HBaseScript, hbaseConfig, hostsIn, textOf } from './environment.ts';
+import { type HBaseScript, hbaseConfig, textOf } from './environment.ts';
 
 const POLL_MS = 1_000;
 

@@ -1,7 +1,7 @@
 /** Advice about hosts that the files name and the cluster does not have: their daemons run nowhere. */
 
 import type { Advice, AdviceDefinition } from '../../../core/plugin/index.ts';
-import { hostNamed, namedHosts } from '../../hadoop-common/door.ts';
+import { hostNamed, hostsOf, namedHosts } from '../../hadoop-common/door.ts';
 
 /** Keys that say where a daemon runs; others can name hosts beyond the cluster. */
 const DAEMONS = /^(dfs\.namenode\.rpc-address|yarn\.resourcemanager\.hostname)(\..+)?$/;
@@ -23,5 +23,18 @@ export const unknownHost: AdviceDefinition = {
         at,
       };
     }
+  },
+};
+
+export const noNameNode: AdviceDefinition = {
+  summary: 'there are DataNodes and no NameNode, so `start: running` does not start HDFS',
+  *check(cluster): Iterable<Advice> {
+    const [host] = hostsOf(cluster, 'DataNode');
+    if (host === undefined || hostsOf(cluster, 'NameNode').length > 0) return;
+    yield {
+      reason: 'no host runs a NameNode, so `start: running` does not start HDFS',
+      cure: 'Name one of the hosts in `fs.defaultFS`, or in `dfs.namenode.rpc-address`.',
+      at: { host, file: 'core-site.xml', key: 'fs.defaultFS' },
+    };
   },
 };

@@ -66,7 +66,8 @@ export function createProxy<P = ClientProtocol>(
   protocol = CLIENT_PROTOCOL,
 ): Remote<P> {
   const { sys, conf, rpc } = caller;
-  const providerClass = conf.read(hdfsKeys['dfs.client.failover.proxy.provider'], authority);
+  const [nameservice = '', port] = authority.split(':');
+  const providerClass = conf.read(hdfsKeys['dfs.client.failover.proxy.provider'], nameservice);
   if (!isLogical(conf, authority)) {
     const address = parseAddress(authority, NAMENODE_RPC_PORT);
     if (!isKnown(sys, address)) {
@@ -76,13 +77,19 @@ export function createProxy<P = ClientProtocol>(
   }
   const provider = PROVIDERS[providerClass as string];
   if (!provider) throw unknownClass(providerClass as string);
+  const isFloating = providerClass?.endsWith('.IPFailoverProxyProvider');
+  if (!isFloating && Number(port) > 0 && Number(port) !== NAMENODE_RPC_PORT) {
+    const text = `Port ${port} specified in URI hdfs://${authority} but host '${nameservice}' is a logical (HA) namenode and does not use port information.`;
+    throw new JavaException(JAVA.io, text);
+  }
   const policy = failoverOnNetworkException(sys, {
     maxFailovers: conf.read(hdfsKeys['dfs.client.failover.max.attempts']),
     maxRetries: conf.read(hdfsKeys['dfs.client.retry.max.attempts']),
     sleepBaseMs: conf.read(hdfsKeys['dfs.client.failover.sleep.base.millis']),
     sleepMaxMs: conf.read(hdfsKeys['dfs.client.failover.sleep.max.millis']),
   });
-  return retryProxy(sys, rpc, provider<P>(caller, authority, protocol), policy);
+  const proxies = provider<P>(caller, isFloating ? authority : nameservice, protocol);
+  return retryProxy(sys, rpc, proxies, policy);
 }
 
 /** Proxy of a single NameNode address. Calls are not retried, only connects. */
@@ -96,7 +103,7 @@ export function nonHaProxy(
 
 /** `HAUtilClient.isLogicalUri`: the authority has a proxy provider. */
 export function isLogical(conf: Configuration, authority: string): boolean {
-  return conf.get(`${'dfs.client.failover.proxy.provider'}.${authority}`) !== undefined;
+  return conf.get(`dfs.client.failover.proxy.provider.${authority.split(':')[0]}`) !== undefined;
 }
 
 function proxiesOf<P>(caller: Caller, nameservice: string, protocol: string): ProxyInfo<P>[] {

@@ -1,26 +1,52 @@
-/** Installations in the folders that the scripts of a cluster name, such as `/opt/hadoop`. */
+/** What the scripts of a cluster say about its hosts: folders such as `/opt/hadoop`, and accounts. */
 
 import type { FileTree, HostPlan } from '../../../core/plugin/index.ts';
 
 const SCRIPT = /(\.sh|\.env|\/profile|\/environment|\.bashrc)$/;
+const ASSIGNMENT = /(?:^|[\s;])([A-Za-z_]\w*)=((?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s;"'])*)/g;
+const VARIABLE = /\$\{(\w+)(?::?[-=]([^}]*))?\}|\$(\w+)/g;
+
+/**
+ * The assignments of the scripts of a host in order, read without running them. Variables that no
+ * earlier line sets, and commands, stay in the values with their `$`.
+ */
+export function assignmentsOf({ conf }: Pick<HostPlan, 'conf'>): [name: string, value: string][] {
+  const known = new Map<string, string>();
+  const scripts = Object.values(conf).filter(({ path }) => SCRIPT.test(path));
+  const lines = scripts.flatMap(({ text }) => text.split('\n'));
+  return lines.flatMap((line) =>
+    [...line.replace(/(^|\s)#.*/, '').matchAll(ASSIGNMENT)].map(([, name = '', written = '']) => {
+      const value = written
+        .replace(/["']/g, '')
+        .replace(VARIABLE, (all, braced, usual, bare) => known.get(braced ?? bare) ?? usual ?? all);
+      known.set(name, value);
+      return [name, value] as [string, string];
+    }),
+  );
+}
+
+/** An absolute path without variables. */
+export function isPlainPath(value: string): boolean {
+  return /^\/[^\s$`{]+$/.test(value);
+}
 
 /**
  * Makes the folders that these variables name the same as those where the simulated hosts have
  * the software.
  * @param places variable -> folder, as `{ HADOOP_HOME: '/root/hadoop-3.3.6' }`
  */
-export function foldersNamed(
-  { conf }: HostPlan,
-  places: Readonly<Record<string, string>>,
-): FileTree {
-  const scripts = Object.values(conf).filter(({ path }) => SCRIPT.test(path));
+export function foldersNamed(host: HostPlan, places: Readonly<Record<string, string>>): FileTree {
+  const assignments = assignmentsOf(host).filter(([, value]) => isPlainPath(value));
   const found = Object.entries(places).flatMap(([variable, sameAs]) => {
-    const line = new RegExp(
-      `^\\s*(?:export\\s+)?${variable}=["']?(/[^\\s"'$;#]+?)/?["']?\\s*$`,
-      'gm',
-    );
-    const named = scripts.flatMap(({ text }) => [...text.matchAll(line)]);
-    return named.flatMap(([, folder = '']) => (folder === sameAs ? [] : [[folder, { sameAs }]]));
+    const values = assignments.filter(([name]) => name === variable);
+    const folders = values.map(([, value]) => value.replace(/\/+$/, ''));
+    return folders.flatMap((folder) => (folder === sameAs ? [] : [[folder, { sameAs }]]));
   });
   return Object.fromEntries(found);
+}
+
+/** Users that run services according to the scripts of a host: `HDFS_NAMENODE_USER=hdfs`. */
+export function namedUsers(host: Pick<HostPlan, 'conf'>): string[] {
+  const users = assignmentsOf(host).filter(([name]) => name.endsWith('_USER'));
+  return users.map(([, user]) => user).filter((user) => /^[A-Za-z_][\w.-]*$/.test(user));
 }

@@ -1,12 +1,13 @@
 /** Checks for common mistakes in the configuration of YARN. Clusters turn them off by these names. */
 
 import { leftOut, mapredHome, noShuffle, queueCapacities } from './jobs.ts';
-import { election, oneId, recoveryOff, sameAddress, unfencedStore } from './managers.ts';
+import { election, noManager, oneId, recoveryOff, sameAddress, unfencedStore } from './managers.ts';
 
 export const advice = {
   'one-id': oneId,
   'same-address': sameAddress,
   election,
+  'no-manager': noManager,
   'recovery-off': recoveryOff,
   'unfenced-store': unfencedStore,
   'no-shuffle': noShuffle,

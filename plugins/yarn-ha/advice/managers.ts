@@ -1,7 +1,7 @@
 /** Advice about ResourceManagers: who they are, and what a failover leaves of their applications. */
 
 import type { Advice, AdviceDefinition, ClusterPlan } from '../../../core/plugin/index.ts';
-import { type Planned, partsOf, plannedHosts } from '../../hadoop-common/door.ts';
+import { hostsOf, type Planned, partsOf, plannedHosts } from '../../hadoop-common/door.ts';
 import { yarnKeys } from '../keys/index.ts';
 
 const HA = yarnKeys['yarn.resourcemanager.ha.enabled'];
@@ -125,5 +125,18 @@ export const unfencedStore: AdviceDefinition = {
         at: planned.at(planned.get(STORE) === undefined ? RECOVERY : STORE),
       };
     }
+  },
+};
+
+export const noManager: AdviceDefinition = {
+  summary: 'there are NodeManagers and no ResourceManager, so `start: running` does not start YARN',
+  *check(cluster): Iterable<Advice> {
+    const [host] = hostsOf(cluster, 'NodeManager');
+    if (host === undefined || hostsOf(cluster, 'ResourceManager').length > 0) return;
+    yield {
+      reason: 'no host runs a ResourceManager, so `start: running` does not start YARN',
+      cure: 'Name one of the hosts in `yarn.resourcemanager.hostname`.',
+      at: { host, file: 'yarn-site.xml', key: 'yarn.resourcemanager.hostname' },
+    };
   },
 };

@@ -27,7 +27,6 @@ export const jobHistoryServer = daemon({
   summary: 'keeps the history of finished MapReduce jobs, and answers clients about them',
   states: ['waiting', 'serving'],
   standing: { waiting: 'seeks' },
-  runsOn: () => false,
   webPort: (host) => plannedPort(host, mapredKeys['mapreduce.jobhistory.webapp.address']),
   failedCode: 255,
   failed: ({ log }, why) => log.fatal(LOGGER, 'Error starting JobHistoryServer', why),

@@ -1,6 +1,5 @@
 /** The role `ResourceManager`, and the checks of its configuration at the start. */
 
-import { type HostPlan, isNamed } from '../../../core/plugin/index.ts';
 import {
   type Configuration,
   type DaemonProcess,
@@ -8,15 +7,13 @@ import {
   type HistoricalBug,
   hookOf,
   JavaException,
-  plannedKeys,
-  portIn,
-  readList,
 } from '../../hadoop-common/door.ts';
-import { isHaEnabled, ownId, PORTS } from '../client/rm-addresses.ts';
+import { type AddressKey, isHaEnabled, ownId, PORTS } from '../client/rm-addresses.ts';
 import { BUGS } from '../history/bugs.ts';
 import { YARN_SITE, yarnKeys } from '../keys/index.ts';
 import { MUTANTS } from '../mutants.ts';
 import { yarnRuntimeException } from '../protocols/exceptions.ts';
+import { managerPort, ownManager } from './placement.ts';
 import { ZkBackend } from './recovery/zk-backend.ts';
 import { ResourceManager } from './resource-manager.ts';
 
@@ -24,8 +21,6 @@ const LOGGER = 'resourcemanager.ResourceManager';
 const HOSTNAME = 'yarn.resourcemanager.hostname';
 const WEB = 'yarn.resourcemanager.webapp.address';
 const ILLEGAL = 'org.apache.hadoop.HadoopIllegalArgumentException';
-
-type Host = Omit<HostPlan, 'roles'>;
 
 export const resourceManager = daemon({
   name: 'ResourceManager',
@@ -43,15 +38,15 @@ export const resourceManager = daemon({
     ]),
     ...Object.entries(MUTANTS).map(([name, about]) => [`mutant:${name}`, about]),
   ]),
-  runsOn: (host) => ownHostName(host) !== undefined,
-  decidedBy: '`yarn.resourcemanager.hostname` in `yarn-site.xml`',
-  port: () => 8032,
-  webPort(host) {
-    const id = ownHostName(host)?.id;
-    const address = plannedKeys(host).get(id === undefined ? WEB : `${WEB}.${id}`);
-    return portIn(address ?? '') ?? PORTS[WEB];
-  },
-  id: (host) => ownHostName(host)?.id,
+  runsOn: (host) => ownManager(host) !== undefined,
+  decidedBy: '`yarn.resourcemanager.hostname` or `yarn.resourcemanager.address` in `yarn-site.xml`',
+  port: (host) => managerPort(host, 'yarn.resourcemanager.address'),
+  ports: (host) =>
+    (Object.keys(PORTS) as AddressKey[])
+      .filter((key) => key !== WEB)
+      .map((key) => managerPort(host, key)),
+  webPort: (host) => managerPort(host, WEB),
+  id: (host) => ownManager(host)?.id,
   failedCode: 255,
   failed: ({ log }, why) => log.error(LOGGER, 'Error starting ResourceManager', why),
   login: ({ conf }) => [
@@ -68,22 +63,6 @@ export const resourceManager = daemon({
     return manager;
   },
 });
-
-/** Whose ResourceManager a planned host runs: by `hostname` or `hostname.rm1`. */
-function ownHostName(host: Host): { readonly id: string | undefined } | undefined {
-  const keys = plannedKeys(host);
-  const isOwn = (name: string | undefined) => name !== undefined && isNamed(host, name);
-  if (keys.get('yarn.resourcemanager.ha.enabled') !== 'true') {
-    return isOwn(keys.get(HOSTNAME)) ? { id: undefined } : undefined;
-  }
-  const ids = readList(keys.get('yarn.resourcemanager.ha.rm-ids') ?? '');
-  const id = ids.find(
-    (one) =>
-      isOwn(keys.get(`${HOSTNAME}.${one}`)) ||
-      isOwn(keys.get(`yarn.resourcemanager.address.${one}`)?.split(':')[0]),
-  );
-  return id === undefined ? undefined : { id };
-}
 
 /** `HAUtil.verifyAndSetConfiguration`. @throws JavaException */
 function checkConfiguration({ conf, sys }: DaemonProcess): void {

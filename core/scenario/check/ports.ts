@@ -1,0 +1,38 @@
+/** Finds ports that two listeners of one host claim. The later one fails with "Address already in use". */
+
+import type { Advice } from '../../plugin/advice.ts';
+import type { HostPlan } from '../../plugin/define.ts';
+import type { Registry } from '../../plugin/registry.ts';
+
+export interface SharedPort {
+  readonly port: number;
+  /** Twice the same if one daemon needs the port for two purposes. */
+  readonly roles: readonly [string, string];
+  readonly at: Advice['at'];
+}
+
+export function sharedPorts(host: HostPlan, { roles }: Registry): SharedPort[] {
+  const owners = new Map<number, string>();
+  return [...new Set(host.roles)].flatMap((role) => {
+    const { definition } = roles.get(role)!;
+    const ports = definition.ports?.(host) ?? [definition.port?.(host)];
+    const web = definition.webPort?.(host);
+    // The only port of a daemon may be that of its pages.
+    const all = definition.ports ? [...ports, web] : new Set([...ports, web]);
+    return [...all].flatMap((port) => {
+      if (!port) return [];
+      const owner = owners.get(port);
+      owners.set(port, role);
+      return owner ? [{ port, roles: [owner, role] as const, at: keyWith(port, host) }] : [];
+    });
+  });
+}
+
+function keyWith(port: number, { name: host, conf }: HostPlan): Advice['at'] {
+  const written = new RegExp(`(^|[:;])${port}\\b`);
+  for (const { name: file, keys } of Object.values(conf)) {
+    const key = Object.keys(keys).find((one) => written.test(keys[one]!));
+    if (key !== undefined) return { host, file, key };
+  }
+  return undefined;
+}

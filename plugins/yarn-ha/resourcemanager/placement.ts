@@ -1,0 +1,44 @@
+/** Which hosts run a ResourceManager according to the planned files. */
+
+import { type HostPlan, isNamed } from '../../../core/plugin/index.ts';
+import { plannedKeys, portIn, readList } from '../../hadoop-common/door.ts';
+import { type AddressKey, PORTS } from '../client/rm-addresses.ts';
+
+type Host = Omit<HostPlan, 'roles'>;
+
+const HOSTNAME = 'yarn.resourcemanager.hostname';
+const ANYWHERE = ['', '0.0.0.0'];
+
+export interface PlannedManager {
+  /** Undefined without high availability. */
+  readonly id: string | undefined;
+  /** Undefined if no key names a host. */
+  readonly host: string | undefined;
+  port(key: AddressKey): number;
+}
+
+/** A ResourceManager runs where it can bind its addresses. `hostname` is only their default. */
+export function plannedManagers(host: Host): PlannedManager[] {
+  const keys = plannedKeys(host);
+  const isHa = keys.get('yarn.resourcemanager.ha.enabled') === 'true';
+  const ids = isHa ? readList(keys.get('yarn.resourcemanager.ha.rm-ids') ?? '') : [undefined];
+  return ids.map((id) => {
+    const get = (key: string) => keys.get(id === undefined ? key : `${key}.${id}`)?.trim() ?? '';
+    const [first = '', ...others] = Object.keys(PORTS);
+    const names = [first, HOSTNAME, ...others].map((key) => get(key).split(':')[0]!);
+    return {
+      id,
+      host: names.find((name) => !ANYWHERE.includes(name)),
+      port: (key) => portIn(get(key)) ?? PORTS[key],
+    };
+  });
+}
+
+export function ownManager(host: Host): PlannedManager | undefined {
+  return plannedManagers(host).find((one) => one.host !== undefined && isNamed(host, one.host));
+}
+
+/** Also on a host where only a command starts one. */
+export function managerPort(host: Host, key: AddressKey): number {
+  return (ownManager(host) ?? plannedManagers(host)[0])?.port(key) ?? PORTS[key];
+}
