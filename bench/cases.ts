@@ -71,6 +71,12 @@ export const FIGURES: readonly Figure[] = [
   figure('the YARN lab, prompt to last line, inline', 'ms', false, () =>
     cli('run', `${CLUSTERS}/yarn-ha/lab.yaml`, '--executor', 'inline'),
   ),
+  figure('the YARN lab, prompt to last line, threads', 'ms', false, () =>
+    cli('run', `${CLUSTERS}/yarn-ha/lab.yaml`),
+  ),
+  figure('the lab of the whole platform, prompt to last line, threads', 'ms', false, () =>
+    cli('run', `${FULL_STACK}/lab.yaml`),
+  ),
   figure('the lab of the whole platform, prompt to last line, inline', 'ms', false, () =>
     cli('run', `${FULL_STACK}/lab.yaml`, '--executor', 'inline'),
   ),

@@ -3,7 +3,7 @@
  * figures in `bench/figures.json`; a later run prints its ratio to them. `--save` replaces what was
  * measured. `--beside-others` measures only turmoil and Hadoop's test cluster, `--beside-real` only
  * `quorate serve` beside Apache's server, and `--only <text>` the cases whose names contain the text,
- * also those that take minutes.
+ * also those that take minutes. `--documented` measures the cases of docs/performance.md.
  * `--beside-build <dist>` only compares CPU time and memory with another build. Nothing here is a test:
  * figures of two machines cannot be compared, ratios on one can.
  */
@@ -16,6 +16,7 @@ import { besideMiniCluster } from './beside-mini-cluster.ts';
 import { besideReal } from './beside-real.ts';
 import { besideTurmoil } from './beside-turmoil.ts';
 import { FIGURES } from './cases.ts';
+import { DOCUMENTED_NAMES } from './documented.ts';
 import { SOURCES } from './places.ts';
 
 const FILE = join(SOURCES, 'bench/figures.json');
@@ -24,6 +25,7 @@ const REPEATS = 3;
 interface Kept {
   readonly node: string;
   readonly cores: number;
+  readonly processor: string;
   readonly figures: Readonly<Record<string, number>>;
 }
 
@@ -64,12 +66,15 @@ function compareWithOthers(): void {
 }
 
 async function compareWithFile(only: string | undefined): Promise<void> {
-  const asked = ['--beside-real', '--beside-others'].filter((one) => process.argv.includes(one));
+  const asked = ['--beside-real', '--beside-others', '--documented'].filter((one) =>
+    process.argv.includes(one),
+  );
   const isAsked = (part: string) => asked.length === 0 || asked.includes(part);
-  if (asked.length === 0) {
-    const wanted = FIGURES.filter(({ name, isLong = false }) =>
-      only === undefined ? !isLong : name.includes(only),
-    );
+  if (isAsked('--documented')) {
+    const wanted = FIGURES.filter(({ name, isLong = false }) => {
+      if (asked.length > 0) return DOCUMENTED_NAMES.includes(name);
+      return only === undefined ? !isLong : name.includes(only);
+    });
     for (const { name, unit, more, measure, repeats = REPEATS } of wanted) {
       const measured: number[] = [];
       for (let at = 0; at < repeats; at++) measured.push(await measure());
@@ -92,6 +97,7 @@ async function compareWithFile(only: string | undefined): Promise<void> {
     const kept: Kept = {
       node: process.version,
       cores: cpus().length,
+      processor: cpus()[0]?.model.trim() ?? 'unknown',
       figures: { ...before?.figures, ...figures },
     };
     writeFileSync(FILE, `${JSON.stringify(kept, null, 2)}\n`);

@@ -11,6 +11,7 @@ import { errorsPage } from './errors-page.ts';
 import { historicalBugsPage } from './historical-bugs-page.ts';
 import { languagePage } from './language-page.ts';
 import { limitsPage } from './limits-page.ts';
+import { performancePage } from './performance-page.ts';
 import { pluginApiPage } from './plugin-api-page.ts';
 import { pluginPages } from './plugins-page.ts';
 import { proofPage } from './proof-page.ts';
@@ -26,6 +27,7 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'docs/historical-bugs.md': historicalBugsPage,
   'docs/language.md': languagePage,
   'docs/limits.md': limitsPage,
+  'docs/performance.md': performancePage,
   'docs/plugin-api.md': pluginApiPage,
   'docs/proof.md': proofPage,
   ...(await pluginPages()),

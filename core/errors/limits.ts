@@ -24,7 +24,7 @@ export const SIZE_LIMITS = {
   tasks: { most: 10_000, of: 'tasks in a MapReduce job' },
   records: { most: 1_000_000, of: 'records in a task of the `sleep` job' },
   samples: { most: 200_000_000, of: 'samples in the `pi` job' },
-  regions: { most: 10_000, of: 'regions in a new table' },
+  regions: { most: 100_000, of: 'regions in a new table' },
   rubyRange: { most: 1_000_000, of: 'values in a range of the HBase shell' },
 } as const;
 

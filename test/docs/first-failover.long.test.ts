@@ -13,7 +13,7 @@ import { type Block, blocksOf, playPage } from './pages.ts';
 const PAGES = {
   'first-failover': 15,
   'first-yarn-failover': 2,
-  'first-hbase-crash': 4,
+  'first-hbase-crash': 3,
 } as const;
 let folder = '';
 

@@ -2,6 +2,7 @@
  * Pages of docs that a reader types along are played by tests, block by block: a block of YAML that
  * names its file in the fence is written, a block `console` types its `$` lines and shows what came
  * back, compared as the language compares texts (`...` for any lines, `<...>` for a part of one).
+ * Lines behind the prompt of a simulated host are the input of the last `$` command, `quorate shell`.
  */
 
 import { execFile } from 'node:child_process';
@@ -16,6 +17,7 @@ export type Block =
       readonly line: number;
       readonly command: string;
       readonly output: string;
+      readonly input?: string;
     }
   /** A block `console` without a `$` line: another part of what the last command printed. */
   | { readonly kind: 'excerpt'; readonly line: number; readonly output: string };
@@ -33,11 +35,31 @@ export interface Playing {
 export function blocksOf(page: string): Block[] {
   const text = readFileSync(page, 'utf8');
   const fences = text.matchAll(/^```(\w+)(?: ([\w./-]+))?\n([\s\S]*?)^```$/gm);
-  return [...fences].flatMap(({ index, 1: language, 2: name, 3: body = '' }) => {
+  const blocks: Block[] = [];
+  for (const { index, 1: language, 2: name, 3: body = '' } of fences) {
     const line = text.slice(0, index).split('\n').length;
-    if (name !== undefined) return [{ kind: 'file' as const, line, name, text: body }];
-    return language === 'console' ? commandsOf(body, line) : [];
-  });
+    const at = blocks.findLastIndex(({ kind }) => kind === 'command');
+    const last = blocks[at];
+    if (name !== undefined) blocks.push({ kind: 'file', line, name, text: body });
+    else if (language !== 'console') continue;
+    else if (PROMPT.test(body) && last?.kind === 'command') blocks[at] = withSession(last, body);
+    else blocks.push(...commandsOf(body, line));
+  }
+  return blocks;
+}
+
+const PROMPT = /^(?:root@\w+:\S*#|hbase:\d+:0>) /;
+
+/** The shell prints no prompts to a pipe, so each typed line stands for any output. */
+function withSession(shell: Extract<Block, { kind: 'command' }>, session: string): Block {
+  const lines = session.trimEnd().split('\n');
+  const typed = lines.filter((line) => PROMPT.test(line)).map((line) => line.replace(PROMPT, ''));
+  const shown = lines.map((line) => (PROMPT.test(line) ? '...' : line));
+  return {
+    ...shell,
+    input: `${shell.input ?? ''}${typed.join('\n')}\n`,
+    output: `${shell.output}${shown.join('\n')}\n...\n`.replace(/(^\.\.\.\n)+/gm, '...\n'),
+  };
 }
 
 function commandsOf(body: string, line: number): Block[] {
@@ -70,7 +92,7 @@ export async function playPage(
     }
     if (block.kind === 'command') {
       command = block.command;
-      seen = await type(command, folder, environment);
+      seen = await type(command, block.input ?? '', folder, environment);
     }
     if (matches(compared(block.output), compared(seen))) continue;
     wrong.push(`${page}:${block.line}: $ ${command}\n${contentLines(seen).join('\n')}`);
@@ -99,6 +121,7 @@ function matches(expected: string, seen: string): boolean {
 /** `npx quorate` is this very build; everything else is the shell's. */
 function type(
   command: string,
+  input: string,
   folder: string,
   environment: Readonly<Record<string, string>>,
 ): Promise<string> {
@@ -112,6 +135,8 @@ function type(
     ...environment,
   };
   return new Promise((resolve) => {
-    execFile('bash', ['-c', `${line} 2>&1`], { cwd: folder, env }, (_, stdout) => resolve(stdout));
+    execFile('bash', ['-c', `${line} 2>&1`], { cwd: folder, env }, (_, stdout) =>
+      resolve(stdout),
+    ).stdin?.end(input);
   });
 }

@@ -69,7 +69,7 @@ export function drawHelp(inFile: boolean, style: Style, without: readonly string
   );
   const width = Math.max(...commands.map(({ usage }) => usage.length));
   return [
-    'What is typed goes to the shell of the host. Lines that begin with a colon are for the world:',
+    'Commands run on the host of the prompt. Lines that start with a colon control the simulation:',
     ...commands.map(({ usage, about }) => `  ${padEnd(usage, width)}  ${style.dim(about)}`),
   ];
 }

@@ -1,0 +1,47 @@
+/** The figures that docs/performance.md shows: a title, and the names of the cases in its columns. */
+
+export type Row = readonly [title: string, ...names: string[]];
+
+const lab = (title: string, name: string): Row => [
+  title,
+  `${name}, prompt to last line, inline`,
+  `${name}, prompt to last line, threads`,
+];
+const large = (title: string, name = title): Row => [
+  title,
+  `${name}, CPU time`,
+  `${name}, peak memory`,
+];
+
+export const DOCUMENTED = {
+  labs: [
+    lab('ZooKeeper', 'the lab'),
+    lab('HDFS', 'the HDFS lab'),
+    lab('YARN', 'the YARN lab'),
+    lab('All systems on five hosts', 'the lab of the whole platform'),
+  ],
+  engine: [
+    [
+      'HDFS starts, fails over and runs for 60 s',
+      'HDFS starts, fails over and goes on for 60 s, inline',
+    ],
+    ['Three ZooKeeper servers are idle for an hour', 'an idle hour of 3 servers, inline'],
+    [
+      '50 ZooKeeper servers start and elect a leader',
+      'an ensemble of 50 starts and elects, inline',
+    ],
+  ],
+  large: [
+    large('HDFS with 100 DataNodes starts'),
+    large('HDFS with 300 DataNodes starts'),
+    large('HDFS runs for an hour, with a write every 10 s', '1 h of HDFS under light load'),
+    large(
+      'HBase with 100 RegionServers and 10,000 regions starts, and loses five servers',
+      'HBase, 100 RegionServers with 10000 regions lose 5',
+    ),
+  ],
+} satisfies Record<string, readonly Row[]>;
+
+export const DOCUMENTED_NAMES = Object.values(DOCUMENTED).flatMap((rows) =>
+  rows.flatMap(([, ...names]) => names),
+);
