@@ -43,7 +43,7 @@ export function factsOf(scenario: ScenarioReport): string[] {
   return facts;
 }
 
-const SHORT_HASH = 12;
+export const SHORT_HASH = 12;
 
 export interface Note {
   readonly text: string;

@@ -190,6 +190,6 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
       .getByRole('link')
       .last()
       .click();
-    await page.getByText(/late.yaml:2 · seed \d/).waitFor();
+    await page.getByText(/late.yaml:2 · seed \d · trace [\da-f]{12}/).waitFor();
   });
 });

@@ -1,6 +1,7 @@
 /** The name of a run, whether it passed, and how to look at it in other ways. */
 
 import { useState } from 'preact/hooks';
+import { SHORT_HASH } from '../../../core/report/outcome.ts';
 import { toFragment } from '../address.ts';
 import { Badge } from '../parts/badge.tsx';
 import { copy } from '../parts/copy.ts';
@@ -16,6 +17,7 @@ interface RunHeaderProps {
 export function RunHeader({ workspace, run }: RunHeaderProps) {
   const { embedded, files } = workspace;
   const { result, file, index, seed } = run;
+  const trace = result.traceHash && ` · trace ${result.traceHash.slice(0, SHORT_HASH)}`;
   const [isCopied, setCopied] = useState(false);
   const share = async () => {
     await copy(await linkTo(file, files.value, index));
@@ -26,7 +28,7 @@ export function RunHeader({ workspace, run }: RunHeaderProps) {
       embedded={embedded}
       badge={<Badge result={result} />}
       name={result.name}
-      place={`${file}:${result.line} · seed ${seed}`}
+      place={`${file}:${result.line} · seed ${seed}${trace}`}
     >
       {canShare(embedded) && (
         <button type="button" onClick={share} title="A link that carries the scenario">
