@@ -20,20 +20,19 @@ export {
   ActiveStandbyElector,
   type ElectorCallbacks,
 } from './ha/elector/active-standby-elector.ts';
-export type { ElectorSettings, ZkAuth } from './ha/elector/elector-connection.ts';
 export { isUncertain, javaOf } from './ha/elector/keeper-errors.ts';
-export * from './ha/failover-controller.ts';
+export type { ElectorSettings, ZkAuth } from './ha/elector/session.ts';
 export * from './ha/fencing/fence-method.ts';
-export { NodeFencer } from './ha/fencing/node-fencer.ts';
+export { fencerFor } from './ha/fencing/node-fencer.ts';
 export { HAAdmin } from './ha/ha-admin.ts';
 export { HA_ADMIN_USAGE, type UsageInfo, type UsageTable } from './ha/ha-admin-usage.ts';
 export type { HAContext } from './ha/ha-context.ts';
 export * from './ha/ha-service-protocol.ts';
 export * from './ha/ha-service-target.ts';
-export * from './ha/health-monitor.ts';
+export type { Health } from './ha/health-monitor.ts';
 export { HA_MUTANTS, type HAMutant } from './ha/mutants.ts';
-export { runtimeException } from './ha/zkfc/local-service.ts';
-export { ZKFailoverController, ZKFC_USAGE } from './ha/zkfc/zk-failover-controller.ts';
+export { type ControlledService, runtimeException } from './ha/zkfc/controlled-service.ts';
+export { runController, ZKFC_USAGE } from './ha/zkfc/zk-failover-controller.ts';
 export { parseAcls, parseAuths } from './ha/zkfc/zk-settings.ts';
 export * from './history.ts';
 export { htmlDocument, htmlTable } from './http/html-document.ts';
@@ -77,6 +76,7 @@ export { userOfPrincipal } from './security/auth-to-local.ts';
 export { type KerberosUser, kerberosUserOf, logInFromKeytab } from './security/kerberos-user.ts';
 export * from './security/token.ts';
 export { SITE } from './shipped-conf.ts';
+export * from './tasks.ts';
 export { confirmPrompt } from './tool/confirm-prompt.ts';
 export { applyGenericOptions, configureTool, GENERIC_USAGE } from './tool/generic-options.ts';
 export * from './tool/help-table.ts';

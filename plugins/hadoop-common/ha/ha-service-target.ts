@@ -42,8 +42,10 @@ export abstract class HAServiceTarget {
 
   constructor(protected readonly context: HAContext) {}
 
-  /** @throws JavaException BadFencingConfigurationException */
-  checkFencingConfigured(): void {}
+  /** Why it has no fencer although it needs one. */
+  get fencingProblem(): JavaException | undefined {
+    return undefined;
+  }
 
   get zkfcAddress(): NetAddress {
     throw new JavaException(JAVA.unsupported, `${this} has no failover controller`);
@@ -62,7 +64,7 @@ export abstract class HAServiceTarget {
     });
   }
 
-  /** Used by `FailoverController` for the old active, with few retries on connect timeouts. */
+  /** For the old active, with few retries on connect timeouts. */
   gracefulFenceProxy({ timeoutMs, key }: CallLimit): Remote<HAServiceProtocol> {
     const { conf, rpc, sys } = this.context;
     const retries = haMutant(sys, 'hdfs-3561')

@@ -1,94 +1,84 @@
-/** `org.apache.hadoop.ha.HealthMonitor`: checks the local service and reports changes. */
+/**
+ * Asks the local service for its state and its health, again and again. The service is healthy if
+ * it answers both, unhealthy if it says so, and otherwise not responding. The monitor waits for its
+ * listener, which hears of bad news before the state, and of good news after it.
+ */
 
-import { isJava, JAVA, JavaException } from '../../../core/java/index.ts';
-import type { Remote } from '../ipc/types.ts';
+import { JAVA, type JavaException } from '../../../core/java/index.ts';
 import { commonKeys } from '../keys.ts';
+import { failureOf } from '../tasks.ts';
+import { limitFor } from './call-limits.ts';
 import type { HAContext } from './ha-context.ts';
-import type { HAServiceProtocol, HAServiceStatus } from './ha-service-protocol.ts';
+import type { HAServiceState } from './ha-service-protocol.ts';
 import type { HAServiceTarget } from './ha-service-target.ts';
 
 const LOGGER = 'ha.HealthMonitor';
 
-export type HealthState =
-  | 'INITIALIZING'
-  | 'SERVICE_NOT_RESPONDING'
-  | 'SERVICE_HEALTHY'
-  | 'SERVICE_UNHEALTHY';
+const VERDICTS = {
+  SERVICE_HEALTHY: {
+    news: ['state', 'health'],
+    pause: commonKeys['ha.health-monitor.check-interval.ms'],
+    warning: '',
+  },
+  SERVICE_UNHEALTHY: {
+    news: ['health', 'state'],
+    pause: commonKeys['ha.health-monitor.check-interval.ms'],
+    warning: 'Service health check failed for',
+  },
+  SERVICE_NOT_RESPONDING: {
+    news: ['health'],
+    pause: commonKeys['ha.health-monitor.sleep-after-disconnect.ms'],
+    warning: 'Transport-level exception trying to monitor health of',
+  },
+} as const;
 
-/** Called on changes. The monitor waits for each callback to finish. */
-export interface HealthCallbacks {
-  enteredState(state: HealthState): Promise<void>;
-  /** Called after every successful check, before `enteredState`. */
-  reportServiceStatus(status: HAServiceStatus): Promise<void>;
+export type Health = keyof typeof VERDICTS;
+
+export interface HealthListener {
+  /** Called when the health changes. */
+  health(health: Health): Promise<void>;
+  /** Called after every check that the service answered. */
+  state(state: HAServiceState): Promise<void>;
 }
 
-export class HealthMonitor {
-  private current: HealthState = 'INITIALIZING';
-  private isStopped = false;
-
-  constructor(
-    private readonly context: HAContext,
-    private readonly target: HAServiceTarget,
-    private readonly callbacks: HealthCallbacks,
-  ) {}
-
-  get state(): HealthState {
-    return this.current;
-  }
-
-  async run(): Promise<void> {
-    const { conf, sys } = this.context;
-    const limit = {
-      timeoutMs: conf.read(commonKeys['ha.health-monitor.rpc-timeout.ms']),
-      key: 'ha.health-monitor.rpc-timeout.ms',
-    };
-    const proxy = this.target.healthMonitorProxy(limit);
-    while (!this.isStopped) {
-      const isReached = await this.check(proxy);
-      const pause = isReached
-        ? commonKeys['ha.health-monitor.check-interval.ms']
-        : commonKeys['ha.health-monitor.sleep-after-disconnect.ms'];
+/** Returns the function that ends it. */
+export function monitorHealth(
+  { conf, log, sys }: HAContext,
+  target: HAServiceTarget,
+  listener: HealthListener,
+): () => void {
+  const service = target.healthMonitorProxy(limitFor(conf, 'health'));
+  let isOn = true;
+  const run = async () => {
+    for (let known: Health | undefined; isOn; ) {
+      let state: HAServiceState | undefined;
+      const error = await failureOf(async () => {
+        ({ state } = await service.getServiceStatus({}));
+        await service.monitorHealth({});
+      });
+      const health = verdictOn(error);
+      const { news, pause, warning } = VERDICTS[health];
+      if (error) log.warn(LOGGER, `${warning} ${target}`, error);
+      for (const item of news) {
+        if (isOn && item === 'state' && state) await listener.state(state);
+        if (!isOn || item !== 'health' || health === known) continue;
+        known = health;
+        log.info(LOGGER, `Entering state ${health}`);
+        sys.observe('hadoop-common/health', { target: String(target), state: health });
+        await listener.health(health);
+      }
       await sys.sleep(conf.read(pause));
     }
-  }
+  };
+  void run();
+  return () => {
+    log.info(LOGGER, 'Stopping HealthMonitor thread');
+    isOn = false;
+  };
+}
 
-  shutdown(): void {
-    this.context.log.info(LOGGER, 'Stopping HealthMonitor thread');
-    this.isStopped = true;
-  }
-
-  /** One iteration of `doHealthChecks`. Returns whether the service answered. */
-  private async check(proxy: Remote<HAServiceProtocol>): Promise<boolean> {
-    const { log } = this.context;
-    let status: HAServiceStatus | undefined;
-    let isHealthy = false;
-    try {
-      status = await proxy.getServiceStatus({});
-      await proxy.monitorHealth({});
-      isHealthy = true;
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      if (!isJava(error, JAVA.healthCheckFailed)) {
-        const text = `Transport-level exception trying to monitor health of ${this.target}`;
-        log.warn(LOGGER, text, error);
-        await this.enter('SERVICE_NOT_RESPONDING');
-        return false;
-      }
-      log.warn(LOGGER, `Service health check failed for ${this.target}`, error);
-      await this.enter('SERVICE_UNHEALTHY');
-    }
-    if (this.isStopped) return true;
-    if (status) await this.callbacks.reportServiceStatus(status);
-    if (isHealthy) await this.enter('SERVICE_HEALTHY');
-    return true;
-  }
-
-  private async enter(state: HealthState): Promise<void> {
-    if (state === this.current || this.isStopped) return;
-    const { log, sys } = this.context;
-    log.info(LOGGER, `Entering state ${state}`);
-    this.current = state;
-    sys.observe('hadoop-common/health', { target: String(this.target), state });
-    await this.callbacks.enteredState(state);
-  }
+function verdictOn(error: JavaException | undefined): Health {
+  if (!error) return 'SERVICE_HEALTHY';
+  const isAnswer = error.javaClass === JAVA.healthCheckFailed;
+  return isAnswer ? 'SERVICE_UNHEALTHY' : 'SERVICE_NOT_RESPONDING';
 }

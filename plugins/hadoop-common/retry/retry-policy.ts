@@ -38,24 +38,37 @@ export function isDenied({ rootClass }: JavaException): boolean {
   return rootClass === JAVA.accessControl || rootClass === SASL_EXCEPTION;
 }
 
-/** `RetryPolicies.failoverOnNetworkException`. All modelled methods can be retried safely. */
+/**
+ * What follows each kind of failure. The pause doubles with the failovers or with all attempts. An
+ * interrupted call may have run, but all modelled methods can be repeated safely.
+ */
+const REMEDIES = {
+  notExecuted: { decision: 'failover', growsWith: 'failovers' },
+  interrupted: { decision: 'failover', growsWith: 'retries' },
+  tooEarly: { decision: 'retry', growsWith: 'retries' },
+  refused: undefined,
+} as const;
+
+function kindOf(error: JavaException): keyof typeof REMEDIES {
+  const { javaClass, remote } = error;
+  if (javaClass === JAVA.retriable) return 'tooEarly';
+  // A connection error that the server reports is its answer.
+  if (remote) return javaClass === JAVA.standby ? 'notExecuted' : 'refused';
+  if (NOT_EXECUTED.includes(javaClass)) return 'notExecuted';
+  return isDenied(error) ? 'refused' : 'interrupted';
+}
+
+/** The first repetition is immediate. Later pauses vary from half to one and a half of their length. */
 export function failoverOnNetworkException(sys: System, limits: FailoverLimits): RetryPolicy {
-  const { maxFailovers, maxRetries, sleepBaseMs, sleepMaxMs } = limits;
   const random = sys.random('RetryPolicies');
-  /** No delay at first, then exponential backoff with a random factor from 0.5 to 1.5. */
-  const pause = (times: number): number => {
-    if (times === 0) return 0;
-    const limit = Math.min(sleepBaseMs * 2 ** times, sleepMaxMs);
-    return Math.floor(limit * (0.5 + random.int(0, 999_999) / 1_000_000));
-  };
-  return (error, { retries, failovers }) => {
-    if (failovers >= maxFailovers || retries - failovers > maxRetries) return { decision: 'fail' };
-    // A connection error reported by the server itself is a valid response.
-    if (error.remote ? error.javaClass === JAVA.standby : NOT_EXECUTED.includes(error.javaClass)) {
-      return { decision: 'failover', delayMs: pause(failovers) };
-    }
-    if (error.javaClass === JAVA.retriable) return { decision: 'retry', delayMs: pause(retries) };
-    if (error.remote || isDenied(error)) return { decision: 'fail' };
-    return { decision: 'failover', delayMs: pause(retries) };
+  return (error, attempts) => {
+    const remedy = REMEDIES[kindOf(error)];
+    const inPlace = attempts.retries - attempts.failovers;
+    const hasMore = attempts.failovers < limits.maxFailovers && inPlace <= limits.maxRetries;
+    if (!remedy || !hasMore) return { decision: 'fail' };
+    const doublings = attempts[remedy.growsWith];
+    const lengthMs = Math.min(limits.sleepBaseMs * 2 ** doublings, limits.sleepMaxMs);
+    const factor = doublings > 0 ? 0.5 + random.int(0, 999_999) / 1_000_000 : 0;
+    return { decision: remedy.decision, delayMs: Math.floor(lengthMs * factor) };
   };
 }

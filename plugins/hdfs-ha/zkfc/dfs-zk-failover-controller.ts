@@ -1,21 +1,19 @@
-/** `org.apache.hadoop.hdfs.tools.DFSZKFailoverController`: controls the local NameNode. */
+/** The NameNode of this host, as the service of a failover controller. */
 
 import { hadoopIllegalArgument } from '../../../core/java/index.ts';
 import {
   addressOf,
+  type ControlledService,
   type HAContext,
   type HAServiceTarget,
-  type HealthState,
   hex,
   httpGet,
   JAVA,
   JavaException,
-  type NetAddress,
-  type RpcCall,
+  outcomeOf,
   runtimeException,
   socketAddressText,
   userOf,
-  ZKFailoverController,
 } from '../../hadoop-common/door.ts';
 import { hdfsKeys } from '../keys/index.ts';
 import {
@@ -35,117 +33,74 @@ import { NNHAServiceTarget } from './nn-ha-service-target.ts';
 
 export const ZKFC_LOGGER = 'tools.DFSZKFailoverController';
 
-export class DFSZKFailoverController extends ZKFailoverController {
-  protected readonly scope: string;
-  protected readonly keySuffixes: readonly string[];
-
-  private constructor(
-    context: HAContext,
-    private readonly local: NNHAServiceTarget,
-  ) {
-    super(context, local);
-    this.scope = local.nameserviceId;
-    this.keySuffixes = [local.nameserviceId, local.nameNodeId];
-    context.log.info(ZKFC_LOGGER, `Failover controller configured for NameNode ${local}`);
+/** @throws JavaException HadoopIllegalArgumentException if this host has no NameNode with HA */
+export function localNameNode(context: HAContext): ControlledService {
+  const { conf, log, sys } = context;
+  const scope = ownNameserviceId(conf, localOn(sys));
+  if (scope === undefined || !isHAEnabled(conf, scope)) {
+    throw hadoopIllegalArgument('HA is not enabled for this namenode.');
   }
-
-  /** @throws JavaException HadoopIllegalArgumentException if this host has no NameNode with HA */
-  static create(context: HAContext): DFSZKFailoverController {
-    const { conf, sys } = context;
-    const isLocal = localOn(sys);
-    const nameserviceId = ownNameserviceId(conf, isLocal);
-    if (nameserviceId === undefined || !isHAEnabled(conf, nameserviceId)) {
-      throw hadoopIllegalArgument('HA is not enabled for this namenode.');
-    }
-    const nameNodeId = ownNameNodeId(conf, nameserviceId, isLocal);
-    if (nameNodeId === undefined) {
-      throw hadoopIllegalArgument(
-        'Could not get the namenode ID of this node. You may run zkfc on the node other than namenode.',
-      );
-    }
-    return new DFSZKFailoverController(
-      context,
-      new NNHAServiceTarget(context, nameserviceId, nameNodeId),
+  const id = ownNameNodeId(conf, scope, localOn(sys));
+  if (id === undefined) {
+    throw hadoopIllegalArgument(
+      'Could not get the namenode ID of this node. You may run zkfc on the node other than namenode.',
     );
   }
+  const target = new NNHAServiceTarget(context, scope, id);
+  log.info(ZKFC_LOGGER, `Failover controller configured for NameNode ${target}`);
+  const { host: hostname, port } = target.address;
+  const zkfcPort = target.zkfcAddress.port;
+  const bindHost =
+    conf.read(hdfsKeys['dfs.namenode.servicerpc-bind-host'], scope, id) ||
+    conf.read(hdfsKeys['dfs.namenode.rpc-bind-host'], scope, id) ||
+    addressOf(sys, hostname);
+  return {
+    target,
+    scope,
+    keySuffixes: [scope, id],
+    bind: { host: bindHost ?? hostname, port: zkfcPort },
+    name: encodeActiveNodeInfo({ nameserviceId: scope, namenodeId: id, hostname, port, zkfcPort }),
+    named: (name) => nameNodeNamed(context, name),
+    rivals: () =>
+      otherNameNodeIds(conf, scope, id).map((one) => new NNHAServiceTarget(context, scope, one)),
+    admit({ user, address }) {
+      const access = `RPC access from ${user} (auth:SIMPLE) at ${address}`;
+      if (user === userOf(sys)) return log.info(ZKFC_LOGGER, `Allowed ${access}`);
+      const refusal = `Disallowed ${access}. Not listed in dfs.cluster.administrators`;
+      log.warn(ZKFC_LOGGER, refusal);
+      throw new JavaException(JAVA.accessControl, refusal);
+    },
+    healthChanged: async (health) =>
+      health === 'SERVICE_HEALTHY' ? undefined : logThreads(context, target),
+  };
+}
 
-  protected get bindAddress(): NetAddress {
-    const { conf, sys } = this.context;
-    const host =
-      conf.read(hdfsKeys['dfs.namenode.servicerpc-bind-host'], ...this.keySuffixes) ||
-      conf.read(hdfsKeys['dfs.namenode.rpc-bind-host'], ...this.keySuffixes) ||
-      addressOf(sys, this.local.address.host);
-    const port = conf.read(hdfsKeys['dfs.ha.zkfc.port'], ...this.keySuffixes);
-    return { host: host ?? this.local.address.host, port };
-  }
-
-  protected targetToData(): Uint8Array {
-    const { address, nameNodeId, nameserviceId, zkfcAddress } = this.local;
-    return encodeActiveNodeInfo({
-      nameserviceId,
-      namenodeId: nameNodeId,
-      hostname: address.host,
-      port: address.port,
-      zkfcPort: zkfcAddress.port,
-    });
-  }
-
-  /** The stored address must match the configuration, or the wrong node could be fenced. */
-  protected dataToTarget(data: Uint8Array): HAServiceTarget {
-    const info = decodeActiveNodeInfo(data);
-    if (!info) throw runtimeException(`Invalid data in ZK: ${hex(data)}`);
-    const target = new NNHAServiceTarget(this.context, info.nameserviceId, info.namenodeId);
-    const { sys } = this.context;
-    const stored = socketAddressText(sys, { host: info.hostname, port: info.port });
-    const ours = socketAddressText(sys, target.address);
-    if (stored !== ours) {
-      const text = activeNodeInfoText(info);
-      throw runtimeException(
-        `Mismatched address stored in ZK for ${target}: Stored protobuf was ${text}, address from our own configuration for this NameNode was ${ours}`,
-      );
-    }
-    target.setZkfcPort(info.zkfcPort);
+/** The stored address must match the configuration, or the wrong node could be fenced. */
+function nameNodeNamed(context: HAContext, name: Uint8Array): HAServiceTarget {
+  const info = decodeActiveNodeInfo(name);
+  if (!info) throw runtimeException(`Invalid data in ZK: ${hex(name)}`);
+  const target = new NNHAServiceTarget(context, info.nameserviceId, info.namenodeId);
+  target.setZkfcPort(info.zkfcPort);
+  const ours = socketAddressText(context.sys, target.address);
+  if (ours === socketAddressText(context.sys, { host: info.hostname, port: info.port }))
     return target;
-  }
+  throw runtimeException(
+    `Mismatched address stored in ZK for ${target}: Stored protobuf was ${activeNodeInfoText(info)}, address from our own configuration for this NameNode was ${ours}`,
+  );
+}
 
-  protected allOtherNodes(): readonly HAServiceTarget[] {
-    const { nameNodeId, nameserviceId } = this.local;
-    const ids = otherNameNodeIds(this.context.conf, nameserviceId, nameNodeId);
-    return ids.map((id) => new NNHAServiceTarget(this.context, nameserviceId, id));
+/** A NameNode that hangs delays its failover by the time-out of this request. */
+async function logThreads({ conf, log, sys }: HAContext, target: NNHAServiceTarget): Promise<void> {
+  const ids = [target.nameserviceId, target.nameNodeId] as const;
+  const key = hdfsKeys['dfs.ha.zkfc.nn.http.timeout.ms'];
+  const ms = conf.read(key, ...ids);
+  if (ms === 0) return;
+  const { host, port } = nameNodeHttpAddress(conf, ...ids);
+  const limits = { connectTimeoutMs: ms, readTimeoutMs: ms, timeoutKey: key.name };
+  const page = await outcomeOf(() => httpGet(sys, `http://${host}:${port}/stacks`, limits));
+  if (page instanceof JavaException) {
+    return log.warn(ZKFC_LOGGER, `Can't get local NN thread dump due to ${page.message}`);
   }
-
-  protected checkRpcAdminAccess({ user, address }: RpcCall): void {
-    const { log, sys } = this.context;
-    const caller = `${user} (auth:SIMPLE) at ${address}`;
-    if (user === userOf(sys)) {
-      log.info(ZKFC_LOGGER, `Allowed RPC access from ${caller}`);
-      return;
-    }
-    const refusal = `Disallowed RPC access from ${caller}. Not listed in dfs.cluster.administrators`;
-    log.warn(ZKFC_LOGGER, refusal);
-    throw new JavaException(JAVA.accessControl, refusal);
-  }
-
-  /** `getLocalNNThreadDump`: logs a thread dump of an unhealthy NameNode. */
-  protected async healthChanged(state: HealthState): Promise<void> {
-    if (state !== 'SERVICE_NOT_RESPONDING' && state !== 'SERVICE_UNHEALTHY') return;
-    const { conf, log, sys } = this.context;
-    const key = hdfsKeys['dfs.ha.zkfc.nn.http.timeout.ms'];
-    const timeoutMs = conf.read(key, ...this.keySuffixes);
-    if (timeoutMs === 0) return;
-    const { nameNodeId, nameserviceId } = this.local;
-    const { host, port } = nameNodeHttpAddress(conf, nameserviceId, nameNodeId);
-    try {
-      const { body } = await httpGet(sys, `http://${host}:${port}/stacks`, {
-        connectTimeoutMs: timeoutMs,
-        readTimeoutMs: timeoutMs,
-        timeoutKey: key.name,
-      });
-      const dump = new TextDecoder().decode(body);
-      log.info(ZKFC_LOGGER, `-- Local NN thread dump -- \n${dump}\n -- Local NN thread dump -- `);
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      log.warn(ZKFC_LOGGER, `Can't get local NN thread dump due to ${error.message}`);
-    }
-  }
+  const dump = new TextDecoder().decode(page.body);
+  log.info(ZKFC_LOGGER, `-- Local NN thread dump -- \n${dump}\n -- Local NN thread dump -- `);
 }

@@ -2,12 +2,13 @@
 
 import {
   badFencingConfiguration,
+  type Fencer,
+  fencerFor,
   type HAContext,
   HAServiceTarget,
   JAVA,
   JavaException,
   type NetAddress,
-  NodeFencer,
   socketAddressText,
 } from '../../hadoop-common/door.ts';
 import { hdfsKeys } from '../keys/index.ts';
@@ -24,7 +25,7 @@ export class NNHAServiceTarget extends HAServiceTarget {
   override readonly healthMonitorAddress: NetAddress | undefined;
   readonly isAutoFailoverEnabled: boolean;
   override readonly supportsObserver = true;
-  override readonly fencer: NodeFencer | undefined;
+  override readonly fencer: Fencer | undefined;
   private readonly fencingError: JavaException | undefined;
   private zkfcPort: number;
 
@@ -67,9 +68,9 @@ export class NNHAServiceTarget extends HAServiceTarget {
     this.zkfcPort = port;
   }
 
-  override checkFencingConfigured(): void {
-    if (this.fencingError) throw this.fencingError;
-    if (!this.fencer) throw badFencingConfiguration(`No fencer configured for ${this}`);
+  override get fencingProblem(): JavaException | undefined {
+    if (this.fencer) return undefined;
+    return this.fencingError ?? badFencingConfiguration(`No fencer configured for ${this}`);
   }
 
   override fencingParameters(): Map<string, string> {
@@ -88,9 +89,9 @@ export class NNHAServiceTarget extends HAServiceTarget {
 function fencerOf(
   context: HAContext,
   methods: string,
-): { readonly fencer?: NodeFencer; readonly error?: JavaException } {
+): { readonly fencer?: Fencer; readonly error?: JavaException } {
   try {
-    return { fencer: new NodeFencer(context, methods) };
+    return { fencer: fencerFor(context, methods) };
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     return { error };

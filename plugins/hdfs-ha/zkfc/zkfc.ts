@@ -1,10 +1,16 @@
 /** `hdfs zkfc`: runs a failover controller or formats the election's znode. */
 
-import { daemon, HA_MUTANTS, plannedKeys, ZKFC_USAGE } from '../../hadoop-common/door.ts';
+import {
+  daemon,
+  HA_MUTANTS,
+  plannedKeys,
+  runController,
+  ZKFC_USAGE,
+} from '../../hadoop-common/door.ts';
 import { HDFS_SITE, hdfsKeys } from '../keys/index.ts';
 import { nameNodeLogin } from '../namenode/startup/kerberos-login.ts';
 import { hasOwnNameNode, isAutomatic, localTo } from '../nameservices.ts';
-import { DFSZKFailoverController, ZKFC_LOGGER } from './dfs-zk-failover-controller.ts';
+import { localNameNode, ZKFC_LOGGER } from './dfs-zk-failover-controller.ts';
 
 export const zkfc = daemon({
   name: 'DFSZKFailoverController',
@@ -30,7 +36,7 @@ export const zkfc = daemon({
     const { args, sys } = process;
     sys.state('initializing');
     if (!['-h', '-help', '--help'].includes(args[0] ?? '')) {
-      return DFSZKFailoverController.create(process).run(args);
+      return runController(process, localNameNode(process), args);
     }
     sys.print(ZKFC_USAGE);
     return 0;

@@ -1,7 +1,10 @@
 /**
- * `org.apache.hadoop.ha.ActiveStandbyElector`: the holder of a lock in ZooKeeper is active. The
- * winner fences the node in the breadcrumb, writes its own, then becomes active, all on the event
- * thread of its session.
+ * Elects one active service by an ephemeral znode, the lock.
+ *
+ * A candidate sends two requests: it claims the lock (`create`), and it looks at it (`exists`, with
+ * a watch). Replies and events are reduced to findings, and each finding has one row of moves in
+ * `MOVES`. Findings are handled one at a time, so an elector that fences hears nothing meanwhile.
+ * What a former session still hears is dropped.
  */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
@@ -10,24 +13,23 @@ import {
   EventType,
   eventText,
   is,
+  KeeperException,
   KeeperState,
-  type Stat,
   type WatchedEvent,
-  type ZooKeeper,
 } from '../../../../core/plugin/zookeeper.ts';
+import { holding } from '../../tasks.ts';
 import type { HAContext } from '../ha-context.ts';
 import { haMutant } from '../mutants.ts';
-import { Breadcrumb } from './breadcrumb.ts';
-import { ElectorConnection, type ElectorSettings } from './elector-connection.ts';
+import { type Crumb, inheritBreadcrumb, removeBreadcrumb } from './breadcrumb.ts';
 import { codeName, isException, isUncertain, javaOf } from './keeper-errors.ts';
-import { LockNode } from './lock-node.ts';
 import { ParentZnode } from './parent-znode.ts';
+import { ELECTOR_LOG, type ElectorSettings, openSession, type Session } from './session.ts';
 
-const LOGGER = 'ha.ActiveStandbyElector';
-const BREADCRUMB_FILE = 'ActiveBreadCrumb';
-const SLEEP_AFTER_FAILURE_MS = 1_000;
+/** Gives the others a chance after this node has won and could not become active. */
+const AFTER_FAILED_TAKEOVER_MS = 1_000;
+const BETWEEN_CONNECTS_MS = 5_000;
 
-/** `ActiveStandbyElectorCallback`: changes the state of the service that takes part. */
+/** The service that takes part. */
 export interface ElectorCallbacks {
   /** @throws JavaException; the elector then gives up the lock */
   becomeActive(): Promise<void>;
@@ -42,259 +44,293 @@ export interface ElectorCallbacks {
   fenceOldActive?(data: Uint8Array): Promise<void>;
 }
 
-type State = 'INIT' | 'ACTIVE' | 'STANDBY' | 'NEUTRAL';
-type ConnectionState = 'DISCONNECTED' | 'CONNECTED' | 'TERMINATED';
+type Request = 'claim' | 'look';
+type Move = Request | 'lead' | 'follow' | 'doubt' | 'doubt-if-leading' | 'start-over';
 
+const MOVES = {
+  granted: ['lead', 'look'],
+  taken: ['follow', 'look'],
+  /** Also after a repeated claim: the first one may have made the lock. */
+  unclear: ['look'],
+  ours: ['lead'],
+  theirs: ['follow'],
+  absent: ['doubt', 'claim'],
+  deleted: ['doubt-if-leading', 'claim'],
+  disconnected: ['doubt'],
+  expired: ['doubt', 'start-over'],
+} as const satisfies Record<string, readonly Move[]>;
+type Finding = keyof typeof MOVES;
+
+/** Findings by which this node does not hold the lock. */
+const LOSSES: Partial<Record<Finding, string>> = {
+  theirs: 'another session holds it',
+  absent: 'the lock was deleted',
+  deleted: 'the lock was deleted',
+};
+
+/** How the log speaks of a request that failed. */
+const WORDS = {
+  claim: { call: 'create', purpose: 'acquisition', activity: 'create' },
+  look: { call: 'stat', purpose: 'monitoring', activity: 'monitoring' },
+} as const;
+
+/** All methods but `exclusively` must be called inside `exclusively`. */
 export class ActiveStandbyElector {
-  readonly parentZnode: ParentZnode;
-  private readonly connection: ElectorConnection;
-  private readonly breadcrumb: Breadcrumb;
-  private readonly lock: LockNode;
-  private readonly monitor: Lock;
-  private data: Uint8Array | undefined;
-  private state: State = 'INIT';
-  /** For web pages; only the elector changes it. */
-  connectionState: ConnectionState = 'TERMINATED';
-  private wantsToBeInElection = false;
+  /** For web pages. */
+  connectionState: 'DISCONNECTED' | 'CONNECTED' | 'TERMINATED' = 'TERMINATED';
+  private readonly turns: Lock;
+  private readonly lockPath: string;
+  private session: Session | undefined;
+  /** What the current session has begun. It ends with the session. */
+  private readonly begun = new Set<Request | 'lead'>();
+  /** The data for lock and breadcrumb; undefined until the service has joined once. */
+  private name: Uint8Array | undefined;
+  /** What the service was last told. */
+  private told: 'lead' | 'follow' | 'doubt' | undefined;
 
   constructor(
     private readonly context: HAContext,
-    settings: ElectorSettings,
-    private readonly callbacks: ElectorCallbacks,
+    private readonly settings: ElectorSettings,
+    private readonly service: ElectorCallbacks,
   ) {
-    this.monitor = context.sys.lock('ActiveStandbyElector');
-    this.connection = new ElectorConnection(context, settings, (session, event) =>
-      this.exclusively(() => this.processWatchEvent(session, event)),
-    );
-    this.parentZnode = new ParentZnode(context, this.connection, settings);
-    this.lock = new LockNode(context, this.connection, settings, {
-      created: (session, code) => this.exclusively(() => this.processCreate(session, code)),
-      checked: (session, code, stat) =>
-        this.exclusively(() => this.processStat(session, code, stat)),
-    });
-    const path = `${settings.parentZnode}/${BREADCRUMB_FILE}`;
-    this.breadcrumb = new Breadcrumb(context, this.connection, path, settings.acl);
+    this.turns = context.sys.lock('ActiveStandbyElector');
+    this.lockPath = `${settings.parentZnode}/ActiveStandbyElectorLock`;
   }
 
-  /** Java's `synchronized (elector)`. All other methods and the ZooKeeper events require it. */
-  async exclusively<T>(task: () => Promise<T>): Promise<T> {
-    await this.monitor.acquire();
-    try {
-      return await task();
-    } finally {
-      this.monitor.release();
-    }
+  exclusively<T>(task: () => Promise<T>): Promise<T> {
+    return holding(this.turns, task);
   }
 
   /** @throws KeeperException ConnectionLoss */
-  connect(): Promise<void> {
-    return this.connection.connect();
+  async connect(): Promise<void> {
+    this.session ??= await openSession(this.context, this.settings, (session, event) =>
+      this.inSession(session, () => this.hear(session, event)),
+    );
+  }
+
+  get parentZnode(): ParentZnode {
+    return new ParentZnode(this.context, this.current, this.settings);
   }
 
   async joinElection(data: Uint8Array): Promise<void> {
-    if (this.wantsToBeInElection) {
-      this.context.log.info(LOGGER, 'Already in election. Not re-connecting.');
-      return;
-    }
-    this.data = data.slice();
-    await this.joinInternally();
+    if (this.begun.has('claim')) return this.say('Already in election. Not re-connecting.');
+    this.name = data.slice();
+    await this.claim();
   }
 
   /** @param needFence whether the next active must fence this one; the breadcrumb is then kept */
   async quitElection(needFence: boolean): Promise<void> {
-    this.context.log.info(LOGGER, 'Yielding from election');
-    if (!needFence && this.state === 'ACTIVE') await this.breadcrumb.deleteOwn(this.data);
-    await this.reset('the election was quit');
+    this.say('Yielding from election');
+    if (!needFence && this.told === 'lead' && this.session) {
+      await removeBreadcrumb(this.context, this.crumb);
+    }
+    this.told = undefined;
+    await this.endSession('the election was quit');
   }
 
-  /** The data of the lock znode; undefined when nobody holds the lock. */
+  /** The data of the lock; undefined when nobody holds it. @throws KeeperException */
   async getActiveData(): Promise<Uint8Array | undefined> {
-    if (!this.connection.client) await this.connection.connect();
+    await this.connect();
     try {
-      const found = await this.connection.retrying((client) => client.getData(this.lock.path));
-      return found.data ?? new Uint8Array(0);
+      const { data } = await this.current.insist((client) => client.getData(this.lockPath));
+      return data ?? new Uint8Array(0);
     } catch (error) {
       if (is(error, 'noNode')) return undefined;
       throw error;
     }
   }
 
-  private async processCreate(session: ZooKeeper, code: number): Promise<void> {
-    if (this.isStale(session)) return;
-    if (code === Code.ok) {
-      this.lock.won(session);
-      if (await this.becomeActive()) this.lock.monitor();
-      else await this.reJoinElection(SLEEP_AFTER_FAILURE_MS);
-      return;
-    }
-    if (code === Code.nodeExists) {
-      // After a retry the znode may be our own. `monitor` checks its owner.
-      if (this.lock.createRetryCount === 0) await this.becomeStandby();
-      this.lock.monitor();
-      return;
-    }
-    let message = `Received create error from Zookeeper. code:${codeName(code)} for path ${this.lock.path}`;
-    if (isUncertain(code)) {
-      if (this.lock.createAgain(this.data)) return;
-      message += '. Not retrying further znode create connection errors.';
-    } else if (code === Code.sessionExpired) {
-      // The session expiry event rejoins the election.
-      this.context.log.warn(LOGGER, 'Lock acquisition failed because session was lost');
-      return;
-    }
-    await this.fatalError(message);
+  // --- from replies and events to findings -------------------------------------------------------
+
+  private inSession(session: Session, task: () => Promise<void>): Promise<void> {
+    return this.exclusively(async () => {
+      const { log, sys } = this.context;
+      if (session === this.session || haMutant(sys, 'accept-stale-results')) return task();
+      const id = session.client.sessionId.toString(16).padStart(8, '0');
+      log.warn(ELECTOR_LOG, `Ignoring stale result from old client with sessionId 0x${id}`);
+    });
   }
 
-  private async processStat(session: ZooKeeper, code: number, stat?: Stat): Promise<void> {
-    if (this.isStale(session)) return;
-    this.lock.isChecked();
-    if (code === Code.ok && stat) {
-      if (stat.ephemeralOwner !== session.sessionId) {
-        this.lock.lost('another session holds it');
-        return this.becomeStandby();
+  private async hear(session: Session, event: WatchedEvent): Promise<void> {
+    const { type, state } = event;
+    if (type !== EventType.none) {
+      return this.act(session, type === EventType.nodeDeleted ? 'deleted' : 'unclear');
+    }
+    if (state === KeeperState.expired) {
+      this.say('Session expired. Entering neutral mode and rejoining...');
+      await this.act(session, 'expired');
+    } else if (state === KeeperState.disconnected) {
+      this.say('Session disconnected. Entering neutral mode...');
+      this.connectionState = 'DISCONNECTED';
+      await this.act(session, 'disconnected');
+    } else if (state === KeeperState.syncConnected) {
+      this.say('Session connected.');
+      const mayHaveMissed = this.connectionState === 'DISCONNECTED' && this.begun.has('claim');
+      this.connectionState = 'CONNECTED';
+      if (mayHaveMissed) await this.act(session, 'unclear');
+    } else if (state === KeeperState.saslAuthenticated) {
+      this.say('Successfully authenticated to ZooKeeper using SASL.');
+    } else {
+      const name = /state:(\w+)/.exec(eventText(event))?.[1];
+      await this.giveUp(`Unexpected Zookeeper watch event state: ${name}`);
+    }
+  }
+
+  /** Does not wait: the reply takes its turn among the events. Only one look is under way. */
+  private send(request: Request, repeats = 0): void {
+    const { session, lockPath, begun } = this;
+    if (!session) return;
+    if (request === 'look' && begun.has('look')) {
+      return this.say('Ignore duplicate monitor lock-node request.');
+    }
+    begun.add(request);
+    const { client } = session;
+    const reply = (task: () => Promise<void>) =>
+      session.inTurn(() =>
+        this.inSession(session, () => {
+          if (request === 'look') begun.delete('look');
+          return task();
+        }),
+      );
+    const found = (finding: Finding) => reply(() => this.act(session, finding));
+    const refused = (error: unknown) => {
+      if (!(error instanceof KeeperException)) throw error;
+      if (error.code === Code.nodeExists) found(repeats === 0 ? 'taken' : 'unclear');
+      else reply(() => this.failed(request, error.code, repeats));
+    };
+    if (request === 'claim') {
+      const options = { mode: 'ephemeral', acl: this.settings.acl } as const;
+      client.create(lockPath, this.name ?? null, options).then(() => found('granted'), refused);
+    } else {
+      client.exists(lockPath, true).then((stat) => {
+        if (!stat) found('absent');
+        else found(stat.ephemeralOwner === client.sessionId ? 'ours' : 'theirs');
+      }, refused);
+    }
+  }
+
+  private async failed(request: Request, code: number, repeats: number): Promise<void> {
+    const { call, purpose, activity } = WORDS[request];
+    // The event of the expiry follows, and starts over.
+    if (code === Code.sessionExpired) {
+      return this.context.log.warn(ELECTOR_LOG, `Lock ${purpose} failed because session was lost`);
+    }
+    if (isUncertain(code) && repeats < this.settings.maxRetries) {
+      return this.send(request, repeats + 1);
+    }
+    const where = request === 'claim' ? ` for path ${this.lockPath}` : '';
+    const end = isUncertain(code)
+      ? `. Not retrying further znode ${activity} connection errors.`
+      : '';
+    await this.giveUp(
+      `Received ${call} error from Zookeeper. code:${codeName(code)}${where}${end}`,
+    );
+  }
+
+  // --- moves -------------------------------------------------------------------------------------
+
+  private async act(session: Session, finding: Finding): Promise<void> {
+    for (const move of MOVES[finding]) {
+      if (move === 'follow' || move === 'claim') this.lose(LOSSES[finding]);
+      if (move === 'lead' && !(await this.lead(session))) {
+        return this.startOver('the session was given up', AFTER_FAILED_TAKEOVER_MS);
       }
-      this.lock.won(session);
-      if (!(await this.becomeActive())) await this.reJoinElection(SLEEP_AFTER_FAILURE_MS);
-      return;
-    }
-    if (code === Code.ok) {
-      this.enterNeutralMode();
-      this.lock.lost('the lock was deleted');
-      return this.joinInternally();
-    }
-    let message = `Received stat error from Zookeeper. code:${codeName(code)}`;
-    if (isUncertain(code)) {
-      if (this.lock.monitorAgain()) return;
-      message += '. Not retrying further znode monitoring connection errors.';
-    } else if (code === Code.sessionExpired) {
-      this.context.log.warn(LOGGER, 'Lock monitoring failed because session was lost');
-      return;
-    }
-    await this.fatalError(message);
-  }
-
-  private async processWatchEvent(session: ZooKeeper, event: WatchedEvent): Promise<void> {
-    if (this.isStale(session)) return;
-    if (event.type === EventType.none) return this.processSessionEvent(event);
-    if (event.type !== EventType.nodeDeleted) {
-      this.lock.monitor();
-      return;
-    }
-    if (this.state === 'ACTIVE') this.enterNeutralMode();
-    this.lock.lost('the lock was deleted');
-    await this.joinInternally();
-  }
-
-  private async processSessionEvent(event: WatchedEvent): Promise<void> {
-    const { log } = this.context;
-    switch (event.state) {
-      case KeeperState.syncConnected: {
-        log.info(LOGGER, 'Session connected.');
-        const previous = this.connectionState;
-        this.connectionState = 'CONNECTED';
-        if (previous === 'DISCONNECTED' && this.wantsToBeInElection) this.lock.monitor();
-        return;
-      }
-      case KeeperState.disconnected:
-        log.info(LOGGER, 'Session disconnected. Entering neutral mode...');
-        this.connectionState = 'DISCONNECTED';
-        return this.enterNeutralMode();
-      case KeeperState.saslAuthenticated:
-        return log.info(LOGGER, 'Successfully authenticated to ZooKeeper using SASL.');
-      case KeeperState.expired:
-        log.info(LOGGER, 'Session expired. Entering neutral mode and rejoining...');
-        this.enterNeutralMode();
-        return this.reJoinElection(0, 'the session has expired');
-      default: {
-        const name = /state:(\w+)/.exec(eventText(event))?.[1];
-        return this.fatalError(`Unexpected Zookeeper watch event state: ${name}`);
-      }
+      if (move === 'follow' && this.tell('follow')) await this.service.becomeStandby();
+      const doubts = move === 'doubt' || (move === 'doubt-if-leading' && this.told === 'lead');
+      if (doubts && this.tell('doubt')) this.service.enterNeutralMode();
+      if (move === 'look') this.send('look');
+      if (move === 'claim') await this.claim();
+      if (move === 'start-over') await this.startOver('the session has expired', 0);
     }
   }
 
-  /** `isStaleClient`: events of a closed session must be ignored. */
-  private isStale(session: ZooKeeper): boolean {
-    if (session === this.connection.client) return false;
-    if (haMutant(this.context.sys, 'accept-stale-results')) return false;
-    const id = session.sessionId.toString(16).padStart(8, '0');
-    this.context.log.warn(LOGGER, `Ignoring stale result from old client with sessionId 0x${id}`);
-    return true;
+  /** Whether it is news for the service. */
+  private tell(what: 'follow' | 'doubt'): boolean {
+    const isNews = this.told !== what;
+    this.told = what;
+    return isNews;
   }
 
-  private async joinInternally(): Promise<void> {
-    if (!this.connection.client && !(await this.connection.reEstablish())) {
-      return this.fatalError('Failed to reEstablish connection with ZooKeeper');
+  /** Returns whether the service is active. */
+  private async lead(winner: Session): Promise<boolean> {
+    const { context, service } = this;
+    if (!this.begun.has('lead')) {
+      this.begun.add('lead');
+      const won = { path: this.lockPath, session: winner.client.sessionId };
+      const stale = winner !== this.session && { stale: true };
+      context.sys.observe('hadoop-common/lock-won', { ...won, ...stale });
     }
-    this.wantsToBeInElection = true;
-    this.lock.create(this.data);
-  }
-
-  /** Releases the lock and closes the session so that another node can win, then rejoins. */
-  private async reJoinElection(sleepMs: number, why = 'the session was given up'): Promise<void> {
-    const { log, sys } = this.context;
-    log.info(LOGGER, 'Trying to re-establish ZK session');
-    await this.terminateConnection(why);
-    if (sleepMs > 0) await sys.sleep(sleepMs);
-    if (this.data || haMutant(sys, 'hadoop-9459')) return this.joinInternally();
-    log.info(LOGGER, 'Not joining election since service has not yet been reported as healthy.');
-  }
-
-  private async becomeActive(): Promise<boolean> {
-    if (this.state === 'ACTIVE') return true;
-    const { log, sys } = this.context;
+    if (this.told === 'lead') return true;
     try {
-      const old = await this.breadcrumb.read(this.callbacks.fenceOldActive !== undefined);
-      const steps = [
-        () => this.fenceOldActive(old?.data),
-        () => this.breadcrumb.write(this.data, old?.version),
-      ];
-      if (haMutant(sys, 'breadcrumb-before-fencing')) steps.reverse();
-      for (const step of steps) await step();
-      await this.callbacks.becomeActive();
-      this.state = 'ACTIVE';
-      return true;
+      await inheritBreadcrumb(context, this.crumb, service.fenceOldActive?.bind(service));
+      await service.becomeActive();
+      this.told = 'lead';
     } catch (error) {
       if (!isException(error)) throw error;
-      log.warn(LOGGER, 'Exception handling the winning of election', javaOf(error));
-      return false;
+      context.log.warn(ELECTOR_LOG, 'Exception handling the winning of election', javaOf(error));
     }
+    return this.told === 'lead';
   }
 
-  /** The node in the breadcrumb may still be active, unless it is this node. */
-  private async fenceOldActive(old: Uint8Array | undefined): Promise<void> {
-    if (!old || this.breadcrumb.isOwn(old, this.data)) return;
-    if (haMutant(this.context.sys, 'skip-fencing')) return;
-    await this.callbacks.fenceOldActive?.(old);
+  private lose(why: string | undefined): void {
+    if (why === undefined || !this.begun.delete('lead')) return;
+    this.context.sys.observe('hadoop-common/lock-lost', { path: this.lockPath, why });
   }
 
-  private async becomeStandby(): Promise<void> {
-    if (this.state === 'STANDBY') return;
-    this.state = 'STANDBY';
-    await this.callbacks.becomeStandby();
+  private async claim(): Promise<void> {
+    for (let tries = 0; !this.session; tries++) {
+      if (tries >= this.settings.maxRetries) {
+        return this.giveUp('Failed to reEstablish connection with ZooKeeper');
+      }
+      try {
+        await this.connect();
+      } catch (error) {
+        if (!(error instanceof KeeperException)) throw error;
+        this.context.log.warn(ELECTOR_LOG, javaOf(error).text);
+        await this.context.sys.sleep(BETWEEN_CONNECTS_MS);
+      }
+    }
+    this.send('claim');
   }
 
-  private enterNeutralMode(): void {
-    if (this.state === 'NEUTRAL') return;
-    this.state = 'NEUTRAL';
-    this.callbacks.enterNeutralMode();
+  private async startOver(why: string, pauseMs: number): Promise<void> {
+    const { sys } = this.context;
+    this.say('Trying to re-establish ZK session');
+    await this.endSession(why);
+    if (pauseMs > 0) await sys.sleep(pauseMs);
+    if (this.name || haMutant(sys, 'hadoop-9459')) await this.claim();
+    else this.say('Not joining election since service has not yet been reported as healthy.');
   }
 
-  private async fatalError(message: string): Promise<void> {
-    this.context.log.error(LOGGER, message);
-    await this.reset(message);
-    this.callbacks.notifyFatalError(message);
+  private async giveUp(message: string): Promise<void> {
+    this.context.log.error(ELECTOR_LOG, message);
+    this.told = undefined;
+    await this.endSession(message);
+    this.service.notifyFatalError(message);
   }
 
-  private async reset(why: string): Promise<void> {
-    this.state = 'INIT';
-    await this.terminateConnection(why);
-  }
-
-  private async terminateConnection(why: string): Promise<void> {
-    if (!this.connection.client) return;
-    this.lock.lost(why);
-    await this.connection.close();
+  /** Releases the lock too. */
+  private async endSession(why: string): Promise<void> {
+    const { session } = this;
+    if (!session) return;
+    this.lose(why);
+    this.begun.clear();
+    this.session = undefined;
+    await session.close();
     this.connectionState = 'TERMINATED';
-    this.wantsToBeInElection = false;
+  }
+
+  private get current(): Session {
+    if (!this.session) throw new KeeperException(Code.sessionExpired);
+    return this.session;
+  }
+
+  private get crumb(): Crumb {
+    const { parentZnode, acl } = this.settings;
+    return { session: this.current, path: `${parentZnode}/ActiveBreadCrumb`, acl, own: this.name };
+  }
+
+  private say(text: string): void {
+    this.context.log.info(ELECTOR_LOG, text);
   }
 }

@@ -1,99 +1,81 @@
-/** The breadcrumb: a persistent znode that names the last active, so that it can be fenced. */
+/**
+ * The breadcrumb is a persistent znode that names the last active. The next one fences whoever it
+ * names, and only then puts its own name there. An active that leaves cleanly removes its name.
+ */
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';
-import type { Acl, NodeData } from '../../../../core/plugin/zookeeper.ts';
-import { is } from '../../../../core/plugin/zookeeper.ts';
+import { type Acl, is } from '../../../../core/plugin/zookeeper.ts';
 import { hex } from '../../bytes-text.ts';
 import type { HAContext } from '../ha-context.ts';
-import type { ElectorConnection } from './elector-connection.ts';
-import { isException, javaOf, sameBytes } from './keeper-errors.ts';
+import { haMutant } from '../mutants.ts';
+import { isException, javaOf } from './keeper-errors.ts';
+import { ELECTOR_LOG, type Session } from './session.ts';
 
-const LOGGER = 'ha.ActiveStandbyElector';
+const NOTHING = new Uint8Array(0);
 
-export interface FoundBreadcrumb {
-  readonly data: Uint8Array;
-  readonly version: number;
+export interface Crumb {
+  readonly session: Session;
+  readonly path: string;
+  readonly acl: readonly Acl[];
+  /** How this node is named in the breadcrumb. */
+  readonly own: Uint8Array | undefined;
 }
 
-export class Breadcrumb {
-  constructor(
-    private readonly context: HAContext,
-    private readonly connection: ElectorConnection,
-    private readonly path: string,
-    private readonly acl: readonly Acl[],
-  ) {}
-
-  /** @param isFenced whether the node in the breadcrumb is fenced next. @throws KeeperException */
-  async read(isFenced: boolean): Promise<FoundBreadcrumb | undefined> {
-    const { log } = this.context;
-    log.info(LOGGER, 'Checking for any old active which needs to be fenced...');
-    let found: NodeData;
-    try {
-      found = await this.connection.retrying((client) => client.getData(this.path));
-    } catch (error) {
+/** @throws KeeperException, also if the breadcrumb changed meanwhile; what `fence` throws */
+export async function inheritBreadcrumb(
+  { log, sys }: HAContext,
+  { session, path, acl, own }: Crumb,
+  fence: ((name: Uint8Array) => Promise<void>) | undefined,
+): Promise<void> {
+  const say = (text: string) => log.info(ELECTOR_LOG, text);
+  say('Checking for any old active which needs to be fenced...');
+  const old = await session
+    .insist((client) => client.getData(path))
+    .catch((error: unknown) => {
       if (!is(error, 'noNode')) throw error;
-      log.info(LOGGER, 'No old node to fence');
-      this.tellFound('', isFenced);
-      return undefined;
-    }
-    const data = found.data ?? new Uint8Array(0);
-    log.info(LOGGER, `Old node exists: ${hex(data)}`);
-    this.tellFound(hex(data), isFenced);
-    return { data, version: found.stat.version };
-  }
+    });
+  const name = old?.data ?? NOTHING;
+  say(old ? `Old node exists: ${hex(name)}` : 'No old node to fence');
+  const found = { path, data: hex(name), ...(!fence && { fences: false }) };
+  sys.observe('hadoop-common/breadcrumb-found', found);
 
-  private tellFound(data: string, isFenced: boolean): void {
-    const found = { path: this.path, data, ...(isFenced ? {} : { fences: false }) };
-    this.context.sys.observe('hadoop-common/breadcrumb-found', found);
-  }
-
-  /** Whether the breadcrumb is this node's own; then no fencing is needed. */
-  isOwn(found: Uint8Array, own: Uint8Array | undefined): boolean {
-    if (!own || !sameBytes(found, own)) return false;
-    this.context.log.info(LOGGER, "But old node has our own data, so don't need to fence it.");
-    return true;
-  }
-
-  /** @param version of the existing breadcrumb. @throws KeeperException, including BadVersion */
-  async write(own: Uint8Array | undefined, version: number | undefined): Promise<void> {
-    const { acl, path } = this;
-    const { log, sys } = this.context;
+  const stopOld = async () => {
+    if (!old) return;
+    if (own && hex(own) === hex(name)) {
+      say("But old node has our own data, so don't need to fence it.");
+    } else if (!haMutant(sys, 'skip-fencing')) await fence?.(name);
+  };
+  const sign = async () => {
+    say(`Writing znode ${path} to indicate that the local node is the most recent active...`);
     const data = own ?? null;
-    log.info(
-      LOGGER,
-      `Writing znode ${path} to indicate that the local node is the most recent active...`,
+    await session.insist<unknown>((client) =>
+      old ? client.setData(path, data, old.stat.version) : client.create(path, data, { acl }),
     );
-    await this.connection.retrying<unknown>((client) =>
-      version === undefined
-        ? client.create(path, data, { acl })
-        : client.setData(path, data, version),
-    );
-    sys.observe('hadoop-common/breadcrumb-written', { path, data: hex(own ?? new Uint8Array(0)) });
-  }
+    sys.observe('hadoop-common/breadcrumb-written', { path, data: hex(own ?? NOTHING) });
+  };
+  const steps = haMutant(sys, 'breadcrumb-before-fencing') ? [sign, stopOld] : [stopOld, sign];
+  for (const step of steps) await step();
+}
 
-  /** Called on a clean step-down, after which no fencing is needed. Failures are only logged. */
-  async deleteOwn(own: Uint8Array | undefined): Promise<void> {
-    const { log } = this.context;
-    log.info(LOGGER, 'Deleting bread-crumb of active node...');
-    try {
-      const { client } = this.connection;
-      if (!client) return;
-      const { data, stat } = await client.getData(this.path);
-      const found = data ?? new Uint8Array(0);
-      if (!own || !sameBytes(found, own)) {
-        throw new JavaException(
-          JAVA.illegalState,
-          `We thought we were active, but in fact the active znode had the wrong data: ${hex(found)} (stat=${stat.mzxid})`,
-        );
-      }
-      await this.connection.retrying((one) => one.delete(this.path, stat.version));
-    } catch (error) {
-      if (!isException(error)) throw error;
-      log.warn(
-        LOGGER,
-        `Unable to delete our own bread-crumb of being active at ${this.path}.. Expecting to be fenced by the next active.`,
-        javaOf(error),
-      );
+/** A failure does no harm: the next active then fences this one. */
+export async function removeBreadcrumb({ log }: HAContext, crumb: Crumb): Promise<void> {
+  const { session, path, own } = crumb;
+  log.info(ELECTOR_LOG, 'Deleting bread-crumb of active node...');
+  let problem: JavaException;
+  try {
+    const { data, stat } = await session.client.getData(path);
+    const name = hex(data ?? NOTHING);
+    if (own && hex(own) === name) {
+      return await session.insist((client) => client.delete(path, stat.version));
     }
+    problem = new JavaException(
+      JAVA.illegalState,
+      `We thought we were active, but in fact the active znode had the wrong data: ${name} (stat=${stat.mzxid})`,
+    );
+  } catch (error) {
+    if (!isException(error)) throw error;
+    problem = javaOf(error);
   }
+  const text = `Unable to delete our own bread-crumb of being active at ${path}.. Expecting to be fenced by the next active.`;
+  log.warn(ELECTOR_LOG, text, problem);
 }

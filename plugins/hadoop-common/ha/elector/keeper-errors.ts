@@ -24,11 +24,7 @@ export function isException(error: unknown): error is KeeperException | JavaExce
   return error instanceof KeeperException || error instanceof JavaException;
 }
 
-/** `ActiveStandbyElector.shouldRetry`: the result of the operation is unknown. */
+/** The result of the operation is unknown. */
 export function isUncertain(code: number): boolean {
   return code === Code.connectionLoss || code === Code.operationTimeout;
-}
-
-export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }

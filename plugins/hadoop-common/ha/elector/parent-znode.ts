@@ -1,16 +1,14 @@
-/** `parentZNodeExists`, `ensureParentZNode` and `clearParentZNode` of `ActiveStandbyElector`. */
+/** The znode below which an election takes place. */
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import { Code, is, KeeperException } from '../../../../core/plugin/zookeeper.ts';
 import type { HAContext } from '../ha-context.ts';
-import type { ElectorConnection, ElectorSettings } from './elector-connection.ts';
-
-const LOGGER = 'ha.ActiveStandbyElector';
+import { ELECTOR_LOG, type ElectorSettings, type Session } from './session.ts';
 
 export class ParentZnode {
   constructor(
     private readonly context: HAContext,
-    private readonly connection: ElectorConnection,
+    private readonly session: Session,
     private readonly settings: ElectorSettings,
   ) {}
 
@@ -22,7 +20,7 @@ export class ParentZnode {
   async exists(): Promise<boolean> {
     const { path } = this;
     return throwing(`Couldn't determine existence of znode '${path}'`, async () => {
-      return (await this.connection.client?.exists(path)) !== undefined;
+      return (await this.session.client.exists(path)) !== undefined;
     });
   }
 
@@ -35,20 +33,20 @@ export class ParentZnode {
       await throwing(`Couldn't create ${path}`, async () => {
         try {
           const empty = new Uint8Array(0);
-          await this.connection.retrying((client) => client.create(path, empty, { acl }));
+          await this.session.insist((client) => client.create(path, empty, { acl }));
         } catch (error) {
           if (!is(error, 'nodeExists')) throw error;
           await this.ensureAcl(path);
         }
       });
     }
-    this.context.log.info(LOGGER, `Successfully created ${parentZnode} in ZK.`);
+    this.context.log.info(ELECTOR_LOG, `Successfully created ${parentZnode} in ZK.`);
   }
 
   private ensureAcl(path: string): Promise<void> {
     const { acl } = this.settings;
     return throwing(`Couldn't set ACLs on parent ZNode: ${path}`, () =>
-      this.connection.retrying(async (client) => {
+      this.session.insist(async (client) => {
         const { acl: found, stat } = await client.getACL(path);
         if (JSON.stringify(found) === JSON.stringify(acl)) return;
         await client.setACL(path, acl, stat.aversion);
@@ -63,9 +61,9 @@ export class ParentZnode {
   async clear(): Promise<void> {
     const { log } = this.context;
     const { path } = this;
-    log.info(LOGGER, `Recursively deleting ${path} from ZK...`);
+    log.info(ELECTOR_LOG, `Recursively deleting ${path} from ZK...`);
     await throwing(`Couldn't clear parent znode ${path}`, () =>
-      this.connection.retrying(async (client) => {
+      this.session.insist(async (client) => {
         const tree = [path];
         for (const node of tree) {
           const { children } = await client.getChildren(node);
@@ -74,7 +72,7 @@ export class ParentZnode {
         await ignoring(client.multi(tree.reverse().map((node) => ({ delete: node }))));
       }),
     );
-    log.info(LOGGER, `Successfully deleted ${path} from ZK.`);
+    log.info(ELECTOR_LOG, `Successfully deleted ${path} from ZK.`);
   }
 }
 

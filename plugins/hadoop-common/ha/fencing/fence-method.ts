@@ -1,23 +1,15 @@
-/** `org.apache.hadoop.ha.FenceMethod`: one way to stop a service from doing harm. */
+/** One way to stop a service from doing harm: a line of `dfs.ha.fencing.methods`. */
 
 import { JavaException } from '../../../../core/java/index.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { HAServiceTarget } from '../ha-service-target.ts';
 
-export interface FenceMethod {
-  readonly javaClass: string;
-  /** @throws JavaException BadFencingConfigurationException */
-  checkArgument(argument: string | undefined): void;
-  /** Returns whether it succeeded. @throws JavaException BadFencingConfigurationException */
-  tryFence(
-    context: HAContext,
-    target: HAServiceTarget,
-    argument: string | undefined,
-  ): Promise<boolean>;
-}
+/** Returns whether the target is fenced. */
+export type Fence = (context: HAContext, target: HAServiceTarget) => Promise<boolean>;
 
-export const BAD_FENCING_CONFIGURATION = 'org.apache.hadoop.ha.BadFencingConfigurationException';
+/** @param argument what stands in brackets. @throws JavaException if it is invalid */
+export type FenceMethod = (argument: string | undefined) => Fence;
 
 export function badFencingConfiguration(message: string): JavaException {
-  return new JavaException(BAD_FENCING_CONFIGURATION, message);
+  return new JavaException('org.apache.hadoop.ha.BadFencingConfigurationException', message);
 }

@@ -1,94 +1,59 @@
-/** `org.apache.hadoop.ha.NodeFencer`: tries the `dfs.ha.fencing.methods` in order, one per line. */
+/**
+ * `dfs.ha.fencing.methods` has one method on each line, and `#` starts a comment. The first method
+ * that succeeds ends the fencing. In a manual failover, a method must succeed on the new service
+ * before it is used on the old one.
+ */
 
 import { JavaException } from '../../../../core/java/index.ts';
+import { outcomeOf } from '../../tasks.ts';
 import type { HAContext } from '../ha-context.ts';
-import type { HAServiceTarget } from '../ha-service-target.ts';
-import {
-  BAD_FENCING_CONFIGURATION,
-  badFencingConfiguration,
-  type FenceMethod,
-} from './fence-method.ts';
-import { shellCommandFencer } from './shell-command-fencer.ts';
-import { sshFenceByTcpPort } from './ssh-fence-by-tcp-port.ts';
+import type { Fencer } from '../ha-service-target.ts';
+import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';
+import { shellFence } from './shell-command-fencer.ts';
+import { sshFence } from './ssh-fence-by-tcp-port.ts';
 
 const LOGGER = 'ha.NodeFencer';
-const LINE = /^([a-zA-Z0-9.$]+)(?:\((.+?)\))?$/;
 
-const STANDARD_METHODS: Readonly<Record<string, FenceMethod>> = {
-  shell: shellCommandFencer,
-  sshfence: sshFenceByTcpPort,
-};
+const METHODS = new Map<string, readonly [javaClass: string, FenceMethod]>([
+  ['shell', ['ShellCommandFencer', shellFence]],
+  ['sshfence', ['SshFenceByTcpPort', sshFence]],
+]);
 
-interface MethodWithArgument {
-  readonly method: FenceMethod;
-  readonly argument: string | undefined;
-}
-
-export class NodeFencer {
-  private readonly methods: readonly MethodWithArgument[];
-
-  /** @param text the value of the key. @throws JavaException BadFencingConfigurationException */
-  constructor(
-    private readonly context: HAContext,
-    text: string,
-  ) {
-    const lines = text.split(/\s*\n\s*/).map((line) => line.replace(/#.*$/, '').trim());
-    this.methods = lines.filter((line) => line !== '').map(methodOf);
-  }
-
-  /** Fences `from`; `to` is the service that takes over. Returns whether it succeeded. */
-  async fence(from: HAServiceTarget, to?: HAServiceTarget): Promise<boolean> {
-    const { log, sys } = this.context;
-    log.info(LOGGER, '====== Beginning Service Fencing Process... ======');
-    for (const [i, one] of this.methods.entries()) {
-      const name = `${one.method.javaClass}(${one.argument ?? 'null'})`;
-      log.info(LOGGER, `Trying method ${i + 1}/${this.methods.length}: ${name}`);
-      const fenced = await this.attempt(one, name, from, to);
-      const outcome = fenced ? 'fenced' : 'failed';
-      sys.observe('hadoop-common/fencing', { target: String(from), method: name, outcome });
-      if (fenced) {
-        log.info(LOGGER, `====== Fencing successful by method ${name} ======`);
+/** @param text the value of the key. @throws JavaException BadFencingConfigurationException */
+export function fencerFor(context: HAContext, text: string): Fencer {
+  const { log, sys } = context;
+  const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim());
+  const methods = lines.filter(Boolean).map(readLine);
+  return {
+    async fence(old, next) {
+      log.info(LOGGER, '====== Beginning Service Fencing Process... ======');
+      for (const [at, { label, fence }] of methods.entries()) {
+        log.info(LOGGER, `Trying method ${at + 1}/${methods.length}: ${label}`);
+        const result = await outcomeOf(async () => {
+          if (!next || (await fence(context, next))) return fence(context, old);
+          log.error(LOGGER, '====== Fencing on target failed, skipping fencing on source ======');
+          return false;
+        });
+        if (result instanceof JavaException) {
+          log.error(LOGGER, `Fencing method ${label} failed with an unexpected error.`, result);
+        } else if (!result) log.warn(LOGGER, `Fencing method ${label} was unsuccessful.`);
+        const outcome = result === true ? 'fenced' : 'failed';
+        sys.observe('hadoop-common/fencing', { target: String(old), method: label, outcome });
+        if (result !== true) continue;
+        log.info(LOGGER, `====== Fencing successful by method ${label} ======`);
         return true;
       }
-    }
-    log.error(LOGGER, 'Unable to fence service by any configured method.');
-    return false;
-  }
-
-  private async attempt(
-    { method, argument }: MethodWithArgument,
-    name: string,
-    from: HAServiceTarget,
-    to: HAServiceTarget | undefined,
-  ): Promise<boolean> {
-    const { context } = this;
-    const { log } = context;
-    try {
-      if (to && !(await method.tryFence(context, to, argument))) {
-        log.error(LOGGER, '====== Fencing on target failed, skipping fencing on source ======');
-      } else if (await method.tryFence(context, from, argument)) {
-        return true;
-      }
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      if (error.javaClass === BAD_FENCING_CONFIGURATION) {
-        log.error(LOGGER, `Fencing method ${name} misconfigured`, error);
-      } else {
-        log.error(LOGGER, `Fencing method ${name} failed with an unexpected error.`, error);
-      }
+      log.error(LOGGER, 'Unable to fence service by any configured method.');
       return false;
-    }
-    log.warn(LOGGER, `Fencing method ${name} was unsuccessful.`);
-    return false;
-  }
+    },
+  };
 }
 
-/** `NodeFencer.parseMethod` */
-function methodOf(line: string): MethodWithArgument {
-  const [, name, argument] = LINE.exec(line) ?? [];
+function readLine(line: string) {
+  const [, name, argument] = /^([a-z\d.$]+)(?:\((.+)\))?$/i.exec(line) ?? [];
   if (name === undefined) throw badFencingConfiguration(`Unable to parse line: '${line}'`);
-  const method = Object.hasOwn(STANDARD_METHODS, name) ? STANDARD_METHODS[name] : undefined;
+  const [javaClass, method] = METHODS.get(name) ?? [];
   if (!method) throw badFencingConfiguration(`Could not find configured fencing method ${name}`);
-  method.checkArgument(argument);
-  return { method, argument };
+  const label = `org.apache.hadoop.ha.${javaClass}(${argument ?? 'null'})`;
+  return { label, fence: method(argument) };
 }

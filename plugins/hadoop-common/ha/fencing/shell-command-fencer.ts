@@ -1,85 +1,58 @@
 /**
- * `org.apache.hadoop.ha.ShellCommandFencer`: runs a command without a timeout. Exit code 0 means
- * success. The environment contains the configuration and the target.
+ * `shell(command)` succeeds if the command does, and has no time limit. Its environment has all keys
+ * of the configuration and the address of the target. In a manual failover, `shell(a,b)` runs `a` for
+ * the new service and `b` for the old one.
  */
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import { SystemError } from '../../../../core/plugin/index.ts';
-import type { HAContext } from '../ha-context.ts';
-import type { HAServiceTarget } from '../ha-service-target.ts';
 import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';
 import { LinePump } from './line-pump.ts';
 
 const LOGGER = 'ha.ShellCommandFencer';
-const ABBREVIATED_LENGTH = 20;
 
-export const shellCommandFencer: FenceMethod = {
-  javaClass: 'org.apache.hadoop.ha.ShellCommandFencer',
-
-  checkArgument(argument) {
-    if (argument !== undefined && argument !== '') return;
-    throw badFencingConfiguration("No argument passed to 'shell' fencing method");
-  },
-
-  async tryFence(context, target, argument = '') {
-    const { log, sys } = context;
-    const command = commandFor(target, argument);
-    const abbreviated = abbreviate(command);
+export const shellFence: FenceMethod = (argument) => {
+  if (!argument) throw badFencingConfiguration("No argument passed to 'shell' fencing method");
+  const commands = argument.split(',');
+  return async ({ conf, log, sys }, target) => {
+    const { transitionTargetState: becomes } = target;
+    const isOld = becomes === 'standby';
+    if (commands.length > (becomes ? 2 : 1)) {
+      throw new JavaException(
+        JAVA.illegalArgument,
+        commands.length > 2
+          ? `Expecting arguments size of at most two, getting [${commands.join(', ')}]`
+          : 'Unexpected HA service state: null',
+      );
+    }
+    const command = commands.at(isOld ? -1 : 0)!;
+    const env = new Map(sys.env);
+    const variables = [...target.fencingParameters()].map(
+      ([name, value]) => [`${isOld ? 'source' : 'target'}_${name}`, value] as const,
+    );
+    for (const [name, value] of [...conf.entries(), ...variables]) {
+      env.set(name.replaceAll('.', '_'), value);
+    }
     const out = new LinePump((line) => log.info(LOGGER, line));
     const err = new LinePump((line) => log.warn(LOGGER, line));
     try {
       const child = sys.spawn(['bash', '-e', '-c', command], {
-        env: environmentFor(context, target),
+        env,
         stdin: 'null',
         stdout: { collect: (bytes) => out.push(bytes) },
         stderr: { collect: (bytes) => err.push(bytes) },
       });
       log.info(LOGGER, `Launched fencing command '${command}' with pid ${child.pid}`);
-      const prefix = `[PID ${child.pid}] ${abbreviated}: `;
-      out.prefix = prefix;
-      err.prefix = prefix;
+      // The log shows 20 characters of it.
+      const short = command.replace(/^(.{8}).{4,}(.{9})$/s, '$1...$2');
+      for (const pump of [out, err]) pump.prefix = `[PID ${child.pid}] ${short}: `;
       const { code } = await child.exited;
-      out.end();
-      err.end();
+      for (const pump of [out, err]) pump.end();
       return code === 0;
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
-      const thrown = new JavaException(JAVA.io, error.message);
-      log.warn(LOGGER, `Unable to execute ${command}`, thrown);
+      log.warn(LOGGER, `Unable to execute ${command}`, new JavaException(JAVA.io, error.message));
       return false;
     }
-  },
+  };
 };
-
-/** `parseArgs`: one command for both sides, or separate ones for the target and the source. */
-function commandFor({ transitionTargetState }: HAServiceTarget, argument: string): string {
-  const commands = argument.split(',');
-  const [first = '', second] = commands;
-  if (second === undefined) return first;
-  if (commands.length > 2) {
-    const message = `Expecting arguments size of at most two, getting [${commands.join(', ')}]`;
-    throw new JavaException(JAVA.illegalArgument, message);
-  }
-  if (transitionTargetState === 'active') return first;
-  if (transitionTargetState === 'standby') return second;
-  throw new JavaException(JAVA.illegalArgument, 'Unexpected HA service state: null');
-}
-
-/** The whole configuration and the target's parameters, with `_` instead of `.`. */
-function environmentFor({ conf, sys }: HAContext, target: HAServiceTarget): Map<string, string> {
-  const env = new Map(sys.env);
-  for (const [name, value] of conf.entries()) env.set(name.replaceAll('.', '_'), value);
-  const prefix = target.transitionTargetState === 'standby' ? 'source_' : 'target_';
-  for (const [name, value] of target.fencingParameters()) {
-    env.set(`${prefix}${name}`.replaceAll('.', '_'), value);
-  }
-  return env;
-}
-
-/** `abbreviate`: omits the middle of a long command. */
-function abbreviate(command: string): string {
-  if (command.length <= ABBREVIATED_LENGTH) return command;
-  const first = Math.floor((ABBREVIATED_LENGTH - 3) / 2);
-  const second = ABBREVIATED_LENGTH - first - 3;
-  return `${command.slice(0, first)}...${command.slice(command.length - second)}`;
-}

@@ -1,71 +1,70 @@
-/** `ZKFailoverController.doGracefulFailover`: the other controllers leave the election first. */
+/**
+ * `haadmin -failover` under controllers. The controller of the wanted service has all others banned
+ * from the election, the active one last, so that only it can win. It lifts the bans once it has
+ * tried to take over.
+ */
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';
-import type { Remote } from '../../ipc/types.ts';
-import { gracefulFenceLimit, newActiveLimit } from '../failover-controller.ts';
+import { limitFor } from '../call-limits.ts';
 import type { HAContext } from '../ha-context.ts';
-import type { ZKFCProtocol } from '../ha-service-protocol.ts';
-import { type HAServiceTarget, sameAddress } from '../ha-service-target.ts';
-import type { HealthState } from '../health-monitor.ts';
-import type { ActiveAttempts } from './active-attempts.ts';
+import { sameAddress } from '../ha-service-target.ts';
+import type { Candidate, Takeover } from './candidate.ts';
+import { ZKFC_LOG } from './controlled-service.ts';
 
-const LOGGER = 'ha.ZKFailoverController';
-
-export interface FailoverParty {
-  readonly localTarget: HAServiceTarget;
-  readonly attempts: ActiveAttempts;
-  lastHealthState(): HealthState;
-  /** @throws JavaException ServiceFailedException when the local service cannot become active */
-  checkEligibleForFailover(): Promise<void>;
-  currentActive(): Promise<HAServiceTarget | undefined>;
-  allOtherNodes(): readonly HAServiceTarget[];
-}
+/** The time limit is checked this often. */
+const TICK_MS = 1_000;
 
 /** @throws JavaException ServiceFailedException, with the reason */
-export async function gracefulFailover(context: HAContext, party: FailoverParty): Promise<void> {
+export async function gracefulFailover(context: HAContext, candidate: Candidate): Promise<void> {
   const { conf, log, sys } = context;
-  const { localTarget } = party;
-  const cedeMs = gracefulFenceLimit(conf).timeoutMs * 2;
-  await party.checkEligibleForFailover();
-  const old = await party.currentActive();
-  if (!old) throw failed('No other node is currently active.');
-  if (sameAddress(old, localTarget)) {
-    log.info(
-      LOGGER,
-      `Local node ${localTarget} is already active. No need to failover. Returning success.`,
-    );
-    return;
+  const { target } = candidate.service;
+  const refusal = (why: string) => new JavaException(JAVA.serviceFailed, why);
+  const handicap = await candidate.handicap();
+  if (handicap) throw refusal(`${target} ${handicap}. Cannot be failover target`);
+  const active = await candidate.lockHolder();
+  if (!active) throw refusal('No other node is currently active.');
+  if (sameAddress(active, target)) {
+    const text = `Local node ${target} is already active. No need to failover. Returning success.`;
+    return log.info(ZKFC_LOG, text);
   }
-  const since = sys.clock.monotonic();
-  const others = party.allOtherNodes().filter((node) => !sameAddress(node, old));
-  const ceded: Remote<ZKFCProtocol>[] = [];
-  // The active one is last, so that no other node takes over.
-  for (const node of [...others, old]) ceded.push(await askToCede(context, node, cedeMs));
-  const attempt = await party.attempts.waitFor(cedeMs + newActiveLimit(conf).timeoutMs, since);
-  if (!attempt) {
-    throw failed(
-      party.lastHealthState() === 'SERVICE_HEALTHY'
+
+  const { timeoutMs, key } = limitFor(conf, 'stepDown');
+  const banMs = 2 * timeoutMs;
+  const patienceMs = banMs + limitFor(conf, 'activation').timeoutMs;
+  const endMs = sys.clock.monotonic() + patienceMs;
+  const standbys = candidate.service.rivals().filter((one) => !sameAddress(one, active));
+  const rivals = [...standbys, active];
+  const ban = (rival: typeof active, millisToCede: number) =>
+    rival.zkfcProxy({ timeoutMs: banMs, key }).cedeActive({ millisToCede });
+  let result: Takeover | undefined;
+  let wake = () => {};
+  const watcher = (takeover: Takeover) => {
+    result = takeover;
+    wake();
+  };
+  candidate.watchers.add(watcher);
+  try {
+    for (const rival of rivals) {
+      log.info(ZKFC_LOG, `Asking ${rival} to cede its active state for ${banMs}ms`);
+      await ban(rival, banMs);
+    }
+    const tried = sys.promise<void>((resolve) => {
+      wake = resolve;
+    });
+    while (!result && sys.clock.monotonic() < endMs) await sys.sleep(TICK_MS, tried);
+  } finally {
+    candidate.watchers.delete(watcher);
+  }
+
+  if (!result) {
+    log.warn(ZKFC_LOG, `${patienceMs}ms timeout elapsed waiting for an attempt to become active`);
+    throw refusal(
+      candidate.lastHealth === 'SERVICE_HEALTHY'
         ? 'Unable to become active. Local node did not get an opportunity to do so from ZooKeeper, or the local node took too long to transition to active.'
         : 'Unable to become active. Service became unhealthy while trying to failover.',
     );
   }
-  // The other controllers may rejoin the election.
-  for (const zkfc of ceded) await zkfc.cedeActive({ millisToCede: -1 });
-  if (!attempt.succeeded) throw failed(`Failed to become active. ${attempt.status}`);
-  log.info(LOGGER, `Successfully became active. ${attempt.status}`);
-}
-
-async function askToCede(
-  { conf, log }: HAContext,
-  node: HAServiceTarget,
-  millisToCede: number,
-): Promise<Remote<ZKFCProtocol>> {
-  log.info(LOGGER, `Asking ${node} to cede its active state for ${millisToCede}ms`);
-  const zkfc = node.zkfcProxy({ timeoutMs: millisToCede, key: gracefulFenceLimit(conf).key });
-  await zkfc.cedeActive({ millisToCede });
-  return zkfc;
-}
-
-function failed(message: string): JavaException {
-  return new JavaException(JAVA.serviceFailed, message);
+  for (const rival of rivals) await ban(rival, -1);
+  if (!result.isActive) throw refusal(`Failed to become active. ${result.text}`);
+  log.info(ZKFC_LOG, `Successfully became active. ${result.text}`);
 }

@@ -1,245 +1,139 @@
-/** `org.apache.hadoop.ha.ZKFailoverController`: a healthy service takes part in the election. */
+/**
+ * The program of a failover controller. Each reason not to start has its own exit code. With
+ * `-formatZK` it only makes the znode of the election; otherwise it runs until the elector gives up.
+ */
 
-import { JAVA, JavaException } from '../../../../core/java/index.ts';
-import type { Lock } from '../../../../core/plugin/index.ts';
+import { hadoopIllegalArgument, type JavaException } from '../../../../core/java/index.ts';
 import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
 import { RpcServer } from '../../ipc/rpc-server.ts';
-import type { NetAddress, RpcCall } from '../../ipc/types.ts';
-import { ActiveStandbyElector } from '../elector/active-standby-elector.ts';
+import type { RpcCall } from '../../ipc/types.ts';
+import { failureOf } from '../../tasks.ts';
+import { confirmPrompt } from '../../tool/confirm-prompt.ts';
 import { javaOf } from '../elector/keeper-errors.ts';
+import type { ParentZnode } from '../elector/parent-znode.ts';
 import type { HAContext } from '../ha-context.ts';
 import { ZKFC_PROTOCOL, type ZKFCProtocol } from '../ha-service-protocol.ts';
-import type { HAServiceTarget } from '../ha-service-target.ts';
-import { HealthMonitor, type HealthState } from '../health-monitor.ts';
-import { ActiveAttempts } from './active-attempts.ts';
-import { Electability } from './electability.ts';
-import { ExitCode } from './exit-codes.ts';
-import { type FormatOptions, formatZK } from './format-zk.ts';
+import { monitorHealth } from '../health-monitor.ts';
+import { Candidate } from './candidate.ts';
+import { type ControlledService, runtimeException, ZKFC_LOG } from './controlled-service.ts';
 import { gracefulFailover } from './graceful-failover.ts';
-import { LocalService, runtimeException } from './local-service.ts';
 import { electorSettings } from './zk-settings.ts';
 
-const LOGGER = 'ha.ZKFailoverController';
-const HANDLERS = 3;
+const EXIT = { notCleared: 1, declined: 2, noZnode: 3, noFencing: 4, manual: 5, noZooKeeper: 6 };
+const FORMAT_FLAGS = ['-force', '-nonInteractive'];
 
 export const ZKFC_USAGE = `Usage: hdfs zkfc [ -formatZK [-force] [-nonInteractive] ]
 \t-force: replace the znode without asking
 \t-nonInteractive: do not ask; fail if there is something to replace
 `;
 
-export abstract class ZKFailoverController {
-  private readonly attempts: ActiveAttempts;
-  private readonly monitor: Lock;
-  private readonly failed: Promise<string>;
-  private fail: (why: string) => void = () => {};
-  private health: HealthState = 'INITIALIZING';
-
-  constructor(
-    protected readonly context: HAContext,
-    readonly localTarget: HAServiceTarget,
-  ) {
-    this.attempts = new ActiveAttempts(context);
-    this.monitor = context.sys.lock('ZKFailoverController');
-    this.failed = context.sys.promise((resolve) => {
-      this.fail = resolve;
-    });
+/** Returns the exit code. @throws JavaException */
+export async function runController(
+  context: HAContext,
+  service: ControlledService,
+  args: readonly string[],
+): Promise<number> {
+  const { log, sys } = context;
+  const { target } = service;
+  const end = (code: number, text: string, error?: JavaException) => {
+    log.error(ZKFC_LOG, text, error);
+    return code;
+  };
+  if (!target.isAutoFailoverEnabled) {
+    const cure =
+      'Please ensure that automatic failover is enabled in the configuration before running the ZK failover controller.';
+    return end(EXIT.manual, `Automatic failover is not enabled for ${target}. ${cure}`);
+  }
+  const settings = electorSettings(context, service.scope, service.keySuffixes);
+  let giveUp = (_why: string) => {};
+  const givenUp = sys.promise<string>((resolve) => {
+    giveUp = resolve;
+  });
+  const candidate = new Candidate(context, service, settings, (why) => {
+    log.error(ZKFC_LOG, `Fatal error occurred:${why}`);
+    giveUp(why);
+  });
+  const { elector } = candidate;
+  try {
+    await elector.exclusively(() => elector.connect());
+  } catch (error) {
+    if (!(error instanceof KeeperException)) throw error;
+    const text = `Unable to start failover controller. Unable to connect to ZooKeeper quorum at ${settings.quorum}. Please check the configured value for ha.zookeeper.quorum and ensure that ZooKeeper is running.`;
+    return end(EXIT.noZooKeeper, text, javaOf(error));
+  }
+  if (args.length > 0) {
+    checkFormatLine(context, args);
+    return elector.exclusively(() => format(context, elector.parentZnode, args));
+  }
+  if (!(await elector.exclusively(() => elector.parentZnode.exists()))) {
+    const text =
+      'Unable to start failover controller. Parent znode does not exist.\nRun with -formatZK flag to initialize ZooKeeper.';
+    return end(EXIT.noZnode, text);
+  }
+  if (target.fencingProblem) {
+    const text = `Fencing is not configured for ${target}.\nYou must configure a fencing method before using automatic failover.`;
+    return end(EXIT.noFencing, text, target.fencingProblem);
   }
 
-  /** The data for the lock and the breadcrumb. */
-  protected abstract targetToData(target: HAServiceTarget): Uint8Array;
-  /** @throws JavaException RuntimeException for invalid data or data of another cluster */
-  protected abstract dataToTarget(data: Uint8Array): HAServiceTarget;
-  protected abstract allOtherNodes(): readonly HAServiceTarget[];
-  /** The znode below the parent znode: the nameservice. */
-  protected abstract readonly scope: string;
-  protected abstract readonly keySuffixes: readonly string[];
-  protected abstract readonly bindAddress: NetAddress;
-  /** @throws JavaException AccessControlException */
-  protected abstract checkRpcAdminAccess(call: RpcCall): void;
-  /** Called when the health of the service changes. The monitor waits for it. */
-  protected abstract healthChanged(state: HealthState): Promise<void>;
+  const server = takeOrders(context, candidate);
+  const stopMonitor = monitorHealth(context, target, candidate);
+  const failure = runtimeException(`ZK Failover Controller failed: ${await givenUp}`);
+  server.stop();
+  await elector.exclusively(() => elector.quitElection(true));
+  stopMonitor();
+  log.error(ZKFC_LOG, 'The failover controller encounters runtime error: ', failure);
+  throw failure;
+}
 
-  /** Returns the exit code. @throws JavaException */
-  async run(args: readonly string[]): Promise<number> {
-    const { log } = this.context;
-    const { localTarget } = this;
-    if (!localTarget.isAutoFailoverEnabled) {
-      log.error(
-        LOGGER,
-        `Automatic failover is not enabled for ${localTarget}. Please ensure that automatic failover is enabled in the configuration before running the ZK failover controller.`,
-      );
-      return ExitCode.autoFailoverNotEnabled;
+function takeOrders(context: HAContext, candidate: Candidate): RpcServer {
+  const { service } = candidate;
+  const { host: bind, port } = service.bind;
+  context.log.info(ZKFC_LOG, `ZKFC RpcServer binding to /${bind}:${port}`);
+  const name = service.target.address.host;
+  const server = new RpcServer(context.sys, { name, port, bind, handlers: 3 });
+  const obey = async (call: RpcCall, order: () => Promise<void>) => {
+    service.admit(call);
+    await order();
+    return null;
+  };
+  server.serve<ZKFCProtocol>(ZKFC_PROTOCOL, {
+    cedeActive: ({ millisToCede }, call) => obey(call, () => candidate.cede(millisToCede, call)),
+    gracefulFailover: (_, call) => obey(call, () => gracefulFailover(context, candidate)),
+  });
+  server.start();
+  return server;
+}
+
+/** @throws JavaException HadoopIllegalArgumentException */
+function checkFormatLine({ log, sys }: HAContext, args: readonly string[]): void {
+  const bad = args.find((word, at) => !(at === 0 ? ['-formatZK'] : FORMAT_FLAGS).includes(word));
+  if (bad === undefined) return;
+  sys.stderr.write(`${ZKFC_USAGE}\n`);
+  const error = hadoopIllegalArgument(`Bad argument: ${bad}`);
+  log.error(ZKFC_LOG, 'The failover controller encounters runtime error', error);
+  throw error;
+}
+
+/** @throws JavaException IOException */
+async function format(
+  { log, sys }: HAContext,
+  znode: ParentZnode,
+  flags: readonly string[],
+): Promise<number> {
+  const mayReplace = async () => {
+    if (flags.includes('-force') || flags.includes('-nonInteractive')) {
+      return flags.includes('-force');
     }
-    const settings = electorSettings(this.context, this.scope, this.keySuffixes);
-    const service = new LocalService(this.context, localTarget, this.attempts);
-    const elector: ActiveStandbyElector = new ActiveStandbyElector(this.context, settings, {
-      becomeActive: () => this.exclusively(() => service.becomeActive()),
-      becomeStandby: () => this.exclusively(() => service.becomeStandby()),
-      enterNeutralMode: () => {},
-      notifyFatalError: (message) => this.fatalError(message),
-      fenceOldActive: (data) =>
-        this.exclusively(() => service.fenceOldActive(() => this.dataToTarget(data))),
-    });
-    try {
-      await elector.exclusively(() => elector.connect());
-    } catch (error) {
-      if (!(error instanceof KeeperException)) throw error;
-      const where = `Unable to connect to ZooKeeper quorum at ${settings.quorum}.`;
-      log.error(
-        LOGGER,
-        `Unable to start failover controller. ${where} Please check the configured value for ${'ha.zookeeper.quorum'} and ensure that ZooKeeper is running.`,
-        javaOf(error),
-      );
-      return ExitCode.noZk;
-    }
-    const options = this.formatOptions(args);
-    if (options) {
-      return elector.exclusively(() => formatZK(this.context, elector.parentZnode, options));
-    }
-    if (!(await elector.exclusively(() => elector.parentZnode.exists()))) {
-      log.error(
-        LOGGER,
-        'Unable to start failover controller. Parent znode does not exist.\nRun with -formatZK flag to initialize ZooKeeper.',
-      );
-      return ExitCode.noParentZnode;
-    }
-    try {
-      localTarget.checkFencingConfigured();
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      log.error(
-        LOGGER,
-        `Fencing is not configured for ${localTarget}.\nYou must configure a fencing method before using automatic failover.`,
-        error,
-      );
-      return ExitCode.noFencer;
-    }
-    return this.watchOver(elector, service);
-  }
-
-  /** Java's `synchronized (this)`. */
-  private async exclusively<T>(task: () => Promise<T>): Promise<T> {
-    await this.monitor.acquire();
-    try {
-      return await task();
-    } finally {
-      this.monitor.release();
-    }
-  }
-
-  /** Runs until a fatal error. @throws JavaException RuntimeException */
-  private async watchOver(elector: ActiveStandbyElector, service: LocalService): Promise<never> {
-    const { context, localTarget } = this;
-    const { log } = context;
-    const electability = new Electability(context, {
-      elector,
-      service,
-      target: localTarget,
-      data: this.targetToData(localTarget),
-      health: () => this.health,
-      exclusively: (task) => elector.exclusively(() => this.exclusively(task)),
-    });
-    const server = this.rpcServer(elector, service, electability);
-    server.start();
-    const monitor = new HealthMonitor(context, localTarget, {
-      enteredState: async (state) => {
-        await this.exclusively(() => this.setLastHealthState(state));
-        await electability.recheck();
-      },
-      reportServiceStatus: ({ state }) => electability.verifyServiceState(state),
-    });
-    void monitor.run();
-    const why = await this.failed;
-    server.stop();
-    await elector.exclusively(() => elector.quitElection(true));
-    monitor.shutdown();
-    const failure = runtimeException(`ZK Failover Controller failed: ${why}`);
-    log.error(LOGGER, 'The failover controller encounters runtime error: ', failure);
-    throw failure;
-  }
-
-  private rpcServer(
-    elector: ActiveStandbyElector,
-    service: LocalService,
-    electability: Electability,
-  ): RpcServer {
-    const { context, localTarget, bindAddress } = this;
-    const { host, port } = bindAddress;
-    context.log.info(LOGGER, `ZKFC RpcServer binding to /${host}:${port}`);
-    const { host: name } = localTarget.address;
-    const server = new RpcServer(context.sys, { name, port, bind: host, handlers: HANDLERS });
-    server.serve<ZKFCProtocol>(ZKFC_PROTOCOL, {
-      cedeActive: async ({ millisToCede }, call) => {
-        this.checkRpcAdminAccess(call);
-        await electability.cede(millisToCede, call);
-        return null;
-      },
-      gracefulFailover: async (_params, call) => {
-        this.checkRpcAdminAccess(call);
-        await gracefulFailover(context, {
-          localTarget,
-          attempts: this.attempts,
-          lastHealthState: () => this.health,
-          checkEligibleForFailover: () => this.exclusively(() => this.checkEligible(service)),
-          currentActive: () => this.currentActive(elector),
-          allOtherNodes: () => this.allOtherNodes(),
-        });
-        return null;
-      },
-    });
-    return server;
-  }
-
-  private async setLastHealthState(state: HealthState): Promise<void> {
-    this.context.log.info(LOGGER, `Local service ${this.localTarget} entered state: ${state}`);
-    this.health = state;
-    await this.healthChanged(state);
-  }
-
-  /** @throws JavaException ServiceFailedException */
-  private async checkEligible({ state }: LocalService): Promise<void> {
-    const why =
-      this.health !== 'SERVICE_HEALTHY'
-        ? 'is not currently healthy'
-        : state === 'observer'
-          ? 'is in observer state'
-          : undefined;
-    if (why === undefined) return;
-    const message = `${this.localTarget} ${why}. Cannot be failover target`;
-    throw new JavaException(JAVA.serviceFailed, message);
-  }
-
-  /** The holder of the lock. @throws JavaException IOException */
-  private async currentActive(elector: ActiveStandbyElector): Promise<HAServiceTarget | undefined> {
-    const data = await elector
-      .exclusively(() => this.exclusively(() => elector.getActiveData()))
-      .catch((error: unknown) => {
-        if (!(error instanceof KeeperException)) throw error;
-        const message = 'Unexpected ZooKeeper issue fetching active node info';
-        throw new JavaException(JAVA.io, message);
-      });
-    return data && this.dataToTarget(data);
-  }
-
-  private fatalError(message: string): void {
-    this.context.log.error(LOGGER, `Fatal error occurred:${message}`);
-    this.fail(message);
-  }
-
-  /** Undefined without `-formatZK`. @throws JavaException HadoopIllegalArgumentException */
-  private formatOptions(args: readonly string[]): FormatOptions | undefined {
-    const [command, ...flags] = args;
-    if (command === undefined) return undefined;
-    const known = ['-force', '-nonInteractive'];
-    const bad = command === '-formatZK' ? flags.find((flag) => !known.includes(flag)) : command;
-    if (bad === undefined) {
-      return { force: flags.includes('-force'), interactive: !flags.includes('-nonInteractive') };
-    }
-    this.context.sys.stderr.write(`${ZKFC_USAGE}\n`);
-    const javaClass = 'org.apache.hadoop.HadoopIllegalArgumentException';
-    const error = new JavaException(javaClass, `Bad argument: ${bad}`);
-    const text = 'The failover controller encounters runtime error';
-    this.context.log.error(LOGGER, text, error);
-    throw error;
-  }
+    const rule = '='.repeat(47);
+    sys.stderr.write(
+      `${rule}\nThe configured parent znode ${znode.path} already exists.\nAre you sure you want to clear all failover information from\nZooKeeper?\nWARNING: Before proceeding, ensure that all HDFS services and\nfailover controllers are stopped!\n${rule}\n`,
+    );
+    return confirmPrompt(sys, `Proceed formatting ${znode.path}?`);
+  };
+  const exists = await znode.exists();
+  if (exists && !(await mayReplace())) return EXIT.declined;
+  const error = exists && (await failureOf(() => znode.clear()));
+  if (error) log.error(ZKFC_LOG, 'Unable to clear zk parent znode', error);
+  else await znode.ensure();
+  return error ? EXIT.notCleared : 0;
 }

@@ -4,7 +4,7 @@ import { illegalArgument, JavaException } from '../../../../core/java/index.ts';
 import type { Acl } from '../../../../core/plugin/zookeeper.ts';
 import type { HadoopKey } from '../../conf/hadoop-key.ts';
 import { commonKeys } from '../../keys.ts';
-import type { ElectorSettings, ZkAuth } from '../elector/elector-connection.ts';
+import type { ElectorSettings, ZkAuth } from '../elector/session.ts';
 import type { HAContext } from '../ha-context.ts';
 
 const PERMISSIONS: Readonly<Record<string, number>> = { r: 1, w: 2, c: 4, d: 8, a: 16 };
@@ -66,7 +66,7 @@ function words(text: string): string[] {
     .filter((word) => word !== '');
 }
 
-/** `sasl:hdfs/host@MY.DOMAIN:cdrwa` */
+/** The id between scheme and permissions can contain colons. */
 function aclOf(text: string): Acl {
   const first = text.indexOf(':');
   const last = text.lastIndexOf(':');

@@ -1,0 +1,105 @@
+/** One ZooKeeper session of an elector. What it hears is handled on a thread of its own. */
+
+import { JAVA, JavaException } from '../../../../core/java/index.ts';
+import {
+  type Acl,
+  Code,
+  KeeperException,
+  PathError,
+  type WatchedEvent,
+  ZooKeeper,
+} from '../../../../core/plugin/zookeeper.ts';
+import type { HAContext } from '../ha-context.ts';
+import { isUncertain } from './keeper-errors.ts';
+
+export const ELECTOR_LOG = 'ha.ActiveStandbyElector';
+const CLIENT_LOG = 'zookeeper.ZooKeeper';
+
+/** Credentials of the session: `digest:user:password`. */
+export interface ZkAuth {
+  readonly scheme: string;
+  readonly auth: string;
+}
+
+export interface ElectorSettings {
+  readonly quorum: string;
+  readonly sessionTimeoutMs: number;
+  readonly sessionTimeoutKey?: string;
+  /** `/hadoop-ha/hdfs-cluster` */
+  readonly parentZnode: string;
+  readonly acl: readonly Acl[];
+  readonly auth: readonly ZkAuth[];
+  readonly maxRetries: number;
+}
+
+export interface Session {
+  readonly client: ZooKeeper;
+  /** Runs a task after all that this session has heard before. */
+  inTurn(task: () => Promise<void>): void;
+  /** Repeats a call whose result is unknown, or is `alsoCode`. @throws KeeperException */
+  insist<T>(call: (client: ZooKeeper) => Promise<T>, alsoCode?: number): Promise<T>;
+  close(): Promise<void>;
+}
+
+/**
+ * Waits for the first event of a new session, at most for the session time-out.
+ * @throws KeeperException ConnectionLoss, JavaException for an invalid connect string
+ */
+export async function openSession(
+  { log, sys }: HAContext,
+  settings: ElectorSettings,
+  hear: (session: Session, event: WatchedEvent) => Promise<void>,
+): Promise<Session> {
+  const { quorum, sessionTimeoutMs: timeoutMs, sessionTimeoutKey: key = '' } = settings;
+  log.info(
+    CLIENT_LOG,
+    `Initiating client connection, connectString=${quorum} sessionTimeout=${timeoutMs} watcher=org.apache.hadoop.ha.ActiveStandbyElector$WatcherWithClientRef`,
+  );
+  const thread = sys.thread('main-EventThread');
+  let events = 0;
+  let watcher = (_: WatchedEvent) => {};
+  const spoke = sys.promise<void>((resolve) => {
+    watcher = (event) => {
+      events++;
+      resolve();
+      thread.run(() => hear(session, event));
+    };
+  });
+  const client = newClient(sys, quorum, { timeoutMs, watcher });
+  const session: Session = {
+    client,
+    inTurn: (task) => thread.run(task),
+    async insist(call, alsoCode) {
+      for (let left = settings.maxRetries; left > 1; left--) {
+        try {
+          return await call(client);
+        } catch (error) {
+          const code = error instanceof KeeperException ? error.code : Code.ok;
+          if (!isUncertain(code) && code !== alsoCode) throw error;
+        }
+      }
+      return call(client);
+    },
+    async close() {
+      await client.close();
+      log.info(CLIENT_LOG, `Session: 0x${client.sessionId.toString(16)} closed`);
+    },
+  };
+  for (const { scheme, auth } of settings.auth) client.addAuth(scheme, auth);
+  const origin = { label: 'not connected to ZooKeeper', key, awaits: client.servers };
+  await sys.sleep(timeoutMs, spoke, origin);
+  if (events > 0) return session;
+  const text = `Connection timed out: couldn't connect to ZooKeeper in ${timeoutMs} milliseconds`;
+  log.error(ELECTOR_LOG, text);
+  await client.close();
+  throw new KeeperException(Code.connectionLoss);
+}
+
+function newClient(...given: ConstructorParameters<typeof ZooKeeper>): ZooKeeper {
+  try {
+    return new ZooKeeper(...given);
+  } catch (error) {
+    if (!(error instanceof PathError)) throw error;
+    throw new JavaException(JAVA.illegalArgument, error.message);
+  }
+}

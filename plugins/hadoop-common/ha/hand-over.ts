@@ -1,0 +1,103 @@
+/**
+ * A failover without controllers.
+ *
+ * The new service must be a standby that is ready and healthy. The old one is asked to step down,
+ * and is fenced if it does not, or on request. If the new one then refuses to become active, the
+ * role is handed back by force, unless the old one was fenced.
+ */
+
+import { isJava, JAVA, JavaException } from '../../../core/java/index.ts';
+import { failureOf, outcomeOf } from '../tasks.ts';
+import { limitFor } from './call-limits.ts';
+import type { HAContext } from './ha-context.ts';
+import type { RequestSource } from './ha-service-protocol.ts';
+import { type HAServiceTarget, sameAddress } from './ha-service-target.ts';
+
+const LOGGER = 'ha.FailoverController';
+
+export interface HandOver {
+  readonly from: HAServiceTarget;
+  readonly to: HAServiceTarget;
+  readonly source: RequestSource;
+  readonly forceFence: boolean;
+  readonly forceActive: boolean;
+}
+
+interface Setback {
+  readonly why: string;
+  /** Nobody is active now, and the old service is still able to be. */
+  readonly isReversible?: boolean;
+}
+
+/** Returns why it failed, if it did. @throws JavaException without a fencing method */
+export async function handOver(context: HAContext, plan: HandOver): Promise<string | undefined> {
+  const there = await move(context, plan);
+  if (!there?.isReversible) return there?.why;
+  const { from, to, source } = plan;
+  const reverse = { from: to, to: from, source, forceFence: true, forceActive: true };
+  const back = await move(context, reverse);
+  if (!back) return there.why;
+  const both = `${there.why}. Failback to ${from} failed (${back.why})`;
+  context.log.error(LOGGER, both);
+  return both;
+}
+
+/** Returns whether the service became standby when it was asked. */
+export async function askToStepDown(
+  { conf, log }: HAContext,
+  target: HAServiceTarget,
+  source: RequestSource,
+): Promise<boolean> {
+  const error = await failureOf(() =>
+    target.gracefulFenceProxy(limitFor(conf, 'stepDown')).transitionToStandby({ source }),
+  );
+  if (!error) return true;
+  const [why, shown] = explained(error);
+  log.warn(LOGGER, `Unable to gracefully make ${target} standby (${why})`, shown);
+  return false;
+}
+
+async function move(context: HAContext, plan: HandOver): Promise<Setback | undefined> {
+  const { from, to, source } = plan;
+  if (!from.fencer) throw new JavaException(JAVA.illegalArgument, 'failover requires a fencer');
+  const why = await objection(context, plan);
+  if (why !== undefined) return { why };
+  const isGentle = (await askToStepDown(context, from, source)) && !plan.forceFence;
+  if (!isGentle && !(await from.fencer.fence(from, to))) {
+    return { why: `Unable to fence ${from}. Fencing failed.` };
+  }
+  const service = to.proxy(limitFor(context.conf, 'activation'));
+  const error = await failureOf(() => service.transitionToActive({ source }));
+  if (!error) return undefined;
+  const [cause, shown] = explained(error);
+  context.log.error(LOGGER, `Unable to make ${to} active (${cause}). Failing back.`, shown);
+  return { why: `Unable to failover to ${to}`, isReversible: isGentle };
+}
+
+async function objection(
+  { conf, log }: HAContext,
+  { from, to, forceActive }: HandOver,
+): Promise<string | undefined> {
+  if (sameAddress(from, to)) return "Can't failover a service to itself";
+  const service = to.proxy(limitFor(conf, 'activation'));
+  const status = await outcomeOf(() => service.getServiceStatus({}));
+  if (status instanceof JavaException) {
+    const silent = `Unable to get service state for ${to}`;
+    log.error(LOGGER, silent, status);
+    return silent;
+  }
+  const { state, readyToBecomeActive: isReady, notReadyReason = 'null' } = status;
+  if (state !== 'standby') return `Can't failover to an ${state} service`;
+  if (!isReady && !forceActive) return `${to} is not ready to become active: ${notReadyReason}`;
+  if (!isReady) {
+    log.warn(LOGGER, `Service is not ready to become active, but forcing: ${notReadyReason}`);
+  }
+  const illness = await failureOf(() => service.monitorHealth({}));
+  if (isJava(illness, JAVA.healthCheckFailed)) return "Can't failover to an unhealthy service";
+  return illness && 'Got an IO exception';
+}
+
+/** A refusal is quoted in the log line; any other exception is shown below it. */
+function explained(error: JavaException): [why: string, shown?: JavaException] {
+  return error.javaClass === JAVA.serviceFailed ? [error.message] : ['unable to connect', error];
+}

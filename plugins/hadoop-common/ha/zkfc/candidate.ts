@@ -1,0 +1,253 @@
+/**
+ * Keeps a service in the election while it is fit, and carries out what the election decides.
+ *
+ * A service is fit if it is healthy, no observer, and not banned. It is banned for a while when
+ * another controller asks for the role, or when two checks in a row find it in a state that this
+ * controller did not give it. It leaves its breadcrumb behind unless it is known to be standby.
+ */
+
+import { JAVA, JavaException } from '../../../../core/java/index.ts';
+import type { Lock } from '../../../../core/plugin/index.ts';
+import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
+import type { RpcCall } from '../../ipc/types.ts';
+import { failureOf, holding } from '../../tasks.ts';
+import { limitFor } from '../call-limits.ts';
+import { ActiveStandbyElector } from '../elector/active-standby-elector.ts';
+import type { ElectorSettings } from '../elector/session.ts';
+import type { HAContext } from '../ha-context.ts';
+import type { HAServiceState } from '../ha-service-protocol.ts';
+import type { HAServiceTarget } from '../ha-service-target.ts';
+import { askToStepDown } from '../hand-over.ts';
+import type { Health, HealthListener } from '../health-monitor.ts';
+import { haMutant } from '../mutants.ts';
+import { type ControlledService, runtimeException, ZKFC_LOG } from './controlled-service.ts';
+
+const BY_CONTROLLER = { source: 'REQUEST_BY_ZKFC' } as const;
+const BAN_AFTER_SURPRISE_MS = 1_000;
+
+/** How a takeover ended. */
+export interface Takeover {
+  readonly isActive: boolean;
+  readonly text: string;
+}
+
+export class Candidate implements HealthListener {
+  readonly elector: ActiveStandbyElector;
+  /** Graceful failovers that wait for the next takeover. */
+  readonly watchers = new Set<(takeover: Takeover) => void>();
+  /** Undefined before the first check. */
+  lastHealth: Health | undefined;
+  /** Held while the service is given an order, or its fitness is judged. */
+  private readonly orders: Lock;
+  private readonly target: HAServiceTarget;
+  /** The state that the service should have; undefined outside the election. */
+  private given: HAServiceState | undefined;
+  private trust: 'full' | 'surprised' | 'expelled' = 'full';
+  private bannedUntilMs = 0;
+
+  constructor(
+    private readonly context: HAContext,
+    readonly service: ControlledService,
+    settings: ElectorSettings,
+    giveUp: (why: string) => void,
+  ) {
+    this.target = service.target;
+    this.orders = context.sys.lock('ZKFailoverController');
+    this.elector = new ActiveStandbyElector(context, settings, {
+      becomeActive: () => holding(this.orders, () => this.promote()),
+      becomeStandby: () => holding(this.orders, () => this.demote()),
+      fenceOldActive: (name) => holding(this.orders, () => this.disarm(name)),
+      enterNeutralMode: () => {},
+      notifyFatalError: giveUp,
+    });
+  }
+
+  async health(health: Health): Promise<void> {
+    await holding(this.orders, () => {
+      this.say(`Local service ${this.target} entered state: ${health}`);
+      this.lastHealth = health;
+      return this.service.healthChanged(health);
+    });
+    await this.review();
+  }
+
+  state(found: HAServiceState): Promise<void> {
+    return this.atRest(async () => {
+      const { log, sys } = this.context;
+      const { given, trust } = this;
+      if (!given) return trust === 'expelled' ? this.enrolOrLeave() : undefined;
+      if (found === 'observer') return this.leave({ isStandby: false, as: 'observer' });
+      const isSurprise = found !== given && !haMutant(sys, 'hadoop-10251');
+      this.trust = !isSurprise ? 'full' : trust === 'surprised' ? 'expelled' : 'surprised';
+      if (this.trust !== 'expelled') return;
+      log.error(
+        ZKFC_LOG,
+        `Local service ${this.target} has changed the serviceState to ${found}. Expected was ${given}. Quitting election marking fencing necessary.`,
+      );
+      await this.leave({ isStandby: false, banMs: BAN_AFTER_SURPRISE_MS });
+    });
+  }
+
+  /** Another controller wants the role. Without a time, it lifts the ban that it asked for. */
+  async cede(banMs: number, { user, address }: RpcCall): Promise<void> {
+    await this.atRest(async () => {
+      if (banMs <= 0) {
+        this.bannedUntilMs = 0;
+        return;
+      }
+      const { log } = this.context;
+      this.say(`Requested by ${user} (auth:SIMPLE) at ${address} to cede active role.`);
+      const error = await this.order('standby');
+      if (error) {
+        log.warn(ZKFC_LOG, `Unable to transition local node to standby: ${error.message}`);
+        log.warn(ZKFC_LOG, 'Quitting election but indicating that fencing is necessary');
+      } else this.say('Successfully ensured local node is in standby mode');
+      await this.leave({ isStandby: !error, banMs });
+    });
+    await this.review();
+  }
+
+  /** Why the service cannot take over now, if so. */
+  handicap(): Promise<string | undefined> {
+    return holding(this.orders, () => {
+      if (this.lastHealth !== 'SERVICE_HEALTHY') return 'is not currently healthy';
+      return this.given === 'observer' ? 'is in observer state' : undefined;
+    });
+  }
+
+  /** @throws JavaException */
+  async lockHolder(): Promise<HAServiceTarget | undefined> {
+    try {
+      const name = await this.atRest(() => this.elector.getActiveData());
+      return name && this.service.named(name);
+    } catch (error) {
+      if (!(error instanceof KeeperException)) throw error;
+      throw new JavaException(JAVA.io, 'Unexpected ZooKeeper issue fetching active node info');
+    }
+  }
+
+  // --- in or out ---------------------------------------------------------------------------------
+
+  /** Runs while neither the election nor an order changes anything. */
+  private atRest<T>(task: () => Promise<T>): Promise<T> {
+    return this.elector.exclusively(() => holding(this.orders, task));
+  }
+
+  private review(): Promise<void> {
+    return this.atRest(() => this.enrolOrLeave());
+  }
+
+  private async enrolOrLeave(): Promise<void> {
+    const { sys } = this.context;
+    const { lastHealth, target } = this;
+    const banMs = this.bannedUntilMs - sys.clock.monotonic();
+    if (banMs > 0) sys.timer(banMs, () => void this.review());
+    if (lastHealth === 'SERVICE_HEALTHY') {
+      if (banMs > 0) {
+        const rest = `${Math.floor(banMs)} more ms`;
+        return this.say(
+          `Would have joined master election, but this node is prohibited from doing so for ${rest}`,
+        );
+      }
+      if (this.given !== 'observer') await this.elector.joinElection(this.service.name);
+      if (this.trust === 'expelled') this.trust = 'full';
+    } else if (banMs <= 0 && !(lastHealth && haMutant(sys, 'keep-lock-when-unhealthy'))) {
+      this.say(
+        lastHealth
+          ? `Quitting master election for ${target} and marking that fencing is necessary`
+          : `Ensuring that ${target} does not participate in active master election`,
+      );
+      await this.leave({ isStandby: !lastHealth });
+    }
+  }
+
+  private async leave(how: { isStandby: boolean; banMs?: number; as?: 'observer' }): Promise<void> {
+    const { sys } = this.context;
+    if (how.banMs) this.bannedUntilMs = sys.clock.monotonic() + how.banMs;
+    await this.elector.quitElection(!how.isStandby);
+    if (!how.as || this.given !== how.as) sys.state('withdrawn');
+    this.given = how.as;
+  }
+
+  // --- what the election decides -----------------------------------------------------------------
+
+  /** @throws JavaException ServiceFailedException */
+  private async promote(): Promise<void> {
+    const { target } = this;
+    this.say(`Trying to make ${target} active...`);
+    const failure = `Couldn't make ${target} active`;
+    const error = await this.transition('active', failure);
+    if (error) {
+      this.announce(false, `${failure}\n${error.text}`);
+      if (error.javaClass === JAVA.serviceFailed) throw error;
+      throw new JavaException(JAVA.serviceFailed, "Couldn't transition to active");
+    }
+    this.announce(true, `Successfully transitioned ${target} to active state`);
+  }
+
+  private async demote(): Promise<void> {
+    this.say(`ZK Election indicated that ${this.target} should become standby`);
+    await this.transition('standby', `Couldn't transition ${this.target} to standby state`);
+  }
+
+  /** A service that does not answer counts as standby: it may be down. */
+  private async transition(state: 'active' | 'standby', failure: string) {
+    const { log, sys } = this.context;
+    const target = String(this.target);
+    sys.observe('hadoop-common/transition-asked', { target, state });
+    const error = await this.order(state);
+    if (error) {
+      log.error(ZKFC_LOG, failure, error);
+      sys.observe('hadoop-common/transition-failed', { target, state, why: error.message });
+    } else this.say(`Successfully transitioned ${target} to ${state} state`);
+    if (!error || state === 'standby') {
+      this.given = state;
+      sys.state(state);
+      sys.observe(`hadoop-common/became-${state}`, { target });
+    }
+    return error;
+  }
+
+  private order(state: 'active' | 'standby'): Promise<JavaException | undefined> {
+    const { conf } = this.context;
+    return failureOf(() =>
+      state === 'active'
+        ? this.target.proxy(limitFor(conf, 'activation')).transitionToActive(BY_CONTROLLER)
+        : this.target.proxy(limitFor(conf, 'stepDown')).transitionToStandby(BY_CONTROLLER),
+    );
+  }
+
+  /** Asks the last active to step down, and fences it if it does not. @throws JavaException */
+  private async disarm(name: Uint8Array): Promise<void> {
+    const { context } = this;
+    const error = await failureOf(async () => {
+      const old = this.service.named(name);
+      this.say(`Should fence: ${old}`);
+      const obeys = await askToStepDown(context, old, BY_CONTROLLER.source);
+      const outcome = obeys ? 'fenced' : 'failed';
+      context.sys.observe('hadoop-common/fencing', {
+        target: String(old),
+        method: 'graceful',
+        outcome,
+      });
+      if (obeys)
+        return this.say(`Successfully transitioned ${old} to standby state without fencing`);
+      const { fencer, fencingProblem } = old;
+      if (fencingProblem)
+        context.log.error(ZKFC_LOG, `Couldn't fence old active ${old}`, fencingProblem);
+      if (await fencer?.fence(old)) return;
+      throw runtimeException(fencingProblem?.text ?? `Unable to fence ${old}`);
+    });
+    if (!error) return;
+    this.announce(false, `Unable to fence old active: ${error.text}`);
+    throw error;
+  }
+
+  private announce(isActive: boolean, text: string): void {
+    for (const watcher of this.watchers) watcher({ isActive, text });
+  }
+
+  private say(text: string): void {
+    this.context.log.info(ZKFC_LOG, text);
+  }
+}

@@ -1,0 +1,29 @@
+/** Two habits of code that waits: it holds a lock meanwhile, or takes an exception as an answer. */
+
+import { JavaException } from '../../core/java/index.ts';
+import type { Lock } from '../../core/plugin/index.ts';
+
+export async function holding<T>(lock: Lock, task: () => T | Promise<T>): Promise<T> {
+  await lock.acquire();
+  try {
+    return await task();
+  } finally {
+    lock.release();
+  }
+}
+
+/** The result of a task, or the Java exception that it threw. */
+export async function outcomeOf<T>(task: () => T | Promise<T>): Promise<T | JavaException> {
+  try {
+    return await task();
+  } catch (error) {
+    if (error instanceof JavaException) return error;
+    throw error;
+  }
+}
+
+/** The Java exception that a task threw; undefined if it succeeded. */
+export async function failureOf(task: () => unknown): Promise<JavaException | undefined> {
+  const outcome = await outcomeOf(task);
+  return outcome instanceof JavaException ? outcome : undefined;
+}
