@@ -1,4 +1,4 @@
-/** `QJournalProtocol`, as served by `org.apache.hadoop.hdfs.qjournal.server.Journal`. */
+/** The calls that JournalNodes serve. */
 
 export interface NamespaceInfo {
   readonly layoutVersion: number;

@@ -233,6 +233,7 @@ export class Writer {
   onAcknowledged: ((record: EditRecord) => void) | undefined;
   next = 1;
   private stream: EditLogOutputStream | undefined;
+  private first = 0;
 
   constructor(sys: System) {
     this.sys = sys;
@@ -262,7 +263,7 @@ export class Writer {
   }
 
   async roll(): Promise<void> {
-    const first = this.stream!.firstTxId;
+    const { first } = this;
     await this.write(segmentMark(OP_END_LOG_SEGMENT, this.next));
     await this.qjm.finalizeLogSegment(first, this.next - 1);
     await this.startSegment();
@@ -273,14 +274,14 @@ export class Writer {
   }
 
   private async startSegment(): Promise<void> {
+    this.first = this.next;
     this.stream = await this.qjm.startLogSegment(this.next, LAYOUT_VERSION);
     await this.write(segmentMark(OP_START_LOG_SEGMENT, this.next));
   }
 
   private async write(record: EditRecord): Promise<void> {
     this.next++;
-    this.stream!.write(record);
-    await this.stream!.flush();
+    await this.stream!.append([record]);
     this.acknowledged.push(record);
     this.onAcknowledged?.(record);
   }

@@ -25,14 +25,14 @@ async function leaveBatch(
     await qjm.format(NS_INFO, false);
     await qjm.recoverUnfinalizedSegments();
     const stream = await qjm.startLogSegment(1, LAYOUT_VERSION);
-    stream.write(segmentMark(OP_START_LOG_SEGMENT, 1));
-    if (startIsDurable) await stream.flush();
+    const records = [segmentMark(OP_START_LOG_SEGMENT, 1)];
+    if (startIsDurable) await stream.append(records.splice(0));
     sys.observe('test/ready');
     await sys.sleep(1_000);
     for (let txid = 2; txid < 2 + count; txid++) {
-      stream.write({ opcode: 3, txid, body: new TextEncoder().encode(`undurable ${txid}`) });
+      records.push({ opcode: 3, txid, body: new TextEncoder().encode(`undurable ${txid}`) });
     }
-    await refusal(stream.flush());
+    await refusal(stream.append(records));
   });
   await lab.reached('ready');
   lab.isolate('cut', ...others);

@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { compareRecoveries } from '../../plugins/journalnode/client/segment-recovery-comparator.ts';
+import { bestCopy } from '../../plugins/journalnode/client/segment-recovery.ts';
 import {
   LAYOUT_VERSION,
   OP_START_LOG_SEGMENT,
@@ -49,19 +49,19 @@ describe('the better of two answers', () => {
       log(3, 1, { acceptedInEpoch: 2 }),
     ],
   ])('is %s', (_, better, worse) => {
-    expect(compareRecoveries(better, worse)).toBeGreaterThan(0);
-    expect(compareRecoveries(worse, better)).toBeLessThan(0);
+    expect(bestCopy([better, worse])).toBe(better);
+    expect(bestCopy([worse, better])).toBe(better);
   });
 
   test('does not matter when neither has a segment, or both have the same finalized one', () => {
-    expect(compareRecoveries(NONE, NONE)).toBe(0);
+    expect(bestCopy([NONE, NONE])).toBeUndefined();
     const finalized = log(3, 1, { finalized: true });
-    expect(compareRecoveries(finalized, finalized)).toBe(0);
+    expect(bestCopy([finalized, { ...finalized }])).toBe(finalized);
   });
 
   test('cannot be told of finalized ones that end at different transactions', () => {
     const compare = () =>
-      compareRecoveries(log(3, 1, { finalized: true }), log(4, 1, { finalized: true }));
+      bestCopy([log(3, 1, { finalized: true }), log(4, 1, { finalized: true })]);
     expect(compare).toThrow(/^finalized segs with different lengths/);
   });
 });
@@ -153,8 +153,7 @@ test('when nobody who answers has the segment, there is nothing to recover', asy
         const stream = await qjm.startLogSegment(1, LAYOUT_VERSION);
         sys.observe('test/ready');
         await sys.sleep(1_000);
-        stream.write(segmentMark(OP_START_LOG_SEGMENT, 1));
-        await refusal(stream.flush());
+        await refusal(stream.append([segmentMark(OP_START_LOG_SEGMENT, 1)]));
       });
       await lab.reached('ready');
       lab.isolate('cut', 'j2', 'j3');

@@ -1,15 +1,21 @@
-/** `QuorumJournalManager.selectInputStreams`: segments over HTTP, or the latest edits by RPC. */
+/**
+ * Finds the edits that a reader can get from a majority of JournalNodes: the latest ones by RPC from
+ * their caches if that is enabled and works, else whole segments over HTTP. Edits are durable if a
+ * majority has them in its caches, or if a JournalNode knows that they are committed.
+ */
 
-import type { System } from '../../../core/plugin/index.ts';
-import { type HttpOptions, JAVA, JavaException, type Logger } from '../../hadoop-common/door.ts';
-import type { EditLogInputStream, EditRecord } from '../edits/journal-manager.ts';
+import { JAVA, JavaException, outcomeOf } from '../../hadoop-common/door.ts';
+import type { EditLogInputStream } from '../edits/journal-manager.ts';
 import { chainStreams } from '../edits/redundant-input-stream.ts';
 import { INVALID_TXID } from '../edits/segment-name.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
+import { journalKeys } from '../keys.ts';
 import { mutant } from '../mutants.ts';
 import { fetchSegment } from '../server/journal-files.ts';
-import type { AsyncLoggerSet, TimeLimit } from './async-logger-set.ts';
-import { QJM_LOGGER } from './quorum-call.ts';
+import { QJM_LOGGER } from './journal-link.ts';
+import type { Quorum } from './quorum.ts';
+
+const LIMIT = journalKeys['dfs.qjournal.select-input-streams.timeout.ms'];
 
 export interface Selection {
   readonly fromTxId: number;
@@ -17,116 +23,93 @@ export interface Selection {
   readonly onlyDurableTxns: boolean;
 }
 
-export interface InputContext {
-  readonly sys: System;
-  readonly log: Logger;
-  readonly loggers: AsyncLoggerSet;
-  readonly limit: TimeLimit;
-  /** `dfs.ha.tail-edits.in-progress`: reads edits in progress by RPC. */
-  readonly viaRpc: boolean;
-  readonly maxTxnsPerRpc: number;
-  readonly http: HttpOptions;
+/** Edits that one JournalNode can deliver. */
+interface Offer extends Omit<EditLogInputStream, 'read'> {
+  fetch(): Promise<Uint8Array>;
 }
 
 /** @throws JavaException without a majority */
 export async function selectInputStreams(
-  context: InputContext,
+  quorum: Quorum,
   asked: Selection,
 ): Promise<readonly EditLogInputStream[]> {
-  const { log, sys } = context;
+  const { conf, log, sys } = quorum.writer;
   const onlyDurableTxns = asked.onlyDurableTxns && !mutant(sys, 'serve-undurable-edits');
-  const selection = { ...asked, onlyDurableTxns };
-  if (selection.inProgressOk && context.viaRpc) {
-    const { fromTxId } = selection;
-    log.info(QJM_LOGGER, `Tailing edits starting from txn ID ${fromTxId} via RPC mechanism`);
-    try {
-      return await rpcStreams(context, selection);
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      log.warn(
-        QJM_LOGGER,
-        `Encountered exception while tailing edits >= ${fromTxId} via RPC; falling back to streaming.`,
-        error,
-      );
-    }
+  const wanted = { ...asked, onlyDurableTxns };
+  const mayUseCaches =
+    asked.inProgressOk && conf.read(journalKeys['dfs.ha.tail-edits.in-progress']);
+  let offers = mayUseCaches ? await outcomeOf(() => cached(quorum, wanted)) : undefined;
+  if (offers instanceof JavaException) {
+    const text = `Encountered exception while tailing edits >= ${asked.fromTxId} via RPC; falling back to streaming.`;
+    log.warn(QJM_LOGGER, text, offers);
   }
-  return httpStreams(context, selection);
+  if (!Array.isArray(offers)) offers = await stored(quorum, wanted);
+  return chainStreams(offers.map(streamOf), asked.fromTxId, log);
 }
 
-/** `selectRpcInputStreams`: for durable edits only, limited to what a majority has. */
-async function rpcStreams(
-  { loggers, limit, log, maxTxnsPerRpc }: InputContext,
-  { fromTxId, onlyDurableTxns }: Selection,
-): Promise<readonly EditLogInputStream[]> {
-  const answers = await loggers.waitForWriteQuorum(
-    loggers.call((logger) => logger.getJournaledEdits(fromTxId, maxTxnsPerRpc)),
-    limit,
-    'selectRpcInputStreams',
-  );
-  const counts = [...answers.values()].map(({ txnCount }) => txnCount).sort((a, b) => a - b);
-  const allowed = onlyDurableTxns
-    ? counts[counts.length - loggers.majority]!
-    : counts[counts.length - 1]!;
-  if (allowed === 0) return [];
-  log.info(
-    QJM_LOGGER,
-    `Selected loggers with >= ${allowed} transactions starting from lowest txn ID ${fromTxId}`,
-  );
-  const streams: EditLogInputStream[] = [];
-  for (const [logger, { txnCount, records }] of answers) {
-    const lastTxId = fromTxId - 1 + Math.min(allowed, txnCount);
-    if (txnCount === 0) continue;
-    streams.push({
-      name: `byte-array edits from ${logger}`,
-      firstTxId: fromTxId,
-      lastTxId,
+async function cached(quorum: Quorum, wanted: Selection): Promise<Offer[]> {
+  const { conf, log, ref } = quorum.writer;
+  const { fromTxId: sinceTxId } = wanted;
+  log.info(QJM_LOGGER, `Tailing edits starting from txn ID ${sinceTxId} via RPC mechanism`);
+  const maxTxns = conf.read(journalKeys['dfs.ha.tail-edits.qjm.rpc.max-txns']);
+  const replies = await quorum.ofMajority({
+    name: 'selectRpcInputStreams',
+    limit: LIMIT,
+    ask: ({ node }) => node.getJournaledEdits({ ...ref, sinceTxId, maxTxns }),
+  });
+  const counts = replies.map(([, { txnCount }]) => txnCount);
+  const witnesses = wanted.onlyDurableTxns ? quorum.majority : 1;
+  const isVouched = (count: number) => counts.filter((one) => one >= count).length >= witnesses;
+  const most = Math.max(...counts.filter(isVouched));
+  if (most === 0) return [];
+  const text = `Selected loggers with >= ${most} transactions starting from lowest txn ID ${sinceTxId}`;
+  log.info(QJM_LOGGER, text);
+  return replies
+    .filter(([, { txnCount }]) => txnCount > 0)
+    .map(([link, { txnCount, records }]) => ({
+      name: `byte-array edits from ${link}`,
+      firstTxId: sinceTxId,
+      lastTxId: sinceTxId + Math.min(most, txnCount) - 1,
       isInProgress: true,
-      read: async () => recordsUpTo(records, lastTxId),
-    });
-  }
-  return chainStreams(streams, fromTxId, log);
+      fetch: async () => records,
+    }));
 }
 
-/** `selectStreamingInputStreams`: edits in progress are durable up to the committed transaction. */
-async function httpStreams(
-  { sys, http, loggers, limit, log }: InputContext,
-  { fromTxId, inProgressOk, onlyDurableTxns }: Selection,
-): Promise<readonly EditLogInputStream[]> {
-  const manifests = await loggers.waitForWriteQuorum(
-    loggers.call((logger) => logger.getEditLogManifest(fromTxId, inProgressOk)),
-    limit,
-    'selectStreamingInputStreams',
-  );
-  const streams: EditLogInputStream[] = [];
-  for (const [logger, { logs, committedTxId }] of manifests) {
-    for (const { startTxId, endTxId, isInProgress } of logs) {
-      let lastTxId = endTxId;
-      if (onlyDurableTxns && inProgressOk && isInProgress) {
-        lastTxId = Math.min(endTxId, committedTxId);
-        if (lastTxId < startTxId) {
-          log.warn(
-            QJM_LOGGER,
-            `Found endTxId (${lastTxId}) that is less than the startTxId (${startTxId}) - setting it to startTxId.`,
-          );
-          lastTxId = startTxId;
-        }
+async function stored(quorum: Quorum, wanted: Selection): Promise<Offer[]> {
+  const { conf, log, ref, sys } = quorum.writer;
+  const { fromTxId: sinceTxId, inProgressOk } = wanted;
+  const replies = await quorum.ofMajority({
+    name: 'selectStreamingInputStreams',
+    limit: LIMIT,
+    ask: (link) => link.withPort(link.node.getEditLogManifest({ ...ref, sinceTxId, inProgressOk })),
+  });
+  const http = {
+    connectTimeoutMs: conf.read(journalKeys['dfs.qjournal.http.open.timeout.ms']),
+    readTimeoutMs: conf.read(journalKeys['dfs.qjournal.http.read.timeout.ms']),
+    timeoutKey: 'dfs.qjournal.http.read.timeout.ms',
+  };
+  return replies.flatMap(([link, { logs, committedTxId }]) =>
+    logs.map(({ startTxId: firstTxId, endTxId, isInProgress }) => {
+      const isCapped = isInProgress && wanted.onlyDurableTxns;
+      const end = isCapped ? Math.min(endTxId, committedTxId) : endTxId;
+      const isEmpty = isCapped && end < firstTxId;
+      if (isEmpty) {
+        const text = `Found endTxId (${end}) that is less than the startTxId (${firstTxId}) - setting it to startTxId.`;
+        log.warn(QJM_LOGGER, text);
       }
-      const url = logger.segmentUrl(startTxId);
-      streams.push({
-        name: url,
-        firstTxId: startTxId,
-        lastTxId,
-        isInProgress,
-        read: async () => recordsUpTo(await fetchSegment(sys, url, http), lastTxId),
-      });
-    }
-  }
-  return chainStreams(streams, fromTxId, log);
+      const name = link.segmentUrl(firstTxId);
+      const fetch = () => fetchSegment(sys, name, http);
+      return { name, firstTxId, lastTxId: isEmpty ? firstTxId : end, isInProgress, fetch };
+    }),
+  );
 }
 
-/** @throws JavaException for an invalid file */
-function recordsUpTo(bytes: Uint8Array, lastTxId: number): readonly EditRecord[] {
-  const { records, hasCorruptHeader } = scanSegment(bytes);
-  if (hasCorruptHeader) throw new JavaException(JAVA.io, 'No header found in log');
-  return lastTxId === INVALID_TXID ? records : records.filter(({ txid }) => txid <= lastTxId);
+function streamOf({ fetch, ...offer }: Offer): EditLogInputStream {
+  const { lastTxId } = offer;
+  const read = async () => {
+    const { records, hasCorruptHeader } = scanSegment(await fetch());
+    if (hasCorruptHeader) throw new JavaException(JAVA.io, 'No header found in log');
+    return lastTxId === INVALID_TXID ? records : records.filter(({ txid }) => txid <= lastTxId);
+  };
+  return { ...offer, read };
 }

@@ -1,29 +1,34 @@
-/** `QuorumJournalManager`: every write needs a majority. Only one NameNode can write. */
+/**
+ * A journal on several JournalNodes, for a NameNode. It becomes the only writer by making a majority
+ * promise it a new epoch. Edits are durable when a majority has them. Formatting needs all.
+ */
 
 import type { System } from '../../../core/plugin/index.ts';
 import {
   type Configuration,
-  type HadoopKey,
   JAVA,
   JavaException,
   type Logger,
   loggerOf,
+  type Remote,
   type RpcClient,
 } from '../../hadoop-common/door.ts';
+import { encodeRecords } from '../edits/edit-record-codec.ts';
+import { digestOfEncoded } from '../edits/edits-digest.ts';
 import type {
   EditLogInputStream,
   EditLogOutputStream,
+  EditRecord,
   JournalManager,
 } from '../edits/journal-manager.ts';
 import { journalKeys } from '../keys.ts';
-import type { NamespaceInfo } from '../protocol.ts';
-import { AsyncLoggerSet, type TimeLimit } from './async-logger-set.ts';
-import { IpcLoggerChannel } from './ipc-logger-channel.ts';
+import { mutant } from '../mutants.ts';
+import type { NamespaceInfo, QJournalProtocol } from '../protocol.ts';
 import { type Selection, selectInputStreams } from './journal-input-streams.ts';
-import { type JournalUri, parseJournalUri } from './journal-uri.ts';
-import { QJM_LOGGER } from './quorum-call.ts';
-import { QuorumOutputStream } from './quorum-output-stream.ts';
-import { SegmentRecovery } from './segment-recovery.ts';
+import { JournalLink, QJM_LOGGER, type Writer } from './journal-link.ts';
+import { parseJournalUri } from './journal-uri.ts';
+import { Quorum } from './quorum.ts';
+import { finalizeSegment, recoverSegment } from './segment-recovery.ts';
 
 export interface QuorumJournalOptions {
   /** `qjournal://m1:8485;m2:8485;m3:8485/mycluster` */
@@ -33,174 +38,156 @@ export interface QuorumJournalOptions {
   readonly log?: Logger;
 }
 
+/** Calls that need all JournalNodes: whom they wait for, and what is said if one refuses. */
+const UNANIMOUS = {
+  format: ['format() response', 'Could not format one or more JournalNodes'],
+  hasSomeData: ['response from loggers', 'Unable to check if JNs are ready for formatting'],
+  discardSegments: [
+    'discardSegments() response',
+    'Could not perform discardSegments of one or more JournalNodes',
+  ],
+} as const;
+
 export class QuorumJournalManager implements JournalManager {
-  private readonly log: Logger;
-  private readonly uri: JournalUri;
-  private readonly loggers: AsyncLoggerSet;
-  private isActiveWriter = false;
+  readonly links: readonly JournalLink[];
+  private readonly writer: Writer;
+  private readonly quorum: Quorum;
+  private hasRecovered = false;
 
   /** @throws JavaException for an invalid URI */
-  constructor(
-    private readonly sys: System,
-    private readonly conf: Configuration,
-    rpc: RpcClient,
-    options: QuorumJournalOptions,
-  ) {
-    const { nsInfo, nameserviceId: nameServiceId } = options;
-    this.log = options.log ?? loggerOf(sys);
-    this.uri = parseJournalUri(options.uri);
-    const { addresses, journalId, text } = this.uri;
+  constructor(sys: System, conf: Configuration, rpc: RpcClient, options: QuorumJournalOptions) {
+    const { uri, nsInfo, nameserviceId: nameServiceId, log = loggerOf(sys) } = options;
+    const { addresses, journalId } = parseJournalUri(uri);
     if (addresses.length % 2 === 0) {
-      this.log.warn(
-        QJM_LOGGER,
-        `Quorum journal URI '${text}' has an even number of Journal Nodes specified. This is not recommended!`,
-      );
+      const text = `Quorum journal URI '${uri}' has an even number of Journal Nodes specified. This is not recommended!`;
+      log.warn(QJM_LOGGER, text);
     }
-    const context = { sys, conf, rpc, log: this.log, nsInfo, journalId, nameServiceId };
-    this.loggers = new AsyncLoggerSet(
-      sys,
-      this.log,
-      addresses.map((address) => new IpcLoggerChannel(context, address)),
-    );
+    const ref = { journalId, nameServiceId };
+    const state = { epoch: undefined, committedTxId: -1, isClosed: false };
+    this.writer = { sys, conf, rpc, log, nsInfo, ref, ...state };
+    this.links = addresses.map((address) => new JournalLink(this.writer, address));
+    this.quorum = new Quorum(this.writer, this.links);
   }
 
   toString(): string {
-    return `QJM to ${this.loggers}`;
-  }
-
-  /** The channels to the JournalNodes. */
-  get channels(): readonly IpcLoggerChannel[] {
-    return this.loggers.loggers;
+    return `QJM to [${this.links.join(', ')}]`;
   }
 
   get epoch(): number | undefined {
-    return this.loggers.epoch;
+    return this.writer.epoch;
   }
 
   async format(nsInfo: NamespaceInfo, force: boolean): Promise<void> {
-    await this.loggers.waitForAll(
-      this.loggers.call((logger) => logger.format(nsInfo, force)),
-      this.limit(journalKeys['dfs.qjm.operations.timeout']),
-      {
-        operation: 'format',
-        timedOut: 'Timed out waiting for format() response',
-        failed: 'Could not format one or more JournalNodes',
-      },
-    );
+    await this.withAll('format', (node) => node.format({ ...this.writer.ref, nsInfo, force }));
   }
 
   async hasSomeData(): Promise<boolean> {
-    const answers = await this.loggers.waitForAll(
-      this.loggers.call((logger) => logger.isFormatted()),
-      this.limit(journalKeys['dfs.qjm.operations.timeout']),
-      {
-        operation: 'hasSomeData',
-        timedOut: 'Timed out waiting for response from loggers',
-        failed: 'Unable to check if JNs are ready for formatting',
-      },
-    );
-    return [...answers.values()].includes(true);
+    const replies = await this.withAll('hasSomeData', (node) => node.isFormatted(this.writer.ref));
+    return replies.some(([, isFormatted]) => isFormatted);
+  }
+
+  async discardSegments(startTxId: number): Promise<void> {
+    const { ref } = this.writer;
+    await this.withAll('discardSegments', (node) => node.discardSegments({ ...ref, startTxId }));
   }
 
   async recoverUnfinalizedSegments(): Promise<void> {
-    if (this.isActiveWriter) throw new JavaException(JAVA.illegalState, 'already active writer');
-    this.log.info(QJM_LOGGER, 'Starting recovery process for unclosed journal segments...');
-    const newest = await this.becomeWriter();
-    this.log.info(QJM_LOGGER, `Successfully started new epoch ${this.loggers.epoch}`);
-    if (newest !== undefined) {
-      const { conf, log, loggers, sys } = this;
-      await new SegmentRecovery({ sys, conf, log, loggers }).recover(newest);
-    }
-    this.isActiveWriter = true;
+    const { quorum, writer } = this;
+    const { log, nsInfo, ref, sys } = writer;
+    if (this.hasRecovered) throw new JavaException(JAVA.illegalState, 'already active writer');
+    log.info(QJM_LOGGER, 'Starting recovery process for unclosed journal segments...');
+    const states = await quorum.ofMajority({
+      name: 'getJournalState()',
+      limit: journalKeys['dfs.qjournal.get-journal-state.timeout.ms'],
+      ask: (link) => link.inOrder((node) => link.withPort(node.getJournalState(ref))),
+    });
+    const epoch = 1 + Math.max(...states.map(([, state]) => state.lastPromisedEpoch));
+    const promises = await quorum.ofMajority({
+      name: `newEpoch(${epoch})`,
+      limit: journalKeys['dfs.qjournal.new-epoch.timeout.ms'],
+      ask: (link) => link.inOrder((node) => node.newEpoch({ ...ref, nsInfo, epoch })),
+    });
+    writer.epoch = epoch;
+    sys.observe('journalnode/writer-epoch', { journal: ref.journalId, epoch });
+    log.info(QJM_LOGGER, `Successfully started new epoch ${epoch}`);
+    const lastSegments = promises.flatMap(([, reply]) => reply.lastSegmentTxId ?? []);
+    if (lastSegments.length > 0) await recoverSegment(quorum, Math.max(...lastSegments));
+    this.hasRecovered = true;
   }
 
-  async startLogSegment(txid: number, layoutVersion: number): Promise<EditLogOutputStream> {
-    if (!this.isActiveWriter) {
+  async startLogSegment(firstTxId: number, layoutVersion: number): Promise<EditLogOutputStream> {
+    const { links, writer } = this;
+    if (!this.hasRecovered) {
       throw new JavaException(JAVA.illegalState, 'must recover segments before starting a new one');
     }
-    await this.loggers.waitForWriteQuorum(
-      this.loggers.call((logger) => logger.startLogSegment(txid, layoutVersion)),
-      this.limit(journalKeys['dfs.qjournal.start-segment.timeout.ms']),
-      `startLogSegment(${txid})`,
-    );
-    const { log, loggers, sys } = this;
-    const limit = this.limit(journalKeys['dfs.qjournal.write-txns.timeout.ms']);
-    const { journalId } = this.uri;
-    return new QuorumOutputStream({ sys, log, loggers, limit, journalId }, txid);
+    await this.quorum.ofMajority({
+      name: `startLogSegment(${firstTxId})`,
+      limit: journalKeys['dfs.qjournal.start-segment.timeout.ms'],
+      ask: (link) => link.start(firstTxId, layoutVersion),
+    });
+    const name = `QuorumOutputStream starting at txid ${firstTxId}`;
+    return {
+      name,
+      report() {
+        const each = links.map((link) => `${link} (${link.progress.report(!!link.bench)})`);
+        return `Writing segment beginning at txid ${firstTxId}. \n${each.join(', ')}`;
+      },
+      append: (records) => this.append(firstTxId, records),
+      abort: () => writer.log.warn(QJM_LOGGER, `Aborting ${name}`),
+    };
   }
 
-  async finalizeLogSegment(firstTxId: number, lastTxId: number): Promise<void> {
-    await this.loggers.waitForWriteQuorum(
-      this.loggers.call((logger) => logger.finalizeLogSegment(firstTxId, lastTxId)),
-      this.limit(journalKeys['dfs.qjournal.finalize-segment.timeout.ms']),
-      `finalizeLogSegment(${firstTxId}-${lastTxId})`,
-    );
+  finalizeLogSegment(firstTxId: number, lastTxId: number): Promise<void> {
+    return finalizeSegment(this.quorum, firstTxId, lastTxId);
   }
 
   selectInputStreams(selection: Selection): Promise<readonly EditLogInputStream[]> {
-    const { conf, log, loggers, sys } = this;
-    return selectInputStreams(
-      {
-        sys,
-        log,
-        loggers,
-        limit: this.limit(journalKeys['dfs.qjournal.select-input-streams.timeout.ms']),
-        viaRpc: conf.read(journalKeys['dfs.ha.tail-edits.in-progress']),
-        maxTxnsPerRpc: conf.read(journalKeys['dfs.ha.tail-edits.qjm.rpc.max-txns']),
-        http: {
-          connectTimeoutMs: conf.read(journalKeys['dfs.qjournal.http.open.timeout.ms']),
-          readTimeoutMs: conf.read(journalKeys['dfs.qjournal.http.read.timeout.ms']),
-          timeoutKey: 'dfs.qjournal.http.read.timeout.ms',
-        },
-      },
-      selection,
-    );
+    return selectInputStreams(this.quorum, selection);
   }
 
   /** Does not wait for the result, because the next purge catches up. */
   async purgeLogsOlderThan(minTxIdToKeep: number): Promise<void> {
-    this.log.info(QJM_LOGGER, `Purging remote journals older than txid ${minTxIdToKeep}`);
-    this.loggers.call((logger) => logger.purgeLogsOlderThan(minTxIdToKeep));
-  }
-
-  async discardSegments(startTxId: number): Promise<void> {
-    await this.loggers.waitForAll(
-      this.loggers.call((logger) => logger.discardSegments(startTxId)),
-      this.limit(journalKeys['dfs.qjm.operations.timeout']),
-      {
-        operation: 'discardSegments',
-        timedOut: 'Timed out waiting for discardSegments() response',
-        failed: 'Could not perform discardSegments of one or more JournalNodes',
-      },
-    );
+    this.writer.log.info(QJM_LOGGER, `Purging remote journals older than txid ${minTxIdToKeep}`);
+    for (const link of this.links) {
+      void link.inOrder((node) => node.purgeLogsOlderThan(link.sign({ minTxIdToKeep })));
+    }
   }
 
   async close(): Promise<void> {
-    this.loggers.close();
+    this.writer.isClosed = true;
   }
 
-  /** `createNewUniqueEpoch`. @returns the first txid of the newest segment on a majority */
-  private async becomeWriter(): Promise<number | undefined> {
-    const { loggers } = this;
-    const states = await loggers.waitForWriteQuorum(
-      loggers.call((logger) => logger.getJournalState()),
-      this.limit(journalKeys['dfs.qjournal.get-journal-state.timeout.ms']),
-      'getJournalState()',
+  private async append(segment: number, edits: readonly EditRecord[]): Promise<void> {
+    if (edits.length === 0) return;
+    const { writer } = this;
+    const { sys, ref, epoch = 0 } = writer;
+    const [first, last] = [edits[0]!.txid, edits.at(-1)!.txid];
+    const records = encodeRecords(edits);
+    const digest = digestOfEncoded(records);
+    const facts = { journal: ref.journalId, epoch, segment, first, last, digest };
+    sys.observe('journalnode/edits-sent', facts);
+    const batch = { segmentTxId: segment, firstTxnId: first, numTxns: edits.length, records };
+    await this.quorum.ofMajority(
+      {
+        name: 'sendEdits',
+        limit: journalKeys['dfs.qjournal.write-txns.timeout.ms'],
+        ask: (link) => link.append(batch),
+      },
+      mutant(sys, 'quorum-of-one') ? 1 : undefined,
     );
-    const promises = [...states.values()].map(({ lastPromisedEpoch }) => lastPromisedEpoch);
-    const epoch = Math.max(...promises) + 1;
-    const answers = await loggers.waitForWriteQuorum(
-      loggers.call((logger) => logger.newEpoch(epoch)),
-      this.limit(journalKeys['dfs.qjournal.new-epoch.timeout.ms']),
-      `newEpoch(${epoch})`,
-    );
-    loggers.setEpoch(epoch);
-    this.sys.observe('journalnode/writer-epoch', { journal: this.uri.journalId, epoch });
-    const segments = [...answers.values()].flatMap(({ lastSegmentTxId }) => lastSegmentTxId ?? []);
-    return segments.length > 0 ? Math.max(...segments) : undefined;
+    writer.committedTxId = Math.max(writer.committedTxId, last);
+    for (const link of this.links)
+      link.progress.commit(writer.committedTxId, sys.clock.monotonic());
+    sys.observe('journalnode/edits-durable', facts);
   }
 
-  private limit(key: HadoopKey<number>): TimeLimit {
-    return { key, ms: this.conf.read(key) };
+  private withAll<R>(
+    name: keyof typeof UNANIMOUS,
+    call: (node: Remote<QJournalProtocol>) => Promise<R>,
+  ) {
+    const [awaited, refusal] = UNANIMOUS[name];
+    const limit = journalKeys['dfs.qjm.operations.timeout'];
+    const ask = (link: JournalLink) => link.inOrder(call);
+    return this.quorum.ofAll({ name, limit, ask }, `Timed out waiting for ${awaited}`, refusal);
   }
 }

@@ -1,103 +1,90 @@
 /**
- * `QuorumJournalManager.recoverUnclosedSegment`: selects the log of a majority that may contain
- * acknowledged edits, makes a majority accept it, and finalizes it.
+ * How a new writer settles the last segment of the old one: a round of Paxos.
+ *
+ * A majority describes its copies. The best of them has every acknowledged edit: a finalized copy,
+ * else one of the newest epoch, else the longest. A majority then takes that copy and finalizes it.
  */
 
-import type { System } from '../../../core/plugin/index.ts';
-import type { Configuration, HadoopKey, Logger } from '../../hadoop-common/door.ts';
 import { journalKeys } from '../keys.ts';
 import { mutant } from '../mutants.ts';
-import type { PrepareRecoveryResponse } from '../protocol.ts';
+import type { PrepareRecoveryResponse as Copy } from '../protocol.ts';
 import { assertionError } from '../server/journal-exceptions.ts';
-import { textOfPrepared } from '../server/journal-recovery.ts';
-import { textOfSegment } from '../server/paxos-record.ts';
-import type { AsyncLoggerSet, TimeLimit } from './async-logger-set.ts';
-import type { IpcLoggerChannel } from './ipc-logger-channel.ts';
-import { QJM_LOGGER } from './quorum-call.ts';
-import { compareRecoveries } from './segment-recovery-comparator.ts';
+import { textOfCopy, textOfSegment } from '../server/paxos-record.ts';
+import { QJM_LOGGER } from './journal-link.ts';
+import type { Quorum } from './quorum.ts';
 
-type Answers = ReadonlyMap<IpcLoggerChannel, PrepareRecoveryResponse>;
+/** @throws JavaException */
+export async function recoverSegment(quorum: Quorum, segmentTxId: number): Promise<void> {
+  const { log, ref, sys } = quorum.writer;
+  const say = (text: string) => log.info(QJM_LOGGER, text);
+  say(`Beginning recovery of unclosed segment starting at txid ${segmentTxId}`);
+  const replies = await quorum.ofMajority(
+    {
+      name: `prepareRecovery(${segmentTxId})`,
+      limit: journalKeys['dfs.qjournal.prepare-recovery.timeout.ms'],
+      ask: (link) =>
+        link.inOrder(async (node) => {
+          if (!link.httpPort) await link.withPort(node.getJournalState(ref));
+          return node.prepareRecovery(link.sign({ segmentTxId }));
+        }),
+    },
+    mutant(sys, 'recover-from-minority') ? 1 : undefined,
+  );
+  const listed = replies.map(([link, copy]) => `${link}: ${textOfCopy(copy)}`).join('\n');
+  say(`Recovery prepare phase complete. Responses:\n${listed}`);
+  const copies = replies.map(([, copy]) => copy);
+  const best = bestCopy(copies, mutant(sys, 'prefer-longer-log'));
+  if (!best?.segmentState) return say(`None of the responders had a log to recover: ${listed}`);
 
-export class SegmentRecovery {
-  private readonly sys: System;
-  private readonly conf: Configuration;
-  private readonly log: Logger;
-  private readonly loggers: AsyncLoggerSet;
-
-  constructor(context: {
-    readonly sys: System;
-    readonly conf: Configuration;
-    readonly log: Logger;
-    readonly loggers: AsyncLoggerSet;
-  }) {
-    this.sys = context.sys;
-    this.conf = context.conf;
-    this.log = context.log;
-    this.loggers = context.loggers;
-  }
-
-  /** Does nothing if no response contains the segment. @throws JavaException */
-  async recover(segmentTxId: number): Promise<void> {
-    const { log, loggers } = this;
-    log.info(QJM_LOGGER, `Beginning recovery of unclosed segment starting at txid ${segmentTxId}`);
-    const answers = await this.prepare(segmentTxId);
-    log.info(QJM_LOGGER, `Recovery prepare phase complete. Responses:\n${textOf(answers)}`);
-    const [logger, best] = this.best(answers);
-    const { segmentState } = best;
-    if (!segmentState) {
-      log.info(QJM_LOGGER, `None of the responders had a log to recover: ${textOf(answers)}`);
-      return;
-    }
-    const choice = `${logger}=${textOfPrepared(best)}`;
-    log.info(
-      QJM_LOGGER,
-      best.acceptedInEpoch === undefined
-        ? `Using longest log: ${choice}`
-        : `Using already-accepted recovery for segment starting at txid ${segmentTxId}: ${choice}`,
-    );
-    const { startTxId, endTxId } = segmentState;
-    for (const [other, { lastCommittedTxId = 0 }] of answers) {
-      if (lastCommittedTxId <= endTxId) continue;
-      throw assertionError(
-        `Decided to synchronize log to ${textOfSegment(segmentState)} but logger ${other} had seen txid ${lastCommittedTxId} committed`,
-      );
-    }
-    const fromUrl = logger.segmentUrl(segmentTxId);
-    await loggers.waitForWriteQuorum(
-      loggers.call((one) => one.acceptRecovery(segmentState, fromUrl)),
-      this.limit(journalKeys['dfs.qjournal.accept-recovery.timeout.ms']),
-      `acceptRecovery(${textOfSegment(segmentState)})`,
-    );
-    await loggers.waitForWriteQuorum(
-      loggers.call((one) => one.finalizeLogSegment(startTxId, endTxId)),
-      this.limit(journalKeys['dfs.qjournal.finalize-segment.timeout.ms']),
-      `finalizeLogSegment(${startTxId}-${endTxId})`,
+  const [source] = replies[copies.indexOf(best)]!;
+  const { segmentState: stateToAccept } = best;
+  const chosen = textOfSegment(stateToAccept);
+  const kind =
+    best.acceptedInEpoch === undefined
+      ? 'longest log'
+      : `already-accepted recovery for segment starting at txid ${segmentTxId}`;
+  say(`Using ${kind}: ${source}=${textOfCopy(best)}`);
+  const [witness, seen] =
+    replies.find(([, copy]) => (copy.lastCommittedTxId ?? 0) > stateToAccept.endTxId) ?? [];
+  if (seen) {
+    throw assertionError(
+      `Decided to synchronize log to ${chosen} but logger ${witness} had seen txid ${seen.lastCommittedTxId} committed`,
     );
   }
-
-  /** Needs a majority, because a single JournalNode may be the last with acknowledged edits. */
-  private prepare(segmentTxId: number): Promise<Answers> {
-    const { loggers } = this;
-    return loggers.waitForWriteQuorum(
-      loggers.call((logger) => logger.prepareRecovery(segmentTxId)),
-      this.limit(journalKeys['dfs.qjournal.prepare-recovery.timeout.ms']),
-      `prepareRecovery(${segmentTxId})`,
-      mutant(this.sys, 'recover-from-minority') ? 1 : loggers.majority,
-    );
-  }
-
-  private best(answers: Answers): readonly [IpcLoggerChannel, PrepareRecoveryResponse] {
-    const preferLonger = mutant(this.sys, 'prefer-longer-log');
-    return [...answers].reduce((best, entry) =>
-      compareRecoveries(entry[1], best[1], preferLonger) > 0 ? entry : best,
-    );
-  }
-
-  private limit(key: HadoopKey<number>): TimeLimit {
-    return { key, ms: this.conf.read(key) };
-  }
+  const fromUrl = source.segmentUrl(segmentTxId);
+  await quorum.ofMajority({
+    name: `acceptRecovery(${chosen})`,
+    limit: journalKeys['dfs.qjournal.accept-recovery.timeout.ms'],
+    ask: (link) =>
+      link.inOrder((node) => node.acceptRecovery(link.sign({ stateToAccept, fromUrl }))),
+  });
+  await finalizeSegment(quorum, stateToAccept.startTxId, stateToAccept.endTxId);
 }
 
-function textOf(answers: Answers): string {
-  return [...answers].map(([logger, answer]) => `${logger}: ${textOfPrepared(answer)}`).join('\n');
+/** @throws JavaException */
+export async function finalizeSegment(quorum: Quorum, first: number, last: number): Promise<void> {
+  await quorum.ofMajority({
+    name: `finalizeLogSegment(${first}-${last})`,
+    limit: journalKeys['dfs.qjournal.finalize-segment.timeout.ms'],
+    ask: (link) => link.finalize(first, last),
+  });
+}
+
+/** The first of equals; undefined if nobody has the segment. @throws JavaException */
+export function bestCopy(replies: readonly Copy[], isLengthFirst = false): Copy | undefined {
+  const length = ({ segmentState }: Copy) => segmentState!.endTxId;
+  const epoch = (copy: Copy) => Math.max(copy.acceptedInEpoch ?? 0, copy.lastWriterEpoch);
+  let left = replies.filter(({ segmentState }) => segmentState);
+  const [final, ...others] = left.filter(({ segmentState }) => !segmentState!.isInProgress);
+  if (final) {
+    const odd = others.find((copy) => length(copy) !== length(final));
+    if (!odd) return final;
+    const both = `${textOfCopy(odd)} vs ${textOfCopy(final)}`;
+    throw assertionError(`finalized segs with different lengths: ${both}`);
+  }
+  for (const merit of isLengthFirst ? [length, epoch] : [epoch, length]) {
+    const top = Math.max(...left.map(merit));
+    left = left.filter((copy) => merit(copy) === top);
+  }
+  return left[0];
 }

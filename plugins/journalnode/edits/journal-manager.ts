@@ -10,16 +10,16 @@ export interface EditRecord {
   readonly body: Uint8Array;
 }
 
+/** An open segment. */
 export interface EditLogOutputStream {
-  readonly firstTxId: number;
-  /** `generateReport`, for people; without it, the name of the stream says enough. */
-  readonly report?: string;
-  /** Adds a record to the buffer for the next flush. */
-  write(record: EditRecord): void;
-  /** `setReadyToFlush` and `flush`: waits until the written records are durable. */
-  flush(): Promise<void>;
-  close(): Promise<void>;
-  abort(): void;
+  /** For logs. */
+  readonly name: string;
+  /** For web pages; without it, the name says enough. */
+  report?(): string;
+  /** Waits until the records are durable. @throws JavaException */
+  append(records: readonly EditRecord[]): Promise<void>;
+  /** Called when the segment is given up after an error. */
+  abort?(): void;
 }
 
 export interface EditLogInputStream {

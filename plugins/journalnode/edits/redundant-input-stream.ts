@@ -1,4 +1,4 @@
-/** `RedundantEditLogInputStream`, `JournalSet.chainAndMakeRedundantStreams`: merge copies. */
+/** Reads a segment of which there are several copies. */
 
 import { JavaException, type Logger } from '../../hadoop-common/door.ts';
 import type { EditLogInputStream, EditRecord } from './journal-manager.ts';
@@ -66,14 +66,10 @@ export function chainStreams(
   fromTxId: number,
   log: Logger,
 ): readonly EditLogInputStream[] {
-  const byFirst = new Map<number, EditLogInputStream[]>();
-  const ordered = [...streams].sort((a, b) => a.firstTxId - b.firstTxId || a.lastTxId - b.lastTxId);
-  for (const stream of ordered) {
-    const same = byFirst.get(stream.firstTxId) ?? [];
-    if (same[0] && same[0].isInProgress !== stream.isInProgress) {
-      if (!stream.isInProgress) same.splice(0, same.length, stream);
-    } else same.push(stream);
-    byFirst.set(stream.firstTxId, same);
-  }
-  return [...byFirst.values()].map((same) => new RedundantInputStream(same, fromTxId, log));
+  const firsts = [...new Set(streams.map(({ firstTxId }) => firstTxId))].sort((a, b) => a - b);
+  return firsts.map((first) => {
+    const copies = streams.filter(({ firstTxId }) => firstTxId === first);
+    const finalized = copies.filter(({ isInProgress }) => !isInProgress);
+    return new RedundantInputStream(finalized.length > 0 ? finalized : copies, fromTxId, log);
+  });
 }

@@ -11,6 +11,8 @@ export interface JournalHost {
   readonly cacheBytes: number | undefined;
   /** `StorageErrorReporter`: ends the process after the current call. */
   reportErrorOnFile(path: string): void;
+  /** Fetches a segment from another JournalNode, and syncs it. @throws JavaException */
+  download(url: string, path: string): Promise<unknown>;
   /** Called when the promised epoch changes or a segment is opened or closed. */
   changed(): void;
 }
@@ -21,4 +23,6 @@ export interface JournalContext {
   readonly storage: JNStorage;
   /** Appended to log messages; contains the journal name. */
   readonly suffix: string;
+  /** Logs a line that ends with the suffix. */
+  say(text: string, level?: 'WARN'): void;
 }

@@ -1,82 +1,99 @@
-/** The methods of `JournalNodeRpcServer`: each finds the journal and forwards the call. */
+/**
+ * The calls that a JournalNode serves. Calls on one journal exclude each other. Those of a writer
+ * pass one gate: the journal is formatted, and the writer's epoch is the promised one or newer.
+ */
 
-import type { Served } from '../../hadoop-common/door.ts';
-import type { InterQJournalProtocol, JournalRef, QJournalProtocol } from '../protocol.ts';
+import type { RpcCall, Served } from '../../hadoop-common/door.ts';
+import { mutant } from '../mutants.ts';
+import type {
+  InterQJournalProtocol,
+  JournalRef,
+  QJournalProtocol,
+  RequestInfo,
+} from '../protocol.ts';
 import type { Journal } from './journal.ts';
+import { ioError } from './journal-exceptions.ts';
 import type { JournalReader } from './journal-reader.ts';
-import type { JournalRecovery } from './journal-recovery.ts';
+import { acceptCopy, describeCopy } from './journal-recovery.ts';
+import { appendBatch, endSegment, startSegment } from './open-segment.ts';
 
 export interface HostedJournal {
   readonly journal: Journal;
-  readonly recovery: JournalRecovery;
   readonly reader: JournalReader;
 }
 
-type JournalOf = (ref: JournalRef) => Promise<HostedJournal>;
-
-export function journalMethods(of: JournalOf, httpPort: number): Served<QJournalProtocol> {
+export function journalMethods(
+  of: (ref: JournalRef) => Promise<HostedJournal>,
+  httpPort: number,
+): Served<QJournalProtocol> & Served<InterQJournalProtocol> {
+  const formatted = async <R>(ref: JournalRef, run: (journal: Journal) => R | Promise<R>) => {
+    const { journal } = await of(ref);
+    return journal.exclusive(() => {
+      journal.checkFormatted();
+      return run(journal);
+    });
+  };
+  const gated =
+    <P extends RequestInfo, R>(
+      run: (journal: Journal, params: P, client: string) => R | Promise<R>,
+    ) =>
+    (params: P, { address }: RpcCall) =>
+      formatted(params, async (journal) => {
+        const isLax = 'records' in params && mutant(journal.host.sys, 'accept-old-epoch');
+        await journal.epochs.admit(params, address, isLax);
+        return run(journal, params, address);
+      });
+  const manifest: Served<QJournalProtocol>['getEditLogManifest'] = async (params) => {
+    const { reader } = await of(params);
+    return { ...(await reader.manifest(params.sinceTxId, params.inProgressOk)), httpPort };
+  };
   return {
     isFormatted: async (ref) => (await of(ref)).journal.storage.isFormatted,
-    getJournalState: async (ref) => {
-      const { journal } = await of(ref);
-      const lastPromisedEpoch = await journal.exclusive(() => {
-        journal.checkFormatted();
-        return journal.epochs.promised;
-      });
-      return { lastPromisedEpoch, httpPort };
-    },
-    format: async (params) => {
-      await (await of(params)).journal.format(params.nsInfo, params.force);
+    format: async (params) => (await of(params)).journal.format(params.nsInfo, params.force),
+    getJournalState: (ref) =>
+      formatted(ref, ({ epochs }) => ({ lastPromisedEpoch: epochs.promised, httpPort })),
+    getJournalCTime: (ref) => formatted(ref, ({ storage }) => storage.identity!.cTime),
+    newEpoch: (params, { address }) =>
+      formatted(params, async (journal) => {
+        const { epochs, host, segments, storage, suffix } = journal;
+        storage.checkConsistentNamespace(params.nsInfo);
+        if (params.epoch <= epochs.promised) {
+          throw ioError(
+            `Proposed epoch ${params.epoch} <= last promise ${epochs.promised}${suffix}`,
+          );
+        }
+        await epochs.promise(params.epoch, address);
+        if (!mutant(host.sys, 'accept-old-epoch')) journal.setOpen(undefined);
+        const newest = await segments.newest();
+        return newest ? { lastSegmentTxId: newest.firstTxId } : {};
+      }),
+    async heartbeat(params, { address }) {
+      const { journal } = await of(params);
+      await journal.exclusive(() => journal.epochs.admit(params, address));
       return null;
     },
-    newEpoch: async (params, { address }) => (await of(params)).journal.newEpoch(params, address),
-    startLogSegment: async (params, { address }) => {
-      await (await of(params)).journal.startLogSegment(params, address);
+    startLogSegment: gated(startSegment),
+    journal: gated(appendBatch),
+    finalizeLogSegment: gated(endSegment),
+    purgeLogsOlderThan: gated(({ storage }, { minTxIdToKeep }) => {
+      storage.purgeOlderThan(minTxIdToKeep);
       return null;
-    },
-    journal: async (params, { address }) => {
-      await (await of(params)).journal.journal(params, address);
+    }),
+    prepareRecovery: gated((journal, { segmentTxId }) => {
+      journal.setOpen(undefined);
+      return describeCopy(journal, segmentTxId);
+    }),
+    acceptRecovery: gated(async (journal, { stateToAccept, epoch, fromUrl }) => {
+      journal.setOpen(undefined);
+      await acceptCopy(journal, { segmentState: stateToAccept, acceptedInEpoch: epoch }, fromUrl);
       return null;
-    },
-    heartbeat: async (params, { address }) => {
-      await (await of(params)).journal.heartbeat(params, address);
-      return null;
-    },
-    finalizeLogSegment: async (params, { address }) => {
-      await (await of(params)).journal.finalizeLogSegment(params, address);
-      return null;
-    },
-    purgeLogsOlderThan: async (params, { address }) => {
-      await (await of(params)).journal.purgeLogsOlderThan(params, address);
-      return null;
-    },
-    prepareRecovery: async (params, { address }) =>
-      (await of(params)).recovery.prepare(params, address),
-    acceptRecovery: async (params, { address }) => {
-      await (await of(params)).recovery.accept(params, address);
-      return null;
-    },
-    getEditLogManifest: async (params) => {
-      const { sinceTxId, inProgressOk } = params;
-      return { ...(await (await of(params)).reader.manifest(sinceTxId, inProgressOk)), httpPort };
-    },
+    }),
+    getEditLogManifest: manifest,
+    getEditLogManifestFromJournal: manifest,
     getJournaledEdits: async (params) => (await of(params)).reader.journaledEdits(params),
-    discardSegments: async (params) => {
+    async discardSegments(params) {
       await (await of(params)).reader.discardSegments(params.startTxId);
       return null;
-    },
-    getJournalCTime: async (params) => (await of(params)).reader.getJournalCTime(),
-  };
-}
-
-export function interJournalMethods(
-  of: JournalOf,
-  httpPort: number,
-): Served<InterQJournalProtocol> {
-  return {
-    getEditLogManifestFromJournal: async (params) => {
-      const { sinceTxId, inProgressOk } = params;
-      return { ...(await (await of(params)).reader.manifest(sinceTxId, inProgressOk)), httpPort };
     },
   };
 }

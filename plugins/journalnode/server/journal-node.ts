@@ -32,10 +32,9 @@ import { JNStorage } from './jn-storage.ts';
 import { Journal } from './journal.ts';
 import type { JournalHost } from './journal-context.ts';
 import { downloadSegment, JOURNAL_PATH, serveSegment } from './journal-files.ts';
-import { type HostedJournal, interJournalMethods, journalMethods } from './journal-methods.ts';
+import { type HostedJournal, journalMethods } from './journal-methods.ts';
 import { JournalNodeSyncer } from './journal-node-syncer.ts';
 import { JournalReader } from './journal-reader.ts';
-import { JournalRecovery } from './journal-recovery.ts';
 import { LOGGER } from './loggers.ts';
 
 const RPC_PORT = 8485;
@@ -141,12 +140,9 @@ class JournalNode implements JournalHost {
       'server.JournalNodeRpcServer',
       `RPC server is binding to ${host}:${this.rpcPort}`,
     );
-    const journalOf = (ref: JournalRef) => this.journalOf(ref);
-    rpc.serve<QJournalProtocol>(QJOURNAL_PROTOCOL, journalMethods(journalOf, this.httpPort));
-    rpc.serve<InterQJournalProtocol>(
-      INTER_QJOURNAL_PROTOCOL,
-      interJournalMethods(journalOf, this.httpPort),
-    );
+    const methods = journalMethods((ref) => this.journalOf(ref), this.httpPort);
+    rpc.serve<QJournalProtocol>(QJOURNAL_PROTOCOL, methods);
+    rpc.serve<InterQJournalProtocol>(INTER_QJOURNAL_PROTOCOL, methods);
     rpc.start();
     this.changed();
   }
@@ -159,8 +155,18 @@ class JournalNode implements JournalHost {
 
   changed(): void {
     const journals = [...this.journals.values()].map(({ journal }) => journal);
-    const state = journals.some(({ isWriting }) => isWriting) ? 'writing' : 'idle';
+    const state = journals.some(({ open }) => open) ? 'writing' : 'idle';
     this.sys.state(state, Math.max(0, ...journals.map(({ epochs }) => epochs.promised)));
+  }
+
+  download(url: string, path: string): Promise<number> {
+    const timeoutKey = 'dfs.image.transfer.timeout';
+    const ms = this.conf.read(journalKeys[timeoutKey]);
+    return downloadSegment(this.sys, url, path, {
+      connectTimeoutMs: ms,
+      readTimeoutMs: ms,
+      timeoutKey,
+    });
   }
 
   reportErrorOnFile(path: string): void {
@@ -195,21 +201,13 @@ class JournalNode implements JournalHost {
     this.log.info(LOGGER.node, `Initializing journal in directory ${root}`);
     const journal = new Journal(this, journalId, new JNStorage(this.sys, this.log, root));
     await journal.recover();
-    const timeoutMs = this.conf.read(journalKeys['dfs.image.transfer.timeout']);
-    const recovery = new JournalRecovery(journal, async (url, path) => {
-      await downloadSegment(this.sys, url, path, {
-        connectTimeoutMs: timeoutMs,
-        readTimeoutMs: timeoutMs,
-        timeoutKey: 'dfs.image.transfer.timeout',
-      });
-    });
     const reader = new JournalReader(journal);
     const { conf, log, rpc, sys } = this;
     const address = { host: sys.host.name, port: this.rpcPort };
     const syncer = conf.read(journalKeys['dfs.journalnode.enable.sync'])
       ? new JournalNodeSyncer({ sys, conf, log, rpc, address }, journal, reader)
       : undefined;
-    return { journal, recovery, reader, syncer };
+    return { journal, reader, syncer };
   }
 
   /** Creates the directory if it is missing. @throws JavaException, SystemError */

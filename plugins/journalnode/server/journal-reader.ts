@@ -73,14 +73,6 @@ export class JournalReader {
     });
   }
 
-  getJournalCTime(): Promise<number> {
-    const { journal } = this;
-    return journal.exclusive(() => {
-      journal.checkFormatted();
-      return journal.storage.identity!.cTime;
-    });
-  }
-
   /** Adds a downloaded segment to the journal if all of its transactions are committed. */
   adopt(path: string, { startTxId, endTxId }: RemoteEditLog): Promise<boolean> {
     const { journal } = this;

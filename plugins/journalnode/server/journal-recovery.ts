@@ -1,208 +1,134 @@
 /**
- * `Journal.prepareRecovery`, `acceptRecovery`: Paxos, with the segment's content as the value.
- * Accepting downloads the log, then writes a record. A download not renamed yet is renamed before
- * the next response.
+ * A JournalNode's part in the recovery of a segment: the acceptor of Paxos.
+ *
+ * To accept a copy means to store a vote (`paxos/<txid>`) and to have the copy. A download gets its
+ * final name only after the vote is on disk; if the process ends between the two, the next question
+ * about the segment finishes the job. A vote outranks the file until the segment is finalized.
+ * Finalized or committed edits are never replaced.
  */
 
 import { JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { digestOf } from '../edits/edits-digest.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
 import { mutant } from '../mutants.ts';
-import type { PrepareRecoveryResponse, QJournalProtocol, SegmentState } from '../protocol.ts';
+import type { PrepareRecoveryResponse, SegmentState } from '../protocol.ts';
 import type { Journal } from './journal.ts';
 import { assertionError } from './journal-exceptions.ts';
 import { LOGGER } from './loggers.ts';
 import {
   decodePaxosRecord,
   encodePaxosRecord,
-  type PaxosRecord,
-  shortTextOfPaxosRecord,
+  textOfCopy,
   textOfSegment,
+  type PaxosRecord as Vote,
 } from './paxos-record.ts';
 import { writeAtomically } from './persistent-long-file.ts';
 
-type Params<M extends keyof QJournalProtocol> = Parameters<QJournalProtocol[M]>[0];
-
-/** Downloads a file from another JournalNode and syncs it. @throws JavaException */
-export type Download = (url: string, path: string) => Promise<void>;
-
-export class JournalRecovery {
-  constructor(
-    private readonly journal: Journal,
-    private readonly download: Download,
-  ) {}
-
-  prepare(request: Params<'prepareRecovery'>, client: string): Promise<PrepareRecoveryResponse> {
-    const { journal } = this;
-    const { epochs, segments, suffix } = journal;
-    const { segmentTxId } = request;
-    return journal.exclusive(async () => {
-      journal.checkFormatted();
-      await epochs.check(request, client);
-      journal.abortSegment();
-      const accepted = this.record(segmentTxId);
-      if (accepted) await this.completeHalfDone(accepted);
-      const state = await segments.info(segmentTxId);
-      const useRecord = accepted !== undefined && (state === undefined || state.isInProgress);
-      const segmentState = useRecord ? accepted.segmentState : state;
-      const response: PrepareRecoveryResponse = {
-        ...(segmentState && { segmentState }),
-        ...(useRecord && { acceptedInEpoch: accepted.acceptedInEpoch }),
-        lastWriterEpoch: epochs.lastWriter,
-        ...(epochs.committedTxId >= 0 && { lastCommittedTxId: epochs.committedTxId }),
-      };
-      journal.host.log.info(
-        LOGGER.journal,
-        `Prepared recovery for segment ${segmentTxId}: ${textOfPrepared(response)}${suffix}`,
-      );
-      return response;
-    });
-  }
-
-  accept(request: Params<'acceptRecovery'>, client: string): Promise<void> {
-    const { journal } = this;
-    const { host, segments, storage, suffix } = journal;
-    const { epoch, stateToAccept: segment, fromUrl } = request;
-    return journal.exclusive(async () => {
-      journal.checkFormatted();
-      await journal.epochs.check(request, client);
-      journal.abortSegment();
-      const { startTxId, endTxId } = segment;
-      if (endTxId <= 0 || endTxId < startTxId) {
-        throw new JavaException(
-          JAVA.illegalArgument,
-          `bad recovery state for segment ${startTxId}: ${textOfSegment(segment)}${suffix}`,
-        );
-      }
-      const record: PaxosRecord = { segmentState: segment, acceptedInEpoch: epoch };
-      this.checkOrder(record);
-      const mine = await segments.info(startTxId);
-      let downloaded: string | undefined;
-      if (mine?.endTxId === endTxId) {
-        host.log.info(
-          LOGGER.journal,
-          `Skipping download of log ${textOfSegment(segment)}: already have up-to-date logs${suffix}`,
-        );
-      } else {
-        this.checkReplaceable(mine, segment);
-        downloaded = storage.syncLogPath(startTxId, epoch);
-        host.log.info(
-          LOGGER.journal,
-          `Synchronizing log ${textOfSegment(segment)} from ${fromUrl}`,
-        );
-        await this.download(fromUrl, downloaded);
-      }
-      if (downloaded && mutant(host.sys, 'hdfs-3955')) {
-        await host.sys.disk.rename(downloaded, storage.inProgressPath(startTxId));
-        downloaded = undefined;
-      }
-      if (!mutant(host.sys, 'accept-without-record')) {
-        await writeAtomically(host.sys, storage.paxosPath(startTxId), encodePaxosRecord(record));
-      }
-      if (downloaded) await host.sys.disk.rename(downloaded, storage.inProgressPath(startTxId));
-      host.log.info(
-        LOGGER.journal,
-        `Accepted recovery for segment ${startTxId}: ${shortTextOfPaxosRecord(record)}${suffix}`,
-      );
-      host.sys.observe('recovery-accepted', {
-        journal: journal.id,
-        epoch,
-        first: startTxId,
-        last: endTxId,
-        digest: this.digestInPlace(segment, mine),
-      });
-    });
-  }
-
-  /** @throws JavaException if a later writer's recovery was already accepted */
-  private checkOrder(record: PaxosRecord): void {
-    const old = this.record(record.segmentState.startTxId);
-    if (!old || old.acceptedInEpoch <= record.acceptedInEpoch) return;
-    throw assertionError(
-      `Bad paxos transition, out-of-order epochs.\nOld: ${shortTextOfPaxosRecord(old)}\nNew: ${shortTextOfPaxosRecord(record)}\nJournalId: ${this.journal.id}\n`,
+/** @throws JavaException, SystemError */
+export async function describeCopy(
+  journal: Journal,
+  first: number,
+): Promise<PrepareRecoveryResponse> {
+  const { epochs, host, storage } = journal;
+  const vote = voteOn(journal, first);
+  const leftover = vote && storage.syncLogPath(first, vote.acceptedInEpoch);
+  if (leftover && host.sys.disk.exists(leftover)) {
+    const place = storage.inProgressPath(first);
+    journal.say(
+      `Rolling forward previously half-completed synchronization: ${leftover} -> ${place}`,
     );
+    await host.sys.disk.rename(leftover, place);
   }
-
-  /** Committed or finalized edits must not be replaced. @throws JavaException */
-  private checkReplaceable(mine: SegmentState | undefined, segment: SegmentState): void {
-    const { journal } = this;
-    const { epochs, host, suffix } = journal;
-    const text = textOfSegment(segment);
-    if (!mine) {
-      host.log.info(
-        LOGGER.journal,
-        `Synchronizing log ${text}: no current segment in place${suffix}`,
-      );
-      journal.highestWrittenTxId = Math.max(segment.endTxId, journal.highestWrittenTxId);
-      return;
-    }
-    host.log.info(
-      LOGGER.journal,
-      `Synchronizing log ${text}: old segment ${textOfSegment(mine)} is not the right length${suffix}`,
-    );
-    const committed = epochs.committedTxId;
-    if (contains(mine, committed) && !contains(segment, committed)) {
-      throw assertionError(
-        `Cannot replace segment ${textOfSegment(mine)} with new segment ${text}: would discard already-committed txn ${committed}${suffix}`,
-      );
-    }
-    if (!mine.isInProgress) {
-      throw assertionError(
-        `Should never be asked to synchronize a different log on top of an already-finalized segment${suffix}`,
-      );
-    }
-    if (contains(mine, journal.highestWrittenTxId)) journal.highestWrittenTxId = segment.endTxId;
-  }
-
-  /** Handles a process end between record and rename (HDFS-3955). @throws SystemError */
-  private async completeHalfDone({ segmentState, acceptedInEpoch }: PaxosRecord): Promise<void> {
-    const { host, storage, suffix } = this.journal;
-    const { startTxId } = segmentState;
-    const from = storage.syncLogPath(startTxId, acceptedInEpoch);
-    if (!host.sys.disk.exists(from)) return;
-    const to = storage.inProgressPath(startTxId);
-    host.log.info(
-      LOGGER.journal,
-      `Rolling forward previously half-completed synchronization: ${from} -> ${to}${suffix}`,
-    );
-    await host.sys.disk.rename(from, to);
-  }
-
-  /** `getPersistedPaxosData`: the accepted recovery of a segment. @throws JavaException */
-  private record(segmentTxId: number): PaxosRecord | undefined {
-    const { host, storage, suffix } = this.journal;
-    const path = storage.paxosPath(segmentTxId);
-    if (!host.sys.disk.exists(path)) return undefined;
-    const record = decodePaxosRecord(host.sys.disk.read(path));
-    if (record?.segmentState.startTxId === segmentTxId) return record;
-    throw new JavaException(
-      JAVA.illegalState,
-      `Bad persisted data for segment ${segmentTxId}: ${record ? shortTextOfPaxosRecord(record) : null}${suffix}`,
-    );
-  }
-
-  private digestInPlace(segment: SegmentState, mine: SegmentState | undefined): number {
-    const { host, storage } = this.journal;
-    const { startTxId, endTxId } = segment;
-    const path =
-      mine?.isInProgress === false
-        ? storage.finalizedPath(startTxId, endTxId)
-        : storage.inProgressPath(startTxId);
-    return digestOf(scanSegment(host.sys.disk.read(path)).records);
-  }
+  const segmentState = await journal.segments.describe(first);
+  const onDisk = segmentState && { segmentState };
+  const copy = {
+    ...(segmentState?.isInProgress === false ? onDisk : (vote ?? onDisk)),
+    lastWriterEpoch: epochs.lastWriter,
+    ...(epochs.committedTxId >= 0 && { lastCommittedTxId: epochs.committedTxId }),
+  };
+  journal.say(`Prepared recovery for segment ${first}: ${textOfCopy(copy)}`);
+  return copy;
 }
 
-function contains({ startTxId, endTxId }: SegmentState, txid: number): boolean {
-  return startTxId <= txid && txid <= endTxId;
+/** @throws JavaException, SystemError */
+export async function acceptCopy(journal: Journal, vote: Vote, url: string): Promise<void> {
+  const { host, id, storage } = journal;
+  const { sys } = host;
+  const { segmentState: chosen, acceptedInEpoch: epoch } = vote;
+  const { startTxId: first, endTxId: last } = chosen;
+  checkVote(journal, vote);
+  const own = await journal.segments.describe(first);
+  const temporary = storage.syncLogPath(first, epoch);
+  const place =
+    own?.isInProgress === false
+      ? storage.finalizedPath(first, last)
+      : storage.inProgressPath(first);
+  const steps = {
+    async download() {
+      giveUpOwn(journal, own, chosen);
+      host.log.info(LOGGER.journal, `Synchronizing log ${textOfSegment(chosen)} from ${url}`);
+      await host.download(url, temporary);
+    },
+    async vote() {
+      if (mutant(sys, 'accept-without-record')) return;
+      await writeAtomically(sys, storage.paxosPath(first), encodePaxosRecord(vote));
+    },
+    rename: () => sys.disk.rename(temporary, place),
+  };
+  let order = [steps.download, steps.vote, steps.rename];
+  if (own?.endTxId === last) {
+    journal.say(`Skipping download of log ${textOfSegment(chosen)}: already have up-to-date logs`);
+    order = [steps.vote];
+  } else if (mutant(sys, 'hdfs-3955')) order = [steps.download, steps.rename, steps.vote];
+  for (const step of order) await step();
+  journal.say(`Accepted recovery for segment ${first}: ${textOfCopy(vote)}`);
+  const digest = digestOf(scanSegment(sys.disk.read(place)).records);
+  sys.observe('recovery-accepted', { journal: id, epoch, first, last, digest });
 }
 
-/** `TextFormat.shortDebugString` of a response to `prepareRecovery`. */
-export function textOfPrepared(response: PrepareRecoveryResponse): string {
-  const { segmentState, acceptedInEpoch, lastWriterEpoch, lastCommittedTxId } = response;
-  return [
-    ...(segmentState ? [`segmentState { ${textOfSegment(segmentState)} }`] : []),
-    ...(acceptedInEpoch !== undefined ? [`acceptedInEpoch: ${acceptedInEpoch}`] : []),
-    `lastWriterEpoch: ${lastWriterEpoch}`,
-    ...(lastCommittedTxId !== undefined ? [`lastCommittedTxId: ${lastCommittedTxId}`] : []),
-  ].join(' ');
+/** @throws JavaException for a copy without edits, or after a vote of a later epoch */
+function checkVote(journal: Journal, vote: Vote): void {
+  const { startTxId: first, endTxId: last } = vote.segmentState;
+  if (last < Math.max(first, 1)) {
+    const text = `bad recovery state for segment ${first}: ${textOfSegment(vote.segmentState)}`;
+    throw new JavaException(JAVA.illegalArgument, text + journal.suffix);
+  }
+  const earlier = voteOn(journal, first) ?? vote;
+  if (earlier.acceptedInEpoch <= vote.acceptedInEpoch) return;
+  throw assertionError(
+    `Bad paxos transition, out-of-order epochs.\nOld: ${textOfCopy(earlier)}\nNew: ${textOfCopy(vote)}\nJournalId: ${journal.id}\n`,
+  );
+}
+
+/** Both copies begin with the same edit. @throws JavaException if the own one must stay */
+function giveUpOwn(journal: Journal, own: SegmentState | undefined, chosen: SegmentState): void {
+  const { highestWrittenTxId: highest, suffix } = journal;
+  const { committedTxId: committed } = journal.epochs;
+  const [mine, theirs] = [own && textOfSegment(own), textOfSegment(chosen)];
+  const lack = mine ? `old segment ${mine} is not the right length` : 'no current segment in place';
+  journal.say(`Synchronizing log ${theirs}: ${lack}`);
+  const objections = [
+    own &&
+      chosen.endTxId < committed &&
+      committed <= own.endTxId &&
+      `Cannot replace segment ${mine} with new segment ${theirs}: would discard already-committed txn ${committed}`,
+    own?.isInProgress === false &&
+      'Should never be asked to synchronize a different log on top of an already-finalized segment',
+  ];
+  const objection = objections.find(Boolean);
+  if (objection) throw assertionError(objection + suffix);
+  const isTheEnd = own
+    ? own.startTxId <= highest && highest <= own.endTxId
+    : highest < chosen.endTxId;
+  if (isTheEnd) journal.highestWrittenTxId = chosen.endTxId;
+}
+
+/** @throws JavaException for a damaged file */
+function voteOn({ host, storage, suffix }: Journal, first: number): Vote | undefined {
+  const path = storage.paxosPath(first);
+  if (!host.sys.disk.exists(path)) return undefined;
+  const vote = decodePaxosRecord(host.sys.disk.read(path));
+  if (vote?.segmentState.startTxId === first) return vote;
+  const text = `Bad persisted data for segment ${first}: ${vote ? textOfCopy(vote) : null}`;
+  throw new JavaException(JAVA.illegalState, text + suffix);
 }

@@ -1,4 +1,7 @@
-/** `JournaledEditsCache`: the latest contiguous edits, for readers of an open segment. */
+/**
+ * The latest edits of a journal, for readers of an open segment: a run of whole batches without a
+ * gap, of which the oldest make room. A batch that does not continue the run begins a new one.
+ */
 
 import { JavaException, joinBytes, type Logger } from '../../hadoop-common/door.ts';
 import { encodeHeader } from '../edits/edit-log-header.ts';
@@ -16,101 +19,82 @@ interface Batch {
   readonly records: Uint8Array;
 }
 
+interface Run {
+  readonly since: number;
+  readonly batches: Batch[];
+  bytes: number;
+}
+
 export class JournaledEditsCache {
-  private batches: Batch[] = [];
-  private bytes = 0;
+  private run: Run | undefined;
   private layoutVersion: number | undefined;
-  /** The first transaction id since the cache was created. */
-  private initialTxId = 0;
 
   constructor(
     private readonly log: Logger,
     private readonly capacityBytes: number,
   ) {
-    log.info(
+    const text = `Enabling the journaled edits cache with a capacity of bytes: ${capacityBytes}`;
+    log.info(LOGGER.journal, text);
+  }
+
+  store(batch: Batch, layoutVersion: number): void {
+    const { first, last, records } = batch;
+    const run = this.runFor(first, layoutVersion);
+    run.batches.push(batch);
+    run.bytes += records.length;
+    while (run.bytes > this.capacityBytes) run.bytes -= run.batches.shift()!.records.length;
+    this.run = run.batches.length > 0 ? run : undefined;
+    if (this.run) return;
+    this.log.warn(
       LOGGER.journal,
-      `Enabling the journaled edits cache with a capacity of bytes: ${capacityBytes}`,
+      `A single batch of edits was too large to fit into the cache: startTxn = ${first}, endTxn = ${last}, input length = ${records.length}. The capacity of the cache (${CACHE_SIZE_KEY}) must be increased for it to work properly (current capacity ${this.capacityBytes}).Cache is now empty.`,
     );
   }
 
-  store(records: Uint8Array, first: number, last: number, layoutVersion: number): void {
-    const expected = this.highest + 1;
-    if (layoutVersion !== this.layoutVersion) {
-      const before =
-        this.layoutVersion === undefined
-          ? ''
-          : `; previous version was ${this.layoutVersion}; old entries will be cleared.`;
-      this.log.info(
-        LOGGER.journal,
-        `Updating edits cache to use layout version ${layoutVersion} starting from txn ID ${first}${before}`,
-      );
-      this.layoutVersion = layoutVersion;
-      this.begin(first);
-    } else if (this.batches.length === 0) {
-      this.log.info(LOGGER.journal, `Initializing edits cache starting from txn ID ${first}`);
-      this.begin(first);
-    } else if (expected !== first) {
-      this.log.error(
-        LOGGER.journal,
-        `Edits cache is out of sync; looked for next txn id at ${expected} but got start txn id for cache put request at ${first}. Reinitializing at new request.`,
-      );
-      this.begin(first);
-    }
-    while (this.bytes + records.length > this.capacityBytes && this.batches.length > 0) {
-      this.bytes -= this.batches.shift()!.records.length;
-    }
-    if (records.length > this.capacityBytes) {
-      this.begin(0);
-      this.log.warn(
-        LOGGER.journal,
-        `A single batch of edits was too large to fit into the cache: startTxn = ${first}, endTxn = ${last}, input length = ${records.length}. The capacity of the cache (${CACHE_SIZE_KEY}) must be increased for it to work properly (current capacity ${this.capacityBytes}).Cache is now empty.`,
-      );
-      return;
-    }
-    this.batches.push({ first, last, records });
-    this.bytes += records.length;
-  }
-
   /** Starts with a file header, as in a segment. @throws JavaException */
-  retrieve(sinceTxId: number, maxTxns: number): { txnCount: number; records: Uint8Array } {
-    const lowest = this.batches[0]?.first;
-    if (lowest === undefined || sinceTxId < lowest) throw this.miss(sinceTxId, lowest);
-    if (sinceTxId > this.highest) return { txnCount: 0, records: new Uint8Array(0) };
-    const parts: Uint8Array[] = [encodeHeader(this.layoutVersion!)];
-    let txnCount = 0;
-    for (const { first, last, records } of this.batches) {
-      if (last < sinceTxId) continue;
-      if (txnCount >= maxTxns) break;
+  retrieve(from: number, maxTxns: number): { txnCount: number; records: Uint8Array } {
+    const { run } = this;
+    if (!run || from < run.batches[0]!.first) throw new JavaException(CACHE_MISS, this.miss(from));
+    const end = Math.min(from + maxTxns, run.batches.at(-1)!.last + 1);
+    if (end <= from) return { txnCount: 0, records: new Uint8Array(0) };
+    const wanted = run.batches.filter(({ first, last }) => last >= from && first < end);
+    const parts = wanted.map(({ first, last, records }) => {
       const { offsets } = decodeRecords(records);
-      const skipped = Math.max(0, sinceTxId - first);
-      const taken = Math.min(last - first + 1 - skipped, maxTxns - txnCount);
-      parts.push(records.subarray(offsets[skipped], offsets[skipped + taken]));
-      txnCount += taken;
-    }
-    return { txnCount, records: joinBytes(parts) };
+      const at = (txid: number) => offsets[txid - first];
+      return records.subarray(at(Math.max(from, first)), at(Math.min(end, last + 1)));
+    });
+    return {
+      txnCount: end - from,
+      records: joinBytes([encodeHeader(this.layoutVersion!), ...parts]),
+    };
   }
 
-  private get highest(): number {
-    return this.batches.at(-1)?.last ?? 0;
+  private runFor(first: number, layoutVersion: number): Run {
+    const { run, layoutVersion: former, log } = this;
+    const next = run && run.batches.at(-1)!.last + 1;
+    if (run && next === first && former === layoutVersion) return run;
+    this.layoutVersion = layoutVersion;
+    if (former !== layoutVersion) {
+      const cleared = former
+        ? `; previous version was ${former}; old entries will be cleared.`
+        : '';
+      const text = `Updating edits cache to use layout version ${layoutVersion} starting from txn ID ${first}`;
+      log.info(LOGGER.journal, text + cleared);
+    } else if (run) {
+      const text = `Edits cache is out of sync; looked for next txn id at ${next} but got start txn id for cache put request at ${first}. Reinitializing at new request.`;
+      log.error(LOGGER.journal, text);
+    } else log.info(LOGGER.journal, `Initializing edits cache starting from txn ID ${first}`);
+    return { since: first, batches: [], bytes: 0 };
   }
 
-  private begin(txid: number): void {
-    this.batches = [];
-    this.bytes = 0;
-    this.initialTxId = txid;
-  }
-
-  private miss(sinceTxId: number, lowest: number | undefined): JavaException {
-    return new JavaException(CACHE_MISS, this.missText(sinceTxId, lowest));
-  }
-
-  private missText(sinceTxId: number, lowest: number | undefined): string {
-    if (lowest === undefined) {
+  private miss(from: number): string {
+    if (!this.run) {
       return 'Cache is empty; either it was never written to or the last write overflowed the cache capacity.';
     }
-    if (sinceTxId < this.initialTxId) {
-      return `Cache started at txn ID ${this.initialTxId} but requested txns starting at ${sinceTxId}.`;
-    }
-    return `Oldest txn ID available in the cache is ${lowest}, but requested txns starting at ${sinceTxId}. The cache size (${CACHE_SIZE_KEY}) may need to be increased to hold more transactions (currently ${this.capacityBytes} bytes containing ${this.highest - lowest + 1} transactions)`;
+    const { since, batches } = this.run;
+    const [oldest, newest] = [batches[0]!.first, batches.at(-1)!.last];
+    return from < since
+      ? `Cache started at txn ID ${since} but requested txns starting at ${from}.`
+      : `Oldest txn ID available in the cache is ${oldest}, but requested txns starting at ${from}. The cache size (${CACHE_SIZE_KEY}) may need to be increased to hold more transactions (currently ${this.capacityBytes} bytes containing ${newest - oldest + 1} transactions)`;
   }
 }

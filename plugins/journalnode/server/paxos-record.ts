@@ -1,7 +1,7 @@
 /** `PersistedRecoveryPaxosData`: `paxos/<txid>`, a delimited protobuf message and its text. */
 
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
-import type { SegmentState } from '../protocol.ts';
+import type { PrepareRecoveryResponse, SegmentState } from '../protocol.ts';
 
 export interface PaxosRecord {
   readonly segmentState: SegmentState;
@@ -65,9 +65,12 @@ export function textOfSegment({ startTxId, endTxId, isInProgress }: SegmentState
   return `startTxId: ${startTxId} endTxId: ${endTxId} isInProgress: ${isInProgress}`;
 }
 
-/** `TextFormat.shortDebugString` of a record. */
-export function shortTextOfPaxosRecord({ segmentState, acceptedInEpoch }: PaxosRecord): string {
-  return `segmentState { ${textOfSegment(segmentState)} } acceptedInEpoch: ${acceptedInEpoch}`;
+/** A record, or a reply to `prepareRecovery`, in the one-line text of protocol buffers. */
+export function textOfCopy({ segmentState, ...numbers }: Partial<PrepareRecoveryResponse>): string {
+  const names = ['acceptedInEpoch', 'lastWriterEpoch', 'lastCommittedTxId'] as const;
+  const fields = names.flatMap((name) => (name in numbers ? `${name}: ${numbers[name]}` : []));
+  if (segmentState) fields.unshift(`segmentState { ${textOfSegment(segmentState)} }`);
+  return fields.join(' ');
 }
 
 function textOfPaxosRecord({ segmentState, acceptedInEpoch }: PaxosRecord): string {

@@ -21,72 +21,64 @@ import { textOfSegment } from './paxos-record.ts';
 export class SegmentFiles {
   constructor(private readonly journal: JournalContext) {}
 
-  /** `scanStorageForLatestEdits`: moves later empty segments aside. @throws SystemError */
-  async latest(): Promise<{ firstTxId: number; lastTxId: number } | undefined> {
-    const { host, storage, suffix } = this.journal;
+  /** The last segment that has edits. Empty ones after it are moved aside. @throws SystemError */
+  async newest(): Promise<EditLogFile | undefined> {
+    const { host, storage } = this.journal;
     if (!host.sys.disk.exists(storage.current)) return undefined;
     const manager = `FileJournalManager(root=${storage.root})`;
     host.log.info(LOGGER.journal, `Scanning storage ${manager}`);
-    for (const file of [...listEditLogs(host.sys, storage.current)].reverse()) {
-      const scan = scanEditLog(host.sys, file);
-      const lastTxId = file.inProgress ? scan.lastTxId : file.lastTxId;
-      const text = describeEditLog({ ...file, lastTxId }, { ...scan, lastTxId });
-      host.log.info(LOGGER.journal, `Latest log is ${text}${suffix}`);
-      if (lastTxId !== INVALID_TXID) return { firstTxId: file.firstTxId, lastTxId };
-      host.log.warn(
-        LOGGER.journal,
-        `Latest log ${text} has no transactions. moving it aside and looking for previous log${suffix}`,
-      );
-      await host.sys.disk.rename(file.path, `${file.path}.empty`);
+    for (const file of listEditLogs(host.sys, storage.current).toReversed()) {
+      const { lastTxId, text } = this.measure(file);
+      this.journal.say(`Latest log is ${text}`);
+      if (lastTxId !== INVALID_TXID) return { ...file, lastTxId };
+      const why = `Latest log ${text} has no transactions. moving it aside and looking for previous log`;
+      await this.moveAside(file, why, 'WARN');
     }
     host.log.info(LOGGER.journal, `No files in ${manager}`);
     return undefined;
   }
 
-  /** `getSegmentInfo`: the state of a segment for recovery. @throws SystemError */
-  async info(segmentTxId: number): Promise<SegmentState | undefined> {
-    const { host, storage, suffix } = this.journal;
-    const file = findEditLog(host.sys, storage.current, segmentTxId);
-    if (!file) return undefined;
-    const scan = file.inProgress ? scanEditLog(host.sys, file) : undefined;
-    const endTxId = scan ? scan.lastTxId : file.lastTxId;
+  /** Undefined if there is none. An empty one is moved aside. @throws SystemError */
+  async describe(startTxId: number): Promise<SegmentState | undefined> {
+    const found = this.find(startTxId);
+    if (!found) return undefined;
+    const { file, lastTxId: endTxId, text } = found;
     if (endTxId === INVALID_TXID) {
-      host.log.info(
-        LOGGER.journal,
-        `Edit log file ${describeEditLog(file, scan)} appears to be empty. Moving it aside...${suffix}`,
-      );
-      await host.sys.disk.rename(file.path, `${file.path}.empty`);
-      return undefined;
+      return this.moveAside(file, `Edit log file ${text} appears to be empty. Moving it aside...`);
     }
-    const state = { startTxId: segmentTxId, endTxId, isInProgress: file.inProgress };
-    host.log.info(
-      LOGGER.journal,
-      `getSegmentInfo(${segmentTxId}): ${describeEditLog(file, scan)} -> ${textOfSegment(state)}${suffix}`,
-    );
+    const state = { startTxId, endTxId, isInProgress: file.inProgress };
+    this.journal.say(`getSegmentInfo(${startTxId}): ${text} -> ${textOfSegment(state)}`);
     return state;
   }
 
-  /** An existing log may contain only its start record. @throws JavaException */
-  checkMayStart(txid: number): void {
-    const { host, storage, suffix } = this.journal;
-    const existing = findEditLog(host.sys, storage.current, txid);
-    if (!existing) return;
-    if (!existing.inProgress) {
-      throw new JavaException(
-        JAVA.illegalState,
-        `Already have a finalized segment ${describeEditLog(existing)} beginning at ${txid}${suffix}`,
-      );
-    }
-    const scan = scanEditLog(host.sys, existing);
-    if (scan.lastTxId !== existing.firstTxId) {
-      throw new JavaException(
-        JAVA.illegalState,
-        `The log file ${describeEditLog(existing, scan)} seems to contain valid transactions${suffix}`,
-      );
-    }
+  /** A new segment may replace only an open one with nothing but its first edit. @throws JavaException */
+  checkVacant(txid: number): void {
+    const found = this.find(txid);
+    if (!found || (found.file.inProgress && found.lastTxId === txid)) return;
+    const text = found.file.inProgress
+      ? `The log file ${found.text} seems to contain valid transactions`
+      : `Already have a finalized segment ${found.text} beginning at ${txid}`;
+    throw new JavaException(JAVA.illegalState, text + this.journal.suffix);
   }
 
-  /** If the file cannot be created, the process ends. */
+  private find(firstTxId: number) {
+    const { host, storage } = this.journal;
+    const file = findEditLog(host.sys, storage.current, firstTxId);
+    return file && this.measure(file);
+  }
+
+  /** The name of a finalized file says where it ends. */
+  private measure(file: EditLogFile) {
+    const scan = file.inProgress ? scanEditLog(this.journal.host.sys, file) : undefined;
+    return { file, lastTxId: (scan ?? file).lastTxId, text: describeEditLog(file, scan) };
+  }
+
+  private async moveAside({ path }: EditLogFile, why: string, level?: 'WARN'): Promise<undefined> {
+    this.journal.say(why, level);
+    await this.journal.host.sys.disk.rename(path, `${path}.empty`);
+  }
+
+  /** A JournalNode that cannot make the file ends. */
   async create(txid: number, layoutVersion: number): Promise<SegmentWriter> {
     const { host, storage } = this.journal;
     const path = storage.inProgressPath(txid);
@@ -135,7 +127,7 @@ export class SegmentFiles {
     });
   }
 
-  purgePaxosRecord(segmentTxId: number): void {
+  forgetVote(segmentTxId: number): void {
     const { host, storage } = this.journal;
     const path = storage.paxosPath(segmentTxId);
     if (host.sys.disk.exists(path)) host.sys.disk.remove(path);

@@ -13,13 +13,12 @@ export class WriterEpochs {
   private promisedFile!: PersistentLongFile;
   private writerFile!: PersistentLongFile;
   private committedFile!: BestEffortLongFile;
-  /** `currentEpochIpcSerial` */
-  private ipcSerial = -1;
+  private lastCall = { epoch: 0, number: -1 };
 
   constructor(private readonly journal: JournalContext) {}
 
-  /** `refreshCachedData` */
   reload(): void {
+    this.lastCall = { epoch: 0, number: -1 };
     const { sys } = this.journal.host;
     const { current } = this.journal.storage;
     this.promisedFile = new PersistentLongFile(sys, `${current}/last-promised-epoch`);
@@ -53,7 +52,6 @@ export class WriterEpochs {
     );
     if (mutant(host.sys, 'forget-promise')) this.promisedFile.setInMemory(epoch);
     else await this.promisedFile.set(epoch);
-    this.ipcSerial = -1;
     host.sys.observe('epoch-promised', { journal: id, epoch, from: client });
     host.changed();
   }
@@ -69,42 +67,33 @@ export class WriterEpochs {
     await this.writerFile.set(epoch);
   }
 
-  /** Accepts only the promised or a newer epoch, and calls in order. @throws JavaException */
-  async check(request: RequestInfo, client: string, mayBeOld = false): Promise<void> {
+  /**
+   * A writer is let in with the promised epoch, or a newer one, which is promised at once. Within an
+   * epoch, the number of the call must grow, and the committed transaction must not fall.
+   * @param isLax a deliberate error: an old epoch is let in too. @throws JavaException
+   */
+  async admit(request: RequestInfo, from: string, isLax = false): Promise<void> {
     const { host, id, suffix } = this.journal;
-    const { epoch, ipcSerialNumber, committedTxId } = request;
-    const { promised } = this;
-    if (epoch < promised && mayBeOld) return;
-    if (epoch < promised) {
-      host.sys.observe('writer-rejected', { journal: id, epoch, promised, from: client });
+    const { epoch, ipcSerialNumber: call, committedTxId: committed } = request;
+    const { promised, committedTxId: known } = this;
+    if (epoch > promised) await this.promise(epoch, from);
+    else if (epoch < promised) {
+      if (isLax) return;
+      host.sys.observe('writer-rejected', { journal: id, epoch, promised, from });
       throw ioError(
         `IPC's epoch ${epoch} is less than the last promised epoch ${promised}${suffix}`,
       );
     }
-    if (epoch > promised) await this.promise(epoch, client);
-    if (ipcSerialNumber <= this.ipcSerial) {
-      throw outOfSync(
-        `IPC serial ${ipcSerialNumber} from client /${client} was not higher than prior highest IPC serial ${this.ipcSerial}${suffix}`,
-      );
+    const before = this.lastCall.epoch === epoch ? this.lastCall.number : -1;
+    if (call <= before) {
+      const text = `IPC serial ${call} from client /${from} was not higher than prior highest IPC serial ${before}`;
+      throw outOfSync(text + suffix);
     }
-    this.ipcSerial = ipcSerialNumber;
-    if (committedTxId < 0) return;
-    if (committedTxId < this.committedTxId) {
-      throw new JavaException(
-        JAVA.illegalArgument,
-        `Client trying to move committed txid backward from ${this.committedTxId} to ${committedTxId}${suffix}`,
-      );
+    this.lastCall = { epoch, number: call };
+    if (committed > Math.max(known, -1)) this.committedTxId = committed;
+    else if (committed >= 0 && committed < known) {
+      const text = `Client trying to move committed txid backward from ${known} to ${committed}`;
+      throw new JavaException(JAVA.illegalArgument, text + suffix);
     }
-    if (committedTxId > this.committedTxId) this.committedTxId = committedTxId;
-  }
-
-  /** Only the writer that started the segment may add edits. @throws JavaException */
-  async checkWriter(request: RequestInfo, client: string): Promise<void> {
-    const mayBeOld = mutant(this.journal.host.sys, 'accept-old-epoch');
-    await this.check(request, client, mayBeOld);
-    if (request.epoch === this.lastWriter || mayBeOld) return;
-    throw ioError(
-      `IPC's epoch ${request.epoch} is not the current writer epoch  ${this.lastWriter}${this.journal.suffix}`,
-    );
   }
 }

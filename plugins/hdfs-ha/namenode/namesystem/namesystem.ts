@@ -1,57 +1,257 @@
-/** The namesystem as seen by its process. `FSNamesystem` implements it. */
+/** State of the `FSNamesystem` operations: namespace, blocks, leases, lock and edit log. */
 
-import type { RpcCall, Served, TokenIdentifier } from '../../../hadoop-common/door.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
-import type { DatanodeProtocol } from '../../protocols/datanode-protocol.ts';
-import type { NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
-import type { EditOp } from '../ops/edit-op.ts';
+import type { Lock, System } from '../../../../core/plugin/index.ts';
+import { JAVA, JavaException, kerberosUserOf, type RpcCall } from '../../../hadoop-common/door.ts';
+import { DEFAULT_EC_POLICY } from '../../erasure/policies.ts';
+import { mutant } from '../../mutants.ts';
+import { FIRST_GROUP_ID } from '../../protocols/block-names.ts';
+import { BlockManager } from '../blocks/block-manager.ts';
+import { type EditOp, recordDigest } from '../ops/edit-op.ts';
+import { NamesystemSafeMode } from '../safemode/namesystem-safe-mode.ts';
+import { DelegationTokens } from '../security/delegation-tokens.ts';
+import type { NamesystemContext } from './context.ts';
+import { FSDirectory } from './fs-directory.ts';
+import { LeaseManager } from './lease-manager.ts';
+import { OperationCounts } from './operation-counts.ts';
+import { RetryCache } from './retry-cache.ts';
+import type { NamesystemSettings } from './settings.ts';
 
-/** `FSNamesystemLock`: held by changes that include a wait. Client calls wait for it. */
-export interface NamesystemLock {
-  acquire(): Promise<void>;
-  release(): void;
-  readonly held: boolean;
-}
+/** `SequentialBlockIdGenerator.LAST_RESERVED_BLOCK_ID` */
+const LAST_RESERVED_BLOCK_ID = 1_073_741_824;
+/** `HdfsServerConstants.MAX_BLOCKS_IN_GROUP` */
+const MOST_UNITS = 16;
+/** `HdfsConstants.LAST_RESERVED_GENERATION_STAMP`; `GenerationStamp` starts above it. */
+const LAST_RESERVED_STAMP = 1_000;
 
-export interface Namesystem {
-  readonly lock: NamesystemLock;
-  readonly clientProtocol: Served<ClientProtocol>;
-  readonly datanodeProtocol: Served<DatanodeProtocol>;
-  readonly getBlocks: Served<NamenodeProtocol>['getBlocks'];
-  /** @throws AccessControlException */
-  checkSuperuser(call: RpcCall): void;
-  /** @throws InvalidToken */
-  checkToken(token: TokenIdentifier): void;
+export type OperationCategory = 'UNCHECKED' | 'READ' | 'WRITE' | 'CHECKPOINT' | 'JOURNAL';
 
-  /** The last transaction loaded, or logged on the active NameNode. */
-  lastAppliedTxId: number;
-  /** `FSEditLogLoader.applyEditLogOp`. @throws JavaException if the edit does not match */
-  replay(op: EditOp, txid: number): void;
-  /** Equal namespaces give equal bytes. */
-  saveImage(): Uint8Array;
-  /** The namesystem must be empty. */
-  loadImage(image: Uint8Array, txid: number): void;
-  /** Digest of the namespace; equal wherever the same edits were applied. */
-  digest(): string;
+export class NamesystemCore {
+  readonly lock: Lock;
+  /** The user of the NameNode: `nn`, if that is who logged in to Kerberos. */
+  readonly superuser: string;
+  readonly dir: FSDirectory;
+  readonly leases: LeaseManager;
+  readonly tokens = new DelegationTokens();
+  readonly retryCache: RetryCache;
+  readonly blocks: BlockManager;
+  readonly counts = new OperationCounts();
+  lastAppliedTxId = 0;
+  generationStamp = LAST_RESERVED_STAMP;
+  /** Highest generation stamp accepted in block reports. On a standby it follows the edits. */
+  knownStamp = LAST_RESERVED_STAMP;
+  lastBlockId = LAST_RESERVED_BLOCK_ID;
+  lastGroupId = FIRST_GROUP_ID;
+  /** Ids of the erasure coding policies that directories can get. */
+  readonly ecPolicies = new Set([DEFAULT_EC_POLICY]);
+  private readonly safeMode: NamesystemSafeMode;
+  private logged: string[] = [];
 
-  /** Called after loading: enters safe mode and starts monitoring DataNodes. */
-  startCommonServices(): void;
-  startStandbyServices(): void;
-  stopStandbyServices(): void;
-  /**
-   * Called before the first write of a new active: processes queued DataNode messages, marks all
-   * storages as stale and fills the replication queues.
-   */
-  catchUpWithDatanodes(): void;
-  /** Called once edits can be written: renews all leases and starts the monitors. */
-  startActiveServices(): void;
-  stopActiveServices(): void;
+  constructor(
+    readonly sys: System,
+    readonly settings: NamesystemSettings,
+    readonly context: NamesystemContext,
+  ) {
+    this.lock = sys.lock('FSNamesystem');
+    this.superuser = kerberosUserOf(sys)?.shortName ?? sys.user;
+    this.dir = new FSDirectory({ owner: this.superuser, group: settings.superGroup, mode: 0o755 });
+    this.leases = new LeaseManager(sys, settings.leaseHardLimitMs);
+    this.retryCache = new RetryCache(sys, settings.retryCacheExpiryMs);
+    this.blocks = new BlockManager({
+      sys,
+      settings,
+      log: context.log,
+      generationStamp: () => this.knownStamp,
+      inSafeMode: () => this.inSafeMode,
+    });
+    this.safeMode = new NamesystemSafeMode(sys, context.log, this.blocks.safeMode);
+  }
 
-  readonly inSafeMode: boolean;
-  /** True in startup safe mode, false in manual and low-resource safe mode. */
-  readonly inStartupSafeMode: boolean;
-  /** The reason for safe mode and when it ends; empty outside safe mode. */
-  readonly safeModeTip: string;
-  /** `FSNamesystem.enterSafeMode`: manual, or because resources are low. */
-  enterSafeMode(resourcesLow: boolean): void;
+  // --- edits -----------------------------------------------------------------------------------
+
+  /** Writes to the buffer of the edit log. The end of the mutation syncs it. */
+  logEdit(op: EditOp): void {
+    const record = this.context.editLog().logEdit(op);
+    this.lastAppliedTxId = record.txid;
+    this.logged.push(recordDigest(record));
+  }
+
+  nextStamp(): number {
+    this.generationStamp += 1;
+    this.knownStamp = this.generationStamp;
+    this.logEdit({ op: 'OP_SET_GENSTAMP_V2', stamp: this.generationStamp });
+    return this.generationStamp;
+  }
+
+  nextBlockId(): number {
+    this.lastBlockId += 1;
+    this.logEdit({ op: 'OP_ALLOCATE_BLOCK_ID', blockId: this.lastBlockId });
+    return this.lastBlockId;
+  }
+
+  /** The next ids belong to the internal blocks of the group. */
+  nextGroupId(): number {
+    this.lastGroupId += MOST_UNITS;
+    this.logEdit({ op: 'OP_ALLOCATE_BLOCK_ID', blockId: this.lastGroupId });
+    return this.lastGroupId;
+  }
+
+  get wall(): number {
+    return this.sys.clock.wall();
+  }
+
+  // --- states ----------------------------------------------------------------------------------
+
+  startCommonServices(): void {
+    this.blocks.safeMode.activate(this.blocks.completeTotal);
+    this.watchHeartbeats();
+  }
+
+  startStandbyServices(): void {
+    this.blocks.reports.postponing = true;
+    // Disk space is checked again when this NameNode becomes active.
+    if (!mutant(this.sys, 'hdfs-17368')) this.safeMode.forgetResources();
+  }
+
+  /** The tailer and the checkpointer belong to the process. */
+  stopStandbyServices(): void {
+    this.blocks.inTransition = true;
+  }
+
+  catchUpWithDatanodes(): void {
+    this.knownStamp = this.generationStamp;
+    this.blocks.active = true;
+    this.blocks.reports.postponing = false;
+    this.blocks.datanodes.markAllStale();
+    this.blocks.redundancy.clear();
+    this.blocks.reports.processAll();
+    if (this.inSafeMode) return;
+    this.context.log.info(
+      'namenode.FSNamesystem',
+      'Reprocessing replication and invalidation queues',
+    );
+    this.blocks.redundancy.initialize();
+  }
+
+  // --- safe mode -------------------------------------------------------------------------------
+
+  get inSafeMode(): boolean {
+    return this.safeMode.on;
+  }
+
+  get inStartupSafeMode(): boolean {
+    return this.safeMode.startup;
+  }
+
+  get safeModeTip(): string {
+    return this.safeMode.tip;
+  }
+
+  enterSafeMode(resourcesLow: boolean): void {
+    this.safeMode.enter(resourcesLow);
+  }
+
+  leaveSafeMode(): void {
+    this.safeMode.leave();
+  }
+
+  /** @throws SafeModeException, RetriableException */
+  checkSafeMode(refusal: string): void {
+    const { haEnabled } = this.context;
+    this.safeMode.check(refusal, haEnabled && this.context.state() === 'active');
+  }
+
+  /** @throws StandbyException, RetriableException */
+  checkOperation(category: OperationCategory): void {
+    const state = this.context.state();
+    if (category === 'UNCHECKED' || state === 'active') return;
+    if (state === 'initializing') {
+      throw new JavaException(JAVA.retriable, 'NameNode still not started');
+    }
+    if (category === 'READ' && this.servesReadsIn(state)) return;
+    if (mutant(this.sys, 'skip-operation-check')) return;
+    throw new JavaException(
+      JAVA.standby,
+      `Operation category ${category} is not supported in state ${state}. Visit https://s.apache.org/sbnn-error`,
+    );
+  }
+
+  private servesReadsIn(state: ReturnType<NamesystemContext['state']>): boolean {
+    return state === 'observer' || this.settings.allowStaleReads;
+  }
+
+  // --- how calls run ---------------------------------------------------------------------------
+
+  /** Runs with the lock held. It is held across waits only during state changes. */
+  async locked<T>(body: () => T): Promise<T> {
+    if (!this.lock.held) return body();
+    await this.lock.acquire();
+    try {
+      return body();
+    } finally {
+      this.lock.release();
+    }
+  }
+
+  async read<T>(method: string, body: () => T): Promise<T> {
+    this.counts.arrived(method);
+    this.checkOperation('READ');
+    return this.locked(() => {
+      this.checkOperation('READ');
+      const answer = body();
+      this.counts.done(method, answer);
+      const state = this.context.state();
+      const allowed = state === 'active' || this.servesReadsIn(state);
+      this.sys.observe('read-served', { method, state, allowed });
+      return answer;
+    });
+  }
+
+  /** Checks, changes and logs with the lock held, then syncs the log before it returns. */
+  async mutate<T>(method: string, refusal: string, body: () => T): Promise<T> {
+    this.counts.arrived(method);
+    this.checkOperation('WRITE');
+    const done = await this.locked(() => {
+      this.checkOperation('WRITE');
+      this.checkSafeMode(refusal);
+      return this.logging(body);
+    });
+    if (done.logged.length > 0) {
+      const synced = this.context.editLog().logSync();
+      if (!mutant(this.sys, 'acknowledge-before-sync')) await synced;
+    }
+    if ('error' in done) throw done.error;
+    this.counts.done(method, done.value);
+    if (done.logged.length > 0) {
+      const digest = done.logged.join('');
+      const state = this.context.state();
+      this.sys.observe('mutation-acknowledged', { method, state, txid: done.last, digest });
+    }
+    return done.value;
+  }
+
+  /** A mutation that a retry must not execute again (`@AtMostOnce`). */
+  mutateOnce<T>(call: RpcCall, method: string, refusal: string, body: () => T): Promise<T> {
+    this.checkOperation('WRITE');
+    return this.retryCache.once(call, () => this.mutate(method, refusal, body));
+  }
+
+  /** Edits logged before an error are synced too. */
+  private logging<T>(body: () => T) {
+    this.logged = [];
+    try {
+      const value = body();
+      return { value, logged: this.logged, last: this.lastAppliedTxId };
+    } catch (error) {
+      return { error, logged: this.logged, last: this.lastAppliedTxId };
+    }
+  }
+
+  private watchHeartbeats(): void {
+    this.sys.timer(this.settings.heartbeatRecheckMs, () => {
+      if (!this.inStartupSafeMode) {
+        for (const node of this.blocks.datanodes.takeDead()) this.blocks.removeNode(node);
+      }
+      this.watchHeartbeats();
+    });
+  }
 }

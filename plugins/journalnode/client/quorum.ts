@@ -1,0 +1,148 @@
+/**
+ * Sends a call to all JournalNodes, and waits until enough have answered.
+ *
+ * After 30% of its time limit, a wait is logged every second; after 70%, as a warning. If the whole
+ * process stood still for more than 30% of the limit, that time does not count.
+ */
+
+import { type HadoopKey, JAVA, JavaException, outcomeOf } from '../../hadoop-common/door.ts';
+import { type JournalLink, QJM_LOGGER, type Writer } from './journal-link.ts';
+
+const REMINDER_MS = 1_000;
+
+/** In the order of arrival. */
+export type Replies<R> = readonly (readonly [JournalLink, R])[];
+
+interface Question<R> {
+  /** Its name in the log. */
+  readonly name: string;
+  readonly limit: HadoopKey<number>;
+  ask(link: JournalLink): Promise<R>;
+}
+
+interface Tally<R> {
+  readonly good: [JournalLink, R][];
+  readonly bad: [JournalLink, JavaException][];
+}
+
+export class Quorum {
+  readonly majority: number;
+
+  constructor(
+    readonly writer: Writer,
+    readonly links: readonly JournalLink[],
+  ) {
+    this.majority = Math.floor(links.length / 2) + 1;
+  }
+
+  /** @throws JavaException with fewer good replies than needed */
+  async ofMajority<R>(question: Question<R>, needed = this.majority): Promise<Replies<R>> {
+    const { majority, links, writer } = this;
+    const tally = await this.poll(question, needed, majority);
+    if (!tally) {
+      const ms = writer.conf.read(question.limit);
+      throw new JavaException(
+        JAVA.io,
+        `Timed out waiting ${ms}ms for a quorum of nodes to respond.`,
+      );
+    }
+    if (tally.good.length >= needed) return [...tally.good];
+    const size = `${majority}/${links.length}`;
+    throw quorumException(`Got too many exceptions to achieve quorum size ${size}`, tally);
+  }
+
+  /** @throws JavaException at the first bad reply */
+  async ofAll<R>(question: Question<R>, late: string, failed: string): Promise<Replies<R>> {
+    const tally = await this.poll(question, this.links.length, 0);
+    if (!tally) throw new JavaException(JAVA.io, late);
+    if (tally.bad.length > 0) throw quorumException(failed, tally);
+    return tally.good;
+  }
+
+  /** Undefined after the time limit. */
+  private async poll<R>(
+    { name, limit, ask }: Question<R>,
+    enoughGood: number,
+    mostBad: number,
+  ): Promise<Tally<R> | undefined> {
+    const { conf, log, sys } = this.writer;
+    const limitMs = conf.read(limit);
+    const tally: Tally<R> = { good: [], bad: [] };
+    const silent = new Set(this.links);
+    let interrupt = () => {};
+    for (const link of this.links) {
+      void outcomeOf(() => ask(link)).then((reply) => {
+        silent.delete(link);
+        if (reply instanceof JavaException) tally.bad.push([link, reply]);
+        else tally.good.push([link, reply]);
+        interrupt();
+      });
+    }
+    const startMs = Math.floor(sys.clock.monotonic());
+    const waited = () => Math.floor(sys.clock.monotonic()) - startMs;
+    const due = { reminder: 0.3 * limitMs, end: limitMs };
+    while (silent.size > 0 && tally.good.length < enoughGood && tally.bad.length <= mostBad) {
+      const ms = waited();
+      if (ms > due.reminder) {
+        const text = `Waited ${ms} ms (timeout=${limitMs} ms) for a response for ${name}${soFar(tally)}`;
+        log.log(ms > 0.7 * limitMs ? 'WARN' : 'INFO', QJM_LOGGER, text);
+        due.reminder = ms + REMINDER_MS;
+      }
+      if (ms >= due.end) return undefined;
+      const untilMs = Math.max(ms + 1, Math.min(due.reminder, due.end));
+      const origin =
+        untilMs < due.end
+          ? undefined
+          : {
+              label: 'no quorum of JournalNodes',
+              key: limit.name,
+              limitMs,
+              awaits: [...silent].map(String),
+            };
+      await sys.promise<void>((resolve) => {
+        const timer = sys.timer(untilMs - ms, () => resolve(), origin);
+        interrupt = () => {
+          interrupt = () => {};
+          timer.cancel();
+          resolve();
+        };
+      });
+      const frozenMs = waited() - untilMs;
+      if (frozenMs <= 0.3 * limitMs) continue;
+      due.end += frozenMs;
+      log.info(
+        QJM_LOGGER,
+        `Pause detected while waiting for QuorumCall response; increasing timeout threshold by pause time of ${frozenMs} ms.`,
+      );
+    }
+    return tally;
+  }
+}
+
+function soFar<R>({ good, bad }: Tally<R>): string {
+  const succeeded = good.length > 0 ? `. Succeeded so far: [${good.map(([link]) => link)}]` : '';
+  const failed = bad.length > 0 ? `. Exceptions so far: [${bad.map(complaint).join(', ')}]` : '';
+  return succeeded + failed || '. No responses yet.';
+}
+
+function quorumException<R>(text: string, { good, bad }: Tally<R>): JavaException {
+  const replies = good.map(([link, reply]) => `${link}: ${textOf(reply)}\n`).join('');
+  const successes = replies && `${good.length} successful responses:\n${replies}`;
+  return new JavaException(
+    'org.apache.hadoop.hdfs.qjournal.client.QuorumException',
+    `${text}. ${successes}${bad.length} exceptions thrown:\n${bad.map(complaint).join('\n')}`,
+  );
+}
+
+function complaint([link, { message, javaClass }]: readonly [JournalLink, JavaException]): string {
+  return `${link}: ${message || javaClass}`;
+}
+
+/** The text format of protocol buffers, one field per line. */
+function textOf(reply: unknown): string {
+  if (reply === null || reply === undefined) return 'null [success]';
+  if (typeof reply !== 'object') return String(reply);
+  return Object.entries(reply)
+    .map(([name, value]) => `${name}: ${typeof value === 'object' ? '{...}' : value}\n`)
+    .join('');
+}
