@@ -121,7 +121,7 @@ async function steppedDown(sys: System): Promise<boolean> {
   const node = new Node(sys, 'active');
   node.start();
   node.ns.enterSafeMode(true);
-  node.ns.stopActiveServices();
+  node.stopActiveWork();
   node.state = 'standby';
   node.ns.startStandbyServices();
   return node.ns.inSafeMode;

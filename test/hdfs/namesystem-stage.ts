@@ -1,5 +1,5 @@
 /**
- * A stage for tests of the namesystem: one process with an active `FSNamesystem`, its edits in
+ * A stage for tests of the namesystem: one process with an active `Namesystem`, its edits in
  * memory, others that replay them, and DataNodes that say what the test lets them say.
  */
 
@@ -13,7 +13,12 @@ import {
 } from '../../plugins/hadoop-common/door.ts';
 import { HDFS_SITE } from '../../plugins/hdfs-ha/keys/index.ts';
 import type { Mutant } from '../../plugins/hdfs-ha/mutants.ts';
-import { FSNamesystem } from '../../plugins/hdfs-ha/namenode/namesystem/fs-namesystem.ts';
+import { startActiveWork } from '../../plugins/hdfs-ha/namenode/namesystem/active-work.ts';
+import { serveClients } from '../../plugins/hdfs-ha/namenode/namesystem/client-protocol.ts';
+import { serveDatanodes } from '../../plugins/hdfs-ha/namenode/namesystem/datanode-protocol.ts';
+import { readImage, writeImage } from '../../plugins/hdfs-ha/namenode/namesystem/fs-image.ts';
+import { Namesystem } from '../../plugins/hdfs-ha/namenode/namesystem/namesystem.ts';
+import { replayOp } from '../../plugins/hdfs-ha/namenode/namesystem/replay.ts';
 import {
   type NamesystemSettings,
   readSettings,
@@ -43,7 +48,8 @@ type ParamsOf<M extends Method> = Parameters<ClientProtocol[M]>[0];
 
 /** A NameNode without the process around it: only state, edits and log are given to it. */
 export class Node {
-  readonly ns: FSNamesystem;
+  readonly ns: Namesystem;
+  stopActiveWork = () => {};
   readonly ops: { readonly op: EditOp; readonly txid: number }[] = [];
   readonly log: string[] = [];
   state: HAServiceState;
@@ -54,7 +60,7 @@ export class Node {
     this.state = state;
     const note = (logger: string, text: string) => this.log.push(`${logger}: ${text}`);
     const { ops } = this;
-    this.ns = new FSNamesystem(
+    this.ns = new Namesystem(
       sys,
       { ...readSettings(Configuration.load(sys, HDFS_SITE)), ...settings },
       {
@@ -96,13 +102,28 @@ export class Node {
     this.ns.stopStandbyServices();
     this.state = 'active';
     this.ns.catchUpWithDatanodes();
-    this.ns.startActiveServices();
+    this.stopActiveWork = startActiveWork(this.ns);
+  }
+
+  replay(op: EditOp, txid: number): void {
+    replayOp(this.ns, op);
+    this.ns.lastAppliedTxId = txid;
+  }
+
+  load(from: Node): void {
+    readImage(this.ns, writeImage(from.ns));
+    this.ns.lastAppliedTxId = from.ns.lastAppliedTxId;
+  }
+
+  /** Equal wherever the same edits were applied. */
+  digest(): string {
+    return Buffer.from(writeImage(this.ns, { durable: true })).toString('hex');
   }
 
   /** Reads what another has logged. */
   tail(from: Node): void {
     for (const { op, txid } of from.ops) {
-      if (txid > this.ns.lastAppliedTxId) this.ns.replay(op, txid);
+      if (txid > this.ns.lastAppliedTxId) this.replay(op, txid);
     }
   }
 }
@@ -130,7 +151,7 @@ export class Client {
     params: ParamsOf<M>,
     callId?: number,
   ): Promise<ReturnType<ClientProtocol[M]>> {
-    const serve = node.ns.clientProtocol[method] as (
+    const serve = serveClients(node.ns)[method] as (
       params: ParamsOf<M>,
       call: RpcCall,
     ) => Promise<ReturnType<ClientProtocol[M]>>;
@@ -249,7 +270,7 @@ export class Datanode {
   }
 
   private protocol(node: Node) {
-    return node.ns.datanodeProtocol;
+    return serveDatanodes(node.ns);
   }
 }
 

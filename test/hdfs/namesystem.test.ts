@@ -228,7 +228,7 @@ test('a file is closed when its last block has a replica, and keeps its length o
     ]);
     const standby = new Node(sys, 'standby');
     standby.tail(active);
-    expect(standby.ns.digest()).toBe(active.ns.digest());
+    expect(standby.digest()).toBe(active.digest());
   }));
 
 test('a file nobody finishes is brought to one length by its DataNodes', () =>
@@ -257,7 +257,7 @@ test('a file nobody finishes is brought to one length by its DataNodes', () =>
     expect(await recover()).toBe(true);
     const standby = new Node(sys, 'standby');
     standby.tail(active);
-    expect(standby.ns.digest()).toBe(active.ns.digest());
+    expect(standby.digest()).toBe(active.digest());
   }));
 
 test('listings come in pages, in the order of names', () =>

@@ -6,6 +6,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JavaException } from '../../plugins/hadoop-common/door.ts';
+import { writeImage } from '../../plugins/hdfs-ha/namenode/namesystem/fs-image.ts';
 import { filesOf } from '../../plugins/hdfs-ha/namenode/namesystem/inode.ts';
 import { parseAclSpec } from '../../plugins/hdfs-ha/protocols/acl.ts';
 import type { Block } from '../../plugins/hdfs-ha/protocols/blocks.ts';
@@ -206,26 +207,25 @@ test('edits replayed, at once or in turns, and an image in between give the same
           if ((at + turn) % 5 === 0) standby.tail(active);
         }
         standby.tail(active);
-        expect(standby.ns.digest()).toBe(active.ns.digest());
+        expect(standby.digest()).toBe(active.digest());
         expect(standby.ns.lastAppliedTxId).toBe(active.ns.lastAppliedTxId);
         for (const { ns } of [active, standby]) {
           expect(new Set(ns.blocks.all)).toEqual(neededBlocks(ns));
         }
 
-        const image = standby.ns.saveImage();
         const loaded = new Node(sys, 'standby');
-        loaded.ns.loadImage(image, standby.ns.lastAppliedTxId);
-        expect(loaded.ns.saveImage()).toEqual(image);
-        expect(loaded.ns.digest()).toBe(active.ns.digest());
+        loaded.load(standby);
+        expect(writeImage(loaded.ns)).toEqual(writeImage(standby.ns));
+        expect(loaded.digest()).toBe(active.digest());
 
         const middle = active.ops[Math.floor(active.ops.length / 2)];
         const early = new Node(sys, 'standby');
         for (const { op, txid } of active.ops)
-          if (txid < (middle?.txid ?? 0)) early.ns.replay(op, txid);
+          if (txid < (middle?.txid ?? 0)) early.replay(op, txid);
         const late = new Node(sys, 'standby');
-        late.ns.loadImage(early.ns.saveImage(), early.ns.lastAppliedTxId);
+        late.load(early);
         late.tail(active);
-        expect(late.ns.digest()).toBe(active.ns.digest());
+        expect(late.digest()).toBe(active.digest());
       }),
     ),
     { numRuns: 150, seed: 20_250_518 },

@@ -10,6 +10,7 @@ import {
   JavaException,
   webPage,
 } from '../../hadoop-common/door.ts';
+import { serveClients } from '../namenode/namesystem/client-protocol.ts';
 import type { NameNodeParts } from '../namenode/server/parts.ts';
 import { ABSENT, OPERATIONS } from './namenode-operations.ts';
 import type { Asked } from './operation.ts';
@@ -50,7 +51,7 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
     op,
     parameters,
     src: parameters.src,
-    namenode: namesystem.clientProtocol,
+    namenode: serveClients(namesystem),
     call: { user, address, clientId: '', callId: -1, retryCount: 0, principal: user },
     service: `${sys.net.resolve(node.rpc.host)}:${node.rpc.port}`,
     clientName: `DFSClient_${sys.random('NamenodeWebHdfsMethods').int(0, 2 ** 31)}`,

@@ -67,7 +67,7 @@ export function webUserOf(
   if (given !== undefined) {
     try {
       const { identifier } = tokenOf(given);
-      namesystem.checkToken(identifier);
+      namesystem.tokens.check(identifier, namesystem.wall);
       return self.shortNameOf(identifier.owner);
     } catch (error) {
       if (error instanceof JavaException) throw unknownUser(error.text);

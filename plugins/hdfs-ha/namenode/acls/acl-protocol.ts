@@ -6,7 +6,7 @@ import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import { permissionsOf } from '../namesystem/inode.ts';
-import type { NamesystemCore } from '../namesystem/namesystem-core.ts';
+import type { Namesystem } from '../namesystem/namesystem.ts';
 import { checkAccess, checkOwner } from '../namesystem/permission-checker.ts';
 import { merged, reduced, refused, replaced } from './acl-transformation.ts';
 
@@ -22,7 +22,7 @@ type Methods = Pick<
 
 type Change = (old: readonly AclEntry[]) => readonly AclEntry[];
 
-export function serveAcls(ns: NamesystemCore): Served<Methods> {
+export function serveAcls(ns: Namesystem): Served<Methods> {
   const change = async (method: string, src: string, call: RpcCall, after: Change) => {
     checkEnabled(ns);
     await ns.mutate(method, `Cannot change the ACL of ${src}`, () => {
@@ -67,7 +67,7 @@ export function setAcl(inode: INode, entries: readonly AclEntry[]): void {
   Object.assign(inode, aclParts(entries.length > 0 ? entries : base, inode.mode));
 }
 
-function inodeAt(ns: NamesystemCore, src: string, refusal: string): INode {
+function inodeAt(ns: Namesystem, src: string, refusal: string): INode {
   const inode = ns.dir.lookup(src);
   if (inode) return inode;
   throw new JavaException(JAVA.fileNotFound, refusal);
@@ -83,7 +83,7 @@ function withPath<T>(src: string, body: () => T): T {
   }
 }
 
-function checkEnabled(ns: NamesystemCore): void {
+function checkEnabled(ns: Namesystem): void {
   if (ns.settings.aclsEnabled) return;
   const advice =
     'Support for ACLs has been disabled by setting dfs.namenode.acls.enabled to false.';

@@ -3,7 +3,7 @@
 import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';
-import { BlockManagerSafeMode } from '../safemode/block-manager-safe-mode.ts';
+import { StartupSafeMode } from '../safemode/startup-safe-mode.ts';
 import type { DatanodeDescriptor, StorageInfo } from './block-info.ts';
 import { type BlockInfo, isComplete, isCompleteOrCommitted } from './block-info.ts';
 import type { BlockManagerHost, Blocks } from './block-manager-context.ts';
@@ -27,7 +27,7 @@ export class BlockManager implements Blocks {
   readonly datanodes: DatanodeManager;
   readonly reports: BlockReports;
   readonly monitor: RedundancyMonitor;
-  readonly safeMode: BlockManagerSafeMode;
+  readonly safeMode: StartupSafeMode;
   readonly redundancy: Redundancy;
   readonly recoveries: RecoveryAttempts;
   readonly corrupt = new ReplicaSet();
@@ -42,15 +42,17 @@ export class BlockManager implements Blocks {
     this.recoveries = new RecoveryAttempts(host);
     this.reports = new BlockReports(this);
     this.monitor = new RedundancyMonitor(this);
-    this.safeMode = new BlockManagerSafeMode({
+    this.safeMode = new StartupSafeMode({
       sys: host.sys,
       settings: host.settings,
       log: host.log,
-      liveDatanodes: () => this.datanodes.live.length,
-      racks: () => this.datanodes.racks,
-      lowRedundancyBlocks: () => this.redundancy.needed.size,
-      initializeQueuesIfNeeded: () => this.redundancy.initializeIfNeeded(),
-      inTransitionToActive: () => this.inTransition,
+      census: () => ({
+        datanodes: this.datanodes.live.length,
+        racks: this.datanodes.racks,
+        lowBlocks: this.redundancy.needed.size,
+      }),
+      blocksKnown: () => this.redundancy.initializeIfNeeded(),
+      isInTransition: () => this.inTransition,
     });
   }
 
@@ -85,7 +87,7 @@ export class BlockManager implements Blocks {
   /** `removeBlocksAndUpdateSafemodeTotal`: for a deleted file or an abandoned block. */
   remove(block: BlockInfo): void {
     if (isComplete(block) && !block.group) {
-      this.safeMode.adjustTotals(this.hasMinStorage(block) ? -1 : 0, -1);
+      this.safeMode.count(this.hasMinStorage(block) ? -1 : 0, -1);
     }
     if (block.units) {
       for (const unit of block.units.blocks.values()) this.remove(unit);
@@ -157,13 +159,13 @@ export class BlockManager implements Blocks {
     block.truncateTo = null;
     if (block.group) return;
     // A complete block counts for safe mode even if no replica is known yet.
-    this.safeMode.adjustTotals(this.hasMinStorage(block) ? 1 : 0, 1);
+    this.safeMode.count(this.hasMinStorage(block) ? 1 : 0, 1);
   }
 
   /** `convertLastBlockToUC`: for append, truncate and recovery. */
   reopen(block: BlockInfo): void {
     if (isComplete(block)) {
-      this.safeMode.adjustTotals(this.hasMinStorage(block) ? -1 : 0, -1);
+      this.safeMode.count(this.hasMinStorage(block) ? -1 : 0, -1);
     }
     block.state = 'UNDER_CONSTRUCTION';
     this.redundancy.forget(block);
@@ -230,7 +232,7 @@ export class BlockManager implements Blocks {
     }
     this.redundancy.invalidates.removeNode(node);
     this.reports.forget(node);
-    this.safeMode.check();
+    this.safeMode.review();
   }
 
   /** `markBlockAsCorrupt`. @param by address of the reporter, unless it was a block report */
@@ -283,7 +285,7 @@ export class BlockManager implements Blocks {
     const whole = block.group ?? block;
     const least = this.leastReplicas(whole);
     const enough = change > 0 ? least : least - 1;
-    if (this.count(whole).live === enough) this.safeMode.change(change);
+    if (this.count(whole).live === enough) this.safeMode.count(change);
   }
 
   private detach(block: BlockInfo, storage: StorageInfo): void {

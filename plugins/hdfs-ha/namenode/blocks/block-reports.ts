@@ -6,8 +6,8 @@ import type {
   ReceivedDeletedBlocks,
   StorageBlockReport,
 } from '../../protocols/datanode-protocol.ts';
-import type { DatanodeDescriptor, StorageInfo } from './block-info.ts';
-import { type BlockInfo, isComplete, plainBlock } from './block-info.ts';
+import type { BlockState, DatanodeDescriptor, StorageInfo } from './block-info.ts';
+import { type BlockInfo, plainBlock } from './block-info.ts';
 import type { Blocks } from './block-manager-context.ts';
 import { PendingDatanodeMessages, type ReportedReplica } from './pending-messages.ts';
 import type { Redundancy } from './redundancy.ts';
@@ -109,7 +109,7 @@ export class BlockReports {
       else this.blocks.markCorrupt(stored, block, storage, wrong);
       return;
     }
-    if (underConstruction(stored, state)) this.expect(stored, storage, block, state);
+    if (WRITTEN_IN[state]?.includes(stored.state)) this.expect(stored, storage, block, state);
     if (state !== 'FINALIZED') return;
     if (!stored.storages.has(storage) || this.blocks.corrupt.has(stored, storage.node)) {
       this.blocks.addStored(stored, storage, hint);
@@ -133,38 +133,37 @@ export class BlockReports {
   }
 }
 
-/** `isBlockUnderConstruction` */
-function underConstruction(stored: BlockInfo, state: ReplicaState): boolean {
-  if (state === 'FINALIZED') {
-    return stored.state === 'UNDER_CONSTRUCTION' || stored.state === 'UNDER_RECOVERY';
-  }
-  return (state === 'RBW' || state === 'RWR') && !isComplete(stored);
-}
+/** The states of a block in which a replica of each state takes part in its writing. */
+const WRITTEN_IN: Partial<Record<ReplicaState, readonly BlockState[]>> = {
+  FINALIZED: ['UNDER_CONSTRUCTION', 'UNDER_RECOVERY'],
+  RBW: ['UNDER_CONSTRUCTION', 'UNDER_RECOVERY', 'COMMITTED'],
+  RWR: ['UNDER_CONSTRUCTION', 'UNDER_RECOVERY', 'COMMITTED'],
+};
 
-/** `checkReplicaCorrupt`: the reason why a replica does not match its block, if any. */
-function whyCorrupt(stored: BlockInfo, block: Block, state: ReplicaState): string | undefined {
-  const own = stored.stamp !== block.stamp;
-  switch (state) {
-    case 'FINALIZED':
-      if (stored.state === 'COMPLETE' || stored.state === 'COMMITTED') {
-        if (own) {
-          return `block is ${stored.state} and reported genstamp ${block.stamp} does not match genstamp in block map ${stored.stamp}`;
-        }
-        return stored.bytes === block.bytes
-          ? undefined
-          : `block is ${stored.state} and reported length ${block.bytes} does not match length in block map ${stored.bytes}`;
-      }
-      return stored.state === 'UNDER_CONSTRUCTION' && stored.stamp > block.stamp
-        ? `block is ${stored.state} and reported state ${state}, But reported genstamp ${block.stamp} does not match genstamp in block map ${stored.stamp}`
-        : undefined;
-    case 'RBW':
-    case 'RWR':
-      if (!isComplete(stored)) return undefined;
-      if (own) {
-        return `reported ${state} replica with genstamp ${block.stamp} does not match Stored block's genstamp in block map ${stored.stamp}`;
-      }
-      return state === 'RBW' ? undefined : `reported replica has invalid state ${state}`;
-    default:
-      return `Unexpected replica state ${state} for block: ${blockName(stored)}`;
+/**
+ * Why a replica is corrupt, if it is. A replica of a block that is still written may have any length
+ * and stamp, unless it was finalized before the pipeline was repaired. Other replicas must have the
+ * stamp of the block; finalized ones also its length.
+ */
+function whyCorrupt(stored: BlockInfo, replica: Block, state: ReplicaState): string | undefined {
+  const writtenIn = WRITTEN_IN[state];
+  if (!writtenIn) return `Unexpected replica state ${state} for block: ${blockName(stored)}`;
+  const differs = (what: string, field: 'stamp' | 'bytes', whose = '') =>
+    replica[field] === stored[field]
+      ? undefined
+      : `${what} ${replica[field]} does not match ${whose}${what} in block map ${stored[field]}`;
+  const after = (start: string, text: string | undefined) => text && `${start} ${text}`;
+  const known = `block is ${stored.state} and reported`;
+  const stamps = differs('genstamp', 'stamp');
+  if (writtenIn.includes(stored.state)) {
+    const isLeftBehind =
+      state === 'FINALIZED' && stored.state !== 'UNDER_RECOVERY' && replica.stamp < stored.stamp;
+    return isLeftBehind ? `${known} state ${state}, But reported ${stamps}` : undefined;
   }
+  if (state === 'FINALIZED') return after(known, stamps ?? differs('length', 'bytes'));
+  const late = after(
+    `reported ${state} replica with`,
+    differs('genstamp', 'stamp', "Stored block's "),
+  );
+  return late ?? (state === 'RWR' ? 'reported replica has invalid state RWR' : undefined);
 }

@@ -96,21 +96,18 @@ function scopesFor(
   return [beside(mate), beside(results.find((node) => node !== mate)), anywhere];
 }
 
-/** `getPipeline`: each DataNode sends to the nearest of those that are left. */
-function pipeline(
-  nodes: DatanodeDescriptor[],
-  writer: DatanodeDescriptor | undefined,
-): DatanodeDescriptor[] {
-  let last = writer ?? nodes[0];
-  for (let at = 0; at < nodes.length; at += 1) {
-    let nearest = at;
-    for (let other = at + 1; other < nodes.length; other += 1) {
-      if (distance(last, nodes[other]) < distance(last, nodes[nearest])) nearest = other;
-    }
-    last = nodes[nearest];
-    [nodes[at], nodes[nearest]] = [nodes[nearest]!, nodes[at]!];
-  }
-  return nodes;
+/** Each DataNode sends to the nearest of those that are left. */
+function pipeline(nodes: readonly DatanodeDescriptor[], sender = nodes[0]): DatanodeDescriptor[] {
+  const [next] = nodes.toSorted((a, b) => distance(sender, a) - distance(sender, b));
+  return next
+    ? [
+        next,
+        ...pipeline(
+          nodes.filter((node) => node !== next),
+          next,
+        ),
+      ]
+    : [];
 }
 
 function distance(a: DatanodeDescriptor | undefined, b: DatanodeDescriptor | undefined): number {

@@ -7,6 +7,7 @@ import {
   type EditLogInputStream,
   type EditLogOutputStream,
   type EditRecord,
+  encodeRecords,
   finalizedName,
   INVALID_TXID,
   inProgressName,
@@ -17,32 +18,6 @@ import {
 } from '../../../journalnode/door.ts';
 
 const LOGGER = 'namenode.FileJournalManager';
-
-/** `EditLogFileOutputStream` */
-class FileOutputStream implements EditLogOutputStream {
-  constructor(
-    private readonly writer: SegmentWriter,
-    readonly firstTxId: number,
-  ) {}
-
-  write(record: EditRecord): void {
-    this.writer.write(record);
-  }
-
-  flush(): Promise<void> {
-    return withJavaIo(() => this.writer.flush());
-  }
-
-  close(): Promise<void> {
-    return this.flush();
-  }
-
-  abort(): void {}
-
-  toString(): string {
-    return `EditLogFileOutputStream(${this.writer.path})`;
-  }
-}
 
 export class FileJournalManager implements JournalManager {
   constructor(
@@ -74,7 +49,11 @@ export class FileJournalManager implements JournalManager {
     const path = `${this.current}/${inProgressName(txid)}`;
     return withJavaIo(async () => {
       const writer = await SegmentWriter.create(this.sys, path, layoutVersion);
-      return new FileOutputStream(writer, txid);
+      const append = (records: readonly EditRecord[]) => {
+        writer.append(encodeRecords(records));
+        return writer.sync();
+      };
+      return { name: `EditLogFileOutputStream(${path})`, append };
     });
   }
 

@@ -1,272 +1,232 @@
 /**
- * `FSEditLog`: assigns transaction ids and writes in batches. Only one flush runs at a time, with
- * everything buffered when it started. Later transactions wait for the next flush.
+ * The edit log of a NameNode numbers the transactions, and writes them to the journals in batches.
+ * One batch is under way at a time; what is logged meanwhile makes the next. A segment begins and
+ * ends with a transaction of its own. A NameNode that cannot sync ends.
  */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException, type Logger } from '../../../hadoop-common/door.ts';
+import { failureOf, JAVA, JavaException, type Logger } from '../../../hadoop-common/door.ts';
 import {
   type EditLogInputStream,
   type EditRecord,
   LAYOUT_VERSION,
+  QuorumJournalManager,
 } from '../../../journalnode/door.ts';
 import { mutant } from '../../mutants.ts';
 import { DataOutput } from '../ops/data-stream.ts';
 import type { EditLog } from '../ops/edit-log.ts';
 import { type EditOp, encodeOp } from '../ops/edit-op.ts';
-import type { Journal, JournalSet } from './journal-set.ts';
+import { inEachJournal, type Journal, type JournalSet, readJournals } from './journal-set.ts';
 
 const LOGGER = 'namenode.FSEditLog';
 
-type State = 'uninitialized' | 'between-segments' | 'in-segment' | 'open-for-reading' | 'closed';
-
 export interface FSEditLogOptions {
-  readonly journals: { forRead(): JournalSet; forWrite(): JournalSet };
+  readonly journals: Readonly<Record<'read' | 'write', () => JournalSet>>;
   /** Exits with code 1. */
   readonly terminate: (why: string) => Promise<void>;
   readonly log: Logger;
 }
 
 export class FSEditLog implements EditLog {
-  private state: State = 'uninitialized';
-  private journals: JournalSet | undefined;
-  private txid = 0;
-  private syncedTxId = 0;
-  private curSegmentTxId = 0;
-  private buffer: EditRecord[] = [];
-  private readonly output = new DataOutput();
-  private flushing: Promise<void> | undefined;
-  /** Of the current segment. */
-  private statistics = { transactions: 0, batched: 0, syncs: 0, syncMs: 0 };
-  /** Since the start. */
+  lastWrittenTxId = 0;
+  /** The current segment, or the last one. */
+  segment = { first: 0, isOpen: false, batched: 0, syncs: 0, syncMs: 0 };
+  /** Since the start. The edits of other NameNodes before a batch count as batched. */
   readonly totals = { transactions: 0, batched: 0, syncs: 0 };
-  /** Not set when this NameNode takes over, so that all earlier edits count as batched. */
-  private flushedTxId = 0;
+  private use: { readonly mode: 'read' | 'write'; readonly set: JournalSet } | undefined;
+  private waiting: EditRecord[] = [];
+  private underWay: Promise<void> | undefined;
+  /** Transactions that are waiting or under way. */
+  private unsynced = 0;
+  private readonly output = new DataOutput();
 
   constructor(
     private readonly sys: System,
     private readonly options: FSEditLogOptions,
   ) {}
 
-  get lastWrittenTxId(): number {
-    return this.txid;
-  }
-
-  /** The last transaction stored on a majority of the journals. */
+  /** The last transaction that is durable. */
   get lastSyncedTxId(): number {
-    return this.syncedTxId;
+    return this.lastWrittenTxId - this.unsynced;
   }
 
-  /** Of the current segment. */
-  get syncCount(): number {
-    return this.statistics.syncs;
+  get mode(): 'read' | 'write' | undefined {
+    return this.use?.mode;
   }
 
-  get currentSegmentTxId(): number {
-    return this.curSegmentTxId;
+  get journals(): readonly Journal[] {
+    return this.use?.set.journals ?? [];
   }
 
+  /** Of the writer in a quorum journal; 0 before recovery. */
   get epoch(): number {
-    return this.journals?.epoch ?? 0;
+    const { manager } = this.journals[0] ?? {};
+    return (manager instanceof QuorumJournalManager && manager.epoch) || 0;
   }
 
-  /** `getJournals` */
-  get allJournals(): readonly Journal[] {
-    return this.journals?.journals ?? [];
-  }
-
-  get isOpenForWrite(): boolean {
-    return this.state === 'in-segment' || this.state === 'between-segments';
-  }
-
-  get isOpenForRead(): boolean {
-    return this.state === 'open-for-reading';
-  }
-
-  // --- opening and closing -----------------------------------------------------------------
-
-  /** `initSharedJournalsForRead` */
   openForRead(): void {
-    this.journals = this.options.journals.forRead();
-    this.state = 'open-for-reading';
+    if (this.mode !== 'read') this.use = { mode: 'read', set: this.options.journals.read() };
   }
 
-  async initJournalsForWrite(): Promise<void> {
-    await this.journals?.close();
-    this.journals = this.options.journals.forWrite();
-    this.state = 'between-segments';
+  /** After the recovery, writes of any earlier writer fail. @throws JavaException */
+  async openForWrite(recovers = true): Promise<void> {
+    await this.close();
+    this.use = { mode: 'write', set: this.options.journals.write() };
+    if (!recovers) return;
+    await this.inEach('recoverUnfinalizedSegments', ({ manager }) =>
+      manager.recoverUnfinalizedSegments(),
+    );
   }
 
-  /** `recoverUnclosedStreams`: after this, writes of any earlier writer fail. */
-  async recoverUnclosedStreams(): Promise<void> {
-    await this.opened.recoverUnfinalizedSegments();
-  }
-
-  setNextTxId(next: number): void {
-    this.txid = next - 1;
-    this.syncedTxId = next - 1;
-  }
-
-  /** @throws JavaException if another writer has added transactions */
-  async openForWrite(): Promise<void> {
-    const segment = this.txid + 1;
-    const streams = await this.opened.selectInputStreams({
-      fromTxId: segment,
+  /** @throws JavaException if a journal has transactions after `lastTxId` */
+  async continueAfter(lastTxId: number): Promise<void> {
+    this.lastWrittenTxId = lastTxId;
+    const fromTxId = lastTxId + 1;
+    const [unread] = await readJournals(this.set, {
+      fromTxId,
       inProgressOk: true,
       onlyDurableTxns: false,
     });
-    if (streams.length > 0) {
-      throw new JavaException(
-        JAVA.illegalState,
-        `Cannot start writing at txid ${segment} when there is a stream available for read: ${streams[0]!.name}`,
-      );
-    }
-    await this.startSegment(segment);
+    if (!unread) return this.startSegment();
+    const text = `Cannot start writing at txid ${fromTxId} when there is a stream available for read: ${unread.name}`;
+    throw new JavaException(JAVA.illegalState, text);
   }
 
   async close(): Promise<void> {
-    if (this.state === 'closed') return;
-    if (this.state === 'in-segment') await this.endCurrentLogSegment();
-    await this.journals?.close();
-    this.journals = undefined;
-    this.state = 'closed';
+    if (this.segment.isOpen) await this.endSegment();
+    if (this.use) await this.inEach('close journal', ({ manager }) => manager.close());
+    this.use = undefined;
   }
 
-  // --- transactions ------------------------------------------------------------------------
-
   logEdit(op: EditOp): EditRecord {
-    if (this.state !== 'in-segment') {
-      throw new JavaException(JAVA.illegalState, `bad state: ${this.state}`);
-    }
-    this.txid += 1;
-    const record = encodeOp(op, this.txid, this.output);
-    this.buffer.push(record);
-    this.statistics.transactions += 1;
+    if (!this.segment.isOpen) throw this.badState();
+    const record = encodeOp(op, ++this.lastWrittenTxId, this.output);
+    this.waiting.push(record);
+    this.unsynced += 1;
     this.totals.transactions += 1;
     return record;
   }
 
+  /** Waits until all that has been logged so far is durable. */
   async logSync(): Promise<void> {
-    const mine = this.txid;
-    if (mine > this.syncedTxId && this.flushing) this.statistics.batched += 1;
-    while (mine > this.syncedTxId) {
-      this.flushing ??= this.flushOnce();
-      await this.flushing;
+    const goal = this.lastWrittenTxId;
+    if (this.underWay) this.segment.batched += 1;
+    while (this.lastSyncedTxId < goal) {
+      this.underWay ??= this.writeBatch();
+      await this.underWay;
     }
   }
 
-  private async flushOnce(): Promise<void> {
-    const batch = this.buffer;
-    const upTo = this.txid;
-    this.buffer = [];
-    const start = this.sys.clock.monotonic();
-    try {
-      await this.opened.flush(batch);
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      const unsynced = this.txid - this.syncedTxId;
-      const text = `Could not sync enough journals to persistent storage due to ${error.message}. Unsynced transactions: ${unsynced}`;
-      this.options.log.error(LOGGER, text, error);
-      await this.options.terminate(text);
+  /** @throws JavaException */
+  async startSegment(): Promise<void> {
+    const first = this.lastWrittenTxId + 1;
+    this.options.log.info(LOGGER, `Starting log segment at ${first}`);
+    const error = await failureOf(() =>
+      this.inEach(`starting log segment ${first}`, async (journal) => {
+        journal.disabled = false;
+        const stream = await journal.manager.startLogSegment(first, LAYOUT_VERSION);
+        journal.segment = { stream, syncMs: 0 };
+      }),
+    );
+    if (error) {
+      const text = `Unable to start log segment ${first}: too few journals successfully started.`;
+      throw new JavaException(JAVA.io, text);
     }
-    this.statistics.syncs += 1;
-    this.totals.syncs += 1;
-    this.totals.batched += upTo - this.flushedTxId - 1;
-    this.flushedTxId = upTo;
-    this.statistics.syncMs += this.sys.clock.monotonic() - start;
-    this.syncedTxId = upTo;
-    this.flushing = undefined;
-  }
-
-  // --- segments ----------------------------------------------------------------------------
-
-  /** `startLogSegmentAndWriteHeaderTxn` @throws JavaException */
-  async startSegment(segmentTxId: number): Promise<void> {
-    this.options.log.info(LOGGER, `Starting log segment at ${segmentTxId}`);
-    this.statistics = { transactions: 0, batched: 0, syncs: 0, syncMs: 0 };
-    try {
-      await this.opened.startLogSegment(segmentTxId, LAYOUT_VERSION);
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      throw new JavaException(
-        JAVA.io,
-        `Unable to start log segment ${segmentTxId}: too few journals successfully started.`,
-      );
-    }
-    this.curSegmentTxId = segmentTxId;
-    this.state = 'in-segment';
+    this.segment = { first, isOpen: true, batched: 0, syncs: 0, syncMs: 0 };
     this.logEdit({ op: 'OP_START_LOG_SEGMENT' });
     await this.logSync();
   }
 
-  async endCurrentLogSegment(): Promise<void> {
+  async endSegment(): Promise<void> {
     const { log } = this.options;
-    log.info(LOGGER, `Ending log segment ${this.curSegmentTxId}, ${this.txid}`);
-    this.logEdit({ op: 'OP_END_LOG_SEGMENT' });
-    const last = this.txid;
+    const { segment } = this;
+    const { first } = segment;
+    log.info(LOGGER, `Ending log segment ${first}, ${this.lastWrittenTxId}`);
+    const { txid: last } = this.logEdit({ op: 'OP_END_LOG_SEGMENT' });
     await this.logSync();
-    const { transactions, batched, syncs, syncMs } = this.statistics;
     log.info(
       LOGGER,
-      `Number of transactions: ${transactions} Total time for transactions(ms): 0 Number of transactions batched in Syncs: ${batched} Number of syncs: ${syncs} SyncTimes(ms): ${Math.round(syncMs)} `,
+      `Number of transactions: ${last - first + 1} Total time for transactions(ms): 0 Number of transactions batched in Syncs: ${segment.batched} Number of syncs: ${segment.syncs} SyncTimes(ms): ${Math.round(segment.syncMs)} `,
     );
-    this.state = 'between-segments';
-    if (mutant(this.sys, 'roll-without-finalize')) await this.opened.closeStreams();
-    else await this.opened.finalizeLogSegment(this.curSegmentTxId, last);
+    segment.isOpen = false;
+    await this.inEach(`finalize log segment ${first}, ${last}`, (journal) => {
+      const isOwed = journal.segment && !mutant(this.sys, 'roll-without-finalize');
+      journal.segment = undefined;
+      return isOwed && journal.manager.finalizeLogSegment(first, last);
+    });
   }
 
   /** Returns the first transaction id of the new segment. @throws JavaException */
   async roll(): Promise<number> {
     this.options.log.info(LOGGER, 'Rolling edit logs');
-    await this.endCurrentLogSegment();
-    const next = this.txid + 1;
-    await this.startSegment(next);
-    return next;
+    await this.endSegment();
+    await this.startSegment();
+    return this.segment.first;
   }
 
-  // --- reading -----------------------------------------------------------------------------
-
-  /** Transactions from `fromTxId` on. @throws JavaException for a gap before `toAtLeastTxId` */
-  async selectInputStreams(options: {
+  /** Transactions from `fromTxId` on. @throws JavaException for a gap up to `toAtLeastTxId` */
+  async selectInputStreams(wanted: {
     readonly fromTxId: number;
     readonly toAtLeastTxId: number;
     readonly inProgressOk: boolean;
     readonly onlyDurableTxns: boolean;
   }): Promise<readonly EditLogInputStream[]> {
-    const streams = await this.opened.selectInputStreams(options);
-    checkForGaps(streams, options.fromTxId, options.toAtLeastTxId, options.inProgressOk);
-    return streams;
+    const streams = await readJournals(this.set, wanted);
+    // Nobody knows yet where an open segment will end.
+    const missing = streams.reduce((next, { firstTxId, lastTxId, isInProgress }) => {
+      if (firstTxId > next) return next;
+      return Math.max(next, isInProgress ? Number.POSITIVE_INFINITY : lastTxId + 1);
+    }, wanted.fromTxId);
+    if (missing > wanted.toAtLeastTxId) return streams;
+    throw new JavaException(
+      JAVA.io,
+      `Gap in transactions. Expected to be able to read up until at least txid ${wanted.toAtLeastTxId} but unable to find any edit logs containing txid ${missing}`,
+    );
   }
 
-  async purgeLogsOlderThan(minTxIdToKeep: number): Promise<void> {
-    if (this.isOpenForWrite) await this.opened.purgeLogsOlderThan(minTxIdToKeep);
+  async purgeLogsOlderThan(txid: number): Promise<void> {
+    if (this.mode !== 'write') return;
+    await this.inEach(`purgeLogsOlderThan ${txid}`, ({ manager }) =>
+      manager.purgeLogsOlderThan(txid),
+    );
   }
 
-  private get opened(): JournalSet {
-    if (this.journals) return this.journals;
-    throw new JavaException(JAVA.illegalState, `bad state: ${this.state}`);
-  }
-}
-
-function checkForGaps(
-  streams: readonly EditLogInputStream[],
-  fromTxId: number,
-  toAtLeastTxId: number,
-  inProgressOk: boolean,
-): void {
-  let txid = fromTxId;
-  for (const stream of streams) {
-    if (txid > toAtLeastTxId) return;
-    if (stream.firstTxId > txid) break;
-    if (stream.isInProgress) {
-      if (inProgressOk) return;
-      break;
+  private async writeBatch(): Promise<void> {
+    const { segment, totals, sys } = this;
+    const batch = this.waiting;
+    this.waiting = [];
+    const startMs = sys.clock.monotonic();
+    const error = await failureOf(() =>
+      this.inEach('flush', async ({ segment: own }) => {
+        const sinceMs = sys.clock.monotonic();
+        await own?.stream.append(batch);
+        if (own) own.syncMs += sys.clock.monotonic() - sinceMs;
+      }),
+    );
+    if (error) {
+      const text = `Could not sync enough journals to persistent storage due to ${error.message}. Unsynced transactions: ${this.unsynced}`;
+      this.options.log.error(LOGGER, text, error);
+      await this.options.terminate(text);
     }
-    txid = stream.lastTxId + 1;
+    this.unsynced -= batch.length;
+    this.underWay = undefined;
+    segment.syncs += 1;
+    segment.syncMs += sys.clock.monotonic() - startMs;
+    totals.syncs += 1;
+    totals.batched = this.lastSyncedTxId - totals.syncs;
   }
-  if (txid > toAtLeastTxId) return;
-  throw new JavaException(
-    JAVA.io,
-    `Gap in transactions. Expected to be able to read up until at least txid ${toAtLeastTxId} but unable to find any edit logs containing txid ${txid}`,
-  );
+
+  private inEach(what: string, act: (journal: Journal) => unknown): Promise<void> {
+    return inEachJournal(this.set, what, act);
+  }
+
+  private get set(): JournalSet {
+    if (this.use) return this.use.set;
+    throw this.badState();
+  }
+
+  private badState(): JavaException {
+    const state = { read: 'open-for-reading', write: 'between-segments', none: 'closed' };
+    return new JavaException(JAVA.illegalState, `bad state: ${state[this.mode ?? 'none']}`);
+  }
 }

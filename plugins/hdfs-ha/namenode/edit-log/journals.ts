@@ -6,7 +6,7 @@ import { type NamespaceInfo, QuorumJournalManager } from '../../../journalnode/d
 import { hdfsKeys } from '../../keys/index.ts';
 import type { NodeConf } from '../startup/node-conf.ts';
 import { FileJournalManager } from './file-journal-manager.ts';
-import { Journal, JournalSet } from './journal-set.ts';
+import type { Journal, JournalSet } from './journal-set.ts';
 
 export interface JournalsOptions {
   readonly sys: System;
@@ -30,27 +30,24 @@ export function sharedJournal(
   });
 }
 
-export function journalsOf(options: JournalsOptions): {
-  forRead(): JournalSet;
-  forWrite(): JournalSet;
-  local(): JournalSet;
-} {
+export function journalsOf(
+  options: JournalsOptions,
+): Record<'read' | 'write' | 'local', () => JournalSet> {
   const { sys, log, node, terminate } = options;
-  const minimumRedundant = node.conf.read(hdfsKeys['dfs.namenode.edits.dir.minimum']);
-  const setOf = (journals: readonly Journal[]): JournalSet =>
-    new JournalSet({ sys, journals, minimumRedundant, terminate, log });
+  const minimum = node.conf.read(hdfsKeys['dfs.namenode.edits.dir.minimum']);
+  const setOf = (journals: readonly Journal[]) => ({ journals, minimum, terminate, log });
   const shared = (): Journal[] => {
-    const journal = sharedJournal(options);
-    return journal ? [new Journal(journal, true)] : [];
+    const manager = sharedJournal(options);
+    return manager ? [{ manager, required: true }] : [];
   };
   const own = (): Journal[] =>
-    node.editsDirs.map(
-      (dir) =>
-        new Journal(new FileJournalManager(sys, log, dir), node.requiredEditsDirs.includes(dir)),
-    );
+    node.editsDirs.map((dir) => ({
+      manager: new FileJournalManager(sys, log, dir),
+      required: node.requiredEditsDirs.includes(dir),
+    }));
   return {
-    forRead: () => setOf(shared()),
-    forWrite: () => setOf([...shared(), ...own()]),
+    read: () => setOf(shared()),
+    write: () => setOf([...shared(), ...own()]),
     local: () => setOf(own()),
   };
 }

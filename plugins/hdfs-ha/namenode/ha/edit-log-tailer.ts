@@ -1,121 +1,154 @@
-/** `EditLogTailer`: reads the edits of the active NameNode on a standby. */
+/**
+ * A standby reads the shared edits at intervals, which may grow while there are none. It reads only
+ * finalized segments unless told otherwise, so after a long time without news it asks the active
+ * NameNode to finalize its segment: once for each position that it has reached.
+ */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
-import { DaemonLoop, ioException } from '../../../hadoop-common/door.ts';
-import { INVALID_TXID } from '../../../journalnode/door.ts';
+import {
+  DaemonLoop,
+  failureOf,
+  holding,
+  ioException,
+  JAVA,
+  JavaException,
+} from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { mutant } from '../../mutants.ts';
+import { NAMENODE_PROTOCOL, type NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
 import { EDIT_LOG_INPUT, loadEdits } from '../image/edits-loader.ts';
 import type { NameNodeCore } from '../server/core.ts';
-import { ActiveLogRoller } from './active-log-roller.ts';
+import { describePeer, type RemoteNameNode } from '../startup/node-conf.ts';
 
 const LOGGER = 'ha.EditLogTailer';
 
 export class EditLogTailer {
-  private readonly roller: ActiveLogRoller;
   private readonly loop: DaemonLoop;
-  private readonly logRollPeriodMs: number;
-  private readonly inProgressOk: boolean;
-  private lastRollTriggerTxId = INVALID_TXID;
-  private lastLoadedTxId = INVALID_TXID;
-  private lastLoadMs: number;
+  /** The first is asked for a roll; one that fails goes to the end. */
+  private readonly peers: RemoteNameNode[];
+  private newsMs: number;
+  private lastRoll: Promise<unknown> | undefined;
 
   constructor(
     private readonly core: NameNodeCore,
     private readonly checkpointLock: Lock,
   ) {
-    this.roller = new ActiveLogRoller(core);
     this.loop = new DaemonLoop(core.sys);
-    this.lastLoadMs = core.sys.clock.monotonic();
-    this.logRollPeriodMs = core.node.conf.read(hdfsKeys['dfs.ha.log-roll.period']);
-    this.inProgressOk = core.node.conf.read(hdfsKeys['dfs.ha.tail-edits.in-progress']);
-    const text =
-      this.logRollPeriodMs >= 0
-        ? `Will roll logs on active node every ${Math.floor(this.logRollPeriodMs / 1_000)} seconds.`
-        : `Not going to trigger log rolls on active node because ${'dfs.ha.log-roll.period'} is negative.`;
-    core.log.info(LOGGER, text);
-  }
-
-  async run(): Promise<void> {
-    const periodMs = this.core.node.conf.read(hdfsKeys['dfs.ha.tail-edits.period']);
-    const backoffMaxMs = this.core.node.conf.read(hdfsKeys['dfs.ha.tail-edits.period.backoff-max']);
-    let sleepMs = periodMs;
-    while (this.loop.running) {
-      if (this.isTooLongSinceLastLoad && this.lastRollTriggerTxId < this.lastLoadedTxId) {
-        const loaded = this.lastLoadedTxId;
-        if (await this.roller.trigger(this.loop.stopped)) this.lastRollTriggerTxId = loaded;
-      }
-      const loaded = await this.turn();
-      const grown = backoffMaxMs > 0 && loaded === 0 ? 2 * sleepMs : periodMs;
-      sleepMs = Math.max(periodMs, Math.min(grown, backoffMaxMs));
-      if (this.loop.running) await this.loop.sleep(sleepMs > 0 ? sleepMs : periodMs);
-    }
-  }
-
-  /** The thread never stops in the middle of edits, because it holds the namesystem lock then. */
-  async stop(): Promise<void> {
-    this.loop.stop();
-    if (mutant(this.core.sys, 'hdfs-4176')) await this.roller.inFlight;
-  }
-
-  /** `catchupDuringFailover`: called with the namesystem lock held and the thread stopped. */
-  async catchUpDuringFailover(): Promise<void> {
-    // A lagging JournalNode may not know that the last segment is finalized, and would hide its
-    // missing edits from a read of edits in progress.
-    await this.tailEdits(mutant(this.core.sys, 'hdfs-16689') && this.inProgressOk);
+    this.peers = [...core.node.others];
+    this.newsMs = core.sys.clock.monotonic();
   }
 
   get sinceLastLoadMs(): number {
-    return this.core.sys.clock.monotonic() - this.lastLoadMs;
+    return this.core.sys.clock.monotonic() - this.newsMs;
   }
 
-  private get isTooLongSinceLastLoad(): boolean {
-    const { logRollPeriodMs } = this;
-    return (
-      logRollPeriodMs >= 0 &&
-      this.sinceLastLoadMs > logRollPeriodMs &&
-      this.core.node.others.length > 0
+  async run(): Promise<void> {
+    const { log, namesystem, node } = this.core;
+    const patienceMs = node.conf.read(hdfsKeys['dfs.ha.log-roll.period']);
+    const shortestMs = node.conf.read(hdfsKeys['dfs.ha.tail-edits.period']);
+    const longestMs = node.conf.read(hdfsKeys['dfs.ha.tail-edits.period.backoff-max']);
+    log.info(
+      LOGGER,
+      patienceMs < 0
+        ? 'Not going to trigger log rolls on active node because dfs.ha.log-roll.period is negative.'
+        : `Will roll logs on active node every ${Math.floor(patienceMs / 1_000)} seconds.`,
     );
-  }
-
-  /** Reads the shared edits once, with both locks held. */
-  private async turn(): Promise<number> {
-    const { namesystem, log, abort } = this.core;
-    await this.checkpointLock.acquire();
-    try {
-      await namesystem.lock.acquire();
-      try {
-        return this.loop.running ? await this.tailEdits(this.inProgressOk) : 0;
-      } finally {
-        namesystem.lock.release();
-      }
-    } catch (error) {
-      const thrown = ioException(error);
-      if (thrown.javaClass === EDIT_LOG_INPUT) {
-        log.warn(LOGGER, 'Error while reading edits from disk. Will try again.', thrown);
-        return 0;
-      }
-      const text = 'Unknown error encountered while tailing edits. Shutting down standby NN.';
-      log.error(LOGGER, text, thrown);
-      return await abort(thrown);
-    } finally {
-      this.checkpointLock.release();
+    const mayAsk = patienceMs >= 0 && this.peers.length > 0;
+    let rolledAt: number | undefined;
+    for (let pauseMs = shortestMs; this.loop.running; ) {
+      const isIdle = (await this.readInTurn()) === 0;
+      pauseMs = Math.max(shortestMs, isIdle ? Math.min(2 * pauseMs, longestMs) : 0);
+      if (this.loop.running) await this.loop.sleep(pauseMs);
+      const position = namesystem.lastAppliedTxId;
+      const isDue = mayAsk && this.sinceLastLoadMs > patienceMs && rolledAt !== position;
+      if (this.loop.running && isDue && (await this.askForRoll())) rolledAt = position;
     }
   }
 
-  /** `doTailEdits` @throws JavaException if edits cannot be applied */
-  private async tailEdits(inProgressOk: boolean): Promise<number> {
-    const { sys, log, namesystem, image } = this.core;
-    const undurable = mutant(sys, 'tail-undurable-edits');
+  /** It never stops in the middle of edits, because the caller holds the lock of the namesystem. */
+  async stop(): Promise<void> {
+    this.loop.stop();
+    if (mutant(this.core.sys, 'hdfs-4176')) await this.lastRoll;
+  }
+
+  /** Before this NameNode writes. The caller holds the lock of the namesystem. */
+  async catchUp(): Promise<void> {
+    // A lagging JournalNode may not know that the last segment is finalized, and would hide its
+    // missing edits from a read of edits in progress.
+    await this.read(mutant(this.core.sys, 'hdfs-16689'));
+  }
+
+  private async readInTurn(): Promise<number> {
+    const { namesystem, log, abort } = this.core;
+    return holding(this.checkpointLock, async () => {
+      try {
+        return await holding(namesystem.lock, () => (this.loop.running ? this.read(true) : 0));
+      } catch (thrown) {
+        const error = ioException(thrown);
+        if (error.javaClass !== EDIT_LOG_INPUT) {
+          const text = 'Unknown error encountered while tailing edits. Shutting down standby NN.';
+          log.error(LOGGER, text, error);
+          await abort(error);
+        }
+        log.warn(LOGGER, 'Error while reading edits from disk. Will try again.', error);
+        return 0;
+      }
+    });
+  }
+
+  /** Returns the number of edits. @throws JavaException if they cannot be applied */
+  private async read(mayBeOpen: boolean): Promise<number> {
+    const { sys, log, namesystem, node, image } = this.core;
+    const isRash = mutant(sys, 'tail-undurable-edits');
+    const readsOpen = mayBeOpen && node.conf.read(hdfsKeys['dfs.ha.tail-edits.in-progress']);
     const streams = await image.editLog.selectInputStreams({
       fromTxId: namesystem.lastAppliedTxId + 1,
       toAtLeastTxId: 0,
-      inProgressOk: inProgressOk || undurable,
-      onlyDurableTxns: !undurable,
+      inProgressOk: readsOpen || isRash,
+      onlyDurableTxns: !isRash,
     });
-    const loaded = await loadEdits(sys, log, namesystem, streams);
-    if (loaded > 0) this.lastLoadMs = sys.clock.monotonic();
-    this.lastLoadedTxId = namesystem.lastAppliedTxId;
-    return loaded;
+    const count = await loadEdits(sys, log, namesystem, streams);
+    if (count > 0) this.newsMs = sys.clock.monotonic();
+    return count;
+  }
+
+  /** Returns whether a segment was finalized in time. A late call goes on. */
+  private async askForRoll(): Promise<boolean> {
+    const { sys, log, node } = this.core;
+    log.info(LOGGER, 'Triggering log roll on remote NameNode');
+    const limitMs = node.conf.read(hdfsKeys['dfs.ha.tail-edits.rolledits.timeout']);
+    const answers: boolean[] = [];
+    this.lastRoll = this.findActive().then((hasRolled) => answers.push(hasRolled));
+    await sys.sleep(limitMs, Promise.race([this.lastRoll, this.loop.stopped]));
+    if (answers.length === 0) log.warn(LOGGER, `Unable to finish rolling edits in ${limitMs} ms`);
+    else if (!answers[0]) {
+      const error = new JavaException(
+        JAVA.io,
+        'Cannot find any valid remote NN to service request!',
+      );
+      log.warn(LOGGER, 'Unable to trigger a roll of the active NN', error);
+    }
+    return answers[0] ?? false;
+  }
+
+  private async findActive(): Promise<boolean> {
+    const { log, node, rpc, sys } = this.core;
+    const { peers } = this;
+    const rpcTimeoutKey = 'dfs.ha.log-roll.rpc.timeout';
+    const limit = { rpcTimeoutKey, rpcTimeoutMs: node.conf.read(hdfsKeys[rpcTimeoutKey]) };
+    const rounds = node.conf.read(hdfsKeys['dfs.ha.tail-edits.namenode-retries']);
+    for (let left = rounds * peers.length; left > 0; left--) {
+      const peer = peers[0]!;
+      const other = rpc.proxy<NamenodeProtocol>(NAMENODE_PROTOCOL, peer.ipc, limit);
+      const error = await failureOf(() => other.rollEditLog({}));
+      if (!error) return true;
+      log.warn(
+        LOGGER,
+        `Exception from remote name node ${describePeer(sys, peer)}, try next.`,
+        error,
+      );
+      peers.push(peers.shift()!);
+    }
+    return false;
   }
 }

@@ -1,14 +1,14 @@
 /**
- * State changes of a NameNode (`HAState`, `NameNode.NameNodeHAContext`,
- * `FSNamesystem.startActiveServices`). Services stop and start with the namesystem lock held; an
- * error then ends the process.
+ * How a NameNode changes its state. The work of the old state stops and that of the new one starts
+ * with the lock of the namesystem held; an error then ends the process.
  */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
 import type { HAServiceState } from '../../../hadoop-common/door.ts';
-import { ioException } from '../../../hadoop-common/door.ts';
+import { holding, ioException } from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { mutant } from '../../mutants.ts';
+import { startActiveWork } from '../namesystem/active-work.ts';
 import { ActiveMonitors } from '../server/active-monitors.ts';
 import type { NameNodeCore } from '../server/core.ts';
 import { hasAvailableDiskSpace } from '../server/resource-checker.ts';
@@ -26,6 +26,7 @@ export class HAContext {
   private tailer: EditLogTailer | undefined;
   private checkpointer: StandbyCheckpointer | undefined;
   private monitors: ActiveMonitors | undefined;
+  private stopActiveWork = () => {};
 
   constructor(private readonly core: NameNodeCore) {
     this.checkpointLock = core.sys.lock('FSNamesystem.cpLock');
@@ -53,7 +54,7 @@ export class HAContext {
   /** `HAState.setStateInternal` */
   async changeTo(next: 'active' | 'standby' | 'observer'): Promise<void> {
     if (next === this.current) return;
-    this.checkpointer?.cancelAndPreventCheckpoints('About to leave standby state');
+    if (this.checkpointer) this.checkpointer.cancelled = 'About to leave standby state';
     await this.underLock(async () => {
       if (this.current === 'active') await this.stopActiveServices();
       else await this.stopStandbyServices();
@@ -65,14 +66,11 @@ export class HAContext {
   /** `FSNamesystem.rollEditLog`, after its checks. Returns the first id of the new segment. */
   async rollEditLog(): Promise<number> {
     const { image, namesystem } = this.core;
-    await namesystem.lock.acquire();
-    try {
+    return holding(namesystem.lock, async () => {
       const first = await image.editLog.roll();
       await image.storage.writeSeenTxId(first);
       return first;
-    } finally {
-      namesystem.lock.release();
-    }
+    });
   }
 
   /** `FSImage.saveNamespace`, unless the last checkpoint is within the time window and the gap. */
@@ -82,15 +80,10 @@ export class HAContext {
     const behind = image.lastAppliedOrWritten(namesystem) - txid;
     const isRecent = behind < txGap && sys.clock.wall() - wallMs < timeWindowMs;
     if (timeWindowMs > 0 && isRecent) return false;
-    await this.checkpointLock.acquire();
-    await namesystem.lock.acquire();
-    try {
-      await image.saveNamespace(namesystem);
-      return true;
-    } finally {
-      namesystem.lock.release();
-      this.checkpointLock.release();
-    }
+    await holding(this.checkpointLock, () =>
+      holding(namesystem.lock, () => image.saveNamespace(namesystem)),
+    );
+    return true;
   }
 
   private async underLock(change: () => Promise<void>): Promise<void> {
@@ -114,9 +107,9 @@ export class HAContext {
     const nn = node.nameNodeId ?? '';
     if (next === 'active') {
       await this.startActiveServices();
-      const { epoch, currentSegmentTxId } = image.editLog;
+      const { epoch, segment } = image.editLog;
       sys.state('active', epoch);
-      sys.observe('became-active', { nn, epoch, txid: currentSegmentTxId });
+      sys.observe('became-active', { nn, epoch, txid: segment.first });
     } else {
       this.startStandbyServices(next === 'observer');
       sys.state(next);
@@ -130,21 +123,19 @@ export class HAContext {
     const { sys, log, image, namesystem } = this.core;
     const { editLog } = image;
     log.info(LOGGER, 'Starting services required for active state');
-    if (!editLog.isOpenForWrite) {
-      await editLog.initJournalsForWrite();
-      if (!mutant(sys, 'activate-without-recovery')) await editLog.recoverUnclosedStreams();
+    if (editLog.mode !== 'write') {
+      await editLog.openForWrite(!mutant(sys, 'activate-without-recovery'));
       log.info(
         LOGGER,
         'Catching up to latest edits from old active before taking over writer role in edits logs',
       );
-      if (!mutant(sys, 'activate-without-catch-up')) await this.tailer?.catchUpDuringFailover();
+      if (!mutant(sys, 'activate-without-catch-up')) await this.tailer?.catchUp();
     }
     namesystem.catchUpWithDatanodes();
     const next = namesystem.lastAppliedTxId + 1;
     log.info(LOGGER, `Will take over writing edit logs at txnid ${next}`);
-    editLog.setNextTxId(next);
-    await editLog.openForWrite();
-    namesystem.startActiveServices();
+    await editLog.continueAfter(next - 1);
+    this.stopActiveWork = startActiveWork(namesystem);
     this.tailer = undefined;
     this.monitors = new ActiveMonitors(this.core, {
       hasResources: () => this.hasResources(),
@@ -157,7 +148,7 @@ export class HAContext {
   private async stopActiveServices(): Promise<void> {
     const { log, image, namesystem } = this.core;
     log.info(LOGGER, 'Stopping services started for active state');
-    namesystem.stopActiveServices();
+    this.stopActiveWork();
     this.monitors?.stop();
     this.monitors = undefined;
     await image.editLog.close();
@@ -170,7 +161,7 @@ export class HAContext {
   private startStandbyServices(isObserver: boolean): void {
     const { log, node, image, namesystem } = this.core;
     log.info(LOGGER, `Starting services required for ${isObserver ? 'observer' : 'standby'} state`);
-    if (!image.editLog.isOpenForRead) image.editLog.openForRead();
+    image.editLog.openForRead();
     namesystem.startStandbyServices();
     this.tailer = new EditLogTailer(this.core, this.checkpointLock);
     void this.tailer.run();
@@ -186,7 +177,7 @@ export class HAContext {
       LOGGER,
       `Stopping services started for ${this.current === 'observer' ? 'observer' : 'standby'} state`,
     );
-    this.checkpointer?.stop();
+    this.checkpointer?.loop.stop();
     this.checkpointer = undefined;
     await this.tailer?.stop();
     log.warn('ha.EditLogTailer', 'Edit log tailer interrupted: sleep interrupted');

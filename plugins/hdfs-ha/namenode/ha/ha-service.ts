@@ -4,6 +4,7 @@ import type { Lock } from '../../../../core/plugin/index.ts';
 import {
   type HAServiceProtocol,
   type HAServiceStatus,
+  holding,
   JAVA,
   JavaException,
   type RequestSource,
@@ -25,7 +26,7 @@ export class HAService implements Served<HAServiceProtocol> {
   }
 
   async monitorHealth(): Promise<null> {
-    return await this.synchronized(async () => {
+    return holding(this.monitor, async () => {
       if (!this.core.node.haEnabled) return null;
       if (!this.context.hasResources()) {
         throw new JavaException(JAVA.healthCheckFailed, 'The NameNode has no resources available');
@@ -42,7 +43,7 @@ export class HAService implements Served<HAServiceProtocol> {
 
   async transitionToActive(params: { source: RequestSource }, call: RpcCall): Promise<null> {
     this.checkHaStateChange(params.source, call);
-    return await this.synchronized(async () => {
+    return holding(this.monitor, async () => {
       this.checkHaEnabled();
       this.refuse('observer', 'active');
       if (this.mustLeaveSafeModeFirst) {
@@ -55,7 +56,7 @@ export class HAService implements Served<HAServiceProtocol> {
 
   async transitionToStandby(params: { source: RequestSource }, call: RpcCall): Promise<null> {
     this.checkHaStateChange(params.source, call);
-    return await this.synchronized(async () => {
+    return holding(this.monitor, async () => {
       this.checkHaEnabled();
       await this.context.changeTo('standby');
       return null;
@@ -64,7 +65,7 @@ export class HAService implements Served<HAServiceProtocol> {
 
   async transitionToObserver(params: { source: RequestSource }, call: RpcCall): Promise<null> {
     this.checkHaStateChange(params.source, call);
-    return await this.synchronized(async () => {
+    return holding(this.monitor, async () => {
       this.checkHaEnabled();
       this.refuse('active', 'observer');
       await this.context.changeTo('observer');
@@ -73,7 +74,7 @@ export class HAService implements Served<HAServiceProtocol> {
   }
 
   async getServiceStatus(): Promise<HAServiceStatus> {
-    return await this.synchronized(async () => {
+    return holding(this.monitor, async () => {
       this.checkHaEnabled();
       const { state } = this.context;
       const { namesystem } = this.core;
@@ -125,14 +126,5 @@ export class HAService implements Served<HAServiceProtocol> {
   private refuse(from: 'active' | 'observer', to: 'active' | 'observer'): void {
     if (this.context.state !== from) return;
     throw new JavaException(JAVA.serviceFailed, `Cannot transition from '${from}' to '${to}'`);
-  }
-
-  private async synchronized<T>(act: () => Promise<T>): Promise<T> {
-    await this.monitor.acquire();
-    try {
-      return await act();
-    } finally {
-      this.monitor.release();
-    }
   }
 }

@@ -1,7 +1,19 @@
-/** `StandbyCheckpointer`: saves the namespace and uploads it to the other NameNodes. */
+/**
+ * A standby saves an image when enough edits or enough time have passed, and offers it to the other
+ * NameNodes. One that refused the last offer is left alone until it has had no image from here for a
+ * quiet period. A failover cancels the checkpoint at its next step.
+ */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
-import { DaemonLoop, ioException, JAVA, JavaException } from '../../../hadoop-common/door.ts';
+import {
+  DaemonLoop,
+  failureOf,
+  holding,
+  JAVA,
+  JavaException,
+  outcomeOf,
+  withJavaIo,
+} from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { type Canceler, SAVE_CANCELLED } from '../image/fs-image.ts';
 import { uploadImage } from '../image/transfer-fs-image.ts';
@@ -9,149 +21,113 @@ import type { NameNodeCore } from '../server/core.ts';
 import type { RemoteNameNode } from '../startup/node-conf.ts';
 
 const LOGGER = 'ha.StandbyCheckpointer';
-const PREVENT_AFTER_CANCEL_MS = 120_000;
 
-/** `CheckpointReceiverEntry` */
-interface Receiver {
-  readonly peer: RemoteNameNode;
-  lastUploadMs: number;
-  isPrimary: boolean;
-}
-
-export class StandbyCheckpointer {
-  private readonly loop: DaemonLoop;
-  private readonly receivers: readonly Receiver[];
-  private canceler: { cancelled: string | undefined } | undefined;
-  private preventedUntilMs = 0;
-  private lastCheckpointMs: number;
+export class StandbyCheckpointer implements Canceler {
+  /** Set when the NameNode is about to change its state. */
+  cancelled: string | undefined;
+  readonly loop: DaemonLoop;
+  private readonly acceptedMs = new Map<RemoteNameNode, number>();
+  private readonly notBeforeMs = new Map<RemoteNameNode, number>();
 
   constructor(
     private readonly core: NameNodeCore,
     private readonly checkpointLock: Lock,
   ) {
-    const { sys, log, node } = core;
-    this.loop = new DaemonLoop(sys);
-    this.receivers = node.others.map((peer) => ({ peer, lastUploadMs: 0, isPrimary: true }));
-    this.lastCheckpointMs = sys.clock.monotonic();
-    const urls = node.others.map(({ http }) => `http://${http.host}:${http.port}`);
-    log.info(
-      LOGGER,
-      `Starting standby checkpoint thread...\nCheckpointing active NN to possible NNs: [${urls.join(', ')}]\nServing checkpoints at http://${node.http.host}:${node.http.port}`,
-    );
+    this.loop = new DaemonLoop(core.sys);
   }
 
   async run(): Promise<void> {
-    const { log, node } = this.core;
-    while (this.loop.running) {
-      await this.loop.sleep(node.conf.read(hdfsKeys['dfs.namenode.checkpoint.check.period']));
-      if (!this.loop.running) return;
-      try {
-        await this.turn();
-      } catch (error) {
-        const thrown = ioException(error);
-        if (thrown.javaClass === SAVE_CANCELLED) {
-          log.info(LOGGER, `Checkpoint was cancelled: ${thrown.message}`);
-        } else {
-          log.error(LOGGER, 'Exception in doCheckpoint', thrown);
-        }
-      } finally {
-        this.canceler = undefined;
-      }
-    }
-  }
-
-  stop(): void {
-    this.cancelAndPreventCheckpoints('Stopping checkpointer');
-    this.loop.stop();
-  }
-
-  /** Cancels a running checkpoint and prevents new ones for two minutes. */
-  cancelAndPreventCheckpoints(why: string): void {
-    this.preventedUntilMs = this.core.sys.clock.monotonic() + PREVENT_AFTER_CANCEL_MS;
-    if (this.canceler) this.canceler.cancelled ??= why;
-  }
-
-  private async turn(): Promise<void> {
-    const { sys, log } = this.core;
-    const why = this.reason();
-    if (why === undefined) return;
-    log.info(LOGGER, why);
-    if (sys.clock.monotonic() < this.preventedUntilMs) {
-      log.info(LOGGER, 'But skipping this checkpoint since we are about to failover!');
-      return;
-    }
-    this.canceler = { cancelled: undefined };
-    await this.checkpoint(this.canceler);
-    this.lastCheckpointMs = sys.clock.monotonic();
-    log.info(
-      LOGGER,
-      `Checkpoint finished successfully, the lastCheckpointTime is:${Math.round(this.lastCheckpointMs)}.`,
+    const { log, node, sys } = this.core;
+    const [own, ...others] = [node, ...node.others].map(
+      ({ http }) => `http://${http.host}:${http.port}`,
     );
+    this.say(
+      `Starting standby checkpoint thread...\nCheckpointing active NN to possible NNs: [${others.join(', ')}]\nServing checkpoints at ${own}`,
+    );
+    const everyMs = node.conf.read(hdfsKeys['dfs.namenode.checkpoint.check.period']);
+    for (let doneMs = sys.clock.monotonic(); this.loop.running; ) {
+      await this.loop.sleep(everyMs);
+      const occasion = this.loop.running && this.occasion(doneMs);
+      if (!occasion) continue;
+      this.say(`Triggering checkpoint because ${occasion}`);
+      if (this.cancelled) {
+        this.say('But skipping this checkpoint since we are about to failover!');
+        continue;
+      }
+      const error = await failureOf(() => withJavaIo(() => this.checkpoint()));
+      if (!error) {
+        doneMs = sys.clock.monotonic();
+        this.say(
+          `Checkpoint finished successfully, the lastCheckpointTime is:${Math.round(doneMs)}.`,
+        );
+      } else if (error.javaClass === SAVE_CANCELLED) {
+        this.say(`Checkpoint was cancelled: ${error.message}`);
+      } else log.error(LOGGER, 'Exception in doCheckpoint', error);
+    }
   }
 
-  private reason(): string | undefined {
-    const { sys, node, image, namesystem } = this.core;
+  private get unsaved(): number {
+    const { image, namesystem } = this.core;
+    return namesystem.lastAppliedTxId - image.storage.mostRecentCheckpoint.txid;
+  }
+
+  private occasion(doneMs: number): string | undefined {
+    const { sys, node } = this.core;
     const txns = node.conf.read(hdfsKeys['dfs.namenode.checkpoint.txns']);
-    const periodMs = node.conf.read(hdfsKeys['dfs.namenode.checkpoint.period']);
-    const now = sys.clock.monotonic();
-    const uncheckpointed = namesystem.lastAppliedTxId - image.storage.mostRecentCheckpoint.txid;
-    if (uncheckpointed >= txns) {
-      return `Triggering checkpoint because there have been ${uncheckpointed} txns since the last checkpoint, which exceeds the configured threshold ${txns}`;
-    }
-    const seconds = Math.floor((now - this.lastCheckpointMs) / 1_000);
-    if (seconds * 1_000 < periodMs) return undefined;
-    return `Triggering checkpoint because it has been ${seconds} seconds since the last checkpoint, which exceeds the configured interval ${Math.floor(periodMs / 1_000)}, And now is ${Math.round(now)}, lastCheckpointTime is ${Math.round(this.lastCheckpointMs)}.`;
+    const period = node.conf.read(hdfsKeys['dfs.namenode.checkpoint.period']) / 1_000;
+    const nowMs = sys.clock.monotonic();
+    const seconds = Math.floor((nowMs - doneMs) / 1_000);
+    const beyond = 'since the last checkpoint, which exceeds the configured';
+    if (this.unsaved >= txns)
+      return `there have been ${this.unsaved} txns ${beyond} threshold ${txns}`;
+    if (seconds < period) return undefined;
+    return `it has been ${seconds} seconds ${beyond} interval ${Math.floor(period)}, And now is ${Math.round(nowMs)}, lastCheckpointTime is ${Math.round(doneMs)}.`;
   }
 
-  /** `doCheckpoint` @throws JavaException */
-  private async checkpoint(canceler: Canceler): Promise<void> {
-    const { log, image, namesystem } = this.core;
-    await this.checkpointLock.acquire();
-    try {
-      const txid = namesystem.lastAppliedTxId;
-      if (txid === image.storage.mostRecentCheckpoint.txid) {
-        log.info(
-          LOGGER,
-          `A checkpoint was triggered but the Standby Node has not received any transactions since the last checkpoint at txid ${txid}. Skipping...`,
-        );
-        return;
-      }
-      await image.saveNamespace(namesystem, canceler);
-    } finally {
-      this.checkpointLock.release();
+  /** @throws JavaException, SystemError */
+  private async checkpoint(): Promise<void> {
+    const { image, namesystem, node, sys } = this.core;
+    const { storage } = image;
+    const isNew = await holding(this.checkpointLock, async () => {
+      if (this.unsaved === 0) return false;
+      await image.saveNamespace(namesystem, this);
+      return true;
+    });
+    const { txid } = storage.mostRecentCheckpoint;
+    if (!isNew) {
+      return this.say(
+        `A checkpoint was triggered but the Standby Node has not received any transactions since the last checkpoint at txid ${txid}. Skipping...`,
+      );
     }
-    await this.upload(canceler);
+    const bytes = sys.disk.read(storage.imagePath(storage.imageDirs[0]!, txid));
+    const errors: JavaException[] = [];
+    for (const peer of node.others) {
+      if (sys.clock.monotonic() < (this.notBeforeMs.get(peer) ?? 0)) continue;
+      if (this.cancelled) throw new JavaException(SAVE_CANCELLED, this.cancelled);
+      const error = await this.offer(peer, txid, bytes);
+      if (error) errors.unshift(error);
+    }
+    if (!errors[0]) return;
+    throw new JavaException(JAVA.io, `Exception during image upload\nCaused by: ${errors[0].text}`);
   }
 
-  /** Skips NameNodes that recently refused an image. @throws JavaException */
-  private async upload(canceler: Canceler): Promise<void> {
-    const { sys, log, node, image } = this.core;
-    const { txid } = image.storage.mostRecentCheckpoint;
-    const info = image.storage.namespaceInfo;
-    const bytes = sys.disk.read(image.storage.imagePath(image.storage.imageDirs[0]!, txid));
-    const quietMs =
-      node.conf.read(hdfsKeys['dfs.namenode.checkpoint.period']) *
-      node.conf.read(hdfsKeys['dfs.namenode.checkpoint.check.quiet-multiplier']);
-    let failure: JavaException | undefined;
-    for (const receiver of this.receivers) {
-      const now = sys.clock.monotonic();
-      if (!receiver.isPrimary && now - receiver.lastUploadMs < quietMs) continue;
-      if (canceler.cancelled !== undefined)
-        throw new JavaException(SAVE_CANCELLED, canceler.cancelled);
-      try {
-        const to = receiver.peer.http;
-        const result = await uploadImage(sys, log, node.conf, { to, txid, info, image: bytes });
-        receiver.isPrimary = result === 'SUCCESS';
-        if (receiver.isPrimary) receiver.lastUploadMs = sys.clock.monotonic();
-        else log.info(LOGGER, `Image upload rejected by the other NameNode: ${result}`);
-      } catch (error) {
-        if (!(error instanceof JavaException)) throw error;
-        failure = new JavaException(
-          JAVA.io,
-          `Exception during image upload\nCaused by: ${error.text}`,
-        );
-      }
+  private async offer(peer: RemoteNameNode, txid: number, bytes: Uint8Array) {
+    const { image, log, node, sys } = this.core;
+    const request = { to: peer.http, txid, info: image.storage.namespaceInfo, image: bytes };
+    const result = await outcomeOf(() => uploadImage(sys, log, node.conf, request));
+    if (result instanceof JavaException) return result;
+    if (result === 'SUCCESS') this.acceptedMs.set(peer, sys.clock.monotonic());
+    else {
+      this.say(`Image upload rejected by the other NameNode: ${result}`);
+      const quietMs =
+        node.conf.read(hdfsKeys['dfs.namenode.checkpoint.period']) *
+        node.conf.read(hdfsKeys['dfs.namenode.checkpoint.check.quiet-multiplier']);
+      this.notBeforeMs.set(peer, (this.acceptedMs.get(peer) ?? 0) + quietMs);
     }
-    if (failure) throw failure;
+    return undefined;
+  }
+
+  private say(text: string): void {
+    this.core.log.info(LOGGER, text);
   }
 }

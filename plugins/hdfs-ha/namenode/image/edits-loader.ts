@@ -4,6 +4,7 @@ import type { System } from '../../../../core/plugin/index.ts';
 import { JAVA, JavaException, type Logger } from '../../../hadoop-common/door.ts';
 import { digestOf, type EditLogInputStream, encodedLength } from '../../../journalnode/door.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
+import { replayOp } from '../namesystem/replay.ts';
 import { decodeOp } from '../ops/edit-op.ts';
 
 const LOGGER = 'namenode.FSImage';
@@ -36,7 +37,8 @@ export async function loadEdits(
       }
       const op = decodeOp(record);
       if (!op) throw new JavaException(JAVA.io, `Read invalid opcode ${record.opcode}`);
-      namesystem.replay(op, record.txid);
+      replayOp(namesystem, op);
+      namesystem.lastAppliedTxId = record.txid;
     }
     size += encodedLength(records);
     if (fresh.length > 0) {

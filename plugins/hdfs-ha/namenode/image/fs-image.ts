@@ -10,6 +10,7 @@ import {
 import { type NamespaceInfo, paddedTxId } from '../../../journalnode/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { FSEditLog } from '../edit-log/fs-edit-log.ts';
+import { readImage, writeImage } from '../namesystem/fs-image.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
 import type { NNStorage } from '../storage/nn-storage.ts';
 import { newNamespaceInfo } from '../storage/storage-info.ts';
@@ -89,25 +90,27 @@ export class FSImage {
       wallMs: this.sys.disk.stat(candidates[0]!.path).modifiedMs,
     };
     await loadEdits(this.sys, this.log, namesystem, streams);
-    this.editLog.setNextTxId(namesystem.lastAppliedTxId + 1);
+    this.editLog.lastWrittenTxId = namesystem.lastAppliedTxId;
   }
 
   /** `getCorrectLastAppliedOrWrittenTxId` */
   lastAppliedOrWritten(namesystem: Namesystem): number {
-    return this.editLog.isOpenForWrite ? this.editLog.lastWrittenTxId : namesystem.lastAppliedTxId;
+    return this.editLog.mode === 'write'
+      ? this.editLog.lastWrittenTxId
+      : namesystem.lastAppliedTxId;
   }
 
   /** `FSImage.saveNamespace`: if a segment is open for writing, ends it first. */
   async saveNamespace(namesystem: Namesystem, canceler?: Canceler): Promise<void> {
     this.log.info(LOGGER, 'Save namespace ...');
-    const isWriting = this.editLog.isOpenForWrite;
-    if (isWriting) await this.editLog.endCurrentLogSegment();
+    const isWriting = this.editLog.mode === 'write';
+    if (isWriting) await this.editLog.endSegment();
     const txid = this.lastAppliedOrWritten(namesystem);
     try {
       await this.saveImage(namesystem, txid, canceler);
     } finally {
       if (isWriting) {
-        await this.editLog.startSegment(txid + 1);
+        await this.editLog.startSegment();
         await this.storage.writeSeenTxId(txid + 1);
       }
     }
@@ -115,7 +118,7 @@ export class FSImage {
 
   /** `saveFSImageInAllDirs` @throws JavaException */
   async saveImage(namesystem: Namesystem, txid: number, canceler?: Canceler): Promise<void> {
-    const image = namesystem.saveImage();
+    const image = writeImage(namesystem);
     const digest = md5Of(image);
     await this.storage.inEveryImageDir(async (dir) => {
       const path = this.storage.checkpointPath(dir, txid);
@@ -191,7 +194,8 @@ export class FSImage {
       this.log.error(LOGGER, `Failed to load image from ${file}`, error);
       return false;
     }
-    namesystem.loadImage(image, txid);
+    readImage(namesystem, image);
+    namesystem.lastAppliedTxId = txid;
     this.log.info(PROTOBUF, 'Loaded FSImage in 0 seconds.');
     this.log.info(LOGGER, `Loaded image for txid ${txid} from ${path}`);
     return true;

@@ -6,11 +6,11 @@ import type { Block, ExtendedBlock } from '../../protocols/blocks.ts';
 import type { BlockInfo, INodeFile } from '../blocks/block-info.ts';
 import { HDFS } from './exceptions.ts';
 import { describeLease } from './lease-manager.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 
 /** `FSNamesystem.checkLease` @throws LeaseExpiredException, FileNotFoundException */
 export function checkLease(
-  ns: NamesystemCore,
+  ns: Namesystem,
   src: string,
   clientName: string,
   fileId: number,
@@ -37,7 +37,7 @@ export function checkLease(
 
 /** `FSNamesystem.checkUCBlock`: the block that this client writes. @throws IOException */
 export function checkPipeline(
-  ns: NamesystemCore,
+  ns: Namesystem,
   block: ExtendedBlock,
   clientName: string,
 ): { readonly file: INodeFile; readonly stored: BlockInfo } {
@@ -66,7 +66,7 @@ export function checkPipeline(
 }
 
 /** `FSNamesystem.checkBlock`: checks the block pool. @throws IOException */
-export function checkPool(ns: NamesystemCore, block: ExtendedBlock | null): void {
+export function checkPool(ns: Namesystem, block: ExtendedBlock | null): void {
   const { blockPoolId } = ns.context.namespaceInfo();
   if (block === null || block.poolId === blockPoolId) return;
   throw new JavaException(

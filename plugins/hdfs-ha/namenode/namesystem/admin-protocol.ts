@@ -2,7 +2,7 @@
 
 import { JAVA, JavaException, type Served } from '../../../hadoop-common/door.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 import { checkSuperuser } from './permission-checker.ts';
 
 type Administration = Pick<
@@ -18,7 +18,7 @@ type Administration = Pick<
   | 'reportBadBlocks'
 >;
 
-export function serveAdministrators(ns: NamesystemCore): Served<Administration> {
+export function serveAdministrators(ns: Namesystem): Served<Administration> {
   return {
     async setBalancerBandwidth({ bytesPerSecond }, call) {
       ns.checkOperation('WRITE');
@@ -87,7 +87,7 @@ export function serveAdministrators(ns: NamesystemCore): Served<Administration> 
 }
 
 /** Syncs the edits already logged, because nothing can be logged in safe mode. */
-async function enterSafeMode(ns: NamesystemCore): Promise<void> {
+async function enterSafeMode(ns: Namesystem): Promise<void> {
   await ns.locked(() => ns.enterSafeMode(false));
   if (ns.context.state() === 'active') await ns.context.editLog().logSync();
 }

@@ -8,12 +8,12 @@ import { expectOn } from '../blocks/new-block.ts';
 import { removeLastBlock, renewBlock } from './file-changes.ts';
 import { finalizeFile, persistBlocks } from './file-writing.ts';
 import { pathOf } from './inode.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 
 type Params = Parameters<DatanodeProtocol['commitBlockSynchronization']>[0];
 
 /** @throws IOException if it is not the current recovery */
-export function commitSynchronization(ns: NamesystemCore, params: Params): void {
+export function commitSynchronization(ns: Namesystem, params: Params): void {
   const { block, newStamp, newLength, newTargets, closeFile, deleteBlock } = params;
   const log = (text: string) => ns.context.log.info('namenode.FSNamesystem', text);
   const name = blockName(block);

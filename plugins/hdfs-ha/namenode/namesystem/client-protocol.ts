@@ -31,12 +31,12 @@ import {
   updatePipeline,
 } from './file-writing.ts';
 import { recoverLease } from './lease-recovery.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 import { TOO_LONG, tooLong } from './path.ts';
 import { checkAccess, checkNewOwner, checkOwner, checkSuperuser } from './permission-checker.ts';
 import { serveReaders } from './reads.ts';
 
-export function serveClients(ns: NamesystemCore): Served<ClientProtocol> {
+export function serveClients(ns: Namesystem): Served<ClientProtocol> {
   return {
     async create(params, call) {
       checkLength('create', params.src);

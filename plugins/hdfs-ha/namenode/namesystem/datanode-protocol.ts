@@ -18,11 +18,11 @@ import { commandsFor } from '../blocks/block-recovery.ts';
 import { denial, describeRegistration, NOT_INCLUDED } from '../blocks/datanode-manager.ts';
 import { commitSynchronization } from './block-synchronization.ts';
 import { HDFS } from './exceptions.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 
 const REGISTER: DatanodeCommand = { action: 'register' };
 
-export function serveDatanodes(ns: NamesystemCore): Served<DatanodeProtocol> {
+export function serveDatanodes(ns: Namesystem): Served<DatanodeProtocol> {
   const { blocks } = ns;
   const { log } = ns.context;
   return {
@@ -45,7 +45,7 @@ export function serveDatanodes(ns: NamesystemCore): Served<DatanodeProtocol> {
         );
         for (const old of replaced) blocks.removeNode(old);
         if (isFirstOfSecondRack) spreadBlocks(ns, node);
-        blocks.safeMode.check();
+        blocks.safeMode.review();
         return registration;
       });
     },
@@ -153,13 +153,13 @@ export function serveDatanodes(ns: NamesystemCore): Served<DatanodeProtocol> {
 }
 
 /** `getCorrectLastAppliedOrWrittenTxId`: lets DataNodes find the newer of two active NameNodes. */
-function lastTxId(ns: NamesystemCore): number {
+function lastTxId(ns: Namesystem): number {
   if (ns.context.state() !== 'active') return ns.lastAppliedTxId;
   return Math.max(ns.lastAppliedTxId, ns.context.editLog().lastWrittenTxId);
 }
 
 /** `verifyRequest` and the version check. @throws IOException for another namespace */
-function checkStorage(ns: NamesystemCore, registration: DatanodeRegistration): void {
+function checkStorage(ns: Namesystem, registration: DatanodeRegistration): void {
   const { clusterId, namespaceId } = ns.context.namespaceInfo();
   const { storage } = registration;
   if (storage.clusterId === clusterId && storage.namespaceId === namespaceId) return;
@@ -170,7 +170,7 @@ function checkStorage(ns: NamesystemCore, registration: DatanodeRegistration): v
 }
 
 /** @throws DisallowedDatanodeException */
-function denied(ns: NamesystemCore, node: DatanodeDescriptor): never {
+function denied(ns: Namesystem, node: DatanodeDescriptor): never {
   if (node.alive) {
     ns.blocks.datanodes.retire(node);
     ns.blocks.removeNode(node);
@@ -180,7 +180,7 @@ function denied(ns: NamesystemCore, node: DatanodeDescriptor): never {
 
 /** During startup safe mode, only the first report of a storage is processed. */
 function reportStorage(
-  ns: NamesystemCore,
+  ns: Namesystem,
   node: DatanodeDescriptor,
   report: Parameters<typeof ns.blocks.reports.full>[1],
 ): void {
@@ -196,7 +196,7 @@ function reportStorage(
 
 /** `resolveNetworkLocationWithFallBackToDefaultLocation` */
 async function rackOf(
-  { context: { log } }: NamesystemCore,
+  { context: { log } }: Namesystem,
   racks: RackMapping,
   { address, hostName }: DatanodeRegistration,
 ): Promise<string> {
@@ -209,7 +209,7 @@ async function rackOf(
 }
 
 /** `checkIfClusterIsNowMultiRack` */
-function spreadBlocks({ blocks, context }: NamesystemCore, node: DatanodeDescriptor): void {
+function spreadBlocks({ blocks, context }: Namesystem, node: DatanodeDescriptor): void {
   if (!blocks.redundancy.populating) return;
   context.log.info(
     'blockmanagement.DatanodeManager',

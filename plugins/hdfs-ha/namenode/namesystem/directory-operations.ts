@@ -8,7 +8,7 @@ import type { PermissionStatus } from '../ops/edit-op.ts';
 import { checkSnapshots } from '../snapshots/snapshot-changes.ts';
 import { HDFS } from './exceptions.ts';
 import { deleteCounted, setReplicationOf } from './file-changes.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 import { componentsOf, nameOf, parentOf } from './path.ts';
 import { checkAccess } from './permission-checker.ts';
 import { initialQuota, NONE, ONE_NAME, usageOf, verifyQuota } from './quotas.ts';
@@ -37,7 +37,7 @@ export function permissionsFor(
 }
 
 export function mkdirs(
-  ns: NamesystemCore,
+  ns: Namesystem,
   call: RpcCall,
   path: string,
   modes: CreateModes,
@@ -58,7 +58,7 @@ export function mkdirs(
 
 /** `createAncestorDirectories`: adds write and execute permission for the owner. */
 export function createAncestors(
-  ns: NamesystemCore,
+  ns: Namesystem,
   user: string,
   path: string,
   modes: CreateModes,
@@ -73,7 +73,7 @@ export function withBits(modes: CreateModes, kind: INode['kind'], bits: number):
   return { permission: modes.permission | bits, unmasked: unmaskedMode(modes, kind) | bits };
 }
 
-function mkdir(ns: NamesystemCore, user: string, path: string, modes: CreateModes): void {
+function mkdir(ns: Namesystem, user: string, path: string, modes: CreateModes): void {
   verifyLimits(ns, path);
   verifyQuota(ns.dir.parent(path), ONE_NAME);
   const timestamp = ns.wall;
@@ -85,7 +85,7 @@ function mkdir(ns: NamesystemCore, user: string, path: string, modes: CreateMode
 }
 
 /** `verifyFsLimits` @throws PathComponentTooLongException, MaxDirectoryItemsExceededException */
-export function verifyLimits(ns: NamesystemCore, path: string): void {
+export function verifyLimits(ns: Namesystem, path: string): void {
   const parent = parentOf(path);
   const name = nameOf(path);
   const { maxComponentLength, maxDirectoryItems } = ns.settings;
@@ -105,12 +105,7 @@ export function verifyLimits(ns: NamesystemCore, path: string): void {
   }
 }
 
-export function remove(
-  ns: NamesystemCore,
-  call: RpcCall,
-  path: string,
-  recursive: boolean,
-): boolean {
+export function remove(ns: Namesystem, call: RpcCall, path: string, recursive: boolean): boolean {
   checkAccess(ns, call, path, { parent: 'WRITE', below: 'ALL', exceptEmpty: true });
   const inode = ns.dir.lookup(path);
   if (inode?.kind === 'directory' && !recursive && inode.children.size > 0) {
@@ -132,7 +127,7 @@ export function remove(
 }
 
 /** The old rename: returns false instead of most exceptions; the target may be a directory. */
-export function rename(ns: NamesystemCore, call: RpcCall, src: string, target: string): boolean {
+export function rename(ns: Namesystem, call: RpcCall, src: string, target: string): boolean {
   for (const path of [src, target]) componentsOf(path);
   const inode = ns.dir.lookup(src);
   if (!inode || inode === ns.dir.root) return false;
@@ -161,13 +156,13 @@ export function rename(ns: NamesystemCore, call: RpcCall, src: string, target: s
   return true;
 }
 
-export function setPermission(ns: NamesystemCore, path: string, mode: number): void {
+export function setPermission(ns: Namesystem, path: string, mode: number): void {
   existing(ns, path, `cannot find ${path}`).mode = mode;
   ns.logEdit({ op: 'OP_SET_PERMISSIONS', path, mode });
 }
 
 export function setOwner(
-  ns: NamesystemCore,
+  ns: Namesystem,
   path: string,
   owner: string | null,
   group: string | null,
@@ -180,7 +175,7 @@ export function setOwner(
 
 /** Null keeps a limit, -1 removes it. */
 export function setQuota(
-  ns: NamesystemCore,
+  ns: Namesystem,
   path: string,
   { names, space }: { readonly names: number | null; readonly space: number | null },
 ): void {
@@ -195,14 +190,14 @@ export function setQuota(
   ns.logEdit({ op: 'OP_SET_QUOTA', path, ...quota });
 }
 
-export function setTimes(ns: NamesystemCore, path: string, mtime: number, atime: number): void {
+export function setTimes(ns: Namesystem, path: string, mtime: number, atime: number): void {
   const inode = existing(ns, path, `File/Directory ${path} does not exist.`);
   if (mtime !== -1) inode.mtime = mtime;
   if (atime !== -1 && inode.kind === 'file') inode.atime = atime;
   ns.logEdit({ op: 'OP_TIMES', path, mtime, atime });
 }
 
-export function setReplication(ns: NamesystemCore, path: string, replication: number): boolean {
+export function setReplication(ns: Namesystem, path: string, replication: number): boolean {
   verifyReplication(ns, path, replication);
   const inode = ns.dir.lookup(path);
   if (inode?.kind !== 'file') return false;
@@ -220,7 +215,7 @@ export function setReplication(ns: NamesystemCore, path: string, replication: nu
 }
 
 /** `BlockManager.verifyReplication` @throws IOException */
-export function verifyReplication(ns: NamesystemCore, path: string, replication: number): void {
+export function verifyReplication(ns: Namesystem, path: string, replication: number): void {
   const { minReplication, maxReplication } = ns.settings;
   const text = `Requested replication factor of ${replication}`;
   if (replication > maxReplication) {
@@ -234,7 +229,7 @@ export function verifyReplication(ns: NamesystemCore, path: string, replication:
   }
 }
 
-function existing(ns: NamesystemCore, path: string, refusal: string) {
+function existing(ns: Namesystem, path: string, refusal: string) {
   const inode = ns.dir.lookup(path);
   if (!inode) throw new JavaException(JAVA.fileNotFound, refusal);
   return inode;

@@ -16,7 +16,7 @@ import { without, withXAttrs } from '../xattrs/xattr-protocol.ts';
 import { rpcIds } from './directory-operations.ts';
 import { HDFS } from './exceptions.ts';
 import { EC_POLICY_XATTR, ecPolicyId } from './inode.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 import { checkAccess, checkSuperuser } from './permission-checker.ts';
 
 type Methods = Pick<
@@ -30,7 +30,7 @@ type Methods = Pick<
   | 'unsetErasureCodingPolicy'
 >;
 
-export function serveErasureCoding(ns: NamesystemCore): Served<Methods> {
+export function serveErasureCoding(ns: Namesystem): Served<Methods> {
   const change = (method: string, src: string, call: RpcCall, body: (inode: INode) => void) =>
     ns.mutateOnce(
       call,
@@ -122,7 +122,7 @@ export function serveErasureCoding(ns: NamesystemCore): Served<Methods> {
   };
 }
 
-export function switchPolicy({ ecPolicies }: NamesystemCore, id: number, isEnabled: boolean): void {
+export function switchPolicy({ ecPolicies }: Namesystem, id: number, isEnabled: boolean): void {
   if (isEnabled) ecPolicies.add(id);
   else ecPolicies.delete(id);
 }
@@ -134,7 +134,7 @@ export function named(policy: string): ErasureCodingPolicy {
   throw new JavaException(HDFS.illegalArgument, `The policy name ${policy} does not exist`);
 }
 
-function checkEnabled({ ecPolicies }: NamesystemCore, policy: string): void {
+function checkEnabled({ ecPolicies }: Namesystem, policy: string): void {
   const names = namesOf(ecPolicies);
   if (names.includes(policy)) return;
   const cure = 'An erasure coding policy can be enabled by enableErasureCodingPolicy API.';
@@ -144,7 +144,7 @@ function checkEnabled({ ecPolicies }: NamesystemCore, policy: string): void {
   );
 }
 
-function existing(ns: NamesystemCore, src: string): INode {
+function existing(ns: Namesystem, src: string): INode {
   const inode = ns.dir.lookup(src);
   if (inode) return inode;
   throw new JavaException(JAVA.fileNotFound, `Path not found: ${src}`);

@@ -8,10 +8,10 @@ import { type BlockInfo, isComplete } from '../blocks/block-info.ts';
 import { expectOn, newBlock } from '../blocks/new-block.ts';
 import { partsOf, updateUnits } from '../blocks/striped-blocks.ts';
 import { filesOf, pathOf } from './inode.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 
 /** Removes a subtree with its leases and blocks. */
-export function deleteInode(ns: NamesystemCore, inode: INode, mtime: number): void {
+export function deleteInode(ns: Namesystem, inode: INode, mtime: number): void {
   const files = [...filesOf(inode)];
   ns.dir.remove(inode, mtime);
   for (const file of files) {
@@ -21,19 +21,19 @@ export function deleteInode(ns: NamesystemCore, inode: INode, mtime: number): vo
 }
 
 /** For clients: edits that are replayed do not count. */
-export function deleteCounted(ns: NamesystemCore, inode: INode, mtime: number): void {
+export function deleteCounted(ns: Namesystem, inode: INode, mtime: number): void {
   const before = ns.dir.size;
   deleteInode(ns, inode, mtime);
   ns.counts.deleted += before - ns.dir.size;
 }
 
-export function setReplicationOf(ns: NamesystemCore, file: INodeFile, replication: number): void {
+export function setReplicationOf(ns: Namesystem, file: INodeFile, replication: number): void {
   file.replication = replication;
   for (const block of file.blocks) ns.blocks.redundancy.review(block);
 }
 
 export function openFile(
-  ns: NamesystemCore,
+  ns: Namesystem,
   file: INodeFile,
   clientName: string,
   clientMachine: string,
@@ -42,47 +42,47 @@ export function openFile(
   ns.leases.add(clientName, file.id);
 }
 
-export function closeFile(ns: NamesystemCore, file: INodeFile): void {
+export function closeFile(ns: Namesystem, file: INodeFile): void {
   file.writer = null;
   ns.leases.removeFile(file.id);
 }
 
-export function addBlockTo(ns: NamesystemCore, file: INodeFile, block: Block): BlockInfo {
+export function addBlockTo(ns: Namesystem, file: INodeFile, block: Block): BlockInfo {
   const added = newBlock(block, file);
   file.blocks.push(added);
   ns.blocks.add(added);
   return added;
 }
 
-export function removeLastBlock(ns: NamesystemCore, file: INodeFile): void {
+export function removeLastBlock(ns: Namesystem, file: INodeFile): void {
   const last = file.blocks.pop();
   if (last) removeBlock(ns, last);
 }
 
 /** Unless a snapshot has the block. */
-export function removeBlock(ns: NamesystemCore, block: BlockInfo): void {
+export function removeBlock(ns: Namesystem, block: BlockInfo): void {
   if (ns.dir.snapshots.takeOver(block)) return;
   const { blockPoolId: pool } = ns.context.namespaceInfo();
   for (const { id } of partsOf(block)) ns.sys.observe('block-removed', { pool, block: id });
   ns.blocks.remove(block);
 }
 
-/** `prepareFileForAppend`: reopens the last block if it is not full. */
-export function reopenLastBlock(ns: NamesystemCore, file: INodeFile): BlockInfo | null {
+/** For an append. Null if there is no block with room. */
+export function reopenLastBlock(ns: Namesystem, file: INodeFile): BlockInfo | null {
   const last = file.blocks.at(-1);
   if (!last || last.bytes === file.blockSize) return null;
   reopen(ns, last);
   return last;
 }
 
-export function reopen(ns: NamesystemCore, block: BlockInfo): void {
+export function reopen(ns: Namesystem, block: BlockInfo): void {
   ns.blocks.reopen(block);
   expectOn(block, [...block.storages]);
 }
 
 /** `FSDirTruncateOp.unprotectedTruncate`. `onBoundary` means that no recovery is needed. */
 export function truncateFile(
-  ns: NamesystemCore,
+  ns: Namesystem,
   file: INodeFile,
   newLength: number,
   mtime: number,
@@ -107,7 +107,7 @@ function update(block: BlockInfo, { bytes, stamp }: Omit<Block, 'id'>): void {
 }
 
 /** Gives a block a new generation stamp and drops replicas reported with another one. */
-export function renewBlock(ns: NamesystemCore, block: BlockInfo, { bytes, stamp }: Block): void {
+export function renewBlock(ns: Namesystem, block: BlockInfo, { bytes, stamp }: Block): void {
   const isOld = block.stamp !== stamp;
   update(block, { bytes, stamp });
   if (!isOld) return;
@@ -118,53 +118,48 @@ export function renewBlock(ns: NamesystemCore, block: BlockInfo, { bytes, stamp 
   }
 }
 
-/** `FSEditLogLoader.updateBlocks`; with `complete`, all blocks are complete. @throws IOException */
+/**
+ * Makes the blocks of a file those that an edit lists. The list may lack the last block, give it a new
+ * stamp, or add blocks. A known block is complete if another follows, or the file is closed.
+ * @throws IOException for any other difference
+ */
 export function updateBlocks(
-  ns: NamesystemCore,
+  ns: Namesystem,
   file: INodeFile,
-  blocks: readonly Block[],
-  complete: boolean,
+  listed: readonly Block[],
+  isClosed: boolean,
 ): void {
-  const common = Math.min(file.blocks.length, blocks.length);
-  const changed: BlockInfo[] = [];
-  for (let at = 0; at < common; at += 1) {
-    const old = file.blocks[at]!;
-    const block = blocks[at]!;
-    const last = at === file.blocks.length - 1;
-    if (old.id !== block.id || (old.stamp !== block.stamp && !last)) {
-      throw new JavaException(
-        JAVA.io,
-        `Mismatched block IDs or generation stamps, attempting to replace block ${blockName(old)} with ${blockName(block)} as block # ${at}/${blocks.length} of ${pathOf(file)}`,
-      );
-    }
-    const settle = !isComplete(old) && (at < blocks.length - 1 || complete);
-    if (settle || old.bytes !== block.bytes || old.stamp !== block.stamp) changed.push(old);
-    if (settle) {
-      renewBlock(ns, old, block);
-      old.expected = old.expected.filter(({ stamp }) => stamp === block.stamp);
-      ns.blocks.complete(old);
-    } else {
-      // The replicas stay: DataNodes do not report the new stamp of a repaired pipeline.
-      update(old, block);
-    }
-  }
-  if (blocks.length < file.blocks.length - 1) {
+  const known = [...file.blocks];
+  const wrong = known.findIndex((old, at) => {
+    const { id, stamp } = listed[at] ?? old;
+    return id !== old.id || (stamp !== old.stamp && old !== known.at(-1));
+  });
+  if (wrong >= 0 || listed.length + 1 < known.length) {
     throw new JavaException(
       JAVA.io,
-      `Trying to remove more than one block from file ${pathOf(file)}`,
+      wrong < 0
+        ? `Trying to remove more than one block from file ${pathOf(file)}`
+        : `Mismatched block IDs or generation stamps, attempting to replace block ${blockName(known[wrong]!)} with ${blockName(listed[wrong]!)} as block # ${wrong}/${listed.length} of ${pathOf(file)}`,
     );
   }
-  if (blocks.length < file.blocks.length) removeLastBlock(ns, file);
-  for (const block of blocks.slice(common)) {
-    const added = addBlockTo(ns, file, block);
-    if (complete) ns.blocks.complete(added);
-    changed.push(added);
-  }
-  for (const block of changed) blockRead(ns, block);
+  const touched = listed.flatMap((block, at) => {
+    const old = known[at];
+    const one = old ?? addBlockTo(ns, file, block);
+    if (!isComplete(one) && (isClosed || (old && at + 1 < listed.length))) {
+      renewBlock(ns, one, block);
+      one.expected = one.expected.filter(({ stamp }) => stamp === block.stamp);
+      ns.blocks.complete(one);
+    } else if (old?.bytes === block.bytes && old.stamp === block.stamp) return [];
+    // The replicas stay: DataNodes do not report the new stamp of a repaired pipeline.
+    else update(one, block);
+    return one;
+  });
+  if (listed.length < known.length) removeLastBlock(ns, file);
+  for (const block of touched) blockRead(ns, block);
 }
 
 /** Called for each block in the edits: processes queued reports about it. */
-export function blockRead(ns: NamesystemCore, block: BlockInfo): void {
+export function blockRead(ns: Namesystem, block: BlockInfo): void {
   ns.knownStamp = Math.max(ns.knownStamp, block.stamp);
   for (const one of partsOf(block)) ns.blocks.reports.blockChanged(one);
 }

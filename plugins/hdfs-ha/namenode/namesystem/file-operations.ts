@@ -18,13 +18,13 @@ import { deleteCounted, openFile, reopen, reopenLastBlock, truncateFile } from '
 import { appendedBlock, statusOf } from './file-status.ts';
 import { ecPolicyId, lengthOf } from './inode.ts';
 import { recoverLease, refusal } from './lease-recovery.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 import { checkAccess } from './permission-checker.ts';
 import { ONE_NAME, verifyQuota } from './quotas.ts';
 
 type Params<M extends keyof ClientProtocol> = Parameters<ClientProtocol[M]>[0];
 
-export function create(ns: NamesystemCore, call: RpcCall, params: Params<'create'>): FileStatus {
+export function create(ns: Namesystem, call: RpcCall, params: Params<'create'>): FileStatus {
   const { src, clientName, overwrite, replication, blockSize } = params;
   const least = ns.settings.minBlockSize;
   if (blockSize < least) {
@@ -81,7 +81,7 @@ export function create(ns: NamesystemCore, call: RpcCall, params: Params<'create
 
 type Appended = ReturnType<ClientProtocol['append']>;
 
-export function append(ns: NamesystemCore, call: RpcCall, params: Params<'append'>): Appended {
+export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>): Appended {
   const { src, clientName, newBlock = false } = params;
   checkAccess(ns, call, src, { self: 'WRITE' });
   const file = ns.dir.lookup(src);
@@ -138,7 +138,7 @@ export function append(ns: NamesystemCore, call: RpcCall, params: Params<'append
 }
 
 /** True if done immediately; otherwise a recovery truncates the last block. */
-export function truncate(ns: NamesystemCore, call: RpcCall, params: Params<'truncate'>): boolean {
+export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate'>): boolean {
   const { src, clientName, newLength } = params;
   if (newLength < 0) {
     const text = `Cannot truncate to a negative file size: ${newLength}.`;

@@ -6,7 +6,7 @@ import type { DatanodeDescriptor, INode, INodeFile, StorageInfo } from '../block
 import { type BlockInfo, isComplete } from '../blocks/block-info.ts';
 import { goodUnits } from '../blocks/striped-blocks.ts';
 import { ecPolicyId, lengthOf, storagePolicyId } from './inode.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 
 /** @param name empty for the requested path itself */
 export function statusOf(inode: INode, name: string): FileStatus {
@@ -33,7 +33,7 @@ export function statusOf(inode: INode, name: string): FileStatus {
 }
 
 export function pipelineBlock(
-  ns: NamesystemCore,
+  ns: Namesystem,
   block: BlockInfo,
   offset: number,
   storages: readonly StorageInfo[],
@@ -47,13 +47,13 @@ export function pipelineBlock(
   };
 }
 
-export function appendedBlock(ns: NamesystemCore, file: INodeFile, block: BlockInfo): LocatedBlock {
+export function appendedBlock(ns: Namesystem, file: INodeFile, block: BlockInfo): LocatedBlock {
   const storages = block.expected.map(({ storage }) => storage);
   return pipelineBlock(ns, block, lengthOf(file) - block.bytes, storages);
 }
 
 export function locatedBlocks(
-  ns: NamesystemCore,
+  ns: Namesystem,
   file: INodeFile,
   range: { readonly offset: number; readonly length: number },
   client: string,
@@ -79,12 +79,7 @@ export function locatedBlocks(
   };
 }
 
-function locate(
-  ns: NamesystemCore,
-  block: BlockInfo,
-  offset: number,
-  client: string,
-): LocatedBlock {
+function locate(ns: Namesystem, block: BlockInfo, offset: number, client: string): LocatedBlock {
   if (block.units) return locateUnits(ns, block, offset);
   const { corrupt } = ns.blocks;
   const all = isComplete(block)
@@ -98,7 +93,7 @@ function locate(
 }
 
 /** `LocatedStripedBlock`: the good internal blocks of a group, and where they are. */
-export function locateUnits(ns: NamesystemCore, group: BlockInfo, offset: number): LocatedBlock {
+export function locateUnits(ns: Namesystem, group: BlockInfo, offset: number): LocatedBlock {
   const found = goodUnits(group, ns.blocks.corrupt);
   const storages = found.map(({ storage }) => storage);
   const units = found.map(({ unit }) => unit);
@@ -108,7 +103,7 @@ export function locateUnits(ns: NamesystemCore, group: BlockInfo, offset: number
 
 /** `sortLocatedBlocks`: the reader's own DataNode first, then those of its rack; stale ones last. */
 function sortByDistance(
-  ns: NamesystemCore,
+  ns: Namesystem,
   storages: readonly StorageInfo[],
   client: string,
 ): readonly StorageInfo[] {

@@ -17,16 +17,12 @@ import { HDFS } from './exceptions.ts';
 import { addBlockTo, closeFile, removeLastBlock, renewBlock } from './file-changes.ts';
 import { locateUnits, pipelineBlock } from './file-status.ts';
 import { lengthOf, pathOf, redundancyOf, storagePolicyOf } from './inode.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 import { spaceOfBlock, verifyQuota } from './quotas.ts';
 
 type Params<M extends keyof ClientProtocol> = Parameters<ClientProtocol[M]>[0];
 
-export function addBlock(
-  ns: NamesystemCore,
-  call: RpcCall,
-  params: Params<'addBlock'>,
-): LocatedBlock {
+export function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock'>): LocatedBlock {
   const { src, clientName, previous, excluded, fileId } = params;
   checkPool(ns, previous);
   const file = checkLease(ns, src, clientName, fileId);
@@ -68,7 +64,7 @@ export function addBlock(
 
 /** Handles a repeated call whose first response was lost, or an invalid previous block. */
 function retriedBlock(
-  ns: NamesystemCore,
+  ns: Namesystem,
   call: RpcCall,
   params: Params<'addBlock'>,
   file: INodeFile,
@@ -102,7 +98,7 @@ function retriedBlock(
 
 /** `chooseTarget4NewBlock` @throws IOException if fewer than the minimum are available */
 function targetsFor(
-  ns: NamesystemCore,
+  ns: Namesystem,
   call: RpcCall,
   src: string,
   file: INodeFile,
@@ -135,7 +131,7 @@ function targetsFor(
 }
 
 export function additionalDatanode(
-  ns: NamesystemCore,
+  ns: Namesystem,
   params: Params<'getAdditionalDatanode'>,
 ): LocatedBlock {
   const { src, clientName, block, existing, excluded, number } = params;
@@ -166,7 +162,7 @@ export function additionalDatanode(
 }
 
 /** False while committed blocks have no replica yet; the client then retries. */
-export function complete(ns: NamesystemCore, params: Params<'complete'>): boolean {
+export function complete(ns: Namesystem, params: Params<'complete'>): boolean {
   const { src, clientName, last, fileId } = params;
   checkPool(ns, last);
   const closed = ns.dir.inode(fileId);
@@ -189,7 +185,7 @@ export function complete(ns: NamesystemCore, params: Params<'complete'>): boolea
 }
 
 /** `checkBlocksComplete`: logs why the first incomplete block is incomplete. */
-function blocksComplete(ns: NamesystemCore, src: string, blocks: readonly BlockInfo[]): boolean {
+function blocksComplete(ns: Namesystem, src: string, blocks: readonly BlockInfo[]): boolean {
   const open = blocks.find((block) => !isComplete(block));
   if (!open) return true;
   const { live } = ns.blocks.count(open);
@@ -202,7 +198,7 @@ function blocksComplete(ns: NamesystemCore, src: string, blocks: readonly BlockI
 }
 
 /** `finalizeINodeFileUnderConstruction`: closes the file. */
-export function finalizeFile(ns: NamesystemCore, file: INodeFile): void {
+export function finalizeFile(ns: Namesystem, file: INodeFile): void {
   const mtime = ns.wall;
   file.mtime = mtime;
   closeFile(ns, file);
@@ -220,7 +216,7 @@ export function finalizeFile(ns: NamesystemCore, file: INodeFile): void {
   for (const block of file.blocks) ns.blocks.redundancy.updateNeeded(block);
 }
 
-export function abandonBlock(ns: NamesystemCore, params: Params<'abandonBlock'>): void {
+export function abandonBlock(ns: Namesystem, params: Params<'abandonBlock'>): void {
   const { src, clientName, block, fileId } = params;
   const file = checkLease(ns, src, clientName, fileId);
   if (!sameBlock(block, file.blocks.at(-1))) return;
@@ -228,7 +224,7 @@ export function abandonBlock(ns: NamesystemCore, params: Params<'abandonBlock'>)
   persistBlocks(ns, file);
 }
 
-export function fsync(ns: NamesystemCore, params: Params<'fsync'>): void {
+export function fsync(ns: Namesystem, params: Params<'fsync'>): void {
   const { src, clientName, fileId, lastBlockLength } = params;
   ns.context.log.info('hdfs.StateChange', `BLOCK* fsync: ${src} for ${clientName}`);
   const file = checkLease(ns, src, clientName, fileId);
@@ -237,10 +233,7 @@ export function fsync(ns: NamesystemCore, params: Params<'fsync'>): void {
   persistBlocks(ns, file);
 }
 
-export function bumpStamp(
-  ns: NamesystemCore,
-  params: Params<'updateBlockForPipeline'>,
-): LocatedBlock {
+export function bumpStamp(ns: Namesystem, params: Params<'updateBlockForPipeline'>): LocatedBlock {
   const { block, clientName } = params;
   const { stored } = checkPipeline(ns, block, clientName);
   return {
@@ -252,7 +245,7 @@ export function bumpStamp(
 }
 
 export function updatePipeline(
-  ns: NamesystemCore,
+  ns: Namesystem,
   call: RpcCall,
   params: Params<'updatePipeline'>,
 ): void {
@@ -285,7 +278,7 @@ export function updatePipeline(
 }
 
 export function persistBlocks(
-  ns: NamesystemCore,
+  ns: Namesystem,
   file: INodeFile,
   ids: ReturnType<typeof rpcIds> = NO_RPC,
 ): void {

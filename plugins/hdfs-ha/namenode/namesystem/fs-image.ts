@@ -18,12 +18,12 @@ import {
   writeTail,
 } from './image-content.ts';
 import { pathOf, permissionsOf, redundancyOf, walk } from './inode.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 import { hasOwnQuota } from './quotas.ts';
 
 /** @param options `durable` omits the length of a block being written, known only to the active */
 export function writeImage(
-  ns: NamesystemCore,
+  ns: Namesystem,
   options: { readonly durable?: boolean } = {},
 ): Uint8Array {
   const out = new DataOutput();
@@ -61,7 +61,7 @@ export function writeImage(
 }
 
 /** @throws IOException for invalid data */
-export function readImage(ns: NamesystemCore, image: Uint8Array): void {
+export function readImage(ns: Namesystem, image: Uint8Array): void {
   const { header: start, inodes, tail } = decodeImage(image);
   const { root } = ns.dir;
   Object.assign(root, start.rootPermissions);
@@ -93,7 +93,7 @@ export function readImage(ns: NamesystemCore, image: Uint8Array): void {
 }
 
 function readFile(
-  ns: NamesystemCore,
+  ns: Namesystem,
   path: string,
   inode: Parameters<typeof ns.dir.addFile>[1],
   { atime, replication, blockSize, blocks, writer }: ImageFile,
@@ -121,7 +121,7 @@ function quotasBelow(root: INodeDirectory) {
   });
 }
 
-function attributesIn({ dir }: NamesystemCore) {
+function attributesIn({ dir }: Namesystem) {
   const frozen = [...dir.snapshots.directories].flatMap(({ snapshots }) => [...walk(snapshots!)]);
   return [...walk(dir.root), ...frozen].flatMap((inode) => {
     const { storagePolicy = 0, xattrs = [] } = inode;
@@ -130,7 +130,7 @@ function attributesIn({ dir }: NamesystemCore) {
   });
 }
 
-function erasureIn({ lastGroupId, ecPolicies }: NamesystemCore) {
+function erasureIn({ lastGroupId, ecPolicies }: Namesystem) {
   const enabled = [...ecPolicies].sort((a, b) => a - b);
   const isUsual = lastGroupId === FIRST_GROUP_ID && enabled.join() === `${DEFAULT_EC_POLICY}`;
   return isUsual ? [] : [{ lastGroupId, enabled }];

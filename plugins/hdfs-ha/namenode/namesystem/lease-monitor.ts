@@ -3,7 +3,7 @@
 import { JavaException } from '../../../hadoop-common/door.ts';
 import { describeLease } from './lease-manager.ts';
 import { releaseLease } from './lease-recovery.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 
 /** `updateInternalLeaseHolder`: lease holder name of the NameNode, changed periodically. */
 const HOLDER_PREFIX = 'HDFS_NameNode-';
@@ -12,7 +12,7 @@ export class LeaseMonitor {
   private holder = '';
   private holderSinceMs = 0;
 
-  constructor(private readonly ns: NamesystemCore) {}
+  constructor(private readonly ns: Namesystem) {}
 
   /** One iteration: makes changes under the lock, then syncs the log if needed. */
   async check(): Promise<void> {

@@ -1,4 +1,8 @@
-/** Recovers files of lost writers: `recoverLeaseInternal`, `internalReleaseLease`. */
+/**
+ * Takes a file away from a writer that is gone: on request, when another client wants the file and the
+ * lease is a minute old, or when it has expired. The file is closed at once if the length of its last
+ * block is known. Otherwise the DataNodes agree on one first.
+ */
 
 import { JavaException } from '../../../hadoop-common/door.ts';
 import { blockName } from '../../protocols/block-names.ts';
@@ -11,7 +15,7 @@ import { removeLastBlock } from './file-changes.ts';
 import { finalizeFile } from './file-writing.ts';
 import { pathOf } from './inode.ts';
 import { describeLease } from './lease-manager.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 
 type RecoverLeaseOp = 'CREATE_FILE' | 'APPEND_FILE' | 'TRUNCATE_FILE' | 'RECOVER_LEASE';
 
@@ -27,104 +31,84 @@ interface Claim {
  * @throws AlreadyBeingCreatedException, RecoveryInProgressException
  */
 export function recoverLease(
-  ns: NamesystemCore,
+  ns: Namesystem,
   op: RecoverLeaseOp,
   file: INodeFile,
   claim: Claim,
 ): boolean {
-  const { writer } = file;
-  if (!writer) return true;
-  const { src, holder } = claim;
-  const force = op === 'RECOVER_LEASE';
-  const refuse = (javaClass: string, why: string): never => {
-    throw new JavaException(javaClass, refusal(op, claim, why));
-  };
+  if (!file.writer) return true;
+  const { clientName: owner, clientMachine } = file.writer;
+  const refused = (why: string, javaClass: string = HDFS.alreadyBeingCreated) =>
+    new JavaException(javaClass, refusal(op, claim, why));
   const lease = ns.leases.of(file.id);
-  if (!force && lease && lease.holder === holder) {
-    refuse(HDFS.alreadyBeingCreated, `${holder} is already the current lease holder.`);
-  }
-  if (!lease || lease.holder !== writer.clientName) {
-    return refuse(HDFS.alreadyBeingCreated, 'the file is under construction but no leases found.');
-  }
-  if (force) {
+  if (lease?.holder !== owner) throw refused('the file is under construction but no leases found.');
+  const say = (start: string, end: string) =>
     ns.context.log.info(
       'namenode.FSNamesystem',
-      `recoverLease: ${describeLease(lease)}, src=${src} from client ${writer.clientName}`,
+      `${start} ${describeLease(lease)}, src=${claim.src} ${end} ${owner}`,
     );
-    return releaseLease(ns, file, holder);
+  if (op === 'RECOVER_LEASE') {
+    say('recoverLease:', 'from client');
+    return releaseLease(ns, file, claim.holder);
   }
-  if (ns.leases.pastSoftLimit(lease)) {
-    ns.context.log.info(
-      'namenode.FSNamesystem',
-      `startFile: recover ${describeLease(lease)}, src=${src} client ${writer.clientName}`,
-    );
-    if (releaseLease(ns, file, null)) return true;
-    refuse(HDFS.recoveryInProgress, 'lease recovery is in progress. Try again later.');
+  if (owner === claim.holder) throw refused(`${owner} is already the current lease holder.`);
+  if (!ns.leases.pastSoftLimit(lease)) {
+    const by = `by ${owner} on ${clientMachine}`;
+    throw file.blocks.at(-1)?.state === 'UNDER_RECOVERY'
+      ? refused(`another recovery is in progress ${by}`, HDFS.recoveryInProgress)
+      : refused(`this file lease is currently owned ${by}`);
   }
-  const by = `${writer.clientName} on ${writer.clientMachine}`;
-  if (file.blocks.at(-1)?.state === 'UNDER_RECOVERY') {
-    refuse(HDFS.recoveryInProgress, `another recovery is in progress by ${by}`);
-  }
-  return refuse(HDFS.alreadyBeingCreated, `this file lease is currently owned by ${by}`);
+  say('startFile: recover', 'client');
+  if (releaseLease(ns, file, null)) return true;
+  throw refused('lease recovery is in progress. Try again later.', HDFS.recoveryInProgress);
 }
 
-/** `RecoverLeaseOp.getExceptionMessage` */
 export function refusal(op: RecoverLeaseOp, { src, holder, machine }: Claim, why: string): string {
   return `Failed to ${op} ${src} for ${holder} on ${machine} because ${why}`;
 }
 
-/** Closes the file or starts a recovery of its last block. @throws AlreadyBeingCreatedException */
-export function releaseLease(
-  ns: NamesystemCore,
-  file: INodeFile,
-  newHolder: string | null,
-): boolean {
-  const src = pathOf(file);
+/** True if the file is closed. @throws AlreadyBeingCreatedException */
+export function releaseLease(ns: Namesystem, file: INodeFile, newHolder: string | null): boolean {
+  const path = pathOf(file);
   const warn = (text: string) => ns.context.log.warn('hdfs.StateChange', text);
-  const closed = (why: string) => {
-    finalizeFile(ns, file);
-    warn(`BLOCK* internalReleaseLease: ${why} closed.`);
-    return true;
-  };
+  const open = file.blocks.filter((block) => !isComplete(block));
   const last = file.blocks.at(-1);
-  if (!last || file.blocks.every(isComplete)) {
-    return closed(`All existing blocks are COMPLETE, lease removed, file ${src}`);
-  }
-  if (last.state === 'COMMITTED') {
-    const open = file.blocks.filter((block) => !isComplete(block));
-    if (open.every((block) => ns.blocks.hasMinStorage(block))) {
+  const isLengthKnown = !last || open.length === 0 || last.state === 'COMMITTED';
+  if (!isLengthKnown && last.expected.length === 0) expectOn(last, [...last.storages]);
+
+  if (isLengthKnown || (last.expected.length === 0 && last.bytes === 0)) {
+    let how = `Removed empty last block and closed file ${path}`;
+    if (!isLengthKnown) removeLastBlock(ns, file);
+    else if (open.every((block) => ns.blocks.hasMinStorage(block))) {
       for (const block of open) ns.blocks.complete(block);
-      return closed(`Committed blocks are minimally replicated, lease removed, file ${src}`);
+      const blocks = open[0]
+        ? 'Committed blocks are minimally replicated'
+        : 'All existing blocks are COMPLETE';
+      how = `${blocks}, lease removed, file ${path} closed.`;
+    } else {
+      const text = `DIR* NameSystem.internalReleaseLease: Failed to release lease for file ${path}. Committed blocks are waiting to be minimally replicated.`;
+      warn(text);
+      throw new JavaException(HDFS.alreadyBeingCreated, text);
     }
-    const text = `DIR* NameSystem.internalReleaseLease: Failed to release lease for file ${src}. Committed blocks are waiting to be minimally replicated.`;
-    warn(text);
-    throw new JavaException(HDFS.alreadyBeingCreated, text);
-  }
-  if (last.expected.length === 0) expectOn(last, [...last.storages]);
-  if (last.expected.length === 0 && last.bytes === 0) {
-    removeLastBlock(ns, file);
     finalizeFile(ns, file);
-    warn(`BLOCK* internalReleaseLease: Removed empty last block and closed file ${src}`);
+    warn(`BLOCK* internalReleaseLease: ${how}`);
     return true;
   }
+
   if (ns.blocks.recoveries.begin(last)) {
-    const recoveryId = ns.nextStamp();
-    startBlockRecovery(ns.blocks, last, recoveryId);
+    startBlockRecovery(ns.blocks, last, ns.nextStamp());
     warn(
-      `DIR* NameSystem.internalReleaseLease: File ${src} has not been closed. Lease recovery is in progress. RecoveryId = ${recoveryId} for block ${blockName(last)}`,
+      `DIR* NameSystem.internalReleaseLease: File ${path} has not been closed. Lease recovery is in progress. RecoveryId = ${last.recoveryId} for block ${blockName(last)}`,
     );
   }
-  if (newHolder !== null) reassignLease(ns, file, src, newHolder);
-  const lease = ns.leases.of(file.id);
-  if (lease) ns.leases.renew(lease);
-  return false;
-}
-
-function reassignLease(ns: NamesystemCore, file: INodeFile, path: string, newHolder: string): void {
-  const { writer } = file;
-  if (!writer || writer.clientName === newHolder) return;
+  // The lease starts anew, so that the recovery has time.
+  const writer = file.writer!;
   const leaseHolder = writer.clientName;
-  writer.clientName = newHolder;
-  ns.leases.reassign(file.id, newHolder);
-  ns.logEdit({ op: 'OP_REASSIGN_LEASE', leaseHolder, path, newHolder });
+  writer.clientName = newHolder ?? leaseHolder;
+  if (writer.clientName === leaseHolder) ns.leases.add(leaseHolder, file.id);
+  else {
+    ns.leases.reassign(file.id, writer.clientName);
+    ns.logEdit({ op: 'OP_REASSIGN_LEASE', leaseHolder, path, newHolder: writer.clientName });
+  }
+  return false;
 }

@@ -1,4 +1,4 @@
-/** State of the `FSNamesystem` operations: namespace, blocks, leases, lock and edit log. */
+/** What all operations of a NameNode share: namespace, blocks, leases, the lock, and how a call runs. */
 
 import type { Lock, System } from '../../../../core/plugin/index.ts';
 import { JAVA, JavaException, kerberosUserOf, type RpcCall } from '../../../hadoop-common/door.ts';
@@ -25,7 +25,7 @@ const LAST_RESERVED_STAMP = 1_000;
 
 export type OperationCategory = 'UNCHECKED' | 'READ' | 'WRITE' | 'CHECKPOINT' | 'JOURNAL';
 
-export class NamesystemCore {
+export class Namesystem {
   readonly lock: Lock;
   /** The user of the NameNode: `nn`, if that is who logged in to Kerberos. */
   readonly superuser: string;
@@ -102,7 +102,7 @@ export class NamesystemCore {
   // --- states ----------------------------------------------------------------------------------
 
   startCommonServices(): void {
-    this.blocks.safeMode.activate(this.blocks.completeTotal);
+    this.blocks.safeMode.begin(this.blocks.completeTotal);
     this.watchHeartbeats();
   }
 

@@ -6,7 +6,7 @@ import type { INode } from '../blocks/block-info.ts';
 import { checkNotSnapshot } from '../snapshots/snapshot-changes.ts';
 import { HDFS } from './exceptions.ts';
 import { childOf, pathOf, walk } from './inode.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 import { componentsOf } from './path.ts';
 
 const BITS = { EXECUTE: 1, WRITE: 2, READ: 4, READ_EXECUTE: 5, ALL: 7 } as const;
@@ -28,20 +28,20 @@ export interface Demands {
 
 type Caller = Pick<RpcCall, 'user'>;
 
-export function isSuperuser(ns: NamesystemCore, { user }: Caller): boolean {
+export function isSuperuser(ns: Namesystem, { user }: Caller): boolean {
   if (!ns.settings.permissionsEnabled || user === ns.superuser) return true;
   return ns.context.groupsOf(user).includes(ns.settings.superGroup);
 }
 
 /** @throws AccessControlException */
-export function checkSuperuser(ns: NamesystemCore, caller: Caller): void {
+export function checkSuperuser(ns: Namesystem, caller: Caller): void {
   if (isSuperuser(ns, caller)) return;
   refuse(`Access denied for user ${caller.user}. Superuser privilege is required`);
 }
 
 /** @throws AccessControlException, ParentNotDirectoryException */
 export function checkAccess(
-  ns: NamesystemCore,
+  ns: Namesystem,
   caller: Caller,
   path: string,
   demands: Demands = {},
@@ -74,7 +74,7 @@ export function checkAccess(
 }
 
 /** @throws AccessControlException */
-export function checkOwner(ns: NamesystemCore, caller: Caller, path: string): void {
+export function checkOwner(ns: Namesystem, caller: Caller, path: string): void {
   checkNotSnapshot(ns, path);
   if (isSuperuser(ns, caller)) return;
   checkAccess(ns, caller, path);
@@ -85,7 +85,7 @@ export function checkOwner(ns: NamesystemCore, caller: Caller, path: string): vo
 
 /** Only superusers give files away, and others only to groups of their own. @throws AccessControlException */
 export function checkNewOwner(
-  ns: NamesystemCore,
+  ns: Namesystem,
   caller: Caller,
   owner: string | null,
   group: string | null,
@@ -102,7 +102,7 @@ export function checkNewOwner(
 
 /** The existing directories above a path, from the root down, and what is at the path. */
 function resolve(
-  ns: NamesystemCore,
+  ns: Namesystem,
   path: string,
 ): { readonly above: readonly INode[]; readonly inode: INode | undefined } {
   const names = componentsOf(path);
@@ -117,7 +117,7 @@ function resolve(
 }
 
 /** Only the first that applies counts: the owner, a named user, all groups of the user, others. */
-function isAllowed(ns: NamesystemCore, user: string, access: FsAction, inode: INode): boolean {
+function isAllowed(ns: Namesystem, user: string, access: FsAction, inode: INode): boolean {
   const { owner, group, mode, acl = [] } = inode;
   const allows = (rights: number) => (rights & BITS[access]) === BITS[access];
   if (owner === user) return allows(mode >> 6);

@@ -9,7 +9,7 @@ import { setTimes } from './directory-operations.ts';
 import { HDFS } from './exceptions.ts';
 import { locatedBlocks, statusOf } from './file-status.ts';
 import { childNames } from './inode.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 import { checkAccess, checkSuperuser } from './permission-checker.ts';
 
 type Reads = Pick<
@@ -25,7 +25,7 @@ type Reads = Pick<
   | 'msync'
 >;
 
-export function serveReaders(ns: NamesystemCore): Served<Reads> {
+export function serveReaders(ns: Namesystem): Served<Reads> {
   const { settings } = ns;
   return {
     async getServerDefaults() {
@@ -111,7 +111,7 @@ function unlessBelowFile<T>(find: () => T): T | null {
   }
 }
 
-function listing(ns: NamesystemCore, src: string, startAfter: string) {
+function listing(ns: Namesystem, src: string, startAfter: string) {
   const inode = ns.dir.lookup(src);
   if (!inode) return null;
   if (inode.kind === 'file') return { entries: [statusOf(inode, '')], remaining: 0 };
@@ -124,7 +124,7 @@ function listing(ns: NamesystemCore, src: string, startAfter: string) {
 }
 
 /** Blocks not reported yet must not appear to be lost. @throws SafeModeException */
-function checkLocated(ns: NamesystemCore, src: string, { blocks }: LocatedBlocks): void {
+function checkLocated(ns: Namesystem, src: string, { blocks }: LocatedBlocks): void {
   if (blocks.every(({ locations }) => locations.length > 0)) return;
   if (ns.inSafeMode) ns.checkSafeMode(`Zero blocklocations for ${src}`);
   if (ns.context.state() === 'observer') {
@@ -133,7 +133,7 @@ function checkLocated(ns: NamesystemCore, src: string, { blocks }: LocatedBlocks
 }
 
 /** `updateAccessTime`: at most once per precision interval. */
-async function touch(ns: NamesystemCore, src: string, file: INodeFile): Promise<void> {
+async function touch(ns: Namesystem, src: string, file: INodeFile): Promise<void> {
   const precision = ns.settings.accessTimePrecisionMs;
   if (file.frozenLength !== undefined) return;
   const due = () => precision > 0 && ns.wall > file.atime + precision && !ns.inSafeMode;
@@ -144,7 +144,7 @@ async function touch(ns: NamesystemCore, src: string, file: INodeFile): Promise<
 }
 
 /** `getStats`. The web pages show the same figures. */
-export function statistics(ns: NamesystemCore) {
+export function statistics(ns: Namesystem) {
   const { redundancy, datanodes } = ns.blocks;
   // Nodes that are leaving count for neither capacity nor use.
   const infos = datanodes.live.filter(({ inService }) => inService).map((node) => node.info());

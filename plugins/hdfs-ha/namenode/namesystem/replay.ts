@@ -29,10 +29,10 @@ import {
   updateBlocks,
 } from './file-changes.ts';
 import { appendedBlock, statusOf } from './file-status.ts';
-import type { NamesystemCore } from './namesystem-core.ts';
+import type { Namesystem } from './namesystem.ts';
 
 /** @throws JavaException if the edit does not match the namespace */
-export function replayOp(ns: NamesystemCore, op: EditOp): void {
+export function replayOp(ns: Namesystem, op: EditOp): void {
   switch (op.op) {
     case 'OP_ADD':
       return add(ns, op);
@@ -127,7 +127,7 @@ export function replayOp(ns: NamesystemCore, op: EditOp): void {
   }
 }
 
-function add(ns: NamesystemCore, op: EditOpOf<'OP_ADD'>): void {
+function add(ns: Namesystem, op: EditOpOf<'OP_ADD'>): void {
   const old = ns.dir.lookup(op.path);
   if (old && op.overwrite) deleteInode(ns, old, op.mtime);
   const { inodeId: id, permissions, mtime, atime, replication, blockSize } = op;
@@ -141,7 +141,7 @@ function add(ns: NamesystemCore, op: EditOpOf<'OP_ADD'>): void {
   ns.retryCache.add(op.rpcClientId, op.rpcCallId, statusOf(file, ''));
 }
 
-function close(ns: NamesystemCore, op: EditOpOf<'OP_CLOSE'>): void {
+function close(ns: Namesystem, op: EditOpOf<'OP_CLOSE'>): void {
   const file = ns.dir.file(op.path);
   file.mtime = op.mtime;
   file.atime = op.atime;
@@ -152,7 +152,7 @@ function close(ns: NamesystemCore, op: EditOpOf<'OP_CLOSE'>): void {
   closeFile(ns, file);
 }
 
-function addBlock(ns: NamesystemCore, op: EditOpOf<'OP_ADD_BLOCK'>): void {
+function addBlock(ns: Namesystem, op: EditOpOf<'OP_ADD_BLOCK'>): void {
   const file = ns.dir.file(op.path);
   const last = file.blocks.at(-1);
   if (op.penultimateBlock) {
@@ -171,7 +171,7 @@ function addBlock(ns: NamesystemCore, op: EditOpOf<'OP_ADD_BLOCK'>): void {
   blockRead(ns, addBlockTo(ns, file, op.lastBlock));
 }
 
-function append(ns: NamesystemCore, op: EditOpOf<'OP_APPEND'>): void {
+function append(ns: Namesystem, op: EditOpOf<'OP_APPEND'>): void {
   const file = ns.dir.file(op.path);
   openFile(ns, file, op.clientName, op.clientMachine);
   const last = op.newBlock ? null : reopenLastBlock(ns, file);
@@ -181,7 +181,7 @@ function append(ns: NamesystemCore, op: EditOpOf<'OP_APPEND'>): void {
   });
 }
 
-function truncate(ns: NamesystemCore, op: EditOpOf<'OP_TRUNCATE'>): void {
+function truncate(ns: Namesystem, op: EditOpOf<'OP_TRUNCATE'>): void {
   const file = ns.dir.file(op.path);
   const { last, onBoundary, lastLength } = truncateFile(ns, file, op.newLength, op.timestamp);
   if (last && op.truncateBlock) {
@@ -204,7 +204,7 @@ function setTimes(inode: INode, { mtime, atime }: EditOpOf<'OP_TIMES'>): void {
 }
 
 /** @throws FileNotFoundException */
-function inodeAt(ns: NamesystemCore, path: string): INode {
+function inodeAt(ns: Namesystem, path: string): INode {
   const inode: INodeFile | INode | null = ns.dir.lookup(path);
   if (!inode) throw new JavaException(JAVA.fileNotFound, `File/Directory does not exist: ${path}`);
   return inode;

@@ -4,7 +4,7 @@ import type { System } from '../../../../core/plugin/index.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
-import type { BlockManagerSafeMode } from './block-manager-safe-mode.ts';
+import type { StartupSafeMode } from './startup-safe-mode.ts';
 
 const LEAVE = 'Use "hdfs dfsadmin -safemode leave" to turn safe mode off.';
 
@@ -18,7 +18,7 @@ export class NamesystemSafeMode {
   constructor(
     private readonly sys: System,
     private readonly log: NamesystemLog,
-    private readonly starting: BlockManagerSafeMode,
+    private readonly starting: StartupSafeMode,
   ) {}
 
   get on(): boolean {
@@ -32,7 +32,7 @@ export class NamesystemSafeMode {
   get tip(): string {
     if (this.resourcesLow) return `${RESOURCES_LOW}${LEAVE}`;
     if (this.manual) return `It was turned on manually. ${LEAVE}`;
-    return this.starting.on ? this.starting.tip : '';
+    return this.starting.tip;
   }
 
   enter(resourcesLow: boolean): void {
@@ -51,7 +51,7 @@ export class NamesystemSafeMode {
     const startup = this.starting.on;
     this.manual = false;
     this.resourcesLow = false;
-    this.starting.leave();
+    this.starting.end();
     if (!startup) this.sys.observe('safe-mode', { on: false });
   }
 

@@ -1,167 +1,158 @@
-/** `BlockManagerSafeMode`: lasts until enough blocks are reported, also on a standby. */
+/**
+ * The safe mode in which a NameNode starts, also as a standby.
+ *
+ * It waits for two goals: a share of the complete blocks has enough replicas, and enough DataNodes
+ * are alive. Once both are reached it waits for the extension, and ends at the first full second
+ * after it at which both still hold. Without blocks there is no extension. It never ends during a
+ * transition to active. While it lasts, it logs where it stands at most every 20 seconds.
+ */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
 
-/** `SafeModeMonitor.recheckInterval` */
-const RECHECK_MS = 1_000;
-/** Interval of the log messages while safe mode is on. */
-const REPORT_MS = 20_000;
+const TICK_MS = 1_000;
+const QUIET_MS = 20_000;
+const OFF = 'Safe mode will be turned off automatically';
 
 export interface SafeModeHost {
   readonly sys: System;
   readonly settings: NamesystemSettings;
   readonly log: NamesystemLog;
-  liveDatanodes(): number;
-  racks(): number;
-  lowRedundancyBlocks(): number;
-  /** Called when the thresholds are met or safe mode ends. Does nothing on a standby. */
-  initializeQueuesIfNeeded(): void;
-  /** Safe mode does not end during a transition. */
-  inTransitionToActive(): boolean;
+  census(): { readonly datanodes: number; readonly racks: number; readonly lowBlocks: number };
+  /** Called when enough is known of the blocks to repair them. */
+  blocksKnown(): void;
+  isInTransition(): boolean;
 }
 
-export class BlockManagerSafeMode {
-  status: 'PENDING_THRESHOLD' | 'EXTENSION' | 'OFF' = 'OFF';
-  private blockTotal = 0;
-  private blockSafe = 0;
-  private startedMs = 0;
-  private reachedMs = 0;
-  private reportedMs = 0;
+/** A condition of the end, with the sentence that tells of it. */
+interface Goal {
+  readonly missing: number;
+  readonly text: string;
+}
+
+export class StartupSafeMode {
+  /** Undefined when it is off. `endMs` is known once the goals have been reached. */
+  private wait: { safe: number; total: number; endMs?: number } | undefined;
+  private beganMs = 0;
+  private quietUntilMs = 0;
 
   constructor(private readonly host: SafeModeHost) {}
 
   get on(): boolean {
-    return this.status !== 'OFF';
+    return this.wait !== undefined;
   }
 
-  private get threshold(): number {
-    return Math.floor(
-      Math.fround(this.blockTotal * Math.fround(this.host.settings.safeModeThreshold)),
-    );
-  }
-
-  activate(blockTotal: number): void {
-    this.startedMs = this.now;
-    this.blockTotal = blockTotal;
-    if (this.thresholdsMet()) {
-      this.leave();
-      return;
+  begin(total: number): void {
+    this.beganMs = this.now;
+    this.wait = { safe: 0, total };
+    if (this.isReady) {
+      this.wait = undefined;
+      return this.end();
     }
-    this.status = 'PENDING_THRESHOLD';
-    this.report('STATE* Safe mode ON.', true);
+    this.announce('ON.');
     this.host.sys.observe('safe-mode', { on: true });
   }
 
-  /** `incrementSafeBlockCount`, `decrementSafeBlockCount`: a block has enough replicas, or no more. */
-  change(by: 1 | -1): void {
-    if (this.on) this.adjustTotals(by, 0);
+  /** The numbers of blocks with enough replicas, and of complete blocks, have changed by this. */
+  count(safe: number, total = 0): void {
+    if (!this.wait) return;
+    this.wait.safe += safe;
+    this.wait.total += total;
+    this.review();
   }
 
-  adjustTotals(safe: number, total: number): void {
-    if (!this.on) return;
-    this.blockSafe += safe;
-    this.blockTotal += total;
-    this.check();
+  /** Called when anything has changed that it waits for. */
+  review(): void {
+    const { wait, host } = this;
+    if (!wait || host.isInTransition()) return;
+    if (wait.endMs === undefined && this.isReady) {
+      const extensionMs = wait.total > 0 ? host.settings.safeModeExtensionMs : 0;
+      if (extensionMs === 0) return this.end();
+      const endMs = this.now + extensionMs;
+      wait.endMs = endMs;
+      const tick = () => {
+        if (!this.on) return;
+        if (this.now >= endMs && this.isReady && !host.isInTransition()) this.end();
+        else host.sys.timer(TICK_MS, tick);
+      };
+      host.sys.timer(TICK_MS, tick);
+      host.blocksKnown();
+      this.announce('extension entered.');
+    } else if (this.now >= this.quietUntilMs) this.announce('ON.');
   }
 
-  /** Also called when a DataNode registers and after a transition. */
-  check(): void {
-    if (!this.on || this.host.inTransitionToActive()) return;
-    if (this.status === 'EXTENSION' || !this.thresholdsMet()) {
-      this.report('STATE* Safe mode ON.', false);
-      return;
-    }
-    if (this.blockTotal === 0 || this.host.settings.safeModeExtensionMs === 0) {
-      this.leave();
-      return;
-    }
-    this.status = 'EXTENSION';
-    this.reachedMs = this.now;
-    this.host.sys.timer(RECHECK_MS, () => this.monitor());
-    this.host.initializeQueuesIfNeeded();
-    this.report('STATE* Safe mode extension entered.', true);
-  }
-
-  leave(): void {
+  /** Its lines are logged at the end of a manual safe mode too. */
+  end(): void {
     const { log, sys } = this.host;
-    this.host.initializeQueuesIfNeeded();
-    const left = this.on;
-    if (left) log.info('hdfs.StateChange', 'STATE* Safe mode is OFF');
-    this.status = 'OFF';
-    const seconds = Math.floor((this.now - this.startedMs) / 1_000);
-    log.info('hdfs.StateChange', `STATE* Leaving safe mode after ${seconds} secs`);
-    const nodes = this.host.liveDatanodes();
-    log.info(
-      'hdfs.StateChange',
-      `STATE* Network topology has ${this.host.racks()} racks and ${nodes} datanodes`,
-    );
-    log.info(
-      'hdfs.StateChange',
-      `STATE* UnderReplicatedBlocks has ${this.host.lowRedundancyBlocks()} blocks`,
-    );
-    if (left) sys.observe('safe-mode', { on: false });
+    const wasOn = this.on;
+    this.host.blocksKnown();
+    this.wait = undefined;
+    const { datanodes, racks, lowBlocks } = this.host.census();
+    const lines = [
+      ...(wasOn ? ['Safe mode is OFF'] : []),
+      `Leaving safe mode after ${Math.floor((this.now - this.beganMs) / 1_000)} secs`,
+      `Network topology has ${racks} racks and ${datanodes} datanodes`,
+      `UnderReplicatedBlocks has ${lowBlocks} blocks`,
+    ];
+    for (const line of lines) log.info('hdfs.StateChange', `STATE* ${line}`);
+    if (wasOn) sys.observe('safe-mode', { on: false });
   }
 
-  /** The reason for safe mode and when it will end. */
+  /** Where it stands, and when it will end; empty when it is off. */
   get tip(): string {
-    if (!this.on) return 'Safe mode will be turned off automatically soon.';
-    const met = this.thresholdsMet();
-    return `${this.blocksTip()}${this.datanodesTip()}${this.endTip(met)}`;
+    if (!this.wait) return '';
+    const { endMs } = this.wait;
+    const goals = this.goals
+      .map(({ missing, text }) => `${text}.${missing > 0 ? '\n' : ' '}`)
+      .join('');
+    if (endMs === undefined) return `${goals}${OFF} once the thresholds have been reached.`;
+    if (!this.isReady || endMs <= this.now) return `${goals}${OFF} soon.`;
+    const seconds = Math.floor((endMs - this.now) / 1_000);
+    return `${goals}In safe mode extension. ${OFF} in ${seconds} seconds.`;
   }
 
-  private blocksTip(): string {
-    const threshold = Math.fround(this.host.settings.safeModeThreshold).toFixed(4);
-    const missing = this.threshold - this.blockSafe;
-    return missing > 0
-      ? `The reported blocks ${this.blockSafe} needs additional ${missing} blocks to reach the threshold ${threshold} of total blocks ${this.blockTotal}.\n`
-      : `The reported blocks ${this.blockSafe} has reached the threshold ${threshold} of total blocks ${this.blockTotal}. `;
+  private get isReady(): boolean {
+    return this.missingBlocks <= 0 && this.goals.every(({ missing }) => missing <= 0);
   }
 
-  private datanodesTip(): string {
-    const least = this.host.settings.safeModeMinDatanodes;
-    if (least === 0) return 'The minimum number of live datanodes is not required. ';
-    const live = this.host.liveDatanodes();
-    return live < least
-      ? `The number of live datanodes ${live} needs an additional ${least - live} live datanodes to reach the minimum number ${least}.\n`
-      : `The number of live datanodes ${live} has reached the minimum number ${least}. `;
+  /** The share is a Java float, and so is the product. */
+  private get missingBlocks(): number {
+    const { safe, total } = this.wait!;
+    return (
+      Math.floor(Math.fround(total * Math.fround(this.host.settings.safeModeThreshold))) - safe
+    );
   }
 
-  private endTip(met: boolean): string {
-    if (this.status === 'PENDING_THRESHOLD') {
-      return 'Safe mode will be turned off automatically once the thresholds have been reached.';
+  private get goals(): readonly Goal[] {
+    const { safeModeThreshold, safeModeMinDatanodes: least } = this.host.settings;
+    const { safe, total } = this.wait!;
+    const goal = (subject: string, missing: number, needs: string, mark: string): Goal => ({
+      missing,
+      text: `${subject} ${missing > 0 ? `needs ${needs} to reach` : 'has reached'} the ${mark}`,
+    });
+    const { missingBlocks } = this;
+    const blocks = goal(
+      `The reported blocks ${safe}`,
+      missingBlocks,
+      `additional ${missingBlocks} blocks`,
+      `threshold ${Math.fround(safeModeThreshold).toFixed(4)} of total blocks ${total}`,
+    );
+    if (least === 0) {
+      return [blocks, { missing: 0, text: 'The minimum number of live datanodes is not required' }];
     }
-    const leftMs = this.leftMs();
-    if (!met || leftMs <= 0) return 'Safe mode will be turned off automatically soon.';
-    return `In safe mode extension. Safe mode will be turned off automatically in ${Math.floor(leftMs / 1_000)} seconds.`;
+    const live = this.host.census().datanodes;
+    const more = `an additional ${least - live} live datanodes`;
+    const subject = `The number of live datanodes ${live}`;
+    return [blocks, goal(subject, least - live, more, `minimum number ${least}`)];
   }
 
-  private thresholdsMet(): boolean {
-    const { safeModeMinDatanodes } = this.host.settings;
-    return this.blockSafe >= this.threshold && this.host.liveDatanodes() >= safeModeMinDatanodes;
-  }
-
-  private monitor(): void {
-    if (!this.on) return;
-    if (this.leftMs() <= 0 && this.thresholdsMet() && !this.host.inTransitionToActive()) {
-      this.leave();
-      return;
-    }
-    this.host.sys.timer(RECHECK_MS, () => this.monitor());
-  }
-
-  private leftMs(): number {
-    return this.reachedMs + this.host.settings.safeModeExtensionMs - this.now;
+  private announce(news: string): void {
+    this.host.log.info('hdfs.StateChange', `STATE* Safe mode ${news} \n${this.tip}`);
+    this.quietUntilMs = this.now + QUIET_MS;
   }
 
   private get now(): number {
     return this.host.sys.clock.monotonic();
-  }
-
-  private report(text: string, rightNow: boolean): void {
-    if (!rightNow && this.now - this.reportedMs < REPORT_MS) return;
-    this.host.log.info('hdfs.StateChange', `${text} \n${this.tip}`);
-    this.reportedMs = this.now;
   }
 }

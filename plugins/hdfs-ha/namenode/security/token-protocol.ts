@@ -10,7 +10,7 @@ import {
   type TokenIdentifier,
 } from '../../../hadoop-common/door.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
-import type { NamesystemCore } from '../namesystem/namesystem-core.ts';
+import type { Namesystem } from '../namesystem/namesystem.ts';
 
 const KIND = 'HDFS_DELEGATION_TOKEN';
 
@@ -19,7 +19,7 @@ type Methods = Pick<
   'getDelegationToken' | 'renewDelegationToken' | 'cancelDelegationToken'
 >;
 
-export function serveTokens(ns: NamesystemCore): Methods {
+export function serveTokens(ns: Namesystem): Methods {
   const { renewIntervalMs, maxLifetimeMs } = ns.settings.tokens;
   return {
     async getDelegationToken({ renewer: principal }, call) {

@@ -39,8 +39,8 @@ export class ActiveMonitors {
         node.conf.read(hdfsKeys['dfs.namenode.checkpoint.txns']),
     );
     while (this.loop.running) {
-      const { lastWrittenTxId, currentSegmentTxId } = image.editLog;
-      if (lastWrittenTxId - currentSegmentTxId > threshold) {
+      const { lastWrittenTxId, segment } = image.editLog;
+      if (lastWrittenTxId - segment.first > threshold) {
         log.info(
           LOGGER,
           `NameNode rolling its own edit log because number of edits in open segment exceeds threshold of ${threshold}`,

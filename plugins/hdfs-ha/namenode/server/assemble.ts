@@ -12,7 +12,7 @@ import { FSEditLog } from '../edit-log/fs-edit-log.ts';
 import { journalsOf } from '../edit-log/journals.ts';
 import { HAContext } from '../ha/ha-context.ts';
 import { FSImage } from '../image/fs-image.ts';
-import { FSNamesystem } from '../namesystem/fs-namesystem.ts';
+import { Namesystem } from '../namesystem/namesystem.ts';
 import { exposePaths } from '../namesystem/path-view.ts';
 import { readSettings } from '../namesystem/settings.ts';
 import type { NodeConf } from '../startup/node-conf.ts';
@@ -51,14 +51,13 @@ export function assemble(
     terminate: onLostJournal,
     namespaceInfo: () => storage.namespaceInfo,
   });
-  const forRead = options.reads === 'local' ? journals.local : journals.forRead;
   const editLog = new FSEditLog(sys, {
-    journals: { forRead, forWrite: journals.forWrite },
+    journals: options.reads === 'local' ? { ...journals, read: journals.local } : journals,
     terminate: onLostJournal,
     log,
   });
   const image = new FSImage(sys, { conf: node.conf, log, storage, editLog });
-  const namesystem = new FSNamesystem(sys, readSettings(node.conf), {
+  const namesystem = new Namesystem(sys, readSettings(node.conf), {
     log,
     haEnabled: node.haEnabled,
     editLog: () => editLog,

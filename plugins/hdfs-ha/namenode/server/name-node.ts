@@ -15,6 +15,8 @@ import { CLIENT_PROTOCOL, type ClientProtocol } from '../../protocols/client-pro
 import { DATANODE_PROTOCOL, type DatanodeProtocol } from '../../protocols/datanode-protocol.ts';
 import { NAMENODE_PROTOCOL, type NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
 import { HAService } from '../ha/ha-service.ts';
+import { serveClients } from '../namesystem/client-protocol.ts';
+import { serveDatanodes } from '../namesystem/datanode-protocol.ts';
 import { startHttpServer } from '../web/name-node-http-server.ts';
 import { NAMENODE_LOGGER } from './assemble.ts';
 import { NamenodeProtocolServer } from './namenode-protocol-server.ts';
@@ -73,12 +75,8 @@ async function loadNamesystem({ core }: NameNodeParts, first: string): Promise<v
   log.info(FSNAMESYSTEM, `HA Enabled: ${node.haEnabled}`);
   const start = sys.clock.monotonic();
   await storage.open();
-  if (first === 'active') {
-    await editLog.initJournalsForWrite();
-    await editLog.recoverUnclosedStreams();
-  } else {
-    editLog.openForRead();
-  }
+  if (first === 'active') await editLog.openForWrite();
+  else editLog.openForRead();
   const toAtLeastTxId = first === 'active' ? storage.maxSeenTxId() : 0;
   await image.load(namesystem, { toAtLeastTxId });
   const { namespaceId, clusterId, blockPoolId } = storage.namespaceInfo;
@@ -120,12 +118,12 @@ function serve(
     port,
     handlers,
     bind: bindHost ?? host,
-    checkToken: (token) => core.namesystem.checkToken(token),
+    checkToken: (token) => core.namesystem.tokens.check(token, core.namesystem.wall),
   });
   server.serve<HAServiceProtocol>(HA_SERVICE_PROTOCOL, service);
   server.serve<NamenodeProtocol>(NAMENODE_PROTOCOL, new NamenodeProtocolServer(core, context));
-  server.serve<ClientProtocol>(CLIENT_PROTOCOL, core.namesystem.clientProtocol);
-  server.serve<DatanodeProtocol>(DATANODE_PROTOCOL, core.namesystem.datanodeProtocol);
+  server.serve<ClientProtocol>(CLIENT_PROTOCOL, serveClients(core.namesystem));
+  server.serve<DatanodeProtocol>(DATANODE_PROTOCOL, serveDatanodes(core.namesystem));
   server.start();
   rpcServers.push(server);
 }

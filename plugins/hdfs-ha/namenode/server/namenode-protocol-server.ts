@@ -11,7 +11,9 @@ import {
 import type { NamespaceInfo, RemoteEditLog } from '../../../journalnode/door.ts';
 import { listEditLogs } from '../../../journalnode/door.ts';
 import type { CheckpointSignature, NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
+import { blocksWithLocations } from '../blocks/blocks-with-locations.ts';
 import type { HAContext } from '../ha/ha-context.ts';
+import { checkSuperuser } from '../namesystem/permission-checker.ts';
 import { NNStorage } from '../storage/nn-storage.ts';
 import type { NameNodeCore } from './core.ts';
 
@@ -27,11 +29,15 @@ export class NamenodeProtocolServer implements Served<NamenodeProtocol> {
   }
 
   getBlocks(params: Parameters<NamenodeProtocol['getBlocks']>[0], call: RpcCall) {
-    return this.core.namesystem.getBlocks(params, call);
+    const { namesystem } = this.core;
+    checkSuperuser(namesystem, call);
+    namesystem.checkSafeMode('Cannot execute getBlocks');
+    namesystem.checkOperation('READ');
+    return namesystem.locked(() => blocksWithLocations(namesystem.blocks, params));
   }
 
   getBlockKeys(_: Record<string, never>, call: RpcCall): null {
-    this.core.namesystem.checkSuperuser(call);
+    checkSuperuser(this.core.namesystem, call);
     return null;
   }
 

@@ -2,13 +2,13 @@
 
 import type { RpcServer } from '../../../hadoop-common/door.ts';
 import type { HAContext } from '../ha/ha-context.ts';
-import type { FSNamesystem } from '../namesystem/fs-namesystem.ts';
+import type { Namesystem } from '../namesystem/namesystem.ts';
 import type { NameNodeCore } from './core.ts';
 
 export interface NameNodeParts {
   readonly core: NameNodeCore;
   readonly context: HAContext;
-  readonly namesystem: FSNamesystem;
+  readonly namesystem: Namesystem;
   /** One for all, or a second one for DataNodes and controllers. */
   readonly rpcServers: RpcServer[];
   /** Wall-clock time. */

@@ -4,7 +4,6 @@ import type { System } from '../../../../core/plugin/index.ts';
 import type { Logger } from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { NodeConf } from '../startup/node-conf.ts';
-import { areResourcesAvailable } from './resource-policy.ts';
 
 /** The only disk of a host, as named by `df`. */
 const VOLUME = '/dev/sda1';
@@ -21,5 +20,5 @@ export function hasAvailableDiskSpace(sys: System, log: Logger, node: NodeConf):
   }
   const required = node.requiredEditsDirs.length > 0;
   const minimum = node.conf.read(hdfsKeys['dfs.namenode.resource.checked.volumes.minimum']);
-  return areResourcesAvailable([{ available, required }], minimum);
+  return required ? available : Number(available) >= minimum;
 }

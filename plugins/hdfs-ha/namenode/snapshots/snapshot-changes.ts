@@ -5,7 +5,7 @@ import type { INode } from '../blocks/block-info.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import { removeBlock } from '../namesystem/file-changes.ts';
 import { pathOf } from '../namesystem/inode.ts';
-import type { NamesystemCore } from '../namesystem/namesystem-core.ts';
+import type { Namesystem } from '../namesystem/namesystem.ts';
 import { componentsOf, DOT_SNAPSHOT } from '../namesystem/path.ts';
 
 interface Named {
@@ -14,7 +14,7 @@ interface Named {
   readonly mtime: number;
 }
 
-export function createSnapshot(ns: NamesystemCore, { path, name, mtime }: Named): void {
+export function createSnapshot(ns: Namesystem, { path, name, mtime }: Named): void {
   ns.dir.snapshots.create(ns.dir.directory(path), name, mtime);
 }
 
@@ -22,7 +22,7 @@ export function snapshotPath({ path, name }: Pick<Named, 'path' | 'name'>): stri
   return `${path === '/' ? '' : path}/${DOT_SNAPSHOT}/${name}`;
 }
 
-export function deleteSnapshot(ns: NamesystemCore, { path, name, mtime }: Named): void {
+export function deleteSnapshot(ns: Namesystem, { path, name, mtime }: Named): void {
   const directory = ns.dir.directory(path);
   directory.mtime = mtime;
   ns.dir.forgetPaths();
@@ -30,7 +30,7 @@ export function deleteSnapshot(ns: NamesystemCore, { path, name, mtime }: Named)
 }
 
 export function renameSnapshot(
-  ns: NamesystemCore,
+  ns: Namesystem,
   renamed: {
     readonly path: string;
     readonly oldName: string;
@@ -45,7 +45,7 @@ export function renameSnapshot(
 }
 
 /** `checkSnapshot` @throws SnapshotException if a deleted or renamed tree has snapshots */
-export function checkSnapshots(ns: NamesystemCore, inode: INode): void {
+export function checkSnapshots(ns: Namesystem, inode: INode): void {
   const directory = ns.dir.snapshots.within(inode);
   if (!directory) return;
   const why = `${pathOf(directory)} is snapshottable and already has snapshots`;
@@ -56,7 +56,7 @@ export function checkSnapshots(ns: NamesystemCore, inode: INode): void {
 }
 
 /** @throws SnapshotAccessControlException, or HadoopIllegalArgumentException for the reserved name */
-export function checkNotSnapshot(ns: NamesystemCore, path: string): void {
+export function checkNotSnapshot(ns: Namesystem, path: string): void {
   if (!path.includes(DOT_SNAPSHOT)) return;
   const names = componentsOf(path);
   const at = names.indexOf(DOT_SNAPSHOT);

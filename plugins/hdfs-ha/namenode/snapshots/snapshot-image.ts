@@ -12,12 +12,12 @@ import {
   redundancyOf,
   walk,
 } from '../namesystem/inode.ts';
-import type { NamesystemCore } from '../namesystem/namesystem-core.ts';
+import type { Namesystem } from '../namesystem/namesystem.ts';
 import { NO_QUOTA } from '../namesystem/quotas.ts';
 
 type Snapshots = ImageTail['snapshots'];
 
-export function snapshotsIn(ns: NamesystemCore): Snapshots {
+export function snapshotsIn(ns: Namesystem): Snapshots {
   return [...ns.dir.snapshots.directories].map((directory) => ({
     path: pathOf(directory),
     snapshots: [...directory.snapshots!.children.values()].map((snapshot) => ({
@@ -47,7 +47,7 @@ function fileOf(file: INodeFile): SnapshotEntry['file'] {
   return { atime, replication, blockSize, blocks, writer: null };
 }
 
-export function readSnapshots(ns: NamesystemCore, directories: Snapshots): void {
+export function readSnapshots(ns: Namesystem, directories: Snapshots): void {
   for (const { path, snapshots } of directories) {
     const directory = ns.dir.directory(path);
     ns.dir.snapshots.allow(directory);
@@ -62,7 +62,7 @@ export function readSnapshots(ns: NamesystemCore, directories: Snapshots): void 
 }
 
 function addEntry(
-  ns: NamesystemCore,
+  ns: Namesystem,
   known: Map<string, INodeDirectory>,
   { inode, file }: SnapshotEntry,
 ): void {
@@ -91,7 +91,7 @@ function sizeOf({ blocks }: NonNullable<SnapshotEntry['file']>): number {
 }
 
 /** The block of the current file, if it is still there. */
-function shared(ns: NamesystemCore, block: Parameters<typeof newBlock>[0], file: INodeFile) {
+function shared(ns: Namesystem, block: Parameters<typeof newBlock>[0], file: INodeFile) {
   const current = ns.blocks.ofFile(block.id);
   if (current) return current;
   const own = newBlock(block, file);

@@ -6,7 +6,7 @@ import type { INodeDirectory } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import { pathOf } from '../namesystem/inode.ts';
-import type { NamesystemCore } from '../namesystem/namesystem-core.ts';
+import type { Namesystem } from '../namesystem/namesystem.ts';
 import { DOT_SNAPSHOT, isName } from '../namesystem/path.ts';
 import { checkOwner, checkSuperuser } from '../namesystem/permission-checker.ts';
 import {
@@ -31,7 +31,7 @@ type Methods = Pick<
   | 'getSnapshotDiffReport'
 >;
 
-export function serveSnapshots(ns: NamesystemCore): Served<Methods> {
+export function serveSnapshots(ns: Namesystem): Served<Methods> {
   const { snapshots } = ns.dir;
   return {
     async allowSnapshot({ src }, call) {
@@ -152,7 +152,7 @@ function stateOf(directory: INodeDirectory, name: string): INodeDirectory {
   throw refused(`Cannot find the snapshot of directory ${pathOf(directory)} with name ${name}`);
 }
 
-function snapshottable(ns: NamesystemCore, path: string): INodeDirectory {
+function snapshottable(ns: Namesystem, path: string): INodeDirectory {
   const directory = ns.dir.directory(path);
   if (directory.snapshots) return directory;
   throw refused(`Directory is not a snapshottable directory: ${path}`);
@@ -166,7 +166,7 @@ function checkName(name: string): void {
   if (why) throw new JavaException(HDFS.illegalArgument, why);
 }
 
-function checkNested(ns: NamesystemCore, directory: INodeDirectory, path: string): void {
+function checkNested(ns: Namesystem, directory: INodeDirectory, path: string): void {
   for (const other of ns.dir.snapshots.directories) {
     const place = pathOf(other);
     if (other === directory) continue;

@@ -17,7 +17,7 @@ import { assemble } from '../server/assemble.ts';
 import type { NameNodeCore } from '../server/core.ts';
 import { confirmFormat } from '../storage/confirm-format.ts';
 import { NNStorage } from '../storage/nn-storage.ts';
-import type { NodeConf, RemoteNameNode } from './node-conf.ts';
+import { describePeer, type NodeConf, type RemoteNameNode } from './node-conf.ts';
 
 const LOGGER = 'ha.BootstrapStandby';
 
@@ -129,10 +129,7 @@ async function findNameNode({ sys, log, rpc, node }: NameNodeCore): Promise<Foun
       );
     }
   }
-  const names = node.others.map(
-    ({ id, ipc, http }) =>
-      `RemoteNameNodeInfo [nnId=${id}, ipcAddress=${socketAddressText(sys, ipc)}, httpAddress=http://${http.host}:${http.port}]`,
-  );
+  const names = node.others.map((peer) => describePeer(sys, peer));
   log.error(
     LOGGER,
     `Unable to fetch namespace information from any remote NN. Possible NameNodes: [${names.join(', ')}]`,

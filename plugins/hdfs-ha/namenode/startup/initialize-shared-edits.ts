@@ -60,8 +60,6 @@ export async function initializeSharedEdits(
 async function copySegment(from: EditLogInputStream, to: JournalManager): Promise<void> {
   const records = await from.read();
   const output = await to.startLogSegment(from.firstTxId, LAYOUT_VERSION);
-  for (const record of records) output.write(record);
-  await output.flush();
-  await output.close();
+  await output.append(records);
   await to.finalizeLogSegment(from.firstTxId, from.lastTxId);
 }

@@ -8,6 +8,7 @@ import {
   JavaException,
   type NetAddress,
   parseAddress,
+  socketAddressText,
 } from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import {
@@ -134,4 +135,9 @@ function addressOfFileSystem(conf: Configuration): NetAddress {
     JAVA.illegalArgument,
     `Invalid URI for NameNode address (check fs.defaultFS): ${uri} has no authority.`,
   );
+}
+
+/** As logs name another NameNode. */
+export function describePeer(sys: System, { id, ipc, http }: RemoteNameNode): string {
+  return `RemoteNameNodeInfo [nnId=${id}, ipcAddress=${socketAddressText(sys, ipc)}, httpAddress=http://${http.host}:${http.port}]`;
 }

@@ -12,7 +12,7 @@ import {
 import type { INode } from '../blocks/block-info.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import { storagePolicyId } from '../namesystem/inode.ts';
-import type { NamesystemCore } from '../namesystem/namesystem-core.ts';
+import type { Namesystem } from '../namesystem/namesystem.ts';
 import { checkAccess } from '../namesystem/permission-checker.ts';
 
 type Methods = Pick<
@@ -26,7 +26,7 @@ type Methods = Pick<
 
 const LAZY_PERSIST = 15;
 
-export function serveStoragePolicies(ns: NamesystemCore): Served<Methods> {
+export function serveStoragePolicies(ns: Namesystem): Served<Methods> {
   const change = async (method: string, src: string, call: RpcCall, policy: number) => {
     const verb = method === 'setStoragePolicy' ? 'set' : 'unset';
     await ns.mutate(method, `Cannot ${verb} storage policy for ${src}`, () => {
@@ -84,7 +84,7 @@ function checkChangeable(inode: INode, policy: StoragePolicy): void {
   }
 }
 
-function existing(ns: NamesystemCore, src: string): INode {
+function existing(ns: Namesystem, src: string): INode {
   const inode = ns.dir.lookup(src);
   if (inode) return inode;
   throw new JavaException(JAVA.fileNotFound, `File/Directory does not exist: ${src}`);

@@ -32,18 +32,18 @@ export function activity({ core, namesystem }: NameNodeParts): Figures<typeof AC
 }
 
 export function journalChannels({ core }: NameNodeParts): readonly Bean[] {
-  const quorums = core.image.editLog.allJournals.flatMap(({ manager }) =>
-    manager instanceof QuorumJournalManager ? manager.channels : [],
+  const quorums = core.image.editLog.journals.flatMap(({ manager }) =>
+    manager instanceof QuorumJournalManager ? manager.links : [],
   );
   return quorums.map((channel) => {
     const source = `IPCLoggerChannel-${`${channel}`.replace(':', '-')}`;
     return metricsBean(`Hadoop:service=NameNode,name=${source}`, CHANNEL, () => {
-      const { isOutOfSync, progress, queuedBytes } = channel;
+      const { bench, progress, backlogBytes } = channel;
       return {
         'tag.Context': 'dfs',
-        'tag.IsOutOfSync': `${isOutOfSync}`,
+        'tag.IsOutOfSync': `${bench !== undefined}`,
         'tag.Hostname': core.sys.host.name,
-        QueuedEditsSize: queuedBytes,
+        QueuedEditsSize: backlogBytes,
         LagTimeMillis: progress.lagMs,
         CurrentLagTxns: progress.lagTxns,
       };

@@ -8,6 +8,7 @@ import { WEBHDFS } from '../../webhdfs/parameters.ts';
 import { checkWebKeytab } from '../../webhdfs/web-login.ts';
 import { serveFsck } from '../fsck/namenode-fsck.ts';
 import { ImageServlet } from '../image/image-servlet.ts';
+import { serveClients } from '../namesystem/client-protocol.ts';
 import type { NameNodeParts } from '../server/parts.ts';
 import { nameNodeBeans } from './beans.ts';
 import { EXPLORER, explorerPage } from './explorer-page.ts';
@@ -24,7 +25,7 @@ export function startHttpServer(parts: NameNodeParts): void {
   const state = () => context.state;
   const servlet = new ImageServlet(sys, { log, conf: node.conf, image, state });
   server.handle('/imagetransfer', (request) => servlet.handle(request));
-  const { clientProtocol } = namesystem;
+  const clientProtocol = serveClients(namesystem);
   const minReplication = node.conf.read(hdfsKeys['dfs.namenode.replication.min']);
   const { blocks } = parts.namesystem;
   const fileSystem = () => DistributedFileSystem.of(sys, node.conf);

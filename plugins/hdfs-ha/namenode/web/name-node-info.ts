@@ -82,15 +82,15 @@ function nameDirs({ core }: NameNodeParts): object {
 
 function journals({ core }: NameNodeParts): object[] {
   const { editLog } = core.image;
-  const streamOf = ({ disabled, stream }: Journal): string => {
+  const streamOf = ({ disabled, segment }: Journal): string => {
     if (disabled) return 'Failed';
-    if (!editLog.isOpenForWrite) return 'open for read';
-    return stream ? (stream.report ?? `${stream}`) : 'not currently writing';
+    if (editLog.mode !== 'write') return 'open for read';
+    return segment?.stream.report?.() ?? segment?.stream.name ?? 'not currently writing';
   };
-  return editLog.allJournals.map((journal) => ({
+  return editLog.journals.map((journal) => ({
     manager: `${journal.manager}`,
     stream: streamOf(journal),
-    disabled: `${journal.disabled}`,
+    disabled: `${journal.disabled ?? false}`,
     required: `${journal.required}`,
   }));
 }

@@ -37,9 +37,8 @@ export function namesystemMetrics(parts: NameNodeParts): Figures<typeof NAMESYST
     MissingReplOneBlocks: stats.missingReplicationOneBlocks,
     ExpiredHeartbeats: blocks.datanodes.expiredHeartbeats,
     TransactionsSinceLastCheckpoint: lastTxId - storage.mostRecentCheckpoint.txid,
-    TransactionsSinceLastLogRoll: editLog.isOpenForWrite
-      ? editLog.lastWrittenTxId - editLog.currentSegmentTxId + 1
-      : 0,
+    TransactionsSinceLastLogRoll:
+      editLog.mode === 'write' ? editLog.lastWrittenTxId - editLog.segment.first + 1 : 0,
     LastWrittenTransactionId: editLog.lastWrittenTxId,
     LastCheckpointTime: storage.mostRecentCheckpoint.wallMs,
     CapacityTotal: capacity,
@@ -76,14 +75,14 @@ export function namesystemMetrics(parts: NameNodeParts): Figures<typeof NAMESYST
     ...countDatanodes(parts),
     StaleDataNodes: staleNodes(parts),
     NumStaleStorages: staleStorages(parts),
-    TotalSyncCount: editLog.syncCount,
+    TotalSyncCount: editLog.segment.syncs,
     ...NO_MAINTENANCE,
   };
 }
 
 /** How long each journal has taken for the current segment, in milliseconds. */
 function syncTimes({ core }: NameNodeParts): string {
-  const open = core.image.editLog.allJournals.filter(({ stream }) => stream);
+  const open = core.image.editLog.journals.flatMap(({ segment }) => segment ?? []);
   return open.map(({ syncMs }) => `${Math.floor(syncMs)} `).join('');
 }
 

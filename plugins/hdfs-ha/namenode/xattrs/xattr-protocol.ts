@@ -6,7 +6,7 @@ import type { XAttr, XAttrSetFlag } from '../../protocols/xattr.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
-import type { NamesystemCore } from '../namesystem/namesystem-core.ts';
+import type { Namesystem } from '../namesystem/namesystem.ts';
 import { checkAccess, checkOwner, isSuperuser } from '../namesystem/permission-checker.ts';
 
 type Methods = Pick<ClientProtocol, 'getXAttrs' | 'listXAttrs' | 'removeXAttr' | 'setXAttr'>;
@@ -14,7 +14,7 @@ type Methods = Pick<ClientProtocol, 'getXAttrs' | 'listXAttrs' | 'removeXAttr' |
 const UNREADABLE = 'security.hdfs.unreadable.by.superuser';
 const STICKY = 0o1000;
 
-export function serveXAttrs(ns: NamesystemCore): Served<Methods> {
+export function serveXAttrs(ns: Namesystem): Served<Methods> {
   return {
     async setXAttr({ src, xattr, flags }, call) {
       checkEnabled(ns);
@@ -66,7 +66,7 @@ export function serveXAttrs(ns: NamesystemCore): Served<Methods> {
 }
 
 /** `checkUnreadableBySuperuser` @throws AccessControlException */
-export function checkReadable(ns: NamesystemCore, call: RpcCall, { xattrs = [] }: INode): void {
+export function checkReadable(ns: Namesystem, call: RpcCall, { xattrs = [] }: INode): void {
   if (!xattrs.some(({ name }) => name === UNREADABLE) || !isSuperuser(ns, call)) return;
   const why = 'since the superuser is not allowed to perform this operation.';
   refuse(`Access is denied for ${call.user} ${why}`);
@@ -84,7 +84,7 @@ export function without(inode: INode, name: string): readonly XAttr[] | undefine
 }
 
 async function change(
-  ns: NamesystemCore,
+  ns: Namesystem,
   call: RpcCall,
   method: string,
   src: string,
@@ -99,7 +99,7 @@ async function change(
 
 /** `setINodeXAttrs` @throws IOException */
 function withXAttr(
-  ns: NamesystemCore,
+  ns: Namesystem,
   inode: INode,
   xattr: XAttr,
   flags: readonly XAttrSetFlag[],
@@ -126,7 +126,7 @@ function withXAttr(
 }
 
 /** `checkXAttrChangeAccess` @throws AccessControlException, FileNotFoundException */
-function changeable(ns: NamesystemCore, call: RpcCall, src: string, { name }: XAttr): INode {
+function changeable(ns: Namesystem, call: RpcCall, src: string, { name }: XAttr): INode {
   const inode = ns.dir.lookup(src);
   const isSticky = inode?.kind === 'directory' && (inode.mode & STICKY) !== 0;
   if (name.startsWith('user.') && isSticky) checkOwner(ns, call, src);
@@ -135,7 +135,7 @@ function changeable(ns: NamesystemCore, call: RpcCall, src: string, { name }: XA
 }
 
 /** `XAttrPermissionFilter.checkPermissionForApi` @throws AccessControlException */
-function checkName(ns: NamesystemCore, call: RpcCall, { name, value }: XAttr): void {
+function checkName(ns: Namesystem, call: RpcCall, { name, value }: XAttr): void {
   if (isVisible(ns, call, name)) {
     if (name === UNREADABLE && value !== '') {
       refuse(`Attempt to set a value for '${name}'. Values are not allowed for this xattr.`);
@@ -145,22 +145,22 @@ function checkName(ns: NamesystemCore, call: RpcCall, { name, value }: XAttr): v
   refuse(`User doesn't have permission for xattr: ${name}`);
 }
 
-function isVisible(ns: NamesystemCore, call: RpcCall, name: string): boolean {
+function isVisible(ns: Namesystem, call: RpcCall, name: string): boolean {
   if (name.startsWith('user.') || name === UNREADABLE) return true;
   return name.startsWith('trusted.') && isSuperuser(ns, call);
 }
 
-function visibleXAttrs(ns: NamesystemCore, call: RpcCall, { xattrs = [] }: INode) {
+function visibleXAttrs(ns: Namesystem, call: RpcCall, { xattrs = [] }: INode) {
   return xattrs.filter(({ name }) => isVisible(ns, call, name));
 }
 
-function existing(ns: NamesystemCore, src: string): INode {
+function existing(ns: Namesystem, src: string): INode {
   const inode = ns.dir.lookup(src);
   if (inode) return inode;
   throw new JavaException(JAVA.fileNotFound, `cannot find ${src}`);
 }
 
-function checkSize(ns: NamesystemCore, { name, value }: XAttr): void {
+function checkSize(ns: Namesystem, { name, value }: XAttr): void {
   const { maxXAttrBytes } = ns.settings;
   const short = name.slice(name.indexOf('.') + 1);
   const bytes = new TextEncoder().encode(short).length + value.length / 2;
@@ -169,7 +169,7 @@ function checkSize(ns: NamesystemCore, { name, value }: XAttr): void {
   throw new JavaException(HDFS.illegalArgument, text);
 }
 
-function checkEnabled(ns: NamesystemCore): void {
+function checkEnabled(ns: Namesystem): void {
   if (ns.settings.xattrsEnabled) return;
   const why =
     'Support for XAttrs has been disabled by setting dfs.namenode.xattrs.enabled to false.';
