@@ -165,16 +165,18 @@ export class JournalLink {
   }
 
   private unlessBenched<T>(call: () => Promise<T>): Promise<T> {
-    const { clock } = this.writer.sys;
-    return this.inOrder(async (node) => {
-      const { bench } = this;
-      if (!bench) return call();
-      let error: JavaException | undefined;
-      if (clock.monotonic() > bench.nextHeartbeatMs) {
-        error = await failureOf(() => node.heartbeat(this.sign({})));
-        bench.nextHeartbeatMs = clock.monotonic() + HEARTBEAT_MS;
-      }
-      throw error ?? outOfSync('Journal disabled until next roll');
-    });
+    return this.inOrder(() => this.checkBench().then(call));
+  }
+
+  /** @throws JavaException while it is benched */
+  private async checkBench(): Promise<void> {
+    const { bench, node, writer } = this;
+    if (!bench) return;
+    let error: JavaException | undefined;
+    if (writer.sys.clock.monotonic() > bench.nextHeartbeatMs) {
+      error = await failureOf(() => node.heartbeat(this.sign({})));
+      bench.nextHeartbeatMs = writer.sys.clock.monotonic() + HEARTBEAT_MS;
+    }
+    throw error ?? outOfSync('Journal disabled until next roll');
   }
 }
