@@ -14,6 +14,10 @@ const AREAS: Readonly<Record<string, string>> = {
   kernel: 'Limits and rules of the simulation',
   machine: 'Programs on simulated hosts',
   executor: 'Threads and determinism',
+  config: 'The configuration file of a project',
+  serve: 'Served clusters',
+  shell: 'The shell',
+  exercise: 'Exercises',
 };
 
 const EXITS = {

@@ -68,7 +68,7 @@ export const PLUGIN_ERRORS = {
   },
   'plugin/bad-schema': {
     message: 'the plugin `{plugin}`: the JSON Schema of its file `{file}` cannot be used: {why}',
-    cure: 'Correct the schema. Its path begins at the folder of the plugin.',
+    cure: 'Correct the schema. Its path is relative to the folder of the plugin.',
   },
   'plugin/no-subject': {
     message: 'the plugin `{plugin}`: its expectation `{name}` has no option `{name}`',

@@ -94,7 +94,7 @@ export const SERVE_ERRORS = {
   },
   'serve/not-lasting': {
     message: '`{asked}` did not start a fault that can be healed',
-    cure: 'Use the words that started the fault, or call `heal` of its result.',
+    cure: 'Use the selector that started the fault, or call `heal` of its result.',
   },
   'serve/not-reached': {
     message: 'no served cluster answers at {url}: {why}',

@@ -37,7 +37,7 @@ export const SHELL_ERRORS = {
   },
   'shell/no-text': {
     message: '{path} is not a text file',
-    cure: 'Only files of text can be edited.',
+    cure: 'Only text files can be edited.',
   },
   'shell/unfinished': {
     message: 'the input ends within a quote, a here-document or a continued line',

@@ -5,7 +5,7 @@ import type { AddCommand } from '../command.ts';
 import type { MergeFlags } from './action.ts';
 
 const EXAMPLES = `
-Limits over all seeds, and what must be seen with one of them, are checked here.
+Checks \`over-seeds\` and \`sometimes\`, which need the results of all seeds.
 
 Examples:
   $ quorate run clusters --seeds 1..800 --shard 1/2 --reporter json=reports/1.json

@@ -7,7 +7,7 @@ import type { AddCommand } from '../command.ts';
 import type { PractiseFlags } from './action.ts';
 
 const PRACTISE = `
-You sit down at a cluster that does not work. The exercise ends when it works again.
+Opens a shell on a broken cluster. The exercise ends when it works again.
 
 Examples:
   $ quorate practise hdfs-incompatible-cluster-ids

@@ -60,7 +60,7 @@ export const addServe: AddCommand = (program, context) => {
     )
     .option(
       '--trust-store <file>',
-      'the certificates that clients of `secureClientPort` may have (default: made for this run)',
+      'the trusted certificates for clients of `secureClientPort` (default: made for this run)',
     )
     .option('--store-password <text>', 'the password of both (default: those in `zoo.cfg`)')
     .option(

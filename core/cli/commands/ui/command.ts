@@ -12,7 +12,7 @@ Examples:
   $ quorate ui clusters/ha-hdfs --export site     a folder for any web server: the scenarios can
                                                   be played there without an installation
 
-The page is on 127.0.0.1, and only the printed link opens it. It is there until Ctrl-C.
+The page is on 127.0.0.1, and only the printed link opens it. Ctrl-C stops the server.
 See also \`quorate run --reporter html=FILE\`, which writes a page that replays its runs.
 `;
 
