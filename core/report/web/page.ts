@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { element, written, type XmlElement } from '../xml.ts';
+import { FROM_DENSE_TEXT, toDenseText } from './dense-text.ts';
 import { ELEMENTS, type Embedded } from './embedded.ts';
 import { built, engineScript } from './engine.ts';
 import type { OwnPlugins } from './own-plugins.ts';
@@ -35,7 +36,7 @@ interface Packed {
  */
 const START = `(async () => {
   const unpack = async (packed) => {
-    const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
+    const bytes = (${FROM_DENSE_TEXT})(packed);
     const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
     return new Response(stream).text();
   };
@@ -162,5 +163,5 @@ function packedOnce(name: string, make: () => Promise<string>): Promise<string> 
 }
 
 function pack(text: string): string {
-  return gzipSync(text, { level: 9, memLevel: 9 }).toString('base64');
+  return toDenseText(gzipSync(text, { level: 9, memLevel: 9 }));
 }
