@@ -9,7 +9,7 @@ const LAYERS = [
   'zookeeper|formats',
   'plugin',
   'scenario',
-  'import',
+  'import|real',
   'report',
   'pool|serve',
   'cli|play',
@@ -43,7 +43,7 @@ const rules = [
     to: {
       path: '^(core|plugins)/',
       pathNot: [
-        '^core/plugin/(index|zookeeper|kerberos)\\.ts$',
+        '^core/plugin/(index|zookeeper|kerberos|real)\\.ts$',
         // Shared with the built-in plugins only.
         '^core/(java|http)/index\\.ts$',
         '^plugins/[^/]+/door\\.ts$',

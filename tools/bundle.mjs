@@ -7,7 +7,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
 import { rolldown } from 'rolldown';
 import { globSync } from 'tinyglobby';
@@ -34,8 +34,9 @@ const ENTRIES = [
   // For tests, which play many scenarios.
   'core/scenario/run/run.ts',
   'core/scenario/load-scenarios.ts',
+  'core/real/compare/compare.ts',
   'bench/raw-client.ts',
-  ...globSync('plugins/*/index.ts').sort(),
+  ...globSync(['plugins/*/index.ts', 'plugins/*/real/index.ts']).sort(),
 ];
 const SCRIPTS = 'core/shared';
 const LOADER = `${SCRIPTS}/scripts.cjs`;
@@ -83,6 +84,11 @@ const loader = await rolldown({
   transform: { define: { ENTRIES: JSON.stringify(Object.fromEntries(entries)) } },
 });
 await loader.write({ file: join(folder, LOADER), format: 'cjs', comments: false });
+
+// Real hosts see single files: their agent, and the scripts of each plugin's real side.
+const agent = await rolldown({ input: 'core/real/agent/main.ts', platform: 'node' });
+await agent.write({ file: join(folder, 'core/real/agent.cjs'), format: 'cjs', comments: false });
+for (const file of globSync(['plugins/*/real/**', '!**/*.ts'])) cpSync(file, join(folder, file));
 
 /** Functions from bytecode cannot import modules themselves: the loader does it for them. */
 function importing(code) {

@@ -15,6 +15,7 @@ import { performancePage } from './performance-page.ts';
 import { pluginApiPage } from './plugin-api-page.ts';
 import { pluginPages } from './plugins-page.ts';
 import { proofPage } from './proof-page.ts';
+import { realPage } from './real-pages.ts';
 import { rolePages } from './role-pages.ts';
 import { schemaPages } from './schema-pages.ts';
 import { troublesPages } from './troubles-pages.ts';
@@ -30,6 +31,7 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'docs/performance.md': performancePage,
   'docs/plugin-api.md': pluginApiPage,
   'docs/proof.md': proofPage,
+  'docs/real.md': realPage,
   ...(await pluginPages()),
   ...(await rolePages()),
   ...(await schemaPages()),

@@ -4,6 +4,7 @@ import { asSentence } from '../core/scenario/schema/words.ts';
 import { MUTANTS } from '../core/zookeeper/mutants.ts';
 import { CLIENT_INVARIANTS } from '../plugins/zookeeper/invariants/index.ts';
 import { code, filledIn, table } from './markdown.ts';
+import { comparedTables } from './real-pages.ts';
 
 /** The page as it should be. */
 export function proofPage(): string {
@@ -13,6 +14,7 @@ export function proofPage(): string {
   ]);
   const mutants = Object.entries(MUTANTS).map(([name, about]) => [code(name), asSentence(about)]);
   return filledIn('docs/proof.md', {
+    ...comparedTables(),
     invariants: table(['Invariant', 'What is always so'], invariants),
     mutants: table(['Error', 'What is wrong'], mutants),
   });

@@ -9,6 +9,7 @@ import type { ErrorEntry } from './entry.ts';
 import { FILE_ERRORS } from './file-errors.ts';
 import { LANGUAGE_ERRORS } from './language-errors.ts';
 import { PLUGIN_ERRORS } from './plugin-errors.ts';
+import { REAL_ERRORS } from './real-errors.ts';
 import { REPORTER_ERRORS } from './reporter-errors.ts';
 import { SERVE_ERRORS } from './serve-errors.ts';
 import { SHELL_ERRORS } from './shell-errors.ts';
@@ -79,6 +80,7 @@ export const ERRORS = {
   ...PLUGIN_ERRORS,
   ...REPORTER_ERRORS,
   ...SERVE_ERRORS,
+  ...REAL_ERRORS,
   ...SHELL_ERRORS,
 } as const satisfies Record<string, ErrorEntry>;
 

@@ -7,7 +7,7 @@ const DEFAULT_WATCHDOG_SECONDS = 10;
 const DEFAULT_MEMORY_MB = 2_000;
 
 /** `threads`: the number of concurrent runs. They load code while the caller reads files. */
-export function openPool(threads: number, executor?: 'threads' | 'inline'): RunPool {
+export function openPool(threads: number, executor?: 'threads' | 'inline' | 'real'): RunPool {
   const pool = new RunPool({
     watchdogSeconds: setting('QUORATE_WATCHDOG_SECONDS', DEFAULT_WATCHDOG_SECONDS),
     memoryMb: setting('QUORATE_MEMORY_MB', DEFAULT_MEMORY_MB),

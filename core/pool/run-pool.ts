@@ -25,7 +25,7 @@ export interface RunPoolOptions {
   readonly memoryMb: number;
   readonly threads: number;
   /** That of most runs. Threads find the bytecode of those that ran the same functions. */
-  readonly executor?: 'threads' | 'inline' | undefined;
+  readonly executor?: 'threads' | 'inline' | 'real' | undefined;
 }
 
 export interface RunRequest {

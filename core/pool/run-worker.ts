@@ -4,6 +4,7 @@ import type { MessagePort } from 'node:worker_threads';
 import { type PlainError, plainError } from '../errors/plain-error.ts';
 import { keepBytecode } from '../executor/compiled.ts';
 import { importPlugin } from '../plugin/loader.ts';
+import type { RealOptions } from '../real/run.ts';
 import { traceLines } from '../report/trace-lines.ts';
 import type { RunChart } from '../scenario/chart.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
@@ -15,7 +16,10 @@ import { runScenario } from '../scenario/run/run.ts';
 export type PlainRunOptions = Omit<
   RunOptions,
   'plugins' | 'fenced' | 'abort' | 'interrupted' | 'onStep' | 'onProgress' | 'visitor'
->;
+> & {
+  /** For the executor `real`. */
+  readonly real?: RealOptions | undefined;
+};
 
 export interface RunTask {
   readonly scenario: ScenarioModel;
@@ -63,7 +67,7 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<RunAnsw
   const post = (message: RunMessage) => port.postMessage(message);
   let windows = 0;
   try {
-    const { result, trace, chart } = await runScenario(scenario, {
+    const { result, trace, chart } = await (await playerOf(task.options))(scenario, {
       ...task.options,
       visitor: task.stops && visitorAt(port, task.stops),
       fenced: true,
@@ -84,6 +88,13 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<RunAnsw
     port.close();
     keepBytecode();
   }
+}
+
+/** Simulated runs do not load the code of real ones. */
+async function playerOf({ real }: PlainRunOptions): Promise<typeof runScenario> {
+  if (!real) return runScenario;
+  const { runReal } = await import('../real/run.ts');
+  return (scenario, options) => runReal(scenario, options, real);
 }
 
 function visitorAt(port: MessagePort, stops: Stops): Visitor {

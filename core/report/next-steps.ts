@@ -20,6 +20,7 @@ export function takeoverLines(scenario: ScenarioReport): string[] {
 
 export function nextSteps(scenario: ScenarioReport, style: Style): string[] {
   const hints = [['-v', 'show every command and its full output']];
+  if (scenario.real) return [];
   const step = stepToVisit(scenario);
   const command = step?.commands[0]?.text.split('\n')[0];
   if (step && command !== undefined) {

@@ -34,6 +34,10 @@ export function casesOf(report: ScenarioReport): readonly ScenarioReport[] {
 /** `3.2 s of virtual time in 0.21 s, seed 7, trace 7f3a…`: the facts that identify a run. */
 export function factsOf(scenario: ScenarioReport): string[] {
   const { virtualTimeMs, wallTimeMs, seed, traceHash, determinism } = scenario;
+  if (scenario.real) {
+    const versions = Object.entries(scenario.real.versions).map((pair) => pair.join(' '));
+    return [`${duration(wallTimeMs)} on the real software`, versions.join(', ')];
+  }
   const facts = [
     `${duration(virtualTimeMs)} of virtual time in ${duration(wallTimeMs)}`,
     `seed ${seed}`,
@@ -62,6 +66,10 @@ export function notesOf(scenario: ScenarioReport, invariants = true): Note[] {
     say(`${count(idle.length, 'invariant')} had nothing to check: ${idle.join(', ')}`);
   }
   for (const caveat of scenario.caveats ?? []) say(caveatText(caveat));
+  if (scenario.real) {
+    const slack = `time limits have a slack of ${duration(scenario.real.slackMs)}`;
+    say(`a real run has no invariants and no causes; a power-off loses no unsynced data; ${slack}`);
+  }
   if (cut) {
     const left = `skipped ${count(cut.notPlayed, 'step')} after it and the checks at the end`;
     say(`played up to line ${cut.line}; ${left}`);

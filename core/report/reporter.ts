@@ -16,7 +16,7 @@ export interface RunInfo {
   readonly seed: number;
   /** With `--seeds`: each scenario runs once per seed, its plays one after another. */
   readonly seeds?: readonly number[] | undefined;
-  readonly executor: 'threads' | 'inline';
+  readonly executor: 'threads' | 'inline' | 'real';
   /** The plays: each scenario once per seed. */
   readonly scenarios: readonly ScenarioRef[];
   /** With `--shard`: which part of the plays this is. */

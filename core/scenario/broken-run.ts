@@ -8,7 +8,7 @@ import type { Failure, ScenarioResult, StepResult } from './result.ts';
 
 export interface BrokenRun {
   readonly scenario: ScenarioModel;
-  readonly options: { readonly seed: number; readonly executor: 'threads' | 'inline' };
+  readonly options: { readonly seed: number; readonly executor: 'threads' | 'inline' | 'real' };
   readonly error: QuorateError;
   readonly steps: readonly StepResult[];
   /** The last reported virtual time, in milliseconds. */

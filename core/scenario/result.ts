@@ -14,7 +14,9 @@ export interface ScenarioResult {
   /** Parameters from the command line. */
   readonly params: Readonly<Record<string, string>>;
   readonly seed: number;
-  readonly executor: 'threads' | 'inline';
+  readonly executor: 'threads' | 'inline' | 'real';
+  /** Only of a run on the real software: product -> version, and what time limits were widened by. */
+  readonly real?: { readonly versions: Readonly<Record<string, string>>; readonly slackMs: number };
   readonly passed: boolean;
   /** The reason why the scenario was skipped. Skipped scenarios count as passed. */
   readonly skipped: string | undefined;
@@ -89,6 +91,8 @@ export interface StepResult {
   readonly skipped: string | undefined;
   /** Commands and their output, in order; only for `run`. */
   readonly commands: readonly CommandResult[];
+  /** The daemons at its end, as `m1 NameNode active`. Only with the option `keepStates`. */
+  readonly states?: readonly string[];
 }
 
 export interface CommandResult {

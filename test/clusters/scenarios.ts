@@ -6,6 +6,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { Failure } from '../../core/scenario/result.ts';
+import { holdToSaved } from '../real/saved.ts';
 import { Comparison, MODES, type Mode } from '../support/compare.ts';
 
 export const { scenarios, problems } = await loadScenarios(['clusters']);
@@ -29,8 +30,9 @@ export function playScenarios(
     const ways = ['inline', ...modes].join(', ');
     test(`${scenario.file}: ${scenario.name} (seed ${seed}, ${ways})`, async () => {
       const before = scenarios[(at + 1) % scenarios.length]!;
-      const { failure } = await comparison.compare(scenario, seed, modes, before);
-      expect(told(failure)).toBe('passed');
+      const result = await comparison.compare(scenario, seed, modes, before);
+      expect(told(result.failure)).toBe('passed');
+      if (seed === scenario.seed) await holdToSaved(scenario, result);
     });
   }
 }

@@ -39,6 +39,7 @@ export function play(
     seed,
     ...way,
     keepTrace,
+    keepStates: true,
     outside,
     watch: WatchBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => false,

@@ -1,6 +1,7 @@
 /** The subcommands that share flags, in the order of `--help`. */
 
 import type { AddCommand } from './command.ts';
+import { addCompare } from './compare/command.ts';
 import { addConf } from './conf/command.ts';
 import { addExplain } from './explain/command.ts';
 import { addInit } from './init.ts';
@@ -18,6 +19,7 @@ import { addValidate } from './validate/command.ts';
 
 export const COMMANDS: readonly AddCommand[] = [
   addRun,
+  addCompare,
   addMergeReports,
   addShell,
   addPractise,

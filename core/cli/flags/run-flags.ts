@@ -3,9 +3,10 @@
 import type { Shard } from '../../report/reporter.ts';
 import type { SharedFlags } from '../commands/command.ts';
 import type { NameFilter, TagFilter } from '../selection/filters.ts';
+import type { RealFlags } from './real-flags.ts';
 import type { ReporterChoice } from './values.ts';
 
-export interface RunFlags extends SharedFlags {
+export interface RunFlags extends SharedFlags, RealFlags {
   readonly name?: NameFilter;
   readonly tag?: readonly TagFilter[];
   /** Undefined: the seed of each scenario. */
@@ -13,7 +14,7 @@ export interface RunFlags extends SharedFlags {
   readonly seeds?: readonly number[];
   readonly shard?: Shard;
   readonly param?: Readonly<Record<string, string>>;
-  readonly executor?: 'threads' | 'inline';
+  readonly executor?: 'threads' | 'inline' | 'real';
   readonly jobs?: number;
   readonly bail?: boolean;
   /** Microseconds of wall-clock time. */

@@ -28,6 +28,10 @@ export function readExecutor(text: string): 'threads' | 'inline' {
   return oneOf(text, ['threads', 'inline'] as const, 'executor');
 }
 
+export function readRunExecutor(text: string): 'threads' | 'inline' | 'real' {
+  return oneOf(text, ['threads', 'inline', 'real'] as const, 'executor');
+}
+
 /** `pretty`, `json=report.json`, `./mine.ts=mine.txt`. Repeatable. The name is checked later. */
 export function readReporter(
   text: string,

@@ -62,6 +62,7 @@ export class Director implements StepContext {
   startedAt = 0;
   current = '';
   currentAt: Span;
+  keepsStates = false;
   visit: Visit | undefined;
   serving: Serving | undefined;
   private readonly sources: WorldSources;
@@ -246,6 +247,15 @@ export class Director implements StepContext {
     this.fail({ kind: 'expectation', message: error.message, at, step, remark, ...draft });
   }
 
+  private states(): string[] {
+    const { registry, view } = this;
+    return view
+      .processes()
+      .filter(({ jvm, program }) => jvm && registry.roles.has(program))
+      .map(({ host, program, state = 'starting' }) => `${host} ${program} ${state}`)
+      .sort();
+  }
+
   private report(
     step: Step,
     scope: StepScope,
@@ -269,6 +279,7 @@ export class Director implements StepContext {
       passed,
       skipped: step.skip,
       commands: outcome.commands ?? [],
+      ...(this.keepsStates && { states: this.states() }),
     };
     this.steps.push(result);
     this.onStep(result);

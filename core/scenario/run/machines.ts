@@ -107,7 +107,7 @@ export function networkOf({ cluster, seed, outside }: RunSpecification): Network
 }
 
 /** The images of all stages, in order. */
-function imageOf(spec: RunSpecification, host: HostPlan, registry: Registry): FileTree[] {
+export function imageOf(spec: RunSpecification, host: HostPlan, registry: Registry): FileTree[] {
   const { cluster, image } = spec;
   const trees: FileTree[] = [];
   for (const { image, archives } of registry.plugins) {

@@ -12,7 +12,7 @@ export interface RunOptions {
   readonly ofSweep?: boolean;
   /** Different transcript output is reported as a rewrite, not as a failure. */
   readonly update?: boolean;
-  readonly executor: 'threads' | 'inline';
+  readonly executor: 'threads' | 'inline' | 'real';
   readonly perThread: number;
   readonly windows: Windows;
   /** The source of the cluster's plugins; default: by import. Only `inline` uses another one. */
@@ -22,6 +22,8 @@ export interface RunOptions {
   readonly keepTrace: boolean;
   /** The report has the chart of the run. */
   readonly keepChart?: boolean;
+  /** Each step's result has the states of the daemons. */
+  readonly keepStates?: boolean;
   /** Shared memory of the watchdog, one slot per lane (see `WatchBoard`). */
   readonly watch: SharedArrayBuffer;
   readonly interrupted: () => boolean;

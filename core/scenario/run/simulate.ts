@@ -4,7 +4,7 @@
  */
 
 import { OutsideExecutor } from '../../executor/outside-executor.ts';
-import { Coordinator, type RunOutcome } from '../../kernel/coordinator.ts';
+import { Coordinator, type Pace, type RunOutcome } from '../../kernel/coordinator.ts';
 import type { Executor } from '../../kernel/executor.ts';
 import { FAILED, failureOf } from '../../kernel/failure.ts';
 import type { Progress } from '../../kernel/lane.ts';
@@ -41,6 +41,8 @@ export interface SimulationOptions
   extends Omit<RunOptions, 'plugins' | 'watch' | 'perThread' | 'fenced' | 'abort'> {
   readonly plugins: PluginSource;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
+  /** The hosts are real and follow this clock. Their few events are not enough for invariants. */
+  readonly realTime?: Pace;
   /** Hears which process runs. */
   readonly progress?: Progress;
   /** Called between windows, to let this thread hear messages. */
@@ -69,9 +71,10 @@ export async function simulate(
   const { seed, onStep } = options;
   const rewrites = options.update ? [] : undefined;
   const director = new Director({ timeline, view, registry, scenario, seed, rewrites, onStep });
+  director.keepsStates = options.keepStates ?? false;
   // Real neighbours produce no events, so invariants over the whole cluster cannot be checked.
   const seesAll = outside === undefined || outside.neighbours.length === 0;
-  const silent = seesAll ? watchInvariants(director) : () => [];
+  const silent = seesAll && !options.realTime ? watchInvariants(director) : () => [];
   endOnFailure(director, names);
   if (!outside) endAtLimit(director, scenario);
   timeline.lane.at(0, () => {
@@ -83,7 +86,7 @@ export async function simulate(
     lookahead: spec.lookahead,
     windows: options.windows,
     keepTrace: options.keepTrace ? Number.POSITIVE_INFINITY : most,
-    pace: outside?.live?.pace,
+    pace: options.realTime ?? outside?.live?.pace,
     inputs: outside?.inputs,
     listen: options.listen,
     interrupted: (time) => {

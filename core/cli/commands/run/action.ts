@@ -61,7 +61,11 @@ export async function runCommand(
     readFile: fileReader(loaded.sources),
   });
   tellWatcher(newsOf(loaded, context));
-  const selection = selectFrom(loaded, targets, flags, settings);
+  const selected = selectFrom(loaded, targets, flags, settings);
+  const { selection, real } =
+    settings.executor === 'real'
+      ? await (await import('./real.ts')).forRealRuns(selected, flags)
+      : { selection: selected, real: undefined };
   const { plays, problems, errors, notes } = selection;
   if (flags.trace !== undefined) emptyTraces(flags.trace, selection);
   if (problems.length > 0) await reporter.onProblems(problems);
@@ -81,6 +85,7 @@ export async function runCommand(
   };
   const options = {
     ...settings,
+    real,
     bail: flags.bail ?? false,
     traceFile: flags.trace,
     verifyDeterminism: flags.verifyDeterminism ?? false,

@@ -1,6 +1,7 @@
 /** `quorate run`: runs scenarios and reports the results. */
 
 import type { Command } from 'commander';
+import { addRealFlags } from '../../flags/real-flags.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import {
   nameOption,
@@ -12,8 +13,8 @@ import {
 import {
   readBreak,
   readDuration,
-  readExecutor,
   readJobs,
+  readRunExecutor,
   readSeed,
   readSeeds,
   readShard,
@@ -33,6 +34,7 @@ Examples:
   $ quorate run clusters --reporter pretty --reporter junit=report.xml
   $ quorate run lab.yaml --trace lab.jsonl           write all events, one per line
   $ quorate run lab.yaml -u                          update the output in transcripts
+  $ quorate run lab.yaml --executor real             run it on real JVMs
   $ quorate run clusters --verify-determinism
 
 Exit codes:
@@ -81,8 +83,9 @@ function addExecution(command: Command): void {
     .addOption(
       settingOption(
         '--executor <kind>',
-        'threads (one per host) or inline (default: threads, or inline with --seeds)',
-        readExecutor,
+        'threads (one per host), inline, or real for the real software (default: threads, or ' +
+          'inline with --seeds)',
+        readRunExecutor,
       ),
     )
     .addOption(
@@ -141,6 +144,7 @@ export const addRun: AddCommand = (program, context) => {
   const command = program.command('run').description('run scenarios');
   addSelection(command);
   addExecution(command);
+  addRealFlags(command);
   addVisits(command);
   addReports(command);
   return command.addHelpText('after', EXAMPLES).action(async (paths: string[]) => {

@@ -4,6 +4,7 @@ import { type FlightHooks, InFlight } from '../../../pool/in-flight.ts';
 import { type Play, refOf, replayLine } from '../../../pool/play.ts';
 import type { RunPool } from '../../../pool/run-pool.ts';
 import { SweepJudge } from '../../../pool/sweep-judge.ts';
+import type { RealOptions } from '../../../real/run.ts';
 import type { Reporter, RunInfo, RunSummary, ScenarioReport } from '../../../report/reporter.ts';
 import { skippedResult } from '../../../scenario/blank.ts';
 import type { RunChart } from '../../../scenario/chart.ts';
@@ -13,7 +14,8 @@ import type { VisitedRun } from '../../shell/visited-run.ts';
 import type { LiveProgress } from './progress.ts';
 
 export interface SessionOptions {
-  readonly executor: 'threads' | 'inline';
+  readonly executor: 'threads' | 'inline' | 'real';
+  readonly real?: RealOptions | undefined;
   readonly sweep: readonly number[];
   readonly bail: boolean;
   readonly jobs: number;
@@ -103,6 +105,7 @@ async function play(one: Play, session: Session, hooks: FlightHooks): Promise<Pl
       ofSweep: sweep.length > 1,
       update,
       executor: verifyDeterminism ? 'threads' : executor,
+      real: options.real,
       perThread: 1,
       windows: 'reach' as const,
       keepTrace: traceFile !== undefined,

@@ -10,7 +10,7 @@ export interface RunSettings {
   readonly seed: number | undefined;
   /** The seeds of a sweep; every scenario runs with each. Empty without a sweep. */
   readonly sweep: readonly number[];
-  readonly executor: 'threads' | 'inline';
+  readonly executor: 'threads' | 'inline' | 'real';
   readonly jobs: number;
   readonly timeoutMs: number | undefined;
   /** Microseconds of virtual time. */
@@ -24,7 +24,8 @@ export function settingsOf(flags: RunFlags, origin: OriginOf<RunFlags>): RunSett
   checkTogether(flags, origin);
   const { seed, trace, maxTime, timeout } = flags;
   const sweep = isStronger(origin('seed'), origin('seeds')) ? [] : (flags.seeds ?? []);
-  const alone = trace !== undefined || sweep.length === 0;
+  const isReal = flags.executor === 'real';
+  const alone = trace !== undefined || sweep.length === 0 || isReal;
   return {
     seed,
     sweep,
@@ -33,8 +34,19 @@ export function settingsOf(flags: RunFlags, origin: OriginOf<RunFlags>): RunSett
     timeoutMs: timeout === undefined ? undefined : Math.max(1, timeout / 1_000),
     maxTime,
     update: flags.update ?? false,
-    playFlags: maxTime === undefined ? [] : ['--max-time', formatDuration(maxTime)],
+    playFlags: [
+      ...(maxTime === undefined ? [] : ['--max-time', formatDuration(maxTime)]),
+      ...(isReal ? realWords(flags) : []),
+    ],
   };
+}
+
+function realWords({ slack, software = [] }: RunFlags): string[] {
+  return [
+    ...['--executor', 'real'],
+    ...(slack === undefined ? [] : ['--slack', formatDuration(slack)]),
+    ...software.flatMap((one) => ['--software', one]),
+  ];
 }
 
 const STRENGTH = { cli: 3, env: 2, config: 1 } as const;
@@ -49,6 +61,7 @@ function checkTogether(flags: RunFlags, origin: OriginOf<RunFlags>): void {
   const typed = (flag: keyof RunFlags) => origin(flag) === 'cli';
   const { seeds = [], jobs = 1, trace, update = false } = flags;
   checkVisit(flags);
+  if (flags.executor === 'real') checkReal(flags);
   if (flags.replay !== undefined) checkReplay(typed);
   if (update && seeds.length > 1) {
     const why = 'each seed may show another screen';
@@ -80,6 +93,21 @@ function checkTogether(flags: RunFlags, origin: OriginOf<RunFlags>): void {
   if (flags.verifyDeterminism && typed('executor')) {
     const why = 'every kind of executor is tried';
     refuse('--verify-determinism', '--executor', why, 'Leave out `--executor`.');
+  }
+}
+
+/** Rejects flags that need a run which can be stopped, or repeated exactly. */
+function checkReal(flags: RunFlags): void {
+  for (const [flag, name] of [
+    ['break', '--break'],
+    ['pause', '--pause'],
+    ['replay', '--replay'],
+    ['update', '--update'],
+    ['verifyDeterminism', '--verify-determinism'],
+  ] as const) {
+    if (!flags[flag]) continue;
+    const why = 'real software neither waits nor repeats itself';
+    refuse('--executor real', name, why, 'Leave one of them out.');
   }
 }
 

@@ -239,6 +239,8 @@ export class Explainer {
 
   private sentence({ kind, data }: TraceRecord): string {
     if (kind === FAILED) return 'ends the run';
+    // An event of a real host lacks fields, but has the line that showed it.
+    if (typeof data.logLine === 'string') return `logs: ${data.logLine}`;
     const definition = this.sources.registry.events.get(kind)?.definition;
     const told = kind === WORKLOAD_KIND.ended ? { ...data, why: inShort(String(data.why)) } : data;
     if (definition) return definition.sentence(told as never, this.sources.cluster);

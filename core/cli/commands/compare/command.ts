@@ -1,0 +1,38 @@
+/** `quorate compare`: plays scenarios in the simulation and on the real software. */
+
+import { addRealFlags } from '../../flags/real-flags.ts';
+import { nameOption, paramOption, tagOption } from '../../flags/selection-flags.ts';
+import type { AddCommand } from '../command.ts';
+import type { CompareFlags } from './action.ts';
+
+const EXAMPLES = `
+Examples:
+  $ quorate compare clusters/ha-hdfs/failover.yaml
+  $ quorate compare my-cluster --save                keep the real outcomes in my-cluster/real/
+  $ quorate compare my-cluster --saved               use them; this needs no Java
+
+Exit codes:
+  0  no scenario differs              2  invalid input, missing software, or nothing was compared
+  1  a scenario differs               3  an error in code, or a limit was reached
+`;
+
+export const addCompare: AddCommand = (program, context) => {
+  const command = program
+    .command('compare')
+    .description('run scenarios in the simulation and on the real software, and compare them')
+    .argument('[paths...]', 'scenario files, folders or globs (default: the current folder)')
+    .addOption(nameOption())
+    .addOption(tagOption())
+    .addOption(paramOption())
+    .option('--save', 'keep the outcome of the real software, in real/NAME.json beside NAME.yaml')
+    .option('--saved', 'use the saved outcomes instead of the real software');
+  addRealFlags(command);
+  return command
+    .option('--json', 'print JSON')
+    .option('-v, --verbose', 'show the steps of every scenario, with the output of commands')
+    .addHelpText('after', EXAMPLES)
+    .action(async (paths: string[], flags: CompareFlags) => {
+      const { compareCommand } = await import('./action.ts');
+      context.end(await compareCommand(paths, flags));
+    });
+};

@@ -1,0 +1,125 @@
+/** Draws a comparison: both sides step by step, with what differs below its step. */
+
+import type { Difference } from '../../../real/compare/compare.ts';
+import { type Outcome, type StepOutcome, statesAfter } from '../../../real/compare/outcome.ts';
+import type { Style } from '../../../report/style.ts';
+import { duration } from '../../../report/units.ts';
+import { cut } from '../../../report/width.ts';
+import type { Comparison } from './comparison.ts';
+
+const TITLE_WIDTH = 64;
+const SIDE_WIDTH = 20;
+const MOST_LINES = 8;
+const MEASURES = /\.(acknowledged|lost|longest-\w+)$/;
+
+/** @param steps whether to show the steps; `all` adds the output of their commands */
+export function drawComparison(one: Comparison, steps: boolean | 'all', style: Style): string[] {
+  const { name, file, verdict, why, simulated, real, savedAs } = one;
+  const badges = {
+    same: style.green(' SAME '),
+    differs: style.red(' DIFFERS '),
+    'cannot be played': style.yellow(' CANNOT BE PLAYED '),
+  };
+  const head = `${style.inverse(badges[verdict])} ${style.bold(name)}   ${style.dim(file)}`;
+  if (!simulated || !real) return [head, `        ${why}`];
+  const { outcome, simulationMs, versions } = real;
+  const facts = [
+    `simulated in ${duration(simulationMs)}, real in ${duration(outcome.wallTimeMs)}`,
+    Object.entries(versions)
+      .map((pair) => pair.join(' '))
+      .join(', '),
+    ...(outcome.passed || verdict !== 'same' ? [] : ['both fail at the same step']),
+    ...(savedAs ? [`saved as ${savedAs}`] : []),
+  ];
+  const table = steps
+    ? ['', ...drawSteps(one, simulated, outcome, steps === 'all', style), '']
+    : [];
+  return [...table, head, style.dim(`        ${facts.join('   ')}`)];
+}
+
+export function drawTotals(all: readonly Comparison[]): string[] {
+  if (all.length === 1) return [];
+  const times = (verdict: Comparison['verdict']) =>
+    all.filter((one) => one.verdict === verdict).length;
+  const total = (ms: (real: NonNullable<Comparison['real']>) => number) =>
+    all.reduce((sum, { real }) => sum + (real ? ms(real) : 0), 0);
+  const faster =
+    total(({ outcome }) => outcome.wallTimeMs) / total(({ simulationMs }) => simulationMs);
+  const speed = faster > 0 ? `. The simulation was ${Math.round(faster)} times as fast.` : '';
+  const counts = `${times('same')} same, ${times('differs')} differ, ${times('cannot be played')} cannot be played`;
+  return ['', ` ${counts}${speed}`];
+}
+
+function drawSteps(
+  { differences = [] }: Comparison,
+  simulated: Outcome,
+  real: Outcome,
+  withOutput: boolean,
+  style: Style,
+): string[] {
+  const row = (mark: string, title: string, left: string, right: string) =>
+    ` ${mark} ${cut(title, TITLE_WIDTH).padEnd(TITLE_WIDTH)}  ${left.padEnd(SIDE_WIDTH)}${right}`;
+  const longer = real.steps.length > simulated.steps.length ? real : simulated;
+  const steps = longer.steps.flatMap(({ path, title }) => {
+    const [left, right] = [simulated, real].map((side) =>
+      side.steps.find((one) => one.path === path),
+    );
+    const own = differences.filter(({ step }) => step === path);
+    const mark = own.length > 0 ? style.red('≠') : left && right ? style.green('=') : ' ';
+    const notes = (side: Outcome, step: StepOutcome | undefined) =>
+      step ? [...(withOutput ? outputOf(step) : []), ...changesIn(side, step)] : [];
+    return [
+      row(mark, title, inShort(left), inShort(right)),
+      ...bothSides(notes(simulated, left), notes(real, right), Number.POSITIVE_INFINITY).map(
+        style.dim,
+      ),
+      ...own.flatMap((difference) => drawDifference(difference, style)),
+    ];
+  });
+  const measures = Object.entries(simulated.measures)
+    .filter(([name]) => MEASURES.test(name))
+    .map(([name, text]) => row(' ', name, text, real.measures[name] ?? ''));
+  return [style.bold(row(' ', '', 'simulated', 'real')), ...steps, ...measures];
+}
+
+/** `exit 0   2.1 s` */
+function inShort(step: StepOutcome | undefined): string {
+  if (!step) return 'not reached';
+  const exits = [...new Set(step.commands?.map(({ exit }) => exit))];
+  const result = exits.length > 0 ? `exit ${exits.join(',')}` : step.passed ? 'ok' : 'failed';
+  return `${result.padEnd(9)}${((step.endMs - step.startMs) / 1_000).toFixed(1).padStart(5)} s`;
+}
+
+function outputOf({ commands = [] }: StepOutcome): string[] {
+  return commands.flatMap(({ stdout = [], stderr = [] }) => [...stdout, ...stderr]);
+}
+
+/** `m1 NameNode gone, m2 NameNode active`. Nothing for the stage, where all is new. */
+function changesIn(side: Outcome, step: StepOutcome): string[] {
+  const at = side.steps.indexOf(step);
+  if (!step.states || at === 0) return [];
+  const before = statesAfter(side, at);
+  const daemonOf = (line: string) => line.replace(/ \S+$/, '');
+  const living = step.states.map(daemonOf);
+  const gone = before.map(daemonOf).filter((daemon) => !living.includes(daemon));
+  const changed = step.states.filter((line) => !before.includes(line));
+  const all = [...gone.map((daemon) => `${daemon} gone`), ...changed];
+  return all.length > 0 ? [all.join(', ')] : [];
+}
+
+function drawDifference({ what, simulated, real }: Difference, style: Style): string[] {
+  const [left, right] = [simulated, real].map((lines) =>
+    lines.length > 0 ? lines : ['(nothing more)'],
+  );
+  return [style.red(`     different ${what}:`), ...bothSides(left!, right!, MOST_LINES)];
+}
+
+function bothSides(simulated: readonly string[], real: readonly string[], most: number): string[] {
+  const side = (label: string, lines: readonly string[]) => {
+    const more = lines.length > most ? [`… ${lines.length - most} more lines`] : [];
+    const shown = [...lines.slice(0, most), ...more];
+    return shown.map((line, at) => `     ${(at === 0 ? label : '').padEnd(9)} │ ${line}`);
+  };
+  if (String(simulated) === String(real)) return side('both', real);
+  return [...side('simulated', simulated), ...side('real', real)];
+}

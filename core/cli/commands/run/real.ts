@@ -1,0 +1,28 @@
+/** `--executor real`: what has to happen before the first JVM starts. */
+
+import { problem } from '../../../plugin/problem.ts';
+import { prepare, refusalsIn } from '../../../real/prepare.ts';
+import type { RealOptions } from '../../../real/run.ts';
+import { type RealFlags, wishesOf } from '../../flags/real-flags.ts';
+import type { Selection } from '../../selection/selection.ts';
+
+/**
+ * Nothing is played if a scenario has a word that real hosts do not know.
+ * @throws QuorateError real/missing, and other errors of installing the software
+ */
+export async function forRealRuns(
+  selection: Selection,
+  flags: RealFlags,
+): Promise<{ readonly selection: Selection; readonly real?: RealOptions }> {
+  const all = new Set(selection.plays.map(({ scenario }) => scenario));
+  const scenarios = [...all].filter(({ skip }) => skip === undefined);
+  const refusals = (await Promise.all(scenarios.map(refusalsIn))).flat();
+  const distinct = new Map(refusals.map((one) => [JSON.stringify(one), one]));
+  const refused = [...distinct.values()].map(({ what, at }) =>
+    problem('real/cannot-play', { what }, at),
+  );
+  const problems = [...selection.problems, ...refused];
+  if (refused.length > 0) return { selection: { ...selection, plays: [], problems } };
+  if (scenarios.length === 0) return { selection };
+  return { selection, real: await prepare(scenarios, wishesOf(flags)) };
+}

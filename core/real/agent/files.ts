@@ -1,0 +1,29 @@
+/** Puts the files of the images on a real host, and reads files that may vanish at any time. */
+
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import type { FileContent } from '../../machine/image.ts';
+
+export function place(files: Readonly<Record<string, FileContent>>): void {
+  const links: [string, string][] = [];
+  for (const [path, given] of Object.entries(files)) {
+    const content = typeof given === 'string' ? { text: given } : given;
+    mkdirSync('directory' in content ? path : dirname(path), { recursive: true });
+    if ('sameAs' in content) links.push([path, content.sameAs]);
+    else if ('text' in content) {
+      writeFileSync(path, content.text, { mode: content.executable ? 0o755 : 0o644 });
+    }
+  }
+  for (const [path, target] of links) {
+    rmSync(path, { recursive: true, force: true });
+    symlinkSync(target, path);
+  }
+}
+
+export function textIn(path: string): string | undefined {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    return undefined;
+  }
+}

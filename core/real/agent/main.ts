@@ -1,0 +1,79 @@
+/**
+ * The agent: the first process of a real host. Everything that touches the host's files and processes
+ * happens here, inside its namespaces. It ends, and the host with it, when its input closes.
+ */
+
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { KIND } from '../../machine/kinds.ts';
+import { place } from './files.ts';
+import { Probes } from './probes.ts';
+import { Processes } from './processes.ts';
+import { INSIDE, type Order, type Tell } from './protocol.ts';
+import { Shell } from './shell.ts';
+import { Workloads } from './workloads.ts';
+
+const LOOK_EVERY_MS = 100;
+
+const tell: Tell = (report) => process.stdout.write(`${JSON.stringify(report)}\n`);
+const processes = new Processes(tell);
+const probes = new Probes(tell, (program) => processes.find(program));
+const shell = new Shell(tell, () => processes.look());
+const workloads = new Workloads(tell);
+
+async function carryOut(order: Order): Promise<void> {
+  switch (order.verb) {
+    case 'place':
+      return place(order.files);
+    case 'boot':
+      processes.roles = order.roles;
+      return order.scripts.forEach(runScript);
+    case 'type':
+      return shell.type(order);
+    case 'edit':
+      return edit(order);
+    case 'signal':
+      return processes.signal(order.pid, order.signal);
+    case 'probe':
+      return probes.ask(order.id, order.probe);
+    case 'unprobe':
+      return probes.forget(order.id);
+    case 'workload':
+      return workloads.start(order.script, order.argv);
+    case 'command':
+      return workloads.stop(order.pid);
+  }
+}
+
+function runScript(script: string): void {
+  const { status, stderr } = spawnSync('bash', ['-e', script], { encoding: 'utf8' });
+  if (status !== 0) throw new Error(`${script} failed: ${stderr.trim()}`);
+}
+
+function edit({ id, path, content, append }: Extract<Order, { verb: 'edit' }>): void {
+  let error = '';
+  try {
+    (append ? appendFileSync : writeFileSync)(path, content);
+  } catch (refused) {
+    error = (refused as Error).message;
+  }
+  tell({ kind: KIND.edited, data: { id, path, error }, pid: 0 });
+}
+
+for (const folder of ['exits', 'views']) mkdirSync(`${INSIDE.run}/${folder}`, { recursive: true });
+// `pkill node` in a scenario does not mean the agent.
+process.title = 'quorate-agent';
+createInterface({ input: process.stdin })
+  .on('line', (line) => {
+    const [done, order] = JSON.parse(line) as [number, Order];
+    carryOut(order).then(
+      () => tell({ done }),
+      (error: Error) => tell({ done, error: error.message }),
+    );
+  })
+  .on('close', () => process.exit(0));
+setInterval(() => {
+  processes.look();
+  probes.look();
+}, LOOK_EVERY_MS);

@@ -1,0 +1,123 @@
+/** Finds the daemons of a real host in /proc, and reports their starts, pauses, ends and logs. */
+
+import { readdirSync, rmSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
+import { KIND } from '../../machine/kinds.ts';
+import { textIn } from './files.ts';
+import { LogFile } from './log-file.ts';
+import { INSIDE, type Tell } from './protocol.ts';
+
+const LOG_PROPERTY = '-Dquorate.log=';
+/** How long the launcher of a daemon may take to leave its exit code. */
+const EXIT_CODE_MS = 300;
+const LONGEST_SIGNAL_MS = 5_000;
+const KILLED = 137;
+/** The exit codes of a JVM that a signal ended. */
+const SIGNALS: Readonly<Record<number, string>> = {
+  129: 'HUP',
+  130: 'INT',
+  137: 'KILL',
+  143: 'TERM',
+};
+
+interface Daemon {
+  readonly pid: number;
+  readonly program: string;
+  readonly log: LogFile;
+  stopped: boolean;
+  killed?: boolean;
+  goneAtMs?: number;
+}
+
+export class Processes {
+  roles: readonly string[] = [];
+  private readonly living = new Map<number, Daemon>();
+  /** By path. A daemon that starts again goes on where the last one ended. */
+  private readonly logs = new Map<string, LogFile>();
+  private readonly lastLogs = new Map<string, string>();
+
+  constructor(private readonly tell: Tell) {}
+
+  /** The running process of a program, and the log of its last one. */
+  find(program: string): { readonly pid: number | undefined; readonly log: string | undefined } {
+    const found = [...this.living.values()].find((one) => one.program === program);
+    return { pid: found?.pid, log: this.lastLogs.get(program) };
+  }
+
+  look(): void {
+    for (const daemon of this.living.values()) this.follow(daemon);
+    for (const name of readdirSync('/proc')) {
+      if (/^\d+$/.test(name) && !this.living.has(Number(name))) this.meet(Number(name));
+    }
+  }
+
+  /** Resolves when the effect is reported, except for signals that a process may take time over. */
+  async signal(pid: number, signal: string): Promise<void> {
+    try {
+      process.kill(pid, `SIG${signal}`);
+    } catch {
+      // It has just ended by itself, which the next look reports.
+    }
+    const daemon = this.living.get(pid);
+    if (!daemon || !['KILL', 'STOP', 'CONT'].includes(signal)) return;
+    daemon.killed = signal === 'KILL';
+    const isDone = () =>
+      !this.living.has(pid) || (!daemon.killed && daemon.stopped === (signal === 'STOP'));
+    for (const end = Date.now() + LONGEST_SIGNAL_MS; !isDone() && Date.now() < end; ) {
+      await setTimeout(5);
+      this.follow(daemon);
+    }
+  }
+
+  private meet(pid: number): void {
+    const status = statusOf(pid);
+    // A JVM that starts a command is, for a moment, there twice.
+    if (status?.name !== 'java' || this.living.has(status.ppid)) return;
+    const argv = (textIn(`/proc/${pid}/cmdline`) ?? '').split('\0');
+    const program = this.roles.find((role) => argv.some((word) => isClass(word, role)));
+    const path = argv.find((word) => word.startsWith(LOG_PROPERTY))?.slice(LOG_PROPERTY.length);
+    // Without a log it is a tool with the class of a daemon, such as `hdfs namenode -format`.
+    if (program === undefined || path === undefined) return;
+    const log = this.logs.get(path) ?? new LogFile(path);
+    this.logs.set(path, log);
+    this.lastLogs.set(program, path);
+    log.reopen();
+    this.living.set(pid, { pid, program, log, stopped: false });
+    const data = { program, role: true, jvm: true, ppid: 1, argv: [program], terminal: '' };
+    this.tell({ kind: KIND.started, data, pid });
+  }
+
+  private follow(daemon: Daemon): void {
+    const { pid } = daemon;
+    if (!this.living.has(pid)) return;
+    const state = statusOf(pid)?.state;
+    const lines = daemon.log.newLines();
+    if (lines.length > 0) this.tell({ pid, lines });
+    if (state === undefined || state === 'Z') return this.gone(daemon);
+    if (daemon.stopped === (state === 'T')) return;
+    daemon.stopped = state === 'T';
+    this.tell({ kind: daemon.stopped ? KIND.stopped : KIND.continued, data: {}, pid });
+  }
+
+  private gone(daemon: Daemon): void {
+    const { pid, program, killed } = daemon;
+    const file = `${INSIDE.run}/exits/${pid}`;
+    const left = killed ? `${KILLED}` : textIn(file);
+    daemon.goneAtMs ??= Date.now();
+    if (!left && Date.now() - daemon.goneAtMs < EXIT_CODE_MS) return;
+    rmSync(file, { force: true });
+    this.living.delete(pid);
+    const code = Number(left || 0);
+    this.tell({ kind: KIND.exited, data: { program, code, signal: SIGNALS[code] ?? '' }, pid });
+  }
+}
+
+function isClass(word: string, role: string): boolean {
+  return word.endsWith(`.${role}`) && /^[\w.]+$/.test(word);
+}
+
+function statusOf(pid: number): { name: string; state: string; ppid: number } | undefined {
+  const [, name, state = '', ppid] =
+    /^\d+ \((.*)\) (\S) (\d+)/.exec(textIn(`/proc/${pid}/stat`) ?? '') ?? [];
+  return name === undefined ? undefined : { name, state, ppid: Number(ppid) };
+}

@@ -1,0 +1,52 @@
+/** What Quorate and the agent on a real host say to each other: one line of JSON for each message. */
+
+import type { PlainValue } from '../../kernel/codec.ts';
+import type { Control } from '../../machine/control.ts';
+import type { FileContent } from '../../machine/image.ts';
+
+/** What hosts see of Quorate. Only `run` is writable, and it does not survive a power-off. */
+export const INSIDE = {
+  node: '/quorate/node',
+  agent: '/quorate/agent.cjs',
+  jdk: '/quorate/jdk',
+  plugins: '/quorate/plugins',
+  software: '/quorate/software',
+  built: '/quorate/built',
+  run: '/quorate/run',
+} as const;
+
+export type Order =
+  | Extract<Control, { verb: 'type' | 'edit' | 'signal' | 'probe' | 'unprobe' | 'command' }>
+  | { readonly verb: 'place'; readonly files: Readonly<Record<string, FileContent>> }
+  /** Runs scripts of plugins, and from then on reports the processes of these roles. */
+  | {
+      readonly verb: 'boot';
+      readonly scripts: readonly string[];
+      readonly roles: readonly string[];
+    }
+  | { readonly verb: 'workload'; readonly script: string; readonly argv: readonly string[] };
+
+export interface HostEvent {
+  readonly kind: string;
+  readonly data: Readonly<Record<string, PlainValue>>;
+  readonly pid: number;
+}
+
+export type Report =
+  | HostEvent
+  /** New lines in the log of a process. */
+  | { readonly pid: number; readonly lines: readonly string[] }
+  /** The order with this number is carried out. */
+  | { readonly done: number; readonly error?: string };
+
+export type Tell = (report: Report) => void;
+
+/** JSON has no 64-bit numbers and no bytes: programs on hosts write `{"long": "7"}`, `{"base64": ""}`. */
+export function parseReport(line: string): Report {
+  return JSON.parse(line, (_, value) => {
+    if (typeof value?.long === 'string') return BigInt(value.long);
+    if (typeof value?.base64 === 'string')
+      return new Uint8Array(Buffer.from(value.base64, 'base64'));
+    return value;
+  });
+}

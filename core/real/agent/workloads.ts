@@ -1,0 +1,42 @@
+/**
+ * Runs the real client of a workload. It prints its events as lines of JSON, `[kind, data]`, and stops
+ * when its input closes.
+ */
+
+import { type ChildProcess, spawn } from 'node:child_process';
+import { openSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { KIND } from '../../machine/kinds.ts';
+import type { Tell } from './protocol.ts';
+
+export class Workloads {
+  private readonly running = new Map<number, ChildProcess>();
+
+  constructor(private readonly tell: Tell) {}
+
+  /** @param argv the program, the name in the scenario, and the options as JSON */
+  start(script: string, argv: readonly string[]): void {
+    const [program = '', workload = '', options = '{}'] = argv;
+    const words = Object.entries(JSON.parse(options)).map(([key, value]) => `${key}=${value}`);
+    const log = openSync(`/var/log/${workload}.log`, 'a');
+    const child = spawn('bash', ['-l', script, ...words], { stdio: ['pipe', 'pipe', log] });
+    const pid = child.pid!;
+    this.running.set(pid, child);
+    const started = { program, role: false, jvm: false, ppid: 1, argv, terminal: '' };
+    this.tell({ kind: KIND.started, data: started, pid });
+    child.stdin!.on('error', () => {});
+    createInterface({ input: child.stdout! }).on('line', (line) => {
+      if (!line.startsWith('["workload/')) return;
+      const [kind, data] = JSON.parse(line);
+      this.tell({ kind, data: { workload, ...data }, pid });
+    });
+    child.on('close', (code, signal) => {
+      const data = { program, code: code ?? 137, signal: signal?.slice('SIG'.length) ?? '' };
+      this.tell({ kind: KIND.exited, data, pid });
+    });
+  }
+
+  stop(pid: number): void {
+    this.running.get(pid)?.stdin?.end();
+  }
+}

@@ -1,0 +1,36 @@
+/** Hides what differs between any two runs of a command: dates, ids, ports, and which host won. */
+
+import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
+import type { RealSide } from '../../plugin/real.ts';
+
+const MASKS: NonNullable<RealSide['masks']> = [
+  [/\b\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d([.,]\d+)?)?Z?/g, '<date>'],
+  [/\b[A-Z][a-z]{2} [A-Z][a-z]{2} +\d+ \d\d:\d\d:\d\d \S+ \d{4}/g, '<date>'],
+  [/\b[A-Z][a-z]{2} +\d+ \d\d:\d\d\b/g, '<date>'],
+  [/\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g, '<id>'],
+  [/\b0x[\da-f]{2,}\b|\b[\da-f]{32}\b|\b\d{10,}\b/g, '<id>'],
+  [/:(3[2-9]|[45]\d|60)\d{3}\b/g, ':<port>'],
+  [/\b(process|pid) \d+/g, '$1 <pid>'],
+  // A line of `jps`.
+  [/^\d+ (?=[A-Z]\w+$)/, '<pid> '],
+  [/\b\d+(\.\d+)? ?(ms|milliseconds|seconds)\b/g, '<time>'],
+  // Columns are as wide as their widest id.
+  [/\s+/g, ' '],
+];
+
+export function maskOf(
+  { hosts }: ClusterPlan,
+  sides: readonly RealSide[],
+): (line: string) => string {
+  const names = hosts.flatMap(({ name, address }) => [name, address]);
+  const escaped = names
+    .map((name) => name.replace(/\W/g, '\\$&'))
+    .sort((a, b) => b.length - a.length);
+  const masks = [
+    ...sides.flatMap((side) => side.masks ?? []),
+    [new RegExp(`\\b(${escaped.join('|')})\\b`, 'g'), '<host>'] as const,
+    ...MASKS,
+  ];
+  return (line) =>
+    masks.reduce((text, [pattern, shown]) => text.replace(pattern, shown), line).trim();
+}

@@ -1,0 +1,117 @@
+/** What one side did in a scenario, without the noise of its logs: the data that `compare` works on. */
+
+import type { CommandResult, ScenarioResult, StepResult } from '../../scenario/result.ts';
+
+export interface Outcome {
+  readonly passed: boolean;
+  /** Why it stopped, also if the scenario says that it must. */
+  readonly failure?: { readonly step: string; readonly said: readonly string[] };
+  /** The first one stands for the whole stage. */
+  readonly steps: readonly StepOutcome[];
+  /** `writer.lost` -> its value, as in reports. */
+  readonly measures: Readonly<Record<string, string>>;
+  readonly wallTimeMs: number;
+}
+
+export interface StepOutcome {
+  /** `start`, a position such as `2.3`, or `end.1` for the first check of `eventually`. */
+  readonly path: string;
+  readonly title: string;
+  readonly verb: string;
+  readonly passed: boolean;
+  /** Since the start of the timeline. */
+  readonly startMs: number;
+  readonly endMs: number;
+  /** The daemons at its end, as `m1 NameNode active`, if they are not as before it. */
+  readonly states?: readonly string[];
+  readonly commands?: readonly CommandOutcome[];
+}
+
+export interface CommandOutcome {
+  readonly host: string;
+  readonly exit: number;
+  readonly stdout?: readonly string[];
+  readonly stderr?: readonly string[];
+}
+
+export const STAGE = 'start';
+
+const MOST_LINES = 200;
+const MOST_SAID = 6;
+const LONGEST_LINE = 400;
+/** A date, perhaps a field of ZooKeeper's, and the level. */
+const LOG_LINE =
+  /^[\d/-]{8,10}[ T][\d:,.]{8,12} (?:\[myid:.*?\] - )?(TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +(.*)/;
+const STACK_FRAME = /^\s+(at \S+\(.*\)|\.\.\. \d+ (more|common frames omitted))$/;
+/** What belongs to the log line above it. */
+const CONTINUATION = /^(\s|Caused by: |[\w.$]+(Exception|Error)\b)/;
+
+/** @param result of a run with `keepStates` */
+export function outcomeOf(result: ScenarioResult): Outcome {
+  const stage = result.steps.filter(({ setup }) => setup);
+  const zeroMs = stage.at(-1)?.endMs ?? 0;
+  const start: StepOutcome = {
+    ...{ path: STAGE, title: `start: ${result.start}`, verb: STAGE },
+    ...{ passed: stage.every(({ passed }) => passed), startMs: -Math.round(zeroMs), endMs: 0 },
+    states: stage.at(-1)?.states ?? [],
+  };
+  let states = start.states;
+  let checksAtEnd = 0;
+  const steps = result.steps
+    .filter((step) => !step.setup && step.skipped === undefined)
+    .map((step) => {
+      const isNew = String(step.states) !== String(states);
+      states = step.states;
+      const path = step.path === 'end' ? `end.${++checksAtEnd}` : step.path;
+      return { ...stepOf(step, zeroMs), path, ...(isNew && { states }) };
+    });
+  const all = [start, ...steps];
+  const failure = result.failure ?? result.brokeAsTold;
+  const said = failure && [failure.message, ...linesOf(failure.actual ?? '')].slice(0, MOST_SAID);
+  const failed = all.find(({ passed }) => !passed) ?? all.at(-1)!;
+  const measures = result.workloads.flatMap(({ name, measures }) =>
+    Object.entries(measures).map(([measure, { text }]) => [`${name}.${measure}`, text]),
+  );
+  return {
+    passed: result.passed,
+    ...(said && { failure: { step: failed.path, said } }),
+    steps: all,
+    measures: Object.fromEntries(measures),
+    wallTimeMs: Math.round(result.wallTimeMs),
+  };
+}
+
+/** The daemons after the first `count` steps. */
+export function statesAfter({ steps }: Outcome, count = steps.length): readonly string[] {
+  return steps.slice(0, count).findLast(({ states }) => states)?.states ?? [];
+}
+
+function stepOf(step: StepResult, zeroMs: number): StepOutcome {
+  const { path, title, verb, passed, commands } = step;
+  const [startMs, endMs] = [Math.round(step.startMs - zeroMs), Math.round(step.endMs - zeroMs)];
+  const own = commands.length > 0 && { commands: commands.map(commandOf) };
+  return { path, title, verb, passed, startMs, endMs, ...own };
+}
+
+function commandOf({ host, exit = -1, output }: CommandResult): CommandOutcome {
+  const streams = (['stdout', 'stderr'] as const).flatMap((stream) => {
+    const parts = output.filter((part) => part.stream === stream);
+    const lines = linesOf(parts.map(({ text }) => text).join(''));
+    return lines.length > 0 ? [[stream, lines] as const] : [];
+  });
+  return { host, exit, ...Object.fromEntries(streams) };
+}
+
+/** Without blank lines, stack frames, and log lines below ERROR: those depend on retries and timing. */
+export function linesOf(text: string): string[] {
+  const lines: string[] = [];
+  let isSkipping = false;
+  for (const line of text.split('\n').map((one) => one.trimEnd())) {
+    if (line === '' || STACK_FRAME.test(line)) continue;
+    const [, level, message] = LOG_LINE.exec(line) ?? [];
+    if (level !== undefined) isSkipping = level !== 'ERROR' && level !== 'FATAL';
+    else isSkipping &&= CONTINUATION.test(line);
+    if (!isSkipping) lines.push((level ? `${level} ${message}` : line).slice(0, LONGEST_LINE));
+  }
+  return lines.slice(0, MOST_LINES);
+}

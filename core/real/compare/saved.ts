@@ -1,0 +1,131 @@
+/**
+ * Saved outcomes of the real software: `real/NAME.json` beside the scenario file `NAME.yaml`. Each
+ * belongs to what its scenario does, so comments, names and time limits may change.
+ */
+
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, parse } from 'node:path';
+import { QuorateError } from '../../errors/quorate-error.ts';
+import type { ConfPlan } from '../../plugin/cluster-plan.ts';
+import { describeSelector } from '../../plugin/selector.ts';
+import type { ScenarioModel, Step } from '../../scenario/model.ts';
+import type { Outcome } from './outcome.ts';
+
+const FORMAT = 1;
+
+export interface Saved {
+  readonly name: string;
+  /** See {@link fingerprintOf}. */
+  readonly fingerprint: string;
+  readonly versions: Readonly<Record<string, string>>;
+  readonly slackMs: number;
+  /** How long the simulation took in the same comparison. */
+  readonly simulationMs: number;
+  readonly outcome: Outcome;
+}
+
+export function savedFileOf({ file }: Pick<ScenarioModel, 'file'>): string {
+  return join(dirname(file), 'real', `${parse(file).name}.json`);
+}
+
+/** @throws QuorateError real/bad-outcome */
+export function savedOf(scenario: ScenarioModel): Saved | 'none' | 'out of date' {
+  const all = readSaved(savedFileOf(scenario));
+  const fingerprint = fingerprintOf(scenario);
+  const own = all.filter((one) => one.fingerprint === fingerprint);
+  const named = (one: Saved) => one.name === scenario.name;
+  return own.find(named) ?? own[0] ?? (all.some(named) ? 'out of date' : 'none');
+}
+
+/** Replaces the outcome of this scenario. Those of the other cells of its matrix stay. */
+export function save(scenario: ScenarioModel, played: Omit<Saved, 'name' | 'fingerprint'>): string {
+  const file = savedFileOf(scenario);
+  const saved = { name: scenario.name, fingerprint: fingerprintOf(scenario), ...played };
+  const others = readableIn(file).filter(
+    ({ name, fingerprint }) => name !== saved.name && fingerprint !== saved.fingerprint,
+  );
+  const scenarios = [...others, saved].sort((a, b) => (a.name < b.name ? -1 : 1));
+  try {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, `${JSON.stringify({ format: FORMAT, scenarios }, undefined, 1)}\n`);
+  } catch (error) {
+    throw new QuorateError('real/bad-outcome', { file, why: (error as Error).message });
+  }
+  return file;
+}
+
+/** @throws QuorateError real/bad-outcome */
+export function readSaved(file: string): readonly Saved[] {
+  if (!existsSync(file)) return [];
+  try {
+    const { format, scenarios } = JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''));
+    if (format > FORMAT) throw new Error('a newer Quorate wrote it');
+    if (format === FORMAT && Array.isArray(scenarios) && scenarios.every(isSaved)) return scenarios;
+    throw new Error('it is not a file of `quorate compare --save`');
+  } catch (error) {
+    throw new QuorateError('real/bad-outcome', { file, why: (error as Error).message });
+  }
+}
+
+/** Saving again is the cure for a broken file. */
+function readableIn(file: string): readonly Saved[] {
+  try {
+    return readSaved(file);
+  } catch {
+    return [];
+  }
+}
+
+function isSaved(one: Partial<Saved> | null): boolean {
+  const { steps, measures } = one?.outcome ?? {};
+  const hasSteps = Array.isArray(steps) && steps.length > 0 && steps.every((step) => step?.path);
+  return hasSteps && !!measures && !!one?.versions && typeof one.slackMs === 'number';
+}
+
+/** Of the hosts, their configuration, the workloads, the steps and the checks. */
+export function fingerprintOf(scenario: ScenarioModel): string {
+  const { cluster, start, workloads, timeline, always, never, eventually } = scenario;
+  const hosts = cluster.hosts.map(({ name, address, roles, conf }) => [
+    ...[name, address, roles.toSorted()],
+    sorted(conf).flatMap(([file, plan]) => settingsIn(plan).map((line) => `${file} ${line}`)),
+  ]);
+  const clients = workloads.map((one) => [
+    one.workload,
+    describeSelector(one.hosts),
+    sorted(one.options),
+  ]);
+  const checks = [always, never, eventually].map((some) => some.map(({ title }) => title));
+  const all = [hosts, start, clients, timeline.map(deedOf), checks];
+  return createHash('sha256').update(JSON.stringify(all)).digest('hex').slice(0, 16);
+}
+
+function settingsIn({ keys, text }: ConfPlan): string[] {
+  if (Object.keys(keys).length > 0) return sorted(keys).map(([key, value]) => `${key}=${value}`);
+  const lines = text.split('\n').map((line) => line.trim());
+  return lines.filter((line) => /^[^#<]/.test(line));
+}
+
+function deedOf(step: Step): unknown {
+  if (step.skip !== undefined) return null;
+  switch (step.verb) {
+    case 'steps':
+    case 'parallel':
+      return [step.verb, step.steps.map(deedOf)];
+    case 'run':
+      return [step.text, describeSelector(step.host), step.stdin, step.dir, sorted(step.env)];
+    case 'write':
+      return [step.targets, describeSelector(step.host), step.source.content, step.source.append];
+    case 'fault':
+      return [step.title, step.lasts];
+    case 'expect':
+      return [step.checks.map(({ title }) => title), step.throughout];
+    default:
+      return step.title;
+  }
+}
+
+function sorted<T>(record: Readonly<Record<string, T>>): [string, T][] {
+  const entries = Object.entries(record).filter(([, value]) => value !== undefined);
+  return entries.sort(([a], [b]) => (a < b ? -1 : 1));
+}

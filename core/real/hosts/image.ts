@@ -1,0 +1,26 @@
+/** The files of a real host: those of the simulated one, with launchers in place of its programs. */
+
+import { type FileContent, type FileTree, programOf } from '../../machine/image.ts';
+import { INSIDE } from '../agent/protocol.ts';
+import { isReadOnly, ROOT_ID } from '../machine/sandbox.ts';
+import type { Side } from '../sides.ts';
+
+export function realImage(trees: readonly FileTree[], sides: readonly Side[]): FileTree {
+  const files: Record<string, FileContent> = {};
+  for (const [path, content] of trees.flatMap((tree) => Object.entries(tree))) {
+    if (isReadOnly(path)) continue;
+    const program = typeof content === 'object' && 'text' in content && programOf(content.text);
+    files[path] = program ? { text: launcher(program, sides), executable: true } : content;
+  }
+  for (const path of ['/etc/passwd', '/etc/group']) {
+    const ids = (root: string) => root.replaceAll(':0', `:${ROOT_ID}`);
+    files[path] = String(files[path]).replace(/^root:x(:0)+/m, ids);
+  }
+  return files;
+}
+
+function launcher(program: string, sides: readonly Side[]): string {
+  const side = sides.find(({ launchers }) => launchers.includes(program));
+  if (side) return `#!/bin/bash\n. ${INSIDE.plugins}/${side.plugin}/bin/${program}\n`;
+  return `#!/bin/bash\n. ${INSIDE.plugins}/linux/lib.sh\nunsupported ${program}\n`;
+}

@@ -1,0 +1,49 @@
+/** The network of a real host, as input for `ip` and `nft`. It has a route to each other host, and no more. */
+
+import type { LinkRule } from '../../machine/network/links.ts';
+import type { HostPlan } from '../../plugin/cluster-plan.ts';
+import type { ClusterModel } from '../../scenario/model.ts';
+import { BRIDGE } from '../machine/enclosure.ts';
+
+/** Where the bridge is: plugs in the host whose first process is `pid`. */
+export function plug(host: HostPlan, pid: number): string {
+  return `link add v${host.index} type veth peer name eth0 address ${macOf(host)} netns ${pid}
+link set v${host.index} master ${BRIDGE} up\n`;
+}
+
+export function unplug(host: HostPlan): string {
+  return `link del v${host.index}\n`;
+}
+
+/** On the host. A neighbour that is known for good stays silent without power, as behind a router. */
+export function addresses(host: HostPlan, { hosts, network }: ClusterModel): string {
+  const others = hosts.filter(({ name }) => name !== host.name);
+  const known = network.unreachable === 'silent' ? others : [];
+  return [
+    `address add ${host.address}/32 dev eth0\n`,
+    'link set eth0 up\n',
+    ...others.map(({ address }) => `route add ${address} dev eth0\n`),
+    ...known.map((one) => `neighbour add ${one.address} lladdr ${macOf(one)} dev eth0\n`),
+  ].join('');
+}
+
+/** On the host: all of its firewall. Packets are dropped on arrival, so that no sender gets an error. */
+export function firewall(
+  host: HostPlan,
+  { hosts }: ClusterModel,
+  rules: Iterable<LinkRule>,
+): string {
+  const drops = [...rules].flatMap(({ from, to, ports }) => {
+    const senders = hosts.filter(({ name }) => name !== host.name && from.includes(name));
+    if (!to.includes(host.name) || senders.length === 0) return [];
+    const source = `ip saddr { ${senders.map(({ address }) => address).join(', ')} }`;
+    if (ports.length === 0) return `${source} drop\n`;
+    return ['dport', 'sport'].map((end) => `${source} tcp ${end} { ${ports.join(', ')} } drop\n`);
+  });
+  return `flush ruleset
+table ip quorate {\nchain cuts {\ntype filter hook input priority 0\n${drops.join('')}}\n}\n`;
+}
+
+function macOf({ index }: HostPlan): string {
+  return `02:00:00:00:${index.toString(16).padStart(4, '0').replace(/^../, '$&:')}`;
+}

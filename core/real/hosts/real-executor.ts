@@ -1,0 +1,93 @@
+/** The hosts of a run on real software, behind the same interface as simulated ones. */
+
+import { setTimeout } from 'node:timers/promises';
+import { QuorateError } from '../../errors/quorate-error.ts';
+import { resultOf } from '../../executor/outside-executor.ts';
+import type { Executor, WindowRequest, WindowResult } from '../../kernel/executor.ts';
+import type { Registry } from '../../plugin/registry.ts';
+import { imageOf } from '../../scenario/run/machines.ts';
+import type { RunSpecification } from '../../scenario/run/specification.ts';
+import { Enclosure } from '../machine/enclosure.ts';
+import type { Mounts } from '../machine/sandbox.ts';
+import type { Side } from '../sides.ts';
+import { Daemons } from './daemons.ts';
+import { realImage } from './image.ts';
+import { RealHost } from './real-host.ts';
+import type { WallClock } from './wall-clock.ts';
+
+const LOOK_EVERY_MS = 50;
+
+export interface RealHostsOptions {
+  readonly spec: RunSpecification;
+  readonly registry: Registry;
+  readonly sides: readonly Side[];
+  readonly mounts: Mounts;
+  readonly clock: WallClock;
+  readonly slackMs: number;
+}
+
+export class RealExecutor implements Executor {
+  private hosts: readonly RealHost[] = [];
+  private enclosure: Enclosure | undefined;
+  private last = { text: '', turn: Promise.resolve() };
+
+  constructor(private readonly options: RealHostsOptions) {}
+
+  /** @throws QuorateError real/no-isolation, real/host-lost */
+  async start(): Promise<readonly WindowResult[]> {
+    const { spec, registry, sides, mounts, clock } = this.options;
+    const enclosure = await Enclosure.open();
+    this.enclosure = enclosure;
+    const roles = new Map(sides.flatMap((side) => Object.entries(side.roles ?? {})));
+    let rank = 0;
+    const around = {
+      ...{ spec, sides, mounts, enclosure },
+      wake: (lane: number) => clock.wake(lane),
+      turnOf: (text: string) => this.turnOf(text),
+    };
+    const plans = spec.cluster.hosts;
+    this.hosts = plans.map((plan) => new RealHost(plan, new Daemons(roles, () => ++rank), around));
+    const boots = plans.map(async (plan, at) => {
+      const image = realImage(imageOf(spec, plan, registry), sides);
+      await this.hosts[at]!.powerOn(image).catch(({ message }: Error) => {
+        throw new QuorateError('real/host-lost', { host: plan.name, why: message });
+      });
+    });
+    await Promise.all(boots);
+    return this.hosts.map(({ lane }) => resultOf(lane));
+  }
+
+  window(requests: readonly WindowRequest[]): Promise<readonly WindowResult[]> {
+    return Promise.all(
+      requests.map(async ({ lane: index, end, inbox }) => {
+        const { lane } = this.hosts[index - 1]!;
+        for (const message of inbox) lane.deliver(message);
+        await lane.run(end);
+        return resultOf(lane);
+      }),
+    );
+  }
+
+  async stop(): Promise<void> {
+    const { hosts } = this;
+    this.hosts = [];
+    await Promise.all(hosts.map((host) => host.kill()));
+    await this.enclosure?.close();
+  }
+
+  /**
+   * A simulated daemon is up when its start script ends, and scenarios rely on that. So a command waits
+   * for daemons that still start, unless it is the last one again: a step that starts them on each host.
+   */
+  private turnOf(text: string): Promise<void> {
+    if (text !== this.last.text) this.last = { text, turn: this.allUp() };
+    return this.last.turn;
+  }
+
+  private async allUp(): Promise<void> {
+    const { slackMs } = this.options;
+    while (this.hosts.some(({ daemons }) => daemons.isStarting(slackMs))) {
+      await setTimeout(LOOK_EVERY_MS);
+    }
+  }
+}

@@ -1,0 +1,229 @@
+/**
+ * A real host as a lane of the run. It carries out the timeline's commands, and what happens on it
+ * becomes the same events that a simulated host has.
+ */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { PlainValue } from '../../kernel/codec.ts';
+import { Lane } from '../../kernel/lane.ts';
+import { Complaints } from '../../machine/complaints.ts';
+import { type Control, decodeControl } from '../../machine/control.ts';
+import type { FileTree } from '../../machine/image.ts';
+import { KIND } from '../../machine/kinds.ts';
+import type { LinkRule } from '../../machine/network/links.ts';
+import type { HostPlan } from '../../plugin/cluster-plan.ts';
+import type { RunSpecification } from '../../scenario/run/specification.ts';
+import { type HostEvent, INSIDE, type Report } from '../agent/protocol.ts';
+import type { Enclosure } from '../machine/enclosure.ts';
+import type { Mounts } from '../machine/sandbox.ts';
+import type { Side } from '../sides.ts';
+import { AgentLink } from './agent-link.ts';
+import type { Daemons } from './daemons.ts';
+import { addresses, firewall, plug, unplug } from './network.ts';
+
+const LIMITS = { instant: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
+
+/** What the hosts of a run share. */
+export interface Surroundings {
+  readonly spec: RunSpecification;
+  readonly sides: readonly Side[];
+  readonly enclosure: Enclosure;
+  readonly mounts: Mounts;
+  /** Asks for an event of this lane, now. */
+  wake(lane: number): void;
+  /** Resolves when this command may be typed. */
+  turnOf(text: string): Promise<void>;
+}
+
+export class RealHost {
+  readonly lane: Lane;
+  /** Undefined without power. */
+  private agent: AgentLink | undefined;
+  private readonly rules = new Map<string, LinkRule>();
+  /** What has happened and is not in the trace yet. */
+  private readonly news: (() => void)[] = [];
+  /** Id -> terminal, of the lines that have not ended. */
+  private readonly typed = new Map<number, string>();
+  private readonly probes = new Map<number, Extract<Control, { verb: 'probe' }>>();
+  private readonly programs = new Map<number, string>();
+  private readonly complaints = new Complaints();
+  private typing = Promise.resolve();
+
+  constructor(
+    private readonly plan: HostPlan,
+    readonly daemons: Daemons,
+    private readonly around: Surroundings,
+  ) {
+    const { index, name } = plan;
+    this.lane = new Lane({ index, name, lookahead: around.spec.lookahead, limits: LIMITS });
+    this.lane.receive = ({ body }) => {
+      this.flush();
+      if (body === null) return;
+      // The timeline expects the effect of a fault at once, so the run's clock waits for it.
+      const acting = this.carryOut(decodeControl((body as PlainValue[])[1]!));
+      if (acting)
+        this.lane.hold(acting.catch((error) => this.lost(error)).then(() => this.flush()));
+    };
+  }
+
+  /** @param image the files of a new disk; without it, the host has the disk that it had */
+  async powerOn(image?: FileTree): Promise<void> {
+    const { plan, around } = this;
+    const { enclosure, mounts, sides, spec } = around;
+    const agent: AgentLink = new AgentLink(enclosure, plan.name, mounts, (report) => {
+      if (this.agent === agent) this.hear(report);
+    });
+    this.agent = agent;
+    void agent.ended.then((why) => this.agent === agent && this.lost(new Error(why)));
+    await agent.order({ verb: 'place', files: image ?? {} });
+    const pid = (await agent.pid)!;
+    await this.raiseFirewall();
+    await enclosure.configure(['ip', '-batch', '-'], plug(plan, pid));
+    await enclosure.configure(['ip', '-batch', '-'], addresses(plan, spec.cluster), pid);
+    const scripts = (image ? ['install.sh', 'boot.sh'] : ['boot.sh']).flatMap((script) =>
+      sides
+        .filter(({ folder }) => existsSync(join(folder, script)))
+        .map(({ plugin }) => `${INSIDE.plugins}/${plugin}/${script}`),
+    );
+    const roles = sides.flatMap((side) => Object.keys(side.roles ?? {}));
+    await agent.order({ verb: 'boot', scripts, roles });
+    this.emit(KIND.booted, {});
+    for (const probe of this.probes.values()) await agent.order(probe);
+  }
+
+  /** Ends all of its processes, without events. */
+  async kill(): Promise<void> {
+    const { agent } = this;
+    this.agent = undefined;
+    await agent?.kill();
+  }
+
+  private carryOut(control: Control): Promise<void> | undefined {
+    switch (control.verb) {
+      case 'type':
+        return this.type(control);
+      case 'edit': {
+        const { id, path } = control;
+        if (!this.agent) this.emit(KIND.edited, { id, path, error: 'the host is powered off' });
+        return this.send(control);
+      }
+      case 'probe':
+        return this.probe(control);
+      case 'unprobe':
+        this.probes.delete(control.id);
+        return this.send(control);
+      case 'start': {
+        const [plugin, name] = control.program.split('/');
+        const script = `${INSIDE.plugins}/${plugin}/workloads/${name}`;
+        return this.agent?.order({ verb: 'workload', script, argv: control.argv });
+      }
+      case 'signal':
+      case 'command':
+        return this.agent?.order(control);
+      case 'power':
+        if (control.on === (this.agent !== undefined)) return undefined;
+        return control.on ? this.powerOn() : this.powerOff();
+      case 'link':
+        this.rules.set(control.rule.id, control.rule);
+        return this.raiseFirewall();
+      case 'unlink':
+        this.rules.delete(control.id);
+        return this.raiseFirewall();
+      default:
+        return Promise.reject(new Error(`it cannot carry out \`${control.verb}\``));
+    }
+  }
+
+  /** Does not wait. If the host is lost meanwhile, that is reported once, elsewhere. */
+  private send(order: Parameters<AgentLink['order']>[0]): undefined {
+    this.agent?.order(order).catch(() => {});
+  }
+
+  private type(line: Extract<Control, { verb: 'type' }>): undefined {
+    this.typed.set(line.id, line.terminal);
+    if (!this.agent) return void this.endLines();
+    this.typing = Promise.all([this.typing, this.around.turnOf(line.text)]).then(() => {
+      if (this.typed.has(line.id)) this.send(line);
+    });
+  }
+
+  private probe(control: Extract<Control, { verb: 'probe' }>): undefined {
+    const { id, probe } = control;
+    if (probe.kind === 'complaints') {
+      return void this.lane.emit(KIND.answered, { id, answer: this.complaints.in(probe.program) });
+    }
+    this.probes.set(id, control);
+    if (!this.agent) this.emit(KIND.answered, { id, answer: null });
+    this.send(control);
+  }
+
+  private async powerOff(): Promise<void> {
+    // First the cable, or the kernel would say goodbye on the connections of the processes.
+    await this.around.enclosure.configure(['ip', '-batch', '-'], unplug(this.plan));
+    await this.kill();
+    this.tell(this.daemons.powerOff());
+    this.endLines();
+    for (const id of this.probes.keys()) this.emit(KIND.answered, { id, answer: null });
+    this.emit(KIND.poweredOff, {});
+  }
+
+  private endLines(): void {
+    for (const [id, terminal] of this.typed) {
+      this.emit(KIND.lineEnded, { terminal, id, code: 255, prompt: '' });
+    }
+    this.typed.clear();
+  }
+
+  private async raiseFirewall(): Promise<void> {
+    const { enclosure, spec } = this.around;
+    const pid = await this.agent?.pid;
+    if (pid === undefined) return;
+    const rules = firewall(this.plan, spec.cluster, this.rules.values());
+    await enclosure.configure(['nft', '-f', '-'], rules, pid);
+  }
+
+  private hear(report: Exclude<Report, { done: number }>): void {
+    const { pid } = report;
+    if ('lines' in report) {
+      const program = this.programs.get(pid) ?? '';
+      for (const line of report.lines) this.tell(this.daemons.read(pid, line));
+      // They get the time of the next event of this lane; a log alone is not worth one.
+      this.news.push(() => {
+        for (const line of report.lines) this.complaints.written(program, this.lane.now, line);
+      });
+      return;
+    }
+    const { kind, data } = report;
+    if (kind === KIND.started) this.programs.set(pid, String(data.program));
+    if (kind === KIND.lineEnded) this.typed.delete(data.id as number);
+    this.tell(this.daemons.hear(report));
+  }
+
+  private emit(kind: string, data: HostEvent['data']): void {
+    this.tell([{ kind, data, pid: 0 }]);
+  }
+
+  private tell(events: readonly HostEvent[]): void {
+    for (const { kind, data, pid } of events) {
+      this.soon(() => {
+        // Real software does not say why something happened.
+        this.lane.cause = undefined;
+        this.lane.emit(kind, data, pid);
+      });
+    }
+  }
+
+  private lost({ message }: Error): void {
+    this.soon(() => this.lane.fail('real/host-lost', { host: this.plan.name, why: message }));
+  }
+
+  private soon(act: () => void): void {
+    this.news.push(act);
+    this.around.wake(this.plan.index);
+  }
+
+  private flush(): void {
+    for (const act of this.news.splice(0)) act();
+  }
+}

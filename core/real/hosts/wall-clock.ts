@@ -1,0 +1,56 @@
+/**
+ * The clock of a real run is the wall clock. Unlike the pace of a served run it is never set back, since
+ * the real software does not wait.
+ */
+
+import type { Pace } from '../../kernel/coordinator.ts';
+import type { Message } from '../../kernel/message.ts';
+
+/** A run that waits must notice a request to stop. */
+const LONGEST_WAIT_MS = 200;
+
+export class WallClock implements Pace {
+  horizon = 0;
+  private originMs: number | undefined;
+  private readonly woken = new Set<number>();
+  private sequence = 0;
+  private resume: (() => void) | undefined;
+
+  /** @param source the source number of its messages, which is not a lane */
+  constructor(private readonly source: number) {}
+
+  /** Gives a lane an event with an empty message, at the present time. */
+  wake(lane: number): void {
+    this.woken.add(lane);
+    this.resume?.();
+  }
+
+  take(executed: number): readonly Message[] {
+    const time = Math.max(this.now(), executed);
+    const { source } = this;
+    const messages = [...this.woken].map((to) => {
+      return { to, time, source, sequence: this.sequence++, cause: undefined, body: null };
+    });
+    this.woken.clear();
+    return messages;
+  }
+
+  due(next: number): Promise<void> | undefined {
+    this.horizon = this.now();
+    if (next <= this.horizon) return undefined;
+    return new Promise((resolve) => {
+      const waitMs = this.woken.size > 0 ? 0 : (next - this.horizon) / 1_000;
+      const timer = setTimeout(resolve, Math.min(waitMs, LONGEST_WAIT_MS));
+      this.resume = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+    });
+  }
+
+  /** Microseconds since the first look. */
+  private now(): number {
+    this.originMs ??= performance.now();
+    return Math.floor((performance.now() - this.originMs) * 1_000);
+  }
+}

@@ -1,0 +1,152 @@
+/** Gets this machine ready for real runs: checks it, fetches the software, and builds what hosts need. */
+
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { globSync } from 'tinyglobby';
+import { QuorateError } from '../../errors/quorate-error.ts';
+import { compiledModule } from '../../executor/compiled.ts';
+import type { Software } from '../../plugin/real.ts';
+import { INSIDE } from '../agent/protocol.ts';
+import type { Side } from '../sides.ts';
+import { cacheFolder, makeOnce } from './cache.ts';
+import { Enclosure } from './enclosure.ts';
+import { fetchJars } from './maven.ts';
+import { findJdk, missingForHosts, missingSoftware } from './programs.ts';
+import type { Mounts } from './sandbox.ts';
+
+/** Plain data, for the thread of a run. */
+export interface Installation {
+  readonly mounts: Mounts;
+  /** Product -> version, also of `java`. */
+  readonly versions: Readonly<Record<string, string>>;
+}
+
+export interface Wishes {
+  readonly sides: readonly Side[];
+  /** Versions other than the default ones. */
+  readonly versions: Readonly<Record<string, string>>;
+  /** Programs of this machine that the scenarios run -> their packages. */
+  readonly programs: Readonly<Record<string, string>>;
+  /** Hears the progress, a line at a time. */
+  readonly tell: (text: string) => void;
+}
+
+/** Lists the classes of the JDK's common modules and of some packages, and lets Java archive them. */
+const ARCHIVE = `
+jdk=${INSIDE.jdk}
+{ $jdk/bin/jimage list $jdk/lib/modules |
+    awk '/^Module: / { wanted = $2 ~ /^(java\\.(base|xml|management|logging|naming|security\\.sasl)|jdk\\.management)$/ } wanted { print $1 }'
+  for jar in "$0"/*.jar; do unzip -Z1 "$jar" 2>/dev/null || $jdk/bin/jar tf "$jar"; done | grep -E "^($1)/"
+} | sed -n 's/\\.class$//p' | grep -v -- -info >/tmp/classes
+cat $jdk/lib/classlist /tmp/classes | awk '!seen[$0]++' >/tmp/list
+$jdk/bin/java -Xshare:dump -Xmx2g -XX:SharedClassListFile=/tmp/list -XX:SharedArchiveFile=/quorate/draft/classes.jsa -cp "$0/*" || true`;
+
+/** @throws QuorateError real/missing, real/fetch-failed, real/build-failed */
+export async function install({ sides, programs, tell, ...wishes }: Wishes): Promise<Installation> {
+  const defaults = Object.assign({}, ...sides.map((side) => side.versions));
+  const versions = Object.fromEntries(
+    Object.keys(defaults).map((product) => [
+      product,
+      wishes.versions[product] ?? defaults[product],
+    ]),
+  );
+  const software = softwareOf(sides, versions);
+  const needsMaven = software.some(({ folder }) => !existsSync(folder));
+  const onHosts = Object.assign({}, ...sides.map((side) => side.needs), programs);
+  const enclosure = await checkedEnclosure(missingSoftware(onHosts, needsMaven));
+  const jdk = findJdk()!;
+  const mounts: Record<string, string> = {
+    [INSIDE.node]: process.execPath,
+    [INSIDE.agent]: fileURLToPath(compiledModule('core/real/agent.cjs')),
+    [INSIDE.jdk]: jdk.home,
+  };
+  const build = async (name: string, draft: string, command: readonly string[]) => {
+    const writable = { '/quorate/draft': draft };
+    const why = await enclosure.run({ name: 'build', readable: mounts, writable, command });
+    if (why !== undefined) throw new QuorateError('real/build-failed', { name, why });
+  };
+  try {
+    for (const { name, folder, ...jars } of software) {
+      const inside = `${INSIDE.software}/${name}`;
+      await makeOnce(folder, (draft) => {
+        tell(`Fetching ${name} with Maven, once, into ${folder}`);
+        return fetchJars(name, jars, draft, tell);
+      });
+      mounts[inside] = folder;
+      if (!jars.archived) continue;
+      const packages = jars.archived.join('|').replaceAll('.', '/');
+      const archive = cacheFolder(`${name}-classes`, [folder, jdk, packages]);
+      await makeOnce(archive, (draft) => {
+        tell(`Archiving the classes of ${name}, once, so that JVMs start sooner`);
+        // If this JDK cannot make an archive, JVMs start without one.
+        writeFileSync(join(draft, 'classes.jsa'), '');
+        return build(name, draft, ['bash', '-c', ARCHIVE, inside, packages]);
+      });
+      mounts[`${inside}.jsa`] = join(archive, 'classes.jsa');
+    }
+    for (const { plugin, folder } of sides) mounts[`${INSIDE.plugins}/${plugin}`] = folder;
+    for (const side of sides.filter(({ folder }) => existsSync(join(folder, 'build.sh')))) {
+      const { plugin } = side;
+      // What the others build uses the sources of the first, and the software of those before them.
+      const before = softwareOf(sides.slice(0, sides.indexOf(side) + 1), versions).at(-1)?.folder;
+      const built = cacheFolder(`${plugin}-built`, [
+        sourcesOf(sides[0]!),
+        sourcesOf(side),
+        before,
+        jdk,
+      ]);
+      await makeOnce(built, (draft) => {
+        tell(`Building the helpers of ${plugin}, once`);
+        return build(plugin, draft, ['bash', '-e', `${INSIDE.plugins}/${plugin}/build.sh`]);
+      });
+      mounts[`${INSIDE.built}/${plugin}`] = built;
+    }
+  } finally {
+    await enclosure.close();
+  }
+  return { mounts, versions: { ...versions, java: jdk.version } };
+}
+
+/** Tries the isolation itself, since kernels and containers forbid its parts in many ways. */
+async function checkedEnclosure(others: readonly string[]): Promise<Enclosure> {
+  const missing = missingForHosts();
+  let enclosure: Enclosure | undefined;
+  let why: string | undefined;
+  try {
+    if (missing.length === 0) enclosure = await Enclosure.open();
+    await enclosure?.configure(['nft', '-f', '-'], 'table ip trial {}\n');
+    why = await enclosure?.run({ name: 'trial', readable: {}, command: ['true'] });
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error;
+    why = `${error.parameters.why}`;
+  }
+  if (why !== undefined) missing.push(`user namespaces (${why.split('\n')[0]})`);
+  if (enclosure && missing.length + others.length === 0) return enclosure;
+  await enclosure?.close();
+  throw new QuorateError('real/missing', { what: [...missing, ...others].join(', ') });
+}
+
+function softwareOf(
+  sides: readonly Side[],
+  versions: Readonly<Record<string, string>>,
+): (Software & { readonly name: string; readonly folder: string })[] {
+  return sides.flatMap((side) =>
+    Object.entries(side.software ?? {}).map(([name, software]) => {
+      const artifacts = software.artifacts.map((one) =>
+        one.replace(/\{(.*?)\}/, (_, product) => versions[product]!),
+      );
+      return {
+        ...software,
+        artifacts,
+        name,
+        folder: cacheFolder(name, [artifacts, software.without]),
+      };
+    }),
+  );
+}
+
+function sourcesOf({ folder }: Side): string[] {
+  const files = globSync(['build.sh', 'java/**'], { cwd: folder, absolute: true });
+  return files.sort().map((file) => readFileSync(file, 'utf8'));
+}

@@ -1,0 +1,52 @@
+/** Fetches jars with the user's Maven, so that mirrors and proxies in its settings apply. */
+
+import { spawn } from 'node:child_process';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { QuorateError } from '../../errors/quorate-error.ts';
+import type { Software } from '../../plugin/real.ts';
+import { failureOf } from './enclosure.ts';
+
+const GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:2.8:copy-dependencies';
+const TELL_EVERY = 50;
+
+/** @throws QuorateError real/fetch-failed */
+export async function fetchJars(
+  name: string,
+  software: Software,
+  folder: string,
+  tell: (text: string) => void,
+): Promise<void> {
+  const pom = join(folder, 'pom.xml');
+  writeFileSync(pom, pomOf(software));
+  const words = ['-B', '-f', pom, GOAL, '-DincludeScope=runtime', `-DoutputDirectory=${folder}`];
+  const maven = spawn('mvn', words, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
+  let files = 0;
+  let error: string | undefined;
+  createInterface({ input: maven.stdout }).on('line', (line) => {
+    if (line.includes('Downloaded') && ++files % TELL_EVERY === 0) tell(`  ${files} files so far`);
+    error ??= /\[ERROR\] (\S.*)/.exec(line)?.[1];
+  });
+  const why = await failureOf(maven);
+  if (why !== undefined) throw new QuorateError('real/fetch-failed', { name, why: error ?? why });
+  rmSync(pom);
+  rmSync(join(folder, 'target'), { recursive: true, force: true });
+}
+
+function pomOf({ artifacts, without = [] }: Software): string {
+  const exclusions = without.map((one) => `<exclusion>${coordinates(one)}</exclusion>`).join('');
+  const dependencies = artifacts.map(
+    (one) => `<dependency>${coordinates(one)}<exclusions>${exclusions}</exclusions></dependency>\n`,
+  );
+  return `<project><modelVersion>4.0.0</modelVersion>${coordinates('quorate:real:1')}
+<packaging>pom</packaging><dependencies>\n${dependencies.join('')}</dependencies></project>\n`;
+}
+
+function coordinates(text: string): string {
+  const tags = ['groupId', 'artifactId', 'version', 'classifier'];
+  return text
+    .split(':')
+    .map((part, at) => `<${tags[at]}>${part}</${tags[at]}>`)
+    .join('');
+}

@@ -1,0 +1,54 @@
+/** Plays a scenario on real software: the usual timeline, with real hosts and the wall clock. */
+
+import { IMPORTED } from '../plugin/loader.ts';
+import type { Registry } from '../plugin/registry.ts';
+import type { ScenarioModel } from '../scenario/model.ts';
+import { registryOf } from '../scenario/run/machines.ts';
+import type { RunOptions } from '../scenario/run/options.ts';
+import type { RunReport } from '../scenario/run/run.ts';
+import { simulate } from '../scenario/run/simulate.ts';
+import { unitOf } from '../scenario/run/workloads/operation-log.ts';
+import { RealExecutor } from './hosts/real-executor.ts';
+import { WallClock } from './hosts/wall-clock.ts';
+import type { Installation } from './machine/install.ts';
+import { sidesOf } from './sides.ts';
+import { withSlack } from './slack.ts';
+
+export interface RealOptions extends Installation {
+  readonly slackMs: number;
+}
+
+/** @throws QuorateError real/no-isolation, real/host-lost */
+export async function runReal(
+  scenario: ScenarioModel,
+  options: RunOptions,
+  { mounts, versions, slackMs }: RealOptions,
+): Promise<RunReport> {
+  const registry = await registryOf(scenario, IMPORTED);
+  const sides = await sidesOf(registry);
+  const clock = new WallClock(scenario.cluster.hosts.length + 1);
+  const relaxed = withSlack(scenario, slackMs, (name) => isDuration(name, scenario, registry));
+  const { result, past } = await simulate(relaxed, {
+    ...options,
+    plugins: IMPORTED,
+    realTime: clock,
+    makeHosts: async (spec) => new RealExecutor({ spec, registry, sides, mounts, clock, slackMs }),
+  });
+  const products = [...sides.flatMap((side) => Object.keys(side.versions ?? {})), 'java'];
+  const real = {
+    slackMs,
+    versions: Object.fromEntries(products.map((one) => [one, versions[one]!])),
+  };
+  return {
+    result: { ...result, real },
+    trace: options.keepTrace ? past.trace : [],
+    chart: options.keepChart ? past.chart() : undefined,
+  };
+}
+
+function isDuration(measure: string, { workloads }: ScenarioModel, registry: Registry): boolean {
+  const [owner, name = ''] = measure.split(/\.(.*)/);
+  const workload = workloads.find((one) => one.name === owner)?.workload ?? '';
+  const own = registry.workloads.get(workload)?.definition.measures ?? {};
+  return (registry.measures.get(measure)?.definition.unit ?? unitOf(name, own)) === 'duration';
+}

@@ -1,0 +1,43 @@
+/** Loads the real sides of built-in plugins, from the build, where their scripts are too. */
+
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { compiledModule } from '../executor/compiled.ts';
+import type { RealSide } from '../plugin/real.ts';
+import type { Registry } from '../plugin/registry.ts';
+import { BUILT_IN_PLUGINS } from '../plugin/reserved.ts';
+
+export interface Side extends RealSide {
+  readonly plugin: string;
+  readonly folder: string;
+  /** The programs and the workloads for which it has a script. */
+  readonly launchers: readonly string[];
+  readonly workloads: readonly string[];
+}
+
+/** The sides of those plugins that have one, each after those that it requires. */
+export async function sidesOf({ plugins }: Pick<Registry, 'plugins'>): Promise<Side[]> {
+  const names = BUILT_IN_PLUGINS.filter((name) => plugins.some((one) => one.name === name));
+  return loadSides(names);
+}
+
+export async function loadSides(plugins: readonly string[] = BUILT_IN_PLUGINS): Promise<Side[]> {
+  const sides: Side[] = [];
+  for (const plugin of plugins) {
+    const url = compiledModule(`plugins/${plugin}/real/index.js`);
+    const folder = join(fileURLToPath(url), '..');
+    if (!existsSync(folder)) continue;
+    const side = ((await import(/* @vite-ignore */ url)) as { default: RealSide }).default;
+    const namesIn = (name: string) =>
+      existsSync(join(folder, name)) ? readdirSync(join(folder, name)) : [];
+    sides.push({
+      ...side,
+      plugin,
+      folder,
+      launchers: namesIn('bin'),
+      workloads: namesIn('workloads'),
+    });
+  }
+  return sides;
+}

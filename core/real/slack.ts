@@ -1,0 +1,84 @@
+/**
+ * Widens the time limits of a scenario for real software, whose JVMs take seconds to start on a machine
+ * of unknown speed. A slow machine makes nothing sooner after a fault, so those lower bounds stay.
+ */
+
+import { formatDuration } from '../plugin/duration.ts';
+import type { Matcher } from '../plugin/matcher.ts';
+import type { ScenarioModel, Step } from '../scenario/model.ts';
+import type { Check, Within } from '../scenario/step-parts.ts';
+import { stepsIn } from './words.ts';
+
+/** A stage starts many JVMs at once. */
+const TIMES_IN_STAGE = 4;
+
+/** @param isDuration whether a measure is one */
+export function withSlack(
+  scenario: ScenarioModel,
+  slackMs: number,
+  isDuration: (measure: string) => boolean,
+): ScenarioModel {
+  const faults = stepsIn(scenario.timeline).flatMap((step) =>
+    step.verb === 'fault' ? [step.as] : [],
+  );
+  const slack = new Slack(slackMs * 1_000, new Set(faults), isDuration);
+  const ofStage = new Slack(slackMs * 1_000 * TIMES_IN_STAGE, new Set(), isDuration);
+  return {
+    ...scenario,
+    setup: scenario.setup.map((step) => ofStage.step(step)),
+    timeline: scenario.timeline.map((step) => slack.step(step)),
+    eventually: scenario.eventually.map((check) => slack.check(check)),
+  };
+}
+
+class Slack {
+  constructor(
+    private readonly micros: number,
+    private readonly faults: ReadonlySet<string | undefined>,
+    private readonly isDuration: (measure: string) => boolean,
+  ) {}
+
+  step(step: Step): Step {
+    switch (step.verb) {
+      case 'steps':
+      case 'parallel':
+        return { ...step, steps: step.steps.map((inner) => this.step(inner)) };
+      case 'expect': {
+        // States are read from logs, a moment after they change.
+        const now = { min: 0, max: 0, every: 0, since: undefined, at: step.at };
+        const checks = step.checks.map((check) => this.check(check));
+        return { ...step, checks, within: this.within(step.within ?? now) };
+      }
+      case 'wait':
+        return { ...step, within: step.within && this.within(step.within) };
+      case 'run': {
+        const { result, within } = step;
+        const took = result.took && { took: this.duration(result.took) };
+        return { ...step, result: { ...result, ...took }, within: within && this.within(within) };
+      }
+      default:
+        return step;
+    }
+  }
+
+  check(check: Check): Check {
+    if (check.kind === 'not') return check;
+    if (check.kind !== 'check')
+      return { ...check, checks: check.checks.map((one) => this.check(one)) };
+    const { expectation, options } = check;
+    if (expectation !== 'measure' || !this.isDuration(String(options.measure))) return check;
+    return { ...check, options: { ...options, is: this.duration(options.is as Matcher) } };
+  }
+
+  private within(within: Within): Within {
+    const isSinceFault = within.since !== undefined && this.faults.has(within.since);
+    const min = isSinceFault ? within.min : Math.max(0, within.min - this.micros);
+    return { ...within, min, max: within.max + this.micros };
+  }
+
+  private duration(matcher: Matcher): Matcher {
+    if (matcher.kind !== 'quantity') return matcher;
+    const text = `${matcher.text}, with a slack of ${formatDuration(this.micros)}`;
+    return { ...matcher, max: matcher.max + this.micros, text };
+  }
+}

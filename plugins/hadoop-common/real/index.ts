@@ -1,0 +1,39 @@
+/** Apache Hadoop itself: the jars of all its systems, as its one distribution has them. */
+
+import type { RealSide } from '../../../core/plugin/real.ts';
+
+const MODULES = [
+  ...['common', 'hdfs', 'hdfs-client', 'yarn-client', 'mapreduce-examples'],
+  ...['resourcemanager', 'nodemanager', 'timelineservice'].map((one) => `yarn-server-${one}`),
+  ...['app', 'core', 'jobclient', 'shuffle', 'hs'].map((one) => `mapreduce-client-${one}`),
+];
+
+export default {
+  versions: { hadoop: '3.3.6' },
+  software: {
+    hadoop: {
+      artifacts: MODULES.map((name) => `org.apache.hadoop:hadoop-${name}:{hadoop}`),
+      without: ['ch.qos.logback:*', 'org.slf4j:slf4j-log4j12', 'log4j:log4j'],
+      archived: [
+        ...['org.apache.hadoop', 'org.apache.commons', 'org.apache.log4j', 'org.apache.zookeeper'],
+        ...['org.slf4j', 'org.eclipse.jetty', 'com.ctc', 'org.codehaus.stax2', 'javax.servlet'],
+        ...['com.fasterxml', 'com.google.inject', 'com.sun.jersey', 'com.sun.xml', 'io.netty'],
+      ],
+    },
+    // Apart, since these jars have configuration files of their own. They have the job `sleep`.
+    'hadoop-tests': {
+      artifacts: [
+        'org.apache.hadoop:hadoop-mapreduce-client-jobclient:{hadoop}:tests',
+        'junit:junit:4.13.2',
+      ],
+      without: ['*:*'],
+    },
+  },
+  needs: { fuser: 'psmisc', nc: 'netcat-openbsd' },
+  masks: [
+    [/\b(CID|DS|BP)-[\w.-]+/g, '$1-…'],
+    [/\bblk_-?\d+(_\d+)?/g, 'blk_…'],
+    [/\bDFSClient_\w+-?\w+/g, 'DFSClient_…'],
+    [/^(STARTUP|SHUTDOWN)_MSG:.*|^\/?\*{20,}\/?$/, ''],
+  ],
+} satisfies RealSide;

@@ -1,0 +1,3 @@
+# Stands in for hbase-daemons.sh.
+. /quorate/plugins/hbase/lib.sh
+on_hosts regionservers "$@"

@@ -1,0 +1,92 @@
+/** Apache HBase itself: its jars, and what the logs of masters and RegionServers say about them. */
+
+import type { RealEvent, RealSide } from '../../../core/plugin/real.ts';
+
+const LOG4J = ['core', 'slf4j-impl', '1.2-api'];
+
+const ABORTED: RealEvent = {
+  kind: 'hbase/aborted',
+  line: /\* ABORTING (?:region server|master) (?<server>\S+): (?<why>.*?)(?: \*+)?$/,
+};
+
+export default {
+  versions: { hbase: '2.5.13-hadoop3', 'hbase-shell': '2.4.17' },
+  software: {
+    hbase: {
+      artifacts: [
+        'org.apache.hbase:hbase-server:{hbase}',
+        ...LOG4J.map((name) => `org.apache.logging.log4j:log4j-${name}:2.17.2`),
+      ],
+      without: ['org.slf4j:slf4j-reload4j', 'ch.qos.reload4j:reload4j', 'ch.qos.logback:*'],
+      archived: [
+        'org.apache.hadoop.(hbase|hdfs|fs|conf|ipc|io|net|security|util|metrics2|thirdparty)',
+        ...['org.apache.hbase', 'org.apache.zookeeper', 'org.apache.logging', 'org.slf4j'],
+        ...['com.ctc', 'org.codehaus.stax2', 'com.google.protobuf', 'io.opentelemetry'],
+      ],
+    },
+    // Maven Central has no shell of 2.5.13. This one runs on its client.
+    'hbase-shell': {
+      artifacts: [
+        'org.apache.hbase:hbase-shell:{hbase-shell}',
+        'org.jruby:jruby-complete:9.2.13.0',
+      ],
+      without: ['*:*'],
+    },
+  },
+  roles: {
+    HMaster: {
+      up: /Registered as active master=|Another master is the active master|Waiting for master address/,
+      states: {
+        backup: /Adding backup master ZNode/,
+        initializing: /Registered as active master=/,
+        active: /Master has completed initialization/,
+      },
+      events: [
+        ABORTED,
+        { kind: 'hbase/master-elected', line: /Registered as active master=(?<master>\S+)/ },
+        { kind: 'hbase/master-active', line: /Master has completed initialization/ },
+        { kind: 'hbase/server-expired', line: /Processing expiration of (?<server>\S+) on/ },
+        {
+          kind: 'hbase/server-fenced',
+          line: /Renamed region directory: \S*\/(?<server>[^/]+)-splitting/,
+        },
+        {
+          kind: 'hbase/server-recovered',
+          line: /Finished pid=\d+, state=SUCCESS[;,].* ServerCrashProcedure (?:server=)?(?<server>\S+,\d+,\d+)/,
+        },
+        {
+          kind: 'hbase/meta-published',
+          line: /Setting hbase:meta .*location in ZooKeeper as (?<server>\S+,\d+,\d+), state=(?<state>\w+)/,
+        },
+        {
+          kind: 'hbase/table-state',
+          line: /Updated tableName=(?<table>\S+), state=(?<state>\w+) in hbase:meta/,
+        },
+      ],
+    },
+    HRegionServer: {
+      up: /reportForDuty to master=|HBase metrics system started|IPC.* Bind to/,
+      first: 'starting',
+      states: { online: /Serving as .*RpcServer on/, stopping: /: STOPPED: / },
+      events: [
+        ABORTED,
+        {
+          kind: 'hbase/region-opened',
+          line: /AssignRegionHandler: Opened (?<region>(?<table>[^,]+),.*)/,
+        },
+        { kind: 'hbase/region-closed', line: /HRegion: Closed (?<region>(?<table>[^,]+),.*)/ },
+        {
+          kind: 'hbase/log-split',
+          line: /WALSplitter: Processed (?<edits>\d+) edits across (?<regions>\d+) Regions/,
+        },
+      ],
+    },
+  },
+  expectations: ['regions'],
+  // The parent of a split closes before it is replaced, so the number of open regions is right without.
+  optionalEvents: ['hbase/regions-replaced'],
+  masks: [
+    [/,\d+,\d{13}\b/g, ',…'],
+    [/^Took [\d.]+ seconds\s*$/, ''],
+  ],
+} satisfies RealSide;

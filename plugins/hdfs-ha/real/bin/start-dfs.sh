@@ -1,0 +1,20 @@
+# Stands in for start-dfs.sh, and for stop-dfs.sh, which sets `verb`.
+script=hdfs
+. /quorate/plugins/hadoop-common/lib.sh
+: "${verb:=start}"
+(($# == 0)) || unsupported "$verb-dfs.sh" "$1"
+
+namenodes=$(getconf -namenodes)
+on_hosts "$verb" namenode "namenodes on [${namenodes:=$HOSTNAME}]" $namenodes
+on_hosts "$verb" datanode datanodes $(workers)
+journals=$(getconf -journalNodes)
+if [[ $namenodes != *' '* ]]; then
+  secondary=$(getconf -secondarynamenodes)
+  secondary=${secondary/0.0.0.0/$HOSTNAME}
+  [[ $secondary ]] && on_hosts "$verb" secondarynamenode "secondary namenodes [$secondary]" $secondary
+fi
+[[ $journals ]] && on_hosts "$verb" journalnode "journal nodes [$journals]" $journals
+if [[ $(getconf -confKey dfs.ha.automatic-failover.enabled) == [Tt]rue ]]; then
+  on_hosts "$verb" zkfc "ZK Failover Controllers on NN hosts [$namenodes]" $namenodes
+fi
+[[ $verb == stop ]] || exit "$failures"

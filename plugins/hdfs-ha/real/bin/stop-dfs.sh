@@ -1,0 +1,3 @@
+# Stands in for stop-dfs.sh.
+verb=stop
+. /quorate/plugins/hdfs-ha/bin/start-dfs.sh

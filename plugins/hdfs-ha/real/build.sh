@@ -1,0 +1,2 @@
+. /quorate/plugins/linux/lib.sh
+compile hdfs-ha hadoop

@@ -1,0 +1,66 @@
+/** What the logs of the real daemons of HDFS say about them. */
+
+import type { RealSide } from '../../../core/plugin/real.ts';
+
+const FENCING = 'hadoop-common/fencing';
+
+export default {
+  roles: {
+    NameNode: {
+      up: /Starting services required for \w+ state/,
+      first: 'initializing',
+      states: {
+        standby: /Starting services required for standby state/,
+        observer: /Starting services required for observer state/,
+        // The last line of becoming active.
+        active: /Starting CacheReplicationMonitor/,
+      },
+      rank: /Successfully started new epoch (\d+)/,
+      events: [{ kind: 'hdfs-ha/aborted', line: /Exiting with status 1: (?<why>.*)/ }],
+    },
+    DFSZKFailoverController: {
+      up: /Entering state SERVICE_|Fatal error occurred/,
+      first: 'initializing',
+      states: {
+        active: /Successfully transitioned .* to active state/,
+        standby: /ZKFailoverController: Successfully transitioned .* to standby state$/,
+        withdrawn: /Quitting master election for/,
+      },
+      events: [
+        {
+          kind: 'hadoop-common/lock-lost',
+          line: /Yielding from election|Session expired\. Entering neutral/,
+        },
+        {
+          kind: FENCING,
+          line: /to standby state without fencing/,
+          data: { method: 'graceful', outcome: 'fenced' },
+        },
+        {
+          kind: FENCING,
+          line: /Unable to gracefully make .* standby/,
+          data: { method: 'graceful', outcome: 'failed' },
+        },
+        {
+          kind: FENCING,
+          line: /Fencing successful by method (?<method>.*) ======/,
+          data: { outcome: 'fenced' },
+        },
+        {
+          kind: FENCING,
+          line: /Fencing method (?<method>.*) (?:was unsuccessful|misconfigured|failed with an)/,
+          data: { outcome: 'failed' },
+        },
+      ],
+    },
+    DataNode: {
+      up: /starting to offer service/,
+      states: {
+        registered: /successfully registered with NN/,
+        serving:
+          /Acknowledging ACTIVE Namenode|Namenode Block pool .* (?:taking over|trying to claim) ACTIVE/,
+      },
+    },
+    SecondaryNameNode: { up: /Checkpoint Period/, states: { checkpointing: /Checkpoint Period/ } },
+  },
+} satisfies RealSide;

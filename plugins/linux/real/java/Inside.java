@@ -1,0 +1,74 @@
+// For Java agents that read the state of a daemon from within. A client would change what it looks at.
+package quorate;
+
+import java.io.File;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.function.UnaryOperator;
+
+public final class Inside {
+  private static final long LOOK_EVERY_MS = 100;
+
+  public interface Look {
+    void run() throws Exception;
+  }
+
+  /** Looks again and again. A daemon that changes its state meanwhile may spoil one look. */
+  public static void watch(Look look) {
+    Thread thread = new Thread(() -> {
+      for (;;) {
+        try {
+          Thread.sleep(LOOK_EVERY_MS);
+          look.run();
+        } catch (Exception spoilt) {
+          continue;
+        }
+      }
+    }, "quorate");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** Answers the open questions of the host's agent. `view` turns an argument into JSON. */
+  public static void answer(UnaryOperator<String> view) throws Exception {
+    File folder = new File("/quorate/run/views/" + ProcessHandle.current().pid());
+    if (!folder.exists()) return;
+    for (File question : folder.listFiles((parent, name) -> name.endsWith(".ask"))) {
+      String argument = Files.readString(question.toPath()).split("\n", 2)[1];
+      Path draft = Files.writeString(Path.of(folder + "/draft"), view.apply(argument));
+      Path answer = Path.of(question.getPath().replace(".ask", ".answer"));
+      Files.move(draft, answer, StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  /** A living thread whose class has this simple name, or null. Daemons keep their state in threads. */
+  public static Thread thread(String className) {
+    ThreadGroup all = Thread.currentThread().getThreadGroup();
+    Thread[] threads = new Thread[all.activeCount() + 16];
+    for (int at = all.enumerate(threads) - 1; at >= 0; at--) {
+      if (threads[at].getClass().getSimpleName().equals(className)) return threads[at];
+    }
+    return null;
+  }
+
+  public static Object field(Object owner, String name) {
+    try {
+      Field field = owner.getClass().getDeclaredField(name);
+      field.setAccessible(true);
+      return field.get(owner);
+    } catch (ReflectiveOperationException error) {
+      throw new IllegalStateException(error);
+    }
+  }
+
+  public static String json(String text) {
+    StringBuilder json = new StringBuilder("\"");
+    for (char one : text.toCharArray()) {
+      boolean isPlain = one >= ' ' && one <= '~' && one != '"' && one != '\\';
+      json.append(isPlain ? String.valueOf(one) : String.format("\\u%04x", (int) one));
+    }
+    return json.append('"').toString();
+  }
+}

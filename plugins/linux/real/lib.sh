@@ -1,0 +1,42 @@
+# What the launchers of all plugins share.
+
+# Many JVMs on few cores must start fast; how fast they run later matters less. Flags of older JVMs
+# in a cluster's files do no harm, and Hadoop reaches into packages that Java 17 closed.
+JAVA=(/quorate/jdk/bin/java -XX:+IgnoreUnrecognizedVMOptions -XX:+NeverActAsServerClassMachine
+  -XX:TieredStopAtLevel=1 -Xms24m -XX:CompressedClassSpaceSize=160m
+  -Xshare:auto -Xlog:disable -Djava.net.preferIPv4Stack=true)
+for package in java.lang java.lang.reflect java.io java.net java.nio java.text java.util \
+  java.util.concurrent sun.nio.ch sun.security.x509 jdk.internal.misc jdk.internal.ref; do
+  JAVA+=("--add-opens=java.base/$package=ALL-UNNAMED")
+done
+
+# use_software NAME [PATH]: JAVA gets a class path. Archived classes count only if their jars come first.
+use_software() {
+  JAVA+=("-XX:SharedArchiveFile=/quorate/software/$1.jsa" -cp "/quorate/software/$1/*${2:+:$2}")
+}
+
+# detach OUTPUT COMMAND...: starts a daemon and prints its pid. Its exit code is left for the agent.
+detach() {
+  local output=$1
+  shift
+  setsid bash -c '"$@" >>"$0" 2>&1 & echo $!; exec >/dev/null; wait $!; echo $? >/quorate/run/exits/$!' \
+    "$output" "$@" </dev/null 2>/dev/null &
+}
+
+is_alive() { [[ $1 =~ ^[0-9]+$ ]] && kill -0 "$1" 2>/dev/null; }
+
+# `quorate compare` knows this line: the scenario cannot be played, which is no difference.
+unsupported() {
+  echo "quorate: real hosts have no \`$*\`" >&2
+  exit 127
+}
+
+# compile PLUGIN SOFTWARE [AGENT]: for build.sh. Makes helpers.jar; AGENT is its class for -javaagent.
+compile() {
+  local classes
+  classes=$(mktemp -d)
+  /quorate/jdk/bin/javac -nowarn -proc:none -d "$classes" -cp "/quorate/software/$2/*" \
+    /quorate/plugins/linux/java/*.java "/quorate/plugins/$1"/java/*.java
+  echo "${3:+Premain-Class: $3}" >/tmp/manifest
+  /quorate/jdk/bin/jar cfm /quorate/draft/helpers.jar /tmp/manifest -C "$classes" .
+}

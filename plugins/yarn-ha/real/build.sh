@@ -1,0 +1,2 @@
+. /quorate/plugins/linux/lib.sh
+compile yarn-ha hadoop quorate.Applications

@@ -1,0 +1,54 @@
+/** What the logs of the real daemons and containers of YARN say about them. */
+
+import type { RealSide } from '../../../core/plugin/real.ts';
+
+export default {
+  roles: {
+    ResourceManager: {
+      // One that is not made active at once has started when its server for administrators has.
+      up: /Transitioned to active state|Already in standby state|IPC Server listener on \d+: starting/,
+      first: 'initializing',
+      states: {
+        standby: /Transitioned to standby state/,
+        active: /Transitioned to active state/,
+      },
+      events: [
+        // `Applications.java` writes this line.
+        {
+          kind: 'yarn-ha/application',
+          line: /quorate\.Applications: (?<application>\S+) is (?<state>\w+): (?<name>.*)/,
+        },
+        { kind: 'yarn-ha/node', line: /(?<node>\S+) Node Transitioned from \w+ to (?<state>\w+)/ },
+      ],
+    },
+    NodeManager: {
+      up: /Connecting to ResourceManager|Node ID assigned is/,
+      first: 'connecting',
+      states: {
+        connecting:
+          /Node is out of sync with ResourceManager|FailoverProxyProvider: Failing over to/,
+        registered: /Registered with ResourceManager as/,
+      },
+    },
+    JobHistoryServer: {
+      up: /Instantiated HistoryClientService|Waiting for FileSystem/,
+      first: 'waiting',
+      states: { serving: /Instantiated HistoryClientService/ },
+    },
+    MRAppMaster: {
+      states: {
+        running: /Job Transitioned from NEW to INITED|queue: /,
+        committing: /Job Transitioned from \w+ to COMMITTING/,
+        ended: /Job Transitioned from \w+ to (?:SUCCEEDED|FAILED|KILLED)/,
+      },
+    },
+    YarnChild: {
+      states: {
+        map: /MapTask metrics system started/,
+        reduce: /ReduceTask metrics system started/,
+      },
+    },
+  },
+  expectations: ['application'],
+  masks: [[/\b(application|appattempt|container|job|attempt|task)_(e\d+_)?\d{13}/g, '$1_…']],
+} satisfies RealSide;

@@ -1,0 +1,2 @@
+. /quorate/plugins/linux/lib.sh
+compile zookeeper zookeeper quorate.Znodes

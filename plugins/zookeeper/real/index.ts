@@ -1,0 +1,60 @@
+/** Apache ZooKeeper itself: its jars, and what its log says about a server. */
+
+import type { RealSide } from '../../../core/plugin/real.ts';
+
+const JETTY = '9.4.53.v20231009';
+
+export default {
+  versions: { zookeeper: '3.8.4' },
+  software: {
+    zookeeper: {
+      // The distribution has the others too, but the artifact does not ask for them.
+      artifacts: [
+        'org.apache.zookeeper:zookeeper:{zookeeper}',
+        'commons-cli:commons-cli:1.5.0',
+        'jline:jline:2.14.6',
+        'io.dropwizard.metrics:metrics-core:4.1.12.1',
+        'org.xerial.snappy:snappy-java:1.1.10.5',
+        'com.fasterxml.jackson.core:jackson-databind:2.15.2',
+        `org.eclipse.jetty:jetty-servlet:${JETTY}`,
+        `org.eclipse.jetty:jetty-client:${JETTY}`,
+      ],
+      archived: ['org', 'ch.qos', 'com.codahale', 'javax.servlet'],
+    },
+  },
+  roles: {
+    QuorumPeerMain: {
+      up: / - LOOKING$|Using checkIntervalMs=/,
+      states: {
+        looking: / - LOOKING$|:Leader\] - Shutdown called/,
+        'read-only': /Read-only server started/,
+        leader: /Peer state changed: leading - broadcast/,
+        follower: /Peer state changed: following - broadcast/,
+        observer: /Peer state changed: observing - broadcast/,
+        standalone: /\[main:ContainerManager.* Using checkIntervalMs=/,
+      },
+      rank: /(?:last processed zxid:|NEWLEADER zxid is) (0x[\da-f]+)[\da-f]{8}\b/,
+      events: [
+        { kind: 'zookeeper/looking', line: / - LOOKING$/ },
+        { kind: 'zookeeper/elected', line: / - (?:LEADING|FOLLOWING|OBSERVING)$/ },
+        { kind: 'zookeeper/established', line: /Have quorum of supporters/ },
+        { kind: 'zookeeper/following', line: / - FOLLOWING$/ },
+        {
+          kind: 'zookeeper/stepped-down',
+          line: /:Leader\] - Shutdown called.*| - shutdown (?:Follower|Observer)/,
+        },
+        { kind: 'zookeeper/truncated', line: /Truncating log to get in sync with the leader/ },
+        { kind: 'zookeeper/synced', line: /Getting a diff from/, data: { method: 'DIFF' } },
+        { kind: 'zookeeper/synced', line: /Getting a snapshot from/, data: { method: 'SNAP' } },
+        { kind: 'zookeeper/synced', line: /Truncating log to get/, data: { method: 'TRUNC' } },
+      ],
+    },
+  },
+  expectations: ['znode'],
+  // It only explains why a check of a znode failed.
+  optionalEvents: ['zookeeper/committed'],
+  masks: [
+    [/^ERROR \[.*?\] - /, 'ERROR '],
+    [/^(Zookeeper version|Latency min\/avg\/max|Received|Sent|Connections): .*/, '$1: …'],
+  ],
+} satisfies RealSide;

@@ -1,0 +1,43 @@
+// The view `znode` of a real server. A client would add sessions and transactions, and obey ACLs.
+package quorate;
+
+import java.util.Base64;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.DataNode;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
+
+public final class Znodes {
+  public static void premain(String arguments) {
+    Inside.watch(() -> Inside.answer(Znodes::view));
+  }
+
+  private static ZooKeeperServer server() {
+    Thread peer = Inside.thread("QuorumPeer");
+    if (peer != null) return ((QuorumPeer) peer).getActiveServer();
+    Thread writer = Inside.thread("SyncRequestProcessor");
+    return writer == null ? null : (ZooKeeperServer) Inside.field(writer, "zks");
+  }
+
+  private static String view(String path) {
+    ZooKeeperServer server = server();
+    if (server == null || !server.isRunning()) return "{\"serving\":false}";
+    String common = String.format("\"serving\":true,\"path\":%s,\"zxid\":{\"long\":\"%d\"}",
+        Inside.json(path), server.getZKDatabase().getDataTreeLastProcessedZxid());
+    DataNode node = server.getZKDatabase().getNode(path);
+    if (node == null) return "{" + common + ",\"exists\":false}";
+    synchronized (node) {
+      Stat stat = new Stat();
+      node.copyStat(stat);
+      byte[] data = node.getData() == null ? new byte[0] : node.getData();
+      return String.format("{%s,\"exists\":true,\"data\":{\"base64\":\"%s\"},\"children\":[%s],"
+          + "\"ephemeralOwner\":{\"long\":\"%d\"},\"version\":%d,\"cversion\":%d,\"aversion\":%d,"
+          + "\"numChildren\":%d,\"dataLength\":%d}",
+          common, Base64.getEncoder().encodeToString(data),
+          node.getChildren().stream().sorted().map(Inside::json).collect(Collectors.joining(",")),
+          stat.getEphemeralOwner(), stat.getVersion(), stat.getCversion(), stat.getAversion(),
+          stat.getNumChildren(), stat.getDataLength());
+    }
+  }
+}

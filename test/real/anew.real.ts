@@ -1,0 +1,30 @@
+/** `npm run test:real`: plays each scenario that has a saved outcome on the real software again. */
+
+import { expect, test } from 'vitest';
+import { nameFlagOf } from '../../core/pool/play.ts';
+import { savedOf } from '../../core/real/compare/saved.ts';
+import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
+import { start } from '../support/cli.ts';
+import { expectKnown } from './saved.ts';
+
+const { scenarios } = await loadScenarios(['clusters']);
+
+for (const { file, name } of scenarios.filter((one) => savedOf(one) !== 'none')) {
+  test(`${file}: ${name}`, async () => {
+    const others = scenarios.filter((one) => one.file === file && one.name !== name);
+    const only = nameFlagOf(
+      name,
+      others.map((one) => one.name),
+    );
+    const { stdout, stderr } = await start([
+      'compare',
+      file,
+      '--json',
+      ...(only ? ['-t', only] : []),
+    ]).ended;
+    expect(stdout, stderr).not.toBe('');
+    const [{ differences, why }] = JSON.parse(stdout);
+    expect(why).toBeUndefined();
+    expectKnown(name, differences);
+  });
+}

@@ -1,0 +1,15 @@
+/**
+ * Where the simulation is known to differ from a saved outcome of the real software. The tests demand
+ * exactly these differences, and docs/proof.md lists them. Remove an entry when its cause is mended.
+ */
+
+import type { Difference } from '../../core/real/compare/compare.ts';
+
+interface KnownDifference {
+  /** `STEP WHAT` for each difference that `quorate compare --json` lists. */
+  readonly at: readonly `${string} ${Difference['what']}`[];
+  readonly why: string;
+}
+
+/** By the name of the scenario. */
+export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {};

@@ -1,0 +1,39 @@
+/** Holds a simulated run to the outcome that the real software had in the same scenario. */
+
+import { expect } from 'vitest';
+import { type Difference, differencesOf } from '../../core/real/compare/compare.ts';
+import { outcomeOf } from '../../core/real/compare/outcome.ts';
+import { type Saved, savedFileOf, savedOf } from '../../core/real/compare/saved.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { ScenarioResult } from '../../core/scenario/result.ts';
+import { play } from '../support/ways.ts';
+import { KNOWN_DIFFERENCES } from './known-differences.ts';
+
+/** Does nothing for a scenario without a saved outcome. */
+export async function holdToSaved(scenario: ScenarioModel, result: ScenarioResult): Promise<void> {
+  const saved = savedOf(scenario);
+  if (saved === 'none') return;
+  if (saved === 'out of date') {
+    const cure = `Run \`quorate compare ${scenario.file} --save\``;
+    expect.fail(`${savedFileOf(scenario)} is of other steps or settings. ${cure}.`);
+  }
+  expectKnown(scenario.name, await differencesFrom(saved, scenario, result));
+}
+
+export function differencesFrom(
+  { outcome, slackMs }: Saved,
+  scenario: ScenarioModel,
+  result: ScenarioResult,
+): Promise<Difference[]> {
+  return differencesOf(scenario, {
+    ...{ simulated: outcomeOf(result), real: outcome, slackMs },
+    again: async (seed) => outcomeOf((await play(scenario, seed)).result),
+  });
+}
+
+export function expectKnown(name: string, differences: readonly Difference[]): void {
+  const found = differences.map(({ step, what }) => `${step} ${what}`);
+  const told = `test/real/known-differences.ts lists other differences from the real software than
+${JSON.stringify(differences, undefined, 1)}\n`;
+  expect(found, told).toEqual(KNOWN_DIFFERENCES[name]?.at ?? []);
+}

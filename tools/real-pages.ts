@@ -1,0 +1,65 @@
+/** What the docs say about the real software: the events that logs show, and the compared scenarios. */
+
+import { type Saved, savedOf } from '../core/real/compare/saved.ts';
+import { fieldsOf } from '../core/real/hosts/daemons.ts';
+import { loadSides } from '../core/real/sides.ts';
+import type { ScenarioModel } from '../core/scenario/model.ts';
+import { KNOWN_DIFFERENCES } from '../test/real/known-differences.ts';
+import { code, filledIn, table } from './markdown.ts';
+import { scenarios } from './scenarios.ts';
+
+/** A scenario belongs to the first of these that it has. */
+const SYSTEMS = { hbase: 'HBase', 'yarn-ha': 'YARN', 'hdfs-ha': 'HDFS', zookeeper: 'ZooKeeper' };
+
+interface Compared extends Saved {
+  readonly scenario: ScenarioModel;
+}
+
+export async function realPage(): Promise<string> {
+  const roles = (await loadSides()).flatMap((side) => Object.values(side.roles ?? {}));
+  const signs = roles.flatMap((role) => role.events ?? []);
+  const events = new Map(signs.map((sign) => [sign.kind, fieldsOf(sign).sort()]));
+  const rows = [...events].map(([kind, fields]) => [code(kind), fields.map(code).join(', ')]);
+  return filledIn('docs/real.md', { events: table(['Event', 'Fields'], rows) });
+}
+
+/** The blocks of docs/proof.md. */
+export function comparedTables(): Record<string, string> {
+  const all = scenarios.flatMap((scenario) => {
+    const saved = savedOf(scenario);
+    return typeof saved === 'string' ? [] : [{ ...saved, scenario }];
+  });
+  const systemOf = ({ scenario }: Compared) =>
+    Object.entries(SYSTEMS).find(([plugin]) => scenario.cluster.plugins.includes(plugin))?.[1];
+  const groups = Object.values(SYSTEMS)
+    .toReversed()
+    .map((system) => [system, all.filter((one) => systemOf(one) === system)] as const);
+  const totals = [...groups, ['All', all] as const].map(([system, some]) => {
+    const same = some.filter(({ scenario }) => !KNOWN_DIFFERENCES[scenario.name]);
+    return [system, `${some.length}`, `${same.length}`, ...times(some)];
+  });
+  const rows = groups.flatMap(([, some]) =>
+    some.map((one) => {
+      const { name, file } = one.scenario;
+      const why = KNOWN_DIFFERENCES[name]?.why;
+      return [
+        `[${name}](../${file})`,
+        why ? `differs: ${why}` : 'same',
+        ...times([one]).slice(0, 2),
+      ];
+    }),
+  );
+  return {
+    'real totals': table(
+      ['System', 'Compared', 'Same', 'Real', 'Simulated', 'Times as fast'],
+      totals,
+    ),
+    'real scenarios': table(['Scenario', 'Verdict', 'Real', 'Simulated'], rows),
+  };
+}
+
+function times(some: readonly Compared[]): string[] {
+  const real = some.reduce((sum, { outcome }) => sum + outcome.wallTimeMs, 0) / 1_000;
+  const simulated = some.reduce((sum, { simulationMs }) => sum + simulationMs, 0) / 1_000;
+  return [`${real.toFixed(0)} s`, `${simulated.toFixed(1)} s`, (real / simulated).toFixed(0)];
+}
