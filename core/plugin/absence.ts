@@ -1,5 +1,6 @@
 /** Measures how long a cluster had no leader or active NameNode, and who took over. */
 
+import type { MeasureValue } from './measurement.ts';
 import type { Period, Takeover } from './workload.ts';
 
 export class Absence {
@@ -40,5 +41,13 @@ export class Absence {
       ),
     );
     return Math.max(0, ...parts);
+  }
+
+  /** {@link longest} as the value of a measure: only a lower bound if that absence still lasts. */
+  measure(periods: readonly Period[], now: number): MeasureValue {
+    const longest = this.longest(periods);
+    const last = periods.at(-1);
+    if (this.since === undefined || last?.to !== now) return longest;
+    return now - Math.max(this.since, last.from) === longest ? { atLeast: longest } : longest;
   }
 }

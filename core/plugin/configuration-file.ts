@@ -34,6 +34,8 @@ export interface ConfigurationFile {
    * warning.
    */
   readonly known?: () => readonly string[];
+  /** Whether a key that has no effect here may change recovery on a real cluster. Reports name these. */
+  bearsOnRecovery?(key: string): boolean;
   /** The default contents. The keys of the cluster override them. */
   readonly base?: Readonly<Record<string, string>>;
   /** Of format `document`: see {@link DocumentSpec}. */

@@ -11,6 +11,7 @@ import type { ClusterPlan, HostPlan, WrittenKeys } from './cluster-plan.ts';
 import type { ConfigurationSpec } from './configuration-file.ts';
 import type { EventHints } from './event-hints.ts';
 import type { CommandDefinition, RoleDefinition } from './role.ts';
+import type { ServiceDefinition } from './service.ts';
 import type { Options, Type, Values } from './type.ts';
 import type { MeasureDefinition, WorkloadDefinition } from './workload.ts';
 import type {
@@ -27,6 +28,7 @@ export type * from './advice.ts';
 export type * from './cluster-plan.ts';
 export type * from './configuration-file.ts';
 export type * from './role.ts';
+export type { Cure, HandOver, ServiceDefinition } from './service.ts';
 export type { Options } from './type.ts';
 export type * from './world.ts';
 
@@ -76,6 +78,8 @@ export interface PluginDefinition {
   readonly workloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** Numbers computed from the trace, for `measure: plugin.name`. */
   readonly measures?: Readonly<Record<string, MeasureDefinition>>;
+  /** What `quorate assess` needs to know: the clients, the masters, and cures. */
+  readonly service?: ServiceDefinition;
   /** Warnings about valid but probably wrong clusters, named `plugin/rule`. */
   readonly advice?: Readonly<Record<string, AdviceDefinition>>;
   /** Roles that every host runs from boot (`sshd`). */

@@ -67,7 +67,7 @@ export type { EventHints } from './event-hints.ts';
 export type { Holder } from './holder.ts';
 export { describeMatcher, textOf } from './match.ts';
 export type { Matcher } from './matcher.ts';
-export { describeMeasure, type MeasureUnit } from './measurement.ts';
+export { describeMeasure, type MeasureUnit, type MeasureValue } from './measurement.ts';
 export { nearest as nearestName } from './names.ts';
 // Types that the declaration files of a plugin package refer to.
 export type * from './scalars.ts';

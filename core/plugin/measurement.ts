@@ -2,11 +2,19 @@
 
 export type MeasureUnit = 'count' | 'duration' | 'per second';
 
+/**
+ * What a measure computes. Undefined: nothing was measured, which is not 0. `atLeast`: the longest span
+ * has not ended.
+ */
+export type MeasureValue = number | { readonly atLeast: number } | undefined;
+
 /** The current value of a measure, or the reason why there is none. */
 export type Measurement =
   | {
       readonly value: number;
       readonly unit: MeasureUnit;
+      /** The value is that of a span that has not ended, so it may grow without limit. */
+      readonly isOpen?: boolean;
       /** Finds the events that explain a poor value, if any. The last one explains most. */
       readonly evidence?: () => readonly {
         readonly hostIndex: number;
@@ -14,6 +22,10 @@ export type Measurement =
       }[];
     }
   | { readonly missing: string };
+
+export function measurementOf(value: NonNullable<MeasureValue>, unit: MeasureUnit) {
+  return typeof value === 'number' ? { value, unit } : { value: value.atLeast, unit, isOpen: true };
+}
 
 /** Formats a value with its unit: `612ms`, `3`, `9.7 a second`. */
 export function describeMeasure(value: number, unit: MeasureUnit): string {

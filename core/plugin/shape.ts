@@ -113,12 +113,22 @@ const PLUGIN: Shape = {
   namedHosts: 'function',
   missingConf: 'function',
   ...Object.fromEntries(Object.keys(PIECES).map((kind) => [kind, 'map' as const])),
+  service: 'map',
   services: 'texts',
   archives: 'map',
   image: 'map',
   conf: 'function',
   formatted: 'function',
   running: 'function',
+};
+
+const SERVICE: Shape = {
+  name: 'text!',
+  workload: 'function',
+  masters: 'texts by name',
+  busy: 'function',
+  handOver: 'function',
+  cures: 'function',
 };
 
 /** Descriptions of the expected types. */
@@ -135,6 +145,8 @@ const WORDS: Readonly<Record<Kind, string>> = {
 /** Returns all errors in the structure of a plugin. `plugin` is its name. */
 export function shapeErrors(value: object, plugin: string): readonly QuorateError[] {
   const errors = compare(value, PLUGIN, { plugin, where: '' });
+  const { service } = value as { service?: unknown };
+  if (isObject(service)) errors.push(...compare(service, SERVICE, { plugin, where: '`service`' }));
   for (const [key, { one, shape }] of Object.entries(PIECES)) {
     const pieces = (value as Record<string, unknown>)[key];
     if (!isObject(pieces)) continue;

@@ -56,4 +56,6 @@ export interface Problem {
   readonly at: Span;
   /** What to write instead, or the nearest valid spelling. */
   readonly hint?: string;
+  /** For a warning about a key without effect: that key, if it bears on recovery. */
+  readonly recoveryKey?: string;
 }

@@ -47,6 +47,8 @@ export interface Type<T> {
   readonly unit?: string;
   /** For configuration keys: computes the default from the roles in the cluster. */
   readonly from?: (cluster: ClusterView) => string;
+  /** For configuration keys: the real software reads it, but it has no effect here. */
+  readonly inert?: boolean;
   /** Returns the value, or `undefined` after reporting a problem. */
   read(node: SourceNode, context: ReadContext): T | undefined;
   schema(): Readonly<Record<string, unknown>>;

@@ -26,6 +26,7 @@ import type {
   TraceEvent,
   Verdict,
 } from './define.ts';
+import type { MeasureValue } from './measurement.ts';
 import type { Standing } from './role.ts';
 import type { Selector } from './selector.ts';
 import type { Values } from './types.ts';
@@ -184,7 +185,7 @@ interface MeasureOf<S, E extends Events> extends Omit<MeasureDefinition, 'start'
   readonly on: {
     readonly [K in keyof E]?: (state: NoInfer<S>, event: EventOf<E, K>) => void;
   } & { readonly [K in `${string}/${string}`]?: (state: NoInfer<S>, event: TraceEvent) => void };
-  value(state: NoInfer<S>, periods: readonly Period[]): number;
+  value(state: NoInfer<S>, periods: readonly Period[], now: number): MeasureValue;
 }
 
 interface WorkloadSpec<O extends Options, E extends Events, C extends Configuration>

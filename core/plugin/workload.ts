@@ -6,7 +6,7 @@
 
 import type { System } from '../machine/system.ts';
 import type { ClusterPlan } from './cluster-plan.ts';
-import type { MeasureUnit } from './measurement.ts';
+import type { MeasureUnit, MeasureValue } from './measurement.ts';
 import type { Options, Values } from './type.ts';
 import type { TraceEvent } from './world.ts';
 
@@ -15,6 +15,8 @@ export interface MeasureSpec {
   readonly about: string;
   /** The unit for checks and reports. */
   readonly unit: MeasureUnit;
+  /** It counts wrong results, so `quorate assess` demands 0. */
+  readonly isHarm?: boolean;
 }
 
 /** The measures of every workload. Durations are in microseconds. */
@@ -26,12 +28,22 @@ export const STANDARD_MEASURES = {
     about: 'operations without an answer, which may or may not have been executed',
     unit: 'count',
   },
-  lost: { about: 'acknowledged operations whose result was missing at the end', unit: 'count' },
+  lost: {
+    about: 'acknowledged operations whose result was missing at the end',
+    unit: 'count',
+    isHarm: true,
+  },
   p50: { about: 'the median latency of acknowledged operations', unit: 'duration' },
   p90: { about: 'the 90th percentile of their latency', unit: 'duration' },
   p99: { about: 'the 99th percentile of their latency', unit: 'duration' },
   max: { about: 'the maximum latency', unit: 'duration' },
   'longest-gap': { about: 'the longest time without an acknowledgement', unit: 'duration' },
+  'longest-outage': {
+    about:
+      'the longest time that one client, file or region waited for a success, also if it still waits',
+    unit: 'duration',
+  },
+  unserved: { about: 'clients, files or regions without any successful operation', unit: 'count' },
   rate: { about: 'acknowledged operations per second', unit: 'per second' },
 } as const satisfies Readonly<Record<string, MeasureSpec>>;
 
@@ -68,8 +80,11 @@ export interface Operations {
    * further, once the workload must stop.
    */
   pause(everyMs: number): Promise<boolean>;
-  /** Starts an operation. */
-  begin(what: string): Operation;
+  /**
+   * Starts an operation. `subject` names the client, file or region that it is for, so that the
+   * successes of others do not hide its outage.
+   */
+  begin(what: string, subject?: string): Operation;
   /** `lost`: acknowledged operations whose result is missing. Call after the last operation. */
   verified(lost: number): void;
   /** Sets one of the workload's own measures. The last value counts. */
@@ -104,8 +119,8 @@ export interface MeasureDefinition<S = unknown> extends MeasureSpec {
   start(): S;
   /** Event kind (of this plugin, or prefixed with its plugin) -> handler that updates the state. */
   readonly on: Readonly<Record<string, MeasureHandler<NoInfer<S>>['handle']>>;
-  /** Returns the value over these periods, which are in order and do not overlap. */
-  value(state: S, periods: readonly Period[]): number;
+  /** Returns the value over these periods, which are in order, do not overlap, and end by `now`. */
+  value(state: S, periods: readonly Period[], now: number): MeasureValue;
   /** Adds the last takeover to reports. `of` names the role, such as `active NameNode`. */
   readonly takeover?: { readonly of: string; last(state: S): Takeover | undefined };
 }

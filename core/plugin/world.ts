@@ -94,10 +94,10 @@ export interface CheckWorld extends Trace {
   targets(process: Selector, host?: Selector): readonly ProcessView[];
   /** Returns the number of running processes or powered hosts that match now. Never throws. */
   count(selector: Selector): number;
-  /** Returns `writer.p99` over the timeline, or during or outside a fault. */
+  /** Returns `writer.p99` over the timeline, during or outside a fault, or since a step. */
   measure(
     name: string,
-    within: { readonly during?: string | undefined; readonly outside?: string | undefined },
+    within: { readonly [K in 'during' | 'outside' | 'since']?: string | undefined },
   ): Measurement;
   /** Compares after filling in `${{ … }}`. */
   test(matcher: Matcher, seen: TraceValue): boolean;

@@ -65,7 +65,8 @@ function brokenLimit(plays: readonly ScenarioReport[], last: ScenarioReport): Fa
   const measured = distributions(plays);
   for (const { measure, statistic, is, at } of last.seedLimits ?? []) {
     const found = measured.get(measure)?.[statistic];
-    if (found && testMatcher(is, found.value)) continue;
+    const possible = found?.isOpen ? [found.value, Number.MAX_SAFE_INTEGER] : [found?.value];
+    if (possible.every((value) => value !== undefined && testMatcher(is, value))) continue;
     const message = `the ${WORDS[statistic]} of ${measure} over ${plays.length} seeds is not as expected`;
     return {
       ...blankFailure({ kind: 'over-seeds', by: 'over-seeds', message, at }),

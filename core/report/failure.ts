@@ -1,10 +1,11 @@
 /** Formats a failure: the marked location, values, causes, cluster state and replay command. */
 
-import type { CauseLink, Failure, StepResult } from '../scenario/result.ts';
+import type { CauseLink, Failure, OutageResult, StepResult } from '../scenario/result.ts';
 import { drawCauses } from './causes.ts';
 import { printable } from './clean.ts';
 import { excerpt } from './excerpt.ts';
 import { lineDiff } from './line-diff.ts';
+import { drawOutage } from './outage.ts';
 import type { ReporterOptions, ScenarioReport } from './reporter.ts';
 import type { Style } from './style.ts';
 import { moment } from './units.ts';
@@ -27,6 +28,7 @@ export function drawFailure(scenario: ScenarioReport, options: FailureOptions): 
     ...labelled('', [options.style.bold(failure.message)], options),
     ...comparison(failure, options),
     ...together(failure, options),
+    ...labelled('outage', longOutages(failure).flatMap(drawOutage), options),
     ...labelled('said', drawCauses(saidBeside(failure), 'side by side', options.style), options),
     ...labelled(
       'why',
@@ -118,6 +120,12 @@ function unchanged({ causes, looks }: Failure, { style }: FailureOptions): strin
   return [style.dim(`(older than the first ${first}: nothing of it has changed since)`)];
 }
 
+/** Those that matter beside the longest one. */
+function longOutages({ outages = [] }: Failure): readonly OutageResult[] {
+  const length = ({ fromMs, toMs }: OutageResult) => toMs - fromMs;
+  return outages.filter((one) => length(one) * 10 >= length(outages[0]!));
+}
+
 function together(failure: Failure, options: FailureOptions): string[] {
   const { evidence = [] } = failure;
   return labelled('together', drawCauses(evidence, 'side by side', options.style), options);
@@ -142,8 +150,10 @@ function paint(text: string | undefined, colour: (text: string) => string): stri
 }
 
 /** Whether the difference in output is sufficient as an explanation. */
-function isUnexplained({ kind, causes, comparable }: Failure): boolean {
-  return kind === 'expectation' && !comparable && causes.length === 0;
+function isUnexplained({ kind, causes, comparable, outages }: Failure): boolean {
+  return (
+    kind === 'expectation' && !comparable && !outages?.[0]?.spent.length && causes.length === 0
+  );
 }
 
 function logOf({ log }: Failure, options: FailureOptions): string[] {

@@ -79,7 +79,8 @@ export function notesOf(scenario: ScenarioReport, invariants = true): Note[] {
     say(`includes ${count(byHand, 'step')} typed by hand, so it differs from the file`);
   }
   for (const { invariant, because } of without) say(`without ${invariant}: ${because}`);
-  for (const { name, early } of workloads) {
+  for (const { name, early, gapHides } of workloads) {
+    if (gapHides) say(`${name}.longest-gap hides that ${gapHides}: check ${name}.longest-outage`);
     for (const { host, how, atMs } of early) {
       say(`the workload ${name} ended early on ${host}, at ${moment(atMs)} s: ${how}`);
     }

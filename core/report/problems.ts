@@ -29,7 +29,7 @@ export function drawProblems(problems: readonly Problem[], options: ProblemOptio
  * after the others.
  */
 export function groupWarnings(warnings: readonly Problem[]): readonly (readonly Problem[])[] {
-  const isMinor = ({ code }: Problem) => MINOR.test(code);
+  const isMinor = ({ code, recoveryKey }: Problem) => MINOR.test(code) && !recoveryKey;
   const rest = warnings.filter((one) => !isMinor(one));
   return [...grouped(rest), ...grouped(warnings.filter(isMinor))];
 }

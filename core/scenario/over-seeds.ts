@@ -24,6 +24,8 @@ export interface Quantile {
   readonly value: number;
   readonly text: string;
   readonly seed: number;
+  /** The value is a lower bound. It ranks above all values that are known. */
+  readonly isOpen?: boolean;
 }
 
 export type Distribution = Readonly<Record<Statistic, Quantile>>;
@@ -38,9 +40,9 @@ export function distributions(plays: readonly Measured[]): ReadonlyMap<string, D
     const own = workloads.flatMap(({ name, measures }) =>
       Object.entries(measures).map(([measure, one]) => [`${name}.${measure}`, one] as const),
     );
-    for (const [name, { value, unit }] of [...own, ...Object.entries(measures)]) {
+    for (const [name, { value, unit, isOpen }] of [...own, ...Object.entries(measures)]) {
       units.set(name, unit);
-      found.set(name, [...(found.get(name) ?? []), { value, seed }]);
+      found.set(name, [...(found.get(name) ?? []), { value, seed, ...(isOpen && { isOpen }) }]);
     }
   }
   return new Map(
@@ -49,10 +51,16 @@ export function distributions(plays: readonly Measured[]): ReadonlyMap<string, D
 }
 
 function distribution(values: readonly Omit<Quantile, 'text'>[], unit: MeasureUnit): Distribution {
-  const sorted = values.toSorted((a, b) => a.value - b.value || a.seed - b.seed);
+  const rank = ({ isOpen = false }) => Number(isOpen);
+  const sorted = values.toSorted(
+    (a, b) => rank(a) - rank(b) || a.value - b.value || a.seed - b.seed,
+  );
   const quantiles = Object.entries(STATISTICS).map(([name, share]) => {
     const one = sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)]!;
-    return [name, { ...one, text: describeMeasure(one.value, unit) }];
+    return [
+      name,
+      { ...one, text: `${one.isOpen ? 'at least ' : ''}${describeMeasure(one.value, unit)}` },
+    ];
   });
   return Object.fromEntries(quantiles) as Distribution;
 }

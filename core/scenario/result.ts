@@ -120,6 +120,8 @@ export type ScreenPart =
 export interface MeasureResult {
   readonly value: number;
   readonly unit: MeasureUnit;
+  /** The value is that of a span that had not ended: a lower bound. */
+  readonly isOpen?: boolean;
   /** The formatted value, as in reports. */
   readonly text: string;
 }
@@ -141,6 +143,8 @@ export interface WorkloadResult {
   /** Processes that ended before they were asked to stop, with the reason. */
   readonly early: readonly { readonly host: string; readonly how: string; readonly atMs: number }[];
   readonly measures: Readonly<Record<string, MeasureResult>>;
+  /** Set if a check read `longest-gap`, and one client, file or region waited much longer. */
+  readonly gapHides?: string;
 }
 
 export interface Sighting {
@@ -189,6 +193,8 @@ export interface Failure {
   readonly evidence?: readonly CauseLink[];
   /** For a missed measure: why operations of the workload failed, most frequent first. */
   readonly said?: readonly CauseLink[];
+  /** For a scenario that limits outages: the longest one of each workload, longest first. */
+  readonly outages?: readonly OutageResult[];
   /** The causes back to a step of the timeline, nearest first. */
   readonly causes: readonly CauseLink[];
   /** The last events of the affected hosts, oldest first. */
@@ -204,6 +210,31 @@ export interface Failure {
   readonly detail: string | undefined;
   /** The command line that repeats the run, up to the failure if possible. */
   readonly replay?: string;
+}
+
+export interface OutageResult {
+  /** The name of the workload in the scenario. */
+  readonly workload: string;
+  /** The client, file or region that waited. */
+  readonly subject: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** It had not ended at `toMs`. */
+  readonly isOpen: boolean;
+  /** The time-outs that ran meanwhile, in order. The rest of the time went into retries and work. */
+  readonly spent: readonly TimeSpent[];
+  /** The most frequent error of its operations. */
+  readonly said: string | undefined;
+}
+
+export interface TimeSpent {
+  readonly ms: number;
+  /** The program that waited, and for what. */
+  readonly what: string;
+  /** The configuration key that sets the time-out. */
+  readonly key: string | undefined;
+  /** One such time-out. 0: no limit. */
+  readonly limitMs: number;
 }
 
 /** The last warnings and errors in a log. */

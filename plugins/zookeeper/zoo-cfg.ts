@@ -48,7 +48,12 @@ export const zooCfg: ConfigurationFile = {
   format: 'properties',
   path: CFG,
   keys: {
-    ...Object.fromEntries(Object.entries(ZOO_KEYS).map(([name, key]) => [name, typeOf(key)])),
+    ...Object.fromEntries(
+      Object.entries(ZOO_KEYS).map(([name, key]) => [
+        name,
+        { ...typeOf(key), inert: key.inert === true },
+      ]),
+    ),
     'server.*': t.text({
       about: 'a server: `host:quorumPort:electionPort[:role][;[address:]clientPort]`',
       optional: true,
@@ -70,6 +75,8 @@ export const zooCfg: ConfigurationFile = {
     dataDir: '/tmp/zookeeper',
     clientPort: '2181',
   },
+  bearsOnRecovery: (key) =>
+    /timeout|retry|sync|election|leader|oracle|keepalive|multiAddress/i.test(key),
   beside: idOf,
 };
 

@@ -13,7 +13,7 @@ import type { ConfigurationFile, ConfPlan } from '../../plugin/define.ts';
 import { nearSpelling } from '../../plugin/names.ts';
 import { report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
-import type { Span } from '../../plugin/source.ts';
+import type { Problem, Span } from '../../plugin/source.ts';
 import { plainContext } from '../../plugin/type.ts';
 import type { Sources } from '../load/sources.ts';
 import type { ConfContext, ConfReporter, Layer, TextLayer } from './conf-layers.ts';
@@ -188,6 +188,13 @@ function meantBy(key: string, names: readonly string[]): string | undefined {
   return nearSpelling(written.join('.'), [right.join('.')]) && meant;
 }
 
+/** The warning about a key that the real software reads, and the simulated one does not. */
+export function withoutEffect(file: ConfigurationFile, key: string, at: Span): Problem {
+  if (!file.bearsOnRecovery?.(key)) return warning('conf/not-modelled', { key }, at);
+  const hint = 'A real cluster may recover in another way or time than the simulated one.';
+  return { ...warning('conf/not-modelled', { key }, at, hint), recoveryKey: key };
+}
+
 /** Checks a value by the type of its key, or warns if the key is unknown. */
 function checkKey(
   name: string,
@@ -203,15 +210,17 @@ function checkKey(
     const isVariable = value?.includes('${') ?? true;
     if (!isVariable)
       type.read({ kind: 'scalar', text: (value ?? '').trim(), at }, plainContext(reporter));
+    if (type.inert) reporter.warning(withoutEffect(file, old, keyAt));
     return;
   }
   if (!file.known) return;
   if (known.some((pattern) => matchesName(pattern, key))) {
-    reporter.warning(warning('conf/not-modelled', { key: old }, keyAt));
+    reporter.warning(withoutEffect(file, old, keyAt));
     return;
   }
   const names = [...Object.keys(file.keys), ...known].flatMap((one) => filledIn(one, key));
   const meant = meantBy(key, names);
   const hint = meant === undefined ? undefined : `did you mean \`${meant}\`?`;
-  reporter.warning(warning('conf/unknown-key', { key: old, name }, keyAt, hint));
+  const unknown = warning('conf/unknown-key', { key: old, name }, keyAt, hint);
+  reporter.warning(file.bearsOnRecovery?.(old) ? { ...unknown, recoveryKey: old } : unknown);
 }

@@ -9,7 +9,7 @@ import type { Problem, ScalarNode, Span } from '../../plugin/source.ts';
 import { plainContext } from '../../plugin/type.ts';
 import { planDocument } from './conf-document.ts';
 import type { ConfContext, Layer } from './conf-layers.ts';
-import { planXml } from './conf-xml.ts';
+import { planXml, withoutEffect } from './conf-xml.ts';
 
 /** `at`: the location for problems of the whole file. */
 export function planFile(
@@ -89,6 +89,8 @@ function checkValues(
     const type = typeOfKey(file, key);
     if (type) type.read(value, reading);
     else if (file.closed) reporter.problem(unknownKey(name, file, key, keyAt));
+    if (type ? type.inert : file.bearsOnRecovery?.(key))
+      reporter.warning(withoutEffect(file, key, keyAt));
   };
   for (const layer of layers) {
     if ('keys' in layer) {

@@ -21,12 +21,16 @@ export function measureOptions(
   const measure = readMeasure(subject.value, scope);
   if (!measure) return undefined;
   const { name, unit } = measure;
-  const cuts = others.filter(({ key }) => key === 'outside' || key === 'during');
+  const cuts = others.filter(({ key }) => ['outside', 'during', 'since'].includes(key));
   const [cut, second] = cuts;
   if (second) {
-    return scope.report('language/both', { keys: '`during` and `outside`' }, second.keyAt);
+    return scope.report(
+      'language/both',
+      { keys: `\`${cut!.key}\` and \`${second.key}\`` },
+      second.keyAt,
+    );
   }
-  if (cut && !isFault(cut, scope)) return undefined;
+  if (cut && cut.key !== 'since' && !isFault(cut, scope)) return undefined;
   const own = name.slice(name.indexOf('.') + 1);
   const isOwn = scope.workloads.has(name.split('.')[0]!) && !(own in STANDARD_MEASURES);
   if (cut && (WHOLE.includes(own) || isOwn)) {

@@ -4,6 +4,7 @@ import { type ConfigurationFile, type Type, t } from '../../../core/plugin/index
 import type { HadoopKey, KeyKind, KeyTable } from './hadoop-key.ts';
 import type { HadoopSite } from './hadoop-site.ts';
 import { HADOOP_CONF_DIR } from './places.ts';
+import { bearsOnRecovery } from './recovery-keys.ts';
 import { readBool, UNIT_NAMES } from './values.ts';
 
 const FORMS: Readonly<Record<Exclude<KeyKind, 'text' | 'list' | 'choice' | 'bool'>, string>> = {
@@ -52,7 +53,7 @@ function inAnyCase(type: Type<unknown>): Type<unknown> {
 /** The keys of a table; keys that accept id suffixes are added with a `*`. */
 function typesOf(table: KeyTable): Readonly<Record<string, Type<unknown>>> {
   const types = Object.values(table).flatMap((key) => {
-    const type = typeOf(key);
+    const type = key.inert ? { ...typeOf(key), inert: true } : typeOf(key);
     const own = [key.name, type] as const;
     return key.suffixed ? [own, [`${key.name}.*`, type] as const] : [own];
   });
@@ -71,6 +72,7 @@ export function siteFile(
     renamed: Object.fromEntries(renamed),
     known: () => names,
     readWith,
+    bearsOnRecovery,
   };
 }
 

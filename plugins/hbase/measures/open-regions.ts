@@ -1,6 +1,6 @@
 /** Which regions are open, from the events of RegionServers, and how long each was open nowhere. */
 
-import type { TraceEvent } from '../../../core/plugin/index.ts';
+import type { MeasureValue, TraceEvent } from '../../../core/plugin/index.ts';
 
 interface Gap {
   readonly from: number;
@@ -53,19 +53,22 @@ export class OpenRegions {
     return all.filter((one) => one.on.size > 0 && (table === 'all' || one.table === table)).length;
   }
 
-  longestGap(periods: readonly Gap[]): number {
+  longestGap(periods: readonly Gap[], now: number): MeasureValue {
+    if (this.regions.size === 0) return undefined;
     const open = [...this.regions.values()].flatMap(({ closedSince, table }) =>
       closedSince === undefined || this.off.has(table)
         ? []
         : { from: closedSince, to: Number.POSITIVE_INFINITY },
     );
     let longest = 0;
+    let isOpen = false;
     for (const period of periods) {
       for (const { from, to } of [...this.gaps, ...open]) {
-        longest = Math.max(longest, Math.min(to, period.to) - Math.max(from, period.from));
+        const length = Math.min(to, period.to) - Math.max(from, period.from);
+        if (length > longest) [longest, isOpen] = [length, to > now && period.to === now];
       }
     }
-    return longest;
+    return isOpen ? { atLeast: longest } : longest;
   }
 
   private opened(name: string, table: string, process: string, time: number): void {

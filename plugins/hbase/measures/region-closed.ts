@@ -8,5 +8,5 @@ export const regionClosed = defineMeasure<OpenRegions>({
   unit: 'duration',
   start: () => new OpenRegions(),
   on: OpenRegions.on,
-  value: (regions, periods) => regions.longestGap(periods),
+  value: (regions, periods, now) => regions.longestGap(periods, now),
 });

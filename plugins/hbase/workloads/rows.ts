@@ -39,28 +39,35 @@ export const rows = defineWorkload({
       positive: true,
       default: '200ms',
     }),
+    master: t.bool({ about: 'one more client asks the master for the tables', optional: true }),
   },
   example: { workload: 'hbase/rows', host: 'm3', regions: 4, every: '200ms' },
   measures: {
-    'wrong-reads': { about: 'reads that did not see an acknowledged write', unit: 'count' },
+    'wrong-reads': {
+      about: 'reads that did not see an acknowledged write',
+      unit: 'count',
+      isHarm: true,
+    },
   },
-  async main(sys, { table: name, regions, every }, operations) {
+  async main(sys, { table: name, regions, every, master }, operations) {
     await logInWorkload(sys);
     const connection = new HBaseConnection(sys, Configuration.load(sys, HBASE_SITE));
     const starts = Array.from({ length: regions }, (_, at) => prefixOf(at, regions));
     await createTable(sys, connection, name, starts.slice(1));
     const table = connection.table(name);
     const clients = starts.map((prefix) => new Client(table, prefix, sys.random(prefix)));
+    const steps = clients.map((client) => () => client.step(operations));
+    if (master) steps.push(() => askMaster(connection, operations));
     await Promise.all(
-      clients.map(async (client) => {
-        while (await operations.pause(every)) await client.step(operations);
+      steps.map(async (step) => {
+        while (await operations.pause(every)) await step();
       }),
     );
     let lost = 0;
     for (const client of clients) lost += await client.countLost(sys);
     const wrong = clients.reduce((sum, { wrongReads }) => sum + wrongReads, 0);
     operations.measure('wrong-reads', wrong);
-    operations.verified(lost + wrong);
+    operations.verified(lost);
     await connection.close();
   },
 });
@@ -89,6 +96,18 @@ async function createTable(
   }
 }
 
+/** Rows need no master, so only this client notices when there is none. */
+async function askMaster({ admin }: HBaseConnection, operations: Operations): Promise<void> {
+  const operation = operations.begin('list', 'a client of the master');
+  try {
+    await admin.ask((master) => master.getTableDescriptors({ includeSysTables: false }));
+    operation.acknowledged();
+  } catch (error) {
+    if (!(error instanceof JavaException)) throw error;
+    operation.failed(error.message);
+  }
+}
+
 interface Row {
   /** The last number that was sent. */
   sent: number;
@@ -110,7 +129,10 @@ class Client {
     const row = this.rows.get(key) ?? { sent: 0, acknowledged: 0 };
     this.rows.set(key, row);
     const isWrite = row.acknowledged === 0 || this.random.chance(500_000);
-    const operation = operations.begin(`${isWrite ? 'put' : 'get'} ${key}`);
+    const operation = operations.begin(
+      `${isWrite ? 'put' : 'get'} ${key}`,
+      `the region of ${this.prefix}`,
+    );
     try {
       if (isWrite) {
         row.sent += 1;

@@ -16,6 +16,6 @@ export const withoutActive = defineMeasure<Absence>({
       if (data.program === 'NameNode') absence.went(host, time);
     },
   },
-  value: (absence, periods) => absence.longest(periods),
+  value: (absence, periods, now) => absence.measure(periods, now),
   takeover: { of: 'active NameNode', last: ({ takeover }) => takeover },
 });

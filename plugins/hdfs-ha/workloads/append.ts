@@ -21,8 +21,14 @@ export const append = defineWorkload({
   summary: 'A client appends lines to a file; no acknowledged line may be lost or duplicated',
   options: {
     path: t.path({ about: 'the file', default: '/appended.log' }),
+    files: t.int({
+      about:
+        'the number of files, each with its own client: `path`, `path.2` and so on; default: 1',
+      min: 1,
+      optional: true,
+    }),
     every: t.duration({
-      about: 'average time between two lines',
+      about: 'average time between two lines of a file',
       positive: true,
       default: '100ms',
     }),
@@ -30,14 +36,30 @@ export const append = defineWorkload({
   example: { workload: 'hdfs-ha/append', host: 'm3', path: '/orders.log', every: '100ms' },
   measures: {
     'took-place': { about: 'lines without an answer that were written', unit: 'count' },
-    twice: { about: 'lines that were written more than once', unit: 'count' },
+    twice: { about: 'lines that were written more than once', unit: 'count', isHarm: true },
   },
   async main(sys, options, operations) {
     await logInWorkload(sys);
-    const writer = new Appender(sys, options.path);
-    await writer.prepare();
-    while (await operations.pause(options.every)) await writer.append(operations);
-    await writer.verify(operations);
+    const writers = Array.from(
+      { length: options.files ?? 1 },
+      (_, at) => new Appender(sys, at === 0 ? options.path : `${options.path}.${at + 1}`),
+    );
+    for (const writer of writers) await writer.prepare();
+    await Promise.all(
+      writers.map(async (writer) => {
+        while (await operations.pause(options.every)) await writer.append(operations);
+      }),
+    );
+    const found = { tookPlace: 0, twice: 0, lost: 0 };
+    for (const writer of writers) {
+      const { tookPlace, twice, lost } = await writer.verify();
+      found.tookPlace += tookPlace;
+      found.twice += twice;
+      found.lost += lost;
+    }
+    operations.measure('took-place', found.tookPlace);
+    operations.measure('twice', found.twice);
+    operations.verified(found.lost);
   },
 });
 
@@ -66,7 +88,7 @@ class Appender {
 
   async append(operations: Operations): Promise<void> {
     const line = `${this.sys.host.name}/${this.sys.pid}/${++this.number}`;
-    const operation = operations.begin(`append ${line}`);
+    const operation = operations.begin(`append ${line}`, `the file ${this.path}`);
     const stream = await this.open(operation);
     if (!stream) return;
     try {
@@ -108,12 +130,9 @@ class Appender {
     });
   }
 
-  async verify(operations: Operations): Promise<void> {
+  async verify(): Promise<ReturnType<typeof verifyLines>> {
     const bytes = await persistently(this.sys, async () => (await this.fs.open(this.path)).read());
     const there = countLines(new TextDecoder().decode(bytes));
-    const found = verifyLines(there, this.acknowledged, this.unanswered);
-    operations.measure('took-place', found.tookPlace);
-    operations.measure('twice', found.twice);
-    operations.verified(found.lost);
+    return verifyLines(there, this.acknowledged, this.unanswered);
   }
 }

@@ -14,17 +14,18 @@ export const measure = defineExpectation({
     is: t.quantity(t.int(), { about: 'the expected value: `at most 500ms`, `0`' }),
     during: t.handle({ about: 'only while this fault was active', optional: true }),
     outside: t.handle({ about: 'only while this fault was not active', optional: true }),
+    since: t.handle({ about: 'only after this step ended or this fault began', optional: true }),
   },
   example: { measure: 'writer.p99', is: 'at most 500ms', outside: 'cut' },
   kinds: () => ['workload/ended', 'workload/verified', 'workload/measured'],
-  check({ measure, is, during, outside }, world) {
-    const found = world.measure(measure, { during, outside });
+  check({ measure, is, during, outside, since }, world) {
+    const found = world.measure(measure, { during, outside, since });
     if ('missing' in found) {
       return { holds: false, saw: `no ${measure}: ${found.missing}`, absent: found.missing };
     }
-    const { value, unit } = found;
-    const said = `${measure} is ${describeMeasure(value, unit)}`;
-    const holds = world.test(is, value);
+    const { value, unit, isOpen } = found;
+    const said = `${measure} is ${isOpen ? 'at least ' : ''}${describeMeasure(value, unit)}${isOpen ? ' and has not ended' : ''}`;
+    const holds = world.test(is, value) && (!isOpen || world.test(is, Number.MAX_SAFE_INTEGER));
     if (holds) return { holds, saw: said };
     const evidence = found.evidence?.() ?? [];
     return { holds, saw: `${said} (expected ${describeMatcher(is)})`, evidence };

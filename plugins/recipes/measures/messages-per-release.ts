@@ -36,6 +36,6 @@ export const messagesPerRelease = defineMeasure<Seen>({
       count += messages.filter((time) => first <= time && time < last).length;
       passes += others.length;
     }
-    return passes === 0 ? 0 : Math.round(count / passes);
+    return passes === 0 ? undefined : Math.round(count / passes);
   },
 });

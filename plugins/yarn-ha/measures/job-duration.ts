@@ -25,11 +25,12 @@ export const jobDuration = defineMeasure<Jobs>({
       }
     },
   },
-  value: ({ ended }, periods) =>
-    Math.max(
-      0,
-      ...ended
-        .filter(({ to }) => periods.some((period) => to >= period.from && to <= period.to))
-        .map(({ from, to }) => to - from),
-    ),
+  value({ running, ended }, periods, now) {
+    const counts = (time: number) => periods.some(({ from, to }) => from <= time && time <= to);
+    const done = ended.filter(({ to }) => counts(to)).map(({ from, to }) => to - from);
+    const open = counts(now) ? [...running.values()].map((from) => now - from) : [];
+    const longest = Math.max(...done, ...open);
+    if (longest < 0) return undefined;
+    return done.includes(longest) ? longest : { atLeast: longest };
+  },
 });

@@ -5,6 +5,7 @@ import { defineMeasure, type Period } from '../../../core/plugin/index.ts';
 interface Nodes {
   /** When the present ResourceManager became active, in microseconds. */
   since: number;
+  readonly all: Set<string>;
   readonly missing: Set<string>;
   readonly waits: Period[];
 }
@@ -12,25 +13,37 @@ interface Nodes {
 export const untilNodesAreBack = defineMeasure<Nodes>({
   about: 'the longest time until all nodes have registered with a new active ResourceManager',
   unit: 'duration',
-  start: () => ({ since: 0, missing: new Set(), waits: [] }),
+  start: () => ({ since: 0, all: new Set(), missing: new Set(), waits: [] }),
   on: {
     'role/state'(nodes, { host, time, data }) {
-      if (data.role === 'ResourceManager' && data.state === 'active') nodes.since = time;
+      if (data.role === 'ResourceManager' && data.state === 'active') {
+        nodes.since = time;
+        // A node that has not noticed the failover still says that it is registered.
+        for (const node of nodes.all) nodes.missing.add(node);
+      }
       if (data.role !== 'NodeManager') return;
+      nodes.all.add(host);
       if (data.state !== 'registered') nodes.missing.add(host);
       else if (nodes.missing.delete(host)) nodes.waits.push({ from: nodes.since, to: time });
     },
     'process/exited'(nodes, { host, data }) {
-      if (data.program === 'NodeManager') nodes.missing.delete(host);
+      if (data.program !== 'NodeManager') return;
+      nodes.all.delete(host);
+      nodes.missing.delete(host);
     },
   },
-  value: ({ waits }, periods) =>
-    Math.max(
-      0,
-      ...periods.flatMap((period) =>
-        waits
-          .filter(({ to }) => to >= period.from && to <= period.to)
-          .map(({ from, to }) => to - Math.max(from, period.from)),
-      ),
-    ),
+  value({ waits, missing, since }, periods, now) {
+    const longestOf = (spans: readonly Period[]) =>
+      Math.max(
+        0,
+        ...periods.flatMap((period) =>
+          spans
+            .filter(({ to }) => to >= period.from && to <= period.to)
+            .map(({ from, to }) => to - Math.max(from, period.from)),
+        ),
+      );
+    const ended = longestOf(waits);
+    const open = missing.size > 0 ? longestOf([{ from: since, to: now }]) : 0;
+    return open > ended ? { atLeast: open } : ended;
+  },
 });

@@ -25,8 +25,12 @@ export const jobs = defineWorkload({
   },
   example: { workload: 'yarn-ha/jobs', host: 'm3', path: '/jobs', every: '1s' },
   measures: {
-    'ended-twice': { about: 'jobs that ran again after their end', unit: 'count' },
-    forgotten: { about: 'accepted jobs that no ResourceManager knows', unit: 'count' },
+    'ended-twice': { about: 'jobs that ran again after their end', unit: 'count', isHarm: true },
+    forgotten: {
+      about: 'accepted jobs that no ResourceManager knows',
+      unit: 'count',
+      isHarm: true,
+    },
   },
   async main(sys, { path, every }, operations) {
     await logInWorkload(sys);
@@ -88,7 +92,7 @@ class JobRunner {
     const tool = jobClient(this.sys);
     const name = `job ${++this.number}`;
     const output = `${this.folder}/${this.sys.host.name}-${this.number}`;
-    const operation = operations.begin(name);
+    const operation = operations.begin(name, 'a job');
     try {
       tool.conf.set('mapreduce.job.reduces', '0');
       const { jobId } = await submitJob(tool, wordCount, { name, input: [this.input], output });

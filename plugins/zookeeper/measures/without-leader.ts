@@ -14,6 +14,6 @@ export const withoutLeader = defineMeasure<Absence>({
       if (data.program === 'QuorumPeerMain') absence.went(host, time);
     },
   },
-  value: (absence, periods) => absence.longest(periods),
+  value: (absence, periods, now) => absence.measure(periods, now),
   takeover: { of: 'leader of ZooKeeper', last: ({ takeover }) => takeover },
 });

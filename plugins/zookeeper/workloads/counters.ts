@@ -49,7 +49,7 @@ export const counters = defineWorkload({
   example: { workload: 'zookeeper/counters', host: 'm1', every: '100ms' },
   measures: {
     'took-place': { about: 'increments without an answer that were executed', unit: 'count' },
-    unexplained: { about: 'increments that no client requested', unit: 'count' },
+    unexplained: { about: 'increments that no client requested', unit: 'count', isHarm: true },
   },
   fromCluster: (_, cluster) => ({ servers: serversOf(cluster) }),
   async main(sys, options, operations) {
@@ -121,7 +121,7 @@ class CountingClient {
 
   /** Reads and writes until a write succeeds or its outcome is unknown. */
   private async increment(operations: Operations, path: string): Promise<void> {
-    const operation = operations.begin(`increment ${path}`);
+    const operation = operations.begin(`increment ${path}`, `client ${this.name}`);
     const own = this.incrementsOf(path);
     for (;;) {
       let read: Awaited<ReturnType<Client['getData']>>;

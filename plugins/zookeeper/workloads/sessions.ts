@@ -93,7 +93,7 @@ export class RandomSession {
 
   /** An error counts as completed: only the correctness of replies matters. */
   private async operation(reports: Reports, zk: Client, random: Random): Promise<void> {
-    const operation = reports.begin('a random operation');
+    const operation = reports.begin('a random operation', `session ${this.options.label}`);
     try {
       await randomOperation(zk, random, this.options.path);
       operation.acknowledged();

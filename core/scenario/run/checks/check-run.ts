@@ -17,6 +17,7 @@ import type { Check } from '../../step-parts.ts';
 import type { RunContext } from '../run-context.ts';
 import type { Question } from '../view/questions.ts';
 import type { StepWorld } from '../view/step-world.ts';
+import { WORKLOAD_KIND } from '../workloads/operations.ts';
 
 /** Events that can affect any check. */
 const WORLD_KINDS: readonly string[] = [
@@ -62,6 +63,15 @@ export class CheckRun {
         probes.map((probe) => context.questions.ask(probe)),
       );
     }
+  }
+
+  /** The only events that can change the verdict, if they are few. Such a check may wait for minutes. */
+  get changesAfter(): ReadonlySet<string> | undefined {
+    const isOfOperations = [...this.options].every(
+      ([{ expectation }, { measure }]) =>
+        expectation === 'measure' && String(measure).endsWith('.unserved'),
+    );
+    return isOfOperations ? new Set([WORKLOAD_KIND.ended]) : undefined;
   }
 
   /** Whether every host has answered at least once. */

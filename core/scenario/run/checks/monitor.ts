@@ -36,6 +36,7 @@ export class Monitor {
     const { always, never, sometimes = [] } = watched;
     const open = (word: Watch['word']) => (check: Check) => {
       const world = context.world({ names }, 'monitor', context.timeline.now);
+      world.isWatching = word !== 'sometimes';
       const run = new CheckRun(context, [check], world);
       return {
         word,

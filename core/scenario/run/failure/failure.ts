@@ -6,10 +6,12 @@ import type { LinkRule } from '../../../machine/network/links.ts';
 import type { Span } from '../../../plugin/source.ts';
 import { cureForNotFound } from '../../misspelt-command.ts';
 import type { CauseLink, Failure, LookSummary } from '../../result.ts';
+import { singlePoints } from '../../single-points.ts';
 import type { Director } from '../director.ts';
 import type { FailureDraft } from '../outcome.ts';
 import type { Past } from '../past.ts';
 import { quoteLog, type Witness } from './log-quote.ts';
+import { explainOutage } from './time-spent.ts';
 import type { Explainer } from './why.ts';
 
 /** Maximum number of different messages of operations. */
@@ -28,6 +30,9 @@ export async function explain(
   const all = new Set(names.keys());
   all.delete(0);
   const said = saidOf(draft, explainer);
+  const outages = director.workloads.limitedOutages.map(({ model, outage }) =>
+    explainOutage(model, outage, past, director.registry),
+  );
   const about = subjectOf(draft, all, explainer);
   const concerned = about && about.lane !== 0 ? new Set([about.lane]) : all;
   return {
@@ -45,6 +50,7 @@ export async function explain(
     atMs: Math.min(draft.time, outcome.end) / 1_000,
     evidence: evidenceOf(draft, explainer),
     ...(said.length > 0 && { said }),
+    ...(outages.length > 0 && { outages }),
     causes: withoutItself(causesOf(about, draft, explainer), placeOf(director, draft)),
     lastEvents: draft.kind === 'sometimes' ? [] : explainer.lastEvents(concerned),
     log:
@@ -57,9 +63,26 @@ export async function explain(
       )),
     state: stateOf(director),
     exit: draft.exit,
-    cure: draft.cure ?? cureForNotFound(draft.actual, director.registry),
+    cure:
+      singlePointOf(director, draft) ??
+      draft.cure ??
+      cureForNotFound(draft.actual, director.registry),
     detail: draft.detail ?? (draft.about && outcome.details.get(draft.about.lane)),
   };
+}
+
+/** If clients wait for a master that has no deputy, the time-outs among the causes are not to blame. */
+function singlePointOf(director: Director, { kind }: FailureDraft): string | undefined {
+  const { scenario, registry, view, workloads, alterations } = director;
+  const waits =
+    workloads.troubled.length > 0 || workloads.limitedOutages.some(({ outage }) => !outage.endedBy);
+  if (kind !== 'expectation' || !waits || alterations.struck.size === 0) return undefined;
+  const works = (host: string, role: string) =>
+    view.running(role).some((one) => one.host === host && !one.stopped);
+  const struck = [...alterations.struck.values()].flatMap(({ hosts }) => hosts);
+  const isLost = (host: string, role: string) => struck.includes(host) && !works(host, role);
+  const points = singlePoints(scenario.cluster, registry, isLost);
+  return points.map(({ advice }) => advice).join(' ') || undefined;
 }
 
 /** What came before an operation is its cause only if it leads to a disturbance. */

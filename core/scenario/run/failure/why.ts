@@ -94,6 +94,11 @@ export class Explainer {
     return condense(records.map((record) => this.told(record)));
   }
 
+  /** The event and all that led to it, nearest first. */
+  originsOf(about: EventRef | undefined): readonly TraceRecord[] {
+    return this.origins.chain(about);
+  }
+
   /** Whether the causes of an event include a disturbance. */
   isExplained(about: EventRef): boolean {
     return this.origins.isBroken(about);
@@ -194,7 +199,7 @@ export class Explainer {
     return this.sources.registry.roles.has(program) && !this.services.has(program);
   }
 
-  private programOf({ lane, pid }: TraceRecord): string {
+  programOf({ lane, pid }: TraceRecord): string {
     return this.programs.get(`${lane}/${pid}`) ?? '';
   }
 

@@ -12,6 +12,7 @@ export async function playExpect(playing: Playing<'expect'>): Promise<void> {
   const { context, step, scope } = playing;
   // Ignores events of the stage, which has its own elections and sessions.
   const world = context.world(scope, scope.path, context.startedAt);
+  world.isWatching = step.throughout !== undefined;
   const run = new CheckRun(context, step.checks, world);
   try {
     await context.timeline.until(() => (run.ready ? true : undefined));
@@ -37,7 +38,7 @@ async function becomes(
     looks.saw(timeline.now, () => verdict.saw);
     return verdict.holds ? true : undefined;
   };
-  const held = await timeline.until(look, start + within.max);
+  const held = await timeline.until(look, start + within.max, run.changesAfter);
   if (!held) demand(run, step, looks, ` within ${formatSeconds(within.max)}`);
   if (timeline.now - start < within.min) {
     const after = formatSeconds(timeline.now - start);

@@ -35,6 +35,9 @@ import type { WorldView } from './world-view.ts';
 export interface Within {
   readonly during?: string | undefined;
   readonly outside?: string | undefined;
+  readonly since?: string | undefined;
+  /** The value up to now is enough, because the check is repeated. */
+  readonly soFar?: boolean;
 }
 
 export interface WorldSources {
@@ -55,6 +58,8 @@ const EVERY: Which = () => true;
 export class StepWorld implements CheckWorld, Selectable {
   private readonly asker = { plugin: '', from: 0 };
   readonly captured: Record<string, string> = {};
+  /** Its checks must hold at every moment, so they need not wait for the end of a span. */
+  isWatching = false;
   private readonly resolved = new Map<Selector, readonly string[]>();
   private readonly targeted = new Map<Selector, readonly ProcessView[]>();
 
@@ -207,7 +212,7 @@ export class StepWorld implements CheckWorld, Selectable {
   }
 
   measure(name: string, within: Within): Measurement {
-    return this.sources.measure(name, within, this.names);
+    return this.sources.measure(name, { ...within, soFar: this.isWatching }, this.names);
   }
 
   test(matcher: Matcher, seen: TraceValue): boolean {

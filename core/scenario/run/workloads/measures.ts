@@ -1,13 +1,13 @@
 /** Evaluates measures of a workload (`writer.p99`) or plugin (`zookeeper.without-leader`). */
 
 import type { Measurement } from '../../../plugin/measurement.ts';
-import { describeMeasure } from '../../../plugin/measurement.ts';
+import { measurementOf } from '../../../plugin/measurement.ts';
 import type { Period } from '../../../plugin/workload.ts';
 import type { MeasureResult, TakeoverResult } from '../../result.ts';
 import type { RunContext } from '../run-context.ts';
 import type { Names } from '../view/names.ts';
 import type { Within } from '../view/step-world.ts';
-import type { Cut, Workloads } from './workloads.ts';
+import { type Cut, resultsOf, type Workloads } from './workloads.ts';
 
 export class Measures {
   private readonly states = new Map<string, unknown>();
@@ -29,26 +29,32 @@ export class Measures {
 
   read(name: string, within: Within, names: Names): Measurement {
     const { context } = this;
-    const parts = periodsOf(within, names, context.timeline.now);
-    const own = context.registry.measures.get(name);
+    const { now } = context.timeline;
+    const cut = periodsOf(within, names, now);
+    const whole = { from: context.startedAt, to: now };
+    const periods = cut ? cut.periods(whole) : [whole];
+    if (periods.length === 0 && !within.soFar)
+      return { missing: 'that part of the run took no time' };
+    const own = context.registry.measures.get(name)?.definition;
     if (!own) {
       const dot = name.indexOf('.');
-      return this.workloads.measure(name.slice(0, dot), name.slice(dot + 1), parts);
+      const found = this.workloads.checked(
+        name.slice(0, dot),
+        name.slice(dot + 1),
+        cut,
+        within.soFar,
+      );
+      return within.soFar && 'value' in found ? { ...found, isOpen: false } : found;
     }
-    const whole = { from: context.startedAt, to: context.timeline.now };
-    const periods = parts ? parts.periods(whole) : [whole];
-    const { unit } = own.definition;
-    return { value: own.definition.value(this.states.get(name), periods), unit };
+    const value = own.value(this.states.get(name), periods, now);
+    if (within.soFar) return { ...measurementOf(value ?? 0, own.unit), isOpen: false };
+    return value === undefined
+      ? { missing: 'nothing was measured' }
+      : measurementOf(value, own.unit);
   }
 
   get results(): Readonly<Record<string, MeasureResult>> {
-    const found = [...this.states.keys()].map((name) => {
-      const read = this.read(name, {}, this.context.names);
-      if ('missing' in read) return undefined;
-      const { value, unit } = read;
-      return [name, { value, unit, text: describeMeasure(value, unit) }] as const;
-    });
-    return Object.fromEntries(found.filter((one) => one !== undefined));
+    return resultsOf([...this.states.keys()], (name) => this.read(name, {}, this.context.names));
   }
 
   /** The last takeover of each role during the timeline. */
@@ -65,16 +71,17 @@ export class Measures {
 }
 
 /** Returns the periods that count, or undefined for the whole timeline. */
-function periodsOf({ during, outside }: Within, names: Names, now: number): Cut | undefined {
+function periodsOf({ during, outside, since }: Within, names: Names, now: number): Cut | undefined {
+  if (since !== undefined) {
+    const step = names.handle(since);
+    const from = step?.beganAt ?? step?.endedAt ?? now;
+    return { counted: 'inside', periods: (whole) => clip(whole, from, whole.to) };
+  }
   const handle = during ?? outside;
   if (handle === undefined) return undefined;
   const fault = names.handle(handle);
   const from = fault?.beganAt ?? Number.POSITIVE_INFINITY;
   const to = fault?.endedAt ?? Math.max(from, now);
-  const clip = (whole: Period, start: number, end: number): readonly Period[] => {
-    const part = { from: Math.max(whole.from, start), to: Math.min(whole.to, end) };
-    return part.from < part.to ? [part] : [];
-  };
   if (during !== undefined) {
     return { counted: 'touching', periods: (whole) => clip(whole, from, to) };
   }
@@ -82,4 +89,9 @@ function periodsOf({ during, outside }: Within, names: Names, now: number): Cut 
     counted: 'inside',
     periods: (whole) => [...clip(whole, whole.from, from), ...clip(whole, to, whole.to)],
   };
+}
+
+function clip(whole: Period, start: number, end: number): readonly Period[] {
+  const part = { from: Math.max(whole.from, start), to: Math.min(whole.to, end) };
+  return part.from < part.to ? [part] : [];
 }

@@ -1,46 +1,58 @@
-/** Records the operations of a workload. Times are in microseconds of true time. */
+/** Records the operations of a workload, and computes its measures. Times are in microseconds. */
 
 import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
-import type { MeasureUnit } from '../../../plugin/measurement.ts';
+import type { MeasureUnit, MeasureValue } from '../../../plugin/measurement.ts';
 import type { Period } from '../../../plugin/workload.ts';
 import { STANDARD_MEASURES } from '../../../plugin/workload.ts';
 import { likeness } from '../failure/answers.ts';
+import { type LoggedOperation, lengthOf, type Outage, Subject } from './subject.ts';
 
-interface LoggedOperation {
-  readonly source: string;
-  readonly beganAt: number;
-  endedAt: number | undefined;
-  end: 'acknowledged' | 'failed' | 'unknown' | 'open';
-  /** What it said at its end, and the event of its end. */
-  answer?: { readonly why: string; readonly event: EventRef };
+/** The part of a run that a measure is about. */
+export interface Extent {
+  readonly periods: readonly Period[];
+  /** Whether operations count that are only partly within a period. */
+  readonly counted: 'all' | 'touching' | 'inside';
+  readonly now: number;
 }
 
 export class OperationLog {
-  readonly own = new Map<string, number>();
+  private readonly own = new Map<string, number>();
   private readonly operations = new Map<string, LoggedOperation>();
+  private readonly subjects = new Map<string, Subject>();
+  /** Processes that have begun no operation, and when the first one was due. */
+  private readonly dueAt = new Map<string, number>();
   private readonly lostBySource = new Map<string, number>();
 
   /** `source`: distinguishes the processes of a workload on several hosts. */
-  began(source: string, id: number, time: number): void {
-    const operation = { source, beganAt: time, endedAt: undefined, end: 'open' } as const;
-    this.operations.set(`${source}/${id}`, { ...operation });
+  started(source: string, dueAt: number): void {
+    this.dueAt.set(source, dueAt);
+    this.subjectOf(source, '').waitFrom(dueAt);
+  }
+
+  began(source: string, id: number, name: string, time: number): void {
+    const dueAt = this.dueAt.get(source);
+    if (this.dueAt.delete(source)) this.subjects.delete(`${source}/`);
+    const subject = this.subjectOf(source, name);
+    // A client that could not even prepare has waited, too.
+    if (dueAt !== undefined) subject.waitFrom(dueAt);
+    this.operations.set(`${source}/${id}`, subject.begin(time));
   }
 
   ended(source: string, id: number, record: TraceRecord): void {
     const operation = this.operations.get(`${source}/${id}`);
     if (!operation) return;
     const { time, data, lane, sequence } = record;
-    operation.endedAt = time;
-    operation.end = data.end as LoggedOperation['end'];
     operation.answer = { why: data.why as string, event: { lane, sequence } };
+    operation.subject.end(operation, data.end as LoggedOperation['end'], time);
   }
 
-  /** The process has ended. Its open operations have an unknown result. */
-  gone(source: string, time: number): void {
-    for (const operation of this.operations.values()) {
-      if (operation.source !== source || operation.end !== 'open') continue;
-      operation.end = 'unknown';
-      operation.endedAt = time;
+  /** The process has ended. If it gave up, its subjects are not served from now on. */
+  gone(source: string, time: number, gaveUp: boolean): void {
+    for (const subject of this.subjects.values()) {
+      if (subject.source !== source) continue;
+      subject.abandon(time);
+      if (gaveUp) subject.waitFrom(time);
+      else subject.goneAt = time;
     }
   }
 
@@ -57,12 +69,20 @@ export class OperationLog {
     return this.lostBySource.size;
   }
 
-  /** Returns the value over these periods, or the reason why there is none. */
-  value(name: string, periods: readonly Period[], which: Counted): number | string {
+  /** Returns the value, or the reason why there is none. */
+  value(name: string, extent: Extent): Exclude<MeasureValue, undefined> | string {
     if (name === 'lost') return sum([...this.lostBySource.values()]);
+    if (name === 'unserved') return this.unserved(extent).length;
+    if (name === 'longest-outage') {
+      const outage = this.longestOutage(extent);
+      if (!outage) return 'no operation was started';
+      const isOpen = !outage.endedBy && outage.to >= (outage.subject.goneAt ?? extent.now);
+      return isOpen ? { atLeast: lengthOf(outage) } : lengthOf(outage);
+    }
     if (!(name in STANDARD_MEASURES)) return this.ownValue(name);
-    const meant = this.in(periods, which);
-    const acknowledged = meant.filter(({ end }) => end === 'acknowledged');
+    const { periods } = extent;
+    const meant = this.in(extent);
+    const acknowledged = meant.filter(isAcknowledged);
     switch (name) {
       case 'ops':
         return meant.length;
@@ -83,38 +103,50 @@ export class OperationLog {
     }
   }
 
-  /**
-   * Returns the events behind a poor value: the first operation with each message, the most frequent
-   * message last. If no operation failed, the one that the longest gap waited for.
-   */
-  evidence(name: string, periods: readonly Period[], which: Counted): readonly EventRef[] {
-    const meant = this.in(periods, which);
-    const acknowledged = meant.filter(({ end }) => end === 'acknowledged');
-    const gap = name === 'longest-gap' ? longestGap(acknowledged, periods) : undefined;
-    const answers = new Map<string, { first: EventRef; count: number }>();
-    for (const { end, answer, endedAt } of meant) {
-      if (!answer || end === 'acknowledged') continue;
-      if (gap && (endedAt! < gap.from || endedAt! > gap.to)) continue;
-      const key = likeness(answer.why);
-      const known = answers.get(key);
-      if (known) known.count += 1;
-      else answers.set(key, { first: answer.event, count: 1 });
-    }
-    if (answers.size === 0 && gap) {
-      const waited = meant.find(
-        ({ beganAt, endedAt = 0 }) => beganAt < gap.to && endedAt >= gap.to,
-      );
-      return waited?.answer ? [waited.answer.event] : [];
-    }
-    const rising = [...answers.values()].sort((a, b) => a.count - b.count);
-    return rising.map(({ first }) => first);
+  /** Cut to the periods of the extent. */
+  longestOutage(extent: Extent, subjects = [...this.subjects.values()]): Outage | undefined {
+    const isWhole = extent.counted === 'all';
+    const all = subjects.flatMap((subject) => subject.outages(extent.now, isWhole));
+    const parts = isWhole ? all : extent.periods.flatMap((period) => within(all, period));
+    return parts.reduce<Outage | undefined>(
+      (longest, one) => (longest && lengthOf(longest) >= lengthOf(one) ? longest : one),
+      undefined,
+    );
   }
 
-  private in(periods: readonly Period[], which: Counted): readonly LoggedOperation[] {
-    const counts = which === 'inside' ? isInside : touches;
-    return [...this.operations.values()].filter(
-      (operation) => which === 'all' || periods.some((period) => counts(operation, period)),
+  /**
+   * Returns the events behind a poor value: the first operation with each message, the most frequent
+   * message last. If no operation failed, the one that the longest wait ended with.
+   */
+  evidence(name: string, extent: Extent): readonly EventRef[] {
+    if (name === 'longest-outage' || name === 'unserved') {
+      const outage = this.longestOutage(
+        extent,
+        name === 'unserved' ? this.unserved(extent) : undefined,
+      );
+      return outage ? behind(outage) : [];
+    }
+    const meant = this.in(extent);
+    if (name !== 'longest-gap') return firstOfEachAnswer(meant);
+    const gap = longestGap(meant.filter(isAcknowledged), extent.periods);
+    const waited = meant.find(({ beganAt, endedAt = 0 }) => beganAt < gap.to && endedAt >= gap.to);
+    return answersIn(gap, meant, waited);
+  }
+
+  private unserved(extent: Extent): Subject[] {
+    return [...this.subjects.values()].filter(
+      ({ operations }) => !operations.findLast((one) => isAcknowledged(one) && counts(one, extent)),
     );
+  }
+
+  private subjectOf(source: string, name: string): Subject {
+    const subject = this.subjects.get(`${source}/${name}`) ?? new Subject(source, name);
+    this.subjects.set(`${source}/${name}`, subject);
+    return subject;
+  }
+
+  private in(extent: Extent): readonly LoggedOperation[] {
+    return [...this.operations.values()].filter((operation) => counts(operation, extent));
   }
 
   private ownValue(name: string): number | string {
@@ -123,15 +155,50 @@ export class OperationLog {
   }
 }
 
-/** Whether operations count that are only partly within a period. */
-export type Counted = 'all' | 'touching' | 'inside';
-
-function isInside({ beganAt, endedAt }: LoggedOperation, { from, to }: Period): boolean {
-  return beganAt >= from && (endedAt ?? Number.POSITIVE_INFINITY) <= to;
+/** The ends of operations that explain an outage. The last one explains most. */
+export function behind(outage: Outage): readonly EventRef[] {
+  return answersIn(outage, outage.subject.operations, outage.endedBy);
 }
 
-function touches({ beganAt, endedAt }: LoggedOperation, { from, to }: Period): boolean {
-  return beganAt <= to && (endedAt ?? Number.POSITIVE_INFINITY) >= from;
+function answersIn(
+  { from, to }: Period,
+  operations: readonly LoggedOperation[],
+  otherwise: LoggedOperation | undefined,
+): readonly EventRef[] {
+  const ended = operations.filter(({ endedAt = -1 }) => from <= endedAt && endedAt <= to);
+  const answers = firstOfEachAnswer(ended);
+  return answers.length === 0 && otherwise?.answer ? [otherwise.answer.event] : answers;
+}
+
+function firstOfEachAnswer(operations: readonly LoggedOperation[]): readonly EventRef[] {
+  const answers = new Map<string, { first: EventRef; count: number }>();
+  for (const { end, answer } of operations) {
+    if (!answer || end === 'acknowledged') continue;
+    const key = likeness(answer.why);
+    const known = answers.get(key);
+    if (known) known.count += 1;
+    else answers.set(key, { first: answer.event, count: 1 });
+  }
+  const rising = [...answers.values()].sort((a, b) => a.count - b.count);
+  return rising.map(({ first }) => first);
+}
+
+function within(outages: readonly Outage[], { from, to }: Period): readonly Outage[] {
+  return outages
+    .map((one) => ({ ...one, from: Math.max(one.from, from), to: Math.min(one.to, to) }))
+    .filter((one) => one.from <= one.to);
+}
+
+function isAcknowledged({ end }: LoggedOperation): boolean {
+  return end === 'acknowledged';
+}
+
+function counts(operation: LoggedOperation, { periods, counted }: Extent): boolean {
+  const { beganAt, endedAt = Number.POSITIVE_INFINITY } = operation;
+  if (counted === 'all') return true;
+  return periods.some(({ from, to }) =>
+    counted === 'inside' ? beganAt >= from && endedAt <= to : beganAt <= to && endedAt >= from,
+  );
 }
 
 function longestGap(acknowledged: readonly LoggedOperation[], periods: readonly Period[]): Period {
@@ -142,10 +209,6 @@ function longestGap(acknowledged: readonly LoggedOperation[], periods: readonly 
   });
   const none = { from: 0, to: 0 };
   return gaps.reduce((longest, gap) => (lengthOf(gap) > lengthOf(longest) ? gap : longest), none);
-}
-
-function lengthOf({ from, to }: Period): number {
-  return to - from;
 }
 
 /** Uses the nearest-rank method. */

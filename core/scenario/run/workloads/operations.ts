@@ -21,6 +21,9 @@ export const WORKLOAD_KIND = {
   measured: 'workload/measured',
 } as const;
 
+/** Keeps the subject of an operation apart from the names of hosts. */
+export const SUBJECT = 'for ';
+
 const STARTUP = { minMs: 1, maxMs: 3 };
 
 /** The program's arguments are the name in the scenario and the options. */
@@ -76,10 +79,15 @@ class ProcessOperations implements Operations {
     });
   }
 
-  begin(what: string): Operation {
+  begin(what: string, subject?: string): Operation {
     const { sys, workload } = this;
     const id = this.nextId++;
-    sys.observe(WORKLOAD_KIND.begun, { workload, id, what });
+    // The subject stands beside the event, so that the traces of stored recordings stay the same.
+    sys.observe(
+      WORKLOAD_KIND.begun,
+      { workload, id, what },
+      subject === undefined ? [] : [`${SUBJECT}${subject}`],
+    );
     let open = true;
     const end = (how: string, why: string) => {
       if (!open) return;

@@ -3,20 +3,24 @@
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { KIND } from '../../../machine/kinds.ts';
 import type { ProcessView } from '../../../plugin/define.ts';
-import { describeMeasure, type Measurement } from '../../../plugin/measurement.ts';
+import { describeMeasure, type Measurement, measurementOf } from '../../../plugin/measurement.ts';
 import { expand } from '../../../plugin/placeholders.ts';
 import { type Period, STANDARD_MEASURES } from '../../../plugin/workload.ts';
 import type { WorkloadModel } from '../../model.ts';
-import type { WorkloadResult } from '../../result.ts';
+import type { MeasureResult, WorkloadResult } from '../../result.ts';
 import { Waits } from '../failure/waits.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { Handle } from '../view/names.ts';
-import { type Counted, OperationLog, unitOf } from './operation-log.ts';
-import { STOP, WORKLOAD_KIND } from './operations.ts';
+import { type Extent, OperationLog, unitOf } from './operation-log.ts';
+import { STOP, SUBJECT, WORKLOAD_KIND } from './operations.ts';
+import { lengthOf, type Outage } from './subject.ts';
 
 /** Maximum time in microseconds for a workload to end after the request to stop. */
 const LONGEST_STOP = 300_000_000;
+
+/** An outage is much longer than a gap if it is twice as long, and longer by this many microseconds. */
+const MUCH_LONGER = 5_000_000;
 
 const BY_ITSELF = 'by itself';
 
@@ -38,6 +42,9 @@ interface Running {
   readonly handle: { -readonly [K in keyof Handle]: Handle[K] };
   readonly startedAt: number;
   stoppedAt: number | undefined;
+  /** A check has read `longest-gap`. */
+  isGapChecked?: boolean;
+  isOutageChecked?: boolean;
 }
 
 export class Workloads {
@@ -97,7 +104,7 @@ export class Workloads {
     if (ended) return;
     const { model, workers } = open()!;
     const endless = workers.find((one) => !one.exitedAt && one.endless)?.endless;
-    if (endless) throw waitsForEver(model, endless);
+    if (endless) throw stillWaits(model, endless);
     const where = workers.filter((one) => !one.exitedAt).map(({ host }) => host);
     const seconds = LONGEST_STOP / 1e6;
     throw new StepFailure(
@@ -130,7 +137,17 @@ export class Workloads {
     );
   }
 
-  measure(workload: string, name: string, cut: Cut | undefined): Measurement {
+  /** Returns a measure for a check. `soFar`: without any operation, nobody has waited yet. */
+  checked(workload: string, name: string, cut: Cut | undefined, soFar = false): Measurement {
+    const running = this.running.get(workload);
+    if (running && name === 'longest-gap') running.isGapChecked = true;
+    const found = this.measure(workload, name, cut);
+    if (!running || !['longest-outage', 'unserved'].includes(name)) return found;
+    running.isOutageChecked = true;
+    return soFar && 'missing' in found ? { value: 0, unit: 'duration' } : found;
+  }
+
+  private measure(workload: string, name: string, cut: Cut | undefined): Measurement {
     const running = this.running.get(workload);
     if (!running) return { missing: `\`${workload}\` has not begun` };
     const { model, log, workers } = running;
@@ -141,28 +158,20 @@ export class Workloads {
         : `\`${workload}\` has not verified yet`;
       return { missing: why };
     }
-    const whole = this.periodOf(running);
-    const periods = cut ? cut.periods(whole) : [whole];
-    const counted = cut?.counted ?? 'all';
-    const value = log.value(name, periods, counted);
+    const extent = this.extentOf(running, cut);
+    const value = log.value(name, extent);
     if (typeof value === 'string') return { missing: value };
     const evidence = () =>
-      log
-        .evidence(name, periods, counted)
-        .map(({ lane, sequence }) => ({ hostIndex: lane, sequence }));
-    return { value, unit: unitOf(name, this.ownOf(model)), evidence };
+      log.evidence(name, extent).map(({ lane, sequence }) => ({ hostIndex: lane, sequence }));
+    return { ...measurementOf(value, unitOf(name, this.ownOf(model))), evidence };
   }
 
   get results(): WorkloadResult[] {
     return [...this.running].map(([name, running]) => {
       const { model, workers } = running;
       const names = [...Object.keys(STANDARD_MEASURES), ...Object.keys(this.ownOf(model))];
-      const measures = names.flatMap((measure) => {
-        const found = this.measure(name, measure, undefined);
-        if ('missing' in found) return [];
-        const { value, unit } = found;
-        return [[measure, { value, unit, text: describeMeasure(value, unit) }] as const];
-      });
+      const measures = resultsOf(names, (measure) => this.measure(name, measure, undefined));
+      const gapHides = this.hiddenByGap(running, measures);
       return {
         name,
         workload: model.workload,
@@ -170,9 +179,35 @@ export class Workloads {
         early: workers.flatMap(({ host, early, exitedAt }) =>
           early === undefined ? [] : [{ host, how: early, atMs: (exitedAt ?? 0) / 1_000 }],
         ),
-        measures: Object.fromEntries(measures),
+        measures,
+        ...(gapHides && { gapHides }),
       };
     });
+  }
+
+  /** If a check has read an outage: the longest one of each workload, longest first. */
+  get limitedOutages(): readonly { readonly model: WorkloadModel; readonly outage: Outage }[] {
+    const all = [...this.running.values()];
+    if (!all.some(({ isOutageChecked }) => isOutageChecked)) return [];
+    const outages = all.flatMap((running) => {
+      const outage = running.log.longestOutage(this.extentOf(running));
+      return outage ? [{ model: running.model, outage }] : [];
+    });
+    return outages.sort((a, b) => lengthOf(b.outage) - lengthOf(a.outage));
+  }
+
+  private hiddenByGap(running: Running, measures: WorkloadResult['measures']): string | undefined {
+    if (!running.isGapChecked || running.isOutageChecked) return undefined;
+    const outage = running.log.longestOutage(this.extentOf(running));
+    const gap = measures['longest-gap']?.value ?? 0;
+    if (!outage || lengthOf(outage) < Math.max(2 * gap, gap + MUCH_LONGER)) return undefined;
+    return `${outage.subject.name || 'a client'} waited ${measures['longest-outage']?.text}`;
+  }
+
+  private extentOf(running: Running, cut?: Cut): Extent {
+    const whole = this.periodOf(running);
+    const { now } = this.context.timeline;
+    return { periods: cut?.periods(whole) ?? [whole], counted: cut?.counted ?? 'all', now };
   }
 
   private ownOf({ workload }: WorkloadModel) {
@@ -198,12 +233,15 @@ export class Workloads {
         worker.pid = pid;
       }
     });
-    this.hear(WORKLOAD_KIND.started, ({ worker, time }) => {
+    this.hear(WORKLOAD_KIND.started, ({ running, worker, source, time }) => {
       worker.startedAt = time;
+      // The first operation follows a pause of at most 1.5 times `every`.
+      running.log.started(source, time + 1_500 * (Number(running.model.options.every) || 0));
     });
-    this.hear(WORKLOAD_KIND.begun, ({ running, source, time, data }) =>
-      running.log.began(source, data.id as number, time),
-    );
+    this.hear(WORKLOAD_KIND.begun, ({ running, source, time, data, record }) => {
+      const subject = record.awaits[0]?.slice(SUBJECT.length) ?? '';
+      running.log.began(source, data.id as number, subject, time);
+    });
     this.hear(WORKLOAD_KIND.ended, ({ running, worker, source, data, record }) => {
       worker.endless = undefined;
       running.log.ended(source, data.id as number, record);
@@ -219,7 +257,8 @@ export class Workloads {
     );
     this.hear(KIND.exited, ({ running, worker, source, time, data }) => {
       worker.exitedAt = time;
-      running.log.gone(source, time);
+      const gaveUp = running.stoppedAt === undefined && data.signal === '' && data.code !== 0;
+      running.log.gone(source, time, gaveUp);
       if (running.stoppedAt === undefined || data.signal !== '') worker.early = howEnded(data);
       if (running.workers.every((one) => one.exitedAt !== undefined)) {
         running.handle.endedAt = timeline.now;
@@ -242,7 +281,7 @@ export class Workloads {
 
 /** The periods that count, and how to treat operations at their edges. */
 export interface Cut {
-  readonly counted: Counted;
+  readonly counted: Extent['counted'];
   periods(whole: Period): readonly Period[];
 }
 
@@ -255,11 +294,30 @@ interface Heard {
   readonly record: TraceRecord;
 }
 
-/** The failure of a client without a timeout whose server no longer responds. */
-function waitsForEver({ name, at }: WorkloadModel, endless: TraceRecord): StepFailure {
+/** The results of those measures that have a value. */
+export function resultsOf(
+  names: readonly string[],
+  read: (name: string) => Measurement,
+): Readonly<Record<string, MeasureResult>> {
+  const results = names.flatMap((name) => {
+    const found = read(name);
+    if ('missing' in found) return [];
+    const { value, unit, isOpen } = found;
+    const text = `${isOpen ? 'at least ' : ''}${describeMeasure(value, unit)}`;
+    return [[name, { value, unit, ...(isOpen && { isOpen }), text }] as const];
+  });
+  return Object.fromEntries(results);
+}
+
+/** A client without a time-out waits for a silent server. TCP or the server may still end the wait. */
+function stillWaits({ name, at }: WorkloadModel, endless: TraceRecord): StepFailure {
   const { label, key } = endless.data;
   const why = `${label}, and \`${key}\` sets no limit`;
-  return new StepFailure(`the workload \`${name}\` waits for ever: ${why}`, { at, about: endless });
+  return new StepFailure(`the workload \`${name}\` still waits: ${why}`, {
+    at,
+    about: endless,
+    cure: `Set \`${key}\`. Without it, the client waits until the server answers, or until TCP gives up on a silent host after about 15 minutes.`,
+  });
 }
 
 function hasBegun({ startedAt, exitedAt }: Worker): boolean {

@@ -1,0 +1,83 @@
+/** One client, file or region of a workload, and how long it waited. Times are in microseconds. */
+
+import type { EventRef } from '../../../kernel/trace.ts';
+import type { Period } from '../../../plugin/workload.ts';
+
+export interface LoggedOperation {
+  readonly subject: Subject;
+  readonly beganAt: number;
+  endedAt: number | undefined;
+  end: 'acknowledged' | 'failed' | 'unknown' | 'open';
+  /** What it said at its end, and the event of its end. */
+  answer?: { readonly why: string; readonly event: EventRef };
+}
+
+/** From the start of an operation until it, or a later one for the same subject, succeeded. */
+export interface Outage extends Period {
+  readonly subject: Subject;
+  /** The success that ended it. Without one, the outage lasts at least this long. */
+  readonly endedBy: LoggedOperation | undefined;
+}
+
+export class Subject {
+  readonly operations: LoggedOperation[] = [];
+  /** When its process ended, unless the process gave up. */
+  goneAt: number | undefined;
+  private readonly ended: Outage[] = [];
+  private longest: Outage | undefined;
+  private readonly open = new Set<LoggedOperation>();
+  /** Since when it waits without an open operation: it prepares, or an operation has failed. */
+  private waitsSince: number | undefined;
+
+  /** `source`: the process of the workload. `name` is empty if the workload names no subjects. */
+  constructor(
+    readonly source: string,
+    readonly name: string,
+  ) {}
+
+  waitFrom(time: number): void {
+    this.waitsSince = Math.min(time, this.waitsSince ?? time);
+  }
+
+  begin(time: number): LoggedOperation {
+    const operation: LoggedOperation = {
+      subject: this,
+      beganAt: time,
+      endedAt: undefined,
+      end: 'open',
+    };
+    this.operations.push(operation);
+    this.open.add(operation);
+    return operation;
+  }
+
+  end(operation: LoggedOperation, end: LoggedOperation['end'], time: number): void {
+    operation.end = end;
+    operation.endedAt = time;
+    this.open.delete(operation);
+    this.waitFrom(operation.beganAt);
+    if (end !== 'acknowledged') return;
+    const outage = { subject: this, from: this.waitsSince!, to: time, endedBy: operation };
+    this.waitsSince = undefined;
+    this.ended.push(outage);
+    if (!this.longest || lengthOf(outage) > lengthOf(this.longest)) this.longest = outage;
+  }
+
+  /** Open operations get an unknown result. */
+  abandon(time: number): void {
+    for (const operation of this.open) this.end(operation, 'unknown', time);
+  }
+
+  /** `onlyLongest`: of those that have ended. A check that waits asks after every event. */
+  outages(now: number, onlyLongest: boolean): readonly Outage[] {
+    const ended = onlyLongest ? (this.longest ? [this.longest] : []) : this.ended;
+    const [oldest] = this.open;
+    const to = this.goneAt ?? now;
+    const from = Math.min(oldest?.beganAt ?? to, this.waitsSince ?? to);
+    return from < to ? [...ended, { subject: this, from, to, endedBy: undefined }] : ended;
+  }
+}
+
+export function lengthOf({ from, to }: Period): number {
+  return to - from;
+}

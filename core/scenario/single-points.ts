@@ -1,0 +1,48 @@
+/** Finds the masters that a cluster has too few of to survive a loss. No time-out helps there. */
+
+import type { ClusterPlan } from '../plugin/cluster-plan.ts';
+import type { Registry } from '../plugin/registry.ts';
+import { leadingStates } from '../plugin/service.ts';
+
+export interface SinglePoint {
+  readonly role: string;
+  /** One or two sentences: what is lost, and what to add. */
+  readonly advice: string;
+}
+
+/** Role -> how many of its processes must work. */
+export function mastersOf(plugins: Registry['plugins']): ReadonlyMap<string, 'one' | 'majority'> {
+  return new Map(
+    plugins.flatMap(({ service, roles = {} }): (readonly [string, 'one' | 'majority'])[] => {
+      if (service?.masters) return Object.entries(service.masters);
+      const leaders = Object.keys(roles).filter((role) => leadingStates(roles[role]!).length > 0);
+      return leaders.map((role) => [role, 'one'] as const);
+    }),
+  );
+}
+
+export function singlePoints(
+  { hosts }: ClusterPlan,
+  registry: Registry,
+  isLost: (host: string, role: string) => boolean,
+): SinglePoint[] {
+  return [...mastersOf(registry.plugins)].flatMap(([role, needs]) => {
+    const all = hosts.flatMap(({ name, roles }) =>
+      roles.flatMap((one) => (one === role ? name : [])),
+    );
+    const lost = all.filter((host) => isLost(host, role));
+    const left = all.length - lost.length;
+    if (lost.length === 0 || left > (needs === 'one' ? 0 : all.length / 2)) return [];
+    const what =
+      all.length === 1
+        ? `${lost[0]} has the only ${role}`
+        : `${lost.length} of ${all.length} ${role}s are lost with ${[...new Set(lost)].join(', ')}`;
+    const add =
+      lost.length > 1
+        ? 'Place them apart'
+        : needs === 'one'
+          ? `Add a second ${role}`
+          : `Run three ${role}s, since a majority must be left`;
+    return [{ role, advice: `${what}, so no key helps. ${add}.` }];
+  });
+}
