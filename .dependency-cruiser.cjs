@@ -12,6 +12,7 @@ const LAYERS = [
   'import|real',
   'report',
   'pool|serve',
+  'assess',
   'cli|play',
 ];
 

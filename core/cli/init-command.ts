@@ -2,8 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { ANY_HOST, anyHostScenario } from '../assess/any-host.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
-import { ANY_HOST, anyHostScenario, CLUSTER, importCluster } from '../import/index.ts';
+import { CLUSTER, importCluster } from '../import/index.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/registry.ts';
 import type { SharedFlags } from './commands/command.ts';
 import { fileReader } from './output/outputs.ts';

@@ -3,6 +3,7 @@
  * every code is documented and raised. Templates name their parameters in braces.
  */
 
+import { ASSESS_ERRORS } from './assess-errors.ts';
 import { COMMAND_LINE_ERRORS } from './command-line-errors.ts';
 import { CONFIG_ERRORS } from './config-errors.ts';
 import type { ErrorEntry } from './entry.ts';
@@ -79,6 +80,7 @@ export const ERRORS = {
   ...LANGUAGE_ERRORS,
   ...PLUGIN_ERRORS,
   ...REPORTER_ERRORS,
+  ...ASSESS_ERRORS,
   ...SERVE_ERRORS,
   ...REAL_ERRORS,
   ...SHELL_ERRORS,

@@ -179,7 +179,7 @@ const HEAD = `<?xml version="1.0" encoding="UTF-8"?>
 <?xml-stylesheet type="text/xsl" href="configuration.xsl"?>
 `;
 
-export type NamedValues = Iterable<readonly [name: string, value: string]>;
+export type NamedValues = Iterable<readonly [name: string, value: string, isFinal?: boolean]>;
 
 /** Writes a file in the layout of Hadoop's own examples. */
 export function writeHadoopXml(properties: NamedValues): string {
@@ -196,9 +196,9 @@ export function addToHadoopXml(text: string, properties: NamedValues): string {
 }
 
 function propertyLines(properties: NamedValues): string {
-  const lines = [...properties].map(([name, value]) => {
+  const lines = [...properties].map(([name, value, isFinal]) => {
     const inside = `    <name>${escaped(name)}</name>\n    <value>${escaped(value)}</value>\n`;
-    return `  <property>\n${inside}  </property>\n`;
+    return `  <property>\n${inside}${isFinal ? '    <final>true</final>\n' : ''}  </property>\n`;
   });
   return lines.join('');
 }

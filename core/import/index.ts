@@ -3,7 +3,6 @@
  * result, and `quorate assess` plays it from memory. See docs/import.md for the sources.
  */
 
-export { ANY_HOST, anyHostScenario } from './any-host.ts';
 export { importCluster } from './import-cluster.ts';
 export type * from './imported.ts';
 export { CLUSTER, loadImported } from './imported.ts';

@@ -28,10 +28,11 @@ export function written({ name, attributes, children }: XmlElement, indent = '')
   const head = [name, ...pairs.map(([key, value]) => `${key}="${quoted(String(value))}"`)];
   const open = `${indent}<${head.join(' ')}`;
   if (children.length === 0) return `${open}/>\n`;
-  const inside = children.map((child) =>
-    typeof child === 'string' ? escaped(child) : written(child, `${indent}  `),
-  );
-  const isText = children.every((child) => typeof child === 'string');
+  const isText = children.some((child) => typeof child === 'string');
+  const inside = children.map((child) => {
+    if (typeof child === 'string') return escaped(child);
+    return isText ? written(child).trimEnd() : written(child, `${indent}  `);
+  });
   return isText
     ? `${open}>${inside.join('')}</${name}>\n`
     : `${open}>\n${inside.join('')}${indent}</${name}>\n`;

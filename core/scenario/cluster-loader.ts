@@ -23,6 +23,8 @@ import type { ClusterModel } from './model.ts';
 
 export interface LoadedCluster {
   readonly model: ClusterModel;
+  /** As written, with all that it extends. */
+  readonly root: MapNode;
   readonly registry: Registry;
   readonly stages: Stages;
   readonly origins: ConfOrigins;
@@ -115,7 +117,7 @@ export class ClusterLoader {
         this.problems,
       );
       const { found, without } = warnings;
-      return { model, registry, stages, origins, claims, warnings: found, without, written };
+      return { model, root, registry, stages, origins, claims, warnings: found, without, written };
     } catch (error) {
       if (!(error instanceof WrongValue)) throw error;
       const { at, message: why } = error;

@@ -11,6 +11,7 @@ export * from './conf/places.ts';
 export * from './conf/planned.ts';
 export * from './conf/site-file.ts';
 export { readDuration, readList, readSize } from './conf/values.ts';
+export { Changes, rpcCures } from './cures.ts';
 export { daemon } from './daemon/daemon.ts';
 export { DaemonLoop } from './daemon/daemon-loop.ts';
 export { DaemonProcess, SIGNALS } from './daemon/daemon-process.ts';

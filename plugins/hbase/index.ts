@@ -16,6 +16,7 @@ import { hbase } from './scripts/hbase.ts';
 import { hbaseDaemon } from './scripts/hbase-daemon.ts';
 import { masterCommand } from './scripts/master-command.ts';
 import { hbaseDaemons, startHBase, stopHBase } from './scripts/start-stop.ts';
+import { service } from './service.ts';
 import { tools } from './tools/index.ts';
 import { rows } from './workloads/rows.ts';
 
@@ -42,6 +43,7 @@ export default definePlugin({
   expectations: { regions },
   measures: { 'region-closed': regionClosed },
   invariants,
+  service,
   workloads: { rows },
   archives,
   image: { configured: (_host, cluster) => configured(cluster) },

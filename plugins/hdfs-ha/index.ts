@@ -37,6 +37,7 @@ import { sbinScripts } from './scripts/sbin-scripts.ts';
 import { startAll, stopAll } from './scripts/start-stop-all.ts';
 import { startDfs, stopDfs } from './scripts/start-stop-dfs.ts';
 import { secondaryNameNode } from './secondary/role.ts';
+import { service } from './service.ts';
 import { append } from './workloads/append.ts';
 import { names } from './workloads/names.ts';
 import { haAdmin } from './zkfc/dfs-ha-admin.ts';
@@ -87,6 +88,7 @@ export default definePlugin({
   },
   faults: { 'hdfs-ha/behaviour': behaviour },
   invariants,
+  service,
   workloads: { append, names },
   measures: { 'without-active': withoutActive, 'stale-reads': staleReads },
   archives: archived(FILES),

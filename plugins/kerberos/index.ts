@@ -33,6 +33,7 @@ export default definePlugin({
   namedHosts: hostsOfKdcs,
   advice: { 'kdc-host': kdcHost },
   roles: { krb5kdc: kdc },
+  service: { name: 'Kerberos', masters: { krb5kdc: 'one' } },
   commands: { 'start-krb5kdc': startKdc, 'kadmin.local': kadminLocal },
   image: {
     bare: (host, cluster) => ({

@@ -28,6 +28,7 @@ import { formerScripts } from './scripts/former-scripts.ts';
 import { mapred } from './scripts/mapred.ts';
 import { startYarn, stopYarn } from './scripts/start-stop-yarn.ts';
 import { yarn } from './scripts/yarn.ts';
+import { service } from './service.ts';
 import { jobs } from './workloads/jobs.ts';
 
 export default definePlugin({
@@ -74,6 +75,7 @@ export default definePlugin({
   expectations: { application },
   faults: { 'yarn-ha/behaviour': behaviour },
   invariants,
+  service,
   workloads: { jobs },
   measures: {
     'job-duration': jobDuration,

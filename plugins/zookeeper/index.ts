@@ -13,6 +13,7 @@ import { invariants } from './invariants/index.ts';
 import { withoutLeader } from './measures/without-leader.ts';
 import { ZOOKEEPER_COMMANDS } from './programs.ts';
 import { quorumPeerMain } from './quorum-peer-main.ts';
+import { service } from './service.ts';
 import { counters } from './workloads/counters.ts';
 import { sessions } from './workloads/sessions.ts';
 import {
@@ -57,6 +58,7 @@ export default definePlugin({
   expectations: { znode },
   invariants,
   advice,
+  service,
   workloads: { counters, sessions },
   measures: { 'without-leader': withoutLeader },
   archives: { [ARCHIVE_NAME]: archiveTree() },

@@ -1,6 +1,7 @@
 /** Shows the screen that the address names. */
 
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { ELEMENTS } from '../../core/report/web/embedded.ts';
 import { type Address, fromFragment, toFragment } from './address.ts';
 import { CarriedScreen } from './carried-screen.tsx';
 import { LabScreen } from './lab/lab-screen.tsx';
@@ -11,6 +12,12 @@ import type { Workspace } from './workspace.ts';
 export function App({ workspace }: { workspace: Workspace }) {
   const address = useAddress(first(workspace));
   const key = toFragment(address);
+  const isFront = workspace.embedded.hasFrontPage === true && address.screen === 'overview';
+  useLayoutEffect(() => {
+    document.getElementById(ELEMENTS.still)?.toggleAttribute('hidden', !isFront);
+    document.getElementById(ELEMENTS.app)?.toggleAttribute('hidden', isFront);
+  }, [isFront]);
+  if (isFront) return null;
   if (address.screen === 'lab')
     return <LabScreen key={key} workspace={workspace} address={address} />;
   if (address.screen === 'carried')

@@ -8,7 +8,7 @@ import { Workspace } from './workspace.ts';
 
 const data = document.getElementById(ELEMENTS.data)?.textContent ?? '{}';
 const embedded = JSON.parse(data) as Embedded;
-document.getElementById(ELEMENTS.still)?.remove();
+if (!embedded.hasFrontPage) document.getElementById(ELEMENTS.still)?.remove();
 const workspace = new Workspace(embedded);
 if (embedded.live) followChanges(workspace, embedded.live);
 render(<App workspace={workspace} />, document.getElementById(ELEMENTS.app)!);

@@ -1,5 +1,6 @@
 /** The subcommands that share flags, in the order of `--help`. */
 
+import { addAssess } from './assess/command.ts';
 import type { AddCommand } from './command.ts';
 import { addCompare } from './compare/command.ts';
 import { addConf } from './conf/command.ts';
@@ -20,6 +21,7 @@ import { addValidate } from './validate/command.ts';
 export const COMMANDS: readonly AddCommand[] = [
   addRun,
   addCompare,
+  addAssess,
   addMergeReports,
   addShell,
   addPractise,

@@ -33,6 +33,8 @@ export interface Embedded {
   readonly runs: readonly EmbeddedRun[];
   /** Runs that are not here, because the report would become too large. */
   readonly omittedRuns?: number;
+  /** What readers without scripts see stays, in place of the list of scenarios. */
+  readonly hasFrontPage?: boolean;
   /** Only for `ui`. */
   readonly live?: Live | undefined;
   /** Other pages of a site, such as its tutorial. */

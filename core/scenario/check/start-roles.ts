@@ -28,15 +28,18 @@ export function startRoles(plugin: PluginDefinition, cluster: ClusterModel): rea
   const services = plugin.services ?? [];
   const roles = Object.entries(plugin.roles ?? {}).filter(([name]) => !services.includes(name));
   return roles.flatMap(([name, role]) => {
-    const { startedWith = `nohup ${name} >> /var/log/${name}.log 2>&1 &` } = role;
     const hosts = hostsWith(name, 1, cluster);
     if (hosts.length === 0) return [];
     const starts = [];
     for (let on = hosts; on.length > 0; on = hostsWith(name, starts.length + 1, cluster)) {
-      starts.push({ host: on, run: startedWith });
+      starts.push({ host: on, run: startCommand(name, role) });
     }
     return [...starts, { expect: role.ready ?? hasBegun(name, role, hosts), within: READY_WITHIN }];
   });
+}
+
+export function startCommand(name: string, { startedWith }: RoleDefinition): string {
+  return startedWith ?? `nohup ${name} >> /var/log/${name}.log 2>&1 &`;
 }
 
 /** Hosts that have the role at least this often. */

@@ -1,0 +1,94 @@
+/** Finds the hosts that are alike, so that one can stand for the others. */
+
+import { type HostPlan, namesOf } from '../plugin/cluster-plan.ts';
+
+/** Of workers that are alike, so many are played: two in each of three racks, or twice three replicas. */
+const MOST_ALIKE = 6;
+const MOST_RACKS = 3;
+
+/** Groups in the order of their first items. */
+export function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    groups.set(key, [...(groups.get(key) ?? []), item]);
+  }
+  return [...groups.values()];
+}
+
+export class Likeness {
+  /** Keys, and files without keys, that are not the same on all hosts. */
+  private readonly varying: readonly string[];
+  /** Host name or address -> the number of keys that name it. */
+  private readonly mentions = new Map<string, number>();
+  private readonly settings: ReadonlyMap<HostPlan, ReadonlyMap<string, string>>;
+
+  constructor(hosts: readonly HostPlan[]) {
+    this.settings = new Map(hosts.map((host) => [host, settingsOf(host)]));
+    const all = [...this.settings.values()];
+    const names = new Set(all.flatMap((settings) => [...settings.keys()]));
+    this.varying = [...names].filter((name) =>
+      all.some((one) => one.get(name) !== all[0]!.get(name)),
+    );
+    for (const name of names) {
+      // Lists of hosts in files are already told by the roles.
+      if (!name.includes(' ') || this.varying.includes(name)) continue;
+      for (const word of new Set(
+        all[0]!
+          .get(name)
+          ?.toLowerCase()
+          .match(/[\w.-]+/g),
+      )) {
+        this.mentions.set(word, (this.mentions.get(word) ?? 0) + 1);
+      }
+    }
+  }
+
+  /** Equal for hosts whose files differ at most in the host's own name. */
+  ofFiles(host: HostPlan): string {
+    const own = [...namesOf(host), host.address];
+    const values = this.varying.map((name) =>
+      this.settings
+        .get(host)!
+        .get(name)
+        ?.replace(/[\w.-]+/g, (word) => (own.includes(word) ? '' : word)),
+    );
+    return JSON.stringify(values);
+  }
+
+  /** Equal for hosts that also have the same daemons, and that as many keys name. */
+  of(host: HostPlan): string {
+    const names = [...namesOf(host), host.address];
+    const mentions = names.reduce(
+      (sum, name) => sum + (this.mentions.get(name.toLowerCase()) ?? 0),
+      0,
+    );
+    return `${host.roles.toSorted()} ${mentions} ${this.ofFiles(host)}`;
+  }
+}
+
+/** `file key` -> value, or `file` -> text for a file without keys. */
+function settingsOf({ conf }: HostPlan): ReadonlyMap<string, string> {
+  return new Map(
+    Object.values(conf).flatMap(({ name, text, keys }): [string, string][] => {
+      const entries = Object.entries(keys);
+      return entries.length === 0
+        ? [[name, text]]
+        : entries.map(([key, value]) => [`${name} ${key}`, value]);
+    }),
+  );
+}
+
+/** Some of many hosts that are alike, from a few racks in turn. */
+export function fewOf(
+  group: readonly HostPlan[],
+  rackOf: (host: string) => string | undefined,
+): HostPlan[] {
+  if (group.length <= MOST_ALIKE) return [...group];
+  const racks = groupsOf(group, ({ name }) => rackOf(name) ?? '');
+  const turnOf = (host: HostPlan) => {
+    const rack = racks.findIndex((hosts) => hosts.includes(host));
+    return rack < MOST_RACKS ? racks[rack]!.indexOf(host) : group.length;
+  };
+  return group.toSorted((a, b) => turnOf(a) - turnOf(b)).slice(0, MOST_ALIKE);
+}

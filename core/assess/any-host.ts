@@ -1,0 +1,47 @@
+/** The first scenario that `quorate init --conf` writes: which host may fail? */
+
+import { CLUSTER, type ImportedCluster } from '../import/index.ts';
+import type { HostPlan } from '../plugin/cluster-plan.ts';
+import { groupsOf } from './alike.ts';
+import {
+  clientsRecover,
+  clientsWork,
+  nothingLost,
+  outagesAtMost,
+  servicesOf,
+  workloadsOf,
+} from './services.ts';
+import { yamlText } from './yaml-text.ts';
+
+export const ANY_HOST = 'any-host.yaml';
+/** In a larger cluster, two hosts stand for all with the same daemons. */
+const MOST_LOST = 10;
+const LOST = '${{ matrix.lost }}';
+
+export function anyHostScenario({ plugins, plan, client }: ImportedCluster): string {
+  const services = servicesOf(plugins, plan);
+  const isAlone = plan.hosts.length === 1;
+  const servers = plan.hosts.filter(({ name }) => name !== client);
+  const lost = isAlone ? plan.hosts[0]!.roles : hostsToLose(servers);
+  const [each, loses, fault] = isAlone
+    ? ['daemon', 'is killed', { fault: 'kill', process: LOST }]
+    : ['host', 'loses power', { fault: 'power-off', host: LOST }];
+  const others = lost.length < servers.length ? ' Others have the same daemons.' : '';
+  const comment = `yaml-language-server: $schema=./schemas/scenario.json
+
+One scenario for each ${each}: it ${loses} while clients work. Which ${each} may fail?${others}`;
+  return yamlText(comment, {
+    name: `${LOST} ${loses}, and clients go on`,
+    cluster: `./${CLUSTER}`,
+    matrix: { lost },
+    workloads: workloadsOf(services, client),
+    timeline: [clientsWork(services), { wait: '10s' }, fault, ...clientsRecover(services, '20m')],
+    eventually: [...nothingLost(services), ...outagesAtMost(services, '90s')],
+  });
+}
+
+function hostsToLose(hosts: readonly HostPlan[]): readonly string[] {
+  const groups = groupsOf(hosts, ({ roles }) => roles.toSorted().join());
+  const lost = hosts.length > MOST_LOST ? groups.flatMap((group) => group.slice(0, 2)) : hosts;
+  return lost.map(({ name }) => name);
+}

@@ -1,0 +1,140 @@
+/** Plays the cluster without a fault, and leaves out the services that do not work even then. */
+
+import type { LoadedCluster } from '../scenario/cluster-loader.ts';
+import type { BrokenService, Outcome } from './assessment.ts';
+import type { ClusterDraft } from './cluster-files.ts';
+import type { Leaders } from './failures.ts';
+import { leadersAt, outcomeOf } from './outcome.ts';
+import { type Played, Player, type Playground } from './player.ts';
+import { type Setting, withoutFault } from './scenarios.ts';
+import { nameOf, servicesOf } from './services.ts';
+import { keysNamedIn } from './user-keys.ts';
+import { plainOf } from './yaml-text.ts';
+
+/** A cluster on which all remaining services work. */
+export interface Baseline {
+  readonly player: Player;
+  readonly setting: Setting;
+  readonly leaders: Leaders;
+  readonly outcome: Outcome;
+}
+
+export type Wishes = Pick<Setting, 'client' | 'seed' | 'limitMs' | 'waitMs'>;
+
+export interface Findings {
+  /** Undefined if nothing works. */
+  readonly baseline: Baseline | undefined;
+  readonly broken: readonly BrokenService[];
+  /** The files of the plays that failed. */
+  readonly files: ReadonlyMap<string, string>;
+}
+
+const MOST_LOG_LINES = 5;
+const MOST_LOG_COLUMNS = 400;
+
+/** `without`: plugins whose services are known not to work. */
+export async function findBaseline(
+  ground: Playground,
+  first: ClusterDraft,
+  wishes: Wishes,
+  { folder = '', without = [] as readonly string[] } = {},
+): Promise<Findings> {
+  const broken: BrokenService[] = [];
+  const files = new Map<string, string>();
+  const idle = new Set(without);
+  const unstarted = new Set<string>();
+  for (let draft = first; ; ) {
+    const player = new Player(ground, draft, folder);
+    const cluster = await player.cluster();
+    const { model, registry } = cluster;
+    const services = servicesOf(registry.plugins, model).filter(
+      ({ plugin }) => !idle.has(plugin.name),
+    );
+    const setting = { ...wishes, cluster: model, registry, services };
+    if (services.length === 0 && broken.length > 0) return { baseline: undefined, broken, files };
+    const played = await player.play(withoutFault(setting));
+    const { failure, steps, interrupted } = played.result;
+    if (interrupted) return { baseline: undefined, broken, files };
+    const outcome = outcomeOf(played, setting);
+    if (!failure || (failure.step === 'end' && failure.exit === 1)) {
+      const startMs = steps.findLast(({ setup }) => setup)?.endMs ?? 0;
+      return {
+        baseline: { player, setting, outcome, leaders: leadersAt(played.chart, startMs) },
+        broken,
+        files,
+      };
+    }
+    const inStage = /^\(plugin (.+)\)$/.exec(failure.at.file)?.[1];
+    // The first service whose clients fail: the later ones may only need it.
+    const unserved = services.find(
+      ({ handle }) =>
+        failure.actual?.includes(`${handle}.`) || failure.message.includes(`\`${handle}\``),
+    );
+    const plugin = registry.plugins.find(({ name }) => name === inStage) ?? unserved?.plugin;
+    const kept = new Player(ground, draft, `${folder}broken-${plugin?.name ?? 'cluster'}`);
+    for (const [path, text] of kept.files) files.set(path, text);
+    const scenario = `${folder}broken-${plugin?.name ?? 'cluster'}/without-a-fault.yaml`;
+    files.set(scenario, withoutFault(setting).text);
+    const log = logOf(played, unserved?.handle).map((line) => line.slice(0, MOST_LOG_COLUMNS));
+    broken.push({
+      service: plugin ? nameOf(plugin) : 'The cluster',
+      why: inStage
+        ? `it does not start: ${whyOf(played)}`
+        : unserved
+          ? 'its clients do not succeed'
+          : failure.message,
+      log,
+      keys: keysNamedIn(log, plugin?.name, first),
+      scenario,
+    });
+    if (!plugin) return { baseline: undefined, broken, files };
+    idle.add(plugin.name);
+    if (inStage)
+      draft = {
+        ...draft,
+        stages: stagesWithout(
+          unstarted.add(inStage),
+          await new Player(ground, first, folder).cluster(),
+        ),
+      };
+  }
+}
+
+function whyOf({ result: { failure, steps } }: Played): string {
+  const command = steps.find(({ passed }) => !passed)?.commands.at(-1);
+  if (command) return `\`${command.text.split('\n')[0]}\` fails on ${command.host}`;
+  return failure!.actual?.split('\n')[0] ?? failure!.message;
+}
+
+/** The error of the clients, else the last warnings of a daemon, else the end of a command's output. */
+function logOf(
+  { result: { failure, steps } }: Played,
+  workload: string | undefined,
+): readonly string[] {
+  const { log, outages } = failure!;
+  const said = outages?.find((one) => one.workload === workload)?.said;
+  if (said) return [said];
+  if (log)
+    return log.lines.map((line, at) => (at === 0 ? `${log.host} ${log.process}: ${line}` : line));
+  const output = steps.find(({ passed }) => !passed)?.commands.at(-1)?.output ?? [];
+  const lines = output.flatMap(({ stream, text }) =>
+    stream === 'typed' ? [] : text.trim().split('\n'),
+  );
+  return lines.filter((line) => !/\bINFO\b|^[/*]+|^[A-Z]+_MSG/.test(line)).slice(-MOST_LOG_LINES);
+}
+
+function stagesWithout(plugins: ReadonlySet<string>, { stages, written }: LoadedCluster) {
+  const isKept = (file: string) => ![...plugins].some((name) => file === `(plugin ${name})`);
+  const ofPlugins = ['formatted', 'running']
+    .map((name) => stages.get(name)!)
+    .filter(({ at }) => !at);
+  return Object.fromEntries(
+    ofPlugins.map(({ name, steps }) => {
+      const kept = steps.filter(({ at }) => isKept(at.file));
+      return [
+        name,
+        [...kept.map((step) => plainOf(written.get(step)!, (_, { text }) => text)), { wait: '1s' }],
+      ];
+    }),
+  );
+}

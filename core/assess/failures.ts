@@ -1,0 +1,164 @@
+/** Lists the single failures of a cluster. Each becomes a row of the table. */
+
+import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
+import type { Registry } from '../plugin/registry.ts';
+import { leadingStates } from '../plugin/service.ts';
+import { groupsOf, type Likeness } from './alike.ts';
+
+/** Role -> the hosts on which it leads. */
+export type Leaders = ReadonlyMap<string, readonly string[]>;
+
+export interface SingleFailure {
+  readonly name: string;
+  /** Other hosts or racks that it stands for. */
+  readonly alike: readonly string[];
+  /** The ways in which it is played. The row shows the worst. */
+  readonly strikes: readonly Strike[];
+}
+
+export interface Strike {
+  readonly name: string;
+  /** The step, in the scenario language. */
+  readonly fault: Readonly<Record<string, unknown>> & { readonly fault: string };
+  readonly hosts: readonly HostPlan[];
+  /** Only this daemon fails. */
+  readonly role?: string;
+  /** The roles that must lead on the first host when the fault begins. */
+  readonly leads: readonly string[];
+}
+
+export interface Layout {
+  /** The hosts that are played. */
+  readonly cluster: ClusterPlan;
+  /** All of the user's hosts. */
+  readonly everyHost: readonly HostPlan[];
+  readonly client: string;
+  readonly registry: Registry;
+  /** The roles of masters, without those of services that do not work anyway. */
+  readonly masters: readonly string[];
+  readonly likeness: Likeness;
+  /** After the start of the cluster. */
+  readonly leaders: Leaders;
+  rackOf(host: string): string | undefined;
+}
+
+export function singleFailures(layout: Layout): SingleFailure[] {
+  return [...ofDaemons(layout), ...ofHosts(layout), ...ofRacks(layout)];
+}
+
+function ofHosts(layout: Layout): SingleFailure[] {
+  const { cluster, client, likeness, everyHost, leaders } = layout;
+  const servers = cluster.hosts.filter(({ roles }) => roles.length > 0);
+  return groupsOf(servers, (host) => likeness.of(host)).flatMap((group) => {
+    // Clients try the first host of a list first, so its loss costs most.
+    const first = group[0]!;
+    const leads = elected(first, layout);
+    const led = (host: HostPlan) =>
+      leads.filter((role) => leaders.get(role)?.includes(host.name)).length;
+    const follower = group.reduce((least, host) => (led(host) < led(least) ? host : least));
+    const kind = likeness.of(first);
+    const alike = everyHost.flatMap((host) =>
+      host.name !== first.name && likeness.of(host) === kind ? host.name : [],
+    );
+    const failure = (
+      what: (host: string) => string,
+      fault: (host: string) => Strike['fault'],
+      asFollower: boolean,
+    ) => {
+      const strike = (host: HostPlan, leads: readonly string[]): Strike => ({
+        name: `${what(host.name)}${leads.length > 0 ? ' while it leads' : ''}`,
+        fault: fault(host.name),
+        hosts: [host],
+        leads,
+      });
+      const others = asFollower && led(follower) < leads.length ? [strike(follower, [])] : [];
+      return { name: what(first.name), alike, strikes: [strike(first, leads), ...others] };
+    };
+    const full = failure(
+      (host) => `the disk of ${host} is full`,
+      (host) => ({ fault: 'disk', host, is: 'full' }),
+      false,
+    );
+    // Nobody would be left to watch.
+    if (first.name === client) return [full];
+    return [
+      failure(
+        (host) => `${host} loses power`,
+        (host) => ({ fault: 'power-off', host }),
+        true,
+      ),
+      failure(
+        (host) => `${host} is cut off`,
+        (host) => ({ fault: 'partition', between: [host, 'rest'] }),
+        true,
+      ),
+      full,
+    ];
+  });
+}
+
+function ofDaemons(layout: Layout): SingleFailure[] {
+  const { cluster, registry, likeness, leaders, masters } = layout;
+  return masters.flatMap((role) => {
+    const hosts = cluster.hosts.filter(({ roles }) => roles.includes(role));
+    const groups = groupsOf(hosts, (host) => likeness.ofFiles(host));
+    return groups.flatMap((group) => {
+      const { plugin, definition } = registry.roles.get(role)!;
+      const host = group.find(({ name }) => leaders.get(role)?.includes(name)) ?? group[0]!;
+      const [state] = leadingStates(definition);
+      const leads = state
+        ? elected(host, layout).filter((one) => registry.roles.get(one)!.plugin === plugin)
+        : [];
+      const which = hosts.length === 1 ? 'the' : state ? `the ${state}` : 'one';
+      const who = `${which} ${role}${groups.length > 1 ? ` on ${host.name}` : ''}`;
+      const process =
+        host.roles.filter((one) => one === role).length > 1 ? `any ${state ?? ''} ${role}` : role;
+      return Object.entries({ kill: 'is killed', pause: 'pauses' }).map(([fault, what]) => {
+        const name = `${who} ${what}`;
+        const strike = {
+          name,
+          fault: { fault, process, host: host.name },
+          hosts: [host],
+          role,
+          leads,
+        };
+        return { name, alike: [], strikes: [strike] };
+      });
+    });
+  });
+}
+
+function ofRacks({ cluster, everyHost, client, likeness, rackOf }: Layout): SingleFailure[] {
+  const racksOf = (hosts: readonly HostPlan[]) =>
+    groupsOf(
+      hosts.filter(({ name }) => name !== client && rackOf(name) !== undefined),
+      ({ name }) => rackOf(name)!,
+    );
+  const nameOf = (rack: readonly HostPlan[]) => rackOf(rack[0]!.name)!;
+  const all = racksOf(everyHost);
+  if (all.length < 2) return [];
+  const played = racksOf(cluster.hosts);
+  // Two masters in one rack are worse than one; the number of workers matters less.
+  const kindsIn = (rack: readonly HostPlan[]) =>
+    groupsOf(rack, (host) => likeness.of(host)).flatMap((group) =>
+      group.slice(0, 2).map((host) => likeness.of(host)),
+    );
+  return groupsOf(all, (rack) => kindsIn(rack).sort().join()).flatMap((racks) => {
+    const hosts = played.find((rack) => racks.map(nameOf).includes(nameOf(rack)));
+    if (!hosts) return [];
+    const name = `the rack ${nameOf(hosts)} loses power`;
+    const fault = { fault: 'power-off', host: hosts.map((host) => host.name) };
+    const alike = racks.map(nameOf).filter((rack) => rack !== nameOf(hosts));
+    return [{ name, alike, strikes: [{ name, fault, hosts, leads: [] }] }];
+  });
+}
+
+/** The roles of a host that can lead there or elsewhere. */
+function elected(host: HostPlan, { cluster, registry, masters }: Layout): string[] {
+  return masters.filter(
+    (role) =>
+      host.roles.includes(role) &&
+      leadingStates(registry.roles.get(role)!.definition).length > 0 &&
+      cluster.hosts.some((other) => other !== host && other.roles.includes(role)),
+  );
+}

@@ -1,0 +1,121 @@
+/** Reads the result of a play as the cells of a row, and compares outcomes. */
+
+import type { RunChart } from '../scenario/chart.ts';
+import type { ScenarioResult } from '../scenario/result.ts';
+import type { Cell, Outcome } from './assessment.ts';
+import type { Leaders } from './failures.ts';
+import type { Played } from './player.ts';
+import type { Setting } from './scenarios.ts';
+import type { Service } from './services.ts';
+
+export function outcomeOf(played: Played, setting: Setting): Outcome {
+  const cells = setting.services.map((service) => cellOf(service, played, setting));
+  const { failure, passed, caveats = [] } = played.result;
+  const isTold = failure?.kind === 'expectation' && cells.some(isBad);
+  // The real software has bugs that the simulation does not copy.
+  const bugs = caveats.filter(({ text }) => text.includes(' would fail here '));
+  const problems = [
+    ...(failure && !isTold ? [failure.message] : []),
+    ...bugs.map(({ text }) => text),
+  ];
+  const notes = caveats.flatMap((one) => (bugs.includes(one) ? [] : `${one.text}.`));
+  return { holds: passed && bugs.length === 0, cells, problems, notes, scenarios: [played.file] };
+}
+
+function cellOf(service: Service, { file, result }: Played, { limitMs }: Setting): Cell {
+  const measure = measuresOf(service, result)['longest-outage'];
+  const outageMs = measure && measure.value / 1_000;
+  const isLong = outageMs === undefined || outageMs > limitMs;
+  const lost = lostBy(service, result);
+  return {
+    service: service.name,
+    holds: !isLong && !hasLoss({ lost }),
+    outageMs,
+    needsOperator: isLong && measure?.isOpen === true,
+    lost,
+    outage: result.failure?.outages?.find(({ workload }) => workload === service.handle),
+    scenario: file,
+  };
+}
+
+export function lostBy(service: Service, result: ScenarioResult): Cell['lost'] {
+  const measures = measuresOf(service, result);
+  if (!measures.lost) return undefined;
+  const counts = service.harms.map((name) => [name, measures[name]?.value ?? 0] as const);
+  return Object.fromEntries(counts.filter(([, count]) => count > 0));
+}
+
+function measuresOf({ handle }: Service, { workloads }: ScenarioResult) {
+  return workloads.find(({ name }) => name === handle)?.measures ?? {};
+}
+
+export function hasLoss({ lost = {} }: Pick<Cell, 'lost'>): boolean {
+  return Object.keys(lost).length > 0;
+}
+
+function isBad({ holds, outageMs }: Cell): boolean {
+  return !holds && outageMs !== undefined;
+}
+
+/** The worst of several plays, service by service. */
+export function worstOf(outcomes: readonly Outcome[]): Outcome {
+  const cells = outcomes[0]!.cells.map((_, at) => {
+    const all = outcomes.map((outcome) => outcome.cells[at]!);
+    const [longest] = all.toSorted(
+      (a, b) =>
+        Number(b.needsOperator) - Number(a.needsOperator) || (b.outageMs ?? 0) - (a.outageMs ?? 0),
+    );
+    const { lost } = all.find(hasLoss) ?? all.find((cell) => !cell.lost) ?? longest!;
+    return { ...longest!, lost, holds: all.every(({ holds }) => holds) };
+  });
+  const joined = (part: 'problems' | 'notes' | 'scenarios') => [
+    ...new Set(outcomes.flatMap((one) => one[part])),
+  ];
+  const holds = outcomes.every((one) => one.holds);
+  return {
+    holds,
+    cells,
+    problems: joined('problems'),
+    notes: joined('notes'),
+    scenarios: joined('scenarios'),
+  };
+}
+
+/** Above 0 if the first is worse: lost data, then problems, a need for an operator, and long outages. */
+export function compareOutcomes(one: Outcome, other: Outcome, tolerance = 0): number {
+  const [first, second] = [one, other].map(({ holds, cells, problems }) => [
+    Number(!holds),
+    cells.filter(hasLoss).length,
+    problems.length,
+    cells.filter(({ needsOperator }) => needsOperator).length,
+    cells.reduce((sum, { outageMs = 0 }) => sum + outageMs, 0),
+  ]) as [number[], number[]];
+  const differences = first.map((value, at) =>
+    Math.abs(value - second[at]!) > tolerance * value ? value - second[at]! : 0,
+  );
+  return differences.find((difference) => difference !== 0) ?? 0;
+}
+
+/** When the fault of a play began. Undefined if the play ended before. */
+export function faultTimeMs({ steps }: ScenarioResult): number | undefined {
+  return steps.find(({ verb, setup, passed }) => verb === 'fault' && !setup && passed)?.startMs;
+}
+
+/** Each process that ran at this time, with its standing. */
+export function processesAt(chart: RunChart | undefined, timeMs: number) {
+  return (chart?.hosts ?? []).flatMap(({ name: host, bands }) =>
+    bands.flatMap(({ role, spans }) =>
+      spans.flatMap(({ fromMs, toMs, standing }) =>
+        fromMs <= timeMs && timeMs <= toMs ? { host, role, standing } : [],
+      ),
+    ),
+  );
+}
+
+export function leadersAt(chart: RunChart | undefined, timeMs: number): Leaders {
+  const leaders = new Map<string, string[]>();
+  for (const { host, role, standing } of processesAt(chart, timeMs)) {
+    if (standing === 'leads') leaders.set(role, [...(leaders.get(role) ?? []), host]);
+  }
+  return leaders;
+}

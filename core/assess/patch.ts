@@ -1,0 +1,79 @@
+/** Makes proposed changes in the files of a cluster that somebody wrote, and formats changes as a diff. */
+
+import { relative, resolve, sep } from 'node:path';
+import { createTwoFilesPatch } from 'diff';
+import { isMap, parseDocument } from 'yaml';
+import { setProperty, setXmlProperty } from '../formats/edit-keys.ts';
+import type { ChangedFile, ConfEdit, Patch } from '../import/index.ts';
+import type { ConfigurationFile } from '../plugin/define.ts';
+import type { LoadedCluster } from '../scenario/cluster-loader.ts';
+
+/** Sets a key in the text of a file with keys. */
+export function withKey(text: string, file: ConfigurationFile, { key, value }: ConfEdit): string {
+  if (file.format !== 'hadoop-xml') return setProperty(text, key, value);
+  const former = Object.keys(file.renamed ?? {}).filter((old) => file.renamed?.[old] === key);
+  return setXmlProperty(text, [key, ...former], value);
+}
+
+/** A key is changed in the file that sets it, or else in the file or the YAML map that has the others. */
+export function patchCluster(
+  { model, origins, registry }: LoadedCluster,
+  sources: ReadonlyMap<string, string>,
+  edits: readonly ConfEdit[],
+): Patch {
+  const texts = new Map<string, string>();
+  const left: Patch['left'][number][] = [];
+  for (const edit of edits) {
+    const places = [...origins.values()].map((files) => {
+      const [own, whole] = [edit.key, ''].map((key) => files.get(edit.file)?.get(key));
+      if (own?.kind === 'written') return own.at.file;
+      return whole?.kind === 'written' ? whole.placeAt!(1).file : model.file;
+    });
+    for (const place of new Set(places)) {
+      const text = texts.get(place) ?? sources.get(place)!;
+      const { definition } = registry.configurationFiles.get(edit.file)!;
+      const changed = /\.ya?ml$/.test(place) ? inYaml(text, edit) : withKey(text, definition, edit);
+      if (changed !== undefined) texts.set(place, changed);
+      else
+        left.push({
+          edit,
+          why: `${place} does not have \`${edit.file}\` as a map of keys under \`conf\`.`,
+        });
+    }
+  }
+  const files = [...texts].map(([name, after]) => ({
+    path: resolve(name),
+    before: sources.get(name)!,
+    after,
+  }));
+  return { files, left };
+}
+
+function inYaml(text: string, { file, key, value }: ConfEdit): string | undefined {
+  const document = parseDocument(text);
+  const isMapOrNothing = (...path: string[]) =>
+    !document.hasIn(path) || isMap(document.getIn(path));
+  if (document.has('cluster') || !isMapOrNothing('conf') || !isMapOrNothing('conf', file)) {
+    return undefined;
+  }
+  document.setIn(['conf', file, key], /^\d+$/.test(value) ? Number(value) : value);
+  return document.toString({ lineWidth: 0 });
+}
+
+/** A unified diff for `git apply` or `patch -p1` in this folder. */
+export function diffOf(files: readonly ChangedFile[], folder: string): string {
+  const diffs = files.map(({ path, before, after }) => {
+    const name = relative(folder, path).split(sep).join('/');
+    const diff = createTwoFilesPatch(
+      before === '' ? '/dev/null' : `a/${name}`,
+      `b/${name}`,
+      before,
+      after,
+      undefined,
+      undefined,
+      { context: 2 },
+    );
+    return diff.slice(diff.indexOf('--- '));
+  });
+  return diffs.join('');
+}

@@ -1,0 +1,31 @@
+/** The reporters of `quorate assess`, by name. */
+
+import { htmlReporter } from './html.ts';
+import { junitReporter } from './junit.ts';
+import { markdownReporter } from './markdown.ts';
+import type { AssessReporter, AssessReporterOptions } from './reporter.ts';
+import { terminalReporter } from './terminal.ts';
+
+const SCHEMA = 'quorate-assessment/1';
+
+export const ASSESS_REPORTERS: ReadonlyMap<
+  string,
+  (options: AssessReporterOptions) => AssessReporter
+> = new Map(
+  Object.entries({
+    pretty: terminalReporter,
+    json: jsonReporter,
+    junit: junitReporter,
+    markdown: markdownReporter,
+    html: htmlReporter,
+  }),
+);
+
+function jsonReporter({ write, version }: AssessReporterOptions): AssessReporter {
+  return {
+    onEnd: ({ assessment }) =>
+      write(
+        `${JSON.stringify({ schema: SCHEMA, quorate: version, ...assessment }, undefined, 2)}\n`,
+      ),
+  };
+}

@@ -1,0 +1,89 @@
+/** The services of a cluster, and the parts of a scenario that put clients on them and judge the result. */
+
+import type { ClusterPlan, PluginDefinition } from '../plugin/define.ts';
+import { STANDARD_MEASURES } from '../plugin/workload.ts';
+import { inOrderOfNeed } from '../scenario/check/start-roles.ts';
+
+export interface Service {
+  readonly name: string;
+  readonly plugin: PluginDefinition;
+  /** The name of its workload in scenarios. */
+  readonly handle: string;
+  /** Its entry under `workloads:`, without `host`. */
+  readonly workload: Readonly<Record<string, unknown>>;
+  /** The measures that must be 0. */
+  readonly harms: readonly string[];
+}
+
+export function nameOf(plugin: PluginDefinition): string {
+  return plugin.service?.name ?? plugin.name;
+}
+
+export function runs({ roles = {} }: PluginDefinition, { hosts }: ClusterPlan): boolean {
+  return hosts.some((host) => host.roles.some((role) => Object.hasOwn(roles, role)));
+}
+
+/** Those that have clients. Each follows the ones that it needs. */
+export function servicesOf(plugins: readonly PluginDefinition[], cluster: ClusterPlan): Service[] {
+  const taken = new Set(cluster.hosts.map(({ name }) => name));
+  return inOrderOfNeed(plugins).flatMap((plugin) => {
+    const { service, workloads = {} } = plugin;
+    if (!runs(plugin, cluster)) return [];
+    const entry = service?.workload
+      ? service.workload(cluster)
+      : Object.values(workloads)[0]?.example;
+    if (!entry) return [];
+    const { host: _, ...workload } = entry;
+    const [owner, kind = ''] = String(workload.workload).split('/');
+    const own = plugins.find(({ name }) => name === owner)?.workloads?.[kind]?.measures;
+    const measures = Object.entries({ ...STANDARD_MEASURES, ...own });
+    const harms = measures.flatMap(([name, spec]) => ('isHarm' in spec && spec.isHarm ? name : []));
+    const handle = taken.has(kind) ? `${plugin.name}-${kind}` : kind;
+    taken.add(handle);
+    return { name: nameOf(plugin), plugin, handle, workload, harms };
+  });
+}
+
+export function workloadsOf(services: readonly Service[], host: string): object {
+  return Object.fromEntries(
+    services.map(({ handle, workload }) => [handle, { ...workload, host }]),
+  );
+}
+
+/** The checks that each client, file and region has had a success, optionally since a step. */
+export function allServed(services: readonly Service[], since?: string): readonly object[] {
+  return services.map(({ handle }) => ({
+    measure: `${handle}.unserved`,
+    ...(since && { since }),
+    is: 0,
+  }));
+}
+
+export function clientsWork(services: readonly Service[]): object {
+  return { name: 'clients work before the fault', expect: allServed(services), within: '5m' };
+}
+
+/** Waits until each client has begun and finished an operation well after the last step. */
+export function clientsRecover(
+  services: readonly Service[],
+  within: string,
+  since?: string,
+): readonly object[] {
+  return [
+    { wait: '45s', as: 'noticed' },
+    { name: 'clients recover', expect: allServed(services, 'noticed'), within, since },
+  ];
+}
+
+export function nothingLost(services: readonly Service[]): readonly object[] {
+  return services.flatMap(({ handle, harms }) =>
+    harms.map((name) => ({ measure: `${handle}.${name}`, is: 0 })),
+  );
+}
+
+export function outagesAtMost(services: readonly Service[], limit: string): readonly object[] {
+  return services.map(({ handle }) => ({
+    measure: `${handle}.longest-outage`,
+    is: `at most ${limit}`,
+  }));
+}

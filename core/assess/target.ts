@@ -1,0 +1,56 @@
+/** Reads what `quorate assess` is given: a cluster file, or any source that import knows. */
+
+import { readFileSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import {
+  CLUSTER,
+  type ConfEdit,
+  type ImportProblems,
+  importCluster,
+  type Patch,
+} from '../import/index.ts';
+import type { LoadedCluster } from '../scenario/cluster-loader.ts';
+import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
+import type { Understanding } from './assessment.ts';
+import { patchCluster } from './patch.ts';
+
+export interface Target extends Understanding {
+  readonly cluster: LoadedCluster;
+  patch(edits: readonly ConfEdit[]): Patch;
+}
+
+/** @throws QuorateError for input without a line to show */
+export async function readTarget(path: string): Promise<Target | ImportProblems> {
+  if (isOurs(path)) {
+    const loaded = await loadScenarios([path]);
+    const cluster = clusterIn(loaded);
+    if (!cluster) return loaded;
+    const hosts = cluster.model.hosts.map(({ name, roles }) => ({
+      name,
+      isGuessed: false,
+      daemons: roles.map((role) => ({ role, isGuessed: false })),
+    }));
+    const patch = (edits: readonly ConfEdit[]) => patchCluster(cluster, loaded.sources, edits);
+    return { path, source: 'a cluster file', hosts, assumptions: [], cluster, patch };
+  }
+  const imported = await importCluster(path);
+  if ('problems' in imported) return imported;
+  const { source, hosts, assumptions, into, files, patch } = imported;
+  const loaded = await loadScenarios([CLUSTER], { cwd: into, texts: files });
+  const cluster = clusterIn(loaded);
+  return cluster ? { path, source, hosts, assumptions, cluster, patch } : loaded;
+}
+
+/** The cluster of a cluster file or a scenario. Undefined if the files have problems. */
+export function clusterIn({ loaded: [first], problems }: LoadedFiles): LoadedCluster | undefined {
+  if (!first || problems.length > 0) return undefined;
+  return 'cluster' in first ? first.cluster : first;
+}
+
+/** Compose files and manifests are YAML too, but have none of these keys at the top. */
+function isOurs(path: string): boolean {
+  const isFile = statSync(resolve(path), { throwIfNoEntry: false })?.isFile();
+  if (!isFile || !/\.ya?ml$/i.test(path)) return false;
+  const text = readFileSync(path, 'latin1').replaceAll('\0', '');
+  return /^\W{0,3}(?<![ \t#])(hosts|extends|cluster|timeline)["']?\s*:/m.test(text);
+}

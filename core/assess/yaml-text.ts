@@ -1,0 +1,26 @@
+/** Writes the plain data of generated files as YAML that people can read and edit. */
+
+import type { MapNode, SourceNode } from '../plugin/source.ts';
+import { fromPlain, placeOf } from '../scenario/load/plain.ts';
+import { entryLines } from '../scenario/load/write-yaml.ts';
+
+const WIDTH = 100;
+
+export function yamlText(comment: string, data: Readonly<Record<string, unknown>>): string {
+  const { entries } = fromPlain(data, placeOf('')) as MapNode;
+  const head = comment.split('\n').map((line) => `# ${line}`.trimEnd());
+  return `${[...head, ...entries.flatMap((entry) => entryLines(entry, WIDTH))].join('\n')}\n`;
+}
+
+/** `text` can replace a scalar, given the key above it. */
+export function plainOf(
+  node: SourceNode,
+  text: (key: string, scalar: Extract<SourceNode, { kind: 'scalar' }>) => string,
+  key = '',
+): unknown {
+  if (node.kind === 'scalar') return text(key, node);
+  if (node.kind === 'list') return node.items.map((item) => plainOf(item, text, key));
+  return Object.fromEntries(
+    node.entries.map((one) => [one.key, plainOf(one.value, text, one.key)]),
+  );
+}

@@ -1,0 +1,121 @@
+/** Implements `quorate assess`: reads the input, runs the assessment, and writes what was asked for. */
+
+import { readdirSync, statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join, resolve } from 'node:path';
+import { type Assessed, assess } from '../../../assess/assess.ts';
+import { HEAD } from '../../../assess/cluster-files.ts';
+import { diffOf } from '../../../assess/patch.ts';
+import { ASSESS_REPORTERS } from '../../../assess/report/index.ts';
+import { readTarget, type Target } from '../../../assess/target.ts';
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import { CLUSTER } from '../../../import/index.ts';
+import { didYouMean } from '../../../plugin/names.ts';
+import { listOf } from '../../../plugin/problem.ts';
+import { openPool } from '../../../pool/open-pool.ts';
+import { wantsColour } from '../../../report/style.ts';
+import { SIGNAL_EXIT } from '../../exit-code.ts';
+import type { ReporterChoice } from '../../flags/values.ts';
+import { Interruption } from '../../interruption.ts';
+import { fileReader, makeFolder, writerTo } from '../../output/outputs.ts';
+import { Page } from '../../output/page.ts';
+import type { NameFilter } from '../../selection/filters.ts';
+import type { SharedFlags } from '../command.ts';
+
+export interface AssessFlags extends SharedFlags {
+  /** Microseconds. */
+  readonly limit?: number;
+  /** Microseconds. */
+  readonly wait?: number;
+  readonly only?: NameFilter;
+  readonly allHosts?: boolean;
+  readonly patch?: string;
+  readonly out?: string;
+  readonly reporter?: readonly ReporterChoice[] | undefined;
+  readonly seed?: number;
+  readonly jobs?: number;
+}
+
+const LIMIT_MS = 90_000;
+/** TCP gives up on a silent host after about 16 minutes. */
+const WAIT_MS = 1_200_000;
+/** Each thread takes about 300 MB. */
+const MOST_JOBS = 8;
+
+/** Returns the exit code. */
+export async function assessCommand(
+  path: string,
+  flags: AssessFlags,
+  version: string,
+): Promise<number> {
+  const choices = (flags.reporter ?? [{ name: 'pretty', file: undefined }]).map(knownReporter);
+  const target = await readTarget(path);
+  if ('problems' in target) {
+    await new Page(flags.color).problems(target.problems, fileReader(target.sources));
+    return 2;
+  }
+  if (flags.out !== undefined) demandOwnFolder(flags.out);
+  const root = resolve(flags.out ?? 'assessment');
+  const reporters = choices.map(({ make, file }) => {
+    const isTerminal = file === undefined && Boolean(process.stdout.isTTY);
+    const columns = (isTerminal && process.stdout.columns) || undefined;
+    const colour = wantsColour(flags.color, process.env, isTerminal);
+    return make({ write: writerTo(file), colour, columns, version, root, cluster: target.cluster });
+  });
+  const writePatch = flags.patch === undefined ? undefined : writerTo(flags.patch);
+  const pool = openPool(flags.jobs ?? Math.min(MOST_JOBS, availableParallelism()), 'inline');
+  const interruption = new Interruption();
+  interruption.onSignal = () => pool.stopAll();
+  const limitMs = flags.limit === undefined ? LIMIT_MS : flags.limit / 1_000;
+  const options = {
+    limitMs,
+    waitMs: Math.max(limitMs, flags.wait === undefined ? WAIT_MS : flags.wait / 1_000),
+    seed: flags.seed ?? 1,
+    only: flags.only,
+    allHosts: flags.allHosts ?? false,
+    checksAll: writePatch !== undefined,
+    isInterrupted: () => interruption.signal !== undefined,
+  };
+  const assessed = await assess(target, { pool, root }, options, {
+    onUnderstood: async (understanding) =>
+      void (await Promise.all(reporters.map((one) => one.onUnderstood?.(understanding)))),
+    onRow: (...told) => {
+      for (const one of reporters) one.onRow?.(...told);
+    },
+    onRound: (...told) => {
+      for (const one of reporters) one.onRound?.(...told);
+    },
+  }).finally(() => pool.close());
+  for (const reporter of reporters) await reporter.onEnd(assessed);
+  if (flags.out !== undefined)
+    for (const [file, text] of assessed.files) writerTo(join(flags.out, file))(text);
+  writePatch?.(patchText(target, assessed));
+  if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
+  return assessed.assessment.passed ? 0 : 1;
+}
+
+/** @throws QuorateError command-line/bad-choice */
+function knownReporter({ name, file }: ReporterChoice) {
+  const make = ASSESS_REPORTERS.get(name);
+  if (make) return { make, file };
+  const names = [...ASSESS_REPORTERS.keys()];
+  const parameters = { text: name, what: 'reporter', choices: listOf(names, 'or') };
+  throw new QuorateError('command-line/bad-choice', parameters, didYouMean(name, names));
+}
+
+/** The folder gets a `cluster.yaml` and a `conf/`, which must not replace the user's. */
+function demandOwnFolder(path: string): void {
+  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
+  const isOurs = fileReader(new Map())(join(path, CLUSTER))?.startsWith(`# ${HEAD}`);
+  if (isFolder && !isOurs && readdirSync(path).length > 0)
+    throw new QuorateError('assess/folder-in-use', { path });
+  makeFolder(path);
+}
+
+/** Changes without a place in the user's files are told on stderr. */
+function patchText(target: Target, { assessment }: Assessed): string {
+  const { files, left } = target.patch(assessment.changes.flatMap(({ set }) => set));
+  for (const { edit, why } of left)
+    process.stderr.write(`The patch lacks \`${edit.key}\`: ${why}\n`);
+  return diffOf(files, process.cwd());
+}

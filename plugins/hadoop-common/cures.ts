@@ -1,0 +1,67 @@
+/** Builds the changes that `quorate assess` may propose, and has those that all of Hadoop shares. */
+
+import type { ClusterPlan, Cure } from '../../core/plugin/index.ts';
+import type { HadoopKey } from './conf/hadoop-key.ts';
+import { type Planned, plannedHosts } from './conf/planned.ts';
+import { commonKeys } from './keys.ts';
+
+type Edit = Cure['set'][number];
+
+/** New values for keys, in the files where a cluster has them. A value that is no change is left out. */
+export class Changes {
+  private readonly hosts: readonly Planned[];
+
+  constructor(cluster: ClusterPlan) {
+    this.hosts = plannedHosts(cluster);
+  }
+
+  /** The value on the first host, as Hadoop reads it. */
+  valueOf<T>(key: HadoopKey<T>): T | undefined {
+    return this.hosts[0] && valueOn(this.hosts[0], key);
+  }
+
+  to<T>(key: HadoopKey<T>, value: string): Edit[] {
+    return this.where(key, value, (now) => String(now) !== String(key.parse(value)));
+  }
+
+  /** Only lowers a limit. 0 means no limit. */
+  atMost(key: HadoopKey<number>, value: number): Edit[] {
+    const wanted = key.parse(String(value));
+    return this.where(key, String(value), (now = 0) => now <= 0 || now > wanted);
+  }
+
+  private where<T>(key: HadoopKey<T>, value: string, differs: (now?: T) => boolean): Edit[] {
+    const places = this.hosts
+      .filter((host) => differs(valueOn(host, key)))
+      .map((host) => host.at(key).file);
+    return [...new Set(places)].map((file) => ({ file, key: key.name, value }));
+  }
+}
+
+function valueOn<T>(host: Planned, key: HadoopKey<T>): T | undefined {
+  const text = host.get(key) ?? key.default;
+  try {
+    return text === undefined ? undefined : key.parse(text);
+  } catch {
+    // The daemon that reads the value reports it.
+    return undefined;
+  }
+}
+
+export function rpcCures(changes: Changes): Cure[] {
+  return [
+    {
+      when: /ipc\.client\.rpc-timeout\.ms/,
+      set: changes.atMost(commonKeys['ipc.client.rpc-timeout.ms'], 20_000),
+      price: 'A call that takes longer than 20 s on a busy server is given up and sent again.',
+    },
+    {
+      when: /ipc\.client\.connect\.timeout/,
+      set: [
+        ...changes.atMost(commonKeys['ipc.client.connect.timeout'], 3_000),
+        ...changes.atMost(commonKeys['ipc.client.connect.max.retries.on.timeouts'], 3),
+      ],
+      price: 'Clients give up sooner on a server that is slow to accept connections.',
+    },
+  ];
+}

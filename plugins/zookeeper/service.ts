@@ -1,0 +1,76 @@
+/** ZooKeeper as `quorate assess` tries it. */
+
+import type {
+  ClusterPlan,
+  Cure,
+  HandOver,
+  HostPlan,
+  ServiceDefinition,
+} from '../../core/plugin/index.ts';
+import { serverId } from './zoo-cfg.ts';
+
+const ROLE = 'QuorumPeerMain';
+
+function serversOf({ hosts }: ClusterPlan) {
+  return hosts.filter(({ roles }) => roles.includes(ROLE));
+}
+
+function isObserver(host: HostPlan): boolean {
+  return /:observer\b/.test(host.conf['zoo.cfg']?.keys[`server.${serverId(host)}`] ?? '');
+}
+
+export const service: ServiceDefinition = {
+  name: 'ZooKeeper',
+  masters: { [ROLE]: 'majority' },
+  workload(cluster) {
+    const clients = serversOf(cluster).length;
+    return clients > 0 ? { workload: 'zookeeper/counters', clients, every: '4s' } : undefined;
+  },
+  handOver,
+  cures,
+};
+
+/**
+ * The latest epoch wins an election. So a minority is stopped, the others begin a new epoch, and then
+ * only the wanted server and that minority vote. With an even number of voters, they are too few.
+ */
+function handOver({ from, to }: HandOver, cluster: ClusterPlan): readonly unknown[] {
+  const voters = serversOf(cluster).filter((host) => !isObserver(host));
+  if (voters.length % 2 === 0 || isObserver(to)) return [];
+  const others = [from, ...voters.filter((host) => host !== from && host !== to)];
+  const names = others.map(({ name }) => name);
+  const [behind, fresh] = [names.slice(0, names.length / 2), names.slice(names.length / 2)];
+  const type = (host: readonly string[], verb: string) => ({
+    host,
+    'at once': true,
+    run: `zkServer.sh ${verb}`,
+  });
+  const leads = (check: object) => ({ expect: check, within: '1m' });
+  return [
+    type(behind, 'stop'),
+    leads({ count: `leader ${ROLE}`, is: 1 }),
+    type(fresh, 'stop'),
+    type(behind, 'start'),
+    leads({ role: ROLE, host: to.name, is: 'leader' }),
+    type(fresh, 'start'),
+  ];
+}
+
+function cures(cluster: ClusterPlan): readonly Cure[] {
+  const keys = serversOf(cluster)[0]?.conf['zoo.cfg']?.keys ?? {};
+  const ticksIn = (ms: number) => Math.max(2, Math.round(ms / Number(keys.tickTime ?? 3_000)));
+  const atMost = (key: string, ticks: number) =>
+    Number(keys[key]) > ticks ? [{ file: 'zoo.cfg', key, value: String(ticks) }] : [];
+  return [
+    {
+      when: /syncLimit/,
+      set: atMost('syncLimit', ticksIn(10_000)),
+      price: 'A leader that pauses for 10 s, or waits that long for its disk, is replaced.',
+    },
+    {
+      when: /initLimit/,
+      set: atMost('initLimit', ticksIn(20_000)),
+      price: 'A follower that needs more than 20 s to copy the data cannot join.',
+    },
+  ];
+}
