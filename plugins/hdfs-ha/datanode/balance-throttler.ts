@@ -1,69 +1,45 @@
-/** `BlockBalanceThrottler`: how many blocks a DataNode moves for the balancer at once, and how fast. */
+/**
+ * How many blocks a DataNode moves for the balancer at once, and how fast. Bandwidth is granted in a
+ * slice every half second, and a sender waits until all that has been asked for is granted. Slices that
+ * nobody has taken for a second are lost.
+ */
 
 import type { System } from '../../../core/plugin/index.ts';
 
-const PERIOD_MS = 500;
-/** Unused bandwidth is kept for this long. */
-const EXTENSION_MS = 3 * PERIOD_MS;
+const SLICE_MS = 500;
 
 export class BalanceThrottler {
-  private moves = 0;
-  private bytesPerPeriod: number;
-  private periodStartMs: number;
-  private reserve: number;
-  private waitingBytes = 0;
+  moves = 0;
+  /** Totals of bytes. */
+  private readonly bytes = { asked: 0, sent: 0, granted: 0 };
+  private nextSliceMs: number;
 
   constructor(
     private readonly sys: System,
-    bytesPerSecond: number,
+    public bytesPerSecond: number,
     readonly maxMoves: number,
   ) {
-    this.bytesPerPeriod = perPeriod(bytesPerSecond);
-    this.reserve = this.bytesPerPeriod;
-    this.periodStartMs = sys.clock.monotonic();
+    this.bytes.granted = this.slice;
+    this.nextSliceMs = sys.clock.monotonic() + SLICE_MS;
   }
 
-  get bytesPerSecond(): number {
-    return Math.trunc((this.bytesPerPeriod * 1_000) / PERIOD_MS);
-  }
-
-  set bytesPerSecond(value: number) {
-    this.bytesPerPeriod = perPeriod(value);
-  }
-
-  /** False if as many moves are running as are allowed. */
-  acquire(): boolean {
-    if (this.moves >= this.maxMoves) return false;
-    this.moves += 1;
-    return true;
-  }
-
-  release(): void {
-    this.moves -= 1;
-  }
-
-  /** `throttle`: waits until these bytes fit into the bandwidth. */
-  async throttle(bytes: number): Promise<void> {
-    if (bytes <= 0) return;
-    this.reserve -= bytes;
-    this.waitingBytes += bytes;
-    while (this.reserve <= 0) {
-      const now = this.sys.clock.monotonic();
-      const endMs = this.periodStartMs + PERIOD_MS;
-      if (now < endMs) {
-        await this.sys.sleep(endMs - now);
-      } else if (now < this.periodStartMs + EXTENSION_MS) {
-        this.periodStartMs = endMs;
-        this.reserve += this.bytesPerPeriod;
-      } else {
-        this.periodStartMs = now;
-        this.reserve = this.bytesPerPeriod - this.waitingBytes;
+  async throttle(count: number): Promise<void> {
+    const { bytes, sys } = this;
+    bytes.asked += count;
+    while (count > 0 && bytes.granted <= bytes.asked) {
+      const lateMs = sys.clock.monotonic() - this.nextSliceMs;
+      if (lateMs < 0) {
+        await sys.sleep(-lateMs);
+        continue;
       }
+      const wasIdle = lateMs >= 2 * SLICE_MS;
+      bytes.granted = (wasIdle ? bytes.sent : bytes.granted) + this.slice;
+      this.nextSliceMs = (wasIdle ? sys.clock.monotonic() : this.nextSliceMs) + SLICE_MS;
     }
-    this.waitingBytes -= bytes;
+    bytes.sent += count;
   }
-}
 
-function perPeriod(bytesPerSecond: number): number {
-  return Math.trunc((bytesPerSecond * PERIOD_MS) / 1_000);
+  private get slice(): number {
+    return Math.trunc((this.bytesPerSecond * SLICE_MS) / 1_000);
+  }
 }

@@ -8,13 +8,13 @@ import {
   REVISION,
   VERSION,
 } from '../../hadoop-common/door.ts';
-import type { DataNodeCore } from './datanode-core.ts';
+import type { DataNode } from './datanode.ts';
 import { ACTIVITY, DATASET } from './metrics.ts';
 
 const PREFIX = 'Hadoop:service=DataNode,name=';
 
 /** @param startedMs wall-clock time */
-export function dataNodeBeans(datanode: DataNodeCore, startedMs: number): readonly Bean[] {
+export function dataNodeBeans(datanode: DataNode, startedMs: number): readonly Bean[] {
   const { storage } = datanode;
   const { port } = datanode.settings.xfer;
   const own = `${PREFIX}DataNodeActivity-${datanode.hostName}-${port}`;
@@ -30,7 +30,7 @@ export function dataNodeBeans(datanode: DataNodeCore, startedMs: number): readon
   return storage.volumes.length === 0 ? [work, info] : [work, dataset, info];
 }
 
-function activity({ counts, sys, xceiverCount }: DataNodeCore): Figures<typeof ACTIVITY> {
+function activity({ counts, sys, xceiverCount }: DataNode): Figures<typeof ACTIVITY> {
   return {
     'tag.SessionId': null,
     'tag.Context': 'dfs',
@@ -48,7 +48,7 @@ function activity({ counts, sys, xceiverCount }: DataNodeCore): Figures<typeof A
 }
 
 function datasetState(
-  { dataset, storage, sys }: DataNodeCore,
+  { dataset, storage, sys }: DataNode,
   startedMs: number,
 ): Figures<typeof DATASET> {
   const dirs = storage.volumes.map(({ dir }) => dir);
@@ -73,13 +73,13 @@ function datasetState(
   };
 }
 
-function dataNodeInfo(datanode: DataNodeCore, startedMs: number) {
+function dataNodeInfo(datanode: DataNode, startedMs: number) {
   const { settings, storage, pools } = datanode;
-  const actors = pools.flatMap(({ info, actors }) =>
-    actors.map((actor) => ({ ...actor.info, BlockPoolID: info?.blockPoolId ?? '' })),
+  const actors = pools.flatMap(({ info, links }) =>
+    links.map((actor) => ({ ...actor.info, BlockPoolID: info?.blockPoolId ?? '' })),
   );
-  const addresses = pools.flatMap(({ info, actors }) =>
-    actors.map(({ address }) => [address.host, info?.blockPoolId ?? ''] as const),
+  const addresses = pools.flatMap(({ info, links }) =>
+    links.map(({ address }) => [address.host, info?.blockPoolId ?? ''] as const),
   );
   return {
     Version: `${VERSION}, r${REVISION}`,
@@ -100,7 +100,7 @@ function dataNodeInfo(datanode: DataNodeCore, startedMs: number) {
   };
 }
 
-function volumes({ dataset, pools, settings, storage }: DataNodeCore): object {
+function volumes({ dataset, pools, settings, storage }: DataNode): object {
   const blocks = pools.flatMap(({ info }) => (info ? dataset.report(info.blockPoolId) : []));
   const reports = dataset.storageReports('');
   const described = storage.volumes.map(({ dir, storageId }) => {

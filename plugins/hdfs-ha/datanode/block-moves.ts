@@ -7,7 +7,7 @@ import { DataChannel } from '../transfer/channel.ts';
 import { checkStatus } from '../transfer/check-status.ts';
 import { BlockReceiver } from './block-receiver.ts';
 import { BlockSender } from './block-sender.ts';
-import type { DataNodeCore } from './datanode-core.ts';
+import type { DataNode } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
 import type { Replica } from './replica.ts';
 
@@ -19,30 +19,31 @@ const answer = (status: BlockOpResponse['status'], message = ''): BlockOpRespons
 
 /** The balancer asks the new DataNode, which takes a copy from a DataNode that has the block. */
 export async function replaceBlock(
-  datanode: DataNodeCore,
+  datanode: DataNode,
   channel: DataChannel,
   request: ReplaceBlock,
 ): Promise<void> {
   const { balancing, log } = datanode;
   const { block, delHint, proxySource, storageType = 'DISK' } = request;
-  if (!balancing.acquire()) {
+  if (balancing.moves >= balancing.maxMoves) {
     const why = `because threads quota=${balancing.maxMoves} is exceeded.`;
     const text = `Not able to receive block ${block.id} from ${channel.remote} ${why}`;
     log.warn(DATANODE_LOG, text);
     channel.send(answer('ERROR', text));
     return;
   }
+  balancing.moves += 1;
   let response = answer('SUCCESS');
   try {
     if (proxySource.uuid === datanode.storage.uuid) {
       const from = datanode.dataset.get(block).volume.type;
-      datanode.received(await datanode.dataset.moveTo(block, storageType));
+      datanode.announce(await datanode.dataset.moveTo(block, storageType), 'RECEIVED_BLOCK');
       const text = `Moved ${extendedName(block)} from StorageType ${from} to ${storageType}`;
       log.info(DATANODE_LOG, text);
       return;
     }
     const replica = await receiveCopy(datanode, channel, request);
-    datanode.received(replica, delHint);
+    datanode.announce(replica, 'RECEIVED_BLOCK', delHint);
     const text = `Moved ${extendedName(block)} from ${channel.remote}, delHint=${delHint}`;
     log.info(DATANODE_LOG, text);
   } catch (error) {
@@ -52,14 +53,14 @@ export async function replaceBlock(
     response = answer('ERROR', text);
     throw failure;
   } finally {
-    balancing.release();
+    balancing.moves -= 1;
     channel.send(response);
   }
 }
 
 /** @throws JavaException */
 async function receiveCopy(
-  datanode: DataNodeCore,
+  datanode: DataNode,
   balancer: DataChannel,
   { block, proxySource, storageType: type }: ReplaceBlock,
 ): Promise<Replica> {
@@ -94,18 +95,19 @@ async function receiveCopy(
 }
 
 export async function copyBlock(
-  datanode: DataNodeCore,
+  datanode: DataNode,
   channel: DataChannel,
   { block }: CopyBlock,
 ): Promise<void> {
   const { balancing, counts, dataset, log, settings, sys } = datanode;
-  if (!balancing.acquire()) {
+  if (balancing.moves >= balancing.maxMoves) {
     const why = `because threads quota=${balancing.maxMoves} is exceeded.`;
     const text = `Not able to copy block ${block.id} to ${channel.remote} ${why}`;
     log.info(DATANODE_LOG, text);
     channel.send(answer('ERROR', text));
     return;
   }
+  balancing.moves += 1;
   try {
     const range = { offset: 0, length: dataset.get(block).visibleBytes };
     const sender = await BlockSender.open(sys, dataset, block, range);
@@ -120,7 +122,7 @@ export async function copyBlock(
     log.info(DATANODE_LOG, text);
     throw failure;
   } finally {
-    balancing.release();
+    balancing.moves -= 1;
   }
   channel.send({});
 }

@@ -5,7 +5,7 @@ import { extendedName } from '../protocols/block-names.ts';
 import { HEARTBEAT_SEQNO, type PacketHeader, type WriteBlock } from '../protocols/data-transfer.ts';
 import type { DataChannel, Patience } from '../transfer/channel.ts';
 import { crc32c } from '../transfer/crc32c.ts';
-import type { DataNodeCore } from './datanode-core.ts';
+import type { DataNode } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
 import { PacketResponder } from './packet-responder.ts';
 import type { Replica, ReplicaWriter } from './replica.ts';
@@ -19,7 +19,7 @@ export class BlockReceiver implements ReplicaWriter {
   private isStopped = false;
 
   constructor(
-    private readonly datanode: DataNodeCore,
+    private readonly datanode: DataNode,
     private readonly request: Pick<WriteBlock, 'clientName' | 'stage' | 'targets'>,
     private readonly replica: Replica,
     private readonly upstream: DataChannel,

@@ -1,198 +1,136 @@
-/** `BlockRecoveryWorker`: gives all replicas of an abandoned block the same length and stamp. */
+/**
+ * The DataNode that a NameNode chooses brings the replicas of an abandoned block to one length.
+ *
+ * It freezes all replicas, and drops those that are empty or of an older pipeline. Finalized replicas
+ * set the length. Without one, the shortest of those being written does, and failing that the shortest
+ * of those that survived a restart. Replicas of that length and kind get the new stamp, and the active
+ * NameNode is told who has them.
+ */
 
-import { ioException, JavaException } from '../../hadoop-common/door.ts';
+import { failureOf, JavaException, outcomeOf } from '../../hadoop-common/door.ts';
 import { blockName, extendedName, xferAddress } from '../protocols/block-names.ts';
-import type { Block, DatanodeInfo, ExtendedBlock, ReplicaState } from '../protocols/blocks.ts';
+import type { Block, DatanodeInfo, ReplicaState } from '../protocols/blocks.ts';
 import {
   INTER_DATANODE_PROTOCOL,
   type InterDatanodeProtocol,
   type RecoveringBlock,
 } from '../protocols/datanode-protocol.ts';
-import type { BPOfferService } from './bp-offer-service.ts';
+import type { BlockPool } from './block-pool.ts';
 import { io, RECOVERY_IN_PROGRESS } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 
-const LOG = DATANODE_LOG;
 const PROTOCOL_LOG = 'protocol.InterDatanodeProtocol';
 
-/** `ReplicaState.getValue`: lower is better. */
-const VALUE: Readonly<Record<ReplicaState, number>> = {
-  FINALIZED: 0,
-  RBW: 1,
-  RWR: 2,
-  RUR: 3,
-  TEMPORARY: 4,
-};
-
-interface BlockRecord {
+interface Frozen {
   readonly node: DatanodeInfo;
   readonly block: Block;
-  readonly state: ReplicaState;
+  readonly originalState: ReplicaState;
 }
 
-/** `recoverBlocks`, in the order of the command. */
 export async function recoverBlocks(
-  service: BPOfferService,
+  pool: BlockPool,
   who: string,
   blocks: readonly RecoveringBlock[],
 ): Promise<void> {
-  const { log } = service.datanode;
-  for (const recovering of blocks) {
-    const { block, locations, newStamp } = recovering;
-    const targets = locations.map((node) => `/${xferAddress(node)}`).join(', ');
-    const what = `${extendedName(block)}, targets=[${targets}], newGenerationStamp=${newStamp}`;
-    const call = `recoverBlock(${what}, newBlock=null, isStriped=false)`;
-    log.info(LOG, `BlockRecoveryWorker: ${who} calls ${call}`);
-    try {
-      await new BlockRecovery(service, recovering).recover();
-    } catch (error) {
-      const failure = ioException(error);
-      log.warn(LOG, `recoverBlocks FAILED: ${extendedName(block)}`, failure);
-    }
+  const { log } = pool.datanode;
+  for (const task of blocks) {
+    const name = extendedName(task.block);
+    const targets = task.locations.map((node) => `/${xferAddress(node)}`).join(', ');
+    log.info(
+      DATANODE_LOG,
+      `BlockRecoveryWorker: ${who} calls recoverBlock(${name}, targets=[${targets}], newGenerationStamp=${task.newStamp}, newBlock=null, isStriped=false)`,
+    );
+    const error = await failureOf(() => recover(pool, task));
+    if (error) log.warn(DATANODE_LOG, `recoverBlocks FAILED: ${name}`, error);
   }
 }
 
-class BlockRecovery {
-  private readonly block: ExtendedBlock;
+/** @throws JavaException */
+async function recover(pool: BlockPool, task: RecoveringBlock): Promise<void> {
+  const { log, rpc, settings } = pool.datanode;
+  const { block, locations, newStamp } = task;
+  const name = extendedName(block);
+  const limit = {
+    rpcTimeoutMs: settings.socketTimeout.ms,
+    rpcTimeoutKey: settings.socketTimeout.key,
+  };
+  const peer = ({ address: host, ipcPort: port }: DatanodeInfo) =>
+    rpc.proxy<InterDatanodeProtocol>(INTER_DATANODE_PROTOCOL, { host, port }, limit);
 
-  constructor(
-    private readonly service: BPOfferService,
-    private readonly recovering: RecoveringBlock,
-  ) {
-    this.block = recovering.block;
+  const answers: (Frozen | null)[] = [];
+  for (const node of locations) {
+    const answer = await outcomeOf(() => peer(node).initReplicaRecovery({ recovering: task }));
+    const at = xferAddress(node);
+    if (!(answer instanceof JavaException)) answers.push(answer && { node, ...answer });
+    else if (answer.javaClass === RECOVERY_IN_PROGRESS) {
+      const text = `Recovery for replica ${name} on data-node ${at} is already in progress. Recovery id = ${newStamp} is aborted.`;
+      return log.warn(PROTOCOL_LOG, text, answer);
+    } else
+      log.warn(PROTOCOL_LOG, `Failed to recover block (block=${name}, datanode=${at})`, answer);
+  }
+  if (answers.length === 0)
+    throw io(`All datanodes failed: block=${name}, datanodeids=${listed(locations)}`);
+  const members = membersOf(task, answers);
+  const lengths = members.map((member) => member.block.bytes);
+  const deleteBlock = members.length === 0;
+  const newLength = deleteBlock
+    ? 0
+    : Math.min(...lengths, task.truncateTo ?? Number.POSITIVE_INFINITY);
+  if (deleteBlock) {
+    const text = `syncBlock for block ${name}, all datanodes don't have the block or their replicas have 0 length. The block can be deleted.`;
+    log.info(DATANODE_LOG, text);
   }
 
-  /** `RecoveryTaskContiguous.recover` @throws JavaException */
-  async recover(): Promise<void> {
-    const { block, recovering, service } = this;
-    const { log } = service.datanode;
-    const { locations } = recovering;
-    const records: BlockRecord[] = [];
-    let candidates = 0;
-    let errors = 0;
-    for (const node of locations) {
-      try {
-        const found = await this.proxy(node).initReplicaRecovery({ recovering });
-        const record = found && { node, block: found.block, state: found.originalState };
-        if (!record || record.block.stamp < block.stamp || record.block.bytes === 0) continue;
-        candidates++;
-        if (VALUE[record.state] <= VALUE.RWR) records.push(record);
-      } catch (error) {
-        if (!(error instanceof JavaException)) throw error;
-        if (error.javaClass === RECOVERY_IN_PROGRESS) {
-          const where = `on data-node ${xferAddress(node)} is already in progress.`;
-          const end = `Recovery id = ${recovering.newStamp} is aborted.`;
-          log.warn(
-            PROTOCOL_LOG,
-            `Recovery for replica ${extendedName(block)} ${where} ${end}`,
-            error,
-          );
-          return;
-        }
-        errors++;
-        const what = `(block=${extendedName(block)}, datanode=${xferAddress(node)})`;
-        log.warn(PROTOCOL_LOG, `Failed to recover block ${what}`, error);
-      }
-    }
-    const ids = `datanodeids=[${locations.map(xferAddress).join(', ')}]`;
-    if (errors === locations.length) {
-      throw io(`All datanodes failed: block=${extendedName(block)}, ${ids}`);
-    }
-    if (candidates > 0 && records.length === 0) {
-      const what = `Found ${candidates} replica(s) for block ${extendedName(block)}`;
-      throw io(`${what} but none is in RWR or better state. ${ids}`);
-    }
-    await this.sync(records);
+  const storages = new Map<DatanodeInfo, string>();
+  for (const { node, block: replica } of members) {
+    const update = { block: { ...replica, poolId: block.poolId }, recoveryId: newStamp };
+    const answer = await outcomeOf(() =>
+      peer(node).updateReplicaUnderRecovery({ ...update, newBlockId: block.id, newLength }),
+    );
+    if (answer instanceof JavaException) {
+      const text = `Failed to updateBlock (newblock=${name}, datanode=${xferAddress(node)})`;
+      log.warn(PROTOCOL_LOG, text, answer);
+    } else storages.set(node, answer.storageId);
   }
-
-  /** `syncBlock` @throws JavaException */
-  private async sync(records: readonly BlockRecord[]): Promise<void> {
-    const { block, service } = this;
-    const { log } = service.datanode;
-    if (records.length === 0) {
-      const why = `all datanodes don't have the block or their replicas have 0 length. The block can be deleted.`;
-      log.info(LOG, `syncBlock for block ${extendedName(block)}, ${why}`);
-      await this.commit(0, [], true);
-      return;
-    }
-    const { participants, length } = this.choose(records);
-    const updated: { node: DatanodeInfo; storageId: string }[] = [];
-    const failed: DatanodeInfo[] = [];
-    for (const { node, block: found } of participants) {
-      try {
-        const { storageId } = await this.proxy(node).updateReplicaUnderRecovery({
-          block: { ...found, poolId: block.poolId },
-          recoveryId: this.recovering.newStamp,
-          newBlockId: block.id,
-          newLength: length,
-        });
-        updated.push({ node, storageId });
-      } catch (error) {
-        if (!(error instanceof JavaException)) throw error;
-        const what = `(newblock=${extendedName(block)}, datanode=${xferAddress(node)})`;
-        log.warn(PROTOCOL_LOG, `Failed to updateBlock ${what}`, error);
-        failed.push(node);
-      }
-    }
-    if (updated.length === 0) {
-      const nodes = `[${failed.map(xferAddress).join(', ')}]`;
-      const what = `Cannot recover ${extendedName(block)}`;
-      throw io(`${what}, the following datanodes failed: ${nodes}`);
-    }
-    await this.commit(length, updated, false);
-  }
-
-  /**
-   * The new length is that of a finalized replica, or else the shortest of the best.
-   * @throws JavaException if finalized replicas have different lengths
-   */
-  private choose(records: readonly BlockRecord[]) {
-    const best = Math.min(...records.map(({ state }) => VALUE[state]));
-    const [first, ...others] = records.filter(({ state }) => state === 'FINALIZED');
-    const odd = others.find(({ block }) => block.bytes !== first?.block.bytes);
-    if (first && odd) {
-      const state = `numBytes=${odd.block.bytes},originalReplicaState=${odd.state}`;
-      const replica = `${blockName(odd.block)}[${state}]`;
-      const what = 'Inconsistent size of finalized replicas. ';
-      throw io(`${what}Replica ${replica} expected size: ${first.block.bytes}`);
-    }
-    const participants = first
-      ? records.filter(
-          ({ state, block }) => VALUE[state] < VALUE.RWR && block.bytes === first.block.bytes,
-        )
-      : records.filter(({ state }) => VALUE[state] === best);
-    const lengths = participants.map(({ block }) => block.bytes);
-    const truncateTo = this.recovering.truncateTo ?? Number.MAX_SAFE_INTEGER;
-    return { participants, length: Math.min(truncateTo, ...lengths) };
-  }
-
-  /** @throws JavaException */
-  private async commit(
-    newLength: number,
-    updated: readonly { node: DatanodeInfo; storageId: string }[],
-    deleteBlock: boolean,
-  ): Promise<void> {
-    const { block, service, recovering } = this;
-    const { newStamp } = recovering;
-    const active = service.activeActor;
-    if (!active) throw io(`Block pool ${block.poolId} has not recognized an active NN`);
-    await active.namenode.commitBlockSynchronization({
-      block,
-      newStamp,
-      newLength,
-      closeFile: true,
-      deleteBlock,
-      newTargets: updated.map(({ node }) => node),
-      newTargetStorages: updated.map(({ storageId }) => storageId),
-    });
-  }
-
-  private proxy({ address, ipcPort }: DatanodeInfo) {
-    const { rpc, settings } = this.service.datanode;
-    return rpc.proxy<InterDatanodeProtocol>(
-      INTER_DATANODE_PROTOCOL,
-      { host: address, port: ipcPort },
-      { rpcTimeoutMs: settings.socketTimeout.ms, rpcTimeoutKey: settings.socketTimeout.key },
+  if (storages.size === 0 && !deleteBlock) {
+    throw io(
+      `Cannot recover ${name}, the following datanodes failed: ${listed(members.map(({ node }) => node))}`,
     );
   }
+  if (!pool.reign.by) throw io(`Block pool ${block.poolId} has not recognized an active NN`);
+  await pool.reign.by.namenode.commitBlockSynchronization({
+    ...{ block, newStamp, newLength, closeFile: true, deleteBlock },
+    newTargets: [...storages.keys()],
+    newTargetStorages: [...storages.values()],
+  });
+}
+
+/** The replicas that stay; none if the block has no data. @throws JavaException */
+function membersOf(
+  { block, locations }: RecoveringBlock,
+  answers: readonly (Frozen | null)[],
+): Frozen[] {
+  const current = answers.filter(
+    (one): one is Frozen => one !== null && one.block.stamp >= block.stamp && one.block.bytes > 0,
+  );
+  const those = (...states: ReplicaState[]) =>
+    current.filter(({ originalState }) => states.includes(originalState));
+  const [model, ...others] = those('FINALIZED');
+  if (model) {
+    const { bytes } = model.block;
+    const odd = others.find((one) => one.block.bytes !== bytes)?.block;
+    if (!odd) return those('FINALIZED', 'RBW').filter((one) => one.block.bytes === bytes);
+    throw io(
+      `Inconsistent size of finalized replicas. Replica ${blockName(odd)}[numBytes=${odd.bytes},originalReplicaState=FINALIZED] expected size: ${bytes}`,
+    );
+  }
+  const best = [those('RBW'), those('RWR')].find(({ length }) => length > 0);
+  if (best || current.length === 0) return best ?? [];
+  throw io(
+    `Found ${current.length} replica(s) for block ${extendedName(block)} but none is in RWR or better state. datanodeids=${listed(locations)}`,
+  );
+}
+
+function listed(nodes: readonly DatanodeInfo[]): string {
+  return `[${nodes.map(xferAddress).join(', ')}]`;
 }

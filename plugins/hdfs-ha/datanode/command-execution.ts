@@ -1,28 +1,27 @@
-/** `BPOfferService.processCommandFromActive`: executes commands of the active NameNode. */
+/** Executes commands of the active NameNode. */
 
 import { ioException, JavaException } from '../../hadoop-common/door.ts';
 import { datanodeName, extendedName } from '../protocols/block-names.ts';
 import type { Block, DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';
-import type { DatanodeCommand } from '../protocols/datanode-protocol.ts';
+import type { BlockPool, Order } from './block-pool.ts';
 import { recoverBlocks } from './block-recovery-worker.ts';
-import type { BPOfferService } from './bp-offer-service.ts';
-import type { BPServiceActor } from './bp-service-actor.ts';
 import { sendReplica } from './data-transfer.ts';
-import type { DataNodeCore } from './datanode-core.ts';
+import type { DataNode } from './datanode.ts';
 import { reconstruct } from './erasure-coding-worker.ts';
 import { DATANODE_LOG } from './log.ts';
+import type { NameNodeLink } from './namenode-link.ts';
 
 /** @throws JavaException */
 export async function executeCommand(
-  service: BPOfferService,
-  actor: BPServiceActor,
-  command: Exclude<DatanodeCommand, { action: 'register' }>,
+  pool: BlockPool,
+  link: NameNodeLink,
+  command: Order,
 ): Promise<void> {
-  const { datanode } = service;
+  const { datanode } = pool;
   switch (command.action) {
     case 'transfer':
       for (const { block, targets } of command.blocks) {
-        await transfer(service, { ...block, poolId: command.poolId }, targets);
+        await transfer(pool, { ...block, poolId: command.poolId }, targets);
       }
       return;
     case 'reconstruct':
@@ -31,7 +30,7 @@ export async function executeCommand(
     case 'invalidate':
       return invalidate(datanode, command.poolId, command.blocks);
     case 'recover':
-      void recoverBlocks(service, `NameNode at ${actor.addressText}`, command.blocks);
+      void recoverBlocks(pool, `NameNode at ${link.addressText}`, command.blocks);
       return;
     case 'bandwidth':
       return setBandwidth(datanode, command.bytesPerSecond);
@@ -46,25 +45,27 @@ export async function executeCommand(
   }
 }
 
-function setBandwidth({ balancing, log }: DataNodeCore, bytesPerSecond: number): void {
+function setBandwidth({ balancing, log }: DataNode, bytesPerSecond: number): void {
   log.info(DATANODE_LOG, 'DatanodeCommand action: DNA_BALANCERBANDWIDTHUPDATE');
   const change = `from ${balancing.bytesPerSecond} bytes/s to: ${bytesPerSecond} bytes/s.`;
   log.info(DATANODE_LOG, `Updating balance throttler bandwidth ${change}`);
   balancing.bytesPerSecond = bytesPerSecond;
 }
 
-function invalidate(datanode: DataNodeCore, poolId: string, blocks: readonly Block[]): void {
-  datanode.dataset.invalidate(poolId, blocks, (replica) => datanode.deleted(replica));
+function invalidate(datanode: DataNode, poolId: string, blocks: readonly Block[]): void {
+  datanode.dataset.invalidate(poolId, blocks, (replica) =>
+    datanode.announce(replica, 'DELETED_BLOCK'),
+  );
   datanode.counts.blocksRemoved += blocks.length;
 }
 
 /** `DataNode.transferBlock`: checks the replica and sends it in the background. */
 async function transfer(
-  service: BPOfferService,
+  pool: BlockPool,
   block: ExtendedBlock,
   targets: readonly DatanodeInfo[],
 ): Promise<void> {
-  const { datanode } = service;
+  const { datanode } = pool;
   const { log, dataset } = datanode;
   const name = extendedName(block);
   const replica = dataset.find(block.poolId, block.id);
@@ -72,13 +73,15 @@ async function transfer(
     const why = replica
       ? 'replica is not finalized'
       : `the block file doesn't exist, or is not accessible`;
-    await complain(service, `Can't replicate block ${name} because ${why}`);
+    await complain(pool, `Can't replicate block ${name} because ${why}`);
     return;
   }
   if (replica.bytesOnDisk < block.bytes) {
     const lengths = `on-disk length ${replica.bytesOnDisk} is shorter than NameNode recorded length ${block.bytes}`;
-    await complain(service, `Can't replicate block ${name} because ${lengths}`);
-    await service.reportBadBlock(block);
+    await complain(pool, `Can't replicate block ${name} because ${lengths}`);
+    await pool.tellAll((namenode, datanode) =>
+      namenode.reportBadBlocks({ blocks: [block], datanode }),
+    );
     return;
   }
   const to = targets.map(datanodeName).join(' ');
@@ -90,7 +93,7 @@ async function transfer(
 }
 
 async function send(
-  datanode: DataNodeCore,
+  datanode: DataNode,
   block: ExtendedBlock,
   targets: readonly DatanodeInfo[],
 ): Promise<void> {
@@ -103,7 +106,9 @@ async function send(
   }
 }
 
-async function complain(service: BPOfferService, message: string): Promise<void> {
-  service.datanode.log.warn(DATANODE_LOG, message);
-  await service.reportError('INVALID_BLOCK', message);
+async function complain(pool: BlockPool, message: string): Promise<void> {
+  pool.datanode.log.warn(DATANODE_LOG, message);
+  await pool.tellAll((namenode, registration) =>
+    namenode.errorReport({ registration, code: 'INVALID_BLOCK', message }),
+  );
 }

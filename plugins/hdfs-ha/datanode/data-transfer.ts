@@ -10,7 +10,7 @@ import {
 } from '../protocols/data-transfer.ts';
 import { DataChannel } from '../transfer/channel.ts';
 import { BlockSender } from './block-sender.ts';
-import type { DataNodeCore } from './datanode-core.ts';
+import type { DataNode } from './datanode.ts';
 import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 
@@ -23,7 +23,7 @@ export interface Transfer {
 }
 
 /** @throws JavaException */
-export async function sendReplica(datanode: DataNodeCore, transfer: Transfer): Promise<void> {
+export async function sendReplica(datanode: DataNode, transfer: Transfer): Promise<void> {
   const { sys, dataset, settings, log } = datanode;
   const { block, targets, stage, clientName } = transfer;
   const target = targets[0] as DatanodeInfo;

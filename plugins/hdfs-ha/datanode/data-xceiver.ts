@@ -16,10 +16,10 @@ import { copyBlock, replaceBlock } from './block-moves.ts';
 import { BlockReceiver } from './block-receiver.ts';
 import { BlockSender } from './block-sender.ts';
 import { sendReplica } from './data-transfer.ts';
-import type { DataNodeCore } from './datanode-core.ts';
+import type { DataNode } from './datanode.ts';
 import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
-import { append, recoverAppend, recoverClose, recoverRbw } from './pipeline-recovery.ts';
+import { resumeReplica } from './pipeline-recovery.ts';
 import type { Replica } from './replica.ts';
 
 /** `HdfsConstants.READ_TIMEOUT_EXTENSION`, per downstream DataNode. */
@@ -28,7 +28,7 @@ const SUCCESS: BlockOpResponse = { status: 'SUCCESS', firstBadLink: '', message:
 
 export class DataXceiver {
   constructor(
-    private readonly datanode: DataNodeCore,
+    private readonly datanode: DataNode,
     private readonly channel: DataChannel,
   ) {}
 
@@ -99,30 +99,19 @@ export class DataXceiver {
     const { datanode } = this;
     const { dataset } = datanode;
     const { block, stage, clientName, storageType: type } = request;
-    switch (stage) {
-      case 'PIPELINE_SETUP_CREATE': {
-        if (clientName === '') return dataset.create(block, 'TEMPORARY', { type });
-        const replica = dataset.create(block, 'RBW', { type });
-        datanode.receiving(replica);
-        return replica;
-      }
-      case 'PIPELINE_SETUP_STREAMING_RECOVERY':
-        return recoverRbw(dataset, request);
-      case 'PIPELINE_SETUP_APPEND':
-      case 'PIPELINE_SETUP_APPEND_RECOVERY': {
-        const reopen = stage === 'PIPELINE_SETUP_APPEND' ? append : recoverAppend;
-        const replica = await reopen(dataset, request);
-        datanode.receiving(replica);
-        return replica;
-      }
-      case 'PIPELINE_CLOSE_RECOVERY':
-        return recoverClose(dataset, request);
-      case 'TRANSFER_RBW':
-      case 'TRANSFER_FINALIZED':
-        return dataset.create(block, 'TEMPORARY', { isTransfer: true, type });
-      default:
-        throw io(`Unsupported stage ${stage} while receiving block ${extendedName(block)}`);
+    const isTransfer = stage.startsWith('TRANSFER_');
+    if (isTransfer || (stage === 'PIPELINE_SETUP_CREATE' && clientName === '')) {
+      return dataset.create(block, 'TEMPORARY', { isTransfer, type });
     }
+    const replica =
+      stage === 'PIPELINE_SETUP_CREATE'
+        ? dataset.create(block, 'RBW', { type })
+        : await resumeReplica(dataset, request);
+    // NameNodes know already of a replica whose pipeline is only repaired.
+    if (stage === 'PIPELINE_SETUP_CREATE' || stage.includes('APPEND')) {
+      datanode.announce(replica, 'RECEIVING_BLOCK');
+    }
+    return replica;
   }
 
   /** @throws JavaException after the client has received the error */

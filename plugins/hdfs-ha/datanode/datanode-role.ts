@@ -13,6 +13,7 @@ import { HDFS_SITE, hdfsKeys } from '../keys/index.ts';
 import { MUTANTS } from '../mutants.ts';
 import { hasOwnNameNode, localTo } from '../nameservices.ts';
 import { DataNode } from './datanode.ts';
+import { startDataNode } from './datanode-servers.ts';
 import { DISK_ERROR } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 import { checkSecureDataNode } from './secure-config.ts';
@@ -49,7 +50,7 @@ export const dataNode = daemon({
     const { sys, conf, log } = process;
     const datanode = new DataNode(sys, conf, log);
     makeDirs(sys, datanode);
-    datanode.start();
+    startDataNode(datanode);
     await datanode.join();
     datanode.storage.unlock();
     log.warn(DATANODE_LOG, 'Exiting Datanode');

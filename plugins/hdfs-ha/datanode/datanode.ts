@@ -1,148 +1,210 @@
-/** `DataNode`: its servers and one `BPOfferService` per nameservice. */
+/** What the parts of a DataNode share: settings, storage, and its block pools. */
 
-import { SystemError } from '../../../core/plugin/index.ts';
+import { type System, SystemError } from '../../../core/plugin/index.ts';
+import type { Remote } from '../../hadoop-common/door.ts';
 import {
-  addDefaultPages,
-  type Bean,
-  bindException,
-  FRAMES,
-  HttpServer,
-  RpcServer,
-  rpcActivity,
+  type Configuration,
+  type Logger,
+  type NetAddress,
+  RpcClient,
+  VERSION,
   withJavaIo,
 } from '../../hadoop-common/door.ts';
-import {
-  nameNodeIds,
-  nameNodeServiceAddress,
-  nameserviceIds,
-  orNone,
-  ownNameserviceIds,
-} from '../nameservices.ts';
-import {
-  CLIENT_DATANODE_PROTOCOL,
-  type ClientDatanodeProtocol,
-  INTER_DATANODE_PROTOCOL,
-  type InterDatanodeProtocol,
-} from '../protocols/datanode-protocol.ts';
-import { DataChannel } from '../transfer/channel.ts';
-import { serveWebHdfsData } from '../webhdfs/datanode-web-hdfs.ts';
-import { WEBHDFS } from '../webhdfs/parameters.ts';
-import { dataNodeBeans } from './beans.ts';
-import { BPOfferService } from './bp-offer-service.ts';
-import { executeCommand } from './command-execution.ts';
-import { DataXceiver } from './data-xceiver.ts';
-import { DataNodeCore } from './datanode-core.ts';
-import { io } from './exceptions.ts';
+import type { NamespaceInfo } from '../../journalnode/door.ts';
+import { extendedName } from '../protocols/block-names.ts';
+import type { WriteBlock } from '../protocols/data-transfer.ts';
+import type { DatanodeProtocol, DatanodeRegistration } from '../protocols/datanode-protocol.ts';
+import type { DataChannel } from '../transfer/channel.ts';
+import { BalanceThrottler } from './balance-throttler.ts';
+import type { Change } from './change-reports.ts';
+import { DataStorage } from './data-storage.ts';
+import { FsDataset } from './fs-dataset.ts';
 import { DATANODE_LOG } from './log.ts';
-import { initReplicaRecovery, updateReplicaUnderRecovery } from './replica-recovery.ts';
+import type { Replica } from './replica.ts';
+import { type DataNodeSettings, readSettings } from './settings.ts';
 
-export class DataNode extends DataNodeCore {
-  private ipcServer: RpcServer | undefined;
+/** A nameservice, as far as the DataNode as a whole knows it. */
+interface Pool {
+  readonly info: NamespaceInfo | undefined;
+  readonly reign: { readonly by?: unknown };
+  readonly links: readonly {
+    readonly address: NetAddress;
+    readonly addressText: string;
+    readonly info: Readonly<Record<string, string>>;
+    noteChange(storageId: string, change: Change): void;
+    triggerBlockReport(incremental: boolean): void;
+  }[];
+  tellAll(
+    call: (
+      namenode: Remote<DatanodeProtocol>,
+      registration: DatanodeRegistration,
+    ) => Promise<unknown>,
+  ): Promise<void>;
+}
 
-  /** `startDataNode` @throws JavaException */
-  start(): void {
-    const { log, settings } = this;
-    log.info(DATANODE_LOG, `Configured hostname is ${this.hostName}`);
-    log.info(DATANODE_LOG, 'Starting DataNode with maxLockedMemory = 0');
-    this.startXceiverServer();
-    log.info(DATANODE_LOG, `Opened streaming server at /0.0.0.0:${settings.xfer.port}`);
-    this.startHttpServer();
-    log.info('web.DatanodeHttpServer', `Listening HTTP traffic on /0.0.0.0:${settings.http.port}`);
-    this.startIpcServer();
-    log.info(DATANODE_LOG, `Opened IPC server at /0.0.0.0:${settings.ipc.port}`);
-    const all = nameserviceIds(this.conf).join(',') || 'null';
-    const known = orNone(ownNameserviceIds(this.conf));
-    const names = known.map((id) => id ?? '<default>').join(',');
-    log.info(DATANODE_LOG, `Refresh request received for nameservices: ${all}`);
-    log.info(DATANODE_LOG, `Starting BPOfferServices for nameservices: ${names}`);
-    const services = known.map(
-      (id) => new BPOfferService(this, id ?? '', this.addressesOf(id), executeCommand),
-    );
-    this.services = services;
-    for (const service of services) service.start();
+export class DataNode {
+  readonly rpc: RpcClient;
+  readonly settings: DataNodeSettings;
+  readonly storage: DataStorage;
+  readonly dataset: FsDataset;
+  readonly balancing: BalanceThrottler;
+  pools: readonly Pool[] = [];
+  xceiverCount = 0;
+  /** `DataNodeMetrics`: since the start. */
+  readonly counts = {
+    blockReports: 0,
+    blocksRead: 0,
+    blocksRemoved: 0,
+    blocksReplicated: 0,
+    blocksWritten: 0,
+    bytesRead: 0,
+    bytesWritten: 0,
+    heartbeats: 0,
+  };
+  private shutDown: (() => void) | undefined;
+
+  constructor(
+    readonly sys: System,
+    readonly conf: Configuration,
+    readonly log: Logger,
+  ) {
+    this.rpc = new RpcClient(sys, conf);
+    this.settings = readSettings(conf);
+    this.storage = new DataStorage(sys, log, this.settings.dirs);
+    this.dataset = new FsDataset(sys, log, this.settings.reservedBytes);
+    const { balanceBandwidth, maxBalanceMoves } = this.settings;
+    this.balancing = new BalanceThrottler(sys, balanceBandwidth, maxBalanceMoves);
   }
 
-  /** @throws JavaException BindException */
-  private startXceiverServer(): void {
-    const { sys, settings } = this;
-    const { port } = settings.xfer;
-    try {
-      sys.net.listen(port, (connection) => {
-        const channel = new DataChannel(sys, connection);
-        if (this.xceivers >= settings.maxXceivers) return this.refuse(channel);
-        this.xceivers++;
-        void new DataXceiver(this, channel).run().finally(() => this.xceivers--);
-      });
-    } catch (error) {
-      if (!(error instanceof SystemError)) throw error;
-      throw bindException(settings.xfer, error);
+  get hostName(): string {
+    return this.settings.hostName ?? this.sys.host.name;
+  }
+
+  /** `hostName:port` of the streaming server. */
+  get displayName(): string {
+    return `${this.hostName}:${this.settings.xfer.port}`;
+  }
+
+  /** `join`: waits until all block pools are removed or the disk has failed. */
+  join(): Promise<void> {
+    return this.sys.promise<void>((resolve) => {
+      this.shutDown = () => resolve();
+    });
+  }
+
+  /** `initBlockPool` @throws JavaException */
+  async initBlockPool(info: NamespaceInfo): Promise<void> {
+    const { storage, dataset } = this;
+    await withJavaIo(() => storage.load(info));
+    const { namespaceId, blockPoolId, layoutVersion, clusterId, cTime } = info;
+    const ns = `lv=${layoutVersion};cid=${clusterId};nsid=${namespaceId};c=${cTime};bpid=${blockPoolId}`;
+    const setting = `nsid=${namespaceId};bpid=${blockPoolId};lv=-57;nsInfo=${ns};dnuuid=${storage.uuid}`;
+    this.log.info(DATANODE_LOG, `Setting up storage: ${setting}`);
+    await withJavaIo(() => dataset.addPool(blockPoolId, storage.volumes));
+    const ids = { namespaceId, clusterId: storage.clusterId ?? '', poolId: blockPoolId };
+    this.sys.observe('storage-ids', ids);
+  }
+
+  registration(storage: DatanodeRegistration['storage']): DatanodeRegistration {
+    const { settings } = this;
+    return {
+      uuid: this.storage.uuid ?? '',
+      hostName: this.hostName,
+      address: this.sys.host.address,
+      xferPort: settings.xfer.port,
+      infoPort: settings.http.port,
+      ipcPort: settings.ipc.port,
+      softwareVersion: VERSION,
+      storage,
+    };
+  }
+
+  /** `DatanodeRegistration.toString`, without the storage. */
+  get registrationText(): string {
+    const { settings, storage, sys } = this;
+    const ports = `infoPort=${settings.http.port}, infoSecurePort=0, ipcPort=${settings.ipc.port}`;
+    const at = `${sys.host.address}:${settings.xfer.port}`;
+    return `DatanodeRegistration(${at}, datanodeUuid=${storage.uuid}, ${ports})`;
+  }
+
+  // --- what NameNodes hear -------------------------------------------------------------------
+
+  /** @param delHint the uuid of the DataNode that can delete its replica instead */
+  announce(replica: Replica, status: Change['status'], delHint: string | null = null): void {
+    const pool = this.pools.find(({ info }) => info?.blockPoolId === replica.poolId);
+    const change = { block: replica.block, status, delHint };
+    for (const link of pool?.links ?? []) link.noteChange(replica.volume.storageId, change);
+  }
+
+  written(replica: Replica): void {
+    this.counts.blocksWritten += 1;
+    this.announce(replica, 'RECEIVED_BLOCK');
+  }
+
+  /** The log line of a completed write in `DataNode.clienttrace`. */
+  traceWrite(
+    request: Pick<WriteBlock, 'clientName'>,
+    replica: Replica,
+    upstream: DataChannel,
+    tookMs: number,
+  ): void {
+    const { poolId, id, stamp, bytesOnDisk } = replica;
+    const ends = `src: ${upstream.remote}, dest: ${upstream.local}`;
+    const what = `bytes: ${bytesOnDisk}, op: HDFS_WRITE, cliID: ${request.clientName}, offset: 0`;
+    const block = `srvID: ${this.storage.uuid}, blockid: ${extendedName({ poolId, id, stamp })}`;
+    const duration = `duration(ns): ${Math.round(tookMs * 1_000_000)}`;
+    this.log.info('DataNode.clienttrace', `${ends}, ${what}, ${block}, ${duration}`);
+  }
+
+  /** The process state for selectors: `serving` once an active NameNode is known. */
+  showState(): void {
+    this.sys.state(this.pools.some(({ reign }) => reign.by) ? 'serving' : 'registered');
+  }
+
+  // --- the end -------------------------------------------------------------------------------
+
+  /** `shutdownBlockPool` */
+  removePool(pool: Pool): void {
+    this.pools = this.pools.filter((one) => one !== pool);
+    this.log.info(DATANODE_LOG, `Removed ${pool}`);
+    if (this.pools.length === 0) this.shutDown?.();
+  }
+
+  /** `checkDiskErrorAsync`: checks the disk after a failed write. */
+  checkDisk(): void {
+    void this.checkVolumes();
+  }
+
+  private async checkVolumes(): Promise<void> {
+    const failed: string[] = [];
+    for (const { dir } of this.storage.volumes) {
+      try {
+        await this.sys.disk.fsync(`${dir}/current/VERSION`);
+      } catch (error) {
+        if (!(error instanceof SystemError)) throw error;
+        failed.push(dir);
+      }
     }
-  }
-
-  /** @throws JavaException BindException */
-  private startHttpServer(): void {
-    const { conf, sys } = this;
-    const server = new HttpServer(sys, { port: this.settings.http.port });
-    const startedMs = sys.clock.wall();
-    addDefaultPages(server, sys, {
-      conf,
-      beans: () => [...dataNodeBeans(this, startedMs), ...this.rpcActivity],
-      home: 'datanode.html',
-      title: 'DataNode Information',
-      headers: FRAMES,
-    });
-    server.handle(`${WEBHDFS}/*`, (request) => serveWebHdfsData(sys, conf, request));
-    server.start();
-  }
-
-  private get rpcActivity(): readonly Bean[] {
-    if (!this.ipcServer) return [];
-    return [rpcActivity('DataNode', 'ClientDatanodeProtocolService', this.ipcServer)];
-  }
-
-  private refuse(channel: DataChannel): void {
-    const limit = `Xceiver count ${this.xceivers + 1} exceeds the limit of concurrent xcievers: ${this.settings.maxXceivers}`;
-    this.log.warn(DATANODE_LOG, `${this.displayName}:DataXceiverServer: ${limit}`);
-    channel.close();
-  }
-
-  /** @throws JavaException BindException */
-  private startIpcServer(): void {
-    const { dataset, settings, sys } = this;
-    const server = new RpcServer(sys, {
-      name: '0.0.0.0',
-      port: settings.ipc.port,
-      handlers: settings.handlers,
-    });
-    server.serve<ClientDatanodeProtocol>(CLIENT_DATANODE_PROTOCOL, {
-      getBalancerBandwidth: () => this.balancing.bytesPerSecond,
-      getReplicaVisibleLength: ({ block }) => dataset.visibleLength(block),
-      triggerBlockReport: ({ incremental, namenode }) => {
-        for (const service of this.services) service.triggerBlockReport(incremental, namenode);
-        return null;
-      },
-    });
-    server.serve<InterDatanodeProtocol>(INTER_DATANODE_PROTOCOL, {
-      initReplicaRecovery: ({ recovering: { block, newStamp } }) =>
-        initReplicaRecovery(dataset, block, newStamp),
-      updateReplicaUnderRecovery: ({ block, recoveryId, newLength }) =>
-        withJavaIo(async () => {
-          const replica = await updateReplicaUnderRecovery(dataset, block, recoveryId, newLength);
-          this.received(replica);
-          return { storageId: replica.volume.storageId };
-        }),
-    });
-    server.start();
-    this.ipcServer = server;
-  }
-
-  /** The NameNode addresses of a nameservice. @throws JavaException if none is configured */
-  private addressesOf(nameserviceId: string | undefined) {
-    const ids = nameNodeIds(this.conf, nameserviceId);
-    const known = ids.length === 0 ? [undefined] : ids;
-    const all = known.map((id) => nameNodeServiceAddress(this.conf, nameserviceId, id));
-    const addresses = all.filter((address) => address !== undefined);
-    if (addresses.length > 0) return addresses;
-    throw io('No services to connect, missing NameNode address.');
+    if (failed.length === 0) return;
+    const { log, settings, storage } = this;
+    const list = failed.join(', ');
+    log.warn(
+      DATANODE_LOG,
+      `checkDiskErrorAsync callback got ${failed.length} failed volumes: [${list}]`,
+    );
+    const what = `DataNode failed volumes:${failed.join(';')};`;
+    const goesOn =
+      failed.length < storage.volumes.length && failed.length <= settings.toleratedFailures;
+    const error = `DataNode.handleDiskError on: [${what}] Keep Running: ${goesOn}`;
+    log.warn(DATANODE_LOG, error);
+    const report = { code: goesOn ? 'DISK_ERROR' : 'FATAL_DISK_ERROR', message: what } as const;
+    for (const pool of this.pools) {
+      await pool.tellAll((namenode, registration) =>
+        namenode.errorReport({ registration, ...report }),
+      );
+    }
+    if (goesOn) return;
+    log.warn(DATANODE_LOG, `DataNode is shutting down due to failed volumes: [${what}]`);
+    this.shutDown?.();
   }
 }

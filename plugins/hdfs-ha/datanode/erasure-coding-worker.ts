@@ -5,12 +5,12 @@ import { StripedReader } from '../client/streams/striped-reader.ts';
 import { ecPolicyById } from '../erasure/policies.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ReconstructionTask } from '../protocols/datanode-protocol.ts';
-import type { DataNodeCore } from './datanode-core.ts';
+import type { DataNode } from './datanode.ts';
 import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 
 export async function reconstruct(
-  datanode: DataNodeCore,
+  datanode: DataNode,
   { block, group, storageType: type }: ReconstructionTask,
 ): Promise<void> {
   const { dataset, log, sys, conf } = datanode;
@@ -33,7 +33,7 @@ export async function reconstruct(
       throw error;
     }
     await dataset.finalize(replica);
-    datanode.received(replica);
+    datanode.announce(replica, 'RECEIVED_BLOCK');
   } catch (error) {
     const text = `Failed to reconstruct striped block: ${name}`;
     log.warn(DATANODE_LOG, text, ioException(error));

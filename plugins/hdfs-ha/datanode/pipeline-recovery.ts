@@ -1,117 +1,87 @@
-/** `FsDatasetImpl.append`, `recoverAppend`, `recoverRbw` and `recoverClose`. */
+/**
+ * A writer comes back to a replica: to append, or after its pipeline broke. The replica must be in a
+ * state that fits the occasion, and have a stamp and a length that the writer expects. It then gets the
+ * new stamp. What was written but not acknowledged is cut off, because the writer sends it again.
+ */
 
 import { extendedName } from '../protocols/block-names.ts';
-import type { ExtendedBlock } from '../protocols/blocks.ts';
+import type { ReplicaState } from '../protocols/blocks.ts';
 import type { WriteBlock } from '../protocols/data-transfer.ts';
 import { io, replicaNotFound, unfinalized } from './exceptions.ts';
 import { DATASET_LOG, type FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
 
-type Recovered = Pick<WriteBlock, 'block' | 'newStamp' | 'minBytesRcvd' | 'maxBytesRcvd'>;
+interface Occasion {
+  /** The beginning of the log line; an append logs the replica instead. */
+  readonly says?: string;
+  readonly from: readonly ReplicaState[];
+  readonly to: 'RBW' | 'FINALIZED';
+  readonly refusal?: string;
+}
+
+const CLOSED_OR_OPEN = {
+  from: ['FINALIZED', 'RBW'],
+  refusal: "Cannot recover append/close to a replica that's not FINALIZED and not RBW",
+} as const;
+
+const OCCASIONS: Partial<Record<WriteBlock['stage'], Occasion>> = {
+  PIPELINE_SETUP_APPEND: { from: ['FINALIZED'], to: 'RBW' },
+  PIPELINE_SETUP_APPEND_RECOVERY: {
+    ...CLOSED_OR_OPEN,
+    says: 'Recover failed append to',
+    to: 'RBW',
+  },
+  PIPELINE_CLOSE_RECOVERY: { ...CLOSED_OR_OPEN, says: 'Recover failed close', to: 'FINALIZED' },
+  PIPELINE_SETUP_STREAMING_RECOVERY: {
+    ...{ says: 'Recover RBW replica', from: ['RBW'], to: 'RBW' },
+    refusal: 'Cannot recover a non-RBW replica',
+  },
+};
 
 /** @throws JavaException */
-export function append(dataset: FsDataset, request: Recovered): Promise<Replica> {
-  const { block, newStamp, minBytesRcvd } = request;
+export function resumeReplica(dataset: FsDataset, request: WriteBlock): Promise<Replica> {
+  const { block, newStamp, stage } = request;
+  const name = extendedName(block);
+  const { says, from, to, refusal } = OCCASIONS[stage] ?? {};
+  if (!from || !to) throw io(`Unsupported stage ${stage} while receiving block ${name}`);
+  if (says) dataset.log.info(DATASET_LOG, `${says} ${name}`);
   return dataset.locked(async () => {
-    const replica = existing(dataset, block);
-    if (newStamp < block.stamp) {
-      const text = `The new generation stamp ${newStamp} should be greater than the replica`;
-      throw io(`${text} ${extendedName(block)}'s generation stamp`);
+    const replica = dataset.find(block.poolId, block.id);
+    if (!replica) throw replicaNotFound(`Replica does not exist ${name}`);
+    if (!says) dataset.log.info(DATASET_LOG, `Appending to ${replica}`);
+    if (!from.includes(replica.state)) {
+      throw refusal ? replicaNotFound(`${refusal} ${replica}`) : unfinalized(block);
     }
-    dataset.log.info(DATASET_LOG, `Appending to ${replica}`);
-    if (replica.state !== 'FINALIZED') throw unfinalized(block);
-    checkLength(replica, minBytesRcvd);
-    return reopen(dataset, replica, newStamp);
-  });
-}
-
-/** @throws JavaException */
-export function recoverAppend(dataset: FsDataset, request: Recovered): Promise<Replica> {
-  const { block, newStamp, minBytesRcvd } = request;
-  dataset.log.info(DATASET_LOG, `Recover failed append to ${extendedName(block)}`);
-  return dataset.locked(async () => {
-    const replica = recoverCheck(dataset, request);
-    checkLength(replica, minBytesRcvd);
-    return reopen(dataset, replica, newStamp);
-  });
-}
-
-/** @throws JavaException */
-export function recoverClose(dataset: FsDataset, request: Recovered): Promise<Replica> {
-  const { block, newStamp, minBytesRcvd } = request;
-  dataset.log.info(DATASET_LOG, `Recover failed close ${extendedName(block)}`);
-  return dataset.locked(async () => {
-    const replica = recoverCheck(dataset, request);
-    checkLength(replica, minBytesRcvd);
+    replica.writer?.stop();
+    if (says && (replica.stamp < block.stamp || replica.stamp > newStamp)) {
+      throw replicaNotFound(
+        `Cannot append to a replica with unexpected generation stamp ${name}. Expected GS range is [${block.stamp}, ${newStamp}].`,
+      );
+    }
+    fitLength(dataset, replica, request);
     await dataset.files.move(replica, () => {
-      replica.stamp = newStamp;
-      replica.state = 'FINALIZED';
-      replica.bytesAcked = replica.bytesOnDisk;
+      Object.assign(replica, { stamp: newStamp, state: to, writer: undefined });
+      if (to === 'FINALIZED') replica.bytesAcked = replica.bytesOnDisk;
     });
     dataset.observe(replica);
     return replica;
   });
 }
 
-/** @throws JavaException */
-export function recoverRbw(dataset: FsDataset, request: Recovered): Promise<Replica> {
-  const { block, newStamp, minBytesRcvd, maxBytesRcvd } = request;
-  dataset.log.info(DATASET_LOG, `Recover RBW replica ${extendedName(block)}`);
-  return dataset.locked(async () => {
-    const replica = existing(dataset, block);
-    if (replica.state !== 'RBW') {
-      throw replicaNotFound(`Cannot recover a non-RBW replica ${replica}`);
-    }
-    replica.writer?.stop();
-    checkStamp(replica, block, newStamp);
-    const { bytesAcked, bytesOnDisk } = replica;
-    if (bytesAcked < minBytesRcvd || bytesOnDisk > maxBytesRcvd) {
-      const has = `BytesAcked = ${bytesAcked} BytesRcvd = ${bytesOnDisk}`;
-      const range = `are not in the range of [${minBytesRcvd}, ${maxBytesRcvd}].`;
-      throw replicaNotFound(`Unmatched length replica ${replica}: ${has} ${range}`);
-    }
-    if (bytesOnDisk > bytesAcked) dataset.files.truncate(replica, bytesAcked);
-    return reopen(dataset, replica, newStamp);
-  });
-}
-
-/** Changes a replica back to RBW with a new generation stamp. */
-async function reopen(dataset: FsDataset, replica: Replica, newStamp: number): Promise<Replica> {
-  await dataset.files.move(replica, () => {
-    replica.stamp = newStamp;
-    replica.state = 'RBW';
-    replica.writer = undefined;
-  });
-  dataset.observe(replica);
-  return replica;
-}
-
-function existing(dataset: FsDataset, block: ExtendedBlock): Replica {
-  const replica = dataset.find(block.poolId, block.id);
-  if (replica) return replica;
-  throw replicaNotFound(`Replica does not exist ${extendedName(block)}`);
-}
-
-function recoverCheck(dataset: FsDataset, { block, newStamp }: Recovered): Replica {
-  const replica = existing(dataset, block);
-  if (replica.state !== 'FINALIZED' && replica.state !== 'RBW') {
-    const what = `Cannot recover append/close to a replica that's not FINALIZED and not RBW`;
-    throw replicaNotFound(`${what} ${replica}`);
+/** Only in the middle of a block can the writer be unsure of the length. */
+function fitLength(dataset: FsDataset, replica: Replica, request: WriteBlock): void {
+  const { stage, minBytesRcvd: least, maxBytesRcvd: most } = request;
+  const { bytesAcked, bytesOnDisk } = replica;
+  if (stage !== 'PIPELINE_SETUP_STREAMING_RECOVERY') {
+    if (bytesOnDisk === least) return;
+    throw io(
+      `Corrupted replica ${replica} with a length of ${bytesOnDisk} expected length is ${least}`,
+    );
   }
-  checkStamp(replica, block, newStamp);
-  replica.writer?.stop();
-  return replica;
-}
-
-function checkStamp(replica: Replica, block: ExtendedBlock, newStamp: number): void {
-  if (replica.stamp >= block.stamp && replica.stamp <= newStamp) return;
-  const range = `Expected GS range is [${block.stamp}, ${newStamp}].`;
-  const what = 'Cannot append to a replica with unexpected generation stamp';
-  throw replicaNotFound(`${what} ${extendedName(block)}. ${range}`);
-}
-
-function checkLength(replica: Replica, expected: number): void {
-  if (replica.bytesOnDisk === expected) return;
-  const has = `with a length of ${replica.bytesOnDisk} expected length is ${expected}`;
-  throw io(`Corrupted replica ${replica} ${has}`);
+  if (bytesAcked < least || bytesOnDisk > most) {
+    throw replicaNotFound(
+      `Unmatched length replica ${replica}: BytesAcked = ${bytesAcked} BytesRcvd = ${bytesOnDisk} are not in the range of [${least}, ${most}].`,
+    );
+  }
+  if (bytesOnDisk > bytesAcked) dataset.files.truncate(replica, bytesAcked);
 }

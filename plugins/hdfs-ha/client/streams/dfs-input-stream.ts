@@ -1,4 +1,8 @@
-/** `DFSInputStream`: reads each block from the first DataNode that answers, with retries. */
+/**
+ * Reads a file. Each block comes from the first DataNode that delivers it; one that has failed is not
+ * asked again. When all have failed, the reader waits, longer each time, and starts afresh with new
+ * locations.
+ */
 
 import { isJava, JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
@@ -20,7 +24,6 @@ const BLOCK_MISSING = 'org.apache.hadoop.hdfs.BlockMissingException';
 export class DFSInputStream {
   /** By uuid, in order of failure. */
   private readonly deadNodes = new Map<string, DatanodeInfo>();
-  private failures = 0;
 
   private constructor(
     private readonly client: StreamClient,
@@ -57,8 +60,7 @@ export class DFSInputStream {
   }
 
   private async readBlock(from: number, end: number): Promise<Uint8Array> {
-    this.failures = 0;
-    for (;;) {
+    for (let round = 0; ; round++) {
       const located = this.blockAt(from);
       if (located.striped) {
         const { client, src, deadNodes } = this;
@@ -68,13 +70,14 @@ export class DFSInputStream {
         const last = Math.min(end - located.offset, located.block.bytes);
         return reader.read(from - located.offset, last);
       }
-      const node = await this.chooseDataNode(located);
-      if (node === undefined) continue;
       const offset = from - located.offset;
       const length = Math.min(located.block.bytes, end - located.offset) - offset;
-      const piece = await this.readFrom(node, located, offset, length);
-      if (piece) return piece;
-      this.deadNodes.set(node.uuid, node);
+      for (const node of located.locations.filter(({ uuid }) => !this.deadNodes.has(uuid))) {
+        const piece = await this.readFrom(node, located, offset, length);
+        if (piece) return piece;
+        this.deadNodes.set(node.uuid, node);
+      }
+      await this.startAfresh(located, round);
     }
   }
 
@@ -123,45 +126,35 @@ export class DFSInputStream {
     throw new JavaException(JAVA.io, `Could not find target position ${offset}`);
   }
 
-  /** Undefined if all were dead, after a new lookup. @throws JavaException BlockMissingException */
-  private async chooseDataNode({
-    block,
-    locations,
-  }: LocatedBlock): Promise<DatanodeInfo | undefined> {
-    const { client, src } = this;
-    const alive = locations.find(({ uuid }) => !this.deadNodes.has(uuid));
-    if (alive) return alive;
+  /** @param round how often it has done so for this block. @throws JavaException BlockMissingException */
+  private async startAfresh({ block, locations }: LocatedBlock, round: number): Promise<void> {
+    const { client, src, deadNodes } = this;
+    const { conf, log, sys } = client;
     const name = extendedName(block);
-    const dead = [...this.deadNodes.values()];
-    client.log.warn(
+    const list = (nodes: Iterable<DatanodeInfo>) =>
+      [...nodes].map((node) => ` ${datanodeName(node)}`).join('');
+    const seen = ` No live nodes contain current block Block locations:${list(locations)} Dead nodes: ${list(deadNodes.values())}`;
+    log.warn(
       LOG,
       `No live nodes contain block ${name} after checking nodes = ${datanodeNames(locations)}, ignoredNodes = null`,
     );
-    const list = (nodes: readonly DatanodeInfo[]) =>
-      nodes.map((node) => ` ${datanodeName(node)}`).join('');
-    const seen = ` No live nodes contain current block Block locations:${list(locations)} Dead nodes: ${list(dead)}`;
-    if (this.failures >= client.conf.read(hdfsKeys['dfs.client.max.block.acquire.failures'])) {
+    if (round >= conf.read(hdfsKeys['dfs.client.max.block.acquire.failures'])) {
       const why = `Could not obtain block: ${name} file=${src}${seen}`;
-      client.log.warn(LOG, `${why}. Throwing a BlockMissingException`);
+      log.warn(LOG, `${why}. Throwing a BlockMissingException`);
       throw new JavaException(BLOCK_MISSING, why);
     }
-    if (locations.length === 0) client.log.info(LOG, `No node available for ${name} file=${src}`);
-    const retry = 'Will get new block locations from namenode and retry...';
-    client.log.info(LOG, `Could not obtain ${name} from any node: ${seen}. ${retry}`);
-    await this.sleepAfterFailure();
-    this.deadNodes.clear();
-    this.file = await locateFile(client, src);
-    return undefined;
-  }
-
-  private async sleepAfterFailure(): Promise<void> {
-    const { sys, conf, log } = this.client;
-    const windowMs = conf.read(hdfsKeys['dfs.client.retry.window.base']);
+    if (locations.length === 0) log.info(LOG, `No node available for ${name} file=${src}`);
+    const plan = 'Will get new block locations from namenode and retry...';
+    log.info(LOG, `Could not obtain ${name} from any node: ${seen}. ${plan}`);
+    const stepMs = conf.read(hdfsKeys['dfs.client.retry.window.base']);
     const chance = sys.random('DFSInputStream').int(0, 999_999) / 1_000_000;
-    const waitMs = windowMs * this.failures + windowMs * (this.failures + 1) * chance;
-    this.failures++;
-    const text = `DFS chooseDataNode: got # ${this.failures} IOException, will wait for ${waitMs} msec.`;
-    log.warn(LOG, text);
+    const waitMs = stepMs * round + stepMs * (round + 1) * chance;
+    log.warn(
+      LOG,
+      `DFS chooseDataNode: got # ${round + 1} IOException, will wait for ${waitMs} msec.`,
+    );
     await sys.sleep(Math.floor(waitMs));
+    deadNodes.clear();
+    this.file = await locateFile(client, src);
   }
 }

@@ -49,7 +49,7 @@ export class DFSOutputStream implements FileOutput {
     this.bytesCurBlock = last?.block.bytes ?? 0;
     this.lastFlushOffset = this.bytesCurBlock;
     this.streamer = new DataStreamer(client, file, last ?? undefined);
-    if (previous) this.streamer.follow(previous);
+    if (previous) this.streamer.pipeline.block = previous;
     client.beginFileLease(file.fileId, this);
   }
 
@@ -108,7 +108,7 @@ export class DFSOutputStream implements FileOutput {
     if (!this.isOpen) return;
     this.isOpen = false;
     try {
-      if (this.streamer.isClosed && this.streamer.lastException) throw this.streamer.lastException;
+      if (this.streamer.isClosed && this.streamer.error) throw this.streamer.error;
       if (this.pendingBytes > 0) await this.queuePacket(false);
       if (this.bytesCurBlock > 0) await this.queueLastPacket();
       await this.streamer.flush();
@@ -182,7 +182,7 @@ export class DFSOutputStream implements FileOutput {
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       this.client.log.warn(LOG, 'Error while syncing', error);
-      this.streamer.lastException = error;
+      this.streamer.error = error;
       this.abort();
       throw error;
     }

@@ -1,86 +1,85 @@
-/** `DataStreamer.addDatanode2ExistingPipeline`: replaces a failed DataNode. */
+/**
+ * Finds another DataNode for a pipeline that has lost one.
+ *
+ * By default only files with three or more replicas get one, and only if half are lost or readers may
+ * have seen the data. A member copies its replica to the newcomer; up to three newcomers are tried.
+ * Without one the write fails, unless the client is set to go on with fewer.
+ */
 
-import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
-import { datanodeName } from '../../protocols/block-names.ts';
+import { failureOf, JAVA, JavaException, outcomeOf } from '../../../hadoop-common/door.ts';
+import { hdfsKeys } from '../../keys/index.ts';
+import { datanodeName, datanodeNames } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
 import type { BlockOpResponse, TransferBlock } from '../../protocols/data-transfer.ts';
 import { DataChannel } from '../../transfer/channel.ts';
-import type { ReplaceDatanodeOnFailure } from './replace-datanode-on-failure.ts';
 import { readTimeout, type StreamClient } from './stream-client.ts';
 import { STREAMER_LOG, type WrittenFile } from './written-file.ts';
 
+const KEYS = 'dfs.client.block.write.replace-datanode-on-failure';
 const TRIES = 3;
-const KEY = 'dfs.client.block.write.replace-datanode-on-failure.policy';
-const MIN_KEY = 'dfs.client.block.write.replace-datanode-on-failure.min-replication';
 
 interface Pipeline {
   readonly client: StreamClient;
   readonly file: WrittenFile;
-  readonly replacement: ReplaceDatanodeOnFailure;
   readonly stage: string;
   readonly block: ExtendedBlock | null;
+  readonly nodes: readonly DatanodeInfo[];
   readonly failed: readonly DatanodeInfo[];
-  nodes: readonly DatanodeInfo[];
+  readonly isAppend: boolean;
+  readonly isHflushed: boolean;
 }
 
-/** @throws JavaException if no other DataNode is available */
-export async function addDatanode(pipeline: Pipeline): Promise<void> {
-  if (pipeline.stage === 'PIPELINE_CLOSE') return;
-  const { client, file, nodes: original } = pipeline;
-  const block = pipeline.block as ExtendedBlock;
-  const excluded = [...pipeline.failed];
-  let caught: JavaException | undefined;
-  for (let tried = 0; tried < TRIES; tried++) {
-    const located = await client.namenode.getAdditionalDatanode({
-      src: file.src,
-      clientName: client.clientName,
-      block,
-      existing: original,
-      excluded,
-      number: 1,
-    });
-    const added = newNode(pipeline, located.locations);
-    if (added === undefined) return;
-    const source = original[tried % original.length] as DatanodeInfo;
-    try {
-      await transfer(client, block, source, added);
-      pipeline.nodes = located.locations;
-      return;
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      const way = `from ${datanodeName(source)} to ${datanodeName(added)}`;
-      client.log.warn(STREAMER_LOG, `Error transferring data ${way}: ${error.message}`);
-      caught = error;
-      excluded.push(added);
-    }
-  }
-  throw caught ?? new JavaException(JAVA.io, 'Failed to add a node');
+/** The DataNodes to go on with. @throws JavaException if they are too few */
+export async function replenish(pipeline: Pipeline): Promise<readonly DatanodeInfo[]> {
+  const { client, file, nodes, isAppend, isHflushed } = pipeline;
+  const { conf, log } = client;
+  const policy = conf.read(hdfsKeys[`${KEYS}.enable`]) && conf.read(hdfsKeys[`${KEYS}.policy`]);
+  const isAtRisk = isAppend || isHflushed || 2 * nodes.length <= file.replication;
+  const isWanted =
+    policy === 'ALWAYS' || (policy === 'DEFAULT' && file.replication >= 3 && isAtRisk);
+  if (!isWanted || nodes.length >= file.replication || pipeline.stage === 'PIPELINE_CLOSE')
+    return nodes;
+  const found = await outcomeOf(() => recruit(pipeline, pipeline.failed));
+  if (!(found instanceof JavaException)) return found;
+  if (!conf.read(hdfsKeys[`${KEYS}.best-effort`])) throw found;
+  const text = `Failed to replace datanode. Continue with the remaining datanodes since ${KEYS}.best-effort is set to true.`;
+  log.warn(STREAMER_LOG, text, found);
+  return nodes;
 }
 
-/** `findNewDatanode`; undefined if writing may continue without one. */
-function newNode(pipeline: Pipeline, nodes: readonly DatanodeInfo[]): DatanodeInfo | undefined {
-  const { nodes: original, replacement, client } = pipeline;
-  const added = nodes.find(({ uuid }) => original.every((node) => node.uuid !== uuid));
-  if (nodes.length === original.length + 1 && added) return added;
-  const { minReplication, policy } = replacement;
-  if (minReplication > 0 && original.length >= minReplication) {
-    const enough = `since it's no less than minimum replication: ${minReplication} configured by`;
-    const text = `Failed to find a new datanode to add to the write pipeline, continue to write to the pipeline with ${original.length} nodes ${enough} ${MIN_KEY}.`;
-    client.log.warn(STREAMER_LOG, text);
-    return undefined;
+async function recruit(
+  pipeline: Pipeline,
+  excluded: readonly DatanodeInfo[],
+): Promise<readonly DatanodeInfo[]> {
+  const { client, file, nodes: existing } = pipeline;
+  const { clientName, conf, log, namenode } = client;
+  const block = pipeline.block!;
+  const request = { src: file.src, clientName, block, existing, excluded, number: 1 };
+  const { locations } = await namenode.getAdditionalDatanode(request);
+  const newcomer = locations.find(({ uuid }) => !existing.some((node) => node.uuid === uuid));
+  if (newcomer && locations.length > existing.length) {
+    const tried = excluded.length - pipeline.failed.length;
+    const source = existing[tried % existing.length]!;
+    const error = await failureOf(() => transfer(client, block, source, newcomer));
+    if (!error) return locations;
+    const way = `from ${datanodeName(source)} to ${datanodeName(newcomer)}`;
+    log.warn(STREAMER_LOG, `Error transferring data ${way}: ${error.message}`);
+    if (tried + 1 === TRIES) throw error;
+    return recruit(pipeline, [...excluded, newcomer]);
   }
-  const list = (all: readonly DatanodeInfo[]) => `[${all.map(datanodeName).join(', ')}]`;
-  const seen = `(Nodes: current=${list(nodes)}, original=${list(original)})`;
-  const why =
-    'Failed to replace a bad datanode on the existing pipeline due to no more good datanodes being available to try.';
-  const cure = `a client may configure this via '${KEY}' in its configuration.`;
+  const least = conf.read(hdfsKeys[`${KEYS}.min-replication`]);
+  if (least > 0 && existing.length >= least) {
+    const text = `Failed to find a new datanode to add to the write pipeline, continue to write to the pipeline with ${existing.length} nodes since it's no less than minimum replication: ${least} configured by ${KEYS}.min-replication.`;
+    log.warn(STREAMER_LOG, text);
+    return existing;
+  }
   throw new JavaException(
     JAVA.io,
-    `${why} ${seen}. The current failed datanode replacement policy is ${policy}, and ${cure}`,
+    `Failed to replace a bad datanode on the existing pipeline due to no more good datanodes being available to try. (Nodes: current=${datanodeNames(locations)}, original=${datanodeNames(existing)}). The current failed datanode replacement policy is ${conf.read(hdfsKeys[`${KEYS}.policy`])}, and a client may configure this via '${KEYS}.policy' in its configuration.`,
   );
 }
 
-/** `DataStreamer.transfer`: copies the replica of `source` to the new node. */
+/** Has `source` copy its replica to `target`. */
 async function transfer(
   client: StreamClient,
   block: ExtendedBlock,

@@ -1,15 +1,18 @@
 /**
- * `DataStreamer.nextBlockOutputStream`, `createBlockOutputStream` and
- * `setupPipelineForAppendOrRecovery`: the DataNodes of the current block and the connection to the
- * first.
+ * The DataNodes that get the current block of a file, and the connection to the first of them.
+ *
+ * A new block whose DataNodes cannot all be reached is given back, and the one to blame is shunned for
+ * a while. A block that has data is kept: the failed DataNode is left out, perhaps replaced, and the
+ * others go on under a new generation stamp.
  */
 
-import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
+import { failureOf, JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import {
   blockName,
   datanodeName,
   datanodeNames,
+  extendedName,
   xferAddress,
 } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock, LocatedBlock } from '../../protocols/blocks.ts';
@@ -21,11 +24,8 @@ import {
 } from '../../protocols/data-transfer.ts';
 import { DataChannel } from '../../transfer/channel.ts';
 import { checkStatus } from '../../transfer/check-status.ts';
-import type { ErrorState } from './error-state.ts';
-import { ExcludedNodes } from './excluded-nodes.ts';
 import { locateFollowingBlock } from './locate-following-block.ts';
-import { addDatanode } from './pipeline-replacement.ts';
-import { ReplaceDatanodeOnFailure } from './replace-datanode-on-failure.ts';
+import { replenish } from './pipeline-replacement.ts';
 import { readTimeout, type StreamClient } from './stream-client.ts';
 import { STREAMER_LOG, type WrittenFile } from './written-file.ts';
 
@@ -35,7 +35,7 @@ type Stage =
   | 'DATA_STREAMING'
   | 'PIPELINE_CLOSE';
 
-/** `BlockConstructionStage.getRecoveryStage` */
+/** What DataNodes are told when a pipeline is repaired in each stage. */
 const RECOVERY: Readonly<Record<Stage, BlockConstructionStage>> = {
   PIPELINE_SETUP_CREATE: 'PIPELINE_SETUP_CREATE',
   PIPELINE_SETUP_APPEND: 'PIPELINE_SETUP_APPEND_RECOVERY',
@@ -44,184 +44,158 @@ const RECOVERY: Readonly<Record<Stage, BlockConstructionStage>> = {
 };
 
 export class Pipeline {
-  readonly replacement: ReplaceDatanodeOnFailure;
   /** Its length is the number of bytes acknowledged by all DataNodes. */
   block: ExtendedBlock | null = null;
   nodes: readonly DatanodeInfo[] = [];
+  /** The place in `nodes` of a DataNode that has failed. */
+  suspect: number | undefined;
   stage: Stage = 'PIPELINE_SETUP_CREATE';
-  /** Whether the current block is the old last block of an appended file. */
+  /** The block had data before this stream. */
   isAppend = false;
   isHflushed = false;
   bytesSent = 0;
   channel: DataChannel | undefined;
+  /** Those that were left out of a block with data. */
   readonly failed: DatanodeInfo[] = [];
+  /** By uuid: until when they get no new blocks. */
+  private readonly shunned = new Map<string, number>();
 
-  private readonly excluded: ExcludedNodes;
-
+  /** @throws JavaException if nobody has the block to append to */
   constructor(
     readonly client: StreamClient,
     readonly file: WrittenFile,
-    private readonly errors: ErrorState,
+    last: LocatedBlock | undefined,
   ) {
-    this.replacement = new ReplaceDatanodeOnFailure(client.conf);
-    this.excluded = new ExcludedNodes(client);
-  }
-
-  appendTo({ block, locations }: LocatedBlock): void {
-    if (locations.length === 0) {
-      const last = `Unable to retrieve blocks locations  for last block ${this}`;
-      throw new JavaException(JAVA.io, `${last} of file ${this.file.src}`);
+    if (!last) return;
+    if (last.locations.length === 0) {
+      const text = `Unable to retrieve blocks locations  for last block ${this} of file ${file.src}`;
+      throw new JavaException(JAVA.io, text);
     }
-    this.block = block;
-    this.nodes = locations;
-    this.bytesSent = block.bytes;
+    this.take(last, last.block.bytes);
     this.isAppend = true;
     this.stage = 'PIPELINE_SETUP_APPEND';
   }
 
-  /** `nextBlockOutputStream` @throws JavaException */
-  async nextBlock(): Promise<void> {
-    const { client, file, errors } = this;
-    const { log, namenode, clientName } = client;
-    const previous = this.block;
-    for (
-      let retries = client.conf.read(hdfsKeys['dfs.client.block.write.retries']);
-      retries >= 0;
-      retries--
-    ) {
-      errors.reset();
-      const located = await locateFollowingBlock(client, file, previous, this.excluded.names());
+  /** Connects for the next packet. Returns an error that ends the stream. @throws JavaException */
+  async begin(): Promise<JavaException | undefined> {
+    if (this.stage === 'PIPELINE_SETUP_APPEND') return this.rebuild();
+    const { client, file, shunned, block: previous } = this;
+    const { clientName, conf, namenode, sys } = client;
+    const tries = 1 + conf.read(hdfsKeys['dfs.client.block.write.retries']);
+    const shunMs = conf.read(
+      hdfsKeys['dfs.client.write.exclude.nodes.cache.expiry.interval.millis'],
+    );
+    for (let tried = 0; tried < tries; tried++) {
+      this.suspect = undefined;
+      const excluded = [...shunned.keys()].filter(
+        (uuid) => shunned.get(uuid)! > sys.clock.monotonic(),
+      );
+      const located = await locateFollowingBlock(client, file, previous, excluded);
+      this.take(located, 0);
+      const bad = await this.connect(this.stage, 0);
+      if (!bad) return undefined;
       const { block } = located;
-      this.block = { ...block, bytes: 0 };
-      this.bytesSent = 0;
-      this.nodes = located.locations;
-      if (await this.open(0, false)) return;
-      log.warn(STREAMER_LOG, `Abandoning ${block.poolId}:${blockName(block)}`);
+      this.warn(`Abandoning ${extendedName(block)}`);
       await namenode.abandonBlock({ block, fileId: file.fileId, src: file.src, clientName });
+      this.warn(`Excluding datanode ${datanodeName(bad)}`);
+      shunned.set(bad.uuid, sys.clock.monotonic() + shunMs);
       this.block = null;
-      const bad = this.nodes[errors.badNodeIndex] as DatanodeInfo;
-      log.warn(STREAMER_LOG, `Excluding datanode ${datanodeName(bad)}`);
-      this.excluded.add(bad);
-      this.nodes = [];
     }
     throw new JavaException(JAVA.io, 'Unable to create new block.');
   }
 
-  /** `setupPipelineForAppendOrRecovery`: the error that ends the stream. @throws JavaException */
-  async recover(): Promise<JavaException | undefined> {
-    const { client, errors } = this;
-    for (;;) {
-      if (this.nodes.length === 0 || this.block === null) {
-        const why = `Could not get block locations. Source file "${this.file.src}" - Aborting...${this}`;
-        client.log.warn(STREAMER_LOG, why);
-        return new JavaException(JAVA.io, why);
-      }
-      const isRecovery = errors.hasError;
-      const dead = this.dropBadNode();
-      if (dead) return dead;
-      await this.replaceNode();
-      const { namenode, clientName } = client;
-      const { block } = await namenode.updateBlockForPipeline({ block: this.block, clientName });
-      if (!(await this.open(block.stamp, isRecovery))) continue;
-      const newBlock = { ...this.block, stamp: block.stamp };
-      await namenode.updatePipeline({
-        clientName,
-        oldBlock: this.block,
-        newBlock,
-        newNodes: this.nodes,
-        storageIds: this.nodes.map((node) => node.storageIds[0] ?? ''),
-      });
-      this.block = newBlock;
-      return undefined;
+  /** Connects without the suspect. Returns an error that ends the stream. @throws JavaException */
+  async rebuild(): Promise<JavaException | undefined> {
+    const { clientName, namenode } = this.client;
+    const { block: oldBlock, nodes, suspect } = this;
+    if (!oldBlock) {
+      const why = `Could not get block locations. Source file "${this.file.src}" - Aborting...${this}`;
+      this.warn(why);
+      return new JavaException(JAVA.io, why);
     }
+    if (suspect !== undefined) {
+      const [all, bad] = [datanodeNames(nodes), nodes[suspect]!];
+      this.nodes = nodes.filter((node) => node !== bad);
+      if (this.nodes.length === 0) {
+        return new JavaException(JAVA.io, `All datanodes ${all} are bad. Aborting...`);
+      }
+      this.warn(
+        `Error Recovery for ${extendedName(oldBlock)} in pipeline ${all}: datanode ${suspect}(${datanodeName(bad)}) is bad.`,
+      );
+      this.failed.push(bad);
+      this.suspect = undefined;
+    }
+    this.nodes = await replenish(this);
+    const { stamp } = (await namenode.updateBlockForPipeline({ block: oldBlock, clientName }))
+      .block;
+    const stage = suspect === undefined ? this.stage : RECOVERY[this.stage];
+    if (await this.connect(stage, stamp)) return this.rebuild();
+    const newBlock = { ...oldBlock, stamp };
+    const storageIds = this.nodes.map((node) => node.storageIds[0] ?? '');
+    await namenode.updatePipeline({
+      clientName,
+      oldBlock,
+      newBlock,
+      newNodes: this.nodes,
+      storageIds,
+    });
+    this.block = newBlock;
+    return undefined;
   }
 
-  closeStream(): void {
+  disconnect(): void {
     this.channel?.close();
     this.channel = undefined;
   }
 
   endBlock(): void {
-    this.closeStream();
-    this.nodes = [];
+    this.disconnect();
     this.stage = 'PIPELINE_SETUP_CREATE';
     this.isAppend = false;
   }
 
-  /** `DataStreamer.toString` */
   toString(): string {
     return this.block === null ? 'block==null' : blockName(this.block);
   }
 
-  /** `handleBadDatanode` */
-  private dropBadNode(): JavaException | undefined {
-    const { errors, nodes } = this;
-    if (!errors.isNodeMarked) return undefined;
-    const at = errors.badNodeIndex;
-    if (nodes.length <= 1) {
-      const why = `All datanodes ${datanodeNames(nodes)} are bad. Aborting...`;
-      return new JavaException(JAVA.io, why);
-    }
-    const bad = nodes[at] as DatanodeInfo;
-    const where = `in pipeline ${datanodeNames(nodes)}: datanode ${at}(${datanodeName(bad)})`;
-    const block = this.block && `${this.block.poolId}:${blockName(this.block)}`;
-    this.client.log.warn(STREAMER_LOG, `Error Recovery for ${block} ${where} is bad.`);
-    this.failed.push(bad);
-    this.nodes = nodes.filter((_, index) => index !== at);
-    errors.reset();
-    return undefined;
+  private take({ block, locations }: LocatedBlock, bytes: number): void {
+    this.block = { ...block, bytes };
+    this.nodes = locations;
+    this.bytesSent = bytes;
   }
 
-  /** `handleDatanodeReplacement` */
-  private async replaceNode(): Promise<void> {
-    const { replacement, isAppend, isHflushed, file, client } = this;
-    const loss = { replication: file.replication, existing: this.nodes.length };
-    if (!replacement.wantsAnother({ ...loss, isAppend, isHflushed })) return;
-    try {
-      await addDatanode(this);
-    } catch (error) {
-      if (!(error instanceof JavaException) || !replacement.isBestEffort) throw error;
-      const cure = 'dfs.client.block.write.replace-datanode-on-failure.best-effort is set to true.';
-      const text = `Failed to replace datanode. Continue with the remaining datanodes since ${cure}`;
-      client.log.warn(STREAMER_LOG, text, error);
-    }
-  }
-
-  /** `createBlockOutputStream`: returns false on failure, with the bad node marked in `errors`. */
-  private async open(newStamp: number, isRecovery: boolean): Promise<boolean> {
-    const { client, nodes, errors, file } = this;
-    const first = nodes[0] as DatanodeInfo;
-    const block = this.block as ExtendedBlock;
-    let firstBadLink = '';
-    let channel: DataChannel | undefined;
-    try {
-      const patience = readTimeout(client, nodes.length);
-      channel = await DataChannel.connect(client.sys, first.address, first.xferPort, patience);
-      const request: WriteBlock = {
-        op: 'WRITE_BLOCK',
-        block: { ...block, bytes: file.blockSize },
-        clientName: client.clientName,
-        ...targetsOf(nodes),
-        stage: isRecovery ? RECOVERY[this.stage] : this.stage,
-        minBytesRcvd: block.bytes,
-        maxBytesRcvd: this.bytesSent,
-        newStamp,
-      };
+  /** Returns the DataNode to blame if it fails. */
+  private async connect(stage: BlockConstructionStage, newStamp: number) {
+    const { client, nodes, file } = this;
+    const { address, xferPort } = nodes[0]!;
+    const patience = readTimeout(client, nodes.length);
+    const request: WriteBlock = {
+      op: 'WRITE_BLOCK',
+      block: { ...this.block!, bytes: file.blockSize },
+      clientName: client.clientName,
+      ...targetsOf(nodes),
+      stage,
+      minBytesRcvd: this.block!.bytes,
+      maxBytesRcvd: this.bytesSent,
+      newStamp,
+    };
+    let [channel, blamed]: [DataChannel | undefined, string] = [undefined, ''];
+    const error = await failureOf(async () => {
+      channel = await DataChannel.connect(client.sys, address, xferPort, patience);
       channel.send(request);
       const { header } = await channel.receive<BlockOpResponse>(patience);
-      firstBadLink = header.firstBadLink;
-      checkStatus(header, `ack with firstBadLink as ${firstBadLink}`);
-      this.channel = channel;
-      errors.reset();
-      return true;
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      channel?.close();
-      client.log.warn(STREAMER_LOG, `Exception in createBlockOutputStream ${this}`, error);
-      const at = nodes.findIndex((node) => xferAddress(node) === firstBadLink);
-      errors.badNodeIndex = Math.max(at, 0);
-      errors.setInternalError();
-      return false;
-    }
+      blamed = header.firstBadLink;
+      checkStatus(header, `ack with firstBadLink as ${blamed}`);
+    });
+    this.channel = channel;
+    if (!error) return undefined;
+    this.disconnect();
+    this.warn(`Exception in createBlockOutputStream ${this}`, error);
+    this.suspect = Math.max(0, nodes.map(xferAddress).indexOf(blamed));
+    return nodes[this.suspect];
+  }
+
+  private warn(text: string, error?: JavaException): void {
+    this.client.log.warn(STREAMER_LOG, text, error);
   }
 }
