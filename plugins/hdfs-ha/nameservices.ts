@@ -221,15 +221,19 @@ function matchingNameNode(
   known: NameNodeIds,
   isLocal: IsLocal,
 ): NameNodeIds | undefined {
-  const found: NameNodeIds[] = [];
-  for (const nameserviceId of orNone(nameserviceIds(conf))) {
-    if (known.nameserviceId !== undefined && known.nameserviceId !== nameserviceId) continue;
-    for (const nameNodeId of orNone(nameNodeIds(conf, nameserviceId))) {
-      if (known.nameNodeId !== undefined && known.nameNodeId !== nameNodeId) continue;
+  const narrowed = (all: readonly string[], one: string | undefined) =>
+    orNone(all).filter((id) => id === (one ?? id));
+  const found = narrowed(nameserviceIds(conf), known.nameserviceId)
+    .flatMap((nameserviceId) =>
+      narrowed(nameNodeIds(conf, nameserviceId), known.nameNodeId).map((nameNodeId) => ({
+        nameserviceId,
+        nameNodeId,
+      })),
+    )
+    .filter(({ nameserviceId, nameNodeId }) => {
       const address = nameNodeRpcAddress(conf, nameserviceId, nameNodeId);
-      if (address && isLocal(address.host)) found.push({ nameserviceId, nameNodeId });
-    }
-  }
+      return address !== undefined && isLocal(address.host);
+    });
   if (found.length <= 1) return found[0];
   throw hadoopIllegalArgument(
     `Configuration has multiple addresses that match local node's address. Please configure the system with ${'dfs.nameservice.id'} and ${'dfs.ha.namenode.id'}`,

@@ -1,8 +1,18 @@
-/** `Dispatcher`: chooses the blocks of an iteration, and moves several of them at the same time. */
+/**
+ * Turns the plan of an iteration into moves of blocks.
+ *
+ * Each source offers blocks from lists that it gets from the NameNode, at most twice the bytes that it
+ * should give. A block moves once, to a planned target that lacks it, and never to fewer racks. A source
+ * gives up when nothing is on offer, or when nothing could move for too long.
+ */
 
-import { type Configuration, JavaException, type Logger } from '../../../hadoop-common/door.ts';
+import {
+  type Configuration,
+  JavaException,
+  type Logger,
+  outcomeOf,
+} from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import type { BlockMove } from './block-move.ts';
 import { byteDesc, DISPATCHER_LOG } from './format.ts';
 import { MoveExecutor } from './move-executor.ts';
 import type { NameNodeConnector } from './name-node-connector.ts';
@@ -45,93 +55,85 @@ export class Dispatcher {
     return bytes;
   }
 
-  /** `Source.dispatchBlocks`: until enough has been scheduled, or no block is left. */
   private async dispatchFrom(source: StorageGroup): Promise<void> {
-    const { sys } = this.connector.fs.client;
-    const maxIdleMs = this.conf.read(hdfsKeys['dfs.balancer.max-no-move-interval']);
-    let candidates: MovableBlock[] = [];
-    let bytesToReceive = 2 * source.scheduledBytes;
-    let lastMoveMs = sys.clock.monotonic();
-    while (
-      source.scheduledBytes > 0 &&
-      !this.isOver &&
-      (candidates.length > 0 || bytesToReceive > 0)
-    ) {
-      const move = this.chooseMove(source, candidates);
-      if (move) {
-        lastMoveMs = sys.clock.monotonic();
-        this.executor.execute(move);
-        continue;
-      }
-      candidates = candidates.filter((block) => !this.moved.has(block));
-      if (bytesToReceive > 0) {
-        const bytes = await this.fetchBlocks(source, candidates, bytesToReceive);
-        if (bytes === 0) return;
-        bytesToReceive -= bytes;
-        continue;
-      }
-      const idleMs = Math.trunc(sys.clock.monotonic() - lastMoveMs);
-      if (idleMs > maxIdleMs) {
+    const { clock } = this.connector.fs.client.sys;
+    const offer = new Set<MovableBlock>();
+    const isWanted = () => source.scheduledBytes > 0 && !this.isOver;
+    let movedMs = clock.monotonic();
+    const startWhatFits = () => {
+      while (isWanted() && this.startOne(source, offer)) movedMs = clock.monotonic();
+      for (const block of this.moved) offer.delete(block);
+    };
+    for (let unlisted = 2 * source.scheduledBytes; unlisted > 0 && isWanted(); startWhatFits()) {
+      const bytes = await this.list(source, unlisted, offer);
+      if (bytes === 0) return;
+      unlisted -= bytes;
+    }
+    // What is left waits for DataNodes that have failed lately.
+    for (; offer.size > 0 && isWanted(); startWhatFits()) {
+      const idleMs = Math.trunc(clock.monotonic() - movedMs);
+      if (idleMs > this.conf.read(hdfsKeys['dfs.balancer.max-no-move-interval'])) {
         this.say(`Failed to find a pending move for ${idleMs} ms.  Skipping ${source}`);
-        source.scheduledBytes = 0;
+        offer.clear();
       }
       await this.executor.idle.wait(IDLE_WAIT_MS);
-      await sys.sleep(CHOICE_PAUSE_MS);
+      await this.connector.fs.client.sys.sleep(CHOICE_PAUSE_MS);
     }
     if (!this.isOver) return;
     const seconds = Math.trunc(this.maxMs / 1_000);
-    const reached = `The maximum iteration time (${seconds} seconds) has been reached.`;
-    this.say(`${reached} Stopping ${source}`);
+    this.say(
+      `The maximum iteration time (${seconds} seconds) has been reached. Stopping ${source}`,
+    );
   }
 
-  /** `getBlockList`. @returns the bytes in the list, or 0 after an error */
-  private async fetchBlocks(
+  /** Adds to the offer. Returns the bytes in the list, or 0 after an error. */
+  private async list(
     source: StorageGroup,
-    candidates: MovableBlock[],
-    wanted: number,
+    most: number,
+    offer: Set<MovableBlock>,
   ): Promise<number> {
     const { conf, connector } = this;
-    const size = Math.min(conf.read(hdfsKeys['dfs.balancer.getBlocks.size']), wanted);
+    const size = Math.min(conf.read(hdfsKeys['dfs.balancer.getBlocks.size']), most);
     const minBlockSize = conf.read(hdfsKeys['dfs.balancer.getBlocks.min-block-size']);
-    const request = { datanode: source.datanode, size, minBlockSize };
-    try {
-      let bytes = 0;
-      for (const { block, datanodes, types } of await connector.namenode.getBlocks(request)) {
-        const known = this.blocks.get(block.id) ?? { block, locations: [] };
-        this.blocks.set(block.id, known);
-        known.locations = datanodes.flatMap(
-          (uuid, at) => this.plan.groups.get(groupKey(uuid, types?.[at])) ?? [],
-        );
-        bytes += block.bytes;
-        const isGood = source.tasks.some(({ target }) => this.canMove(known, source, target));
-        if (isGood && !candidates.includes(known)) candidates.push(known);
-      }
-      return bytes;
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      this.log.warn(DISPATCHER_LOG, 'Exception while getting reportedBlock list', error);
+    const listed = await outcomeOf(() =>
+      connector.namenode.getBlocks({ datanode: source.datanode, size, minBlockSize }),
+    );
+    if (listed instanceof JavaException) {
+      this.log.warn(DISPATCHER_LOG, 'Exception while getting reportedBlock list', listed);
       return 0;
     }
+    for (const { block, datanodes, types } of listed) {
+      const known = this.blocks.get(block.id) ?? { block, locations: [] };
+      known.locations = datanodes.flatMap(
+        (uuid, at) => this.plan.groups.get(groupKey(uuid, types?.[at])) ?? [],
+      );
+      this.blocks.set(block.id, known);
+      if (source.tasks.some(({ target }) => this.canMove(known, source, target))) offer.add(known);
+    }
+    return listed.reduce((sum, { block }) => sum + block.bytes, 0);
   }
 
-  /** `chooseNextMove` */
-  private chooseMove(source: StorageGroup, candidates: MovableBlock[]): BlockMove | undefined {
-    for (const task of source.tasks) {
-      const { target } = task;
-      if (this.executor.isDelayed(target)) continue;
-      for (const block of candidates) {
-        const proxy = this.canMove(block, source, target) && this.proxyFor(block, target);
-        if (!proxy) continue;
-        const { bytes } = block.block;
-        this.moved.add(block);
-        candidates.splice(candidates.indexOf(block), 1);
-        source.scheduledBytes -= bytes;
-        task.bytes -= bytes;
-        if (task.bytes <= 0) source.tasks.splice(source.tasks.indexOf(task), 1);
-        return { block: block.block, source, target, proxy };
-      }
-    }
-    return undefined;
+  /** Returns whether a block has found a target. */
+  private startOne(source: StorageGroup, offer: ReadonlySet<MovableBlock>): boolean {
+    const fits = (target: StorageGroup) => (block: MovableBlock) =>
+      !this.executor.isDelayed(target) &&
+      this.canMove(block, source, target) &&
+      this.proxyFor(block, target);
+    const task = source.tasks.find(({ target }) => [...offer].some(fits(target)));
+    if (!task) return false;
+    const { target } = task;
+    const chosen = [...offer].find(fits(target))!;
+    this.moved.add(chosen);
+    source.scheduledBytes -= chosen.block.bytes;
+    task.bytes -= chosen.block.bytes;
+    if (task.bytes <= 0) source.tasks.splice(source.tasks.indexOf(task), 1);
+    this.executor.execute({
+      block: chosen.block,
+      source,
+      target,
+      proxy: this.proxyFor(chosen, target)!,
+    });
+    return true;
   }
 
   /** `isGoodBlockCandidate`: the block stays in as many racks as before. */

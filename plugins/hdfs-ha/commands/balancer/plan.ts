@@ -1,4 +1,8 @@
-/** `Balancer.init` and `chooseStorageGroups`: which DataNodes give how many bytes to which others. */
+/**
+ * Which DataNodes give how many bytes to which others. Each is fuller or emptier than the average, and
+ * is out of bounds if it differs by more than the threshold. Only pairs with one that is out of bounds
+ * move anything: those with two of them first, and those in one rack before all others.
+ */
 
 import { doubleText } from '../../../../core/java/index.ts';
 import type { Configuration, Logger } from '../../../hadoop-common/door.ts';
@@ -16,7 +20,19 @@ export interface DatanodeReport {
   readonly storages: readonly StorageReport[];
 }
 
-type Groups = readonly StorageGroup[];
+interface Standing {
+  readonly group: StorageGroup;
+  /** As the log calls it. */
+  readonly level: 'overUtilized' | 'aboveAvgUtilized' | 'belowAvgUtilized' | 'underUtilized';
+  /** Beyond the threshold. */
+  readonly excessBytes: number;
+}
+
+const PAIRS = [
+  ['overUtilized', 'underUtilized'],
+  ['overUtilized', 'belowAvgUtilized'],
+  ['underUtilized', 'aboveAvgUtilized'],
+] as const;
 
 /** The storages of one type on a DataNode. */
 interface Usage {
@@ -35,10 +51,7 @@ export class MovePlan {
   readonly targets = new Set<StorageGroup>();
   /** What must move until the cluster is balanced. */
   readonly bytesLeftToMove: number;
-  private readonly overUtilized: StorageGroup[] = [];
-  private readonly aboveAverage: StorageGroup[] = [];
-  private readonly belowAverage: StorageGroup[] = [];
-  private readonly underUtilized: StorageGroup[] = [];
+  private readonly standings: Standing[] = [];
 
   constructor(
     private readonly log: Logger,
@@ -52,7 +65,6 @@ export class MovePlan {
     const averages = new Map(
       STORAGE_TYPES.map((type) => [type, utilization(nodes.filter((node) => node.type === type))]),
     );
-    let [overloaded, underloaded] = [0, 0];
     for (const node of nodes) {
       const { type } = node;
       const average = averages.get(type)!;
@@ -69,46 +81,53 @@ export class MovePlan {
       const room = isSource ? maxBytes : Math.min(maxBytes, node.free);
       const group = new StorageGroup(node.datanode, Math.min(room, bytesOf(apart)), type);
       this.groups.set(groupKey(node.datanode.uuid, type), group);
-      if (apart <= threshold) (isSource ? this.aboveAverage : this.belowAverage).push(group);
-      else {
-        (isSource ? this.overUtilized : this.underUtilized).push(group);
-        if (isSource) overloaded += bytesOf(apart - threshold);
-        else underloaded += bytesOf(apart - threshold);
-      }
+      const [within, beyond] = isSource
+        ? (['aboveAvgUtilized', 'overUtilized'] as const)
+        : (['belowAvgUtilized', 'underUtilized'] as const);
+      this.standings.push({
+        group,
+        level: apart > threshold ? beyond : within,
+        excessBytes: bytesOf(apart - threshold),
+      });
     }
-    this.bytesLeftToMove = Math.max(overloaded, underloaded);
-    this.say(`${this.overUtilized.length} over-utilized: [${this.overUtilized.join(', ')}]`);
-    this.say(`${this.underUtilized.length} underutilized: [${this.underUtilized.join(', ')}]`);
+    const outliers = Object.entries({
+      'over-utilized': 'overUtilized',
+      underutilized: 'underUtilized',
+    } as const);
+    const totals = outliers.map(([name, level]) => {
+      const those = this.at(level);
+      this.say(`${those.length} ${name}: [${those.map(({ group }) => group).join(', ')}]`);
+      return sum(those.map(({ excessBytes }) => excessBytes));
+    });
+    this.bytesLeftToMove = Math.max(...totals);
   }
 
-  /** `chooseStorageGroups`: pairs in the same rack come first. @returns the bytes to move */
+  /** Returns the bytes to move. */
   choose(): number {
-    this.pairAll('SAME_RACK', (one, other) => one.rack === other.rack);
-    this.pairAll('ANY_OTHER', (one, other) => one !== other);
+    for (const scope of ['SAME_RACK', 'ANY_OTHER']) {
+      for (const [seeker, partner] of PAIRS) {
+        this.say(`chooseStorageGroups for ${scope}: ${seeker} => ${partner}`);
+        const pairs = this.at(seeker).flatMap((one) =>
+          this.at(partner).map((other) => [one.group, other.group] as const),
+        );
+        for (const [one, other] of pairs) {
+          if (one.type !== other.type || (scope === 'SAME_RACK' && one.rack !== other.rack))
+            continue;
+          if (seeker === 'overUtilized') this.schedule(one, other);
+          else this.schedule(other, one);
+        }
+      }
+    }
     return sum([...this.sources].map(({ scheduledBytes }) => scheduledBytes));
   }
 
-  private pairAll(name: string, matches: (a: StorageGroup, b: StorageGroup) => boolean): void {
-    const pair = (what: string, groups: Groups, candidates: Groups) => {
-      this.say(`chooseStorageGroups for ${name}: ${what}`);
-      for (const group of groups) {
-        for (const other of candidates) {
-          if (group.availableBytes <= 0) break;
-          const isFit = other.type === group.type && matches(other, group);
-          if (other.availableBytes > 0 && isFit) this.schedule(group, other);
-        }
-      }
-    };
-    pair('overUtilized => underUtilized', this.overUtilized, this.underUtilized);
-    pair('overUtilized => belowAvgUtilized', this.overUtilized, this.belowAverage);
-    pair('underUtilized => aboveAvgUtilized', this.underUtilized, this.aboveAverage);
+  private at(level: Standing['level']): readonly Standing[] {
+    return this.standings.filter((one) => one.level === level);
   }
 
-  /** `matchSourceWithTargetToMove` */
-  private schedule(group: StorageGroup, other: StorageGroup): void {
-    const isSource = this.overUtilized.includes(group);
-    const [source, target] = isSource ? [group, other] : [other, group];
+  private schedule(source: StorageGroup, target: StorageGroup): void {
     const bytes = Math.min(source.availableBytes, target.availableBytes);
+    if (bytes <= 0) return;
     source.tasks.push({ target, bytes });
     source.scheduledBytes += bytes;
     target.scheduledBytes += bytes;

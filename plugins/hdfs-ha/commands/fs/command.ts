@@ -1,8 +1,13 @@
-/** `Command` and `FsCommand`: an error with one path is printed, then the next is processed. */
+/**
+ * A command of the HDFS shell is a function of its call. It looks all paths up first and then works
+ * on them in order. An I/O error with one path is printed, makes the exit code 1, and does not stop
+ * the rest. A wrong call ends the command with its usage.
+ */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import { JavaException, type Logger } from '../../../hadoop-common/door.ts';
-import { type Arity, type Parsed, parseOptions } from './command-format.ts';
+import { failureOf, type JavaException, type Logger } from '../../../hadoop-common/door.ts';
+import type { FileStatus } from '../../protocols/client-protocol.ts';
+import type { Arity, Parsed } from './command-format.ts';
 import type { FileSystems } from './file-systems.ts';
 import { PathData } from './path-data.ts';
 import { notFound } from './path-exception.ts';
@@ -16,135 +21,88 @@ export interface ShellContext {
   readonly trashIntervalMs: number;
 }
 
-export type CommandClass = new (context: ShellContext, name: string) => FsCommand;
+export interface FsCommand extends Partial<Arity> {
+  /** Options without a value, and with one. */
+  readonly flags?: readonly string[];
+  readonly valued?: readonly string[];
+  /** For a command whose options do not simply come first. */
+  parse?(words: readonly string[]): Parsed;
+  /** @throws IllegalArgumentException for a wrong call */
+  run(call: Call): unknown;
+}
 
-export abstract class FsCommand {
-  protected readonly sys: System;
-  protected readonly arity: Arity = { min: 1 };
-  protected readonly flags: readonly string[] = [];
-  protected readonly valued: readonly string[] = [];
-  protected recursive = false;
-  protected depth = 0;
-  protected exitCode = 0;
-  private errors = 0;
+/** How an argument becomes paths: as a pattern, as it is, or on the local disk. */
+type Reading = 'pattern' | 'plain' | 'local';
 
+export type Visit = (item: PathData, status: FileStatus) => unknown;
+
+export class Call {
+  readonly sys: System;
+  readonly args: readonly string[];
+  exitCode = 0;
+
+  /** @param name as it was called, without its dash */
   constructor(
-    protected readonly context: ShellContext /** As it was called, without its dash. */,
+    readonly context: ShellContext,
     readonly name: string,
+    readonly line: Parsed,
   ) {
     this.sys = context.sys;
+    this.args = line.args;
   }
 
-  /** @throws IllegalArgumentException for invalid arguments */
-  async run(words: readonly string[]): Promise<number> {
-    const parsed = this.parse(words);
-    await this.told(async () => {
-      const args = [...parsed.args];
-      await this.prepare(parsed, args);
-      await this.processRaw(args);
-    });
-    return this.errors === 0 ? this.exitCode : this.codeForErrors();
+  has(flag: string): boolean {
+    return this.line.options.has(flag);
   }
 
-  protected parse(words: readonly string[]): Parsed {
-    return parseOptions(words, this.arity, this.flags, this.valued);
-  }
-
-  /** `processOptions`: may remove arguments from the list. */
-  protected prepare(_parsed: Parsed, _args: string[]): void | Promise<void> {}
-
-  /** `processRawArguments` */
-  protected async processRaw(args: readonly string[]): Promise<void> {
-    const items: PathData[] = [];
-    for (const arg of args) {
-      await this.told(async () => {
-        items.push(...(await this.expand(arg)));
-      });
-    }
-    await this.processArguments(items);
-  }
-
-  /** @throws PathNotFoundException for a pattern without matches */
-  protected async expand(arg: string): Promise<PathData[]> {
-    const items = await PathData.glob(this.context.systems, arg);
-    if (items.length === 0) throw notFound(arg);
-    return items;
-  }
-
-  protected async processArguments(items: readonly PathData[]): Promise<void> {
-    for (const item of items) {
-      await this.told(() =>
-        item.exists ? this.processPathArgument(item) : this.processNonexistent(item),
-      );
-    }
-  }
-
-  protected async processPathArgument(item: PathData): Promise<void> {
-    this.depth = 0;
-    await this.processPaths([item]);
-  }
-
-  protected async processNonexistent(item: PathData): Promise<void> {
-    throw notFound(item.text);
-  }
-
-  protected async processPaths(items: readonly PathData[], _parent?: PathData): Promise<void> {
-    for (const item of items) {
-      await this.told(async () => {
-        await this.processPath(item);
-        if (this.recursive && item.isDirectory) await this.recurse(item);
-        await this.processedPath(item);
-      });
-    }
-  }
-
-  protected async recurse(item: PathData): Promise<void> {
-    this.depth++;
-    try {
-      await this.processPaths(await item.children(), item);
-    } finally {
-      this.depth--;
-    }
-  }
-
-  protected abstract processPath(item: PathData): void | Promise<void>;
-
-  /** `postProcessPath` */
-  protected processedPath(_item: PathData): void | Promise<void> {}
-
-  protected codeForErrors(): number {
-    return 1;
-  }
-
-  protected get hasFailed(): boolean {
-    return this.errors > 0;
-  }
-
-  /** `displayError`: counts and prints an error. */
-  protected failed(text: string): void {
-    this.errors++;
-    this.warn(text);
-  }
-
-  protected warn(text: string): void {
+  warn(text: string): void {
     this.sys.stderr.write(`${this.name}: ${text}\n`);
   }
 
-  /** Runs a task and prints its errors. Usage errors are rethrown. */
-  protected async told(task: () => void | Promise<void>): Promise<void> {
-    try {
-      await task();
-    } catch (error) {
-      if (!(error instanceof JavaException) || isUnchecked(error)) throw error;
-      this.failed(error.message.split('\n')[0] as string);
+  async each<T>(things: readonly T[], task: (thing: T) => unknown): Promise<void> {
+    for (const thing of things) {
+      const error = await failureOf(() => task(thing));
+      if (!error) continue;
+      if (endsCommand(error)) throw error;
+      this.warn(error.message.split('\n')[0]!);
+      this.exitCode = 1;
     }
+  }
+
+  /** A path without wildcards is returned even if it does not exist. */
+  async find(words = this.args, reading: Reading = 'pattern'): Promise<PathData[]> {
+    const { systems } = this.context;
+    const items: PathData[] = [];
+    await this.each(words, async (word) => {
+      if (reading === 'plain') return items.push(await PathData.of(systems, word));
+      if (reading === 'local') return items.push(await PathData.local(systems, word));
+      const matches = await PathData.glob(systems, word);
+      if (matches.length === 0) throw notFound(word);
+      return items.push(...matches);
+    });
+    return items;
+  }
+
+  /** The paths must exist. With `isDeep`, also what is below them, parents first. */
+  visit(items: readonly PathData[], visit: Visit, isDeep = false): Promise<void> {
+    return this.each(items, async (item) => {
+      if (!item.status) throw notFound(item.text);
+      await visit(item, item.status);
+      if (isDeep && item.isDirectory) await this.visit(await item.children(), visit, true);
+    });
+  }
+
+  /** Finds and visits; below directories too if the call has `-R`. */
+  async walk(words: readonly string[], visit: Visit, isDeep = this.has('R')): Promise<void> {
+    await this.visit(await this.find(words), visit, isDeep);
+  }
+
+  argsOr(usual: string): readonly string[] {
+    return this.args.length > 0 ? this.args : [usual];
   }
 }
 
-/** A `RuntimeException` ends the command. Exceptions from a server are `IOException`s. */
-function isUnchecked({ javaClass, remote }: JavaException): boolean {
-  return (
-    !remote &&
-    (javaClass.startsWith('java.lang.') || javaClass.endsWith('IllegalArgumentException'))
-  );
+/** Java's unchecked exceptions. All that a server throws counts as an I/O error. */
+function endsCommand({ javaClass, remote }: JavaException): boolean {
+  return !remote && /^java\.lang\.|IllegalArgumentException$/.test(javaClass);
 }

@@ -15,7 +15,8 @@ import {
 import { DFSClient } from '../../client/dfs-client.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { HDFS_SITE } from '../../keys/index.ts';
-import type { FsCommand, ShellContext } from './command.ts';
+import { Call, type ShellContext } from './command.ts';
+import { parseOptions } from './command-format.ts';
 import { COMMANDS } from './command-table.ts';
 import { FileSystems } from './file-systems.ts';
 import { isCommand, usageOf, usageOfAll } from './help.ts';
@@ -57,11 +58,15 @@ export async function runFsShell(sys: System, args: readonly string[]): Promise<
     sys.stderr.write(`${name}: DEPRECATED: Please use '${former[2]}' instead.\n`);
     words.unshift(former[1]);
   }
-  const commandClass = COMMANDS[former?.[0] ?? name];
-  if (!commandClass) return sys.fail(FAILED, `${word}: not modelled`);
+  const command = COMMANDS[former?.[0] ?? name];
+  if (!command) return sys.fail(FAILED, `${word}: not modelled`);
   try {
-    const command: FsCommand = new commandClass(contextOf(sys, conf), name);
-    return await command.run(words);
+    const context = contextOf(sys, conf);
+    const { min = 1, flags = [], valued } = command;
+    const line = command.parse?.(words) ?? parseOptions(words, { ...command, min }, flags, valued);
+    const call = new Call(context, name, line);
+    await call.each([call], command.run);
+    return call.exitCode;
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     if (!isWrongCall(error))

@@ -1,9 +1,12 @@
-/** `GlobPattern`: wildcards of the HDFS shell, for one path component. */
+/** Wildcards of the HDFS shell, for one path component. */
 
 import { illegalArgument } from '../../../../core/java/index.ts';
 
 const SPECIAL = /[*?[\]{}\\]/;
-const REGEXP_SPECIAL = /[.$()|+^]/;
+/** An escaped character, a set (perhaps without its end), or any other character. */
+const TOKEN = /\\.?|\[(?:\\.|[^\]\\])*\]?|./gs;
+const WILDCARDS: Readonly<Record<string, string>> = { '*': '.*', '?': '.', '{': '(?:' };
+const IN_BRACES: Readonly<Record<string, string>> = { ',': '|', '}': ')' };
 
 export function hasWildcard(component: string): boolean {
   return SPECIAL.test(component);
@@ -16,45 +19,21 @@ export function unquoted(component: string): string {
 
 /** @throws IllegalArgumentException */
 export function globPattern(glob: string): RegExp {
-  let out = '';
-  let braces = 0;
-  let inSet = false;
-  for (let at = 0; at < glob.length; at++) {
-    const char = glob.charAt(at);
-    if (char === '\\') {
-      out += `\\${glob.charAt(++at)}`;
-    } else if (inSet) {
-      if (char === ']') inSet = false;
-      out += char;
-    } else if (char === '[') {
-      inSet = true;
-      const negated = glob.charAt(at + 1) === '!' || glob.charAt(at + 1) === '^';
-      out += negated ? '[^' : '[';
-      if (negated) at++;
-    } else if (char === '{') {
-      braces++;
-      out += '(?:';
-    } else if (char === '}' && braces > 0) {
-      braces--;
-      out += ')';
-    } else if (char === ',' && braces > 0) {
-      out += '|';
-    } else if (char === '*') {
-      out += '.*';
-    } else if (char === '?') {
-      out += '.';
-    } else {
-      out += REGEXP_SPECIAL.test(char) ? `\\${char}` : char;
-    }
-  }
-  if (inSet || braces > 0) {
-    const what = inSet ? 'Unclosed character class' : 'Unclosed group';
-    throw illegalArgument(`${what} near index ${glob.length - 1}\n${glob}`);
-  }
-  return new RegExp(`^${out}$`, 's');
+  const unclosed = (what: string) =>
+    illegalArgument(`Unclosed ${what} near index ${glob.length - 1}\n${glob}`);
+  let depth = 0;
+  const source = glob.replace(TOKEN, (token) => {
+    if (token.startsWith('[') && !token.endsWith(']')) throw unclosed('character class');
+    if (token.length > 1) return token.replace(/^\[!/, '[^');
+    const meaning = WILDCARDS[token] ?? (depth > 0 ? IN_BRACES[token] : undefined);
+    depth += Number(meaning === '(?:') - Number(meaning === ')');
+    return meaning ?? token.replace(/\W/, '\\$&');
+  });
+  if (depth > 0) throw unclosed('group');
+  return new RegExp(`^${source}$`, 's');
 }
 
-/** `GlobExpander`: expands alternatives that contain a slash into separate patterns. */
+/** Expands alternatives that contain a slash into separate patterns. */
 export function expandBraces(glob: string): string[] {
   const match = /\{([^{}]*\/[^{}]*)\}/.exec(glob);
   if (!match) return [glob];

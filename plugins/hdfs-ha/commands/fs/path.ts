@@ -15,17 +15,8 @@ export function parsePath(text: string): Path {
   if (text === '') {
     throw illegalArgument('Can not create a Path from an empty string');
   }
-  const colon = text.indexOf(':');
-  const slash = text.indexOf('/');
-  const hasScheme = colon !== -1 && (slash === -1 || colon < slash);
-  const scheme = hasScheme ? text.slice(0, colon) : undefined;
-  let rest = hasScheme ? text.slice(colon + 1) : text;
-  let authority: string | undefined;
-  if (rest.startsWith('//') && rest.length > 2) {
-    const end = rest.indexOf('/', 2);
-    authority = end === -1 ? rest.slice(2) : rest.slice(2, end);
-    rest = end === -1 ? '' : rest.slice(end);
-  }
+  const [, scheme, authority, rest = ''] = /^(?:([^:/]*):)?(?:\/\/(?=.)([^/]*))?(.*)$/s.exec(text)!;
+  const hasScheme = scheme !== undefined;
   if (hasScheme && !rest.startsWith('/') && !(rest === '' && authority)) {
     throw relativeInAbsolute(text);
   }

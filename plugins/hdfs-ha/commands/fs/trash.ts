@@ -1,9 +1,10 @@
-/** `TrashPolicyDefault` for `-rm`: with `fs.trash.interval`, files are moved to the trash. */
+/** With `fs.trash.interval`, `-rm` moves files to `.Trash/Current`, and `-expunge` empties it. */
 
 import { illegalArgument } from '../../../../core/java/index.ts';
-import type { ShellContext } from './command.ts';
+import type { FsCommand, ShellContext } from './command.ts';
+import { dateTime, parseTimestamp } from './format.ts';
 import { childOf, parentOf } from './path.ts';
-import type { PathData } from './path-data.ts';
+import { PathData } from './path-data.ts';
 
 const ONLY_OWNER = 0o700;
 
@@ -27,3 +28,39 @@ export async function moveToTrash(context: ShellContext, item: PathData): Promis
   );
   return true;
 }
+
+/** Names the current trash after the time, and deletes what has had such a name for too long. */
+export const expunge: FsCommand = {
+  min: 0,
+  max: 0,
+  flags: ['immediate'],
+  async run(call) {
+    const { log, sys, systems, trashIntervalMs } = call.context;
+    if (trashIntervalMs <= 0) return;
+    const { fs } = await PathData.of(systems, '.');
+    const root = childOf(fs.workingDirectory, '.Trash');
+    if (!(await fs.status(root))) return;
+    const say = (text: string) => log.info('fs.TrashPolicyDefault', text);
+    const announce = (step: string) =>
+      say(`TrashPolicyDefault#${step} for trashRoot: ${fs.qualify(root)}`);
+    const seal = async () => {
+      announce('createCheckpoint');
+      const current = childOf(root, 'Current');
+      if (!(await fs.status(current))) return;
+      const path = childOf(root, dateTime(sys.clock.wall()).slice(2).replace(/\D/g, ''));
+      if (await fs.rename(current, path)) say(`Created trash checkpoint: ${path}`);
+    };
+    const sweep = async () => {
+      announce('deleteCheckpoint');
+      announce('deleteCheckpoint');
+      for (const { name } of await fs.list(root)) {
+        const sealedMs =
+          parseTimestamp(`20${name.slice(0, 6)}:${name.slice(6)}`) ?? Number.POSITIVE_INFINITY;
+        const isOld = sys.clock.wall() - sealedMs > (call.has('immediate') ? 0 : trashIntervalMs);
+        const path = childOf(root, name);
+        if (isOld && (await fs.delete(path, true))) say(`Deleted trash checkpoint: ${path}`);
+      }
+    };
+    for (const step of call.has('immediate') ? [seal, sweep] : [sweep, seal]) await step();
+  },
+};

@@ -8,33 +8,25 @@ import {
   parseAclSpec,
   wholeAcl,
 } from '../../../protocols/acl.ts';
-import type { FileStatus } from '../../../protocols/client-protocol.ts';
-import { FsCommand } from '../command.ts';
-import type { Parsed } from '../command-format.ts';
+import type { FsCommand } from '../command.ts';
 import { permissionText } from '../format.ts';
 import { namenodeOf } from '../namenode.ts';
-import type { PathData } from '../path-data.ts';
 
-export class Getfacl extends FsCommand {
-  protected override readonly arity = { min: 1, max: 1 };
-  protected override readonly flags = ['R'];
-
-  protected override prepare({ options }: Parsed): void {
-    this.recursive = options.has('R');
-  }
-
-  protected override async processPath(item: PathData): Promise<void> {
-    const { path: src, text } = item;
-    const { group, owner, permission: mode, hasAcl } = item.status as FileStatus;
-    this.sys.print(`# file: ${text}\n# owner: ${owner}\n# group: ${group}`);
-    const isSticky = (mode & 0o1000) !== 0;
-    if (isSticky) this.sys.print(`# flags: --${permissionText(mode).at(-1)}`);
-    const parts = hasAcl ? await namenodeOf(item, this.name).getAclStatus({ src }) : { mode };
-    const entries = wholeAcl(parts);
-    for (const one of entries) this.sys.print(`${entryText(one)}${effective(one, entries)}`);
-    this.sys.print('');
-  }
-}
+export const getfacl: FsCommand = {
+  max: 1,
+  flags: ['R'],
+  run: (call) =>
+    call.walk(call.args, async (item, { group, owner, permission: mode, hasAcl }) => {
+      const { sys } = call;
+      sys.print(`# file: ${item.text}\n# owner: ${owner}\n# group: ${group}`);
+      if (mode & 0o1000) sys.print(`# flags: --${permissionText(mode).at(-1)}`);
+      const entries = wholeAcl(
+        hasAcl ? await namenodeOf(item, call.name).getAclStatus({ src: item.path }) : { mode },
+      );
+      for (const one of entries) sys.print(`${entryText(one)}${effective(one, entries)}`);
+      sys.print('');
+    }),
+};
 
 /** What the mask takes away. */
 function effective(one: AclEntry, all: readonly AclEntry[]): string {
@@ -44,40 +36,39 @@ function effective(one: AclEntry, all: readonly AclEntry[]): string {
   return permission === one.permission ? '' : `\t#effective:${actionText(permission)}`;
 }
 
-export class Setfacl extends FsCommand {
-  protected override readonly arity = { min: 0 };
-  protected override readonly flags = ['b', 'k', 'R', 'm', 'x', '-set'];
-  private action = '';
-  private entries: readonly AclEntry[] = [];
+const ACTIONS = {
+  b: 'removeAcl',
+  k: 'removeDefaultAcl',
+  m: 'modifyAclEntries',
+  x: 'removeAclEntries',
+  '-set': 'setAcl',
+} as const;
 
-  protected override prepare({ options }: Parsed, args: string[]): void {
-    this.recursive = options.has('R');
-    const [action, ...others] = this.flags.filter((flag) => flag !== 'R' && options.has(flag));
-    if (others.length > 0) {
-      throw illegalArgument('Specified flags contains both remove and modify flags');
-    }
-    if (!action) throw illegalArgument('Expected one of -b, -k, -m, -x or --set options');
-    if (action !== 'b' && action !== 'k') {
-      if (args.length < 2) throw illegalArgument('Missing either <acl_spec> or <path>');
-      this.entries = parseAclSpec(args.shift()!, action !== 'x');
-      if (this.entries.length === 0) throw illegalArgument('Missing <acl_spec> entry');
-    }
-    if (args.length === 0) throw illegalArgument('<path> is missing');
-    if (args.length > 1) throw illegalArgument('Too many arguments');
-    this.action = action;
-  }
-
-  protected override async processPath(item: PathData): Promise<void> {
-    const { path: src, isDirectory } = item;
-    const namenode = namenodeOf(item, this.name);
-    if (this.action === 'b') await namenode.removeAcl({ src });
-    if (this.action === 'k') await namenode.removeDefaultAcl({ src });
-    // Files below a directory get no default entries.
-    const isForAll = isDirectory || !this.recursive;
-    const entries = this.entries.filter(({ isDefault }) => isForAll || !isDefault);
-    if (entries.length === 0) return;
-    if (this.action === 'm') await namenode.modifyAclEntries({ src, entries });
-    if (this.action === 'x') await namenode.removeAclEntries({ src, entries });
-    if (this.action === '-set') await namenode.setAcl({ src, entries });
-  }
-}
+export const setfacl: FsCommand = {
+  min: 0,
+  flags: [...Object.keys(ACTIONS), 'R'],
+  run(call) {
+    const [method, other] = Object.entries(ACTIONS).flatMap(([flag, name]) =>
+      call.has(flag) ? name : [],
+    );
+    if (other) throw illegalArgument('Specified flags contains both remove and modify flags');
+    if (!method) throw illegalArgument('Expected one of -b, -k, -m, -x or --set options');
+    const isWhole = method === 'removeAcl' || method === 'removeDefaultAcl';
+    if (!isWhole && call.args.length < 2)
+      throw illegalArgument('Missing either <acl_spec> or <path>');
+    const spec = isWhole ? [] : parseAclSpec(call.args[0]!, !call.has('x'));
+    if (!isWhole && spec.length === 0) throw illegalArgument('Missing <acl_spec> entry');
+    const paths = call.args.slice(isWhole ? 0 : 1);
+    if (paths.length !== 1)
+      throw illegalArgument(paths[0] ? 'Too many arguments' : '<path> is missing');
+    return call.walk(paths, async (item) => {
+      const namenode = namenodeOf(item, call.name);
+      // Files below a directory get no default entries.
+      const entries = spec.filter(
+        ({ isDefault }) => !isDefault || item.isDirectory || !call.has('R'),
+      );
+      if (isWhole) await namenode[method]({ src: item.path });
+      else if (entries.length > 0) await namenode[method]({ src: item.path, entries });
+    });
+  },
+};

@@ -10,91 +10,67 @@ import {
   checkXAttrName,
   decodeXAttrValue,
   encodeXAttrValue,
-  type XAttr,
   type XAttrCodec,
 } from '../../../protocols/xattr.ts';
-import { FsCommand } from '../command.ts';
+import type { Call, FsCommand } from '../command.ts';
 import type { Parsed } from '../command-format.ts';
 import { namenodeOf } from '../namenode.ts';
-import type { PathData } from '../path-data.ts';
 
 const CODECS: readonly string[] = ['TEXT', 'HEX', 'BASE64'] satisfies XAttrCodec[];
 
-abstract class AttributeCommand extends FsCommand {
-  protected override parse(words: readonly string[]): Parsed {
-    return popOptions(words, this.flags, this.valued);
-  }
-
-  protected takesOnePath(args: readonly string[]): void {
-    if (args.length === 0) throw hadoopIllegalArgument('<path> is missing.');
-    if (args.length > 1) throw hadoopIllegalArgument('Too many arguments.');
-  }
-}
-
-export class Getfattr extends AttributeCommand {
-  protected override readonly flags = ['R', 'd'];
-  protected override readonly valued = ['n', 'e'];
-  private codec: XAttrCodec = 'TEXT';
-  private wanted: string | undefined;
-
-  protected override prepare({ options, values }: Parsed, args: string[]): void {
-    const codec = values.get('e') ?? 'TEXT';
-    if (!CODECS.includes(codec.toUpperCase())) {
-      throw illegalArgument(`Invalid/unsupported encoding option specified: ${codec}`);
+export const getfattr: FsCommand = {
+  parse: (words) => popOptions(words, ['R', 'd'], ['n', 'e']),
+  run(call) {
+    const given = call.line.values.get('e') ?? 'TEXT';
+    const codec = given.toUpperCase() as XAttrCodec;
+    if (!CODECS.includes(codec)) {
+      throw illegalArgument(`Invalid/unsupported encoding option specified: ${given}`);
     }
-    this.codec = codec.toUpperCase() as XAttrCodec;
-    this.recursive = options.has('R');
-    this.wanted = options.has('d') ? undefined : values.get('n');
-    if (!options.has('d') && this.wanted === undefined) {
+    const wanted = call.has('d') ? undefined : call.line.values.get('n');
+    if (!call.has('d') && wanted === undefined) {
       throw hadoopIllegalArgument("Must specify '-n name' or '-d' option.");
     }
-    this.takesOnePath(args);
-  }
+    return call.walk(onePath(call), async (item) => {
+      call.sys.print(`# file: ${item.text}`);
+      const names = wanted === undefined ? [] : [checkXAttrName(wanted)];
+      const found = await namenodeOf(item, 'getXAttrs').getXAttrs({ src: item.path, names });
+      for (const { name, value } of inHashOrder(found, (one) => javaHash(one.name))) {
+        call.sys.print(`${wanted ?? name}${value && `=${encodeXAttrValue(value, codec)}`}`);
+      }
+    });
+  },
+};
 
-  protected override async processPath(item: PathData): Promise<void> {
-    this.sys.print(`# file: ${item.text}`);
-    const names = this.wanted === undefined ? [] : [checkXAttrName(this.wanted)];
-    const found = await namenodeOf(item, 'getXAttrs').getXAttrs({ src: item.path, names });
-    for (const { name, value } of inHashOrder(found, (one) => javaHash(one.name))) {
-      const shown = this.wanted ?? name;
-      this.sys.print(value === '' ? shown : `${shown}=${encodeXAttrValue(value, this.codec)}`);
-    }
-  }
-}
-
-export class Setfattr extends AttributeCommand {
-  protected override readonly valued = ['n', 'v', 'x'];
-  private added: XAttr | undefined;
-  private removed = '';
-
-  protected override prepare({ values }: Parsed, args: string[]): void {
-    const [name, removed] = [values.get('n'), values.get('x')];
+export const setfattr: FsCommand = {
+  parse: (words) => popOptions(words, [], ['n', 'v', 'x']),
+  run(call) {
+    const { values } = call.line;
     const value = decodeXAttrValue(values.get('v') ?? '');
-    if (name !== undefined && removed !== undefined) {
-      throw hadoopIllegalArgument("Can not specify both '-n name' and '-x name' option.");
+    if (values.has('n') === values.has('x')) {
+      const rule = values.has('n')
+        ? "Can not specify both '-n name' and"
+        : "Must specify '-n name' or";
+      throw hadoopIllegalArgument(`${rule} '-x name' option.`);
     }
-    if (name === undefined && removed === undefined) {
-      throw hadoopIllegalArgument("Must specify '-n name' or '-x name' option.");
-    }
-    this.takesOnePath(args);
-    if (name !== undefined) this.added = { name, value };
-    this.removed = removed ?? '';
-  }
+    return call.walk(onePath(call), (item) => {
+      const [src, name] = [item.path, checkXAttrName(values.get('n') ?? values.get('x')!)];
+      return values.has('x')
+        ? namenodeOf(item, 'removeXAttr').removeXAttr({ src, name })
+        : namenodeOf(item, 'setXAttr').setXAttr({
+            src,
+            xattr: { name, value },
+            flags: ['CREATE', 'REPLACE'],
+          });
+    });
+  },
+};
 
-  protected override async processPath(item: PathData): Promise<void> {
-    const { path: src } = item;
-    if (this.added) {
-      const xattr = { ...this.added, name: checkXAttrName(this.added.name) };
-      const flags = ['CREATE', 'REPLACE'] as const;
-      await namenodeOf(item, 'setXAttr').setXAttr({ src, xattr, flags });
-    } else {
-      const name = checkXAttrName(this.removed);
-      await namenodeOf(item, 'removeXAttr').removeXAttr({ src, name });
-    }
-  }
+function onePath({ args }: Call): readonly string[] {
+  if (args.length === 1) return args;
+  throw hadoopIllegalArgument(args.length === 0 ? '<path> is missing.' : 'Too many arguments.');
 }
 
-/** `StringUtils.popOption`: options can be anywhere before `--`. @throws IllegalArgumentException */
+/** Options can be anywhere before `--`. @throws IllegalArgumentException */
 function popOptions(
   words: readonly string[],
   flags: readonly string[],

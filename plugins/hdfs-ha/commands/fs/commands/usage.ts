@@ -2,120 +2,77 @@
 
 import { JAVA, JavaException } from '../../../../hadoop-common/door.ts';
 import { ecPolicyName } from '../../../erasure/policies.ts';
-import type { ContentSummary } from '../../../protocols/client-protocol.ts';
-import { FsCommand } from '../command.ts';
-import type { Parsed } from '../command-format.ts';
+import type { Call, FsCommand } from '../command.ts';
 import { binaryPrefix, percent } from '../format.ts';
-import type { PathData } from '../path-data.ts';
-import { notFound } from '../path-exception.ts';
 import { table } from '../table.ts';
 
-abstract class Usage extends FsCommand {
-  protected human = false;
+export const du: FsCommand = {
+  min: 0,
+  flags: ['h', 's', 'v', 'x'],
+  async run(call) {
+    const rows = call.has('v')
+      ? [['SIZE', 'DISK_SPACE_CONSUMED_WITH_ALL_REPLICAS', 'FULL_PATH_NAME']]
+      : [];
+    await call.walk(call.argsOr('.'), async (item) => {
+      const parts = item.isDirectory && !call.has('s') ? await item.children() : [item];
+      await call.each(parts, async ({ fs, path, text }) => {
+        const { length, spaceConsumed } = await fs.contentSummary(path);
+        rows.push([size(call, length), size(call, spaceConsumed), text]);
+      });
+    });
+    for (const line of table(rows)) call.sys.print(line);
+  },
+};
 
-  protected size(bytes: number): string {
-    return this.human ? binaryPrefix(bytes, '', 1) : String(bytes);
-  }
-}
+export const df: FsCommand = {
+  min: 0,
+  flags: ['h'],
+  async run(call) {
+    const rows: string[][] = [];
+    await call.walk(call.argsOr('/'), async ({ fs }) => {
+      const { capacity, used, remaining } = await fs.usage();
+      const sizes = [capacity, used, remaining].map((bytes) => size(call, bytes));
+      rows.push([fs.uri, ...sizes, percent(capacity === 0 ? 0 : used / capacity, 0)]);
+    });
+    if (rows.length > 0) rows.unshift(['Filesystem', 'Size', 'Used', 'Available', 'Use%']);
+    for (const line of table(rows, [1, 2, 3, 4])) call.sys.print(line);
+  },
+};
 
-export class Du extends Usage {
-  protected override readonly arity = { min: 0 };
-  protected override readonly flags = ['h', 's', 'v', 'x'];
-  private summary = false;
-  private readonly rows: string[][] = [];
+/** The columns of `-count`, with their widths. */
+const QUOTAS = { QUOTA: 12, REM_QUOTA: 15, SPACE_QUOTA: 15, REM_SPACE_QUOTA: 15 };
+const COUNTS = { DIR_COUNT: 12, FILE_COUNT: 12, CONTENT_SIZE: 18 };
 
-  protected override prepare({ options }: Parsed, args: string[]): void {
-    this.human = options.has('h');
-    this.summary = options.has('s');
-    if (options.has('v')) {
-      this.rows.push(['SIZE', 'DISK_SPACE_CONSUMED_WITH_ALL_REPLICAS', 'FULL_PATH_NAME']);
-    }
-    if (args.length === 0) args.push('.');
-  }
+export const count: FsCommand = {
+  flags: ['q', 'h', 'v', 'u', 'x', 'e', 't'],
+  run(call) {
+    if (call.has('t')) throw new JavaException(JAVA.io, '-t: not modelled');
+    const shown = {
+      ...((call.has('q') || call.has('u')) && QUOTAS),
+      ...(!call.has('u') && COUNTS),
+    };
+    const print = (cell: (name: string) => string, policy: string, path: string) => {
+      const cells = Object.entries(shown).map(([name, width]) => cell(name).padStart(width));
+      call.sys.print([...cells, ...(call.has('e') ? [policy] : []), path].join(' '));
+    };
+    if (call.has('v')) print((name) => name, 'ERASURECODING_POLICY', 'PATHNAME');
+    return call.walk(call.args, async ({ fs, path, text }, status) => {
+      const { quota, spaceQuota, fileCount, directoryCount, spaceConsumed, length } =
+        await fs.contentSummary(path);
+      const cells: Readonly<Record<string, string>> = {
+        QUOTA: quota < 0 ? 'none' : size(call, quota),
+        REM_QUOTA: quota < 0 ? 'inf' : size(call, quota - fileCount - directoryCount),
+        SPACE_QUOTA: spaceQuota < 0 ? 'none' : size(call, spaceQuota),
+        REM_SPACE_QUOTA: spaceQuota < 0 ? 'inf' : size(call, spaceQuota - spaceConsumed),
+        DIR_COUNT: size(call, directoryCount),
+        FILE_COUNT: size(call, fileCount),
+        CONTENT_SIZE: size(call, length),
+      };
+      print((name) => cells[name]!, `${status.ecPolicy ? 'EC:' : ''}${ecPolicyName(status)}`, text);
+    });
+  },
+};
 
-  protected override async processArguments(items: readonly PathData[]): Promise<void> {
-    await super.processArguments(items);
-    for (const line of table(this.rows)) this.sys.print(line);
-  }
-
-  protected override async processPathArgument(item: PathData): Promise<void> {
-    if (!this.summary && item.isDirectory) await this.recurse(item);
-    else await super.processPathArgument(item);
-  }
-
-  protected override async processPath(item: PathData): Promise<void> {
-    const { length, spaceConsumed } = await item.fs.contentSummary(item.path);
-    this.rows.push([this.size(length), this.size(spaceConsumed), item.text]);
-  }
-}
-
-export class Df extends Usage {
-  protected override readonly arity = { min: 0 };
-  protected override readonly flags = ['h'];
-  private readonly rows = [['Filesystem', 'Size', 'Used', 'Available', 'Use%']];
-
-  protected override prepare({ options }: Parsed, args: string[]): void {
-    this.human = options.has('h');
-    if (args.length === 0) args.push('/');
-  }
-
-  protected override async processArguments(items: readonly PathData[]): Promise<void> {
-    await super.processArguments(items);
-    if (this.rows.length === 1) return;
-    for (const line of table(this.rows, [1, 2, 3, 4])) this.sys.print(line);
-  }
-
-  protected override async processPath({ fs }: PathData): Promise<void> {
-    const { capacity, used, remaining } = await fs.usage();
-    const share = percent(capacity === 0 ? 0 : used / capacity, 0);
-    this.rows.push([fs.uri, this.size(capacity), this.size(used), this.size(remaining), share]);
-  }
-}
-
-const QUOTA_HEADER = '       QUOTA       REM_QUOTA     SPACE_QUOTA REM_SPACE_QUOTA ';
-const SUMMARY_HEADER = '   DIR_COUNT   FILE_COUNT       CONTENT_SIZE ';
-
-export class Count extends Usage {
-  protected override readonly flags = ['q', 'h', 'v', 'u', 'x', 'e', 't'];
-  private quotas = false;
-  private quotasOnly = false;
-  private policies = false;
-
-  protected override prepare({ options }: Parsed): void {
-    if (options.has('t')) throw new JavaException(JAVA.io, '-t: not modelled');
-    this.human = options.has('h');
-    this.quotasOnly = options.has('u');
-    this.quotas = options.has('q') || this.quotasOnly;
-    this.policies = options.has('e');
-    if (!options.has('v')) return;
-    const summary = this.quotasOnly ? '' : SUMMARY_HEADER;
-    const policy = this.policies ? 'ERASURECODING_POLICY ' : '';
-    this.sys.print(`${this.quotas ? QUOTA_HEADER : ''}${summary}${policy}PATHNAME`);
-  }
-
-  protected override async processPath(item: PathData): Promise<void> {
-    if (!item.status) throw notFound(item.text);
-    const summary = await item.fs.contentSummary(item.path);
-    const quotas = this.quotas ? this.quotaColumns(summary) : '';
-    const { directoryCount, fileCount, length } = summary;
-    const counts = this.quotasOnly
-      ? ''
-      : `${this.right(directoryCount, 12)} ${this.right(fileCount, 12)} ${this.right(length, 18)} `;
-    const name = ecPolicyName(item.status);
-    const policy = this.policies ? `${item.status.ecPolicy ? 'EC:' : ''}${name} ` : '';
-    this.sys.print(`${quotas}${counts}${policy}${item.text}`);
-  }
-
-  private quotaColumns(summary: ContentSummary): string {
-    const { quota, spaceQuota, fileCount, directoryCount, spaceConsumed } = summary;
-    const pair = (limit: number, used: number): [string, string] =>
-      limit >= 0 ? [this.size(limit), this.size(limit - used)] : ['none', 'inf'];
-    const [names, namesLeft] = pair(quota, fileCount + directoryCount);
-    const [space, spaceLeft] = pair(spaceQuota, spaceConsumed);
-    return `${names.padStart(12)} ${namesLeft.padStart(15)} ${space.padStart(15)} ${spaceLeft.padStart(15)} `;
-  }
-
-  private right(count: number, width: number): string {
-    return this.size(count).padStart(width);
-  }
+function size(call: Call, count: number): string {
+  return call.has('h') ? binaryPrefix(count, '', 1) : String(count);
 }

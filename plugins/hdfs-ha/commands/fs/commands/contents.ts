@@ -1,0 +1,138 @@
+/** Commands that read the data of files, or change how much of it is stored. */
+
+import { illegalArgument } from '../../../../../core/java/index.ts';
+import { fileChecksum } from '../../../client/file-checksum.ts';
+import type { Call, FsCommand } from '../command.ts';
+import { type FileReader, readThrough } from '../file-system.ts';
+import type { PathData } from '../path-data.ts';
+import { isDirectory, pathIO } from '../path-exception.ts';
+
+/** What `-head` and `-tail` show. */
+const END_BYTES = 1024;
+const POLL_MS = { tail: 5_000, truncate: 1_000, setrep: 10_000 };
+
+export const cat: FsCommand = {
+  flags: ['ignoreCrc'],
+  run: (call) => call.walk(call.args, (item) => show(call, item, 0)),
+};
+
+export const head: FsCommand = {
+  max: 1,
+  run: async (call) =>
+    call.visit(await call.find(call.args, 'plain'), async (item) =>
+      call.sys.stdout.write(await (await open(item)).read(0, END_BYTES)),
+    ),
+};
+
+export const tail: FsCommand = {
+  max: 1,
+  flags: ['f'],
+  valued: ['s'],
+  run: async (call) =>
+    call.visit(await call.find(call.args, 'plain'), async (item, { length }) => {
+      for (let at = Math.max(length - END_BYTES, 0); ; ) {
+        at += await show(call, item, at);
+        if (!call.has('f')) return;
+        await call.sys.sleep(Number(call.line.values.get('s') ?? POLL_MS.tail));
+      }
+    }),
+};
+
+export const checksum: FsCommand = {
+  flags: ['v'],
+  run: (call) =>
+    call.walk(call.args, async (item, status) => {
+      const reader = await open(item);
+      const isLocal = item.fs.uri.startsWith('file:');
+      const { algorithm, bytes } = isLocal
+        ? { algorithm: 'NONE', bytes: '' }
+        : await fileChecksum(reader, status);
+      call.sys.print(`${item.text}\t${algorithm}\t${bytes}`);
+    }),
+};
+
+export const truncate: FsCommand = {
+  min: 2,
+  flags: ['w'],
+  async run(call) {
+    const { sys } = call;
+    const length = leadingNumber(call, 'length', 0);
+    const done = ({ text }: PathData) => sys.print(`Truncated ${text} to length: ${length}`);
+    const recovering: PathData[] = [];
+    await call.walk(call.args.slice(1), async (item, status) => {
+      if (item.isDirectory) throw isDirectory(item.text);
+      if (status.length < length) {
+        const sizes = `Current size: ${status.length}, truncate size: ${length}.`;
+        throw illegalArgument(`Cannot truncate to a larger file size. ${sizes}`);
+      }
+      if (await item.fs.truncate(item.path, length)) return done(item);
+      if (call.has('w')) return recovering.push(item);
+      const advice = 'Wait for block recovery to complete before further updating this file.';
+      return sys.print(`Truncating ${item.text} to length: ${length}. ${advice}`);
+    });
+    for (const item of recovering) {
+      sys.print(`Waiting for ${item.text} ...`);
+      while ((await item.fs.status(item.path))?.length !== length)
+        await sys.sleep(POLL_MS.truncate);
+      done(item);
+    }
+  },
+};
+
+export const setrep: FsCommand = {
+  min: 2,
+  flags: ['R', 'w'],
+  async run(call) {
+    const { sys } = call;
+    const wanted = leadingNumber(call, 'replication', 1);
+    const changed: PathData[] = [];
+    const change = async (item: PathData) => {
+      const { fs, path, text, status } = item;
+      if (status?.isDirectory) return;
+      if (status?.ecPolicy) {
+        return sys.print(
+          `Did not set replication for: ${text}, because it's an erasure coded file.`,
+        );
+      }
+      if (!(await fs.setReplication(path, wanted)))
+        throw pathIO(text, `Could not set replication for: ${text}`);
+      sys.print(`Replication ${wanted} set: ${text}`);
+      changed.push(item);
+    };
+    await call.walk(call.args.slice(1), change, true);
+    for (const { fs, path, text } of call.has('w') ? changed : []) {
+      const odd = async () => (await fs.blockReplicas(path)).find((count) => count !== wanted);
+      const warnings = [
+        '\nWARNING: the waiting time may be long for DECREASING the number of replications.\n',
+      ];
+      sys.stdout.write(`Waiting for ${text} ...`);
+      for (let count = await odd(); count !== undefined; count = await odd()) {
+        if (count > wanted && warnings.length > 0) sys.stdout.write(warnings.pop()!);
+        sys.stdout.write('.');
+        await sys.sleep(POLL_MS.setrep);
+      }
+      sys.stdout.write(' done\n');
+    }
+  },
+};
+
+/** @throws IllegalArgumentException */
+function leadingNumber(call: Call, what: string, least: 0 | 1): number {
+  const [text = ''] = call.args;
+  if (!/^[+-]?\d+$/.test(text)) {
+    call.warn(`Illegal ${what}, a ${least ? 'positive' : 'non-negative'} integer expected`);
+    throw illegalArgument(`For input string: "${text}"`);
+  }
+  if (Number(text) < least) throw illegalArgument(`${what} must be >= ${least}`);
+  return Number(text);
+}
+
+function open(item: PathData): Promise<FileReader> {
+  if (item.isDirectory) throw isDirectory(item.text);
+  return item.fs.open(item.path);
+}
+
+/** Returns the number of bytes. */
+async function show({ sys }: Call, item: PathData, from: number): Promise<number> {
+  return readThrough(await open(item), (bytes) => sys.stdout.write(bytes), from);
+}

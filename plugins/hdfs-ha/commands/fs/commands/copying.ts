@@ -1,0 +1,249 @@
+/**
+ * Commands with sources and a destination, which is their last argument.
+ *
+ * Several sources need a directory, in which they keep their names. A file is written under a
+ * temporary name and then renamed, so that nobody sees a part of it. It replaces another one only
+ * with `-f`.
+ */
+
+import { hadoopIllegalArgument } from '../../../../../core/java/index.ts';
+import { failureOf, JAVA, JavaException } from '../../../../hadoop-common/door.ts';
+import { wholeAcl } from '../../../protocols/acl.ts';
+import type { Call, FsCommand } from '../command.ts';
+import { parseOptions } from '../command-format.ts';
+import { type FileReader, type FileWriter, readThrough } from '../file-system.ts';
+import { namenodeOf } from '../namenode.ts';
+import { childOf } from '../path.ts';
+import { PathData } from '../path-data.ts';
+import { exists, isNotDirectory, notFound, pathIO } from '../path-exception.ts';
+
+const STDIN = '-';
+const THREADS = ['t', 'q'];
+/** What `-p` keeps: t(imes), o(wner), p(ermissions); on request also a(cl) and x(attrs). */
+const USUALLY_KEPT = 'top';
+
+export const put: FsCommand = {
+  flags: ['f', 'p', 'l', 'd'],
+  valued: THREADS,
+  async run(call) {
+    const { sources, destination } = await ends(call, 'local');
+    if (sources.length !== 1 || sources[0]!.text !== STDIN) {
+      return transferAll(call, sources, destination, (source) =>
+        copyTree(call, source, destination),
+      );
+    }
+    const content = await call.sys.stdin.readAll();
+    const read = async (from: number, bytes: number) => content.subarray(from, from + bytes);
+    await writeCopy(call, { read }, await placeOf(sources[0]!, destination));
+  },
+};
+
+export const get: FsCommand = {
+  flags: ['crc', 'ignoreCrc', 'p', 'f'],
+  valued: THREADS,
+  async run(call) {
+    const [words, last] = split(call);
+    const destination = await PathData.local(call.context.systems, last ?? '.');
+    const copy = (source: PathData) => copyTree(call, source, destination);
+    await transferAll(call, await call.find(words), destination, copy);
+  },
+};
+
+export const cp: FsCommand = {
+  parse(words) {
+    const own = words.slice(0, words.includes('--') ? words.indexOf('--') : undefined);
+    const letters = own.find((word) => /^-p./.test(word))?.slice(2);
+    const wrong = letters?.match(/[^topax]/);
+    if (wrong) throw hadoopIllegalArgument(`No attribute for ${wrong}`);
+    const rest = letters ? words.toSpliced(words.indexOf(`-p${letters}`), 1) : words;
+    const line = parseOptions(rest, { min: 2 }, ['f', 'd', 'p'], THREADS);
+    return letters ? { ...line, values: new Map(line.values).set('p', letters) } : line;
+  },
+  async run(call) {
+    const { sources, destination } = await ends(call, 'pattern');
+    await transferAll(call, sources, destination, (source) => copyTree(call, source, destination));
+  },
+};
+
+export const mv: FsCommand = {
+  min: 2,
+  async run(call) {
+    const { sources, destination } = await ends(call, 'pattern');
+    await transferAll(call, sources, destination, async (source) => {
+      const target = await placeOf(source, destination);
+      if (target.fs !== source.fs) throw pathIO(source.text, 'Does not match target filesystem');
+      if (target.exists) throw exists(target.text);
+      if (!(await target.fs.rename(source.path, target.path))) throw pathIO(source.text);
+    });
+  },
+};
+
+/** Hadoop has never written it. */
+export const moveToLocal: FsCommand = {
+  min: 2,
+  max: 2,
+  async run(call) {
+    await call.find();
+    throw new JavaException(JAVA.io, "Option '-moveToLocal' is not implemented yet.");
+  },
+};
+
+export const appendToFile: FsCommand = {
+  flags: ['n'],
+  async run(call) {
+    const io = (text: string) => new JavaException(JAVA.io, text);
+    if (call.args.length < 2) throw io('missing destination argument');
+    const { sources, destination } = await ends(call, 'local');
+    const { fs, path } = destination;
+    if (!destination.exists) await (await fs.create(path)).close();
+    if (sources.length > 1 && sources.some(({ text }) => text === STDIN)) {
+      throw io('stdin (-) must be the sole input argument when present');
+    }
+    const writer = await fs.append(path, call.has('n'));
+    try {
+      for (const source of sources) {
+        if (source.text === STDIN) await writer.write(await call.sys.stdin.readAll());
+        else if (source.exists) await pour(await source.fs.open(source.path), writer);
+        else throw new JavaException('java.nio.file.NoSuchFileException', source.text);
+      }
+    } finally {
+      await writer.close();
+    }
+  },
+};
+
+/** Of a directory it takes the files directly in it. */
+export const getmerge: FsCommand = {
+  min: 2,
+  max: 2,
+  flags: ['nl', 'skip-empty-file'],
+  async run(call) {
+    const [words, last] = split(call);
+    const { fs, path } = await PathData.local(call.context.systems, last!);
+    const found: PathData[] = [];
+    await call.walk(words, async (item) =>
+      found.push(...(item.isDirectory ? await item.children() : [item])),
+    );
+    if (call.exitCode !== 0) return;
+    const writer = await fs.create(path, { overwrite: true });
+    for (const file of found.filter(({ isDirectory }) => !isDirectory)) {
+      const isEmpty = (await pour(await file.fs.open(file.path), writer)) === 0;
+      if (call.has('nl') && !(isEmpty && call.has('skip-empty-file')))
+        await writer.write(Uint8Array.of(10));
+    }
+    await writer.close();
+  },
+};
+
+/** A single argument is a source. */
+function split({ args }: Call): [sources: readonly string[], destination?: string] {
+  return args.length < 2 ? [args] : [args.slice(0, -1), args.at(-1)!];
+}
+
+/** For a destination in any file system; by default the home directory. */
+async function ends(call: Call, reading: 'local' | 'pattern') {
+  const { systems } = call.context;
+  const [words, last] = split(call);
+  const matches =
+    last === undefined ? [await PathData.of(systems, '.')] : await PathData.glob(systems, last);
+  if (matches.length !== 1) throw matches[0] ? pathIO(last!, 'Too many matches') : notFound(last!);
+  return { destination: matches[0]!, sources: await call.find(words, reading) };
+}
+
+async function transferAll(
+  call: Call,
+  sources: readonly PathData[],
+  destination: PathData,
+  transfer: (source: PathData) => Promise<void>,
+): Promise<void> {
+  const { text, status } = destination;
+  const isSeveral = sources.length > 1;
+  if (status && !status.isDirectory && (isSeveral || !call.has('f'))) {
+    throw isSeveral ? isNotDirectory(text) : exists(text);
+  }
+  if (!status && (isSeveral || !(await destination.parentExists()))) {
+    throw notFound(text, isSeveral ? undefined : destination.qualified);
+  }
+  await call.visit(sources, async (source) => {
+    const mayNest = source.isDirectory && source.fs === destination.fs;
+    const target = mayNest && (await placeOf(source, destination));
+    if (target && childOf(target.path, '').startsWith(childOf(source.path, ''))) {
+      throw target.path === source.path
+        ? pathIO(source.text, 'are identical', { target: target.qualified })
+        : pathIO(source.text, 'is a subdirectory of itself', { target: target.text });
+    }
+    await transfer(source);
+  });
+}
+
+async function placeOf(source: PathData, destination: PathData): Promise<PathData> {
+  return destination.isDirectory ? destination.child(source.name) : destination;
+}
+
+async function copyTree(call: Call, source: PathData, destination: PathData): Promise<void> {
+  let target = await placeOf(source, destination);
+  if (source.isDirectory) {
+    // The real shell asks twice, which the counters of a NameNode show.
+    target = await placeOf(source, destination);
+    if (!target.exists) {
+      const isMade = await target.fs.mkdirs(target.path);
+      if (!isMade) throw pathIO(target.text, undefined, { operation: 'mkdir' });
+      await target.refresh();
+    }
+    if (!target.isDirectory) throw isNotDirectory(target.text);
+    await call.each(await source.children(), (child) => copyTree(call, child, target));
+  } else await writeCopy(call, await source.fs.open(source.path), target);
+  await keepAttributes(call, source, target);
+  if (call.name === 'moveFromLocal') await source.fs.delete(source.path, false);
+}
+
+async function writeCopy(call: Call, reader: FileReader, target: PathData): Promise<void> {
+  const { fs, path, text, status } = target;
+  if (status && (status.isDirectory || !call.has('f'))) throw exists(text);
+  const fill = async (file: string) => {
+    const writer = await fs.create(file, { overwrite: true });
+    await pour(reader, writer);
+    await writer.close();
+  };
+  if (call.has('d')) return fill(path);
+  const draft = await target.suffixed('._COPYING_');
+  const error = await failureOf(async () => {
+    await fill(draft.path);
+    if (status && !(await fs.delete(path, false)))
+      throw pathIO(text, undefined, { operation: 'delete' });
+    if (await fs.rename(draft.path, path)) return;
+    throw pathIO(draft.text, undefined, { operation: 'rename', target: text });
+  });
+  if (!error) return;
+  if (await failureOf(async () => (await fs.status(draft.path)) && fs.delete(draft.path, true))) {
+    call.context.log.info(
+      'fs.FileSystem',
+      `Ignoring failure to deleteOnExit for path ${draft.path}`,
+    );
+  }
+  throw error;
+}
+
+function pour(reader: FileReader, writer: FileWriter): Promise<number> {
+  return readThrough(reader, (bytes) => writer.write(bytes));
+}
+
+async function keepAttributes(call: Call, source: PathData, target: PathData): Promise<void> {
+  const kept = call.has('p') ? USUALLY_KEPT : (call.line.values.get('p') ?? '');
+  const { modificationTime, accessTime, owner, group, permission, hasAcl } = source.status!;
+  const { fs, path } = target;
+  const from = () => namenodeOf(source, call.name);
+  const to = () => namenodeOf(target, call.name);
+  if (/t/.test(kept)) await fs.setTimes(path, modificationTime, accessTime);
+  if (/o/.test(kept)) await fs.setOwner(path, owner, group);
+  if (/[pa]/.test(kept)) await fs.setPermission(path, permission);
+  if (/a/.test(kept) && hasAcl) {
+    const entries = wholeAcl(await from().getAclStatus({ src: source.path }));
+    await to().setAcl({ src: path, entries });
+  }
+  for (const xattr of /x/.test(kept)
+    ? await from().getXAttrs({ src: source.path, names: [] })
+    : []) {
+    await to().setXAttr({ src: path, xattr, flags: ['CREATE', 'REPLACE'] });
+  }
+}
