@@ -9,7 +9,6 @@ import { webPage } from './web-page.ts';
 const TAG = 'tag.';
 /** The only tag that the page leaves out. */
 const PER_USER = 'numopenconnectionsperuser';
-const WORDS = /(?<!^|[A-Z_])(?=[A-Z])|(?<!^)(?=[A-Z][a-z])/;
 
 /** The values of one metric, by their tags. Of several with the same tags, the last one counts. */
 interface Family {
@@ -54,8 +53,8 @@ function collect(families: Map<string, Family>, record: MetricsRecord, attribute
 function prometheusName(...parts: readonly string[]): string {
   const text = parts.map((part) => part.charAt(0).toUpperCase() + part.slice(1)).join('');
   return text
-    .split(WORDS)
-    .join('_')
+    .replace(/[A-Z]+(?![a-z])|[A-Z]/g, '_$&')
+    .replace(/^_/, '')
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '_');
 }

@@ -1,81 +1,70 @@
-/** `hadoop.security.auth_to_local`: the rules that turn principals into users (`KerberosName`). */
+/**
+ * `hadoop.security.auth_to_local`: the first rule that applies turns a principal into a user.
+ *
+ * `DEFAULT` takes the first part of a name of the own realm. `RULE:[2:$1@$0](filter)s/from/to/g` is for
+ * names with two parts: it fills in the template, tests the result, and edits it. `/L` lowers the case.
+ */
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { HostPlan } from '../../../core/plugin/index.ts';
 import { plannedKeys } from '../conf/planned.ts';
 
-interface Rule {
-  /** Undefined for `DEFAULT`, which takes the first part of names of the own realm. */
-  readonly parts?: number;
-  readonly format: string;
-  readonly match?: RegExp;
-  readonly from?: RegExp;
-  readonly to: string;
-  readonly isLowerCase: boolean;
-}
+/** @param parts the realm, and then the parts of the name */
+type Rule = (parts: readonly string[]) => string | undefined;
 
-const RULE =
-  /^\s*(?:(DEFAULT)|RULE:\[(\d*):([^\]]*)\](?:\(([^)]*)\))?(?:s\/([^/]*)\/([^/]*)\/(g)?)?)\/?(L)?/;
-const PRINCIPAL = /^([^/@]+)(?:\/([^/@]+))?(?:@([^/@]+))?$/;
 const NO_RULE = 'org.apache.hadoop.security.authentication.util.KerberosName$NoMatchingRule';
 
 export class AuthToLocal {
-  private readonly rules: readonly Rule[];
+  private readonly rules: Rule[] = [];
 
   /** @throws JavaException IllegalArgumentException for an invalid rule */
-  constructor(
-    text: string,
-    private readonly defaultRealm: string,
-  ) {
-    const rules: Rule[] = [];
-    for (let rest = text.trim(); rest !== ''; ) {
-      const found = RULE.exec(rest);
-      if (!found) throw new JavaException(JAVA.illegalArgument, `Invalid rule: ${rest}`);
-      rules.push(ruleOf(found));
-      rest = rest.slice(found[0].length).trim();
+  constructor(text: string, defaultRealm: string) {
+    let rest = text.trim();
+    const take = (start: RegExp): (string | undefined)[] => {
+      const found = start.exec(rest) ?? [''];
+      rest = rest.slice(found[0].length);
+      return found.slice(1);
+    };
+    const ownRealm: Rule = ([realm, name]) => (realm === defaultRealm ? name : undefined);
+    while (rest !== '') {
+      const rule = take(/^(DEFAULT)/)[0] ? ownRealm : readRule(take);
+      if (!rule) throw new JavaException(JAVA.illegalArgument, `Invalid rule: ${rest}`);
+      const [lowers] = take(/^\/?(L?)\s*/);
+      this.rules.push(lowers ? (parts) => rule(parts)?.toLowerCase() : rule);
     }
-    this.rules = rules;
   }
 
-  /** `getShortName` @throws JavaException */
+  /** @throws JavaException */
   userOf(principal: string): string {
-    const match = PRINCIPAL.exec(principal);
-    if (!match) {
-      if (!principal.includes('@')) return principal;
+    const [name = '', realm, ...more] = principal.split('@');
+    const parts = name.split('/');
+    const isWellFormed = more.length === 0 && parts.length <= 2 && ![...parts, realm].includes('');
+    if (realm === undefined && !(isWellFormed && parts.length === 2)) return principal;
+    if (!isWellFormed || realm?.includes('/')) {
       throw new JavaException(JAVA.illegalArgument, `Malformed Kerberos name: ${principal}`);
     }
-    const [, service = '', host, realm] = match;
-    if (host === undefined && realm === undefined) return service;
-    const parts = [realm ?? '', service, ...(host === undefined ? [] : [host])];
-    for (const rule of this.rules) {
-      const user = this.apply(rule, parts);
-      if (user === undefined) continue;
-      if (!/[/@]/.test(user)) return rule.isLowerCase ? user.toLowerCase() : user;
-      throw new JavaException(NO_RULE, `Non-simple name ${user} after auth_to_local rule`);
-    }
-    throw new JavaException(NO_RULE, `No rules applied to ${principal}`);
-  }
-
-  private apply(rule: Rule, parts: readonly string[]): string | undefined {
-    if (rule.parts === undefined) return parts[0] === this.defaultRealm ? parts[1] : undefined;
-    if (rule.parts !== parts.length - 1) return undefined;
-    const base = rule.format.replace(/\$(\d)/g, (_, at) => parts[Number(at)] ?? '');
-    if (rule.match && !rule.match.test(base)) return undefined;
-    return rule.from ? base.replace(rule.from, rule.to) : base;
+    const user = this.rules
+      .map((rule) => rule([realm ?? '', ...parts]))
+      .find((one) => one !== undefined);
+    if (user === undefined) throw new JavaException(NO_RULE, `No rules applied to ${principal}`);
+    if (!/[/@]/.test(user)) return user;
+    throw new JavaException(NO_RULE, `Non-simple name ${user} after auth_to_local rule`);
   }
 }
 
-function ruleOf(found: RegExpExecArray): Rule {
-  const [, isDefault, parts, format = '', match, from, to = '', global, lower] = found;
-  const isLowerCase = lower !== undefined;
-  if (isDefault !== undefined) return { format, to, isLowerCase };
-  return {
-    parts: Number(parts),
-    format,
-    ...(match !== undefined && { match: patternOf(`^(?:${match})$`) }),
-    ...(from !== undefined && { from: patternOf(from, global) }),
-    to,
-    isLowerCase,
+function readRule(take: (start: RegExp) => (string | undefined)[]): Rule | undefined {
+  const [count, template] = take(/^RULE:\[(\d*):(.*?)\]/s);
+  if (template === undefined) return undefined;
+  const [filter = '.*'] = take(/^\((.*?)\)/s);
+  const [from, to = '', flag] = take(/^s\/(.*?)\/(.*?)\/(g?)/s);
+  const [wanted, edited] = [
+    patternOf(`^(?:${filter})$`),
+    from === undefined ? undefined : patternOf(from, flag),
+  ];
+  return (parts) => {
+    const text = template.replace(/\$(\d)/g, (_, at) => parts[Number(at)] ?? '');
+    if (parts.length - 1 !== Number(count) || !wanted.test(text)) return undefined;
+    return edited ? text.replace(edited, to) : text;
   };
 }
 
