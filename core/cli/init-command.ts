@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { ANY_HOST, anyHostScenario } from '../assess/any-host.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
-import { CLUSTER, importCluster } from '../import/index.ts';
+import { hostTable, importCluster } from '../import/index.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/registry.ts';
 import type { SharedFlags } from './commands/command.ts';
 import { fileReader } from './output/outputs.ts';
@@ -56,8 +56,16 @@ export async function initCommand(
   const isInstalled = plugin === undefined && !files.has('package.json');
   const run = plugin === undefined ? 'npx quorate run' : 'npm test';
   const next = isInstalled ? [run] : ['npm install', run];
+  if (found)
+    lines.push(
+      '',
+      `  read  ${found.source}`,
+      '',
+      ...hostTable(found).map((line) => `        ${line}`),
+      '',
+    );
   for (const note of found?.assumptions ?? [])
-    lines.push(`${page.style.yellow(' note ')}  ${CLUSTER}: ${note}`);
+    lines.push(`${page.style.yellow(' note ')}  ${note}`);
   lines.push('', `  next  ${[...go, ...next].join(' && ')}`);
   if (source.startsWith('file:')) {
     lines.push(

@@ -112,12 +112,8 @@ export const COMMAND_LINE_ERRORS = {
     cure: 'Pass a cluster file with `conf:`, or a scenario that uses such a cluster.',
   },
   'command-line/no-conf-files': {
-    message: 'the folder `{folder}` has no configuration file that Quorate knows',
+    message: 'the {kind} `{folder}` has no configuration file that Quorate knows',
     cure: 'Copy the files of your cluster there, such as {files}.',
-  },
-  'command-line/lacks-conf-files': {
-    message: '`{name}` needs `{other}`, which has no configuration file in the folder `{folder}`',
-    cure: 'Copy its files there too, such as `{file}`.',
   },
   'command-line/no-hosts-in-conf': {
     message: 'the configuration files in `{folder}` say of no host what runs there',

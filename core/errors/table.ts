@@ -8,6 +8,7 @@ import { COMMAND_LINE_ERRORS } from './command-line-errors.ts';
 import { CONFIG_ERRORS } from './config-errors.ts';
 import type { ErrorEntry } from './entry.ts';
 import { FILE_ERRORS } from './file-errors.ts';
+import { IMPORT_ERRORS } from './import-errors.ts';
 import { LANGUAGE_ERRORS } from './language-errors.ts';
 import { PLUGIN_ERRORS } from './plugin-errors.ts';
 import { REAL_ERRORS } from './real-errors.ts';
@@ -77,6 +78,7 @@ export const ERRORS = {
   ...COMMAND_LINE_ERRORS,
   ...CONFIG_ERRORS,
   ...FILE_ERRORS,
+  ...IMPORT_ERRORS,
   ...LANGUAGE_ERRORS,
   ...PLUGIN_ERRORS,
   ...REPORTER_ERRORS,

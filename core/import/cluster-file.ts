@@ -1,56 +1,89 @@
 /** The text of the cluster file that an import makes. */
 
-import { isIPv4 } from 'node:net';
 import { stringify } from 'yaml';
-import type { MissingConf } from '../plugin/define.ts';
 import { CLUSTER } from './imported.ts';
+import type { Layer } from './layers.ts';
 
-const WIDE = { lineWidth: 0 };
-export const ZOOKEEPER = 'zookeeper';
+const WIDE = { lineWidth: 0, aliasDuplicateObjects: false };
 
-/** Host -> what runs there beside what the files decide. */
-export type Hosts = ReadonlyMap<string, Set<string>>;
-
-export function nameOf(host: string): string {
-  return isIPv4(host) ? `host-${host.replaceAll('.', '-')}` : host;
+export interface HostEntry {
+  readonly name: string;
+  /** As in the cluster file. */
+  readonly words: {
+    readonly ip?: string | undefined;
+    readonly aliases?: readonly string[] | undefined;
+    readonly roles?: readonly string[] | undefined;
+    readonly daemons?: readonly string[] | undefined;
+  };
+  readonly conf: readonly Layer[];
+  readonly remark?: string | undefined;
 }
 
-/** The folder of the files, or what they lack, with the reason. */
-export type ConfLayer = string | MissingConf;
-
-/** `conf:`, with the reason above each layer that is not a folder. */
-export function confText(layers: readonly ConfLayer[]): string {
-  const [first, ...more] = layers;
-  if (typeof first === 'string' && more.length === 0) return stringify({ conf: first }, WIDE);
-  const items = layers.map((layer) => {
-    if (typeof layer === 'string') return stringify([layer], WIDE);
-    const remark = layer.why.replace(/(?<=\.) /g, '\n# ');
-    return `# ${remark}\n${stringify([layer.conf], WIDE)}`;
-  });
-  return `conf:\n${items.join('').replace(/^(?=.)/gm, '  ')}`;
+export interface ClusterEntries {
+  readonly plugins: readonly string[];
+  readonly hosts: readonly HostEntry[];
+  readonly conf: readonly Layer[];
+  readonly without?: readonly { readonly warning: string; readonly because: string }[];
+  /** Assumptions that belong to no layer. */
+  readonly remarks?: readonly string[];
 }
 
-export function clusterFile(
-  plugins: readonly string[],
-  hosts: Hosts,
-  { conf, client, isIdle }: { conf: readonly ConfLayer[]; client: string; isIdle: boolean },
-): string {
-  const lines = [...hosts].map(([host, roles]) => {
-    const parts = [
-      ...(isIPv4(host) ? [`ip: ${host}`] : []),
-      ...(roles.size > 0 ? [`roles: [${[...roles].join(', ')}]`] : []),
-    ];
-    return `  ${nameOf(host)}: ${parts.length > 0 ? `{ ${parts.join(', ')} }` : '{}'}\n`;
-  });
-  if (!hosts.has(client))
-    lines.push(`  ${client}: {} # ${isIdle ? 'has no daemons' : 'for clients'}\n`);
-  const noServers =
-    '# There is no `zoo.cfg`: only hosts with the role QuorumPeerMain run ZooKeeper.\n';
+export function clusterFile({
+  plugins,
+  hosts,
+  conf,
+  without = [],
+  remarks = [],
+}: ClusterEntries): string {
   return `# yaml-language-server: $schema=./schemas/cluster.json
 #
-# The hosts that the configuration files name. The files also say what runs where:
-# \`npx quorate explain ${CLUSTER}\` lists the daemons of each host.
-${plugins.includes(ZOOKEEPER) ? '' : noServers}plugins: [${plugins.join(', ')}]
+# \`npx quorate explain ${CLUSTER}\` lists the daemons of each host, and says why they run there.
+${remarks.map(comment).join('')}plugins: ${flow(plugins)}
 hosts:
-${lines.join('')}${confText(conf)}`;
+${indented(hosts.map(hostText).join(''))}${confText(conf)}${without.length > 0 ? stringify({ without }, WIDE) : ''}`;
+}
+
+function hostText({ name, words, conf, remark }: HostEntry): string {
+  const parts = Object.entries(words).flatMap(([word, value]) =>
+    value ? [`${word}: ${flow(value)}`] : [],
+  );
+  const end = remark === undefined ? '\n' : ` # ${remark}\n`;
+  if (conf.length === 0)
+    return `${flow(name)}: ${parts.length > 0 ? `{ ${parts.join(', ')} }` : '{}'}${end}`;
+  return `${flow(name)}:${end}${indented(parts.map((part) => `${part}\n`).join('') + confText(conf))}`;
+}
+
+/** `conf:`, with the reason above each layer that is assumed. */
+function confText(all: readonly Layer[]): string {
+  const layers = all.filter(
+    (layer) => typeof layer === 'string' || Object.keys(layer.conf).length > 0,
+  );
+  const [first, ...more] = layers;
+  if (first === undefined) return '';
+  if (more.length === 0 && typeof first === 'string') return stringify({ conf: first }, WIDE);
+  const items = layers.map((layer) =>
+    typeof layer === 'string'
+      ? stringify([layer], WIDE)
+      : comment(layer.why) + stringify([layer.conf], WIDE),
+  );
+  return `conf:\n${indented(items.join(''))}`;
+}
+
+/** One sentence a line. Names from the user's files cannot end the comment. */
+function comment(text: string): string {
+  return text === ''
+    ? ''
+    : `# ${text.replace(/\s+/g, ' ').replace(/(?<=\.) (?=[A-Z`])/g, '\n# ')}\n`;
+}
+
+function flow(value: string | readonly string[]): string {
+  return stringify(value, {
+    ...WIDE,
+    collectionStyle: 'flow',
+    flowCollectionPadding: false,
+  }).trim();
+}
+
+function indented(text: string): string {
+  return text.replace(/^(?=.)/gm, '  ');
 }

@@ -3,6 +3,7 @@
  * result, and `quorate assess` plays it from memory. See docs/import.md for the sources.
  */
 
+export { hostTable } from './host-table.ts';
 export { importCluster } from './import-cluster.ts';
 export type * from './imported.ts';
 export { CLUSTER, loadImported } from './imported.ts';

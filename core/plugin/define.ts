@@ -10,6 +10,7 @@ import type { AdviceDefinition } from './advice.ts';
 import type { ClusterPlan, HostPlan, WrittenKeys } from './cluster-plan.ts';
 import type { ConfigurationSpec } from './configuration-file.ts';
 import type { EventHints } from './event-hints.ts';
+import type { ImportHints, ImportSource, MissingConf, NamedHost } from './importing.ts';
 import type { CommandDefinition, RoleDefinition } from './role.ts';
 import type { ServiceDefinition } from './service.ts';
 import type { Options, Type, Values } from './type.ts';
@@ -27,25 +28,11 @@ import type {
 export type * from './advice.ts';
 export type * from './cluster-plan.ts';
 export type * from './configuration-file.ts';
+export type * from './importing.ts';
 export type * from './role.ts';
 export type { Cure, HandOver, ServiceDefinition } from './service.ts';
 export type { Options } from './type.ts';
 export type * from './world.ts';
-
-/** A host that a configuration file names. */
-export interface NamedHost {
-  readonly name: string;
-  /** What runs there, if no file of the role itself says so: the HMaster in `backup-masters`. */
-  readonly role?: string;
-}
-
-/** Configuration that copied files lack, though the cluster needs it. */
-export interface MissingConf {
-  /** Where it comes from, and what the user should do, in one or two sentences. */
-  readonly why: string;
-  /** File -> its text, or keys, as under `conf:`. */
-  readonly conf: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
-}
 
 export interface PluginDefinition {
   /** Lower-case letters, digits and `-`. The pieces of a plugin are named `name/piece`. */
@@ -58,10 +45,16 @@ export interface PluginDefinition {
   readonly requires?: Readonly<Record<string, string>>;
   /** File name -> its keys, or its full declaration. */
   readonly configuration?: Readonly<Record<string, ConfigurationSpec>>;
-  /** The hosts that its configuration files name, for `quorate init --conf`. */
+  /** The hosts that its configuration files name, for [an import](import.md). */
   namedHosts?(host: HostPlan): readonly NamedHost[];
-  /** What the files lack to describe the whole cluster, for `quorate init --conf`. */
-  missingConf?(host: HostPlan, texts: ReadonlyMap<string, string>): readonly MissingConf[];
+  /** What the files lack to describe the whole cluster, for [an import](import.md). */
+  missingConf?(
+    host: HostPlan,
+    texts: ReadonlyMap<string, string>,
+    source: ImportSource,
+  ): readonly MissingConf[];
+  /** What else an import needs to know: the names of its daemons, and the variables of its images. */
+  readonly importing?: ImportHints;
   /** Trace events of its programs, created with `t.event`. */
   readonly events?: Readonly<Record<string, EventDefinition>>;
   /** Daemons, by the name that `jps` prints. */

@@ -112,6 +112,7 @@ const PLUGIN: Shape = {
   configuration: 'map',
   namedHosts: 'function',
   missingConf: 'function',
+  importing: 'map',
   ...Object.fromEntries(Object.keys(PIECES).map((kind) => [kind, 'map' as const])),
   service: 'map',
   services: 'texts',

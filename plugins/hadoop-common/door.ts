@@ -50,6 +50,8 @@ export {
   tableRows,
   webPage,
 } from './http/web-page.ts';
+export { isForClients, releaseOf } from './import/release.ts';
+export * from './import/shared.ts';
 export { each, hostsOf, type Steps, usualFiles } from './install.ts';
 export * from './ipc/io-exception.ts';
 export * from './ipc/net-utils.ts';

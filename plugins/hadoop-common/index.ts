@@ -3,9 +3,10 @@
 import { definePlugin } from '../../core/plugin/index.ts';
 import { archived } from './archive.ts';
 import { CORE_SITE } from './conf/hadoop-site.ts';
-import { namedHosts } from './conf/named-hosts.ts';
+import { hostsToImport } from './conf/named-hosts.ts';
 import { siteFile, textFile } from './conf/site-file.ts';
 import { haEvents } from './ha/events.ts';
+import { importing, missingConf } from './import/index.ts';
 import { configured, FILES, unpacked } from './install.ts';
 import { invariants } from './invariants/index.ts';
 import { hadoop } from './scripts/hadoop.ts';
@@ -26,7 +27,9 @@ export default definePlugin({
     'hdfs_jaas.conf': textFile('hdfs_jaas.conf'),
     'yarn_jaas.conf': textFile('yarn_jaas.conf'),
   },
-  namedHosts,
+  namedHosts: hostsToImport,
+  missingConf,
+  importing,
   events: haEvents,
   invariants,
   commands: { hadoop, java, HadoopKerberosName: kerbname, VersionInfo: versionInfo },

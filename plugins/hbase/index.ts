@@ -7,7 +7,8 @@ import { events } from './events.ts';
 import { regions } from './expectations/regions.ts';
 import { slowListener } from './faults/slow-listener.ts';
 import { behaviour } from './history/behaviour.ts';
-import { archives, configured, firstMaster, running } from './install.ts';
+import { importing, missingConf, namedHosts } from './importing.ts';
+import { archives, configured, running } from './install.ts';
 import { invariants } from './invariants/index.ts';
 import { master } from './master/role.ts';
 import { regionClosed } from './measures/region-closed.ts';
@@ -26,7 +27,9 @@ export default definePlugin({
   version: '1.0.0',
   requires: { zookeeper: '^1', 'hadoop-common': '^1', 'hdfs-ha': '^1' },
   configuration: hbaseFiles,
-  namedHosts: firstMaster,
+  namedHosts,
+  missingConf,
+  importing,
   advice,
   events,
   roles: { HMaster: master, HRegionServer: regionServer },

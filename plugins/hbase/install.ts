@@ -4,17 +4,9 @@ import {
   type ClusterPlan,
   type FileTree,
   type HostPlan,
-  type NamedHost,
   programHeader,
 } from '../../core/plugin/index.ts';
-import {
-  each,
-  JAVA_HOME,
-  namedHosts,
-  partsOf,
-  plannedKeys,
-  userOfPrincipal,
-} from '../hadoop-common/door.ts';
+import { each, JAVA_HOME, plannedKeys, userOfPrincipal } from '../hadoop-common/door.ts';
 import { asSuperuser, isSecured, superuserOf } from '../hdfs-ha/door.ts';
 import { HBASE_CONF_DIR, HBASE_HOME, HBASE_VERSION } from './conf/places.ts';
 
@@ -56,22 +48,6 @@ export function configured({ hosts }: ClusterPlan): FileTree {
     '/etc/profile.d/hbase.sh': PROFILE,
     [`${HBASE_CONF_DIR}/regionservers`]: servers.map(({ name }) => `${name}\n`).join(''),
   };
-}
-
-/**
- * No file names the first master. It often runs beside a server of ZooKeeper or a NameNode, but not
- * where RegionServers or backup masters run.
- */
-export function firstMaster(host: HostPlan): NamedHost[] {
-  const quorum = partsOf(plannedKeys(host).get('hbase.zookeeper.quorum') ?? 'localhost');
-  const servers = quorum.map((address) => address.split(':')[0]!);
-  const named = namedHosts(host);
-  const busy = named.filter(({ at }) => ['regionservers', 'backup-masters'].includes(at.file));
-  const nameNodes = named.filter(({ at }) => /^(fs|dfs\.namenode\.rpc)/.test(at.key ?? ''));
-  const likely = [...servers, ...nameNodes.map(({ name }) => name)];
-  const name = likely.find((one) => !busy.some((other) => other.name === one)) ?? servers[0]!;
-  const own = name === 'localhost' ? [{ name, role: 'QuorumPeerMain' }] : [];
-  return [...own, { name, role: 'HMaster' }];
 }
 
 /** The masters run as root. If HDFS belongs to another user, it must give them their folder. */

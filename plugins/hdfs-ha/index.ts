@@ -21,13 +21,13 @@ import { snapshotDiff } from './commands/snapshots/snapshot-diff.ts';
 import { dataNode } from './datanode/datanode-role.ts';
 import { dataNodeEvents } from './datanode/events.ts';
 import { behaviour } from './history/behaviour.ts';
+import { importing } from './import/index.ts';
+import { missingConf } from './import/missing-conf.ts';
 import { configured, FILES, formatted, running } from './install.ts';
 import { invariants } from './invariants/index.ts';
 import { HDFS_SITE } from './keys/index.ts';
 import { staleReads } from './measures/stale-reads.ts';
 import { withoutActive } from './measures/without-active.ts';
-import { missingConf } from './missing-conf.ts';
-import { missingLogin } from './missing-login.ts';
 import { namesystemEvents } from './namenode/events.ts';
 import { nameNodeEvents } from './namenode/process-events.ts';
 import { nameNode } from './namenode/role.ts';
@@ -52,7 +52,8 @@ export default definePlugin({
     'core-site.xml': siteFile(hadoopSite('core-site.xml', {}), ['hdfs-site.xml']),
     'hdfs-site.xml': siteFile(HDFS_SITE, ['core-site.xml']),
   },
-  missingConf: (host, texts) => [...missingConf(host, texts), ...missingLogin(host)],
+  missingConf,
+  importing,
   advice,
   events: { ...namesystemEvents, ...nameNodeEvents, ...dataNodeEvents },
   roles: {

@@ -17,6 +17,7 @@ export default definePlugin({
     'hdfs-site.xml': siteFile(JOURNAL_SITE, ['core-site.xml']),
   },
   events,
+  importing: { daemons: { JournalNode: { names: ['journalnode', 'journalnodes', 'jn'] } } },
   roles: { JournalNode: journalNode },
   invariants,
   running: journalNodesStarted,

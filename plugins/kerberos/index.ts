@@ -31,6 +31,7 @@ export default definePlugin({
     'kdc.conf': { format: 'text', path: KDC_CONF, keys: {} },
   },
   namedHosts: hostsOfKdcs,
+  importing: { daemons: { krb5kdc: { names: ['kdc', 'krbkdc'] } } },
   advice: { 'kdc-host': kdcHost },
   roles: { krb5kdc: kdc },
   service: { name: 'Kerberos', masters: { krb5kdc: 'one' } },

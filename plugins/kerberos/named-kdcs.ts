@@ -24,7 +24,7 @@ export function namedKdcs({ conf }: HostPlan): readonly NamedKdc[] {
 /** For `quorate init --conf`. None if Hadoop does not use Kerberos. */
 export function hostsOfKdcs(host: HostPlan): readonly NamedHost[] {
   const isUsed = Object.values(host.conf).some(({ keys }) => {
-    return keys['hadoop.security.authentication'] === 'kerberos';
+    return keys['hadoop.security.authentication']?.trim().toLowerCase() === 'kerberos';
   });
   return isUsed ? namedKdcs(host).map(({ name }) => ({ name, role: 'krb5kdc' })) : [];
 }

@@ -4,7 +4,7 @@ export { accountOf, groupNamesOf, loginEnvironment } from './lib/accounts.ts';
 export { compilePattern, patternChars } from './lib/glob.ts';
 export { assignmentsOf, foldersNamed, isPlainPath, namedUsers } from './lib/named-folders.ts';
 export { directoryName as dirname, resolvePath } from './lib/paths.ts';
-export { sourceFile } from './shell/source.ts';
+export { refusedConstruct, sourceFile } from './shell/source.ts';
 export { Variables } from './shell/variables.ts';
 export { SshChannel, SshFailure } from './ssh/client.ts';
 export { decodeJson, type ExecRequest, type ExitReply, type FileReply } from './ssh/frames.ts';

@@ -14,6 +14,8 @@ import { events } from './events.ts';
 import { application } from './expectations/application.ts';
 import { behaviour } from './history/behaviour.ts';
 import { jobHistoryServer } from './historyserver/role.ts';
+import { importing } from './import/index.ts';
+import { missingConf } from './import/missing-conf.ts';
 import { configured, FILES, ONE_QUEUE, running } from './install.ts';
 import { invariants } from './invariants/index.ts';
 import { CAPACITY_SCHEDULER, MAPRED_SITE, YARN_SITE } from './keys/index.ts';
@@ -43,6 +45,8 @@ export default definePlugin({
     'yarn-env.sh': textFile('yarn-env.sh'),
     'mapred-env.sh': textFile('mapred-env.sh'),
   },
+  missingConf,
+  importing,
   advice,
   events,
   roles: {

@@ -9,6 +9,7 @@ export {
   isPlainPath,
   loginEnvironment,
   namedUsers,
+  refusedConstruct,
   resolvePath,
   sourceFile,
   Variables,

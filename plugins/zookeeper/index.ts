@@ -2,12 +2,13 @@
 
 import { definePlugin } from '../../core/plugin/index.ts';
 import { CONTENTS_HOOK } from '../../core/plugin/zookeeper.ts';
-import { advice, namedServers } from './advice.ts';
+import { advice } from './advice.ts';
 import { ARCHIVE_NAME, archiveTree } from './archive.ts';
 import { events } from './events.ts';
 import { znode } from './expectations/znode.ts';
 import { expireSession } from './faults/expire-session.ts';
 import { tellContents } from './faults/tell-contents.ts';
+import { importing, missingConf, namedHosts } from './importing.ts';
 import { installed, started, tlsTools, usual } from './install.ts';
 import { invariants } from './invariants/index.ts';
 import { withoutLeader } from './measures/without-leader.ts';
@@ -31,7 +32,9 @@ export default definePlugin({
   summary: 'ZooKeeper servers and their command-line tools',
   version: '1.0.0',
   configuration: { 'zoo.cfg': zooCfg, ...environmentFiles },
-  namedHosts: (host) => namedServers(host).map(([, name]) => ({ name })),
+  namedHosts,
+  missingConf,
+  importing,
   events,
   roles: {
     QuorumPeerMain: {

@@ -1,46 +1,71 @@
 /** The hosts that the configuration files of a host name, and where. */
 
 import type { AdvicePlace, HostPlan, NamedHost } from '../../../core/plugin/index.ts';
-import { hostsIn, partsOf, plannedKeys } from './planned.ts';
+import { hostsIn, partsOf, plannedKeys, portIn } from './planned.ts';
 
-/** Files that list hosts, one a line. */
+/** Files that list hosts. */
 const LISTS = ['workers', 'slaves', 'regionservers', 'backup-masters'];
-/** Keys whose values are hosts, with or without a port, or URLs. */
-const KEYS = [
-  /^fs\.default(FS|\.name)$/,
-  /^dfs\.namenode\.(rpc-address|servicerpc-address|http-address|shared\.edits\.dir)(\..+)?$/,
-  /^dfs\.namenode\.secondary\.http-address$/,
-  /^yarn\.resourcemanager\.(hostname|address|webapp\.address|zk-address)(\..+)?$/,
-  /^mapreduce\.jobhistory\.address$/,
-  /^(ha|hbase)\.zookeeper\.quorum$/,
-  /^hadoop\.zk\.address$/,
+/** Keys that name the servers of ZooKeeper. */
+export const QUORUMS = [
+  'ha.zookeeper.quorum',
+  'hadoop.zk.address',
+  'yarn.resourcemanager.zk-address',
+  'hbase.zookeeper.quorum',
 ];
-/** File or key -> what runs on its hosts. Other files and keys decide that themselves. */
-const ROLES: Readonly<Record<string, string>> = {
-  'backup-masters': 'HMaster',
-  'yarn.resourcemanager.zk-address': 'QuorumPeerMain',
-  'hadoop.zk.address': 'QuorumPeerMain',
-  'ha.zookeeper.quorum': 'QuorumPeerMain',
-  'hbase.zookeeper.quorum': 'QuorumPeerMain',
-};
-const ANYWHERE = /^(localhost|127\..*|0\.0\.0\.0|)$/i;
+/** Keys whose values are hosts, with or without a port, or URLs; and what runs there. */
+const KEYS: readonly (readonly [key: RegExp, role?: string])[] = [
+  [/^fs\.default(FS|\.name)$/, 'NameNode'],
+  [/^dfs\.namenode\.rpc-address(\..+)?$/, 'NameNode'],
+  [/^dfs\.namenode\.(servicerpc|lifeline\.rpc|http)-address(\..+)?$/],
+  [/^dfs\.namenode\.shared\.edits\.dir(\..+)?$/],
+  [/^dfs\.namenode\.secondary\.http-address$/, 'SecondaryNameNode'],
+  [/^yarn\.resourcemanager\.(hostname|address)(\..+)?$/, 'ResourceManager'],
+  [/^yarn\.resourcemanager\.(webapp|scheduler|resource-tracker|admin)\.address(\..+)?$/],
+  [/^mapreduce\.jobhistory\.address$/, 'JobHistoryServer'],
+  [/^hbase\.master(\.hostname)?$/, 'HMaster'],
+];
+/** Further addresses of one daemon, and the keys that say where it runs. */
+const FURTHER: readonly (readonly [key: RegExp, main: readonly string[]])[] = [
+  [
+    /^dfs\.namenode\.(?:servicerpc|lifeline\.rpc|http)-address(.*)/,
+    ['dfs.namenode.rpc-address', 'fs.defaultFS'],
+  ],
+  [
+    /^yarn\.resourcemanager\.(?:webapp|scheduler|resource-tracker|admin)\.address(.*)/,
+    ['yarn.resourcemanager.address', 'yarn.resourcemanager.hostname'],
+  ],
+];
+const LOCAL = /^(localhost(\.localdomain)?|127\..*|0\.0\.0\.0)$/i;
 /** Others are variables, or templates that nobody filled in. */
-const HOST_NAME = /^[\w.-]+$/;
+const HOST_NAME = /^(?!\d+$)[\w.-]+$/;
 
 interface PlacedHost extends NamedHost {
   readonly at: AdvicePlace;
 }
 
 export function namedHosts(host: HostPlan): PlacedHost[] {
+  return allNamed(host).filter(({ name }) => !LOCAL.test(name));
+}
+
+/** For an import: also `localhost`, where clients would look for a daemon. */
+export function hostsToImport(host: HostPlan): NamedHost[] {
+  return allNamed(host).flatMap((one) => {
+    if (!LOCAL.test(one.name)) return [one];
+    const isAsked = one.role === 'NameNode' || one.role === 'QuorumPeerMain';
+    return isAsked ? [{ ...one, name: 'localhost' }] : [];
+  });
+}
+
+export function isLocal(name: string): boolean {
+  return LOCAL.test(name);
+}
+
+function allNamed(host: HostPlan): PlacedHost[] {
   const named: PlacedHost[] = [];
-  const add = (name: string, at: Omit<AdvicePlace, 'host'>) => {
-    const role = ROLES[at.key ?? at.file];
-    named.push({ name, ...(role && { role }), at: { host: host.name, ...at } });
-  };
   for (const file of LISTS) {
-    const lines = (host.conf[file]?.text ?? '').split('\n');
-    for (const [at, line] of lines.entries()) {
-      for (const name of hostsIn(line)) add(name, { file, line: at + 1 });
+    for (const [at, line] of (host.conf[file]?.text ?? '').split('\n').entries()) {
+      for (const name of hostsIn(line))
+        named.push({ name, at: { host: host.name, file, line: at + 1 } });
     }
   }
   const values = plannedKeys(host);
@@ -50,20 +75,41 @@ export function namedHosts(host: HostPlan): PlacedHost[] {
   const isElsewhere = (key: string) => others.some((one) => `${key}.`.includes(`.${one}.`));
   for (const [file, { keys }] of Object.entries(host.conf)) {
     for (const key of Object.keys(keys)) {
-      if (!KEYS.some((one) => one.test(key)) || isElsewhere(key)) continue;
+      const found = QUORUMS.includes(key)
+        ? [key, 'QuorumPeerMain']
+        : KEYS.find(([one]) => one.test(key));
+      if (!found || isElsewhere(key)) continue;
+      const role = found[1] as string | undefined;
+      const [beside] = FURTHER.flatMap(([further, main]) => {
+        const suffix = further.exec(key)?.[1];
+        return suffix === undefined
+          ? []
+          : main.flatMap((one) => hostOf(values.get(one + suffix) ?? '') || []);
+      }).filter((name) => !LOCAL.test(name) && !nameservices.includes(name));
       for (const address of (values.get(key) ?? '').split(/[,;]/)) {
         // Other file systems, such as `viewfs://cluster` and `s3a://bucket`, name no host.
         if (key.startsWith('fs.') && !/^\s*hdfs:/i.test(address)) continue;
         const name = hostOf(address);
-        if (!nameservices.includes(name)) add(name, { file, key });
+        const usual = key.startsWith('hbase.zookeeper')
+          ? values.get('hbase.zookeeper.property.clientPort')
+          : undefined;
+        const port = portIn(/:\d+/.exec(address)?.[0] ?? usual ?? '');
+        if (nameservices.includes(name)) continue;
+        named.push({
+          name,
+          ...(role && { role }),
+          ...(port && { port }),
+          ...(beside && { beside }),
+          at: { host: host.name, file, key },
+        });
       }
     }
   }
-  return named.filter(({ name }) => !ANYWHERE.test(name) && HOST_NAME.test(name));
+  return named.filter(({ name }) => HOST_NAME.test(name));
 }
 
 /** `m1` of `m1:9000` and of `qjournal://m1:8485`. */
-function hostOf(address: string): string {
+export function hostOf(address: string): string {
   const [host = ''] = address
     .trim()
     .replace(/^\w+:\/\//, '')

@@ -1,6 +1,6 @@
-/** For `quorate init --conf`: files that demand a login to ZooKeeper, and do not say how to log in. */
+/** For an import: files that demand a login to ZooKeeper, and do not say how to log in. */
 
-import type { HostPlan, MissingConf } from '../../core/plugin/index.ts';
+import type { HostPlan, MissingConf } from '../../../core/plugin/index.ts';
 
 const ANYBODY = 'world:anyone:rwcda';
 /** File -> its access control lists, and the script in which the daemon's JAAS file is named. */

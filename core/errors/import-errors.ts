@@ -1,0 +1,46 @@
+/** Errors in the sources of `quorate init --conf` and `quorate assess`. */
+
+import type { ErrorEntry } from './entry.ts';
+
+export const IMPORT_ERRORS = {
+  'import/no-such-path': {
+    message: 'there is no file or folder `{path}`',
+    cure: 'Name the folder with the configuration files of your cluster.',
+  },
+  'import/too-many-files': {
+    message: 'the folder `{path}` has more than {most} files',
+    cure: 'Name the folder that has the configuration files, or copy them into a new one.',
+  },
+  'import/too-many-hosts': {
+    message: '`{name}` has {count} hosts, and an import takes at most {most}',
+    cure: 'Lower the number in a copy of the file.',
+  },
+  'import/archive': {
+    message: '`{path}` is an archive',
+    cure: 'Unpack it, and name the folder.',
+  },
+  'import/chart-not-rendered': {
+    message: '`{path}` has the templates of a Helm chart, whose values are not filled in',
+    cure: 'Run `helm template {chart} > rendered.yaml` with your values, and name `rendered.yaml`.',
+  },
+  'import/nothing-to-play': {
+    message: '`{path}` describes no cluster that Quorate can play',
+    cure: '{why}',
+  },
+  'import/syntax': {
+    message: 'this file cannot be read: {why}',
+    cure: 'Correct it. If it is a template, name the file that is made from it.',
+  },
+  'import/unknown-group': {
+    message: 'the blueprint has no host group `{group}`',
+    cure: 'Name one of its `host_groups`.',
+  },
+  'import/unknown-service': {
+    message: 'there is no service `{name}` that this one can extend',
+    cure: 'Name another service, and its `file` if it is elsewhere.',
+  },
+  'import/unset-variable': {
+    message: 'the variable `{name}` must have a value',
+    cure: 'Set it in the file `.env` beside the Compose file. Variables of your shell are not read.',
+  },
+} as const satisfies Readonly<Record<string, ErrorEntry>>;

@@ -1,0 +1,219 @@
+/** YAML and JSON files of other tools: their values with places, and edits that keep their layout. */
+
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  type Node,
+  type Pair,
+  parseAllDocuments,
+  Scalar,
+  visit,
+  type YAMLMap,
+} from 'yaml';
+import { lineEndOf, spliced } from '../formats/edit-keys.ts';
+import type { Span } from '../plugin/source.ts';
+import type { Input } from './input.ts';
+
+type Step = string | number;
+const OPTIONS = { merge: true, uniqueKeys: false, logLevel: 'silent' } as const;
+
+/** A value of a document. A missing or ill-typed one is empty, so that readers need no checks. */
+export class Value {
+  private constructor(
+    private readonly input: Input,
+    /** The path of its file. */
+    readonly file: string,
+    private readonly document: Document,
+    /** The number of the document, and the way in it. */
+    private readonly way: readonly Step[],
+    private readonly node: unknown,
+  ) {}
+
+  /** The documents of a file. `isNeeded`: report errors of syntax; otherwise such a document is left out. */
+  static allIn(input: Input, file: string, isNeeded: boolean): Value[] {
+    const text = (isNeeded ? input.needed(file) : input.text(file)) ?? '';
+    return [...parseAllDocuments(text, OPTIONS)].flatMap((document, at) => {
+      const [error] = document.errors;
+      if (!error) return [new Value(input, file, document, [at], document.contents)];
+      const why = error.message.split('\n')[0]!.replace(/ at line \d+, column \d+:?$/, '');
+      if (isNeeded) input.report('import/syntax', { why }, input.at(file, error.pos[0]));
+      return [];
+    });
+  }
+
+  get(...steps: readonly Step[]): Value {
+    const node = steps.reduce((parent, step) => childOf(this.document, parent, step), this.node);
+    return new Value(this.input, this.file, this.document, [...this.way, ...steps], node);
+  }
+
+  get exists(): boolean {
+    return (
+      this.node !== undefined &&
+      this.node !== null &&
+      !(isScalar(this.node) && this.node.value === null)
+    );
+  }
+
+  get isMap(): boolean {
+    return isMap(this.node);
+  }
+
+  /** A scalar as it is written: `1.0` is not `1`. */
+  get text(): string | undefined {
+    if (!isScalar(this.node) || this.node.value === null) return undefined;
+    return this.node.source ?? String(this.node.value);
+  }
+
+  /** The items of a list; anything else is a list of one. */
+  get items(): Value[] {
+    if (isSeq(this.node)) return this.node.items.map((_, at) => this.get(at));
+    return this.exists ? [this] : [];
+  }
+
+  get texts(): string[] {
+    return this.items.flatMap(({ text }) => text ?? []);
+  }
+
+  get entries(): [key: string, value: Value][] {
+    const keys = new Set(pairsOf(this.document, this.node).map(keyOf));
+    return [...keys].map((key) => [key, this.get(key)]);
+  }
+
+  at(): Span {
+    return this.input.at(this.file, (this.node as Node | undefined)?.range?.[0]);
+  }
+
+  /** A place in the text of a scalar. Only a literal block has the same lines in its file. */
+  inside({ line, column, length }: Span): Span {
+    const at = this.at();
+    if (!isScalar(this.node) || this.node.type !== Scalar.BLOCK_LITERAL) return at;
+    const indent = blockIndent(this.input.text(this.file)!, this.node).length;
+    return { file: at.file, line: at.line + line, column: column + indent, length };
+  }
+
+  /** The text of its file with another text for this scalar. The file may have changed since. */
+  replaced(text: string, change: (old: string) => string): string {
+    const node = this.in(text).node;
+    if (!isScalar(node)) return text;
+    const value = change(node.value === null ? '' : (node.source ?? ''));
+    const [start, end] = node.range!;
+    if (node.type !== Scalar.BLOCK_LITERAL) {
+      const written = node.type === Scalar.PLAIN ? this.#scalar(value) : JSON.stringify(value);
+      return spliced(text, start, end, start === end ? ` ${written}` : written);
+    }
+    const body = text.indexOf('\n', start) + 1;
+    const lines = value.trimEnd().replace(/^(?=.)/gm, blockIndent(text, node));
+    const last = body + text.slice(body, end).trimEnd().length;
+    return spliced(text, body, last, lines.replace(/\r?\n/g, lineEndOf(text)));
+  }
+
+  /** The text of its file with a value at `key` below this map. Missing maps on the way are made. */
+  withEntry(text: string, [key, ...rest]: readonly string[], value: string | object): string {
+    const child = this.in(text).get(key!);
+    if (rest.length > 0 && child.isMap) return child.withEntry(text, rest, value);
+    const nested = rest.reduceRight<unknown>((inner, one) => ({ [one]: inner }), value);
+    if (typeof nested === 'string' && isScalar(child.node))
+      return child.replaced(text, () => nested);
+    const written = typeof nested === 'string' ? this.#scalar(nested) : JSON.stringify(nested);
+    if (isScalar(child.node))
+      return spliced(text, child.node.range![0], child.node.range![1], ` ${written}`);
+    return this.#withFirst(text, `${this.#scalar(key!)}: ${written}`);
+  }
+
+  /** The text of its file with one more item in this list. */
+  withItem(text: string, item: string | object): string {
+    return this.#withFirst(
+      text,
+      typeof item === 'string' ? this.#scalar(item) : JSON.stringify(item),
+    );
+  }
+
+  /** The start of a collection is the same in every layout; its end is not. */
+  #withFirst(text: string, written: string): string {
+    const { node } = this.in(text);
+    if (!isMap(node) && !isSeq(node)) return text;
+    const [start] = node.range!;
+    if (node.flow) {
+      const gap = /^\s*/.exec(text.slice(start + 1, start + 200))![0];
+      return spliced(
+        text,
+        start + 1,
+        start + 1,
+        node.items.length === 0 ? written : `${gap}${written},`,
+      );
+    }
+    const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
+    return spliced(
+      text,
+      start,
+      start,
+      `${isSeq(node) ? '- ' : ''}${written}${lineEndOf(text)}${indent}`,
+    );
+  }
+
+  #scalar(text: string): string {
+    const isWord =
+      /^[A-Za-z][\w./=-]*$/.test(text) && !/^(true|false|yes|no|on|off|null|y|n)$/i.test(text);
+    return isWord && !this.#isJson ? text : JSON.stringify(text);
+  }
+
+  get #isJson(): boolean {
+    return isMap(this.document.contents) && this.document.contents.flow === true;
+  }
+
+  /** The value at the same place in a later text of its file. */
+  in(text: string): Value {
+    const [at, ...steps] = this.way;
+    const document = [...parseAllDocuments(text, OPTIONS)][at as number]!;
+    return new Value(this.input, this.file, document, [at!], document.contents).get(...steps);
+  }
+}
+
+function blockIndent(text: string, { range }: Scalar): string {
+  return /\n( *)\S/.exec(text.slice(range![0], range![1]))?.[1] ?? '';
+}
+
+/** Anchor -> node. The library searches the whole document for each alias. */
+const anchors = new WeakMap<Document, Map<unknown, unknown>>();
+
+function resolved(document: Document, node: unknown): unknown {
+  if (!isAlias(node)) return node;
+  if (!anchors.has(document)) {
+    const [named, targets] = [new Map<string, Node>(), new Map<unknown, unknown>()];
+    visit(document, {
+      Node(_key, one) {
+        if (isAlias(one)) targets.set(one, named.get(one.source));
+        else if (one.anchor) named.set(one.anchor, one);
+      },
+    });
+    anchors.set(document, targets);
+  }
+  return anchors.get(document)!.get(node);
+}
+
+function childOf(document: Document, parent: unknown, step: Step): unknown {
+  if (isSeq(parent)) return resolved(document, parent.items[step as number]);
+  return resolved(
+    document,
+    pairsOf(document, parent).findLast((pair) => keyOf(pair) === step)?.value,
+  );
+}
+
+function keyOf({ key }: Pair): string {
+  return isScalar(key) ? (key.source ?? String(key.value)) : '';
+}
+
+/** With those that `<<` merges in, which come first: of equal keys, the last counts. */
+function pairsOf(document: Document, map: unknown, seen = new Set<YAMLMap>()): Pair[] {
+  if (!isMap(map) || seen.has(map)) return [];
+  seen.add(map);
+  const merges = map.items
+    .filter((pair) => keyOf(pair) === '<<')
+    .map(({ value }) => resolved(document, value));
+  const merged = merges.flatMap((one) => (isSeq(one) ? one.items.toReversed() : [one]));
+  const inherited = merged.flatMap((one) => pairsOf(document, resolved(document, one), seen));
+  return [...inherited, ...map.items.filter((pair) => keyOf(pair) !== '<<')];
+}

@@ -1,0 +1,40 @@
+/** The hosts of an import and their daemons, for people. */
+
+import type { ImportedHost } from './imported.ts';
+
+/** More hosts than this with the same daemons share a row. */
+const MOST_ALIKE = 4;
+
+/** Lines of a table in which a `?` marks each guess. */
+export function hostTable({
+  hosts,
+  client,
+}: {
+  readonly hosts: readonly ImportedHost[];
+  readonly client: string;
+}): string[] {
+  const marked = (name: string, isGuessed: boolean) => (isGuessed ? `${name}?` : name);
+  const all = hosts.map(({ name, isGuessed, rack = '', daemons }) => {
+    const roles = daemons.map(({ role, isGuessed }) => marked(role, isGuessed)).join(', ');
+    const isClient = name === client && roles === '';
+    return {
+      host: marked(name, isGuessed && !isClient),
+      rack,
+      roles: isClient ? '(added for clients)' : roles || '(none)',
+    };
+  });
+  const rows = all.flatMap((row) => {
+    const alike = all.filter(({ rack, roles }) => rack === row.rack && roles === row.roles);
+    if (alike.length <= MOST_ALIKE) return [row];
+    return alike[0] === row ? [{ ...row, host: `${row.host} and ${alike.length - 1} more` }] : [];
+  });
+  const table = [{ host: 'host', rack: 'rack', roles: 'daemons' }, ...rows];
+  const columns = rows.some(({ rack }) => rack !== '')
+    ? (['host', 'rack'] as const)
+    : (['host'] as const);
+  const widths = columns.map((column) => Math.max(...table.map((row) => row[column].length)));
+  const lines = table.map((row) =>
+    [...columns.map((column, at) => row[column].padEnd(widths[at]!)), row.roles].join('  '),
+  );
+  return lines.some((line) => line.includes('?')) ? [...lines, '? marks a guess'] : lines;
+}

@@ -1,0 +1,143 @@
+/** The hosts of an import. Files call one host by several names: short, full, in capitals, by its address. */
+
+import { isIPv4 } from 'node:net';
+import { QuorateError } from '../errors/quorate-error.ts';
+import { SELECTOR_WORDS } from '../plugin/selector.ts';
+import type { Machine } from './reading.ts';
+
+/** For a group of unknown size: one more than the usual number of replicas, so that one may fail. */
+export const SOME_HOSTS = 4;
+const MOST_REPLICAS = 5_000;
+export const LOCALHOST = 'localhost';
+
+export interface Host {
+  readonly name: string;
+  readonly aliases: Set<string>;
+  address?: string | undefined;
+  rack?: string | undefined;
+  /** If the source lists it. */
+  machine?: Machine;
+}
+
+/** The same for all names of a host that a domain follows. */
+export function shortName(name: string): string {
+  return isIPv4(name) ? name : name.toLowerCase().split('.')[0]!;
+}
+
+/** A name that a cluster file takes. */
+export function hostName(name: string): string {
+  const valid = name.replace(/[^\w.-]+/g, '-').replace(/^[._-]+|[._-]+$/g, '');
+  const isTaken =
+    SELECTOR_WORDS.includes(valid) || valid === LOCALHOST || !/[A-Za-z_-]/.test(valid);
+  return isTaken ? `host-${valid.replaceAll('.', '-') || 'x'}` : valid;
+}
+
+/** @throws QuorateError import/too-many-hosts */
+export function replicasOf(name: string, count: number, first: number): string[] {
+  if (count > MOST_REPLICAS)
+    throw new QuorateError('import/too-many-hosts', { name, count, most: MOST_REPLICAS });
+  return Array.from(
+    { length: Number.isNaN(count) ? 1 : count },
+    (_, at) => `${name}-${at + first}`,
+  );
+}
+
+/** Hosts for a group of which only the size is known, as `3` or `1+`. */
+export function hostsOfGroup(
+  group: string,
+  size: string | undefined,
+  roles: readonly string[],
+): Machine[] {
+  const least = Number.parseInt(size ?? '1', 10);
+  const count = /^\d+$/.test(size ?? '1') ? least : Math.max(least || 0, SOME_HOSTS);
+  const name = hostName(group).replace(/[._]/g, '-').toLowerCase();
+  return (count === 1 ? [name] : replicasOf(name, count, 1)).map((one) => ({
+    name: one,
+    roles,
+    isExact: true,
+    isGuessed: true,
+  }));
+}
+
+export class Hosts {
+  readonly all: Host[] = [];
+  /** Short name or address -> hosts. */
+  readonly #index = new Map<string, Set<Host>>();
+  /** Name or address -> the address and names of its line in a copied `/etc/hosts`. */
+  readonly #lines = new Map<string, readonly string[]>();
+
+  constructor(etcHosts = '') {
+    for (const line of etcHosts.split('\n')) {
+      const words = line.replace(/#.*/, '').trim().split(/\s+/);
+      if (words.length > 1 && isRoutable(words[0]!))
+        for (const word of words) this.#lines.set(word.toLowerCase(), words);
+    }
+  }
+
+  /** `m1` and `m1.example.com` are one host; `m1.a.com` and `m1.b.com` are two. */
+  find(name: string): Host | undefined {
+    const wanted = `${name.toLowerCase().replace(/\.$/, '')}.`;
+    const near = [...(this.#index.get(shortName(name)) ?? [])];
+    const namesOf = (host: Host) =>
+      [host.name, host.address ?? '', ...host.aliases].map((one) => `${one.toLowerCase()}.`);
+    return (
+      near.find((host) => namesOf(host).includes(wanted)) ??
+      near.find((host) => {
+        const own = namesOf(host).filter((one) => shortName(one) === shortName(name));
+        // The pods and containers of a source have many domains.
+        return (
+          host.machine !== undefined ||
+          own.every((one) => one.startsWith(wanted) || wanted.startsWith(one))
+        );
+      })
+    );
+  }
+
+  /** Finds or makes the host of a name. */
+  add(name: string): Host {
+    const [address = name, ...names] = this.#lines.get(name.toLowerCase()) ?? [];
+    const known = [name, ...names, address].map((one) => this.find(one)).find((host) => host);
+    const host = known ?? this.#made(isIPv4(name) ? (names[0] ?? name) : name);
+    for (const one of [name, address, ...names]) this.call(host, one);
+    return host;
+  }
+
+  /** Services that share a network are one machine. */
+  addMachine(machine: Machine): void {
+    const twin = this.all.find(({ name }) => name === machine.name);
+    const host = twin ?? this.#made(machine.name);
+    const { roles = [], isExact = true } = twin?.machine ?? {};
+    host.machine = {
+      ...machine,
+      ...twin?.machine,
+      roles: [...roles, ...machine.roles],
+      isExact: isExact && machine.isExact === true,
+    };
+    host.rack ??= machine.rack;
+    for (const name of [machine.name, ...(machine.aliases ?? []), machine.address ?? ''])
+      this.call(host, name);
+  }
+
+  /** Gives a host one more name, or its address. */
+  call(host: Host, written: string): void {
+    const name = written.replace(/\.$/, '');
+    if (isIPv4(name)) {
+      if (isRoutable(name) && !this.find(name)) host.address ??= name;
+    } else if (hostName(name) === name) {
+      const known = [host.name, shortName(host.name), ...host.aliases];
+      if (!known.some((one) => one.toLowerCase() === name.toLowerCase())) host.aliases.add(name);
+    }
+    this.#index.set(shortName(name), (this.#index.get(shortName(name)) ?? new Set()).add(host));
+  }
+
+  #made(name: string): Host {
+    const host = { name: hostName(name), aliases: new Set<string>() };
+    this.all.push(host);
+    this.call(host, host.name);
+    return host;
+  }
+}
+
+function isRoutable(address: string): boolean {
+  return isIPv4(address) && !/^(127|0)\./.test(address);
+}

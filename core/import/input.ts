@@ -1,0 +1,127 @@
+/** The files at the path that the user names. Texts are read when they are first needed. */
+
+import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { QuorateError } from '../errors/quorate-error.ts';
+import type { ErrorCode } from '../errors/table.ts';
+import { problem } from '../plugin/problem.ts';
+import type { Problem, Span } from '../plugin/source.ts';
+import { DISK } from '../scenario/load/disk-files.ts';
+import { Sources } from '../scenario/load/sources.ts';
+
+const MOST_FILES = 20_000;
+/** Exports of large clusters have a few megabytes. */
+const LARGEST_BYTES = 20_000_000;
+/** `..data` and its like are the copies that Kubernetes keeps in a mounted folder. */
+const SKIPPED = /^(node_modules|\.git|\.\..*)$/;
+
+export class Input {
+  /** The folder that was named, or that of the file. */
+  readonly folder: string;
+  /** The file that was named, if it is no folder. */
+  readonly file: string | undefined;
+  /** All files below `folder`; those nearer to the top come first. */
+  readonly paths: readonly string[];
+  /** Whether the folder has no links and nothing that was skipped. */
+  readonly isPlain: boolean;
+  readonly problems: Problem[] = [];
+  readonly sources = new Sources(DISK, process.cwd());
+
+  /** @throws QuorateError import/no-such-path, import/too-many-files */
+  constructor(readonly path: string) {
+    const full = resolve(path);
+    const kind = DISK.kindOf(full);
+    if (!kind) throw new QuorateError('import/no-such-path', { path });
+    this.file = kind === 'file' ? full : undefined;
+    this.folder = this.file ? dirname(full) : full;
+    ({ paths: this.paths, isPlain: this.isPlain } = filesBelow(this.folder));
+    if (this.paths.length > MOST_FILES && !this.file) {
+      throw new QuorateError('import/too-many-files', { path, most: MOST_FILES });
+    }
+  }
+
+  /** The file that was named; or those of the folder whose names match. */
+  candidates(name: RegExp): readonly string[] {
+    return this.file ? [this.file] : this.paths.filter((path) => name.test(basename(path)));
+  }
+
+  /** Undefined for a file that is missing, too large or no text. */
+  text(path: string): string | undefined {
+    const read = this.#read(path);
+    return read && 'text' in read ? read.text : undefined;
+  }
+
+  /** As {@link text}, for a file that the cluster needs: reports why it cannot be read. */
+  needed(path: string): string | undefined {
+    const read = this.#read(path);
+    if (!read || 'text' in read) return read?.text;
+    return this.report('input/unreadable', { path: basename(path), why: read.why }, this.at(path));
+  }
+
+  #read(path: string) {
+    if (DISK.kindOf(path) !== 'file') return undefined;
+    if (statSync(path).size > LARGEST_BYTES) return { why: 'it is larger than 20 MB' };
+    return this.sources.read(this.sources.nameOf(path));
+  }
+
+  /** The place of an offset in a file, up to the end of its line. */
+  at(path: string, offset = 0): Span {
+    const text = this.text(path) ?? '';
+    const lines = text.slice(0, offset).split('\n');
+    const length = Math.max(1, /^.*/.exec(text.slice(offset, offset + 200))![0].length);
+    const file = this.sources.nameOf(path);
+    return { file, line: lines.length, column: lines.at(-1)!.length + 1, length };
+  }
+
+  report(code: ErrorCode, parameters: Readonly<Record<string, string>>, at: Span): undefined {
+    const one = problem(code, parameters, at);
+    const key = JSON.stringify(one);
+    if (!this.problems.some((other) => JSON.stringify(other) === key)) this.problems.push(one);
+    return undefined;
+  }
+
+  /** The path in sentences: from the folder. */
+  nameOf(path: string): string {
+    return relative(this.folder, path).split(sep).join('/');
+  }
+}
+
+/** Follows links, as `/etc/hadoop/conf` is one. Stops soon after {@link MOST_FILES}. */
+function filesBelow(top: string): { paths: string[]; isPlain: boolean } {
+  let isPlain = true;
+  const files: string[] = [];
+  const folders = [top];
+  const seen = new Set<string>();
+  for (const folder of folders) {
+    if (files.length + folders.length > 2 * MOST_FILES || files.length > MOST_FILES) break;
+    const entries = entriesIn(folder, seen);
+    if (!entries) isPlain = false;
+    for (const entry of entries ?? []) {
+      const { name } = entry;
+      if (entry.isSymbolicLink() || (SKIPPED.test(name) && name !== '.git')) isPlain = false;
+      const path = join(folder, name);
+      const kind = SKIPPED.test(name) ? undefined : DISK.kindOf(path);
+      if (kind === 'folder') folders.push(path);
+      else if (kind && statSync(path).isFile()) files.push(path);
+    }
+  }
+  return { paths: files, isPlain };
+}
+
+function entriesIn(folder: string, seen: Set<string>): Dirent[] | undefined {
+  try {
+    const real = realpathSync(folder);
+    if (seen.has(real)) return [];
+    seen.add(real);
+    return readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+  } catch {
+    // A folder that may not be read, such as that of the key tables.
+    return undefined;
+  }
+}
+
+/** A path for the cluster file: relative, so that the project can move with the files. */
+export function pathFrom(into: string, target: string): string {
+  const path = relative(into, target).split(sep).join('/');
+  return path.startsWith('..') || isAbsolute(path) ? path : `./${path}`;
+}

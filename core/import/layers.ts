@@ -1,0 +1,133 @@
+/** Turns the copies of files into the layers of `conf:`: one for the cluster, and one for each host that differs. */
+
+import { basename, resolve } from 'node:path';
+import type { MissingConf } from '../plugin/define.ts';
+import type { Problem } from '../plugin/source.ts';
+import { DISK } from '../scenario/load/disk-files.ts';
+import type { Hosts } from './hosts.ts';
+import { type Input, pathFrom } from './input.ts';
+import type { Copy } from './reading.ts';
+import type { Systems } from './systems.ts';
+
+/** The path of a folder; or files with a remark, which is empty for the user's own. */
+export type Layer = string | Pick<MissingConf, 'why' | 'conf'>;
+
+/** Where files are written that were taken out of a source. */
+const DERIVED = 'imported';
+
+export class Layers {
+  /** Path in the project -> the copy with its text. */
+  readonly derived = new Map<string, Copy>();
+  /** What the plugins add. */
+  readonly assumed: MissingConf[] = [];
+  /** File -> the copy for hosts that have none of their own. */
+  readonly #shared = new Map<string, Copy>();
+  /** Host -> copies that differ from the shared ones. */
+  readonly #own = new Map<string, Map<string, Copy>>();
+
+  constructor(
+    private readonly input: Input,
+    private readonly systems: Systems,
+    private readonly into: string,
+    copies: readonly Copy[],
+    hosts: Hosts,
+  ) {
+    const weight = (copy: Copy) =>
+      copy.hosts ? systems.keysIn(copy.name, copy.text).length : Number.MAX_SAFE_INTEGER;
+    const share = (copy: Copy) =>
+      copies.filter(({ text }) => text === copy.text).flatMap((one) => one.hosts ?? []).length;
+    // The copy with the most keys serves clients best.
+    const ranked = copies.map((copy) => ({ copy, weight: weight(copy), share: share(copy) }));
+    ranked.sort(
+      (a, b) => b.weight - a.weight || b.share - a.share || b.copy.text.length - a.copy.text.length,
+    );
+    for (const { copy } of ranked)
+      if (!this.#shared.has(copy.name)) this.#shared.set(copy.name, copy);
+    for (const copy of copies) {
+      for (const name of (copy.hosts ?? []).flatMap((one) => hosts.find(one)?.name ?? [])) {
+        const own = this.#own.get(name) ?? new Map<string, Copy>();
+        if (copy.text === this.#shared.get(copy.name)!.text) own.delete(copy.name);
+        else this.#own.set(name, own.set(copy.name, copy));
+      }
+    }
+  }
+
+  get hostsWithOwn(): readonly string[] {
+    return [...new Set([...this.#own.keys(), ...this.assumed.flatMap(({ host }) => host ?? [])])];
+  }
+
+  /** The names of the files that the source or a plugin gave. */
+  get files(): ReadonlySet<string> {
+    return new Set([
+      ...this.#shared.keys(),
+      ...this.assumed.flatMap(({ conf }) => Object.keys(conf)),
+    ]);
+  }
+
+  ofCluster(): Layer[] {
+    const copies = [...this.#shared.values()];
+    const written = copies.length === 0 ? [] : [this.#wholeFolder(copies) ?? this.#listed(copies)];
+    return [...written, ...this.assumed.filter(({ host }) => host === undefined)];
+  }
+
+  /** A whole file replaces the layers of the cluster, so what they assume for it is repeated. */
+  ofHost(host: string): Layer[] {
+    const own = this.#own.get(host) ?? new Map<string, Copy>();
+    const repeated = this.assumed.flatMap(({ conf, host: only }) => {
+      const files = Object.entries(conf).filter(([name]) => own.has(name) && only === undefined);
+      return files.length > 0 ? [{ why: '', conf: Object.fromEntries(files) }] : [];
+    });
+    const written = own.size > 0 ? [this.#listed([...own.values()], host)] : [];
+    return [...written, ...repeated, ...this.assumed.filter((one) => one.host === host)];
+  }
+
+  /** A problem in a derived file is shown where the source has the value. */
+  located(problem: Problem): Problem {
+    const copy = this.derived.get(problem.at.file);
+    if (!copy) return { ...problem, at: { ...problem.at, file: this.nameOf(problem.at.file) } };
+    const key = this.systems
+      .keysIn(copy.name, copy.text)
+      .findLast(({ line }) => line <= problem.at.line)?.key;
+    return { ...problem, at: copy.locate?.(problem.at, key) ?? problem.at };
+  }
+
+  /** The loader names the user's files from the project; the user, from the current folder. */
+  nameOf(file: string): string {
+    const path = resolve(this.into, file);
+    return DISK.kindOf(path) && this.input.paths.includes(path)
+      ? this.input.sources.nameOf(path)
+      : file;
+  }
+
+  #listed(copies: readonly Copy[], host?: string): Layer {
+    const pathOf = (copy: Copy) => {
+      if (copy.path) return pathFrom(this.into, copy.path);
+      const equal = [...this.derived].find(
+        ([, { name, text }]) => name === copy.name && text === copy.text,
+      );
+      const path = equal?.[0] ?? [DERIVED, host ?? [], copy.name].flat().join('/');
+      if (!equal) this.derived.set(path, copy);
+      return `./${path}`;
+    };
+    const sorted = copies.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+    return { why: '', conf: Object.fromEntries(sorted.map((copy) => [copy.name, pathOf(copy)])) };
+  }
+
+  /** The folder itself, if the loader finds exactly these files in it. */
+  #wholeFolder(copies: readonly Copy[]): string | undefined {
+    const { input, systems } = this;
+    if (
+      input.file ||
+      !input.isPlain ||
+      copies.some(
+        ({ path, name }) => !path || basename(path) !== name || !input.paths.includes(path),
+      )
+    )
+      return undefined;
+    const found = input.paths.filter((path) => systems.files.has(basename(path)));
+    const isSame = found.every(
+      (path) => this.#shared.get(basename(path))?.text === input.text(path),
+    );
+    return isSame ? pathFrom(this.into, input.folder) : undefined;
+  }
+}

@@ -1,0 +1,37 @@
+/** Makes edits of keys in the user's own source. */
+
+import { readFileSync } from 'node:fs';
+import type { ConfEdit, Patch } from './imported.ts';
+import type { Input } from './input.ts';
+import type { EditedFiles, Reading } from './reading.ts';
+import type { Systems } from './systems.ts';
+
+export function patchOf(
+  input: Input,
+  systems: Systems,
+  reading: Reading,
+  edits: readonly ConfEdit[],
+): Patch {
+  const texts = new Map<string, string>();
+  const files: EditedFiles = {
+    change: (path, change) =>
+      void texts.set(path, change(texts.get(path) ?? input.text(path) ?? '')),
+  };
+  const left = edits.flatMap((edit) => {
+    const { file, key, value } = edit;
+    if (!systems.hasKeys(file)) return [{ edit, why: `\`${file}\` has no keys.` }];
+    const own = reading.copies.filter(({ name }) => name === file).map((copy) => copy.edit);
+    const editors =
+      own.length > 0 ? own : [reading.editNew?.(file) ?? (() => `There is no \`${file}\`.`)];
+    const [why] = editors.flatMap((editor) => editor(files, key, value) ?? []);
+    return why === undefined ? [] : [{ edit, why }];
+  });
+  const changed = [...texts].map(([path, after]) => {
+    const before = input.text(path);
+    // Decoding drops the mark of UTF-8, which a diff must have to apply.
+    const mark =
+      before !== undefined && readFileSync(path, 'utf8').startsWith('\uFEFF') ? '\uFEFF' : '';
+    return { path, before: mark + (before ?? ''), after: mark + after };
+  });
+  return { files: changed.filter(({ before, after }) => before !== after), left };
+}

@@ -1,0 +1,133 @@
+/** Decides which daemons run on which host: by the source, by the files, and last by a plugin's guess. */
+
+import type {
+  DraftCluster,
+  DraftHost,
+  HostPlan,
+  ImportSource,
+  NamedHost,
+  PluginDefinition,
+} from '../plugin/define.ts';
+import { listOf } from '../plugin/problem.ts';
+import type { Host, Hosts } from './hosts.ts';
+
+/** The files of each host, and of a host that no file names. */
+export interface Files {
+  of(host: Host): HostPlan;
+  readonly anywhere: HostPlan;
+  readonly named: readonly NamedHost[];
+}
+
+export class Placement {
+  readonly assumptions: string[] = [];
+  /** Host -> role -> whether it is a guess. */
+  readonly #roles = new Map<Host, Map<string, boolean>>();
+
+  /** `written`: the user's files. `completed`: those with what the plugins assume. */
+  constructor(
+    private readonly plugins: readonly PluginDefinition[],
+    private readonly hosts: Hosts,
+    private readonly source: ImportSource,
+    written: Files,
+    private readonly completed: Files,
+  ) {
+    for (const host of hosts.all) this.#roles.set(host, new Map());
+    const hinted = plugins.flatMap(({ importing }) => Object.entries(importing?.daemons ?? {}));
+    for (const [role] of hinted) {
+      const read = new Set(this.#implied(role, written));
+      const implied = this.#implied(role, completed);
+      const shown = hosts.all.filter(({ machine }) => machine?.roles.includes(role));
+      const likely =
+        implied.length > 0
+          ? []
+          : hosts.all.filter(({ machine }) => machine?.likely?.includes(role));
+      const inside = [
+        ...shown,
+        ...likely,
+        ...implied.filter(({ machine }) => machine && !machine.isExact),
+      ];
+      // The source has this service, so a host that it lacks does not exist.
+      const elsewhere = inside.length > 0 ? [] : implied.filter(({ machine }) => !machine);
+      for (const host of [...inside, ...elsewhere])
+        this.#roles.get(host)!.set(role, !read.has(host) && !shown.includes(host));
+    }
+    for (const [role, { place }] of hinted) this.#correct(role, place?.(this.cluster));
+    this.#remark();
+  }
+
+  rolesOf(host: Host): ReadonlyMap<string, boolean> {
+    return this.#roles.get(host) ?? new Map();
+  }
+
+  /** For the plugins: hosts with daemons, and those that could have some. */
+  get cluster(): DraftCluster {
+    const usable = this.hosts.all.filter(
+      (host) =>
+        this.rolesOf(host).size > 0 ||
+        !this.source.listsHosts ||
+        (host.machine && !host.machine.isExact),
+    );
+    const hosts = usable.map((host): DraftHost => {
+      const { roles = [], likely = [], kind } = host.machine ?? {};
+      return {
+        ...this.completed.of(host),
+        roles: [...this.rolesOf(host).keys()],
+        shown: [...roles, ...likely],
+        kind,
+        rack: host.rack,
+      };
+    });
+    return { hosts, source: this.source };
+  }
+
+  /** The hosts to which the files give a role, if they do not give it to any host at all. */
+  #implied(role: string, files: Files): Host[] {
+    const { runsOn } = this.plugins.flatMap(({ roles = {} }) => roles[role] ?? [])[0]!;
+    const decided = runsOn?.(files.anywhere)
+      ? []
+      : this.hosts.all.filter((host) => runsOn?.(files.of(host)));
+    const isOpen = decided.length === 0 || runsOn?.(files.anywhere) === undefined;
+    const named = files.named
+      .filter((one) => isOpen && one.role === role)
+      .flatMap(({ name }) => this.hosts.find(name) ?? []);
+    return [...new Set([...decided, ...named])];
+  }
+
+  #correct(role: string, placed: { hosts: readonly DraftHost[]; why?: string } | undefined): void {
+    if (!placed) return;
+    const names = new Set(placed.hosts.map(({ name }) => name));
+    let isNew = false;
+    for (const [host, roles] of this.#roles) {
+      if (!names.has(host.name)) roles.delete(role);
+      else if (!roles.has(role) && !host.machine?.isExact) {
+        roles.set(role, placed.why !== undefined || !host.machine?.roles.includes(role));
+        isNew = true;
+      }
+    }
+    if (isNew && placed.why !== undefined) this.assumptions.push(placed.why);
+  }
+
+  #remark(): void {
+    if (!this.source.listsHosts) return;
+    const those = (isListed: boolean, isIdle: boolean) => {
+      const found = this.hosts.all.filter(
+        (host) =>
+          (host.machine !== undefined) === isListed && (this.rolesOf(host).size === 0) === isIdle,
+      );
+      return found.map(({ name }) => name);
+    };
+    const remarks = [
+      [those(true, true), 'These hosts run nothing that is simulated, and are left out'],
+      [
+        those(false, false),
+        'The files name hosts that the source does not have. They are taken to exist elsewhere',
+      ],
+      [
+        those(false, true),
+        'The files name hosts that the source does not have. Nothing runs there',
+      ],
+    ] as const;
+    for (const [names, text] of remarks)
+      if (names.length > 0) this.assumptions.push(`${text}: ${listOf(names)}.`);
+  }
+}

@@ -1,0 +1,67 @@
+/** Which systems a source has: those with a file of keys, or with a daemon. */
+
+import { QuorateError } from '../errors/quorate-error.ts';
+import type { ImportSource, PluginDefinition } from '../plugin/define.ts';
+import { listOf } from '../plugin/problem.ts';
+import type { Reading } from './reading.ts';
+import type { Systems } from './systems.ts';
+
+export interface Choice {
+  /** The systems, for `plugins:`. They have workloads. */
+  readonly listed: readonly PluginDefinition[];
+  /** With all that they require, each after what it requires. */
+  readonly loaded: readonly PluginDefinition[];
+  /** The names of their configuration files. */
+  readonly files: ReadonlySet<string>;
+  readonly assumptions: readonly string[];
+}
+
+/** @throws QuorateError import/nothing-to-play */
+export function choosePlugins(
+  path: string,
+  systems: Systems,
+  { copies, machines = [] }: Reading,
+  source: ImportSource,
+): Choice {
+  const filesOf = ({ configuration = {} }: PluginDefinition) => Object.keys(configuration);
+  const shown = new Set(machines.flatMap(({ roles }) => roles));
+  const hasDaemon = ({ roles = {} }: PluginDefinition) =>
+    Object.keys(roles).some((role) => shown.has(role));
+  const hasFile = (plugin: PluginDefinition) =>
+    copies.some(({ name }) => filesOf(plugin).includes(name) && systems.hasKeys(name));
+  const found = systems.plugins.filter(
+    (one) => one.workloads && one.importing && (hasDaemon(one) || hasFile(one)),
+  );
+  const sketch = systems.sketch(copies.toSorted((a, b) => a.text.length - b.text.length));
+  // A source that lists all its daemons can have files of others.
+  const isExact = machines.length > 0 && machines.every((one) => one.isExact) && source.isManaged;
+  const reasons = new Map(
+    found.map((one) => [
+      one,
+      isExact && !hasDaemon(one)
+        ? ''
+        : one.importing?.leftOut?.({ ...sketch, roles: [...shown] }, source),
+    ]),
+  );
+  const listed = found.filter((one) => reasons.get(one) === undefined);
+  const assumptions = [...reasons.values()].flatMap((why) => why || []);
+  if (listed.length === 0) {
+    const why =
+      assumptions.join(' ') ||
+      `It has only ${listOf([...new Set(copies.map(({ name }) => name))])}.`;
+    throw new QuorateError('import/nothing-to-play', { path, why });
+  }
+  const needed = new Set(listed.map(({ name }) => name));
+  for (const { name, requires = {} } of systems.plugins.toReversed()) {
+    if (needed.has(name)) for (const other of Object.keys(requires)) needed.add(other);
+  }
+  const loaded = systems.plugins.filter(({ name }) => needed.has(name));
+  // A system without files of its own runs too if another one has its data there.
+  const playing = loaded.filter((one) => listed.includes(one) || (one.workloads && one.formatted));
+  return {
+    listed: playing,
+    loaded,
+    files: new Set(loaded.flatMap(filesOf)),
+    assumptions: assumptions.filter((why) => !playing.some((one) => reasons.get(one) === why)),
+  };
+}

@@ -1,0 +1,76 @@
+/** Finds out which format the user has. */
+
+import { basename, sep } from 'node:path';
+import { QuorateError } from '../errors/quorate-error.ts';
+import { listOf } from '../plugin/problem.ts';
+import type { Input } from './input.ts';
+import type { Reading, Source } from './reading.ts';
+import { blueprint } from './sources/blueprint.ts';
+import { clouderaExport, clouderaProcesses } from './sources/cloudera.ts';
+import { compose } from './sources/compose.ts';
+import { confPage } from './sources/conf-page.ts';
+import { envFiles } from './sources/env-file.ts';
+import { folder } from './sources/folder.ts';
+import { chartsOf, isTemplate, kubernetes } from './sources/kubernetes.ts';
+import type { Systems } from './systems.ts';
+
+/** Those that say more about the hosts come first. */
+const SOURCES: readonly Source[] = [
+  blueprint,
+  clouderaExport,
+  compose,
+  kubernetes,
+  clouderaProcesses,
+  confPage,
+  envFiles,
+  folder,
+];
+
+/**
+ * Undefined if `input` has problems.
+ * @throws QuorateError import/chart-not-rendered, import/archive, command-line/no-conf-files
+ */
+export function readSource(input: Input, systems: Systems): Reading | undefined {
+  const [chart] = chartsOf(input).filter((one) => !input.file || input.file.startsWith(one + sep));
+  for (const source of SOURCES) {
+    // The files in a chart are templates, even where they look complete.
+    if (
+      chart !== undefined &&
+      SOURCES.indexOf(source) > SOURCES.indexOf(kubernetes) &&
+      hasOnlyCharts(input, systems)
+    )
+      break;
+    const reading = source(input, systems);
+    if (input.problems.length > 0) return undefined;
+    if (reading) return reading;
+  }
+  if (
+    chart !== undefined ||
+    input.candidates(/\.ya?ml$/).some((path) => isTemplate(input.text(path) ?? ''))
+  ) {
+    const near = chart === undefined ? '' : input.sources.nameOf(chart);
+    throw new QuorateError('import/chart-not-rendered', {
+      path: input.path,
+      chart: chart === process.cwd() ? '.' : near || '<chart>',
+    });
+  }
+  const [archive] = input.candidates(/./).filter((path) => /\.(zip|tar|tgz|gz)$/i.test(path));
+  if (archive !== undefined)
+    throw new QuorateError('import/archive', { path: input.sources.nameOf(archive) });
+  const files = systems.plugins
+    .filter(({ workloads }) => workloads)
+    .flatMap(({ configuration = {} }) => Object.keys(configuration).slice(0, 1));
+  throw new QuorateError('command-line/no-conf-files', {
+    folder: input.path,
+    kind: input.file ? 'file' : 'folder',
+    files: listOf(files),
+  });
+}
+
+function hasOnlyCharts(input: Input, systems: Systems): boolean {
+  const charts = chartsOf(input);
+  const known = (input.file ? [input.file] : input.paths).filter((path) =>
+    systems.files.has(basename(path)),
+  );
+  return known.every((path) => charts.some((chart) => path.startsWith(chart + sep)));
+}

@@ -1,0 +1,163 @@
+/** A blueprint of Ambari, and the template that gives its groups their hosts. */
+
+import { listOf } from '../../plugin/problem.ts';
+import { Value } from '../document.ts';
+import { hostsOfGroup } from '../hosts.ts';
+import type { Input } from '../input.ts';
+import {
+  type Copy,
+  type Edit,
+  keysCopy,
+  type Machine,
+  type Setting,
+  type Source,
+} from '../reading.ts';
+import type { Systems } from '../systems.ts';
+
+const GROUP = /%HOSTGROUP::([^%]+)%/;
+/** Ambari fills these in on each host. */
+const TEMPLATE = /\{\{.*\}\}/;
+
+export const blueprint: Source = (input, systems) => {
+  const documents = (paths: readonly string[]) =>
+    paths
+      .filter((path) => /^\s*\{.*"host_groups"/s.test(input.text(path) ?? ''))
+      .flatMap((path) => Value.allIn(input, path, true));
+  const hasComponents = (one: Value) =>
+    one.get('host_groups').items.some((group) => group.get('components').exists);
+  const [plan, ...others] = documents(
+    input.candidates(/\.(json|bp|blueprint)$|blueprint[^.]*$/i),
+  ).filter(hasComponents);
+  if (!plan) return undefined;
+  const groups = plan.get('host_groups').items;
+  const template = templateOf(plan, documents(input.paths.filter((path) => /\.json$/i.test(path))));
+  const mapped = (group: Value) =>
+    template?.get('host_groups').items.find((one) => nameOf(one) === nameOf(group));
+  const machines = new Map(
+    groups.map((group) => [nameOf(group), machinesOf(group, mapped(group), systems)]),
+  );
+  const hostsOf = (group: string) => machines.get(group)?.map(({ name }) => name);
+  // The template overrides the blueprint, and a group its cluster.
+  const common = [plan, ...(template ? [template] : [])];
+  const copiesOf = (owners: readonly Value[], hosts?: readonly string[]) =>
+    filesOf(input, systems, owners, hostsOf).map((copy) => ({ ...copy, hosts }));
+  const shared = copiesOf(common);
+  const own = groups.flatMap((group) => {
+    const all = copiesOf(
+      [...common, group, ...(mapped(group)?.items ?? [])],
+      hostsOf(nameOf(group)),
+    );
+    return all.filter(
+      ({ text, name }) => !shared.some((one) => one.name === name && one.text === text),
+    );
+  });
+  const components = groups.flatMap((group) => group.get('components').items.map(nameOf));
+  const foreign = components.filter(
+    (name) => systems.roleCalled(name).length === 0 && !/CLIENT$/.test(name),
+  );
+  const stack = ['stack_name', 'stack_version']
+    .map((key) => plan.get('Blueprints', key).text)
+    .join('-');
+  return {
+    source: `the blueprint \`${input.nameOf(plan.file)}\``,
+    copies: [...shared, ...own],
+    machines: [...machines.values()].flat(),
+    software: [stack],
+    isManaged: true,
+    assumptions: [
+      ...(others.length > 0
+        ? [
+            `${listOf(others.map(({ file }) => input.nameOf(file)))} are blueprints too. Name a file to read it instead.`,
+          ]
+        : []),
+      ...(foreign.length > 0
+        ? [`These components are not simulated: ${listOf([...new Set(foreign)])}.`]
+        : []),
+      "Keys that the blueprint leaves to Ambari have Apache's defaults, not those of the stack. Its templates of scripts are not read.",
+    ],
+    editNew: (name) => (files, key, value) => {
+      const item = { [name.replace(/\.xml$/, '')]: { properties: { [key]: value } } };
+      const list = plan.get('configurations');
+      if (!list.exists) return 'The blueprint has no `configurations`.';
+      return void files.change(plan.file, (text) => list.withItem(text, item));
+    },
+  };
+};
+
+function nameOf(value: Value): string {
+  return value.get('name').text ?? '';
+}
+
+/** The one that names this blueprint, or else has its groups. */
+function templateOf(plan: Value, documents: readonly Value[]): Value | undefined {
+  const names = plan.get('host_groups').items.map(nameOf);
+  const fitting = documents.filter((one) => {
+    const groups = one.get('host_groups').items;
+    return (
+      groups.every((group) => names.includes(nameOf(group))) &&
+      groups.some((group) => group.get('hosts').exists || group.get('host_count').exists)
+    );
+  });
+  const name = plan.get('Blueprints', 'blueprint_name').text;
+  return fitting.find((one) => one.get('blueprint').text === name) ?? fitting[0];
+}
+
+function machinesOf(group: Value, mapped: Value | undefined, systems: Systems): Machine[] {
+  const roles = group.get('components').items.flatMap((one) => systems.roleCalled(nameOf(one)));
+  const named = (mapped?.get('hosts').items ?? []).flatMap((host) => {
+    const name = host.get('fqdn').text;
+    return name ? [{ name, rack: host.get('rack_info').text, roles, isExact: true }] : [];
+  });
+  if (named.length > 0) return named;
+  return hostsOfGroup(
+    nameOf(group),
+    mapped?.get('host_count').text ?? group.get('cardinality').text,
+    roles,
+  );
+}
+
+function filesOf(
+  input: Input,
+  systems: Systems,
+  owners: readonly Value[],
+  hostsOf: (group: string) => readonly string[] | undefined,
+): Copy[] {
+  const types = owners
+    .flatMap((owner) => owner.get('configurations').items)
+    .flatMap(({ entries }) => entries);
+  return [...systems.files.keys()]
+    .filter((name) => systems.hasKeys(name))
+    .flatMap((name) => {
+      const maps = types
+        .filter(([type]) => type === name || `${type}.xml` === name)
+        .map(([, body]) => (body.get('properties').isMap ? body.get('properties') : body));
+      if (maps.length === 0) return [];
+      const keys = new Map<string, Setting>();
+      for (const [key, one] of maps.flatMap(({ entries }) => entries)) {
+        if (one.text === undefined || TEMPLATE.test(one.text)) continue;
+        const unknown = (group: string) =>
+          input.report('import/unknown-group', { group }, one.at());
+        keys.set(key, {
+          value: withHosts(one.text, (group) => hostsOf(group) ?? unknown(group) ?? []),
+          at: () => one.at(),
+        });
+      }
+      const edit: Edit = (files, key, value) => {
+        const map = maps.findLast((one) => one.get(key).exists) ?? maps[0]!;
+        return void files.change(map.file, (text) => map.withEntry(text, [key], value));
+      };
+      return [keysCopy(systems, name, keys, edit)];
+    });
+}
+
+/** Each item of a list stands for all hosts of its group. In a URL, semicolons separate them. */
+function withHosts(value: string, hostsOf: (group: string) => readonly string[]): string {
+  return value.replace(
+    new RegExp(`${GROUP.source}(:\\d+)?`, 'g'),
+    (_all, group: string, port = '') => {
+      return hostsOf(group)
+        .map((host) => host + port)
+        .join(/^\w+:\/\/[^,]*$/.test(value) ? ';' : ',');
+    },
+  );
+}

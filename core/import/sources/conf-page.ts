@@ -1,0 +1,95 @@
+/** The page `/conf` of a daemon, as XML or JSON: all its keys, each with the file that it is from. */
+
+import { basename } from 'node:path';
+import { parseXml, XmlElement } from '@rgrove/parse-xml';
+import { listOf } from '../../plugin/problem.ts';
+import { Value } from '../document.ts';
+import type { Input } from '../input.ts';
+import { keysCopy, type Setting, type Source } from '../reading.ts';
+import { readFolder } from './folder.ts';
+
+interface PageKey extends Setting {
+  readonly key: string;
+  readonly from: string;
+}
+
+const CANDIDATES = /^[^.]*$|conf|\.(xml|json|txt|html?)$/i;
+const DEFAULTS = /-default\.xml$/;
+const HIDDEN = /^(<redacted>|\*{6})$/;
+const CANNOT_PATCH =
+  'The page `/conf` is no file of the cluster. Change the key where its hosts get their files.';
+
+export const confPage: Source = (input, systems) => {
+  const pages = input.candidates(CANDIDATES).flatMap((path) => {
+    const keys = systems.files.has(basename(path)) ? [] : keysOf(input, path);
+    return keys.length > 0 ? [{ path, keys }] : [];
+  });
+  if (pages.length === 0) return undefined;
+  const files = new Map<string, Map<string, Setting>>();
+  for (const { keys } of pages) {
+    const set = keys.filter(({ from, value }) => !DEFAULTS.test(from) && !HIDDEN.test(value));
+    const byProgram = set.filter(({ from }) => !from.includes('.xml')).map(({ key }) => key);
+    const values = new Map(set.map(({ key, value }) => [key, value]));
+    const own = systems.hints.flatMap((hints) => hints.runtimeKeys?.(values, byProgram) ?? []);
+    for (const one of set.filter(({ key }) => !own.includes(key))) {
+      const file = byProgram.includes(one.key) ? systems.fileOf(one.key) : basename(one.from);
+      if (file && systems.hasKeys(file))
+        files.set(file, (files.get(file) ?? new Map()).set(one.key, one));
+    }
+  }
+  // Files such as the list of workers can be beside the page. Whole files say more than it does.
+  const beside = readFolder(input, systems, input.file ? [] : input.paths);
+  const lacking = [...files].filter(([name]) => !beside.copies.some((copy) => copy.name === name));
+  if (lacking.length === 0) return undefined;
+  return {
+    ...beside,
+    source: `the page \`/conf\` in ${listOf(pages.map(({ path }) => input.nameOf(path)))}`,
+    copies: [
+      ...beside.copies,
+      ...lacking.map(([name, keys]) => keysCopy(systems, name, keys, () => CANNOT_PATCH)),
+    ],
+    assumptions: [
+      ...(beside.assumptions ?? []),
+      'All hosts have the keys of the page. Keys that it shows with their default have the default of the simulated release.',
+    ],
+    editNew: () => () => CANNOT_PATCH,
+  };
+};
+
+function keysOf(input: Input, path: string): PageKey[] {
+  const text = input.text(path) ?? '';
+  if (/^\s*\{\s*"properties"\s*:\s*\[/.test(text)) {
+    const items = Value.allIn(input, path, true).flatMap((page) => page.get('properties').items);
+    return items.flatMap((item) => {
+      const [key, value, from] = ['key', 'value', 'resource'].map((name) => item.get(name).text);
+      return key && value && from ? [{ key, value, from, at: () => item.get('value').at() }] : [];
+    });
+  }
+  if (!text.includes('<configuration') || !text.includes('<source>')) return [];
+  try {
+    const elements = (parent: XmlElement) =>
+      parent.children.filter((child) => child instanceof XmlElement);
+    return elements(parseXml(text, { includeOffsets: true }).root!).flatMap((property) => {
+      const [key, value, from] = ['name', 'value', 'source'].map((name) =>
+        elements(property).find((one) => one.name === name),
+      );
+      if (!key || !value || !from) return [];
+      return [
+        {
+          key: key.text.trim(),
+          value: value.text,
+          from: from.text.trim(),
+          at: () => input.at(path, value.start),
+        },
+      ];
+    });
+  } catch (error) {
+    const { message, pos } = error as Error & { pos?: number };
+    input.report(
+      'import/syntax',
+      { why: message.replace(/ \(line \d+.*/s, '') },
+      input.at(path, pos),
+    );
+    return [];
+  }
+}

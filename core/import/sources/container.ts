@@ -1,0 +1,149 @@
+/** What Docker Compose and Kubernetes have in common: the daemons and the files of a container. */
+
+import type { Container } from '../../plugin/define.ts';
+import type { Span } from '../../plugin/source.ts';
+import {
+  type Copy,
+  type Edit,
+  type EditedFiles,
+  keysCopy,
+  type Machine,
+  type Setting,
+} from '../reading.ts';
+import type { Systems } from '../systems.ts';
+
+export interface Variable {
+  readonly value: string;
+  at(): Span;
+  /** Sets this variable, or another one beside it. */
+  set(files: EditedFiles, name: string, value: string): void;
+}
+
+export interface ContainerSpec {
+  /** The names of its host, and then its own. */
+  readonly names: readonly string[];
+  readonly image: string;
+  /** The words of its entry point and its command. */
+  readonly command: readonly string[];
+  readonly variables: ReadonlyMap<string, Variable>;
+  readonly mounted: readonly Copy[];
+  /** Adds a variable where it has none beside which it could stand. */
+  readonly setVariable: Variable['set'];
+}
+
+/** Images that start one daemon, and no others. */
+const ONE_DAEMON =
+  /^(docker\.io\/)?(library\/)?((apache|bde2020|bitnami|bitnamilegacy|confluentinc)\/|[^/]+$)/;
+/** Variables by which people tell their own scripts what to start. */
+const ROLE_VARIABLE = /(^|_)(ROLES?|TYPE|MODE|DAEMONS?)$/;
+
+export function daemonsOf(
+  { names, image, command, variables }: ContainerSpec,
+  systems: Systems,
+): Pick<Machine, 'roles' | 'likely' | 'isExact'> {
+  const text = command.join(' ');
+  const started = text.split(/[;&|\n]+/).flatMap((part) => {
+    const words = part
+      .trim()
+      .split(/\s+/)
+      .map((word) => word.replace(/["']/g, ''));
+    // `hdfs namenode -format` ends by itself, and `namenode:8020` is an address.
+    if (
+      / -{1,2}(format|bootstrap|init)|^\s*(echo|until|while|nc|ping|wait|mkdir|chown)/i.test(part)
+    )
+      return [];
+    const daemons = words
+      .slice(1)
+      .filter((word) => /^[a-z_-]+$/i.test(word))
+      .flatMap((word) => systems.roleCalled(word));
+    return daemons.length > 0
+      ? daemons.slice(0, 1)
+      : systems.roleCalled(words.slice(0, 2).join(' ').replace(/.*\//, ''));
+  });
+  const ofImage = systems.rolesIn(image.replace(/[:@][^/]*$/, '').replace(/.*\//, ''));
+  const roles = [...new Set(started.length > 0 ? started : ofImage.length === 1 ? ofImage : [])];
+  const isScript = /\.sh\b/.test(text);
+  const isExact =
+    roles.length > 0 &&
+    !isScript &&
+    ONE_DAEMON.test(image) &&
+    (started.length > 0 || text === '') &&
+    (image.includes('/') || systems.roleCalled(image.replace(/:.*/, '')).length > 0);
+  const told = [...variables]
+    .filter(([name]) => ROLE_VARIABLE.test(name))
+    .map(([, { value }]) => value);
+  const scripts = command.flatMap((word) => word.match(/[\w-]+(?=\.sh\b)/g) ?? []);
+  const likely = isExact
+    ? []
+    : [...names, ...told, ...scripts].flatMap((name) => systems.rolesIn(name));
+  return { roles, likely: [...new Set(likely)], isExact };
+}
+
+/** The mounted files, and those that the image writes from variables. `baked`: files that the image has. */
+export function copiesOf(
+  spec: ContainerSpec,
+  roles: readonly string[],
+  systems: Systems,
+  baked: readonly Copy[] = [],
+): Copy[] {
+  const { variables, mounted } = spec;
+  const container: Container = {
+    image: spec.image,
+    names: spec.names,
+    roles,
+    variables: new Map([...variables].map(([name, { value }]) => [name, value])),
+    mounted: [...mounted, ...baked].map(({ name }) => name),
+  };
+  const written = systems.hints
+    .flatMap((hints) => hints.imageKeys?.(container) ?? [])
+    .filter(({ file }) => systems.files.has(file));
+  const files = new Set(written.map(({ file }) => file));
+  const fromVariables = [...files].map((name) => {
+    const own = written.filter(({ file }) => file === name);
+    const below = [...mounted, ...baked].find((copy) => copy.name === name);
+    const keys = new Map<string, Setting>(
+      own.map(({ key, value, variable = '' }) => [key, { ...variables.get(variable), value }]),
+    );
+    const edit: Edit = (edited, key, value) => {
+      const known = own.findLast((one) => one.key === key)?.variable;
+      if (known === undefined && below) return below.edit(edited, key, value);
+      const variable =
+        known ??
+        systems.hints.flatMap((hints) => hints.variableFor?.(container, name, key) ?? [])[0];
+      if (variable === undefined)
+        return `The image \`${spec.image}\` has no variable for \`${key}\`. Mount a \`${name}\`.`;
+      const beside = [variable, ...[...own, ...written].map((one) => one.variable ?? '')].flatMap(
+        (one) => variables.get(one) ?? [],
+      );
+      return void (beside[0]?.set ?? spec.setVariable)(edited, variable, value);
+    };
+    return keysCopy(systems, name, keys, edit, below?.text);
+  });
+  return [...mounted.filter(({ name }) => !files.has(name)), ...fromVariables];
+}
+
+/** Sets a key of a file that no container has yet, through a variable. */
+export function editByVariable(
+  specs: readonly ContainerSpec[],
+  systems: Systems,
+  file: string,
+): Edit {
+  return (files, key, value) => {
+    const changed = specs.filter((spec) => {
+      const variables = new Map([...spec.variables].map(([name, one]) => [name, one.value]));
+      const container = { ...spec, roles: [], variables, mounted: [] };
+      const [name] = systems.hints.flatMap(
+        (hints) => hints.variableFor?.(container, file, key) ?? [],
+      );
+      const [beside] = systems.hints
+        .flatMap((hints) => hints.imageKeys?.(container) ?? [])
+        .flatMap(({ variable = '' }) => spec.variables.get(variable) ?? []);
+      if (name !== undefined) (beside?.set ?? spec.setVariable)(files, name, value);
+      return name !== undefined;
+    });
+    return changed.length > 0 ? undefined : `No container has a \`${file}\`, or variables for one.`;
+  };
+}
+
+export const NO_RESTARTS =
+  'A daemon that ends stays down here, although its container may be started again.';

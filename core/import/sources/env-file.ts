@@ -1,0 +1,102 @@
+/** Variables as Docker Compose reads them: environment files, and `${…}` in texts. */
+
+import { lineEndOf, spliced } from '../../formats/edit-keys.ts';
+import type { Input } from '../input.ts';
+import type { Source } from '../reading.ts';
+import { copiesOf, editByVariable, type Variable } from './container.ts';
+import { readFolder } from './folder.ts';
+
+export type Lookup = (name: string) => string | undefined;
+
+/** Says that a variable has no value. `isRequired`: by `${NAME:?…}`. */
+export type Unset = (name: string, isRequired: boolean) => void;
+
+const ENTRY =
+  /^[ \t]*(?:export[ \t]+)?([^\s#=:]+)[ \t]*[=:][ \t]*("(?:[^"\\]|\\.)*"|'[^']*'|.*?(?=[ \t]+#|[ \t]*$))/gm;
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
+
+/** `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:?error}`, `${NAME:+other}`, each also without the colon; `$$` is `$`. */
+export function interpolated(text: string, lookup: Lookup, unset: Unset): string {
+  const start = /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-?+]|(?=\})))/.exec(text);
+  if (!start) return text;
+  const [all, dollar, bare, braced, operator = ''] = start;
+  const from = start.index + all.length;
+  const end = braced ? closing(text, from) : from;
+  const rest = interpolated(text.slice(braced ? end + 1 : end), lookup, unset);
+  if (dollar) return `${text.slice(0, start.index)}$${rest}`;
+  const name = (bare ?? braced)!;
+  const found = lookup(name);
+  const value = operator.startsWith(':') && found === '' ? undefined : found;
+  const argument = () => interpolated(text.slice(from, end), lookup, unset);
+  if (value === undefined && !/[-+]/.test(operator)) unset(name, operator.endsWith('?'));
+  const put = operator.endsWith('+')
+    ? value === undefined
+      ? ''
+      : argument()
+    : (value ?? (operator.endsWith('-') ? argument() : ''));
+  return text.slice(0, start.index) + put + rest;
+}
+
+function closing(text: string, from: number): number {
+  let depth = 1;
+  for (let at = from; at < text.length; at++) {
+    if (text[at] === '{') depth++;
+    if (text[at] === '}' && --depth === 0) return at;
+  }
+  return text.length;
+}
+
+/** Values in single quotes are literal. Others can speak of `outer` variables and of earlier lines. */
+export function readEnvFile(
+  input: Input,
+  path: string,
+  outer: Lookup,
+  unset: Unset,
+): Map<string, Variable> {
+  const variables = new Map<string, Variable>();
+  const lookup: Lookup = (name) => outer(name) ?? variables.get(name)?.value;
+  const set: Variable['set'] = (files, name, value) =>
+    files.change(path, (text) => withVariable(text, name, value));
+  for (const { 1: name = '', 2: written = '', index } of (input.text(path) ?? '').matchAll(ENTRY)) {
+    const quoted = /^"(.*)"$/s
+      .exec(written)?.[1]
+      ?.replace(/\\(["\\nrt$])/g, (_all, one) => ESCAPES[one] ?? one);
+    const value = /^'(.*)'$/s.exec(written)?.[1] ?? interpolated(quoted ?? written, lookup, unset);
+    variables.set(name, { value, at: () => input.at(path, index), set });
+  }
+  return variables;
+}
+
+function withVariable(text: string, name: string, value: string): string {
+  const written = /[$#\n]/.test(value) ? `'${value}'` : value;
+  const line = [...text.matchAll(ENTRY)].findLast((entry) => entry[1] === name);
+  const end = line ? line.index + line[0].length : 0;
+  if (line) return spliced(text, end - line[2]!.length, end, written);
+  return `${text}${text === '' || text.endsWith('\n') ? '' : lineEndOf(text)}${name}=${written}${lineEndOf(text)}`;
+}
+
+/** Environment files without a Compose file, as for `docker run --env-file`. */
+export const envFiles: Source = (input, systems) => {
+  const paths = input.candidates(/^config$|\.env$/);
+  const variables = new Map(
+    paths.flatMap((path) => [
+      ...readEnvFile(
+        input,
+        path,
+        () => undefined,
+        () => {},
+      ),
+    ]),
+  );
+  const beside = readFolder(input, systems, input.file ? [] : input.paths);
+  const mounted = beside.copies.filter(({ hosts }) => !hosts);
+  const spec = { names: [], image: '', command: [], variables, mounted, setVariable: () => {} };
+  const copies = copiesOf(spec, [], systems);
+  if (copies.every((copy) => mounted.includes(copy))) return undefined;
+  return {
+    ...beside,
+    source: 'the variables of containers',
+    copies: [...copies, ...beside.copies.filter(({ hosts }) => hosts)],
+    editNew: (file) => editByVariable([spec], systems, file),
+  };
+};

@@ -1,0 +1,130 @@
+/** What the built-in plugins declare for imports. Core itself knows none of their systems. */
+
+import {
+  addToHadoopXml,
+  type NamedValues,
+  readHadoopXml,
+  writeHadoopXml,
+} from '../formats/hadoop-xml.ts';
+import { readProperties } from '../formats/properties.ts';
+import { matchesName } from '../plugin/configuration-keys.ts';
+import type {
+  ConfigurationFile,
+  ConfPlan,
+  HostPlan,
+  ImportHints,
+  NamedHost,
+  PluginDefinition,
+} from '../plugin/define.ts';
+import { IMPORTED } from '../plugin/loader.ts';
+import { BUILT_IN_PLUGINS, makeRegistry, type Registry } from '../plugin/registry.ts';
+import { inOrderOfNeed } from '../scenario/check/start-roles.ts';
+
+/** Words in the names of containers that only work with a daemon. */
+const HELPER =
+  /(^|[^a-z])(init|format|setup|client|cli|exporter|ui|web|proxy|navigator|test)([^a-z]|$)/i;
+const LONGEST_NAME_WORDS = 3;
+
+export class Systems {
+  /** Each follows those that it requires. */
+  readonly plugins: readonly PluginDefinition[];
+  readonly files: ReadonlyMap<string, ConfigurationFile>;
+  readonly hints: readonly ImportHints[];
+  /** Name of a daemon -> its role. */
+  readonly #roles = new Map<string, string>();
+
+  private constructor(readonly registry: Registry) {
+    this.plugins = inOrderOfNeed(registry.plugins);
+    this.files = new Map(
+      [...registry.configurationFiles].map(([name, { definition }]) => [name, definition]),
+    );
+    this.hints = this.plugins.flatMap(({ importing }) => importing ?? []);
+    for (const [role, { names }] of this.hints.flatMap(({ daemons = {} }) =>
+      Object.entries(daemons),
+    )) {
+      for (const name of names) this.#roles.set(name, role);
+    }
+  }
+
+  static async load(): Promise<Systems> {
+    return new Systems(
+      makeRegistry(await Promise.all(BUILT_IN_PLUGINS.map((name) => IMPORTED.load(name)))),
+    );
+  }
+
+  /** The role with exactly this name, as `HBASE_MASTER`. */
+  roleCalled(name: string): string[] {
+    const role = this.#roles.get(wordsOf(name).join(''));
+    return role === undefined ? [] : [role];
+  }
+
+  /** The roles whose names are in a text, as in `hadoop-namenode-2`. The longest name counts. */
+  rolesIn(text: string): string[] {
+    const words = HELPER.test(text) ? [] : wordsOf(text);
+    const roles = new Set<string>();
+    for (let at = 0; at < words.length; at++) {
+      for (let count = LONGEST_NAME_WORDS; count > 0; count--) {
+        const role = this.#roles.get(words.slice(at, at + count).join(''));
+        if (role === undefined) continue;
+        roles.add(role);
+        at += count - 1;
+        break;
+      }
+    }
+    return [...roles];
+  }
+
+  hasKeys(file: string): boolean {
+    return (this.files.get(file)?.format ?? 'text') !== 'text';
+  }
+
+  /** The file in which a key belongs, by its declaration or the list of its release. */
+  fileOf(key: string): string | undefined {
+    const files = [...this.files].filter(([, { format }]) => format === 'hadoop-xml');
+    const has = (names: readonly string[]) => names.some((name) => matchesName(name, key));
+    const found =
+      files.find(([, { keys }]) => has(Object.keys(keys))) ??
+      files.find(([, { known }]) => has(known?.() ?? []));
+    return found?.[0];
+  }
+
+  /** The keys of a text by their current names, with their lines. None if it is invalid. */
+  keysIn(file: string, text: string): { key: string; value: string; line: number }[] {
+    const { format, renamed = {} } = this.files.get(file) ?? {};
+    if (format === 'properties') return readProperties(text);
+    const read = format === 'hadoop-xml' ? readHadoopXml(text) : undefined;
+    if (!read || 'failure' in read) return [];
+    return read.properties.flatMap(({ name, value, nameAt: { line } }) =>
+      value === undefined ? [] : [{ key: renamed[name] ?? name, value, line }],
+    );
+  }
+
+  /** The text of a file with these keys, after those of `below`. */
+  written(file: string, keys: NamedValues, below?: string): string {
+    if (this.files.get(file)?.format === 'hadoop-xml') {
+      return below === undefined ? writeHadoopXml(keys) : addToHadoopXml(below, keys);
+    }
+    const lines = [...keys].map(([key, value]) => `${key}=${value.replaceAll('\\', '\\\\')}\n`);
+    return [below?.replace(/(?<!\n)$/, '\n'), ...lines].join('');
+  }
+
+  /** A first look at files, before the loader has checked them. */
+  sketch(files: Iterable<{ readonly name: string; readonly text: string }>): HostPlan {
+    const conf: Record<string, ConfPlan> = {};
+    for (const { name, text } of files) {
+      const keys = Object.fromEntries(
+        this.keysIn(name, text).map(({ key, value }) => [key, value]),
+      );
+      conf[name] = { name, path: this.files.get(name)?.path ?? name, text, keys };
+    }
+    return { name: '', address: '', index: 1, conf, roles: [] };
+  }
+
+  namedBy(host: HostPlan, plugins = this.plugins): NamedHost[] {
+    return plugins.flatMap((plugin) => plugin.namedHosts?.(host) ?? []);
+  }
+}
+
+function wordsOf(text: string): string[] {
+  return text.toLowerCase().match(/[a-z]+/g) ?? [];
+}

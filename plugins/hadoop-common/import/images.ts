@@ -1,0 +1,47 @@
+/**
+ * The variables from which images write site files: `HDFS-SITE.XML_dfs.replication` in those of Apache,
+ * `HDFS_CONF_dfs_replication` in those of Big Data Europe and their many descendants.
+ */
+
+import type { Container, ImageKey } from '../../../core/plugin/index.ts';
+
+const APACHE = /^([A-Z][\w-]*)[._](XML|CFG)_(.+)$/i;
+const EUROPE = /^(CORE|HDFS|YARN|MAPRED|HBASE)_((?:SITE_)?CONF|SITE)_(?!DIR$)(.+)$/;
+/** How the images of Big Data Europe write a character of a key. */
+const SPELLING: Readonly<Record<string, string>> = { '-': '___', _: '__', '.': '_' };
+
+export function imageKeys({ variables, image, names, roles }: Container): ImageKey[] {
+  const keys = [...variables].flatMap(([variable, value]) => {
+    const [, stem, format, name = ''] = APACHE.exec(variable) ?? [];
+    if (stem !== undefined)
+      return [{ file: `${stem}.${format}`.toLowerCase(), key: name, value, variable }];
+    const [, system, , words = ''] = EUROPE.exec(variable) ?? [];
+    const key = words.replace(
+      /_{1,3}/g,
+      (marks) => Object.keys(SPELLING).find((one) => SPELLING[one] === marks)!,
+    );
+    return system === undefined
+      ? []
+      : [{ file: `${system.toLowerCase()}-site.xml`, key, value, variable }];
+  });
+  const hasOwnAddress =
+    image.includes('bde2020/') &&
+    roles.includes('NameNode') &&
+    !keys.some(({ key }) => key === 'fs.defaultFS');
+  return hasOwnAddress
+    ? [{ file: 'core-site.xml', key: 'fs.defaultFS', value: `hdfs://${names[0]}:8020` }, ...keys]
+    : keys;
+}
+
+export function variableFor(
+  { variables }: Container,
+  file: string,
+  key: string,
+): string | undefined {
+  const names = [...variables.keys()];
+  if (!file.endsWith('.xml')) return undefined;
+  if (names.some((name) => APACHE.test(name))) return `${file.toUpperCase()}_${key}`;
+  const [infix] = names.flatMap((name) => EUROPE.exec(name)?.[2] ?? []);
+  if (infix === undefined || !file.endsWith('-site.xml')) return undefined;
+  return `${file.replace('-site.xml', '').toUpperCase()}_${infix}_${key.replace(/[-_.]/g, (one) => SPELLING[one]!)}`;
+}

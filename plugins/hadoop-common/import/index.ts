@@ -1,0 +1,66 @@
+/** What an import needs to know about every system of Hadoop. */
+
+import type {
+  HostPlan,
+  ImportHints,
+  ImportSource,
+  MissingConf,
+} from '../../../core/plugin/index.ts';
+import { QUORUMS } from '../conf/named-hosts.ts';
+import { partsOf } from '../conf/planned.ts';
+import { imageKeys, variableFor } from './images.ts';
+import { installation } from './installation.ts';
+import { racks, rackTable } from './racks.ts';
+import { releaseOf } from './release.ts';
+
+/** Which of several NameNodes or ResourceManagers a daemon is. */
+const OWN_IDS = ['dfs.ha.namenode.id', 'dfs.nameservice.id', 'yarn.resourcemanager.ha.id'];
+
+export const importing: ImportHints = {
+  imageKeys,
+  variableFor,
+  racks,
+  complete: (cluster) => [...rackTable(cluster), ...installation(cluster)],
+  runtimeKeys(keys, setByProgram) {
+    // A daemon copies `key.id` to `key`, and a NameNode its own address to `fs.defaultFS`.
+    const isCopy = (key: string) =>
+      [...keys.keys()].some(
+        (other) => other.startsWith(`${key}.`) && keys.get(other) === keys.get(key),
+      );
+    const isOwn = (key: string) =>
+      isCopy(key) ||
+      (key === 'fs.defaultFS' && keys.has('dfs.nameservices')) ||
+      /^(dfs\.datanode|yarn\.nodemanager)\./.test(key);
+    return [...OWN_IDS, ...setByProgram.filter(isOwn)];
+  },
+};
+
+export function missingConf(host: HostPlan, _texts: unknown, source: ImportSource): MissingConf[] {
+  return [...formerRelease(host, source), ...quorumsBehindOneName(host, source)];
+}
+
+function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
+  const release = releaseOf(host, source);
+  if (release?.major !== 2) return [];
+  const why = `These are files of Hadoop 2 (${release.sign}). Hadoop 3.3.6 is played with them, whose defaults can differ.`;
+  return [{ why, conf: {}, without: ['hadoop-common/daemon-user', 'hadoop-common/workers-file'] }];
+}
+
+function quorumsBehindOneName({ conf }: HostPlan, { groups }: ImportSource): MissingConf[] {
+  return Object.values(conf).flatMap(({ name: file, keys }) =>
+    QUORUMS.flatMap((key) => {
+      const [only = '', ...more] = partsOf(keys[key]);
+      const [, name = '', rest = ''] = /^([^.:/]*)[^:/]*(.*)/.exec(only)!;
+      const hosts = more.length === 0 ? groups.get(name) : undefined;
+      if (!hosts) return [];
+      const value =
+        hosts.map((host) => host + rest.replace(/\/.*/, '')).join(',') + rest.replace(/^[^/]*/, '');
+      return [
+        {
+          why: `\`${name}\` stands for several servers of ZooKeeper. Clients get all their names instead.`,
+          conf: { [file]: { [key]: value } },
+        },
+      ];
+    }),
+  );
+}

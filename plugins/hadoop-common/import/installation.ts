@@ -1,0 +1,66 @@
+/** Makes the environment scripts of real hosts work on simulated ones, which have other files. */
+
+import {
+  type DraftCluster,
+  type DraftHost,
+  type MissingConf,
+  programHeader,
+} from '../../../core/plugin/index.ts';
+import { assignmentsOf, isPlainPath, refusedConstruct } from '../../zookeeper/door.ts';
+import { JAVA_HOME } from '../daemon/version.ts';
+
+const JAVA_LINE = /^[^#\n]*\bJAVA_HOME=.*$/gm;
+
+export function installation({ hosts }: DraftCluster): MissingConf[] {
+  const scripts = ({ conf }: DraftHost) =>
+    Object.values(conf).filter(({ name }) => name.endsWith('-env.sh'));
+  const homes = hosts
+    .flatMap(assignmentsOf)
+    .flatMap(([name, value]) =>
+      name === 'JAVA_HOME' && isPlainPath(value) ? [value.replace(/\/+$/, '')] : [],
+    );
+  const jdks = [...new Set(homes)].filter(
+    (home) => !/java|jdk|jre|jvm/i.test(home.split('/').slice(-2).join()),
+  );
+  const java = jdks.map((home) => ({
+    why: `The hosts have Java in \`${home}\`.`,
+    conf: { [`${home}/bin/java`]: `${programHeader('java')}\n` },
+  }));
+  const mended = new Map<string, MissingConf[]>();
+  const standIns = hosts.flatMap((host) =>
+    scripts(host).flatMap(({ name, text }) => {
+      if (!mended.has(name + text)) mended.set(name + text, standIn(name, text));
+      const isShared = hosts.every(({ conf }) => conf[name]?.text === text);
+      return mended.get(name + text)!.map((one) => (isShared ? one : { ...one, host: host.name }));
+    }),
+  );
+  return [...java, ...new Set(standIns)];
+}
+
+/** A script that asks the real host something, or that the simulated shell lacks a word for. */
+function standIn(name: string, text: string): MissingConf[] {
+  const findsJava = (text.match(JAVA_LINE) ?? []).some((line) =>
+    /`|\$\(|\{\{|=["']?[A-Z]:/.test(line),
+  );
+  const construct = refusedConstruct(text)?.construct;
+  const hasTemplates = /^[^#\n]*\{[{%]/m.test(text) && !text.includes('CDH_');
+  const reason = findsJava
+    ? 'looks for Java on the real host'
+    : hasTemplates
+      ? 'is a template'
+      : text.includes('\r\n')
+        ? 'has the line ends of Windows, with which a real shell fails'
+        : construct && `has what the simulated shell lacks (${construct})`;
+  if (!reason) return [];
+  const values = new Map(assignmentsOf({ conf: { [name]: { name, path: name, text, keys: {} } } }));
+  const plain = [...values.set('JAVA_HOME', JAVA_HOME)].filter(
+    ([variable, value]) => /^[A-Z]/.test(variable) && !/[`(){}]|\$(?![A-Z_]+OPTS)/.test(value),
+  );
+  const lines = plain.map(([variable, value]) => `export ${variable}="${value}"\n`);
+  return [
+    {
+      why: `\`${name}\` ${reason}. Its plain assignments stand in for it.`,
+      conf: { [name]: lines.join('') },
+    },
+  ];
+}

@@ -1,0 +1,63 @@
+/** The racks of imported hosts. Scripts that tell them are often Python, so their tables are read instead. */
+
+import type {
+  DraftCluster,
+  HostPlan,
+  ImportSource,
+  MissingConf,
+  RackedHost,
+} from '../../../core/plugin/index.ts';
+import { HADOOP_CONF_DIR } from '../conf/places.ts';
+import { plannedKeys } from '../conf/planned.ts';
+
+const TABLE = `${HADOOP_CONF_DIR}/racks.table`;
+const IPV4 = /^[\d.]+$/;
+/** A host and its rack, in a table, in a `case` of a shell script or in a dictionary of Python. */
+const PAIR =
+  /(?:^|[\s{,])["']?(\w[\w.-]*)["']?(?:[ \t]*[=:][ \t]*|[ \t]+|\)\s*echo\s+(?:-n\s+)?)["']?(\/[\w./-]+)/gm;
+
+export function racks(host: HostPlan, { texts }: ImportSource): RackedHost[] {
+  const keys = plannedKeys(host);
+  const named = ['table', 'script'].flatMap(
+    (kind) => keys.get(`net.topology.${kind}.file.name`)?.trim().split('/').at(-1) ?? [],
+  );
+  const script = named.map((name) => texts.get(name) ?? '').join('\n');
+  // Cloudera's and Ambari's, and those that the script reads.
+  const tables = [...texts.keys()].filter(
+    (name) =>
+      /^topology(\.map|_mappings\.data)$/.test(name) ||
+      (/\.(data|map|txt|table|conf)$/.test(name) && script.includes(name)),
+  );
+  const text = [...tables.map((name) => texts.get(name)), script]
+    .join('\n')
+    .replace(/^\s*#.*/gm, '');
+  const nodes = [...text.matchAll(/<node\s+name="([^"]+)"\s+rack="([^"]+)"/g)];
+  const pairs = (nodes.length > 0 ? nodes : [...text.matchAll(PAIR)]).map(
+    ([, name = '', rack = '']) => ({ name, rack }),
+  );
+  const isPaired = nodes.length > 0 || tables.includes('topology_mappings.data');
+  // Both tools write the address of a host after its name.
+  return pairs.map((one, at) => {
+    const next = pairs[at + 1]?.name ?? '';
+    return isPaired && !IPV4.test(one.name) && IPV4.test(next) ? { ...one, address: next } : one;
+  });
+}
+
+export function rackTable({ hosts }: DraftCluster): MissingConf[] {
+  const lines = hosts.flatMap(({ address, rack }) =>
+    rack === undefined ? [] : [`${address} ${rack}\n`],
+  );
+  if (lines.length === 0) return [];
+  const site = {
+    'net.topology.node.switch.mapping.impl': 'org.apache.hadoop.net.TableMapping',
+    'net.topology.table.file.name': TABLE,
+  };
+  const why = 'A table tells the NameNodes the racks that the source names.';
+  return [
+    {
+      why,
+      conf: { 'core-site.xml': site, [TABLE]: lines.join('') },
+      without: ['hadoop-common/rack-script'],
+    },
+  ];
+}

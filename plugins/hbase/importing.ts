@@ -1,0 +1,168 @@
+/** What an import needs to know about HBase, whose files name neither the first master nor always ZooKeeper. */
+
+import type {
+  DraftCluster,
+  HostPlan,
+  ImportHints,
+  ImportSource,
+  MissingConf,
+  NamedHost,
+  Placement,
+} from '../../core/plugin/index.ts';
+import {
+  assumed,
+  hostOf,
+  hostsIn,
+  isLocal,
+  keyTables,
+  placeWorkers,
+  plannedKeys,
+  quorumOf,
+  running,
+  unset,
+} from '../hadoop-common/door.ts';
+import { assignmentsOf } from '../zookeeper/door.ts';
+
+const SITE = 'hbase-site.xml';
+const ROOT = 'hbase.rootdir';
+const QUORUM = 'hbase.zookeeper.quorum';
+const PROPERTY = 'hbase.zookeeper.property.';
+const LOGINS = {
+  'hbase.master.keytab.file': 'hbase.master.kerberos.principal',
+  'hbase.regionserver.keytab.file': 'hbase.regionserver.kerberos.principal',
+};
+
+export const importing: ImportHints = {
+  daemons: {
+    HRegionServer: {
+      names: [
+        'regionserver',
+        'regionservers',
+        'hregionserver',
+        'hbaseregionserver',
+        'hbaseregion',
+        'hbasers',
+      ],
+      place: regionServers,
+    },
+    HMaster: { names: ['hmaster', 'hbasemaster'], place: masters },
+  },
+  leftOut(host, { isManaged }) {
+    const keys = plannedKeys(host);
+    const isDistributed =
+      keys.get('hbase.cluster.distributed') === 'true' || host.roles.includes('HRegionServer');
+    const isNamed =
+      keys.get(ROOT)?.includes('hdfs:') || !isLocal(hostOf(keys.get(QUORUM) ?? 'localhost'));
+    return isDistributed || isManaged || (isNamed && !keys.get(ROOT)?.includes('file:'))
+      ? undefined
+      : 'HBase in one process on the local disk is not modelled, so it is not played.';
+  },
+  complete(cluster) {
+    const [first] = running(cluster, 'HMaster');
+    if (!first || !cluster.source.isManaged) return [];
+    const keys = plannedKeys(first);
+    const isFilled = (key: string) =>
+      cluster.hosts.length === 1 ? keys.get(key) : !isLocal(hostOf(keys.get(key) ?? 'localhost'));
+    const [nameNode, standby] = running(cluster, 'NameNode');
+    const address = standby
+      ? (keys.get('dfs.nameservices')?.split(',')[0] ?? 'nameservice1')
+      : `${nameNode?.name}:8020`;
+    const site = {
+      ...(!isFilled(QUORUM) && { [QUORUM]: quorumOf(cluster) }),
+      ...(!(keys.get(ROOT)?.startsWith('hdfs://') && isFilled(ROOT)) && {
+        [ROOT]: `hdfs://${address}/hbase`,
+      }),
+      ...unset(first, { 'hbase.cluster.distributed': 'true' }),
+    };
+    return assumed('The addresses that HBase uses follow from where the daemons run.', {
+      [SITE]: site,
+    });
+  },
+};
+
+/** Without the key, HBase asks a ZooKeeper on its own host. */
+export function namedHosts(host: HostPlan): NamedHost[] {
+  const keys = plannedKeys(host);
+  const port = Number(keys.get(`${PROPERTY}clientPort`) ?? 2181);
+  return host.conf[SITE] && keys.get(QUORUM) === undefined
+    ? [{ name: 'localhost', role: 'QuorumPeerMain', port }]
+    : [];
+}
+
+export function missingConf(host: HostPlan, _texts: unknown, source: ImportSource): MissingConf[] {
+  return [
+    ...(source.isManaged ? [] : rootDir(host)),
+    ...ownZooKeeper(host, source),
+    ...keyTables(host, source, SITE, LOGINS),
+  ];
+}
+
+/** The simulated HBase needs a whole URI of HDFS. */
+function rootDir(host: HostPlan): MissingConf[] {
+  const keys = plannedKeys(host);
+  const root = keys.get(ROOT)?.trim();
+  const fileSystem = keys.get('fs.defaultFS')?.trim().replace(/\/$/, '');
+  if (/^hdfs:\/\/[^/]/.test(root ?? '') || !fileSystem?.startsWith('hdfs:')) return [];
+  const path = root?.replace(/^hdfs:\/*/, '/');
+  const isInHdfs = path?.startsWith('/');
+  const why = isInHdfs
+    ? `\`${ROOT}\` is in the default file system.`
+    : `\`${ROOT}\` names no folder of HDFS, and HBase is modelled only there. \`/hbase\` stands in for it.`;
+  return assumed(why, { [SITE]: { [ROOT]: fileSystem + (isInHdfs ? path : '/hbase') } });
+}
+
+/** `start-hbase.sh` starts servers of ZooKeeper that allow the session time-out of HBase. */
+function ownZooKeeper(host: HostPlan, { texts, listsHosts }: ImportSource): MissingConf[] {
+  const isManaging =
+    host.conf['hbase-env.sh'] && new Map(assignmentsOf(host)).get('HBASE_MANAGES_ZK') !== 'false';
+  if (!isManaging || texts.has('zoo.cfg') || listsHosts) return [];
+  const keys = plannedKeys(host);
+  const own = ['tickTime', 'initLimit', 'syncLimit'].flatMap(
+    (key) =>
+      keys
+        .get(PROPERTY + key)
+        ?.match(/\d+/)
+        ?.map((value) => [key, value]) ?? [],
+  );
+  const zooCfg = {
+    tickTime: '3000',
+    ...Object.fromEntries(own),
+    maxSessionTimeout: keys.get('zookeeper.session.timeout')?.trim() ?? '90000',
+  };
+  return assumed(
+    'HBase starts its own ZooKeeper. Servers with the same settings stand in for it.',
+    { 'zoo.cfg': zooCfg },
+  );
+}
+
+function regionServers(cluster: DraftCluster): Placement | undefined {
+  const listed = hostsIn(cluster.hosts[0]?.conf.regionservers?.text ?? '').some(
+    (name) => !isLocal(name),
+  );
+  if (listed && running(cluster, 'HRegionServer').length > 0) return undefined;
+  return placeWorkers(
+    cluster,
+    'HRegionServer',
+    running(cluster, 'DataNode'),
+    'beside the DataNodes',
+  );
+}
+
+/** The first master runs where `start-hbase.sh` is typed: often beside a NameNode, seldom beside RegionServers. */
+function masters(cluster: DraftCluster): Placement | undefined {
+  const known = running(cluster, 'HMaster');
+  const shown = cluster.hosts.filter((host) => host.shown.includes('HMaster'));
+  if (shown.length > 0) return { hosts: [...known, ...shown] };
+  const backups = hostsIn(known[0]?.conf['backup-masters']?.text ?? '');
+  if (known.length > backups.length) return undefined;
+  const likely = [...running(cluster, 'NameNode'), ...running(cluster, 'QuorumPeerMain')].filter(
+    (host) => !known.includes(host),
+  );
+  const first = likely.find(({ roles }) => !roles.includes('HRegionServer')) ?? likely[0];
+  return (
+    first && {
+      hosts: [first, ...known],
+      why: `No file names the first master of HBase. It is put on \`${first.name}\`.`,
+    }
+  );
+}

@@ -1,0 +1,168 @@
+/** What an import needs to know about HDFS: the names of its daemons, and where they run if no file says so. */
+
+import type {
+  DraftCluster,
+  ImportHints,
+  MissingConf,
+  Placement,
+} from '../../../core/plugin/index.ts';
+import {
+  assumed,
+  hostOf,
+  isLocal,
+  isWorker,
+  ownIds,
+  placeWorkers,
+  plannedKeys,
+  quorumOf,
+  running,
+  unset,
+  workersOf,
+} from '../../hadoop-common/door.ts';
+import {
+  isHAEnabled,
+  localTo,
+  nameNodeAddress,
+  nameNodeIds,
+  nameserviceIds,
+  ownNameserviceIds,
+} from '../nameservices.ts';
+import { PROVIDER } from './missing-conf.ts';
+
+/** Names of hosts that do the work, and of hosts that only use the cluster. */
+const WORKER = /worker|slave|data|^dn\b|^dn\d/i;
+const USER = /client|edge|gateway|hive|spark|hue|jupyter|history/i;
+
+export const importing: ImportHints = {
+  daemons: {
+    NameNode: { names: ['namenode', 'nn'] },
+    DFSZKFailoverController: { names: ['zkfc', 'failovercontroller'], place: controllers },
+    DataNode: { names: ['datanode', 'datanodes', 'dn'], place: dataNodes },
+    SecondaryNameNode: { names: ['secondarynamenode', 'snn'], place: secondary },
+  },
+  leftOut(host, { isManaged }) {
+    const keys = plannedKeys(host);
+    const isUsed =
+      /^\s*(hdfs|viewfs):/i.test(keys.get('fs.defaultFS') ?? '') ||
+      Object.keys(host.conf['hdfs-site.xml']?.keys ?? {}).length > 0;
+    return isUsed || isManaged || host.roles.includes('NameNode')
+      ? undefined
+      : 'No key names a NameNode, so HDFS is not played.';
+  },
+  complete: (cluster) => [...addresses(cluster), ...nameNodeIdsOf(cluster)],
+};
+
+/** A controller needs its NameNode, which the files can name on a host that the source lacks. */
+function controllers(cluster: DraftCluster): Placement {
+  const hosts = running(cluster, 'DFSZKFailoverController');
+  return {
+    hosts: hosts.filter(
+      ({ roles, shown }) => roles.includes('NameNode') || shown.includes('DFSZKFailoverController'),
+    ),
+  };
+}
+
+function dataNodes(cluster: DraftCluster): Placement | undefined {
+  const [first] = running(cluster, 'NameNode');
+  if (!first) return undefined;
+  if (isWorker(first) !== undefined) {
+    const hosts = cluster.hosts.filter((host) => isWorker(host) || host.shown.includes('DataNode'));
+    if (!workersOf(first).includes('localhost')) return hosts.length > 0 ? { hosts } : undefined;
+    return {
+      hosts: [first, ...hosts],
+      why: '`localhost` among the workers is taken to be the first NameNode, where `start-dfs.sh` is typed.',
+    };
+  }
+  if (!cluster.source.listsHosts) return { hosts: [first] };
+  const others = cluster.hosts.filter(({ name, roles }) => roles.length === 0 && !USER.test(name));
+  const alike = others.filter(({ kind }) => kind === first.kind);
+  const named = (hosts: typeof others) => hosts.filter(({ name }) => WORKER.test(name));
+  const masters = cluster.hosts.filter(
+    ({ kind, roles }) => kind === first.kind && roles.length > 0,
+  );
+  const usual = [named(alike), named(others), alike, masters].find((hosts) => hosts.length > 0)!;
+  return placeWorkers(
+    cluster,
+    'DataNode',
+    usual,
+    usual === masters
+      ? 'on all hosts with the image of the NameNode'
+      : 'on the hosts without a master',
+  );
+}
+
+/** `start-dfs.sh` starts one for a NameNode without a standby, by default beside it. */
+function secondary(cluster: DraftCluster): Placement | undefined {
+  const [first] = running(cluster, 'NameNode');
+  if (!first) return undefined;
+  const keys = plannedKeys(first);
+  if (ownNameserviceIds(keys).some((id) => isHAEnabled(keys, id))) return { hosts: [] };
+  const address = hostOf(keys.get('dfs.namenode.secondary.http-address') ?? '0.0.0.0');
+  const isByScript =
+    !cluster.source.listsHosts &&
+    ['workers', 'slaves'].some((name) => cluster.source.texts.has(name));
+  return isByScript && isLocal(address)
+    ? {
+        hosts: [first],
+        why: 'The SecondaryNameNode is beside the NameNode, as `start-dfs.sh` starts it there.',
+      }
+    : undefined;
+}
+
+/** Ambari and Cloudera Manager write the addresses of the daemons that they place. */
+function addresses(cluster: DraftCluster): MissingConf[] {
+  const nameNodes = running(cluster, 'NameNode');
+  const [first] = nameNodes;
+  if (!first || !cluster.source.isManaged) return [];
+  const keys = plannedKeys(first);
+  const why = 'The addresses of HDFS follow from where its daemons run.';
+  if (nameNodes.length === 1) {
+    const host = nameNodeAddress(keys, nameserviceIds(keys)[0], undefined)?.host;
+    if (host !== undefined && (!isLocal(host) || cluster.hosts.length === 1)) return [];
+    const own = ['rpc', 'http']
+      .map((kind) => `dfs.namenode.${kind}-address`)
+      .filter((key) => keys.get(key) !== undefined);
+    const site = own.map((key) => [key, keys.get(key)!.replace(/^[^:]*/, first.name)]);
+    return assumed(why, {
+      'core-site.xml': { 'fs.defaultFS': `hdfs://${first.name}:8020` },
+      'hdfs-site.xml': Object.fromEntries(site),
+    });
+  }
+  const [name = 'nameservice1'] = nameserviceIds(keys);
+  const known = nameNodeIds(keys, name);
+  const ids = known.length > 0 ? known : nameNodes.map((_, at) => `nn${at + 1}`);
+  if (ids.every((id) => nameNodeAddress(keys, name, id))) return [];
+  const journals = running(cluster, 'JournalNode').map((host) => `${host.name}:8485`);
+  const site = {
+    'dfs.nameservices': name,
+    [`dfs.ha.namenodes.${name}`]: ids.join(),
+    ...Object.fromEntries(
+      nameNodes
+        .slice(0, ids.length)
+        .map((host, at) => [`dfs.namenode.rpc-address.${name}.${ids[at]}`, `${host.name}:8020`]),
+    ),
+    'dfs.namenode.shared.edits.dir': `qjournal://${journals.join(';')}/${name}`,
+    [`dfs.client.failover.proxy.provider.${name}`]: PROVIDER,
+    'dfs.ha.automatic-failover.enabled': String(
+      running(cluster, 'DFSZKFailoverController').length > 0,
+    ),
+    'dfs.ha.fencing.methods': 'shell(/bin/true)',
+  };
+  const core = {
+    'fs.defaultFS': `hdfs://${name}`,
+    ...unset(first, { 'ha.zookeeper.quorum': quorumOf(cluster) }),
+  };
+  return assumed(why, { 'core-site.xml': core, 'hdfs-site.xml': unset(first, site) });
+}
+
+function nameNodeIdsOf(cluster: DraftCluster): MissingConf[] {
+  return ownIds(running(cluster, 'NameNode'), 'hdfs-site.xml', 'dfs.ha.namenode.id', (host) => {
+    const keys = plannedKeys(host);
+    const own = ownNameserviceIds(keys).flatMap((name) =>
+      nameNodeIds(keys, name).filter((id) =>
+        localTo(host)(nameNodeAddress(keys, name, id)?.host ?? ''),
+      ),
+    );
+    return own[0];
+  });
+}

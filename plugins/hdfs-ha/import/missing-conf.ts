@@ -1,0 +1,220 @@
+/**
+ * What the files of clients, or of one daemon, do not say about a cluster:
+ * the workers, and where the edits of NameNodes are shared.
+ */
+
+import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
+import {
+  assumed,
+  hostOf,
+  isWorker,
+  keyTables,
+  namedHosts,
+  partsOf,
+  plannedKeys,
+  QUORUMS,
+  unset,
+} from '../../hadoop-common/door.ts';
+import { missingScripts } from '../scripts-named.ts';
+import { missingLogin } from './missing-login.ts';
+
+type Keys = ReturnType<typeof plannedKeys>;
+/** Name -> text of each file in the folder, known to a plugin or not. */
+type Texts = ReadonlyMap<string, string>;
+
+export const PROVIDER = 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider';
+const JOURNALS = 3;
+const IPV4 = /^[\d.]+$/;
+const LOGINS = {
+  'dfs.namenode.keytab.file': 'dfs.namenode.kerberos.principal',
+  'dfs.datanode.keytab.file': 'dfs.datanode.kerberos.principal',
+  'dfs.journalnode.keytab.file': 'dfs.journalnode.kerberos.principal',
+  'dfs.secondary.namenode.keytab.file': 'dfs.secondary.namenode.kerberos.principal',
+};
+
+export function missingConf(host: HostPlan, texts: Texts, source: ImportSource): MissingConf[] {
+  const keys = plannedKeys(host);
+  const { isManaged } = source;
+  return [
+    ...defaultFs(keys, source),
+    ...observerReads(host),
+    ...(isManaged ? [] : sharedEdits(host, keys)),
+    ...missingScripts(host, texts),
+    ...(hasHdfs(source) ? [] : workers(host, keys, texts, source)),
+    ...missingLogin(host),
+    ...securedDaemons(host, source),
+  ];
+}
+
+/** Clients of HDFS need its address, where the files name another file system first, or none. */
+function defaultFs(keys: Keys, { isManaged, named, listsHosts }: ImportSource): MissingConf[] {
+  const [scheme] = /^\w+(?=:)/.exec(keys.get('fs.defaultFS')?.trim() ?? '') ?? [];
+  if (scheme?.toLowerCase() === 'hdfs') return [];
+  const [nameservice] = partsOf(
+    keys.get('dfs.internal.nameservices') ?? keys.get('dfs.nameservices'),
+  );
+  const isHa = keys.get(`dfs.ha.namenodes.${nameservice}`) !== undefined;
+  const ofHBase = /^\s*hdfs:\/\/([^/]+)/.exec(keys.get('hbase.rootdir') ?? '')?.[1];
+  const written = isHa
+    ? nameservice
+    : (keys.get(`dfs.namenode.rpc-address.${nameservice}`) ??
+      keys.get('dfs.namenode.rpc-address') ??
+      ofHBase);
+  const guessed =
+    keys.get('dfs.namenode.http-address') ??
+    named.find(({ role }) => role === 'ResourceManager')?.name ??
+    (listsHosts || named.length > 0 ? 'namenode' : 'localhost');
+  if (written === undefined && isManaged) return [];
+  const address = `hdfs://${written?.trim() ?? `${hostOf(guessed)}:8020`}`;
+  const reason =
+    scheme === undefined ? 'No file has `fs.defaultFS`' : `\`${scheme}:\` is not simulated`;
+  const guess =
+    written === undefined || written === ofHBase
+      ? ' Copy the files of HDFS too: a single NameNode is a guess.'
+      : '';
+  return assumed(`${reason}. Clients use \`${address}\`.${guess}`, {
+    'core-site.xml': { 'fs.defaultFS': address },
+  });
+}
+
+/** Clients know neither the key tables of daemons, nor the ports that make a DataNode trusted. */
+function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
+  const tables = keyTables(host, source, 'hdfs-site.xml', LOGINS);
+  const site = {
+    'dfs.block.access.token.enable': 'true',
+    'dfs.datanode.address': '0.0.0.0:1004',
+    'dfs.datanode.http.address': '0.0.0.0:1006',
+  };
+  const why = 'DataNodes have block tokens and privileged ports, as Kerberos demands.';
+  return tables.length === 0
+    ? []
+    : [...tables, ...assumed(why, { 'hdfs-site.xml': unset(host, site) })];
+}
+
+function observerReads({ conf }: HostPlan): MissingConf[] {
+  const keys = Object.entries(conf['hdfs-site.xml']?.keys ?? {}).filter(([, value]) =>
+    value.includes('.ObserverReadProxyProvider'),
+  );
+  const site = Object.fromEntries(keys.map(([key]) => [key, PROVIDER]));
+  return assumed(
+    'Reads from observer NameNodes are not modelled. Clients ask the active one, and observers are standbys.',
+    { 'hdfs-site.xml': site },
+  );
+}
+
+/** Only NameNodes need `dfs.namenode.shared.edits.dir`, so the files of clients lack it. */
+function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
+  const all = partsOf(keys.get('dfs.nameservices'));
+  const own = partsOf(keys.get('dfs.internal.nameservices'));
+  const lacking = (own.length === 0 ? all : own).flatMap((nameservice) => {
+    const ids = partsOf(keys.get(`dfs.ha.namenodes.${nameservice}`));
+    const suffixes = ['', `.${nameservice}`, ...ids.map((id) => `.${nameservice}.${id}`)];
+    const isSet = (key: string) => suffixes.some((suffix) => keys.get(key + suffix) !== undefined);
+    return ids.length < 2 || isSet('dfs.namenode.shared.edits.dir') ? [] : [{ nameservice, isSet }];
+  });
+  if (lacking.length === 0) return [];
+  const quorum = quorumOf(host, keys);
+  const nameNodes = namedHosts(host).filter(({ at }) => at.key?.startsWith('dfs.namenode.rpc'));
+  const known = [...quorum, ...nameNodes.map(({ name }) => name)].map((one) => one.split(':')[0]!);
+  const journals = [...new Set(known)].slice(0, JOURNALS).map((name) => `${name}:8485`);
+  const site = lacking.flatMap(({ nameservice, isSet }) => [
+    [
+      `dfs.namenode.shared.edits.dir.${nameservice}`,
+      `qjournal://${journals.join(';')}/${nameservice}`,
+    ],
+    ...(isSet('dfs.ha.fencing.methods')
+      ? []
+      : [[`dfs.ha.fencing.methods.${nameservice}`, 'shell(/bin/true)']]),
+    ...(isSet('dfs.ha.automatic-failover.enabled') || quorum.length === 0
+      ? []
+      : [[`dfs.ha.automatic-failover.enabled.${nameservice}`, 'true']]),
+  ]);
+  const isQuorumSet = keys.get(QUORUMS[0]!) !== undefined || quorum.length === 0;
+  const zookeeper = isQuorumSet ? [] : [[QUORUMS[0]!, quorum.join(',')]];
+  const why =
+    'These are files of clients, which do not say where NameNodes share their edits. Correct this guess, or copy the files of a NameNode.';
+  return assumed(why, { 'hdfs-site.xml': Object.fromEntries([...site, ...zookeeper]) });
+}
+
+function quorumOf({ conf }: HostPlan, keys: Keys): readonly string[] {
+  const written = QUORUMS.map((key) => partsOf(keys.get(key))).find((list) => list.length > 0);
+  const servers = Object.entries(conf['zoo.cfg']?.keys ?? {}).flatMap(([key, address]) =>
+    key.startsWith('server.') ? [`${address.split(':')[0]}:2181`] : [],
+  );
+  return written ?? servers;
+}
+
+/** A Compose file of HBase may use an HDFS elsewhere. */
+function hasHdfs({ listed, named }: ImportSource): boolean {
+  const short = (name: string) => name.toLowerCase().split('.')[0];
+  const nameNodes = named.filter(({ role }) => role === 'NameNode').map(({ name }) => short(name));
+  return listed.some(
+    ({ names, shown }) =>
+      shown.includes('NameNode') ||
+      shown.includes('DataNode') ||
+      [...names, 'localhost'].some((name) => nameNodes.includes(short(name))),
+  );
+}
+
+/** Tools that start each daemon by itself need no `workers`. */
+function workers(
+  host: HostPlan,
+  keys: Keys,
+  texts: Texts,
+  { listsHosts }: ImportSource,
+): MissingConf[] {
+  if (isWorker(host) !== undefined) return [];
+  const named = namedHosts(host).map(({ name }) => name);
+  const hosts = new Set(named.map((name) => (IPV4.test(name) ? name : name.split('.')[0])));
+  const isSeveral =
+    hosts.size > 1 ||
+    (hosts.size === 1 &&
+      Number(keys.get('dfs.replication')) > 1 &&
+      !host.conf.workers &&
+      !host.conf.slaves);
+  const found =
+    (listsHosts ? undefined : listed(host, keys, texts, named)) ??
+    (isSeveral ? invented(keys) : undefined);
+  return found
+    ? [{ why: found.why, conf: { workers: found.names.map((name) => `${name}\n`).join('') } }]
+    : [];
+}
+
+/** Other files that name the hosts of DataNodes. */
+function listed({ conf }: HostPlan, keys: Keys, texts: Texts, named: readonly string[]) {
+  const fileOf = (key: string) => keys.get(key)?.split('/').at(-1) ?? '';
+  const table = fileOf('net.topology.table.file.name');
+  const nodes = (texts.get('topology.map') ?? '').matchAll(/<node\s+name="([^"]+)"/g);
+  const racks = [...nodes].map(([, name = '']) => name).filter((name) => !IPV4.test(name));
+  const sources: readonly (readonly [string, readonly string[]])[] = [
+    [fileOf('dfs.hosts'), linesOf(texts.get(fileOf('dfs.hosts')))],
+    ['regionservers', linesOf(conf.regionservers?.text)],
+    ['topology.map', racks.filter((name) => !named.includes(name))],
+    ['topology.map', racks],
+    [
+      'topology_mappings.data',
+      linesOf(texts.get('topology_mappings.data')?.replace(/=.*|\[.*/g, '')).filter(
+        (name) => !IPV4.test(name),
+      ),
+    ],
+    [table, linesOf(texts.get(table)).filter((name) => !named.includes(name))],
+  ];
+  const found = sources.find(([, names]) => names.length > 0);
+  return found && { why: `No file \`workers\`: these are from \`${found[0]}\`.`, names: found[1] };
+}
+
+/** One more than replicas, so that writes go on without one of them. */
+function invented(keys: Keys) {
+  const most = Number(keys.get('dfs.replication') ?? 3) || 3;
+  const names = Array.from({ length: most + 1 }, (_, at) => `worker${at + 1}`);
+  return {
+    why: 'No file names the workers, so they are made up. Copy the file `workers` too, or write the real hosts into the cluster file.',
+    names,
+  };
+}
+
+/** The first word of each line, without comments. */
+function linesOf(text = ''): string[] {
+  const words = text.split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s/)[0]!);
+  return words.filter((word) => word !== '' && word !== 'localhost');
+}

@@ -1,0 +1,134 @@
+/** What an import needs to know about YARN: the names of its daemons, and where they run if no file says so. */
+
+import type {
+  DraftCluster,
+  ImportHints,
+  MissingConf,
+  Placement,
+} from '../../../core/plugin/index.ts';
+import {
+  assumed,
+  isLocal,
+  isWorker,
+  ownIds,
+  placeWorkers,
+  plannedKeys,
+  quorumOf,
+  running,
+  unset,
+} from '../../hadoop-common/door.ts';
+import { PORTS } from '../client/rm-addresses.ts';
+import { ownManager, plannedManagers } from '../resourcemanager/placement.ts';
+import { ZK_STORE } from './missing-conf.ts';
+
+const KEY = 'yarn.resourcemanager';
+
+export const importing: ImportHints = {
+  daemons: {
+    ResourceManager: { names: ['resourcemanager', 'rm'], place: managers },
+    NodeManager: { names: ['nodemanager', 'nodemanagers', 'nm'], place: nodeManagers },
+    JobHistoryServer: {
+      names: ['historyserver', 'jobhistory', 'jobhistoryserver'],
+      place: historyServer,
+    },
+  },
+  leftOut(host, { listsHosts }) {
+    if (host.roles.includes('ResourceManager')) return undefined;
+    const keys = plannedKeys(host);
+    const hasSite = Object.keys(host.conf['yarn-site.xml']?.keys ?? {}).some((key) =>
+      key.startsWith('yarn.'),
+    );
+    if (!hasSite && keys.get('mapreduce.framework.name') !== 'yarn')
+      return 'The files of YARN set nothing for it, so it is not played.';
+    const isNamed = plannedManagers(host).some((one) => one.host !== undefined);
+    return listsHosts && !isNamed && host.roles.includes('NameNode')
+      ? 'No host runs a ResourceManager, so YARN is not played.'
+      : undefined;
+  },
+  complete: (cluster) => [
+    ...addresses(cluster),
+    ...ownIds(
+      running(cluster, 'ResourceManager'),
+      'yarn-site.xml',
+      `${KEY}.ha.id`,
+      (host) => ownManager(host)?.id,
+    ),
+  ],
+};
+
+function managers(cluster: DraftCluster): Placement | undefined {
+  const [first] = running(cluster, 'NameNode');
+  if (!first || running(cluster, 'ResourceManager').length > 0) return undefined;
+  if (plannedManagers(first).some(({ host }) => host !== undefined && !isLocal(host)))
+    return undefined;
+  return {
+    hosts: [first],
+    why: 'No key names the host of the ResourceManager. It is put beside the NameNode.',
+  };
+}
+
+function nodeManagers(cluster: DraftCluster): Placement {
+  if (running(cluster, 'ResourceManager').length === 0)
+    return { hosts: cluster.hosts.filter(({ shown }) => shown.includes('NodeManager')) };
+  const dataNodes = running(cluster, 'DataNode');
+  const isListed = cluster.hosts.some((host) => isWorker(host));
+  const isShown = cluster.hosts.some(({ shown }) => shown.includes('NodeManager'));
+  return isListed && !isShown
+    ? { hosts: dataNodes }
+    : placeWorkers(cluster, 'NodeManager', dataNodes, 'beside the DataNodes');
+}
+
+/** Some images have this name for the timeline server. */
+function historyServer(cluster: DraftCluster): Placement {
+  const hosts =
+    running(cluster, 'ResourceManager').length === 0 ? [] : running(cluster, 'JobHistoryServer');
+  return {
+    hosts: hosts.filter(
+      (host) =>
+        cluster.source.isManaged ||
+        plannedKeys(host).get('mapreduce.jobhistory.address') !== undefined,
+    ),
+  };
+}
+
+/** Ambari and Cloudera Manager write the addresses of the daemons that they place, and what jobs need. */
+function addresses(cluster: DraftCluster): MissingConf[] {
+  const hosts = running(cluster, 'ResourceManager');
+  const [first] = hosts;
+  if (!first || !cluster.source.isManaged) return [];
+  const keys = plannedKeys(first);
+  const planned = plannedManagers(first);
+  const isKnown =
+    planned.length >= hosts.length &&
+    planned.every(({ host }) => host !== undefined && !isLocal(host));
+  const ids =
+    planned.length > 1 ? planned.map(({ id }) => id) : hosts.map((_, at) => `rm${at + 1}`);
+  const written = Object.keys(PORTS).flatMap(
+    (key) =>
+      keys
+        .get(key)
+        ?.replace(/^[^:]*/, first.name)
+        .match(/.+/)
+        ?.map((value) => [key, value]) ?? [],
+  );
+  const single = { [`${KEY}.hostname`]: first.name, ...Object.fromEntries(written) };
+  const several = {
+    [`${KEY}.ha.enabled`]: 'true',
+    [`${KEY}.ha.rm-ids`]: ids.join(),
+    ...Object.fromEntries(hosts.map(({ name }, at) => [`${KEY}.hostname.${ids[at]}`, name])),
+    ...unset(first, {
+      [`${KEY}.cluster-id`]: 'yarn-cluster',
+      [`${KEY}.recovery.enabled`]: 'true',
+      [`${KEY}.store.class`]: ZK_STORE,
+    }),
+  };
+  const hasQuorum =
+    hosts.length === 1 || (keys.get('hadoop.zk.address') ?? keys.get(`${KEY}.zk-address`));
+  const site = {
+    ...(isKnown ? {} : hosts.length === 1 ? single : several),
+    ...(!hasQuorum && { 'hadoop.zk.address': quorumOf(cluster) }),
+  };
+  return assumed('The addresses of YARN follow from where its daemons run.', {
+    'yarn-site.xml': site,
+  });
+}

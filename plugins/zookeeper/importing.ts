@@ -1,0 +1,241 @@
+/** What an import needs to know about ZooKeeper: the `zoo.cfg` that images write, and servers that no file lists. */
+
+import type {
+  Container,
+  DraftCluster,
+  HostPlan,
+  ImageKey,
+  ImportHints,
+  ImportSource,
+  MissingConf,
+  NamedHost,
+  Placement,
+} from '../../core/plugin/index.ts';
+import { namedServers } from './advice.ts';
+
+const FILE = 'zoo.cfg';
+const ROLE = 'QuorumPeerMain';
+
+interface Image {
+  /** Key -> its variable, and its value without one. */
+  readonly keys: Readonly<Record<string, readonly [variable: string | undefined, usual?: string]>>;
+  /** The variable that lists the servers. */
+  readonly servers: string;
+}
+
+const OFFICIAL: Image = {
+  keys: {
+    dataDir: ['ZOO_DATA_DIR', '/data'],
+    dataLogDir: ['ZOO_DATA_LOG_DIR', '/datalog'],
+    tickTime: ['ZOO_TICK_TIME', '2000'],
+    initLimit: ['ZOO_INIT_LIMIT', '5'],
+    syncLimit: ['ZOO_SYNC_LIMIT', '2'],
+    maxClientCnxns: ['ZOO_MAX_CLIENT_CNXNS', '60'],
+    standaloneEnabled: ['ZOO_STANDALONE_ENABLED'],
+    'admin.enableServer': ['ZOO_ADMINSERVER_ENABLED'],
+    'autopurge.purgeInterval': ['ZOO_AUTOPURGE_PURGEINTERVAL'],
+    'autopurge.snapRetainCount': ['ZOO_AUTOPURGE_SNAPRETAINCOUNT'],
+    '4lw.commands.whitelist': ['ZOO_4LW_COMMANDS_WHITELIST'],
+    clientPort: ['ZOO_PORT', '2181'],
+  },
+  servers: 'ZOO_SERVERS',
+};
+
+const BITNAMI: Image = {
+  keys: {
+    dataDir: [undefined, '/bitnami/zookeeper/data'],
+    tickTime: ['ZOO_TICK_TIME', '2000'],
+    initLimit: ['ZOO_INIT_LIMIT', '10'],
+    syncLimit: ['ZOO_SYNC_LIMIT', '5'],
+    maxClientCnxns: ['ZOO_MAX_CLIENT_CNXNS', '60'],
+    maxSessionTimeout: ['ZOO_MAX_SESSION_TIMEOUT', '40000'],
+    '4lw.commands.whitelist': ['ZOO_4LW_COMMANDS_WHITELIST', 'srvr, mntr'],
+    clientPort: ['ZOO_PORT_NUMBER', '2181'],
+  },
+  servers: 'ZOO_SERVERS',
+};
+
+const CONFLUENT: Image = {
+  keys: {
+    dataDir: [undefined, '/var/lib/zookeeper/data'],
+    tickTime: ['ZOOKEEPER_TICK_TIME', '3000'],
+    initLimit: ['ZOOKEEPER_INIT_LIMIT', '10'],
+    syncLimit: ['ZOOKEEPER_SYNC_LIMIT', '5'],
+    maxSessionTimeout: ['ZOOKEEPER_MAX_SESSION_TIMEOUT'],
+    clientPort: ['ZOOKEEPER_CLIENT_PORT', '2181'],
+  },
+  servers: 'ZOOKEEPER_SERVERS',
+};
+
+/** That of the examples of Kubernetes, whose script numbers the pods. */
+const OF_PODS: Image = {
+  keys: {
+    dataDir: [undefined, '/var/lib/zookeeper/data'],
+    tickTime: ['ZK_TICK_TIME', '2000'],
+    initLimit: ['ZK_INIT_LIMIT', '10'],
+    syncLimit: ['ZK_SYNC_LIMIT', '5'],
+    minSessionTimeout: ['ZK_MIN_SESSION_TIMEOUT'],
+    maxSessionTimeout: ['ZK_MAX_SESSION_TIMEOUT'],
+    clientPort: ['ZK_CLIENT_PORT', '2181'],
+  },
+  servers: 'ZK_SERVERS',
+};
+
+export const importing: ImportHints = {
+  daemons: {
+    [ROLE]: {
+      names: ['zookeeper', 'zookeeperserver', 'zk', 'zoo', 'zkserver', 'zkserversh', 'szk'],
+    },
+  },
+  imageKeys,
+  variableFor(container, file, key) {
+    const image = file === FILE ? imageOf(container) : undefined;
+    if (image === BITNAMI) return image.keys[key]?.[0] ?? `ZOO_CFG_${key.replaceAll('.', '_')}`;
+    return image?.keys[key]?.[0];
+  },
+  complete: serverLines,
+};
+
+/** A `zoo.cfg` that names no host is that of one server. */
+function alone({ hosts }: DraftCluster): Placement | undefined {
+  const [first] = hosts;
+  if (
+    !first?.conf[FILE] ||
+    namedServers(first).length > 0 ||
+    hosts.some(({ roles }) => roles.includes(ROLE))
+  )
+    return undefined;
+  return { hosts: [first] };
+}
+
+function imageOf({ image, variables, roles, mounted }: Container): Image | undefined {
+  const has = (prefix: string) => [...variables.keys()].some((name) => name.startsWith(prefix));
+  // An image writes the file only if it has none.
+  if (mounted.includes(FILE) || (!roles.includes(ROLE) && !variables.has('ZOO_SERVERS')))
+    return undefined;
+  if (image.includes('bitnami') || has('ZOO_SERVER_ID')) return BITNAMI;
+  if (image.includes('cp-zookeeper') || has('ZOOKEEPER_SERVER')) return CONFLUENT;
+  return has('ZK_') && !has('ZOO_') ? OF_PODS : OFFICIAL;
+}
+
+function imageKeys(container: Container): ImageKey[] {
+  const image = imageOf(container);
+  if (!image) return [];
+  const { variables } = container;
+  const keys = Object.entries(image.keys).flatMap(([key, [variable, usual]]): ImageKey[] => {
+    const value = variables.get(variable ?? '');
+    return value
+      ? [{ file: FILE, key, value, variable }]
+      : usual
+        ? [{ file: FILE, key, value: usual }]
+        : [];
+  });
+  const lines = (variables.get(image.servers) ?? '')
+    .split(image === OFFICIAL ? /\s+|,(?=server\.)/ : /[\s,]+|;(?!\d+\b)/)
+    .filter((line) => line.includes(':'));
+  const servers = lines.map((line, at) => {
+    const [, id = `${at + 1}`] = /^server\.(\d+)=/.exec(line) ?? /::(\d+)$/.exec(line) ?? [];
+    return {
+      file: FILE,
+      key: `server.${id}`,
+      value: line.replace(/^server\.\d+=|::\d+$/g, ''),
+      variable: image.servers,
+    };
+  });
+  const extra = [...variables].flatMap(([variable, value]): ImageKey[] => {
+    const name = /^ZOO_CFG_(.+)/.exec(variable)?.[1];
+    if (name !== 'EXTRA')
+      return name ? [{ file: FILE, key: name.replaceAll('_', '.'), value, variable }] : [];
+    return [...value.matchAll(/([^\s=]+)=(\S*)/g)].map(([, key = '', own = '']) => ({
+      file: FILE,
+      key,
+      value: own,
+    }));
+  });
+  // Since 3.5, the official image has the port for clients only in the lines of the servers.
+  const isRecent = /^(docker\.io\/)?(library\/)?zookeeper(:(?!3\.[34]\b).*)?$/.test(
+    container.image,
+  );
+  const isInLines =
+    servers.length > 0 && (isRecent || servers.some(({ value }) => value.includes(';')));
+  return [...keys.filter(({ key }) => key !== 'clientPort' || !isInLines), ...servers, ...extra];
+}
+
+export function namedHosts(host: HostPlan): NamedHost[] {
+  return namedServers(host).map(([, name]) => ({ name, role: ROLE }));
+}
+
+export function missingConf(
+  host: HostPlan,
+  texts: ReadonlyMap<string, string>,
+  source: ImportSource,
+): MissingConf[] {
+  const keys = host.conf[FILE]?.keys;
+  const servers = source.named.filter(({ role }) => role === ROLE);
+  if (!keys) {
+    if (servers.length === 0 || source.isManaged) return [];
+    const { port = 2181 } = servers.find((one) => one.port !== undefined) ?? {};
+    const why =
+      'There is no `zoo.cfg`. ZooKeeper runs with the sample settings on the hosts that its clients name.';
+    return [{ why, conf: port === 2181 ? {} : { [FILE]: { clientPort: `${port}` } } }];
+  }
+  const dynamic = keys.dynamicConfigFile?.trim();
+  const text = dynamic && texts.get(dynamic.split('/').at(-1)!);
+  if (text)
+    return [
+      {
+        why: 'The servers are those of the dynamic file.',
+        conf: { [FILE]: `${host.conf[FILE]!.text.replace(/^dynamicConfigFile.*/m, '')}\n${text}` },
+      },
+    ];
+  return source.listsHosts ? [] : ownAddress(host, servers);
+}
+
+/** In the file of one server, its own line can say `0.0.0.0`. Another file may have its name. */
+function ownAddress(host: HostPlan, named: readonly NamedHost[]): MissingConf[] {
+  const short = (name: string) => (/^[\d.]+$/.test(name) ? name : name.split('.')[0]);
+  const others = namedServers(host).map(([, name]) => short(name));
+  const lines = Object.entries(host.conf[FILE]!.keys).filter(
+    ([key, value]) => key.startsWith('server.') && value.trim().startsWith('0.0.0.0:'),
+  );
+  if (lines.length !== 1 || others.length === 0) return [];
+  const [key, value] = lines[0]!;
+  const rest = named.filter(({ name }) => !others.includes(short(name)));
+  const name = rest[0]?.name ?? `zookeeper${key.slice('server.'.length)}`;
+  return [
+    {
+      why: `\`${key}\` is \`0.0.0.0\`, the host of this \`zoo.cfg\`. That is taken to be \`${name}\`.`,
+      conf: { [FILE]: { [key]: value.replace('0.0.0.0', name) } },
+    },
+  ];
+}
+
+/** A manager or a start script adds the lines of the servers to a file that has none. */
+function serverLines({ hosts, source }: DraftCluster): MissingConf[] {
+  const servers = hosts.filter(({ roles }) => roles.includes(ROLE));
+  const keys = servers.flatMap(({ conf }) => Object.keys(conf[FILE]?.keys ?? {}));
+  const isScripted = [...source.texts].some(
+    ([name, text]) => /\.sh$|^Dockerfile/.test(name) && /\bserver\.[\d$]/.test(text),
+  );
+  if (
+    !(source.isManaged || isScripted) ||
+    servers.length < 2 ||
+    keys.length === 0 ||
+    keys.some((key) => key.startsWith('server.'))
+  )
+    return [];
+  const lines = servers.map(({ name }, at) => [`server.${at + 1}`, `${name}:2888:3888`]);
+  const usual = Object.entries({
+    tickTime: '2000',
+    initLimit: '10',
+    syncLimit: '5',
+    dataDir: '/var/lib/zookeeper',
+    clientPort: '2181',
+  }).filter(([key]) => !keys.includes(key));
+  return [
+    {
+      why: '`zoo.cfg` gets the lines of its servers when they start. They form one ensemble.',
+      conf: { [FILE]: Object.fromEntries([...usual, ...lines]) },
+    },
+  ];
+}
