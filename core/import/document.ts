@@ -86,11 +86,11 @@ export class Value {
     return this.input.at(this.file, (this.node as Node | undefined)?.range?.[0]);
   }
 
-  /** A place in the text of a scalar. Only a literal block has the same lines in its file. */
+  /** A place in the text of a scalar. Only a block has the same lines in its file. */
   inside({ line, column, length }: Span): Span {
     const at = this.at();
-    if (!isScalar(this.node) || this.node.type !== Scalar.BLOCK_LITERAL) return at;
-    const indent = blockIndent(this.input.text(this.file)!, this.node).length;
+    if (!isBlock(this.node)) return at;
+    const indent = blockIndent(this.input.text(this.file)!, this.node as Scalar).length;
     return { file: at.file, line: at.line + line, column: column + indent, length };
   }
 
@@ -98,14 +98,17 @@ export class Value {
   replaced(text: string, change: (old: string) => string): string {
     const node = this.in(text).node;
     if (!isScalar(node)) return text;
-    const value = change(node.value === null ? '' : (node.source ?? ''));
     const [start, end] = node.range!;
-    if (node.type !== Scalar.BLOCK_LITERAL) {
+    if (!isBlock(node)) {
+      const value = change(node.value === null ? '' : (node.source ?? ''));
       const written = node.type === Scalar.PLAIN ? this.#scalar(value) : JSON.stringify(value);
       return spliced(text, start, end, start === end ? ` ${written}` : written);
     }
     const body = text.indexOf('\n', start) + 1;
-    const lines = value.trimEnd().replace(/^(?=.)/gm, blockIndent(text, node));
+    // The lines as they are written, since a folded block joins some.
+    const indent = blockIndent(text, node);
+    const value = change(text.slice(body, end).replace(new RegExp(`^${indent}`, 'gm'), ''));
+    const lines = value.trimEnd().replace(/^(?=.)/gm, indent);
     const last = body + text.slice(body, end).trimEnd().length;
     return spliced(text, body, last, lines.replace(/\r?\n/g, lineEndOf(text)));
   }
@@ -170,6 +173,10 @@ export class Value {
     const document = [...parseAllDocuments(text, OPTIONS)][at as number]!;
     return new Value(this.input, this.file, document, [at!], document.contents).get(...steps);
   }
+}
+
+function isBlock(node: unknown): boolean {
+  return isScalar(node) && (node.type === Scalar.BLOCK_LITERAL || node.type === Scalar.BLOCK_FOLDED);
 }
 
 function blockIndent(text: string, { range }: Scalar): string {

@@ -265,8 +265,7 @@ class Import {
     };
     if (!this.#source.listsHosts) {
       const runsOn = (role: string, host: Host) =>
-        this.systems.registry.roles.get(role)!.definition.runsOn?.(files.of(host)) &&
-        !this.systems.registry.roles.get(role)!.definition.runsOn?.(files.anywhere);
+        this.systems.registry.roles.get(role)!.definition.runsOn?.(files.of(host));
       const claims = new Map(
         hosts.map((host) => [host, wanted(host).filter((role) => !runsOn(role, host))]),
       );

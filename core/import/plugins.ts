@@ -35,12 +35,16 @@ export function choosePlugins(
   const sketch = systems.sketch(copies.toSorted((a, b) => a.text.length - b.text.length));
   // A source that lists all its daemons can have files of others.
   const isExact = machines.length > 0 && machines.every((one) => one.isExact) && source.isManaged;
+  const isBroken = (one: PluginDefinition) =>
+    copies.some(({ name, text }) => filesOf(one).includes(name) && !systems.isReadable(name, text));
   const reasons = new Map(
     found.map((one) => [
       one,
-      isExact && !hasDaemon(one)
-        ? ''
-        : one.importing?.leftOut?.({ ...sketch, roles: [...shown] }, source),
+      isBroken(one)
+        ? undefined
+        : isExact && !hasDaemon(one)
+          ? ''
+          : one.importing?.leftOut?.({ ...sketch, roles: [...shown] }, source),
     ]),
   );
   const listed = found.filter((one) => reasons.get(one) === undefined);

@@ -88,6 +88,12 @@ export class Systems {
     return found?.[0];
   }
 
+  /** Whether {@link keysIn} has all keys of a text. Otherwise only the loader can say more. */
+  isReadable(file: string, text: string): boolean {
+    const read = this.files.get(file)?.format === 'hadoop-xml' ? readHadoopXml(text) : undefined;
+    return !read || ('includes' in read && read.includes.length === 0);
+  }
+
   /** The keys of a text by their current names, with their lines. None if it is invalid. */
   keysIn(file: string, text: string): { key: string; value: string; line: number }[] {
     const { format, renamed = {} } = this.files.get(file) ?? {};

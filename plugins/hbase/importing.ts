@@ -148,14 +148,14 @@ function regionServers(cluster: DraftCluster): Placement | undefined {
   );
 }
 
-/** The first master runs where `start-hbase.sh` is typed: often beside a NameNode, seldom beside RegionServers. */
+/** The first master runs where `start-hbase.sh` is typed: beside other masters, seldom beside RegionServers. */
 function masters(cluster: DraftCluster): Placement | undefined {
   const known = running(cluster, 'HMaster');
   const shown = cluster.hosts.filter((host) => host.shown.includes('HMaster'));
   if (shown.length > 0) return { hosts: [...known, ...shown] };
   const backups = hostsIn(known[0]?.conf['backup-masters']?.text ?? '');
   if (known.length > backups.length) return undefined;
-  const likely = [...running(cluster, 'NameNode'), ...running(cluster, 'QuorumPeerMain')].filter(
+  const likely = [...running(cluster, 'QuorumPeerMain'), ...running(cluster, 'NameNode')].filter(
     (host) => !known.includes(host),
   );
   const first = likely.find(({ roles }) => !roles.includes('HRegionServer')) ?? likely[0];

@@ -85,6 +85,7 @@ export const importing: ImportHints = {
   daemons: {
     [ROLE]: {
       names: ['zookeeper', 'zookeeperserver', 'zk', 'zoo', 'zkserver', 'zkserversh', 'szk'],
+      place: alone,
     },
   },
   imageKeys,

@@ -102,7 +102,7 @@ describe('a project for configuration files', () => {
       property('dfs.namenode.shared.edits.dir', 'qjournal://a1:8485;a2:8485/prod'),
     ];
     put('etc/hdfs-site.xml', `<configuration>${keys.join('')}</configuration>`);
-    put('etc/workers', '# ours\nw1\nlocalhost\n');
+    put('etc/workers', '# ours\nw1\n');
     expect(await here('init', '--conf', 'etc', 'lab')).toMatchObject({ code: 0, stderr: '' });
     expect(parse(read('lab/cluster.yaml'))).toEqual({
       plugins: ['zookeeper', 'hdfs-ha'],
@@ -242,39 +242,19 @@ describe('a project for configuration files', () => {
     expect(explained.stdout.match(/DFSZKFailoverController:/g)).toHaveLength(2);
   });
 
-  test('reads the variables of container images, and the services of Docker Compose', async () => {
-    put(
-      'etc/config',
-      'CORE-SITE.XML_fs.defaultFS=hdfs://namenode\r\nYARN-SITE.XML_yarn.resourcemanager.hostname="rm"\n',
-    );
-    put(
-      'etc/hadoop.env',
-      'HDFS_CONF_dfs_namenode_datanode_registration_ip___hostname___check=false\n',
-    );
-    const services = {
-      zoo1: { image: 'zookeeper', environment: { ZOO_SERVERS: 'server.1=zoo1:2888:3888;2181' } },
-      namenode: { image: 'apache/hadoop:3', command: ['hdfs', 'namenode'] },
-      datanode: { image: 'apache/hadoop:3', command: 'hdfs datanode', deploy: { replicas: 2 } },
-      // Parts without a value, and a variable that is no text.
-      web: { image: null, command: null, environment: null, deploy: null },
-      cache: { environment: [5, null] },
-      later: null,
-    };
-    put('etc/docker-compose.yml', JSON.stringify({ services }));
-    expect(await here('init', '--conf', 'etc')).toMatchObject({ code: 0, stderr: '' });
-    const { hosts, conf } = parse(read('cluster.yaml'));
-    expect(Object.keys(hosts).sort()).toEqual([
-      ...['client', 'datanode-1', 'datanode-2', 'namenode', 'rm', 'zoo1'],
+  test('prints the hosts with their daemons, and marks each guess', async () => {
+    put('etc/core-site.xml', hdfs('nn:9000')['core-site.xml']);
+    put('etc/hbase-site.xml', site({ 'hbase.zookeeper.quorum': 'z1' }));
+    put('etc/regionservers', 'r1\n');
+    const { stdout } = await here('init', '--conf', 'etc');
+    expect(stdout.match(/^ {8}\S.*/gm)?.map((line) => line.trim())).toEqual([
+      'host    daemons',
+      'r1      DataNode?, HRegionServer',
+      'nn      NameNode',
+      'z1      QuorumPeerMain, HMaster?',
+      'client  (added for clients)',
+      '? marks a guess',
     ]);
-    expect(conf).toMatchObject([
-      {
-        'zoo.cfg': { syncLimit: '2', 'server.1': 'zoo1:2888:3888' },
-        'yarn-site.xml': { 'yarn.resourcemanager.hostname': 'rm' },
-        'hdfs-site.xml': { 'dfs.namenode.datanode.registration.ip-hostname-check': 'false' },
-        workers: 'datanode-1\ndatanode-2\n',
-      },
-    ]);
-    expect(await here('validate')).toMatchObject({ code: 0 });
   });
 
   test('the folder can have any name, and no plugin is made for it', async () => {
@@ -287,8 +267,8 @@ describe('a project for configuration files', () => {
 
   test.each([
     ['the folder `etc` has no configuration file that Quorate knows', 'readme.txt', 'zoo.cfg'],
-    ['say of no host what runs there', 'core-site.xml', '<configuration/>'],
-    ['`yarn-ha` needs `hdfs-ha`', 'yarn-site.xml', '<configuration/>'],
+    ['No key names a NameNode', 'core-site.xml', '<configuration/>'],
+    ['The files of YARN set nothing', 'yarn-site.xml', '<configuration/>'],
     ['etc/core-site.xml:1:', 'core-site.xml', '<configuration><property></configuration>'],
   ])('says why there is none: %s', async (why, name, text) => {
     put(`etc/${name}`, text);

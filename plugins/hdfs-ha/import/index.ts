@@ -8,7 +8,6 @@ import type {
 } from '../../../core/plugin/index.ts';
 import {
   assumed,
-  hostOf,
   isLocal,
   isWorker,
   ownIds,
@@ -91,21 +90,11 @@ function dataNodes(cluster: DraftCluster): Placement | undefined {
   );
 }
 
-/** `start-dfs.sh` starts one for a NameNode without a standby, by default beside it. */
+/** NameNodes with a standby have none, whatever a key says. */
 function secondary(cluster: DraftCluster): Placement | undefined {
-  const [first] = running(cluster, 'NameNode');
-  if (!first) return undefined;
-  const keys = plannedKeys(first);
-  if (ownNameserviceIds(keys).some((id) => isHAEnabled(keys, id))) return { hosts: [] };
-  const address = hostOf(keys.get('dfs.namenode.secondary.http-address') ?? '0.0.0.0');
-  const isByScript =
-    !cluster.source.listsHosts &&
-    ['workers', 'slaves'].some((name) => cluster.source.texts.has(name));
-  return isByScript && isLocal(address)
-    ? {
-        hosts: [first],
-        why: 'The SecondaryNameNode is beside the NameNode, as `start-dfs.sh` starts it there.',
-      }
+  const [keys] = running(cluster, 'NameNode').map(plannedKeys);
+  return keys && ownNameserviceIds(keys).some((id) => isHAEnabled(keys, id))
+    ? { hosts: [] }
     : undefined;
 }
 
