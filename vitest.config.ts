@@ -12,7 +12,7 @@ import { LongestFirst } from './test/support/order.ts';
 const LONG = 'test/**/*.long.test.ts';
 
 const ENTRY =
-  /^(?:\.\.\/)+(core\/(?:play\/index|plugin\/(?:index|zookeeper)|real\/compare\/compare|scenario\/(?:load-scenarios|run\/run)))\.ts$/;
+  /^(?:\.\.\/)+(core\/(?:(?:play|import)\/index|plugin\/(?:index|zookeeper)|real\/compare\/compare|scenario\/(?:load-scenarios|run\/run)))\.ts$/;
 
 /**
  * What plays scenarios comes from `dist`: the sources take two or three times as long. Sources import each

@@ -34,6 +34,7 @@ const ENTRIES = [
   // For tests, which play many scenarios.
   'core/scenario/run/run.ts',
   'core/scenario/load-scenarios.ts',
+  'core/import/index.ts',
   'core/real/compare/compare.ts',
   'bench/raw-client.ts',
   ...globSync(['plugins/*/index.ts', 'plugins/*/real/index.ts']).sort(),
