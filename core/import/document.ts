@@ -176,7 +176,9 @@ export class Value {
 }
 
 function isBlock(node: unknown): boolean {
-  return isScalar(node) && (node.type === Scalar.BLOCK_LITERAL || node.type === Scalar.BLOCK_FOLDED);
+  return (
+    isScalar(node) && (node.type === Scalar.BLOCK_LITERAL || node.type === Scalar.BLOCK_FOLDED)
+  );
 }
 
 function blockIndent(text: string, { range }: Scalar): string {
