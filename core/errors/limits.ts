@@ -14,6 +14,7 @@ export const SIZE_LIMITS = {
   steps: { most: 10_000, of: 'steps in a scenario, with its loops expanded' },
   rounds: { most: 1_000, of: 'rounds of `repeat` or `each`' },
   clients: { most: 10_000, of: 'clients, sessions or counters of a workload on one host' },
+  realHosts: { most: 20, of: 'hosts on the real software' },
   eventsAtOnce: { most: 100_000, of: 'events of one host at the same virtual time' },
   sequence: { most: 5_000_000, of: 'numbers from `seq`' },
   braceWords: { most: 1_000_000, of: 'words from a brace expansion' },

@@ -1,13 +1,11 @@
 /** Plays a scenario on real software: the usual timeline, with real hosts and the wall clock. */
 
 import { IMPORTED } from '../plugin/loader.ts';
-import type { Registry } from '../plugin/registry.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import { registryOf } from '../scenario/run/machines.ts';
 import type { RunOptions } from '../scenario/run/options.ts';
 import type { RunReport } from '../scenario/run/run.ts';
 import { simulate } from '../scenario/run/simulate.ts';
-import { unitOf } from '../scenario/run/workloads/operation-log.ts';
 import { RealExecutor } from './hosts/real-executor.ts';
 import { WallClock } from './hosts/wall-clock.ts';
 import type { Installation } from './machine/install.ts';
@@ -27,7 +25,7 @@ export async function runReal(
   const registry = await registryOf(scenario, IMPORTED);
   const sides = await sidesOf(registry);
   const clock = new WallClock(scenario.cluster.hosts.length + 1);
-  const relaxed = withSlack(scenario, slackMs, (name) => isDuration(name, scenario, registry));
+  const relaxed = withSlack(scenario, slackMs, registry);
   const { result, past } = await simulate(relaxed, {
     ...options,
     plugins: IMPORTED,
@@ -44,11 +42,4 @@ export async function runReal(
     trace: options.keepTrace ? past.trace : [],
     chart: options.keepChart ? past.chart() : undefined,
   };
-}
-
-function isDuration(measure: string, { workloads }: ScenarioModel, registry: Registry): boolean {
-  const [owner, name = ''] = measure.split(/\.(.*)/);
-  const workload = workloads.find((one) => one.name === owner)?.workload ?? '';
-  const own = registry.workloads.get(workload)?.definition.measures ?? {};
-  return (registry.measures.get(measure)?.definition.unit ?? unitOf(name, own)) === 'duration';
 }

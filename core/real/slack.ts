@@ -5,19 +5,23 @@
 
 import { formatDuration } from '../plugin/duration.ts';
 import type { Matcher } from '../plugin/matcher.ts';
+import type { Registry } from '../plugin/registry.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
+import { unitOf } from '../scenario/run/workloads/operation-log.ts';
 import type { Check, Within } from '../scenario/step-parts.ts';
 import { stepsIn } from './words.ts';
 
 /** A stage starts many JVMs at once. */
 const TIMES_IN_STAGE = 4;
+/** Measures of workloads that say how fast the machine is. */
+const THROUGHPUT = /\.(ops|acknowledged|rate)$/;
 
-/** @param isDuration whether a measure is one */
 export function withSlack(
   scenario: ScenarioModel,
   slackMs: number,
-  isDuration: (measure: string) => boolean,
+  registry: Registry,
 ): ScenarioModel {
+  const isDuration = (measure: string) => hasUnitOfTime(measure, scenario, registry);
   const faults = stepsIn(scenario.timeline).flatMap((step) =>
     step.verb === 'fault' ? [step.as] : [],
   );
@@ -66,8 +70,11 @@ class Slack {
     if (check.kind !== 'check')
       return { ...check, checks: check.checks.map((one) => this.check(one)) };
     const { expectation, options } = check;
-    if (expectation !== 'measure' || !this.isDuration(String(options.measure))) return check;
-    return { ...check, options: { ...options, is: this.duration(options.is as Matcher) } };
+    if (expectation !== 'measure') return check;
+    const [measure, matcher] = [String(options.measure), options.is as Matcher];
+    if (THROUGHPUT.test(measure)) return { ...check, options: { ...options, is: some(matcher) } };
+    if (!this.isDuration(measure)) return check;
+    return { ...check, options: { ...options, is: this.duration(matcher) } };
   }
 
   private within(within: Within): Within {
@@ -81,4 +88,17 @@ class Slack {
     const text = `${matcher.text}, with a slack of ${formatDuration(this.micros)}`;
     return { ...matcher, max: matcher.max + this.micros, text };
   }
+}
+
+/** Any number above 0 meets a lower limit. */
+function some(matcher: Matcher): Matcher {
+  if (matcher.kind !== 'quantity' || matcher.min <= 0) return matcher;
+  return { ...matcher, min: Number.MIN_VALUE, text: `${matcher.text}, or fewer but some` };
+}
+
+function hasUnitOfTime(measure: string, { workloads }: ScenarioModel, registry: Registry): boolean {
+  const [owner, name = ''] = measure.split(/\.(.*)/);
+  const workload = workloads.find((one) => one.name === owner)?.workload ?? '';
+  const own = registry.workloads.get(workload)?.definition.measures ?? {};
+  return (registry.measures.get(measure)?.definition.unit ?? unitOf(name, own)) === 'duration';
 }

@@ -1,6 +1,7 @@
 /** Finds the words of a scenario that real hosts cannot play, before any JVM starts. */
 
 import { basename } from 'node:path';
+import { pastLimit } from '../errors/limits.ts';
 import { KIND } from '../machine/kinds.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
 import type { Registry } from '../plugin/registry.ts';
@@ -12,6 +13,7 @@ import { checksOf } from '../scenario/run/checks/check-run.ts';
 import { WORKLOAD_KIND } from '../scenario/run/workloads/operations.ts';
 import type { Check } from '../scenario/step-parts.ts';
 import { fieldsOf } from './hosts/daemons.ts';
+import { isReadOnly } from './machine/sandbox.ts';
 import type { Side } from './sides.ts';
 
 export interface Refusal {
@@ -90,10 +92,15 @@ class Words {
   ofCluster({ hosts }: ClusterPlan): string[] {
     const { plugins, roles } = this.registry;
     const placed = hosts.flatMap((host) => host.roles).map((role) => roles.get(role)?.plugin);
-    return plugins
+    const paths = hosts.flatMap(({ conf }) => Object.values(conf).map(({ path }) => path));
+    const unknown = plugins
       .filter(({ name }) => !areBuiltIn([name]) || placed.includes(name))
       .filter(({ name }) => !this.sides.some(({ plugin }) => plugin === name))
       .map(({ name }) => `the plugin \`${name}\``);
+    const misplaced = paths
+      .filter(isReadOnly)
+      .map((path) => `the file ${path}, whose folder is read-only`);
+    return [...unknown, ...misplaced, pastLimit('realHosts', hosts.length) ?? []].flat();
   }
 
   ofWorkload(name: string): string[] {

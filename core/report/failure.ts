@@ -138,8 +138,8 @@ function replayOf(
 ): string[] {
   if (replay === undefined) return [];
   const isStep = step !== undefined && step !== 'end' && at.file === file;
-  // Recordings cannot be replayed interactively.
-  const takesVisitors = replay.startsWith('npx ') && !replay.includes(' --replay ');
+  // Recordings and real runs cannot be stopped for a visitor.
+  const takesVisitors = replay.startsWith('npx ') && !/ --(replay|executor real)\b/.test(replay);
   if (!isStep || !takesVisitors) return [replay];
   return [`${replay}   ${style.dim('go there')}   --break ${at.line}`];
 }

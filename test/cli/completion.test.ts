@@ -48,7 +48,7 @@ describe('what is offered', () => {
     [['run', '--seed', '3', '--see'], ['--seeds']],
     [
       ['run', '--executor', ''],
-      ['threads', 'inline'],
+      ['threads', 'inline', 'real'],
     ],
     [['run', '--executor=in'], ['--executor=inline']],
     [['run', '--reporter', 'p'], ['pretty']],

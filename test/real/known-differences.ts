@@ -12,4 +12,13 @@ interface KnownDifference {
 }
 
 /** By the name of the scenario. */
-export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {};
+export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
+  'a follower that was down for a while gets what it missed': {
+    at: ['3 output'],
+    why: 'the real `zkCli.sh` prints prompts and echoes commands also when they come from a pipe',
+  },
+  'without a quorum nothing is served': {
+    at: ['6 output'],
+    why: 'the real `zkCli.sh` logs `Exiting JVM with code 1` after a command that failed',
+  },
+};

@@ -30,6 +30,8 @@ export interface HostEvent {
   readonly kind: string;
   readonly data: Readonly<Record<string, PlainValue>>;
   readonly pid: number;
+  /** The client, file or region that an operation is for. */
+  readonly subject?: string;
 }
 
 export type Report =

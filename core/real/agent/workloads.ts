@@ -27,8 +27,8 @@ export class Workloads {
     child.stdin!.on('error', () => {});
     createInterface({ input: child.stdout! }).on('line', (line) => {
       if (!line.startsWith('["workload/')) return;
-      const [kind, data] = JSON.parse(line);
-      this.tell({ kind, data: { workload, ...data }, pid });
+      const [kind, { subject, ...data }] = JSON.parse(line);
+      this.tell({ kind, data: { workload, ...data }, pid, subject });
     });
     child.on('close', (code, signal) => {
       const data = { program, code: code ?? 137, signal: signal?.slice('SIG'.length) ?? '' };

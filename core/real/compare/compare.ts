@@ -79,10 +79,12 @@ function inEnd(
   registry: Registry,
 ): Difference[] {
   const planned = new Set(cluster.hosts.flatMap(({ roles }) => roles));
+  const moving = new Set([simulated, real].flatMap(stillMoving));
   const daemons = (outcome: Outcome) =>
     statesAfter(outcome).flatMap((line) => {
       const [, role = '', state = ''] = line.split(' ');
-      const leads = registry.roles.get(role)?.definition.standing?.[state] === 'leads';
+      const standing = registry.roles.get(role)?.definition.standing?.[state];
+      const leads = standing === 'leads' && !moving.has(role);
       return planned.has(role) ? [leads ? `${state} ${role}` : role] : [];
     });
   const lost = ({ measures }: Outcome) =>
@@ -94,6 +96,14 @@ function inEnd(
     ...unlessSame({ step, what: 'daemons', simulated: daemons(simulated), real: daemons(real) }),
     ...unlessSame({ step, what: 'lost writes', simulated: lost(simulated), real: lost(real) }),
   ];
+}
+
+/** Roles that changed just before the end. One side may have ended between two of their changes. */
+function stillMoving(outcome: Outcome): string[] {
+  const endMs = outcome.steps.at(-1)!.endMs;
+  const calm = outcome.steps.filter((step) => step.endMs < endMs - CLOSE.ms);
+  const before = statesAfter(outcome, calm.length);
+  return statesAfter(outcome).flatMap((line) => (before.includes(line) ? [] : line.split(' ')[1]!));
 }
 
 /** Keeps the lines that only one side has. Their order is that of hash tables and of threads. */

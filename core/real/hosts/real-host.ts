@@ -14,6 +14,7 @@ import { KIND } from '../../machine/kinds.ts';
 import type { LinkRule } from '../../machine/network/links.ts';
 import type { HostPlan } from '../../plugin/cluster-plan.ts';
 import type { RunSpecification } from '../../scenario/run/specification.ts';
+import { SUBJECT } from '../../scenario/run/workloads/operations.ts';
 import { type HostEvent, INSIDE, type Report } from '../agent/protocol.ts';
 import type { Enclosure } from '../machine/enclosure.ts';
 import type { Mounts } from '../machine/sandbox.ts';
@@ -205,11 +206,11 @@ export class RealHost {
   }
 
   private tell(events: readonly HostEvent[]): void {
-    for (const { kind, data, pid } of events) {
+    for (const { kind, data, pid, subject } of events) {
       this.soon(() => {
         // Real software does not say why something happened.
         this.lane.cause = undefined;
-        this.lane.emit(kind, data, pid);
+        this.lane.emit(kind, data, pid, subject === undefined ? [] : [`${SUBJECT}${subject}`]);
       });
     }
   }

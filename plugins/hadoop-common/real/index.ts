@@ -24,6 +24,7 @@ export default {
     'hadoop-tests': {
       artifacts: [
         'org.apache.hadoop:hadoop-mapreduce-client-jobclient:{hadoop}:tests',
+        'org.apache.hadoop:hadoop-common:{hadoop}:tests',
         'junit:junit:4.13.2',
       ],
       without: ['*:*'],
@@ -31,6 +32,8 @@ export default {
   },
   needs: { fuser: 'psmisc', nc: 'netcat-openbsd' },
   masks: [
+    // The usual ids of NameNodes and ResourceManagers, like the names of their hosts.
+    [/\b(nn|rm)\d\b/g, '$1<n>'],
     [/\b(CID|DS|BP)-[\w.-]+/g, '$1-…'],
     [/\bblk_-?\d+(_\d+)?/g, 'blk_…'],
     [/\bDFSClient_\w+-?\w+/g, 'DFSClient_…'],

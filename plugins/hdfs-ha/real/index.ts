@@ -57,8 +57,7 @@ export default {
       up: /starting to offer service/,
       states: {
         registered: /successfully registered with NN/,
-        serving:
-          /Acknowledging ACTIVE Namenode|Namenode Block pool .* (?:taking over|trying to claim) ACTIVE/,
+        serving: /Acknowledging ACTIVE Namenode|updating state of namenode \S+ to active/,
       },
     },
     SecondaryNameNode: { up: /Checkpoint Period/, states: { checkpointing: /Checkpoint Period/ } },

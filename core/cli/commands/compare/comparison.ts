@@ -1,13 +1,16 @@
 /** Plays both sides of one scenario, or takes the real one from its file, and gives the verdict. */
 
+import { IMPORTED } from '../../../plugin/loader.ts';
 import type { RunPool } from '../../../pool/run-pool.ts';
 import { type Difference, differencesOf } from '../../../real/compare/compare.ts';
 import { type Outcome, outcomeOf } from '../../../real/compare/outcome.ts';
 import { type Saved, save, savedFileOf, savedOf } from '../../../real/compare/saved.ts';
 import type { RealOptions } from '../../../real/run.ts';
+import { withSlack } from '../../../real/slack.ts';
 import type { Refusal } from '../../../real/words.ts';
 import type { ScenarioModel } from '../../../scenario/model.ts';
 import type { ScenarioResult } from '../../../scenario/result.ts';
+import { registryOf } from '../../../scenario/run/machines.ts';
 
 /** `--json` prints these. */
 export interface Comparison {
@@ -18,6 +21,8 @@ export interface Comparison {
   readonly why?: string;
   /** A side ended with a defect or at a limit. */
   readonly isBroken?: boolean;
+  /** The simulation passes only with the slack of real runs. */
+  readonly needsSlack?: boolean;
   readonly differences?: readonly Difference[];
   readonly simulated?: Outcome;
   readonly real?: RealPart;
@@ -61,19 +66,29 @@ export async function compareScenario(
   if (broken) return { ...cannot(broken.failure?.message ?? 'it was stopped'), isBroken: true };
   const unsupported = unsupportedIn(results.at(-1)!);
   if (unsupported) return cannot(unsupported);
-  const simulated = outcomeOf(results[0]!);
-  const real = saved ?? {
-    ...results[1]!.real!,
-    simulationMs: simulated.wallTimeMs,
-    outcome: outcomeOf(results[1]!),
-  };
-  const differences = await differencesOf(scenario, {
-    ...{ simulated, real: real.outcome, slackMs: real.slackMs },
-    again: async (seed) => outcomeOf(await play(scenario, means.pool, seed)),
-  });
-  const verdict = differences.length === 0 ? 'same' : 'differs';
+  const [first, second] = results as [ScenarioResult, ScenarioResult];
+  const simulationMs = Math.round(first.wallTimeMs);
+  const real = saved ?? { ...second.real!, simulationMs, outcome: outcomeOf(second) };
   const savedAs = means.save ? save(scenario, real) : undefined;
-  return { name, file, verdict, differences, simulated, real, savedAs };
+  return { name, file, ...(await judged(scenario, first, real, means.pool)), real, savedAs };
+}
+
+/** A simulation that misses a time limit gets the slack that the real software had. */
+async function judged(
+  scenario: ScenarioModel,
+  first: ScenarioResult,
+  real: RealPart,
+  pool: RunPool,
+) {
+  const { outcome, slackMs } = real;
+  const played = first.passed
+    ? scenario
+    : withSlack(scenario, slackMs, await registryOf(scenario, IMPORTED));
+  const simulated = outcomeOf(first.passed ? first : await play(played, pool, scenario.seed));
+  const again = async (seed: number) => outcomeOf(await play(played, pool, seed));
+  const differences = await differencesOf(scenario, { simulated, real: outcome, slackMs, again });
+  const verdict = differences.length === 0 ? ('same' as const) : ('differs' as const);
+  return { verdict, differences, simulated, needsSlack: simulated.passed && !first.passed };
 }
 
 async function play(

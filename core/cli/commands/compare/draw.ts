@@ -29,6 +29,7 @@ export function drawComparison(one: Comparison, steps: boolean | 'all', style: S
       .map((pair) => pair.join(' '))
       .join(', '),
     ...(outcome.passed || verdict !== 'same' ? [] : ['both fail at the same step']),
+    ...(one.needsSlack ? ['without the slack, the simulation misses a time limit'] : []),
     ...(savedAs ? [`saved as ${savedAs}`] : []),
   ];
   const table = steps

@@ -2,6 +2,7 @@
 
 import type { Argument, Command, Option } from 'commander';
 import { REPORTER_NAMES } from '../../../report/registry.ts';
+import { readRunExecutor } from '../../flags/values.ts';
 import type { Candidate } from './candidate.ts';
 import { filesAt } from './files.ts';
 import type { Names } from './names.ts';
@@ -101,7 +102,9 @@ async function valuesOf(option: Option, current: string, names: Names): Promise<
     case 'param':
       return names.params(current);
     case 'executor':
-      return ['threads', 'inline'].map(plain);
+      return ['threads', 'inline', ...(option.parseArg === readRunExecutor ? ['real'] : [])].map(
+        plain,
+      );
     case 'reporter':
       return reporters(current);
     case 'start':

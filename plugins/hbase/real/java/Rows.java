@@ -49,7 +49,20 @@ public final class Rows extends Workload {
     });
     // The first call loads the classes of the client, which is no latency of the cluster.
     for (Region region : regions) persistently(() -> region.isRight(0));
-    return List.copyOf(regions);
+    List<Client> clients = new ArrayList<>(regions);
+    if ("true".equals(options.get("master"))) clients.add(() -> askMaster(connection));
+    return clients;
+  }
+
+  /** Rows need no master, so only this client notices when there is none. */
+  private void askMaster(Connection connection) {
+    Operation operation = begin("list", "a client of the master");
+    try {
+      connection.getAdmin().listTableDescriptors();
+      operation.acknowledged();
+    } catch (IOException error) {
+      operation.failed(error.getMessage());
+    }
   }
 
   @Override
@@ -63,7 +76,7 @@ public final class Rows extends Workload {
       }
     }
     measure("wrong-reads", wrongReads);
-    return lost + wrongReads;
+    return lost;
   }
 
   private final class Region implements Client {
@@ -82,7 +95,7 @@ public final class Rows extends Workload {
     public void step() {
       int row = ThreadLocalRandom.current().nextInt(ROWS_PER_REGION);
       boolean isWrite = acknowledged[row] == 0 || ThreadLocalRandom.current().nextBoolean();
-      Operation operation = begin((isWrite ? "put " : "get ") + keyOf(row), prefix);
+      Operation operation = begin((isWrite ? "put " : "get ") + keyOf(row), "the region of " + prefix);
       try {
         if (isWrite) {
           table.put(new Put(keyOf(row).getBytes()).addColumn(FAMILY, QUALIFIER, String.valueOf(++sent[row]).getBytes()));

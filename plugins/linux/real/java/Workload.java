@@ -66,9 +66,9 @@ public abstract class Workload {
     return (int) Double.parseDouble(options.get(option));
   }
 
-  /** Starts an operation. `client` tells those of different clients, files or regions apart. */
-  protected final Operation begin(String what, String client) {
-    return new Operation(what, client);
+  /** Starts an operation. `subject` is the client, file or region that it is for. */
+  protected final Operation begin(String what, String subject) {
+    return new Operation(what, subject);
   }
 
   protected final void measure(String name, int value) {
@@ -90,8 +90,8 @@ public abstract class Workload {
   protected final class Operation {
     private final int id = operations.incrementAndGet();
 
-    private Operation(String what, String client) {
-      tell("begun", "\"id\":" + id + ",\"what\":" + Inside.json(what) + ",\"client\":" + Inside.json(client));
+    private Operation(String what, String subject) {
+      tell("begun", "\"id\":" + id + ",\"what\":" + Inside.json(what) + ",\"subject\":" + Inside.json(subject));
     }
 
     public void acknowledged() {

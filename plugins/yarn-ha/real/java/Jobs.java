@@ -73,7 +73,7 @@ public final class Jobs extends Workload {
 
   private void runJob() throws Exception {
     Path output = new Path(options.get("path"), host + "-" + ++jobs);
-    Operation operation = begin("job " + jobs, host);
+    Operation operation = begin("job " + jobs, "a job");
     try {
       ApplicationId id = submit(output);
       accepted.add(id);

@@ -75,7 +75,7 @@ public final class Counters extends Workload {
     @Override
     public void step() throws Exception {
       int counter = ThreadLocalRandom.current().nextInt(acknowledged.length);
-      Operation operation = begin("increment " + pathOf(counter), name);
+      Operation operation = begin("increment " + pathOf(counter), "client " + name);
       for (;;) {
         boolean isSent = false;
         try {
