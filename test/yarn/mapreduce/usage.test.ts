@@ -29,7 +29,7 @@ const CALLS: readonly (readonly [args: string, exit: number, says: string])[] = 
   ],
   [`${E} pi`, 2, 'Usage: org.apache.hadoop.examples.QuasiMonteCarlo <nMaps> <nSamples>'],
   [`${E} pi x 2`, 255, 'java.lang.NumberFormatException: For input string: "x"'],
-  [`${E} pi 2 999999999`, 2, 'yarn jar: not modelled: more than 200000000 samples'],
+  [`${E} pi 2 999999999`, 2, 'yarn jar: not modelled: more than 200000000 samples in the pi job'],
   [`${E} wordcount /in`, 2, 'Usage: wordcount <in> [<in>...] <out>'],
   [`${E} grep /in /out`, 2, 'Grep <inDir> <outDir> <regex> [<group>]'],
   [S, 1, 'No Arguments Given!'],
@@ -58,7 +58,7 @@ const CALLS: readonly (readonly [args: string, exit: number, says: string])[] = 
   ],
   [`${T} sleep`, 2, 'ERROR: number of arguments must be > 0'],
   [`${T} sleep -m`, 255, 'java.lang.ArrayIndexOutOfBoundsException: 1'],
-  [`${T} sleep -m 99999`, 2, 'yarn jar: not modelled: more than 10000 tasks'],
+  [`${T} sleep -m 99999`, 2, 'yarn jar: not modelled: more than 10000 tasks in a MapReduce job'],
   [
     `${T} fail -failMappers -failReducers`,
     3,
