@@ -16,6 +16,7 @@ import { regionServer } from './regionserver/region-server.ts';
 import { hbase } from './scripts/hbase.ts';
 import { hbaseDaemon } from './scripts/hbase-daemon.ts';
 import { masterCommand } from './scripts/master-command.ts';
+import { gracefulStop, rollingRestart } from './scripts/rolling-restart.ts';
 import { hbaseDaemons, startHBase, stopHBase } from './scripts/start-stop.ts';
 import { service } from './service.ts';
 import { tools } from './tools/index.ts';
@@ -39,6 +40,8 @@ export default definePlugin({
     'hbase-daemons.sh': hbaseDaemons,
     'start-hbase.sh': startHBase,
     'stop-hbase.sh': stopHBase,
+    'graceful_stop.sh': gracefulStop,
+    'rolling-restart.sh': rollingRestart,
     HMasterCommandLine: masterCommand,
     ...tools,
   },

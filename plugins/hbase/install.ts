@@ -10,7 +10,15 @@ import { each, JAVA_HOME, plannedKeys, userOfPrincipal } from '../hadoop-common/
 import { asSuperuser, isSecured, superuserOf } from '../hdfs-ha/door.ts';
 import { HBASE_CONF_DIR, HBASE_HOME, HBASE_VERSION } from './conf/places.ts';
 
-const SCRIPTS = ['hbase', 'hbase-daemon.sh', 'hbase-daemons.sh', 'start-hbase.sh', 'stop-hbase.sh'];
+const SCRIPTS = [
+  'hbase',
+  'hbase-daemon.sh',
+  'hbase-daemons.sh',
+  'start-hbase.sh',
+  'stop-hbase.sh',
+  'graceful_stop.sh',
+  'rolling-restart.sh',
+];
 
 const SITE = '<?xml version="1.0"?>\n<configuration>\n</configuration>\n';
 

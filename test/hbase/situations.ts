@@ -1,6 +1,7 @@
 /** Scenarios of HBase for tests, on the cluster of the examples. */
 
 import { expect } from 'vitest';
+import { play } from '../../core/play/index.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 
@@ -34,3 +35,16 @@ export const attempt = (line: string, answer?: string): Step =>
 
 export const refused = (line: string, why: string): Step =>
   on('m3', `hbase-try ${line}`, { exit: 1, expect: { stderr: { contains: why } } });
+
+/** Types a line into `hbase shell -n` on m2, and looks for texts in its output. */
+export const shell = (line: string, ...contains: string[]): Step =>
+  on('m2', 'hbase shell -n', {
+    stdin: `${line}\n`,
+    ...(contains.length > 0 && { expect: { output: { contains } } }),
+  });
+
+export const fails = (line: string, why: string): Step => ({ ...shell(line, why), exit: 1 });
+
+export async function check(timeline: readonly Step[], more: Step = {}): Promise<void> {
+  (await play({ cluster: CLUSTER, ...more, timeline }, { executor: 'inline' })).expectPassed();
+}

@@ -177,7 +177,7 @@ test('keys of a cluster are added to one queue, and sums may be a little off', a
     },
     { host: 'm1', run: 'yarn queue -status c', expect: says('33.33%') },
   ];
-  await expect(check('one-host', conf, steps)).resolves.toBeUndefined();
+  await check('one-host', conf, steps);
 });
 
 test.each([
@@ -190,4 +190,20 @@ test.each([
     { host: 'm1', run: `yarn --daemon stop nodemanager; ${site(keys)}` },
     { host: 'm1', run: 'yarn nodemanager', exit: 255, expect: says(message) },
   ]),
+);
+
+test.each([
+  ['after the start of the standby', '', ['YARN-10896']],
+  ['before it', 'm9\n', []],
+])(
+  'a failover with a host that was excluded %s notes a known bug, or none',
+  async (_when, atStart, notes) => {
+    const conf = { 'yarn-site.xml': { [EXCLUDED]: '/etc/retired' }, '/etc/retired': atStart };
+    const timeline = [
+      { host: 'all', run: 'echo m9 > /etc/retired' },
+      failover,
+      { expect: { role: 'ResourceManager', host: 'new', is: 'active' }, within: '5s' },
+    ];
+    expect(await check('yarn-only', conf, timeline)).toEqual(notes);
+  },
 );

@@ -10,21 +10,25 @@ export const ETC = '/root/hadoop-3.3.6/etc/hadoop';
 export const PI = `yarn jar ${JARS}/hadoop-mapreduce-examples-3.3.6.jar pi`;
 export const SLEEP = `yarn jar ${JARS}/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar sleep`;
 
-/** Plays steps on a cluster of `clusters/yarn-ha`; with two ResourceManagers, `old` is active. */
+/** Plays steps on a cluster of `clusters/yarn-ha`; with two ResourceManagers, `old` is active. Returns the names of its notes. */
 export async function check(
   cluster: 'cluster' | 'yarn-only' | 'one-host',
   conf: Conf,
   timeline: readonly Step[],
   more: Step = {},
-): Promise<void> {
+): Promise<readonly string[]> {
   const names = { let: { old: 'active ResourceManager', new: 'standby ResourceManager' } };
-  const played = await play({
-    cluster: { extends: `clusters/yarn-ha/${cluster}.yaml`, conf },
-    ...(cluster !== 'one-host' && names),
-    ...more,
-    timeline,
-  });
+  const played = await play(
+    {
+      cluster: { extends: `clusters/yarn-ha/${cluster}.yaml`, conf },
+      ...(cluster !== 'one-host' && names),
+      ...more,
+      timeline,
+    },
+    { executor: 'inline' },
+  );
   played.expectPassed();
+  return (played.result.caveats ?? []).map(({ name }) => name);
 }
 
 const properties = (keys: Conf): string =>

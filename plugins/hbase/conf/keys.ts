@@ -103,6 +103,15 @@ export const hbaseKeys = hadoopKeys('hbase-site.xml', {
   'hbase.quota.enabled': bool(false, 'whether quotas limit requests, and tables of namespaces'),
   'hbase.quota.refresh.period': ms(300_000, 'time after which RegionServers read the quotas again'),
 
+  'hfile.block.cache.size': float(
+    0.4,
+    'share of the heap for the block cache; with that of the memstores at most 0.8',
+  ),
+  'hbase.regionserver.global.memstore.size': float(0.4, 'share of the heap for all memstores'),
+  'hbase.table.sanity.checks': bool(
+    true,
+    'whether the master refuses tables with extreme attributes',
+  ),
   'hbase.hregion.memstore.flush.size': long(134_217_728, 'bytes of a memstore that cause a flush'),
   'hbase.regionserver.optionalcacheflushinterval': ms(
     3_600_000,

@@ -1,6 +1,7 @@
 /** The chores that delete what nobody needs: parents of splits, old logs, old store files, old snapshots. */
 
 import { archiveRegion } from '../fs/archive.ts';
+import { javaError } from '../server/remote-error.ts';
 import type { MasterContext } from './context.ts';
 import { HFileCleaner } from './hfile-cleaner.ts';
 import type { SnapshotManager } from './snapshots/snapshot-manager.ts';
@@ -36,7 +37,10 @@ export class CatalogJanitor {
     const { sys, stopped } = this.master.server;
     while (!this.master.server.isStopping) {
       await sys.sleep(periodMs, stopped);
-      if (!this.master.server.isStopping) await work();
+      if (this.master.server.isStopping) return;
+      await work().catch((error: unknown) =>
+        this.master.server.log.error('hbase.ScheduledChore', 'Caught error', javaError(error)),
+      );
     }
   }
 

@@ -8,6 +8,7 @@ import type { ReplicationPeers } from './replication-peers.ts';
 import type { ServerManager } from './server-manager.ts';
 import type { SplitLogManager } from './split-log-manager.ts';
 import type { SplitWorkers } from './split-workers.ts';
+import type { Switches } from './switches.ts';
 import type { Tables } from './tables.ts';
 
 export interface MasterContext {
@@ -18,6 +19,7 @@ export interface MasterContext {
   readonly namespaces: Namespaces;
   readonly snapshots: { whileLocked(description: string): Promise<void> };
   readonly peers: ReplicationPeers;
+  readonly switches: Switches;
   readonly splitWorkers: SplitWorkers;
   readonly splitLogManager: SplitLogManager;
   /** Settles when `hbase:meta` has been read. */

@@ -4,6 +4,7 @@
  * - Every master waits in `backup-masters`. The one that creates `/hbase/master` leaves that list.
  * - A loser tries again whenever `/hbase/master` is free.
  * - An owner with the loser's own host and port is a process that has died, so its znode is deleted.
+ * - One that was started with `--backup` does not try before it has seen an owner.
  * - A loser gives up when `/hbase/running` is deleted, or when it is stopped.
  */
 
@@ -14,8 +15,13 @@ import type { HBaseServer } from '../server/hbase-server.ts';
 
 const LOG = 'master.ActiveMasterManager';
 
-/** @returns false if this master has given up */
-export async function winElection(server: HBaseServer): Promise<boolean> {
+export interface Term {
+  /** Settles if somebody deletes the znode of this master. */
+  readonly deposed: Promise<unknown>;
+}
+
+/** @returns undefined if this master has given up */
+export async function winElection(server: HBaseServer): Promise<Term | undefined> {
   const { zk, log, serverName, sys } = server;
   const { master: seat, running } = zk.paths;
   const candidacy = zk.paths.backupMaster(serverName);
@@ -35,18 +41,23 @@ export async function winElection(server: HBaseServer): Promise<boolean> {
   await zk.create(candidacy, content, true);
   const end = Promise.race([whenMissing(running), server.stopped]);
   await zk.exists(running);
+  while (sys.argv.includes('--backup') && !(await zk.exists(seat))) {
+    await sys.sleep(server.read('zookeeper.session.timeout'), server.stopped);
+    if (server.isStopping) return undefined;
+  }
   while (!(await zk.create(seat, content, true))) {
     const freed = whenMissing(seat);
     const missing = (await isTaken(server)) ? await Promise.race([end, freed]) : seat;
     if (missing === running) log.info(LOG, 'Cluster went down before this master became active');
-    if (missing !== seat) return false;
+    if (missing !== seat) return undefined;
   }
   log.info(LOG, `Deleting ZNode for ${candidacy} from backup master directory`);
   await zk.delete(candidacy);
   server.rememberZnode(serverName);
+  const deposed = whenMissing(seat);
   await zk.exists(seat);
   log.info(LOG, `Registered as active master=${serverName}`);
-  return true;
+  return { deposed };
 }
 
 /** Watches `/hbase/master`. If it is taken, its deletion will be announced. */

@@ -1,29 +1,68 @@
 /** `MasterFileSystem`: the folders of a new cluster, and its id. */
 
+import { JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { bytesOf, rawBytes } from '../protocols/bytes.ts';
+import { META_REGION } from '../protocols/names.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { textContent, textOfContent } from '../zookeeper/znode-contents.ts';
 
 /** The version of the layout in `hbase.version`. */
 const LAYOUT_VERSION = '8';
 
-/** @returns the id of the cluster */
+/** `hbase.server.versionfile.writeattempts` */
+const VERSION_RETRIES = 3;
+
+/** @returns the id of the cluster. @throws JavaException for a folder that is not as HBase left it */
 export async function createLayout(server: HBaseServer): Promise<string> {
   const { fs, zk } = server;
   const { layout } = fs;
   await fs.waitOnSafeMode(server.read('hbase.server.thread.wakefrequency'));
-  if (!(await fs.exists(layout.version))) {
-    await fs.write(`${layout.temporary}/hbase.version`, rawBytes(textContent(LAYOUT_VERSION)));
-    await fs.move(`${layout.temporary}/hbase.version`, layout.version);
-  }
+  await checkVersion(server);
   if (!(await fs.exists(layout.clusterId))) {
-    await fs.write(`${layout.temporary}/hbase.id`, rawBytes(textContent(newId(server))));
-    await fs.move(`${layout.temporary}/hbase.id`, layout.clusterId);
+    await publish(server, 'hbase.id', newId(server), Infinity);
     for (const folder of layout.folders) await fs.makeFolder(folder);
   }
+  await fs.makeFolder(layout.oldWals);
   const id = textOfContent(bytesOf(await fs.readBytes(layout.clusterId)));
   await zk.create(zk.paths.clusterId, textContent(id));
   return id;
+}
+
+async function checkVersion(server: HBaseServer): Promise<void> {
+  const { fs } = server;
+  const { version: path } = fs.layout;
+  const content = (await fs.exists(path)) ? bytesOf(await fs.readBytes(path)) : '';
+  const version = textOfContent(content) || content;
+  if (version === LAYOUT_VERSION) return;
+  if (version === '' && !(await fs.exists(fs.layout.region(META_REGION)))) {
+    return publish(server, 'hbase.version', LAYOUT_VERSION, VERSION_RETRIES);
+  }
+  const text =
+    version === ''
+      ? "hbase.version file is missing. Is your hbase.rootdir valid? You can restore hbase.version file by running 'HBCK2 filesystem -fix'."
+      : `HBase file layout needs to be upgraded. Current filesystem version is ${version} but software requires version ${LAYOUT_VERSION}.`;
+  throw new JavaException('org.apache.hadoop.hbase.util.FileSystemVersionException', text);
+}
+
+/** Writes a small file of the root folder. DataNodes may be a little late. */
+async function publish(
+  server: HBaseServer,
+  name: string,
+  text: string,
+  retries: number,
+): Promise<void> {
+  const { fs, sys } = server;
+  const [draft, path] = [`${fs.layout.temporary}/${name}`, `${fs.root}/${name}`];
+  try {
+    await fs.write(draft, rawBytes(textContent(text)));
+    if (await fs.move(draft, path)) return;
+    throw new JavaException(JAVA.io, `Unable to move temp version file to ${fs.qualify(path)}`);
+  } catch (error) {
+    if (!(error instanceof JavaException) || retries === 0) throw error;
+    await fs.delete(path);
+    await sys.sleep(server.read('hbase.server.thread.wakefrequency'));
+    return publish(server, name, text, retries - 1);
+  }
 }
 
 /** A random UUID. */

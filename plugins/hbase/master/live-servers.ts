@@ -1,6 +1,7 @@
 /**
  * A RegionServer lives as long as it has a znode in `/hbase/rs`. The master has a roll of servers that it
- * expects there, and declares dead whoever is absent. At its start, the roll has the servers with logs.
+ * expects there, and declares dead whoever is absent. At its start, it expects the servers that have
+ * logs or are in its store.
  */
 
 import { SPLITTING } from '../fs/layout.ts';
@@ -13,6 +14,7 @@ const LOG = 'master.RegionServerTracker';
 export async function followLiveServers(
   { zk, fs, log }: HBaseServer,
   servers: ServerManager,
+  stored: Iterable<ServerName>,
 ): Promise<void> {
   let roll: readonly ServerName[] = [];
   zk.register({
@@ -39,7 +41,7 @@ export async function followLiveServers(
   );
   roll = present;
   for (const name of present) servers.register(name);
-  for (const name of folders.map((folder) => folder.replace(SPLITTING, ''))) {
+  for (const name of [...folders.map((folder) => folder.replace(SPLITTING, '')), ...stored]) {
     if (!present.includes(name)) servers.expire(name);
   }
 }

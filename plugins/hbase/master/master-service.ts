@@ -17,6 +17,7 @@ import { serverService } from './server-service.ts';
 import { snapshotService } from './snapshots/snapshot-service.ts';
 import { checkServing } from './status-service.ts';
 import { TABLE_VALUES } from './system-tables.ts';
+import { checkTable } from './table-checks.ts';
 
 export function masterService(master: HMaster): Served<MasterService> {
   const { tables, executor, namespaces, switches, assignment, server, quotas } = master;
@@ -59,6 +60,7 @@ export function masterService(master: HMaster): Served<MasterService> {
     },
     createTable: ({ descriptor, splitKeys }) => {
       namespaces.find(tableParts(descriptor.tableName)[0]);
+      checkTable(server, descriptor);
       if (tables.descriptors.has(descriptor.tableName)) {
         throw new JavaException(HBASE_EXCEPTION.tableExists, descriptor.tableName);
       }
@@ -67,6 +69,7 @@ export function masterService(master: HMaster): Served<MasterService> {
       return submitted(master.create({ ...descriptor, values }, splitKeys));
     },
     modifyTable: ({ tableName, descriptor }) => {
+      checkTable(server, descriptor);
       const values = { ...TABLE_VALUES, ...descriptor.values };
       const data = { descriptor: { ...descriptor, values } };
       return submitted(master.onTable('ModifyTableProcedure', tableName, data));

@@ -3,7 +3,7 @@
  * active master takes over the log of the old one, which cannot write any more.
  */
 
-import type { JavaException } from '../../hadoop-common/door.ts';
+import { JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { EditLog } from '../fs/edit-log.ts';
 import { urlEncoded } from '../fs/layout.ts';
 import type { RegionState, ServerName } from '../protocols/regions.ts';
@@ -26,12 +26,16 @@ interface Entry {
   readonly meta?: MetaLocation;
   readonly draining?: readonly ServerName[];
   readonly peers?: readonly ReplicationPeer[];
+  readonly started?: readonly ServerName[];
+  readonly expired?: ServerName;
   readonly lastId?: number;
 }
 
 export class MasterStore {
   readonly procedures = new Map<number, ProcedureRecord>();
   meta: MetaLocation | undefined;
+  /** RegionServers that have registered, until their recovery is stored. */
+  readonly servers = new Set<ServerName>();
   /** Servers that were decommissioned. */
   draining: readonly ServerName[] = [];
   peers: readonly ReplicationPeer[] = [];
@@ -46,8 +50,8 @@ export class MasterStore {
     this.log = new EditLog(sys, fs, 'store', () => `${prefix}.${sys.clock.wall()}`, failed);
   }
 
-  /** Takes over from earlier masters. @returns whether there was one */
-  async open(): Promise<boolean> {
+  /** Takes over from earlier masters. */
+  async open(): Promise<void> {
     const { fs, log, serverName, sys } = this.server;
     const old = await fs.names(fs.layout.masterWals);
     const isFencing = !sys.hook('mutant:skip-store-fence');
@@ -59,6 +63,7 @@ export class MasterStore {
       procedures: [...this.procedures.values()],
       lastId,
       ...(meta && { meta }),
+      ...(this.servers.size > 0 && { started: [...this.servers] }),
       ...(draining.length > 0 && { draining }),
       ...(peers.length > 0 && { peers }),
     });
@@ -70,7 +75,6 @@ export class MasterStore {
       `Loaded RegionProcedureStore, ${this.procedures.size} procedures`,
     );
     sys.observe('store-opened', { master: serverName, procedures: this.procedures.size });
-    return old.length > 0;
   }
 
   /** Durable when the promise resolves. */
@@ -91,6 +95,22 @@ export class MasterStore {
   async saveMeta(meta: MetaLocation): Promise<void> {
     this.meta = meta;
     await this.append({ meta });
+  }
+
+  async saveServer(change: Pick<Entry, 'started' | 'expired'>): Promise<void> {
+    this.apply(change);
+    await this.append(change);
+  }
+
+  /** Ends this master when another one has taken its log away. */
+  async abortIfFenced(): Promise<void> {
+    const { fs, serverName } = this.server;
+    if (await fs.exists(this.folder(serverName))) return;
+    const why = new JavaException(
+      JAVA.fileNotFound,
+      `Parent directory doesn't exist: ${this.folder(serverName)}`,
+    );
+    this.server.abort('IOE in log roller', why);
   }
 
   async saveDraining(draining: readonly ServerName[]): Promise<void> {
@@ -138,7 +158,19 @@ export class MasterStore {
     sys.observe('store-taken-over', { from: name.replace(DEAD, ''), entries });
   }
 
-  private apply({ procedures = [], removed = [], meta, draining, peers, lastId = 0 }: Entry): void {
+  private apply(entry: Entry): void {
+    const {
+      procedures = [],
+      removed = [],
+      started = [],
+      expired = '',
+      meta,
+      draining,
+      peers,
+      lastId = 0,
+    } = entry;
+    for (const name of started) this.servers.add(name);
+    this.servers.delete(expired);
     for (const one of procedures) this.procedures.set(one.id, one);
     for (const id of removed) this.procedures.delete(id);
     this.meta = meta ?? this.meta;

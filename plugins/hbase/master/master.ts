@@ -1,17 +1,22 @@
 /** `HMaster`: waits to become active, then takes the cluster over in the order of HBase 2.5. */
 
-import type { DaemonProcess, JavaException } from '../../hadoop-common/door.ts';
+import type { Timer } from '../../../core/plugin/index.ts';
+import { type DaemonProcess, JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { isOld } from '../history/bugs.ts';
 import type { Bytes } from '../protocols/bytes.ts';
+import { readMetaLocation } from '../protocols/messages.ts';
 import { META_TABLE, SYSTEM_NAMESPACE } from '../protocols/names.ts';
 import type { ServerName, TableName } from '../protocols/regions.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 import { HBaseServer } from '../server/hbase-server.ts';
+import { javaError, remoteError } from '../server/remote-error.ts';
 import { textContent } from '../zookeeper/znode-contents.ts';
 import { AssignmentManager } from './assignment/assignment-manager.ts';
+import type { RegionNode } from './assignment/region-states.ts';
 import { Balancer } from './balancer.ts';
 import { CatalogJanitor } from './catalog-janitor.ts';
+import type { Term } from './election.ts';
 import { winElection } from './election.ts';
 import { createLayout } from './first-start.ts';
 import { followLiveServers } from './live-servers.ts';
@@ -31,6 +36,9 @@ import { NAMESPACE_DESCRIPTOR, NAMESPACE_TABLE } from './system-tables.ts';
 import { Tables } from './tables.ts';
 
 export const MASTER_LOG = 'master.HMaster';
+
+/** `hbase.master.namespace.init.timeout` */
+const NAMESPACE_WAIT_MS = 300_000;
 
 export class HMaster {
   readonly server: HBaseServer;
@@ -66,7 +74,7 @@ export class HMaster {
     const { sys } = server;
 
     this.store = new MasterStore(server);
-    this.servers = new ServerManager(server, (name) => void this.recover(name));
+    this.servers = new ServerManager(server, this.store, (name) => void this.recover(name));
     this.assignment = new AssignmentManager(server, this.store, this.servers);
     this.tables = new Tables(server, this.assignment.meta);
     this.namespaces = new Namespaces(server);
@@ -92,14 +100,31 @@ export class HMaster {
     const { server } = this;
     await server.zk.createBaseNodes();
     server.sys.state('backup');
-    if (await winElection(server)) {
-      server.sys.state('initializing');
-      await this.finishInitialization();
-      await server.stopped;
-      await this.store.close();
-      await server.zk.delete(server.zk.paths.master);
-    }
+    const term = await winElection(server);
+    if (term) await this.serve(term);
     await server.zk.zk.close();
+  }
+
+  private async serve({ deposed }: Term): Promise<void> {
+    const { server } = this;
+    let hasZnode = true;
+    void deposed.then(async () => {
+      hasZnode = false;
+      // It goes on, until a successor takes its log.
+      while (!server.isStopping) {
+        await server.sys.sleep(server.read('hbase.server.thread.wakefrequency'));
+        await this.store.abortIfFenced().catch(remoteError);
+      }
+    });
+    server.sys.state('initializing');
+    await Promise.race([this.finishInitialization(), server.stopped]).catch((error: unknown) => {
+      const why = javaError(error);
+      server.log.error(MASTER_LOG, 'Failed to become active master', why);
+      server.abort('Unhandled exception. Starting shutdown.', why);
+    });
+    await server.stopped;
+    await this.store.close();
+    if (hasZnode) await server.zk.delete(server.zk.paths.master);
   }
 
   /** `finishActiveMasterInitialization` */
@@ -111,7 +136,8 @@ export class HMaster {
     this.times = { active: sys.clock.wall(), initialized: 0 };
     this.clusterId = await createLayout(server);
     await this.snapshots.checkAtStart();
-    const isFirst = !(await store.open());
+    await store.open();
+    if (!store.meta) await this.adoptMetaLocation();
     for (const name of store.draining) servers.draining.add(name);
     await executor.recover();
     this.restoreMetaLocation();
@@ -121,19 +147,24 @@ export class HMaster {
     }
     await zk.ensure(zk.paths.in('switch'));
     if (server.read('hbase.split.wal.zk.coordinated')) this.splitLogManager.start();
+    // The recovery of servers, which may begin at once, opens regions.
+    await this.tables.load();
     this.isServing = true;
-    await followLiveServers(server, servers);
+    await followLiveServers(server, servers, [...store.servers]);
     await zk.create(zk.paths.running, textContent(dateText(sys.clock.wall())));
     await zk.exists(zk.paths.running);
     await createProcedureNodes(server);
-    await this.tables.load();
+
     executor.resume(false);
-    if (isFirst && store.meta === undefined) {
-      await executor.result(await executor.submit({ type: 'InitMetaProcedure', data: {} }));
+    if (store.meta === undefined) {
+      const begun = [...store.procedures.values()].find(({ type }) => type === 'InitMetaProcedure');
+      await executor.result(
+        begun?.id ?? (await executor.submit({ type: 'InitMetaProcedure', data: {} })),
+      );
     }
     log.info(MASTER_LOG, 'Wait for region servers to report in');
     await servers.waitForServers();
-    await assignment.load(this.tables);
+    await this.needing(assignment.metaRegion, assignment.load(this.tables));
     this.tellMetaLoaded();
     await this.tables.setState(META_TABLE, 'ENABLED');
     for (const [table, state] of this.tables.states) await this.tables.mirror(table, state);
@@ -150,6 +181,34 @@ export class HMaster {
     sys.observe('master-active', { master: serverName });
     void this.balancer.run();
     this.janitor.run();
+  }
+
+  /** Without its store, a master believes the znode. */
+  private async adoptMetaLocation(): Promise<void> {
+    const { zk } = this.server;
+    const server = readMetaLocation((await zk.read(zk.paths.metaServer)) ?? '');
+    if (server !== undefined) await this.store.saveMeta({ state: 'OPEN', server, openSeqNum: -1 });
+  }
+
+  /** Says from time to time why the start does not go on. */
+  private async needing(region: RegionNode, reading: Promise<void>): Promise<void> {
+    const { log, sys } = this.server;
+    let timer: Timer;
+    const warnAfter = (ms: number): void => {
+      timer = sys.timer(ms, () => {
+        const { info, state, server = null } = region;
+        const isRecovering = [...this.store.procedures.values()].some(
+          ({ type }) => type === 'ServerCrashProcedure',
+        );
+        log.warn(
+          MASTER_LOG,
+          `${info.regionName} is NOT online; state={${info.encodedName} state=${state}, server=${server}}; ServerCrashProcedures=${isRecovering}. Master startup cannot progress, in holding-pattern until region onlined.`,
+        );
+        warnAfter(Math.min(2 * ms, 60_000));
+      });
+    };
+    warnAfter(1_000);
+    await reading.finally(() => timer.cancel());
   }
 
   private restoreMetaLocation(): void {
@@ -170,7 +229,10 @@ export class HMaster {
       const isMoving = node.procedure !== undefined || executor.isBusy(node.info);
       const isReplaced = node.info.split && !isOld(this.server.sys, 'HBASE-23187');
       if (!isEnabled || isMoving || isReplaced) return false;
-      return node.server === undefined || servers.isGone(node.server);
+      if (node.server === undefined) return true;
+      return (
+        servers.isGone(node.server) && !(node.state === 'OPEN' && servers.isUnknown(node.server))
+      );
     });
     await Promise.all(lost.map((node) => executor.submit(transit(node, 'ASSIGN'))));
   }
@@ -183,7 +245,14 @@ export class HMaster {
       await executor.result(await this.create(NAMESPACE_DESCRIPTOR, []));
     }
     const [region] = assignment.states.ofTable(NAMESPACE_TABLE);
-    if (region) await namespaces.load(region);
+    if (!region) {
+      await server.sys.sleep(NAMESPACE_WAIT_MS);
+      throw new JavaException(
+        JAVA.io,
+        `Timedout ${NAMESPACE_WAIT_MS}ms waiting for namespace table to be assigned and enabled`,
+      );
+    }
+    await this.needing(region, namespaces.load(region));
     for (const name of ['default', SYSTEM_NAMESPACE]) {
       if (namespaces.all.has(name)) continue;
       const data = { descriptor: { name, configuration: {} } };
@@ -212,6 +281,7 @@ export class HMaster {
     const carriedMeta = metaRegion.server === server;
     const data = { server, carriedMeta };
     const id = await this.executor.submit({ type: 'ServerCrashProcedure', data });
+    void this.store.saveServer({ expired: server });
     const text = `Scheduled ServerCrashProcedure pid=${id} for ${server} (carryingMeta=${carriedMeta})`;
     this.server.log.info('assignment.AssignmentManager', text);
   }

@@ -14,6 +14,9 @@ import { PROCEDURES } from './procedures/index.ts';
 
 /** How long the result of a finished procedure is kept. */
 const KEPT_MS = 900_000;
+/** Before a step is repeated. The real master repeats some steps without any pause. */
+const FIRST_PAUSE_MS = 1_000;
+const LONGEST_PAUSE_MS = 8_000;
 /** The state of a parent that only waits for its children. */
 const END = 'END';
 
@@ -86,8 +89,8 @@ export class ProcedureExecutor {
     if (!isRunning(record)) await this.finish(record);
   }
 
-  private async step(before: ProcedureRecord): Promise<ProcedureRecord> {
-    const { steps } = typeOf(before);
+  private async step(before: ProcedureRecord, pauseMs = FIRST_PAUSE_MS): Promise<ProcedureRecord> {
+    const { steps, insists } = typeOf(before);
     const { state, id, data } = before;
     const begun = { ...before, trail: [...before.trail, state] };
     this.store.procedures.set(id, begun);
@@ -98,6 +101,12 @@ export class ProcedureExecutor {
       if (!(error instanceof JavaException)) throw error;
       await this.master.checkFileSystem(error);
       const { javaClass, message } = error;
+      if (insists && !javaClass.startsWith('java.lang.')) {
+        const { log, sys } = this.master.server;
+        log.warn(typeOf(before).javaClass, insists(state, pauseMs), error);
+        await sys.sleep(pauseMs);
+        return this.step(before, Math.min(2 * pauseMs, LONGEST_PAUSE_MS));
+      }
       return { ...begun, status: 'ROLLEDBACK', error: { javaClass, message } };
     }
     const states = Object.keys(steps);

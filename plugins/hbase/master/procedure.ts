@@ -31,6 +31,8 @@ export interface ProcedureType<D> {
   share?(data: D): string | undefined;
   /** Runs before `hbase:meta` has been read. */
   needsNoMeta?(data: D): boolean;
+  /** What it logs before it repeats a step that has failed. Without this, a failure ends it. */
+  insists?(state: string, pauseMs: number): string;
   readonly steps: Readonly<Record<string, Step<D>>>;
 }
 

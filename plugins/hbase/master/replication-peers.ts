@@ -50,6 +50,11 @@ export class ReplicationPeers {
 
   async update(id: string, change: Partial<ReplicationPeer>): Promise<void> {
     this.find(id);
+    if (change.bandwidth)
+      this.server.sys.caveat({
+        notModelled: 'set_peer_bandwidth',
+        what: 'edits are sent at full speed',
+      });
     await this.save(
       this.store.peers.map((peer) => (peer.id === id ? { ...peer, ...change, id } : peer)),
     );

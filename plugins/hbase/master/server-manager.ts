@@ -7,6 +7,7 @@ import { isSameAddress, serverAddress } from '../protocols/names.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import { YOU_ARE_DEAD } from '../protocols/servers.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
+import type { MasterStore } from './master-store.ts';
 
 const LOG = 'master.ServerManager';
 const CLOCK_SKEW = 'org.apache.hadoop.hbase.ClockOutOfSyncException';
@@ -37,6 +38,7 @@ export class ServerManager {
   /** @param crashed starts the recovery of a server */
   constructor(
     private readonly server: HBaseServer,
+    private readonly store: MasterStore,
     private readonly crashed: (server: ServerName) => void,
   ) {}
 
@@ -88,8 +90,9 @@ export class ServerManager {
     return !this.isOnline(server) && !this.crashing.has(server);
   }
 
-  isCrashing(server: ServerName): boolean {
-    return this.crashing.has(server);
+  /** Neither online nor declared dead: no list of this master has it, so nobody frees its regions. */
+  isUnknown(server: ServerName): boolean {
+    return !this.isOnline(server) && !this.expired.has(server);
   }
 
   /** `regionServerStartup` @throws ClockOutOfSyncException, YouAreDeadException */
@@ -121,6 +124,7 @@ export class ServerManager {
     this.byAddress.set(`${host}:${port}`, server);
     this.setLoad(server, emptyLoad(server));
     sys.observe('server-registered', { server });
+    if (!this.store.servers.has(server)) void this.store.saveServer({ started: [server] });
   }
 
   /** `regionServerReport` @throws YouAreDeadException */
@@ -144,6 +148,8 @@ export class ServerManager {
     if (this.expired.has(server)) return;
     const { log, serverName, sys } = this.server;
     log.info(LOG, `Processing expiration of ${server} on ${serverName}`);
+    // One that died before the time of this master is recovered, but not listed.
+    if (this.isOnline(server)) this.dead.push(server);
     this.recovering(server);
     sys.observe('server-expired', { server });
     this.crashed(server);
@@ -156,13 +162,13 @@ export class ServerManager {
     this.names = undefined;
     this.crashing.add(server);
     this.expired.add(server);
-    this.dead.push(server);
   }
 
   /** An earlier master has begun to recover the server. */
   resumeRecovery(server: ServerName): void {
     this.recovering(server);
     this.inherited.add(server);
+    this.dead.push(server);
   }
 
   /** The logs of the server are split. */

@@ -57,8 +57,14 @@ export class Tables {
   async mirror(table: TableName, state: TableState): Promise<void> {
     const { zk, sys } = this.server;
     const path = sys.hook('mutant:foreign-znode') ? `/hbase-other-${table}` : zk.paths.table(table);
-    await zk.ensure(path);
-    await zk.set(path, `PBUF${tableStateMessage(state)}`);
+    try {
+      await zk.ensure(path);
+      await zk.set(path, `PBUF${tableStateMessage(state)}`);
+    } catch (error) {
+      if (!(error instanceof JavaException)) throw error;
+      const text = 'Failed setting table state to zookeeper mirrored for hbase-1.x clients';
+      this.server.log.warn('master.MirroringTableStateManager', text, error);
+    }
   }
 
   /** Writes the next version of the descriptor, and deletes the one before. */

@@ -95,6 +95,8 @@ export class Logs {
       await this.moveToOld(log.path);
     }
     for (const { path } of this.old) await this.moveToOld(path);
+    const { fs, serverName } = this.server;
+    await fs.delete(fs.layout.walFolder(serverName));
   }
 
   private async moveToOld(path: string): Promise<void> {

@@ -245,7 +245,8 @@ export class HRegionServer {
       for (const online of this.regions.all()) {
         const { memstoreBytes, oldestEditMs = Infinity } = online.region;
         const isOld = sys.clock.monotonic() - oldestEditMs > ageMs;
-        if (memstoreBytes >= flushBytes || isOld) await this.regions.flush(online);
+        const limitBytes = Number(online.region.descriptor.values.MEMSTORE_FLUSHSIZE ?? flushBytes);
+        if (memstoreBytes >= limitBytes || isOld) await this.regions.flush(online);
       }
     }
   }

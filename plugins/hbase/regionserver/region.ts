@@ -12,7 +12,7 @@ import { tableText } from '../protocols/table-text.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 import { compareCells, RowTable, type StoredCell } from './row-table.ts';
 import type { RowCells, WalEntry } from './store-file.ts';
-import { type Families, visibleCells } from './visible-cells.ts';
+import { type Families, newestVersions, visibleCells } from './visible-cells.ts';
 
 /** Where a region writes its edits. */
 export type WriteAheadLog = (entry: WalEntry) => Promise<void>;
@@ -84,8 +84,12 @@ export class Region {
   /** The cells of a row that a query sees; undefined if there are none. */
   select(row: Bytes, query: Query, filter: RowFilter): Result | undefined {
     const stored = this.rows.cells(row);
-    const cells = visibleCells(stored, this.families, query, this.sys.clock.wall());
-    return cells.length === 0 ? undefined : filter.apply({ row, cells });
+    // A filter sees all versions that the family keeps; the query counts only those that pass.
+    const seen = query.filter === undefined ? query : { ...query, maxVersions: Infinity };
+    const cells = visibleCells(stored, this.families, seen, this.sys.clock.wall());
+    const passed = cells.length === 0 ? undefined : filter.apply({ row, cells });
+    if (!passed || seen === query) return passed;
+    return { row, cells: newestVersions(passed.cells, query.maxVersions) };
   }
 
   /** @returns the new cells of an `INCREMENT` or `APPEND` */
@@ -93,6 +97,8 @@ export class Region {
     const mutation = this.wholeRow(given);
     const { row, cells, nonce } = mutation;
     this.checkOpen();
+    if (this.descriptor.values.READONLY === 'true')
+      throw new JavaException(HBASE_EXCEPTION.doNotRetry, 'region is read only');
     this.checkRow(row);
     this.checkFamilies(cells);
     this.writeRequests += 1;
@@ -167,14 +173,17 @@ export class Region {
     const { encodedName: region, tableName: table } = this.info;
     const entry: WalEntry = { region, table, seq, rows: stamped };
     const { scopes } = this;
-    const synced = this.log(scopes ? { ...entry, scopes, ...(clusters && { clusters }) } : entry);
+    const isLogged = this.descriptor.values.DURABILITY !== 'SKIP_WAL';
+    const synced =
+      isLogged && this.log(scopes ? { ...entry, scopes, ...(clusters && { clusters }) } : entry);
     if (!this.sys.hook('mutant:acknowledge-early')) await synced;
     for (const edit of stamped) {
       this.rows.add(...edit);
       this.remember(edit);
     }
     this.appliedSeq = Math.max(this.appliedSeq, seq);
-    this.sys.observe('edit-acknowledged', { region: this.key, seq });
+    // Without the log, nothing is promised.
+    if (isLogged) this.sys.observe('edit-acknowledged', { region: this.key, seq });
   }
 
   private cellsOf({ kind, row, cells }: Mutation): StoredCell[] {

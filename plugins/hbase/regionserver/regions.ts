@@ -177,7 +177,8 @@ export class Regions {
   }
 
   private async compactNow(online: OnlineRegion, isMajor: boolean): Promise<void> {
-    if (!this.isCompacting) return;
+    if (!this.isCompacting || online.region.descriptor.values.COMPACTION_ENABLED === 'false')
+      return;
     this.compactions.set(online, isMajor ? 'MAJOR' : 'MINOR');
     try {
       await online.storage.compact(isMajor);

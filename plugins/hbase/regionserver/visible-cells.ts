@@ -4,7 +4,7 @@
  */
 
 import type { Bytes } from '../protocols/bytes.ts';
-import type { Column, Query } from '../protocols/cells.ts';
+import type { Cell, Column, Query } from '../protocols/cells.ts';
 import type { ColumnFamilyDescriptor } from '../protocols/tables.ts';
 import type { StoredCell } from './row-table.ts';
 
@@ -34,17 +34,18 @@ export function visibleCells(
   );
   const markers = chosen.filter(({ type }) => type !== 'Put');
   const values = chosen.filter((cell) => cell.type === 'Put' && isInRange(cell));
-  if (query.raw) {
-    const shown = new Set(byColumn(values).flatMap((versions) => versions.slice(0, maxVersions)));
-    return chosen.filter((cell) => (cell.type === 'Put' ? shown.has(cell) : isInRange(cell)));
-  }
+  if (query.raw) return newestVersions(chosen.filter(isInRange), maxVersions);
   return byColumn(values).flatMap((versions) => {
     const family = families.get(versions[0]!.family);
     if (!family) return [];
     const { VERSIONS = 1, MIN_VERSIONS = 0, TTL = Infinity } = family.values;
+    // A family that keeps deleted cells shows them to queries that end before the deletion.
+    const inForce = keepsDeleted(family)
+      ? markers.filter(({ timestamp }) => timestamp < to)
+      : markers;
     return versions
       .filter((cell, at) => cell.timestamp !== versions[at - 1]?.timestamp)
-      .filter((cell) => !markers.some((marker) => covers(marker, cell)))
+      .filter((cell) => !inForce.some((marker) => covers(marker, cell)))
       .filter(
         (cell, at) => at < Number(MIN_VERSIONS) || cell.timestamp + Number(TTL) * 1_000 > nowMs,
       )
@@ -52,12 +53,27 @@ export function visibleCells(
   });
 }
 
-/** What a major compaction keeps. */
-export function compacted(cells: readonly StoredCell[], families: Families, nowMs: number) {
-  return visibleCells(cells, families, { columns: [], maxVersions: Infinity }, nowMs);
+/** The first values of each column, and all markers. */
+export function newestVersions<C extends Cell>(cells: readonly C[], count: number): C[] {
+  const values = cells.filter(({ type }) => type === 'Put');
+  const kept = new Set(byColumn(values).flatMap((versions) => versions.slice(0, count)));
+  return cells.filter((cell) => cell.type !== 'Put' || kept.has(cell));
 }
 
-function isIn({ family, qualifier }: Column, cell: StoredCell): boolean {
+/** What a major compaction keeps. */
+export function compacted(cells: readonly StoredCell[], families: Families, nowMs: number) {
+  const keeps = ({ family }: Cell): boolean => keepsDeleted(families.get(family));
+  const undeleted = cells.filter((cell) => cell.type === 'Put' || !keeps(cell));
+  const kept = new Set(
+    visibleCells(undeleted, families, { columns: [], maxVersions: Infinity }, nowMs),
+  );
+  return cells.filter((cell) => kept.has(cell) || (cell.type !== 'Put' && keeps(cell)));
+}
+
+const keepsDeleted = (family: ColumnFamilyDescriptor | undefined): boolean =>
+  (family?.values.KEEP_DELETED_CELLS ?? 'FALSE') !== 'FALSE';
+
+function isIn({ family, qualifier }: Column, cell: Cell): boolean {
   const isWide = qualifier === undefined || (cell.type !== 'Put' && REACH[cell.type].family);
   return family === cell.family && (isWide || qualifier === cell.qualifier);
 }
@@ -67,8 +83,8 @@ function covers(marker: StoredCell, cell: StoredCell): boolean {
   return (age === 0 || (age > 0 && REACH[marker.type as Marker].older)) && isIn(cell, marker);
 }
 
-function byColumn(values: readonly StoredCell[]): readonly StoredCell[][] {
-  const columns: StoredCell[][] = [];
+function byColumn<C extends Cell>(values: readonly C[]): readonly C[][] {
+  const columns: C[][] = [];
   for (const cell of values) {
     const last = columns.at(-1);
     if (last && isIn(last[0]!, cell)) last.push(cell);

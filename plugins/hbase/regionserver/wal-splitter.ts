@@ -1,6 +1,7 @@
 /** `WALSplitter`: sorts the edits of a dead server's log by region, into `recovered.edits`. */
 
 import { JavaException } from '../../hadoop-common/door.ts';
+import { urlEncoded } from '../fs/layout.ts';
 import type { RemoteError } from '../protocols/client-service.ts';
 import type { SplitWal } from '../protocols/servers.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
@@ -44,27 +45,37 @@ export class WalSplitter {
     let edits = 0;
     for (const [region, entries] of regions) {
       edits += entries.length;
-      await this.writeRecovered(region, entries);
+      await this.writeRecovered(path, region, entries);
     }
     const what = `Processed ${edits} edits across ${regions.size} Regions; skipped=${skipped}`;
     log.info('wal.WALSplitter', `${what}; WAL=${fs.qualify(path)}`);
     sys.observe('log-split', { path, edits, regions: regions.size });
   }
 
-  /** The file is named after its last edit, and replaces that of an earlier attempt. */
-  private async writeRecovered(region: string, entries: readonly WalEntry[]): Promise<void> {
-    const { fs } = this.server;
+  /**
+   * The file is named after its last edit. After a failed write, two logs end with the same edit, and the
+   * later one has only repeated a few: the file with more edits stays.
+   */
+  private async writeRecovered(
+    log: string,
+    region: string,
+    entries: readonly WalEntry[],
+  ): Promise<void> {
+    const { fs, serverName } = this.server;
     const last = entries.at(-1);
     if (!last) return;
     const folder = `${fs.layout.table(last.table)}/${region}`;
     // The region may have been deleted or merged since.
     if (!(await fs.exists(folder))) return;
     const name = String(last.seq).padStart(DIGITS, '0');
-    const temporary = `${folder}/recovered.edits/${name}.temp`;
     const target = `${folder}/recovered.edits/${name}`;
+    const temporary = `${target}-${log.slice(log.lastIndexOf('/') + 1)}-${urlEncoded(serverName)}.temp`;
     await fs.write(temporary, entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''));
-    await fs.delete(target);
-    await fs.move(temporary, target);
+    while (!(await fs.move(temporary, target))) {
+      const isLonger = (await readEdits(fs, target)).length < entries.length;
+      await fs.delete(isLonger ? target : temporary);
+      if (!isLonger) return;
+    }
   }
 }
 

@@ -1,8 +1,15 @@
 /** `hbase-config.sh`: options and variables that all scripts of HBase share. */
 
 import { type System, SystemError } from '../../../core/plugin/index.ts';
-import { runEnvFile, ScriptVariables } from '../../hadoop-common/door.ts';
+import {
+  Configuration,
+  hostsIn,
+  runEnvFile,
+  runOnHost,
+  ScriptVariables,
+} from '../../hadoop-common/door.ts';
 import { dirname, resolvePath } from '../../zookeeper/door.ts';
+import { HBASE_SITE } from '../conf/places.ts';
 
 export interface HBaseScript {
   readonly sys: System;
@@ -49,4 +56,30 @@ export function textOf(sys: System, path: string): string | undefined {
     if (error instanceof SystemError) return undefined;
     throw error;
   }
+}
+
+/** @param file absolute, or in the folder of the configuration */
+export function hostsOf({ sys, confDir }: HBaseScript, file: string): readonly string[] {
+  return hostsIn(textOf(sys, resolvePath(confDir, file)) ?? '');
+}
+
+/** Runs `hbase-daemon.sh` over ssh. Each line begins with the name of the host. */
+export function daemonOn(
+  { sys, home, confDir }: HBaseScript,
+  host: string,
+  args: readonly string[],
+): Promise<void> {
+  return runOnHost(sys, host, [
+    'ssh',
+    host,
+    `${home}/bin/hbase-daemon.sh`,
+    '--config',
+    confDir,
+    ...args,
+  ]);
+}
+
+export function confOf({ sys, variables }: HBaseScript): Configuration {
+  for (const [name, value] of variables.environment()) sys.env.set(name, value);
+  return Configuration.load(sys, HBASE_SITE);
 }

@@ -1,10 +1,10 @@
 /** `start-hbase.sh`, `stop-hbase.sh` and `hbase-daemons.sh`, which reach other hosts over ssh. */
 
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
-import { Configuration, hostsIn, runOnHost, SCRIPT_STARTUP } from '../../hadoop-common/door.ts';
+
+import { SCRIPT_STARTUP } from '../../hadoop-common/door.ts';
 import { hbaseKeys } from '../conf/keys.ts';
-import { HBASE_SITE } from '../conf/places.ts';
-import { type HBaseScript, hbaseConfig, textOf } from './environment.ts';
+import { confOf, daemonOn, type HBaseScript, hbaseConfig, hostsOf } from './environment.ts';
 
 const POLL_MS = 1_000;
 
@@ -60,7 +60,15 @@ export const hbaseDaemons: CommandDefinition = {
     const script = await hbaseConfig(sys);
     if (typeof script === 'number') return script;
     if (script.args.length > 0) {
-      await onHosts(script, script.hostsFile ?? 'regionservers', script.args);
+      const [action = '', what, ...more] = script.args;
+      if (what === 'master-backup')
+        await onHosts(script, script.hostsFile ?? 'backup-masters', [
+          action,
+          'master',
+          '--backup',
+          ...more,
+        ]);
+      else await onHosts(script, script.hostsFile ?? 'regionservers', script.args);
       return 0;
     }
     const usage = 'Usage: hbase-daemons.sh [--config <hbase-confdir>]  [--hosts regionserversfile]';
@@ -69,23 +77,15 @@ export const hbaseDaemons: CommandDefinition = {
   },
 };
 
-/** All at the same time; each line begins with the name of its host. */
-async function onHosts(
-  { sys, home, confDir }: HBaseScript,
-  file: string,
-  args: readonly string[],
-): Promise<void> {
-  const text = textOf(sys, file.startsWith('/') ? file : `${confDir}/${file}`) ?? '';
-  const command = [`${home}/bin/hbase-daemon.sh`, '--config', confDir, ...args];
-  await Promise.all(hostsIn(text).map((host) => runOnHost(sys, host, ['ssh', host, ...command])));
+/** All at the same time. */
+async function onHosts(script: HBaseScript, file: string, args: readonly string[]): Promise<void> {
+  await Promise.all(hostsOf(script, file).map((host) => daemonOn(script, host, args)));
 }
 
-function refuse({ sys, variables }: HBaseScript): string | undefined {
-  for (const [name, value] of variables.environment()) sys.env.set(name, value);
-  const conf = Configuration.load(sys, HBASE_SITE);
-  if (!conf.read(hbaseKeys['hbase.cluster.distributed'])) {
+function refuse(script: HBaseScript): string | undefined {
+  if (!confOf(script).read(hbaseKeys['hbase.cluster.distributed'])) {
     return 'not modelled: all of HBase in one process; set hbase.cluster.distributed to true';
   }
-  if (variables.get('HBASE_MANAGES_ZK') === 'false') return undefined;
+  if (script.variables.get('HBASE_MANAGES_ZK') === 'false') return undefined;
   return 'not modelled: a ZooKeeper that HBase starts; set HBASE_MANAGES_ZK=false in hbase-env.sh';
 }

@@ -15,6 +15,7 @@ import { HBaseFileSystem } from '../fs/hbase-file-system.ts';
 import { META_TABLE, serverAddress } from '../protocols/names.ts';
 import type { RegionInfo, ServerName } from '../protocols/regions.ts';
 import { ZKWatcher } from '../zookeeper/zk-watcher.ts';
+import { checkHeapShares } from './heap-shares.ts';
 
 type HBaseKeys = typeof hbaseKeys;
 type ValueOf<K> = K extends HadoopKey<infer T> ? T : never;
@@ -44,6 +45,7 @@ export class HBaseServer {
     readonly kind: Kind,
   ) {
     const { sys, conf, log } = process;
+    checkHeapShares(conf);
     this.sys = sys;
     this.conf = conf;
     this.log = log;

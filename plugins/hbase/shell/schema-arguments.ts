@@ -4,7 +4,7 @@ import { pastLimit } from '../../../core/plugin/index.ts';
 import { type Bytes, bytesOf, textOfBytes } from '../protocols/bytes.ts';
 import { familyDescriptor } from '../protocols/table-text.ts';
 import type { ColumnFamilyDescriptor } from '../protocols/tables.ts';
-import { argumentError, fromStringBinary, integer } from './arguments.ts';
+import { argumentError, fromStringBinary, integer, isTrue } from './arguments.ts';
 import { notModelled } from './ruby/errors.ts';
 import { type Hash, isHash, isList, textOf, type Value } from './ruby/values.ts';
 
@@ -35,6 +35,8 @@ const REFUSED =
 /** Values of which HBase knows only some. */
 const CHOICES: Readonly<Record<string, readonly [what: string, ...choices: string[]]>> = {
   BLOOMFILTER: ['BloomFilter type', 'NONE', 'ROW', 'ROWCOL', 'ROWPREFIX_FIXED_LENGTH'],
+  DURABILITY: ['Durability', 'USE_DEFAULT', 'SKIP_WAL', 'ASYNC_WAL', 'SYNC_WAL', 'FSYNC_WAL'],
+  KEEP_DELETED_CELLS: ['KeepDeletedCells', 'FALSE', 'TRUE', 'TTL'],
   COMPRESSION: [
     'Compression',
     'LZO',
@@ -97,6 +99,8 @@ function attributesOf(
   const unknown: string[] = [];
   for (const [key, value] of options) {
     if (REFUSED.test(key)) throw notModelled(`The attribute ${key} is`);
+    if (key === 'NEW_VERSION_BEHAVIOR' && isTrue(value))
+      throw notModelled(`The attribute ${key} is`);
     const kind = known.get(key);
     if (kind) values[key] = attribute(key, value, kind);
     else if (!/^(?:METADATA|CONFIGURATION)$/.test(key) && !others.includes(key)) unknown.push(key);
@@ -166,13 +170,13 @@ function evenSplits(algorithm: string, regions: number): readonly Bytes[] {
   const count = BigInt(regions);
   switch (algorithm) {
     case 'HexStringSplit':
-      return numbers.map((n) => ((0xffffffffn * n) / count).toString(16).padStart(8, '0'));
+      return numbers.map((n) => ((2n ** 32n / count) * n).toString(16).padStart(8, '0'));
     case 'DecimalStringSplit':
-      return numbers.map((n) => ((99999999n * n) / count).toString().padStart(8, '0'));
+      return numbers.map((n) => ((10n ** 8n / count) * n).toString().padStart(8, '0'));
     case 'UniformSplit':
       return numbers.map((n) => {
         const raw = new Uint8Array(8);
-        new DataView(raw.buffer).setBigUint64(0, ((2n ** 64n - 1n) * n) / count);
+        new DataView(raw.buffer).setBigUint64(0, (2n ** 64n / count) * n);
         return bytesOf(raw);
       });
     default:

@@ -6,6 +6,7 @@ import { hbaseShell } from '../shell/hbase-shell.ts';
 import { canary } from './canary.ts';
 import { createSnapshot } from './create-snapshot.ts';
 import { exportSnapshot } from './export-snapshot.ts';
+import { regionMover } from './region-mover.ts';
 import { rowCounter } from './row-counter.ts';
 import { snapshotInfo } from './snapshot-info.ts';
 
@@ -15,6 +16,7 @@ export const tools: Readonly<Record<string, CommandDefinition>> = {
   CanaryTool: canary,
   CreateSnapshot: createSnapshot,
   ExportSnapshot: exportSnapshot,
+  RegionMover: regionMover,
   RowCounter: rowCounter,
   SnapshotInfo: snapshotInfo,
 };

@@ -5,7 +5,7 @@
  */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { is } from '../../../core/plugin/zookeeper.ts';
+import { JavaException } from '../../hadoop-common/door.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type { ZKWatcher } from './zk-watcher.ts';
 
@@ -39,7 +39,7 @@ export class ProcedureNodes {
       await this.zk.ensure(`${path}/${member}`);
       return true;
     } catch (error) {
-      if (is(error, 'noNode')) return false;
+      if (error instanceof JavaException) return false;
       throw error;
     }
   }

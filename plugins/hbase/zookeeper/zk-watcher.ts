@@ -14,6 +14,7 @@ import {
   ZooKeeper,
 } from '../../../core/plugin/zookeeper.ts';
 import type { Configuration, Logger } from '../../hadoop-common/door.ts';
+import { javaOf } from '../../hadoop-common/door.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { type Bytes, rawBytes } from '../protocols/bytes.ts';
 import { znodeContent, znodeData } from '../protocols/messages.ts';
@@ -145,6 +146,8 @@ export class ZKWatcher {
       try {
         return await call(this.zk, attempt);
       } catch (error) {
+        // Somebody has deleted a parent. That fails one operation, not the server.
+        if (error instanceof KeeperException && is(error, 'noNode')) throw javaOf(error);
         if (!(error instanceof KeeperException) || error.code !== Code.connectionLoss) throw error;
         if (attempt >= retries) {
           const failed = `ZooKeeper ${error.path ?? ''} failed after ${retries} attempts`;

@@ -91,8 +91,13 @@ export class AdminService implements Served<HAServiceProtocol>, Administration {
   refreshAdminAcls = () => this.whenActive();
   refreshServiceAcls = () => {
     const key = 'hadoop.security.authorization';
-    if (this.process.conf.get(key)?.trim().toLowerCase() === 'true') return this.whenActive();
-    throw yarnException(`${JAVA.io}: Service Authorization (${key}) not enabled.`);
+    if (this.process.conf.get(key)?.trim().toLowerCase() !== 'true') {
+      throw yarnException(`${JAVA.io}: Service Authorization (${key}) not enabled.`);
+    }
+    const what = 'calls are not checked against hadoop-policy.xml';
+    return this.whenActive(() =>
+      this.process.sys.caveat({ notModelled: '-refreshServiceAcl', what }),
+    );
   };
   refreshClusterMaxPriority = () => this.whenActive();
   getGroupsForUser = ({ user }: { user: string }, _call: RpcCall) => [user];

@@ -35,6 +35,8 @@ import { startWeb } from './web/web-app.ts';
 
 const LOGGER = 'resourcemanager.ResourceManager';
 
+const RELEASE = 'Hadoop 3.3.6';
+
 export class ResourceManager {
   readonly id: string | undefined;
   readonly isAutomatic: boolean;
@@ -45,6 +47,8 @@ export class ResourceManager {
   active: ActiveServices | undefined;
   /** When it entered its state, on the clock of its host. */
   since: number;
+  /** The excluded hosts when it started or last stepped down. */
+  private excludedAtRest: ReadonlySet<string>;
   private elector: EmbeddedElector | undefined;
   private adminActivity: Bean | undefined;
   private readonly isHa: boolean;
@@ -58,6 +62,7 @@ export class ResourceManager {
     const key = yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled'];
     this.isAutomatic = this.isHa && conf.read(key);
     this.hosts = new HostLists(process);
+    this.excludedAtRest = this.hosts.excluded;
     this.settings = readSchedulerSettings(sys);
     this.changing = sys.lock('ResourceManager');
   }
@@ -101,6 +106,7 @@ export class ResourceManager {
     return this.exclusively(async () => {
       const { log } = this.process;
       if (this.state === 'active') return log.info(LOGGER, 'Already in active state');
+
       if (this.isHa) this.refreshAll();
       log.info(LOGGER, 'Transitioning to active state');
       const { conf } = this.process;
@@ -129,6 +135,11 @@ export class ResourceManager {
       }
       this.enter('active');
       log.info(LOGGER, 'Transitioned to active state');
+      const forgotten = [...this.hosts.excluded].filter((host) => !this.excludedAtRest.has(host));
+      if (forgotten.length > 0 && !yarnBug(this.process.sys, 'YARN-10896')) {
+        const what = `the new active ResourceManager does not list the decommissioned ${forgotten.join(', ')}`;
+        this.process.sys.caveat({ bug: 'YARN-10896', release: RELEASE, what });
+      }
       if (this.isHa && !this.isAutomatic) void this.verify(services, backend);
     });
   }
@@ -174,6 +185,7 @@ export class ResourceManager {
 
   /** One that steps down starts over from the present files. */
   private rereadAsStandby(): void {
+    this.excludedAtRest = this.hosts.excluded;
     try {
       this.settings = readSchedulerSettings(this.process.sys);
     } catch (error) {
@@ -238,7 +250,13 @@ export class ResourceManager {
   /** Only the services that failed are given up, not those of a later activation. */
   private async retreat(services: ActiveServices | undefined): Promise<void> {
     const isStale = services !== undefined && services !== this.active;
-    if (isStale && !yarnBug(this.process.sys, 'YARN-11622')) return;
+    if (isStale && !yarnBug(this.process.sys, 'YARN-11622')) {
+      const what =
+        'a write of its last time as the active one fails late, and makes the ResourceManager standby again';
+      if (this.active)
+        this.process.sys.caveat({ bug: 'YARN-11622', release: RELEASE, what, isPossible: true });
+      return;
+    }
     this.process.log.info(LOGGER, 'Transitioning RM to Standby mode');
     await this.transitionToStandby();
     await this.elector?.rejoin();

@@ -1,8 +1,8 @@
 /** Procedures on namespaces, and the one that creates `hbase:meta`. */
 
-import { JavaException } from '../../../hadoop-common/door.ts';
+import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
-import { META_REGION } from '../../protocols/names.ts';
+import { META_REGION, META_TABLE } from '../../protocols/names.ts';
 import type { NamespaceDescriptor } from '../../protocols/tables.ts';
 import { procedureType } from '../procedure.ts';
 import { META_DESCRIPTOR } from '../system-tables.ts';
@@ -71,9 +71,18 @@ export const initMeta = procedureType<object>({
   javaClass: 'procedure.InitMetaProcedure',
   lock: () => 'META hbase:meta',
   needsNoMeta: () => true,
+  insists: (_state, pauseMs) => `Failed to init meta, suspend ${pauseMs}secs`,
   steps: {
     async INIT_META_WRITE_FS_LAYOUT({ server, tables }) {
       server.log.info('procedure.InitMetaProcedure', 'BOOTSTRAP: creating hbase:meta region');
+      const { fs } = server;
+      for (const { name } of tables.descriptors.has(META_TABLE) ? META_DESCRIPTOR.families : []) {
+        if ((await fs.names(fs.layout.family(META_REGION, name))).length === 0) continue;
+        const text =
+          'Meta table is not partial, please sideline this meta directory or run HBCK to fix this meta table, e.g. rebuild the server hostname in ZNode for the meta region';
+        throw new JavaException(JAVA.io, text);
+      }
+      if (tables.descriptors.has(META_TABLE)) await fs.delete(fs.layout.table(META_TABLE));
       await tables.saveDescriptor(META_DESCRIPTOR);
       await tables.createRegion(META_REGION, META_DESCRIPTOR);
     },

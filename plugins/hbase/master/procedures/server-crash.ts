@@ -23,6 +23,7 @@ export const serverCrash = procedureType<Crash>({
   javaClass: 'procedure.ServerCrashProcedure',
   lock: ({ server }) => `SERVER ${server}`,
   needsNoMeta: ({ carriedMeta }) => carriedMeta,
+  insists: (state) => `Failed state=${state}, retry`,
   steps: {
     SERVER_CRASH_START(master, { server, carriedMeta }, id) {
       const text = `Start pid=${id}; ServerCrashProcedure ${server}, splitWal=true, meta=${carriedMeta}`;
@@ -126,6 +127,7 @@ interface SplitWal {
 export const splitWal = procedureType<SplitWal>({
   javaClass: 'procedure.SplitWALProcedure',
   needsNoMeta: () => true,
+  insists: (state) => `Failed state=${state}, retry`,
   steps: {
     ACQUIRE_SPLIT_WAL_WORKER: () => {},
     async DISPATCH_WAL_TO_WORKER(master, { path, server }, id) {

@@ -1,6 +1,6 @@
 /** Procedures that split a region in two, or merge neighbours, and the removal of their parents. */
 
-import { JavaException } from '../../../hadoop-common/door.ts';
+import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import type { Bytes } from '../../protocols/bytes.ts';
 import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import { regionInfoContent } from '../../protocols/messages.ts';
@@ -27,6 +27,11 @@ export const splitRegion = procedureType<Split>({
   steps: {
     SPLIT_TABLE_REGION_PREPARE(master, { region, splitRow, table }) {
       const { info } = openRegion(master, region, 'splittable');
+      const off =
+        (!master.switches.isOn('switch/split') && 'due to split switch off') ||
+        (master.tables.descriptor(table).values.SPLIT_ENABLED === 'false' &&
+          'as region split is disabled for the table');
+      if (off) throw new JavaException(JAVA.io, `Split region ${info.regionName} failed ${off}`);
       const regionId = Math.max(master.server.sys.clock.wall(), info.regionId + 1);
       const { startKey, endKey } = info;
       const daughters = [
@@ -82,6 +87,11 @@ export const mergeRegions = procedureType<Merge>({
   lock,
   steps: {
     MERGE_TABLE_REGIONS_PREPARE(master, { table, regions }) {
+      const off =
+        (!master.switches.isOn('switch/merge') && 'because merge switch is off') ||
+        (master.tables.descriptor(table).values.MERGE_ENABLED === 'false' &&
+          'as region merge is disabled for the table');
+      if (off) throw new JavaException(JAVA.io, `Merge of [${regions.join(', ')}] failed ${off}`);
       const parents = regions
         .map((region) => openRegion(master, region, 'mergeable').info)
         .sort((a, b) => (a.startKey < b.startKey ? -1 : 1));

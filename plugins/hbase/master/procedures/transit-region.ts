@@ -49,6 +49,7 @@ export const transitRegion = procedureType<Transit>({
   javaClass: 'assignment.TransitRegionStateProcedure',
   lock: ({ region }) => `REGION ${region}`,
   share: ({ table }) => `TABLE ${table}`,
+  insists: (_state, pauseMs) => `Failed transition, suspend ${pauseMs / 1_000}secs`,
   needsNoMeta: ({ region }) => region === META_REGION.encodedName,
   steps: {
     async REGION_STATE_TRANSITION_CLOSE(master, data, id) {

@@ -120,7 +120,8 @@ export const dml: CommandGroup = {
     takes: [3, 5],
     about: 'Add 1, or another number, to a counter.',
     examples: ["incr 't1', 'r1', 'cf:n'", "incr 't1', 'r1', 'cf:n', 10"],
-    async run(shell, table, row, column, amount?: Value) {
+    async run(shell, table, row, column, amount?: Value, options?: Value) {
+      refuse(optionsOf(isHash(amount) ? amount : options), WRITE_OPTIONS);
       const by = isHash(amount) || amount === undefined ? 1n : long(amount ?? 1n, 'The value');
       const value = bytesOfLong(by);
       const result = await update(shell, 'INCREMENT', table, row, column, value);
@@ -146,7 +147,8 @@ export const dml: CommandGroup = {
     takes: [4, 5],
     about: 'Add bytes to the end of a cell.',
     examples: ["append 't1', 'r1', 'cf:a', 'value'"],
-    async run(shell, table, row, column, value) {
+    async run(shell, table, row, column, value, options?: Value) {
+      refuse(optionsOf(options), WRITE_OPTIONS);
       const result = await update(shell, 'APPEND', table, row, column, rowOf(value));
       shell.console.line(`CURRENT VALUE = ${toStringBinary(result.cells[0]?.value ?? '')}`);
     },

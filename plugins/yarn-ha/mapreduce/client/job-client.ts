@@ -33,6 +33,9 @@ export class JobClient extends HadoopProcess implements JobTool {
 
   /** Applies the generic options and returns the remaining arguments. */
   configure(args: readonly string[]): readonly string[] {
+    for (const option of ['-libjars', '-archives'].filter((one) => args.includes(one))) {
+      this.sys.caveat({ notModelled: option, what: 'the files do not reach the tasks' });
+    }
     return applyGenericOptions(this.sys, this.conf, args);
   }
 
@@ -64,6 +67,7 @@ export class JobClient extends HadoopProcess implements JobTool {
   /** @throws JavaException if the job cannot start */
   async runJob(type: AnyJobType, spec: JobSpec): Promise<JobResult> {
     const number = ++this.jobs;
+
     if (this.framework === 'local') return runLocalJob(this, type, spec, number);
     if (this.framework !== 'yarn') throw new JavaException(JAVA.io, NO_FRAMEWORK);
     const { jobId, client } = await submitJob(this, type, spec, number);

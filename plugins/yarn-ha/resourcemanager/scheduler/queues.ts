@@ -17,7 +17,12 @@ export interface Queue {
   readonly children: readonly Queue[];
 }
 
-const PREFIX = 'yarn.scheduler.capacity';
+const KEYS = {
+  queues: 'yarn.scheduler.capacity.root.*.queues',
+  state: 'yarn.scheduler.capacity.root.*.state',
+  capacity: 'yarn.scheduler.capacity.root.*.capacity',
+  'maximum-capacity': 'yarn.scheduler.capacity.root.*.maximum-capacity',
+} as const;
 /** How far the parts of siblings may be from 1 together. */
 const TOLERANCE = 0.0005;
 
@@ -26,15 +31,15 @@ const TOLERANCE = 0.0005;
  * @throws JavaException for what a ResourceManager refuses
  */
 export function readQueues(conf: Configuration, before?: Queue): Queue {
-  const root = readQueue(conf, 'root', { capacity: 1, most: 1, isStopped: false }, before);
-  if (root.children.length === 0) {
+  if (readList(conf.get('yarn.scheduler.capacity.root.queues') ?? '').length === 0) {
     throw new JavaException(
       'java.lang.IllegalStateException',
       'Queue configuration missing child queue names for root',
     );
   }
+  const root = readQueue(conf, 'root', { capacity: 1, most: 1, isStopped: false }, before);
   for (const { path, state, children } of before ? allOf(before) : []) {
-    if (state === 'STOPPED' || conf.get(`${PREFIX}.${path}.state`) === 'STOPPED') continue;
+    if (state === 'STOPPED' || conf.get(KEYS.state.replace('root.*', path)) === 'STOPPED') continue;
     const now = queueNamed(root, path);
     const running = `yet in stopped state. Current State : ${state}`;
     const problem = !now
@@ -60,7 +65,8 @@ function readQueue(
   above: Above,
   before: Queue | undefined,
 ): Queue {
-  const setting = (of: string, key: string) => conf.get(`${PREFIX}.${of}.${key}`)?.trim();
+  const setting = (of: string, key: keyof typeof KEYS) =>
+    conf.get(KEYS[key].replace('root.*', of))?.trim();
   const name = path.slice(path.lastIndexOf('.') + 1);
   const part = path === 'root' ? 1 : partIn(setting(path, 'capacity'), 0);
   const maximum = setting(path, 'maximum-capacity');

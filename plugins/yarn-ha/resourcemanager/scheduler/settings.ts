@@ -1,6 +1,7 @@
 /** What the scheduler reads from `yarn-site.xml` and `capacity-scheduler.xml`: at the start, and at each refresh. */
 
 import type { System } from '../../../../core/plugin/index.ts';
+import type { HadoopKey } from '../../../hadoop-common/door.ts';
 import { Configuration, JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import { capacityKeys } from '../../keys/capacity-scheduler.ts';
 import { CAPACITY_SCHEDULER, YARN_SITE, yarnKeys } from '../../keys/index.ts';
@@ -17,7 +18,18 @@ export interface SchedulerSettings {
 /** @param before the settings in use. @throws JavaException for what a ResourceManager refuses */
 export function readSchedulerSettings(sys: System, before?: SchedulerSettings): SchedulerSettings {
   const conf = Configuration.load(sys, YARN_SITE, CAPACITY_SCHEDULER);
-  const [memory, cores] = [rangeOf(conf, 'mb'), rangeOf(conf, 'vcores')];
+  const memory = rangeOf(
+    conf,
+    'memory',
+    yarnKeys['yarn.scheduler.minimum-allocation-mb'],
+    yarnKeys['yarn.scheduler.maximum-allocation-mb'],
+  );
+  const cores = rangeOf(
+    conf,
+    'vcores',
+    yarnKeys['yarn.scheduler.minimum-allocation-vcores'],
+    yarnKeys['yarn.scheduler.maximum-allocation-vcores'],
+  );
   const limits = {
     // Only a restart changes the smallest container.
     minimum: before?.limits.minimum ?? { memoryMb: memory.least, vcores: cores.least },
@@ -32,6 +44,10 @@ export function readSchedulerSettings(sys: System, before?: SchedulerSettings): 
     localityDelay: conf.read(capacityKeys['yarn.scheduler.capacity.node-locality-delay']),
     failsFast: conf.read(capacityKeys['yarn.scheduler.capacity.application.fail-fast']),
   };
+  if (conf.get('yarn.scheduler.capacity.queue-mappings')?.trim()) {
+    const what = 'each job goes to the queue that it names, and the mappings are not checked';
+    sys.caveat({ notModelled: 'yarn.scheduler.capacity.queue-mappings', what });
+  }
   try {
     return { limits, queues: readQueues(conf, before?.queues) };
   } catch (error) {
@@ -40,12 +56,15 @@ export function readSchedulerSettings(sys: System, before?: SchedulerSettings): 
   }
 }
 
-function rangeOf(conf: Configuration, unit: 'mb' | 'vcores'): { least: number; most: number } {
-  const low = yarnKeys[`yarn.scheduler.minimum-allocation-${unit}`];
-  const high = yarnKeys[`yarn.scheduler.maximum-allocation-${unit}`];
+function rangeOf(
+  conf: Configuration,
+  what: string,
+  low: HadoopKey<number>,
+  high: HadoopKey<number>,
+): { least: number; most: number } {
   const [least, most] = [conf.read(low), conf.read(high)];
   if (least > 0 && least <= most) return { least, most };
   throw yarnRuntimeException(
-    `Invalid resource scheduler ${unit === 'mb' ? 'memory' : unit} allocation configuration, ${low.name}=${least}, ${high.name}=${most}, min and max should be greater than 0, max should be no smaller than min.`,
+    `Invalid resource scheduler ${what} allocation configuration, ${low.name}=${least}, ${high.name}=${most}, min and max should be greater than 0, max should be no smaller than min.`,
   );
 }

@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+# New settings need a restart of every server. `graceful_stop.sh` moves the regions off a RegionServer
+# before it stops it, and brings them back. `rolling-restart.sh` does that for all, or restarts the masters.
+name: all servers restart while a client writes
+cluster: ./cluster.yaml
+workloads: { rows: { workload: hbase/rows, regions: 6, every: 2s, host: m2 } }
+timeline:
+  - { wait: 10s }
+  - host: m1
+    run: graceful_stop.sh --restart --reload m3
+    expect: { output: { contains: [Unloaded m3 region(s), Reloaded m3 region(s), Restoring balancer state to true] } }
+  - host: m1
+    run: rolling-restart.sh --graceful
+    expect: { output: { contains: ["Gracefully restarting: m1", "Gracefully restarting: m3"] } }
+  - { host: m1, run: rolling-restart.sh }
+  - expect:
+      - { count: active HMaster, is: 1 }
+      - { count: backup HMaster, is: 1 }
+      - { count: online HRegionServer, is: 3 }
+    within: 10s

@@ -1,0 +1,34 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+name: a master without its store refuses the old hbase:meta
+exercise:
+  message: "Meta table is not partial, please sideline this meta directory"
+  task: "A master is active."
+  hints:
+    - "`hdfs dfs -ls / /hbase` shows what is there."
+  reason: "Without /hbase/MasterData and without the znodes, a master takes the cluster for a new one. It would have to delete hbase:meta to create it, and refuses."
+  cure: "Stop the masters, and bring MasterData back in place of the new one. Without a copy, only HBCK2 can rebuild hbase:meta."
+  zh:
+    task: "让一台 HMaster 成为 active。"
+    hints:
+      - "hdfs dfs -ls / /hbase 显示现有的文件。"
+    reason: "没有 /hbase/MasterData 和 znode 时，HMaster 会把集群当成新集群。创建 hbase:meta 就得先删除旧的，所以它拒绝继续。"
+    cure: "停止所有 HMaster，用原来的 MasterData 替换新生成的目录。如果没有副本，只能用 HBCK2 重建 hbase:meta。"
+cluster: ../hbase/cluster.yaml
+timeline:
+  - host: m1
+    run: |
+      stop-hbase.sh
+      hdfs dfs -mv /hbase/MasterData /
+      zkCli.sh deleteall /hbase
+      hbase-daemon.sh start master
+  - expect: { log: HMaster, host: m1, contains: "Meta table is not partial, please sideline this meta directory" }
+    within: 30s
+  - as: cure
+    host: m1
+    run: |
+      hbase-daemon.sh stop master
+      hdfs dfs -rm -r /hbase/MasterData
+      hdfs dfs -mv /MasterData /hbase
+      start-hbase.sh
+  - { wait: 20s }
+eventually: { count: active HMaster, is: 1 }

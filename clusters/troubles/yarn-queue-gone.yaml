@@ -1,0 +1,41 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+name: a failover kills the jobs of one queue
+exercise:
+  message: "which no longer exists after restart."
+  task: "The active ResourceManager has the queue etl."
+  hints:
+    - "Compare capacity-scheduler.xml on m1 and m2."
+  reason: "`yarn rmadmin -refreshQueues` reads the file of the active ResourceManager only. One that takes over reads its own, and kills the jobs whose queue is not there."
+  cure: "Copy capacity-scheduler.xml to all ResourceManagers whenever you change it. Refresh the queues, and submit the jobs again."
+  zh:
+    task: "让 active 的 ResourceManager 拥有队列 etl。"
+    hints:
+      - "比较 m1 和 m2 上的 capacity-scheduler.xml。"
+    reason: "yarn rmadmin -refreshQueues 只读取 active 的 ResourceManager 上的文件。接管的一方读取自己的文件，并杀死队列不存在的作业。"
+    cure: "每次修改 capacity-scheduler.xml 后都把它复制到所有 ResourceManager。刷新队列，再重新提交作业。"
+cluster: ../yarn-ha/cluster.yaml
+let: { old: active ResourceManager, new: standby ResourceManager }
+timeline:
+  - write: /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml
+    host: old
+    content: |
+      <configuration>
+      <property><name>yarn.scheduler.capacity.root.queues</name><value>default,etl</value></property>
+      <property><name>yarn.scheduler.capacity.root.default.capacity</name><value>70</value></property>
+      <property><name>yarn.scheduler.capacity.root.etl.capacity</name><value>30</value></property>
+      </configuration>
+  - host: m3
+    run: |
+      yarn rmadmin -refreshQueues
+      yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10 > /root/job.txt 2>&1 &
+  - { expect: { application: QuasiMonteCarlo, is: ACCEPTED }, within: 30s }
+  - { wait: 1s }
+  - { host: old, run: yarn --daemon stop resourcemanager }
+  - host: m3
+    run: cat /root/job.txt
+    expect: { output: { contains: "which no longer exists after restart." } }
+    within: 2m
+  - as: cure
+    host: old
+    run: scp /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml ${{ new }}:/root/hadoop-3.3.6/etc/hadoop; yarn rmadmin -refreshQueues
+eventually: { host: m3, run: yarn queue -status etl }

@@ -1,0 +1,34 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+name: a queue cannot be removed while it runs
+exercise:
+  message: "cannot be deleted from the capacity scheduler configuration, as the queue is not yet in stopped state"
+  task: "`yarn rmadmin -refreshQueues` succeeds, and the queue etl is gone."
+  hints:
+    - "`yarn queue -status etl` shows the state of the queue."
+  reason: "A queue that vanished would leave its jobs without a place. A standby that was started with the queue refuses to take over for the same reason."
+  cure: "Set yarn.scheduler.capacity.root.etl.state to STOPPED, and refresh again. Keep that key until every standby has restarted."
+  zh:
+    task: "让 yarn rmadmin -refreshQueues 成功，并删除队列 etl。"
+    hints:
+      - "yarn queue -status etl 显示队列的状态。"
+    reason: "队列直接消失会使其中的作业无处可去。启动时带有该队列的 standby 也会因此拒绝接管。"
+    cure: "把 yarn.scheduler.capacity.root.etl.state 设为 STOPPED，再刷新一次。在所有 standby 重启之前保留这个配置项。"
+cluster:
+  extends: ../yarn-ha/one-host.yaml
+  conf:
+    capacity-scheduler.xml:
+      yarn.scheduler.capacity.root.queues: default,etl
+      yarn.scheduler.capacity.root.default.capacity: 70
+      yarn.scheduler.capacity.root.etl.capacity: 30
+timeline:
+  - { host: m1, run: "sed -i 's/default,etl/default/; s/>70</>100</' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml" }
+  - host: m1
+    run: yarn rmadmin -refreshQueues
+    exit: 255
+    expect: { output: { contains: "cannot be deleted from the capacity scheduler configuration, as the queue is not yet in stopped state" } }
+  - as: cure
+    host: m1
+    run: |
+      sed -i 's/etl.capacity/etl.state/; s/>30</>STOPPED</' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml
+      yarn rmadmin -refreshQueues
+eventually: { host: m1, run: yarn queue -status etl, exit: 255 }

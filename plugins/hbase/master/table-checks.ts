@@ -1,0 +1,76 @@
+/** Attributes that a master refuses in a new or changed table, unless `hbase.table.sanity.checks` is off, and those that have no effect here. */
+
+import type { Configuration } from '../../hadoop-common/door.ts';
+import { JavaException } from '../../hadoop-common/door.ts';
+import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import type { TableDescriptor } from '../protocols/tables.ts';
+import type { HBaseServer } from '../server/hbase-server.ts';
+
+const KEY = 'hbase.table.sanity.checks';
+const MEGABYTE = 1_048_576;
+
+/** Attributes that are stored and change what a real cluster does, but not this one. Others only change its speed. */
+const WITHOUT_EFFECT = [
+  ['MAX_FILESIZE', /./, 'regions are split on request only'],
+  ['DURABILITY', /ASYNC_WAL/, 'each edit is in the log before its answer, so a crash loses none'],
+  [
+    'COMPRESSION',
+    /LZO|LZMA|BROTLI|SNAPPY|ZSTD/,
+    'a real master refuses a codec that is not installed',
+  ],
+  ['DFS_REPLICATION', /[1-9]/, 'store files have the usual number of replicas'],
+  ['STORAGE_POLICY', /./, 'store files have the policy of their folder'],
+] as const;
+
+/** @throws JavaException DoNotRetryIOException */
+export function checkTable(server: HBaseServer, descriptor: TableDescriptor): void {
+  for (const { values } of [descriptor, ...descriptor.families]) {
+    for (const [name, value, what] of WITHOUT_EFFECT) {
+      if (value.test(values[name] ?? ''))
+        server.sys.caveat({ notModelled: `${name} of a table`, what });
+    }
+  }
+  const [problem] = problemsOf(server.conf, descriptor);
+  if (problem === undefined) return;
+  const own = descriptor.values[KEY];
+  if (own === undefined ? server.read(KEY) : own === 'true') {
+    const text = `${problem} Set ${KEY} to false at conf or table descriptor if you want to bypass sanity checks`;
+    throw new JavaException(HBASE_EXCEPTION.doNotRetry, text);
+  }
+  server.log.warn('util.TableDescriptorChecker', problem);
+}
+
+function* problemsOf(conf: Configuration, { values, families }: TableDescriptor): Iterable<string> {
+  const sizes = [
+    [
+      'MAX_FILESIZE',
+      'hbase.hregion.max.filesize',
+      2 * MEGABYTE,
+      'over splitting into unmanageable number of regions',
+    ],
+    ['MEMSTORE_FLUSHSIZE', 'hbase.hregion.memstore.flush.size', MEGABYTE, 'very frequent flushing'],
+  ] as const;
+  for (const [name, key, least, danger] of sizes) {
+    const size = values[name] ?? conf.get(key);
+    if (Number(size) < Number(conf.get(`${key}.limit`) ?? least)) {
+      yield `${name} for table descriptor or "${key}" (${size}) is too small, which might cause ${danger}.`;
+    }
+  }
+  if (families.length === 0) yield 'Table should have at least one column family.';
+  for (const { name, values: of } of families) {
+    const family = `for column family ${name}`;
+    const [scope, block, least] = [
+      of.REPLICATION_SCOPE,
+      Number(of.BLOCKSIZE),
+      Number(of.MIN_VERSIONS),
+    ];
+    if (![0, 1, 2].includes(Number(scope ?? 0)))
+      yield `Replication scope ${family} is ${scope} which is invalid.`;
+    if (Number(of.TTL) <= 0) yield `TTL ${family} must be positive.`;
+    if (block < 1_024 || block > 16 * MEGABYTE)
+      yield `Block size ${family}  must be between 1K and 16MB.`;
+    if (least < 0) yield `Min versions ${family}  must be positive.`;
+    if (least > Number(of.VERSIONS))
+      yield `Min versions ${family} must be less than the Max versions.`;
+  }
+}

@@ -1,0 +1,227 @@
+/**
+ * Restarts without an outage. `graceful_stop.sh` empties one RegionServer before it stops it, and can
+ * start it again and give it its regions back. `rolling-restart.sh` restarts the masters and then each
+ * RegionServer, or, with `--graceful`, does the first for each RegionServer. The balancer is off meanwhile.
+ */
+
+import type { CommandDefinition } from '../../../core/plugin/index.ts';
+import { SCRIPT_STARTUP } from '../../hadoop-common/door.ts';
+import { hbaseKeys } from '../conf/keys.ts';
+import { bytesOf } from '../protocols/bytes.ts';
+import type { HBaseScript } from './environment.ts';
+import { confOf, daemonOn, hbaseConfig, hostsOf } from './environment.ts';
+
+const GRACEFUL_USAGE =
+  'graceful_stop.sh [--config <conf-dir>] [-e] [--restart [--reload]] [-nob |--nobalancer] [--noack] [--maxthreads <n>] [--movetimeout <s>] [-d |--designatedfile <file>] [-x |--excludefile <file>] <hostname>';
+const ROLLING_USAGE =
+  'rolling-restart.sh [--config <hbase-confdir>] [--rs-only] [--master-only] [--graceful] [--maxthreads xx] [--noack] [--movetimeout]';
+const SHORT: Readonly<Record<string, string>> = {
+  '-e': '--failfast',
+  '-n': '--noack',
+  '-nob': '--nobalancer',
+  '-d': '--designatedfile',
+  '-x': '--excludefile',
+  '-r': '--rs-only',
+};
+/** Options with a value -> the same option of `RegionMover`. */
+const FOR_MOVER: Readonly<Record<string, string>> = {
+  '--maxthreads': '-m',
+  '--movetimeout': '-t',
+  '--designatedfile': '-d',
+  '--excludefile': '-x',
+};
+const NOT_MODELLED = /^--(thrift|rest|autostart.*)$/;
+const MASTER_PAUSE_MS = 60_000;
+
+interface Call extends HBaseScript {
+  readonly flags: readonly string[];
+  readonly forMover: readonly string[];
+}
+
+function script(
+  summary: string,
+  usage: string,
+  known: readonly string[],
+  main: (call: Call) => Promise<number | undefined>,
+): CommandDefinition {
+  return {
+    summary,
+    usage,
+    startup: SCRIPT_STARTUP,
+    async main(sys) {
+      const prepared = await hbaseConfig(sys);
+      if (typeof prepared === 'number') return prepared;
+      const args = [...prepared.args];
+      const flags: string[] = [];
+      const forMover: string[] = [];
+      while (args[0]?.startsWith('-')) {
+        const word = args.shift()!;
+        const name = SHORT[word] ?? word;
+        if (NOT_MODELLED.test(name))
+          return sys.fail(2, `${usage.split(' ')[0]}: not modelled: ${name}`);
+        if (FOR_MOVER[name]) forMover.push(FOR_MOVER[name], args.shift() ?? '');
+        else flags.push(name);
+      }
+      const isKnown = flags.every((flag) => flag === '--noack' || known.includes(flag));
+      const code = isKnown ? await main({ ...prepared, args, flags, forMover }) : undefined;
+      if (code === undefined) sys.print(`Usage: ${usage}`);
+      return code ?? 1;
+    },
+  };
+}
+
+export const gracefulStop = script(
+  'Moves the regions off a RegionServer and stops it',
+  GRACEFUL_USAGE,
+  ['--restart', '--reload', '--failfast', '--nobalancer'],
+  async (call) => {
+    const [host] = call.args;
+    if (host === undefined) return undefined;
+    const stop = () => stopGently(call, host);
+    return call.flags.includes('--nobalancer')
+      ? stop()
+      : withoutBalancer(call, (text) => say(call, text), stop);
+  },
+);
+
+export const rollingRestart = script(
+  'Restarts the masters, and one RegionServer after the other',
+  ROLLING_USAGE,
+  ['--rs-only', '--master-only', '--graceful'],
+  async (call) => {
+    const { sys, args, flags } = call;
+    if (args.length > 0) return undefined;
+    const only = flags.findLast((flag) => flag !== '--noack');
+    if (only === '--graceful')
+      return withoutBalancer(
+        call,
+        (text) => sys.print(text),
+        () => restartAllGently(call),
+      );
+    if (only !== '--rs-only') await restartMasters(call);
+    if (only === '--master-only') return 0;
+    for (const host of hostsOf(call, 'regionservers'))
+      await daemonOn(call, host, ['restart', 'regionserver']);
+    return 0;
+  },
+);
+
+async function stopGently(call: Call, host: string): Promise<number> {
+  const { sys, flags, forMover } = call;
+  const daemon = (action: string) => async () => {
+    const words = [action, 'regionserver'];
+    if (host === sys.host.name) return (await bin(call, 'hbase-daemon.sh', words)).code;
+    await daemonOn(call, host, words);
+    return 0;
+  };
+  const mover = (operation: string) => async () => {
+    const words = ['-f', `/tmp/${host}`, ...forMover, '-o', operation, '-r', host];
+    return (await bin(call, 'hbase', ['org.apache.hadoop.hbase.util.RegionMover', ...words])).code;
+  };
+  const restarts = flags.includes('--restart');
+  const steps = [
+    {
+      if: true,
+      before: `Unloading ${host} region(s)`,
+      run: mover('unload'),
+      after: `Unloaded ${host} region(s)`,
+    },
+    { if: true, before: `Stopping regionserver on ${host}`, run: daemon('stop') },
+    { if: restarts, before: `Restarting regionserver on ${host}`, run: daemon('start') },
+    {
+      if: restarts && flags.includes('--reload'),
+      before: `Reloading ${host} region(s)`,
+      run: mover('load'),
+      after: `Reloaded ${host} region(s)`,
+    },
+  ];
+  for (const { before, run, after } of steps.filter((step) => step.if)) {
+    say(call, before);
+    const code = await run();
+    if (code !== 0 && flags.includes('--failfast')) return code;
+    if (after) say(call, after);
+  }
+  return 0;
+}
+
+async function restartAllGently(call: Call): Promise<number> {
+  const { sys } = call;
+  const { output } = await bin(call, 'hbase', ['zkcli', 'ls', `${parentZnode(call)}/rs`], '');
+  for (const [, host = ''] of output.matchAll(/([\w.-]+),\d+,\d+/g)) {
+    sys.print(`Gracefully restarting: ${host}`);
+    await stopGently({ ...call, flags: ['--restart', '--reload'] }, host);
+    await sys.sleep(1_000);
+  }
+  return 0;
+}
+
+/** All stop before the first one starts. */
+async function restartMasters(call: Call): Promise<void> {
+  const { sys } = call;
+  const all = async (action: string): Promise<void> => {
+    await bin(call, 'hbase-daemon.sh', [action, 'master']);
+    await Promise.all(
+      hostsOf(call, 'backup-masters').map((host) =>
+        daemonOn(call, host, [action, 'master', '--backup']),
+      ),
+    );
+  };
+  await all('stop');
+  const znode = `${parentZnode(call)}/master`;
+  sys.print(`Waiting for Master ZNode ${znode} to expire`);
+  while (
+    !(await bin(call, 'hbase', ['zkcli', 'stat', znode], '')).output.includes('Node does not exist')
+  ) {
+    sys.stdout.write('.');
+    await sys.sleep(1_000);
+  }
+  sys.print(`Node does not exist: ${znode}\n`);
+  await all('start');
+  sys.print('Wait a minute for master to come up join cluster');
+  await sys.sleep(MASTER_PAUSE_MS);
+}
+
+/** Work that fails leaves the balancer off. */
+async function withoutBalancer(
+  call: Call,
+  tell: (text: string) => void,
+  work: () => Promise<number>,
+): Promise<number> {
+  const switchTo = (on: boolean) => bin(call, 'hbase', ['shell', '-n'], `balance_switch ${on}\n`);
+  tell('Disabling load balancer');
+  const [, before = ''] =
+    /Previous balancer state : (\w+)/.exec((await switchTo(false)).output) ?? [];
+  tell(`Previous balancer state was ${before}`);
+  const code = await work();
+  if (code !== 0 || before !== 'true') return code;
+  tell(`Restoring balancer state to ${before}`);
+  await switchTo(true);
+  return 0;
+}
+
+/** Runs a script of HBase. With `input`, its output is kept and not shown. */
+async function bin(
+  { sys, home, confDir, variables }: Call,
+  name: string,
+  args: readonly string[],
+  input?: string,
+) {
+  let output = '';
+  const kept = {
+    collect: (bytes: Uint8Array) => {
+      output += bytesOf(bytes);
+    },
+  };
+  const streams = input === undefined ? {} : { stdin: { text: input }, stdout: kept, stderr: kept };
+  const argv = [`${home}/bin/${name}`, '--config', confDir, ...args];
+  const { code } = await sys.spawn(argv, { env: variables.environment(), ...streams }).exited;
+  return { code, output };
+}
+
+function parentZnode(call: Call): string {
+  return confOf(call).read(hbaseKeys['zookeeper.znode.parent']);
+}
+
+function say({ sys }: Call, text: string): void {
+  sys.print(`${new Date(sys.clock.wall()).toISOString().slice(0, 19)} ${text}`);
+}

@@ -1,0 +1,25 @@
+/** No master and no RegionServer starts whose block cache and memstores leave less than a fifth of the heap. */
+
+import type { Configuration } from '../../hadoop-common/door.ts';
+import { JavaException } from '../../hadoop-common/door.ts';
+import { hbaseKeys } from '../conf/keys.ts';
+
+const MEMSTORES = hbaseKeys['hbase.regionserver.global.memstore.size'];
+const CACHE = hbaseKeys['hfile.block.cache.size'];
+/** With one of these, the result depends on the size of the heap, which Quorate does not know. */
+const IN_BYTES = ['hfile.block.cache.memory.size', 'hbase.regionserver.free.heap.min.memory.size'];
+const USUAL_SHARE = 0.4;
+
+/** @throws JavaException RuntimeException */
+export function checkHeapShares(conf: Configuration): void {
+  if (IN_BYTES.some((key) => conf.get(key))) return;
+  const written = Number(
+    conf.get(MEMSTORES.name) || conf.get('hbase.regionserver.global.memstore.upperLimit'),
+  );
+  const memstores = written > 0 && written <= 0.8 ? written : USUAL_SHARE;
+  const cache = conf.read(CACHE);
+  const percent = (share: number): number => Math.trunc(Math.fround(Math.fround(share) * 100));
+  if (percent(memstores) + percent(cache) <= 80) return;
+  const text = `RegionServer heap memory allocation is invalid: total memory usage exceeds 100% (memStore + blockCache + requiredFreeHeap). Check the following configuration values:\n  - ${MEMSTORES.name} = ${memstores.toFixed(2)}\n  - ${CACHE.name} = ${cache}`;
+  throw new JavaException('java.lang.RuntimeException', text);
+}

@@ -1,0 +1,164 @@
+/**
+ * `RegionMover`: takes all regions off a RegionServer and writes their names to a file, or brings the
+ * regions of that file back. The regions move one at a time, and go to the other servers in turn.
+ */
+
+import type { CommandDefinition } from '../../../core/plugin/index.ts';
+import { COMMAND_STARTUP, hostsIn, isJava, userOf } from '../../hadoop-common/door.ts';
+import { resolvePath } from '../../zookeeper/door.ts';
+import { HBaseConnection } from '../client/connection.ts';
+import { hbaseKeys } from '../conf/keys.ts';
+import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { META_REGION } from '../protocols/names.ts';
+import type { ServerName } from '../protocols/regions.ts';
+import { textOf } from '../scripts/environment.ts';
+import type { Tool } from './options.ts';
+import { runTool } from './options.ts';
+
+const LOG = 'util.RegionMover';
+/** `hbase.serverstart.wait.max` */
+const SERVER_WAIT_MS = 180_000;
+const POLL_MS = 500;
+
+export const regionMover: CommandDefinition = {
+  summary: 'Moves all regions off a RegionServer of HBase, or back to it',
+  usage: 'hbase org.apache.hadoop.hbase.util.RegionMover -r HOST[:PORT] -o unload|load [-f FILE]',
+  jvm: true,
+  startup: COMMAND_STARTUP,
+  main: (sys, given) =>
+    runTool(sys, given, {
+      usage: 'hbase org.apache.hadoop.hbase.util.RegionMover <options>',
+      options: {
+        '-r,--regionserverhost <arg>': 'the server: HOST or HOST:PORT',
+        '-o,--operation <arg>': 'unload or load',
+        '-f,--filename <arg>': 'the file with the moved regions',
+        '-x,--excludefile <arg>': 'a file with servers that get no regions, as HOST:PORT',
+        '-d,--designatedfile <arg>': 'a file with the only servers that get regions',
+        '-m,--maxthreads <arg>': 'without effect: one region moves at a time',
+        '-n,--noack': 'without effect: each move is awaited',
+        '-t,--timeout <arg>': 'seconds after which it gives up',
+      },
+      required: ['r', 'o'],
+      run,
+    }),
+};
+
+async function run(tool: Tool): Promise<number> {
+  const { sys, conf, log, options } = tool;
+  const operation = options.get('o')?.toLowerCase();
+  if (operation !== 'load' && operation !== 'unload')
+    return sys.fail(2, `RegionMover: not modelled: the operation ${operation}`);
+  const [host = '', port = conf.read(hbaseKeys['hbase.regionserver.port'])] = (
+    options.get('r') ?? ''
+  )
+    .toLowerCase()
+    .split(':');
+  const file = resolvePath(sys.cwd, options.get('f') ?? `/tmp/${userOf(sys)}${host}:${port}`);
+  const connection = new HBaseConnection(sys, conf);
+  const mover = new Mover(tool, connection, `${host}:${port}`, file);
+  const seconds = Number(options.get('t') ?? 2 ** 31 - 1);
+  const late = sys
+    .sleep(Math.min(seconds, 86_400) * 1_000)
+    .then(() => `Timed out before finishing the ${operation}ing operation. Timeout: ${seconds}sec`);
+  const problem = await Promise.race([mover[operation](), late]);
+  if (problem !== undefined) log.warn(LOG, problem);
+  await connection.close();
+  return problem === undefined ? 0 : 1;
+}
+
+const addressOf = (server: ServerName): string => server.split(',', 2).join(':');
+
+/** Its operations return what went wrong. */
+class Mover {
+  constructor(
+    private readonly tool: Tool,
+    private readonly connection: HBaseConnection,
+    private readonly address: string,
+    private readonly file: string,
+  ) {}
+
+  async unload(): Promise<string | undefined> {
+    const { sys, log } = this.tool;
+    const live = await this.liveServers();
+    const source = live.find((server) => addressOf(server) === this.address);
+    if (!source)
+      return `Could not find server '${this.address}' in the set of region servers. giving up.`;
+    const draining = await this.connection.admin.ask((master) =>
+      master.listDecommissionedRegionServers({}),
+    );
+    const [excluded, designated] = [this.listed('x'), this.listed('d')];
+    const targets = live
+      .filter(
+        (server) =>
+          server !== source && !draining.includes(server) && !excluded.includes(addressOf(server)),
+      )
+      .filter((server) => designated.length === 0 || designated.includes(addressOf(server)));
+    if (targets.length === 0) return 'No Regions were moved - no servers available';
+    const regions = await this.regionsOn(source);
+    if (regions.length === 0) log.info(LOG, 'No Regions to move....Quitting now');
+    else
+      log.info(
+        LOG,
+        `Moving ${regions.length} regions from ${source} to ${targets.length} servers using 1 threads .Ack Mode: true`,
+      );
+    sys.disk.write(this.file, regions.map((name) => `${name}\n`).join(''));
+    for (const [at, region] of regions.entries())
+      await this.move(region, targets[at % targets.length]!);
+    return undefined;
+  }
+
+  async load(): Promise<string | undefined> {
+    const { sys, log } = this.tool;
+    const regions = hostsIn(textOf(sys, this.file) ?? '');
+    if (regions.length === 0) return void log.info(LOG, 'No regions to load.Exiting');
+    for (const endMs = sys.clock.monotonic() + SERVER_WAIT_MS; sys.clock.monotonic() < endMs; ) {
+      const target = (await this.liveServers()).find(
+        (server) => addressOf(server) === this.address,
+      );
+      if (target) {
+        log.info(
+          LOG,
+          `Moving ${regions.length} regions to ${target} using 1 threads.Ack mode:true`,
+        );
+        for (const region of regions) await this.move(region, target);
+        return undefined;
+      }
+      log.warn(LOG, `Server ${this.address} is not up yet, waiting`);
+      await sys.sleep(POLL_MS);
+    }
+    return `Server ${this.address} is not up. Giving up.`;
+  }
+
+  private async liveServers(): Promise<readonly ServerName[]> {
+    const { liveServers } = await this.connection.admin.ask((master) =>
+      master.getClusterStatus({}),
+    );
+    return liveServers.map(({ serverName }) => serverName);
+  }
+
+  /** Their encoded names. */
+  private async regionsOn(server: ServerName): Promise<readonly string[]> {
+    const names = await this.connection.servers.admin(server).getOnlineRegion({});
+    return names.map((name) =>
+      name === META_REGION.regionName ? META_REGION.encodedName : name.split('.').at(-2)!,
+    );
+  }
+
+  private listed(option: string): readonly string[] {
+    const { sys, options } = this.tool;
+    const path = options.get(option);
+    return path === undefined ? [] : hostsIn(textOf(sys, resolvePath(sys.cwd, path)) ?? '');
+  }
+
+  /** A region may have been split or deleted since its name was written down. */
+  private async move(region: string, destServerName: ServerName): Promise<void> {
+    const { log } = this.tool;
+    try {
+      await this.connection.admin.ask((master) => master.moveRegion({ region, destServerName }));
+      log.info('util.MoveWithAck', `Moved Region ${region} to ${destServerName}`);
+    } catch (error) {
+      if (!isJava(error, HBASE_EXCEPTION.unknownRegion)) throw error;
+      log.warn(LOG, `Could not get server for Region:${region} moving on`);
+    }
+  }
+}
