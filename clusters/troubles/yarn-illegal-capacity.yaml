@@ -2,13 +2,13 @@
 name: a new queue is refused, because the capacities do not add up
 exercise:
   message: "Illegal capacity of 1.3 for children of queue root"
-  task: "The queue etl exists."
+  task: "A `pi` job has finished in the queue etl. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."
   hints:
     - "Add up the capacities in capacity-scheduler.xml."
   reason: "The capacities of the queues below one parent must add up to 100. A ResourceManager that runs keeps its old queues; one that starts or takes over fails."
   cure: "Take the share of the new queue from the others, and run `yarn rmadmin -refreshQueues`. Change the file on all ResourceManagers."
   zh:
-    task: "让队列 etl 存在。"
+    task: "让一个 pi 作业在队列 etl 中运行完成。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:
       - "把 capacity-scheduler.xml 中的容量加起来。"
     reason: "同一父队列下各队列的容量之和必须是 100。运行中的 ResourceManager 会保留旧队列，而正在启动或接管的 ResourceManager 会失败。"
@@ -30,4 +30,5 @@ timeline:
   - as: cure
     host: m1
     run: sed -i 's/>100</>70</' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml; yarn rmadmin -refreshQueues
-eventually: { host: m1, run: yarn queue -status etl }
+  - { host: m1, run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10 }
+eventually: { application: QuasiMonteCarlo, is: FINISHED }

@@ -2,13 +2,13 @@
 name: a failover kills the jobs of one queue
 exercise:
   message: "which no longer exists after restart."
-  task: "The active ResourceManager has the queue etl."
+  task: "A `pi` job has finished in the queue etl. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."
   hints:
     - "Compare capacity-scheduler.xml on m1 and m2."
   reason: "`yarn rmadmin -refreshQueues` reads the file of the active ResourceManager only. One that takes over reads its own, and kills the jobs whose queue is not there."
   cure: "Copy capacity-scheduler.xml to all ResourceManagers whenever you change it. Refresh the queues, and submit the jobs again."
   zh:
-    task: "让 active 的 ResourceManager 拥有队列 etl。"
+    task: "让一个 pi 作业在队列 etl 中运行完成。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:
       - "比较 m1 和 m2 上的 capacity-scheduler.xml。"
     reason: "yarn rmadmin -refreshQueues 只读取 active 的 ResourceManager 上的文件。接管的一方读取自己的文件，并杀死队列不存在的作业。"
@@ -27,9 +27,8 @@ timeline:
   - host: m3
     run: |
       yarn rmadmin -refreshQueues
-      yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10 > /root/job.txt 2>&1 &
-  - { expect: { application: QuasiMonteCarlo, is: ACCEPTED }, within: 30s }
-  - { wait: 1s }
+      yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar sleep -D mapreduce.job.queuename=etl -m 1 -r 0 -mt 60000 > /root/job.txt 2>&1 &
+  - { expect: { application: Sleep job, is: RUNNING }, within: 30s }
   - { host: old, run: yarn --daemon stop resourcemanager }
   - host: m3
     run: cat /root/job.txt
@@ -37,5 +36,6 @@ timeline:
     within: 2m
   - as: cure
     host: old
-    run: scp /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml ${{ new }}:/root/hadoop-3.3.6/etc/hadoop; yarn rmadmin -refreshQueues
-eventually: { host: m3, run: yarn queue -status etl }
+    run: scp /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml ${{ new.host }}:/root/hadoop-3.3.6/etc/hadoop; yarn rmadmin -refreshQueues
+  - { host: m3, run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10 }
+eventually: { application: QuasiMonteCarlo, is: FINISHED }

@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
-name: a queue cannot be removed while it runs
+name: a queue cannot be removed or renamed while it runs
 exercise:
   message: "cannot be deleted from the capacity scheduler configuration, as the queue is not yet in stopped state"
-  task: "`yarn rmadmin -refreshQueues` succeeds, and the queue etl is gone."
+  task: "A `pi` job has finished in the queue reports. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."
   hints:
     - "`yarn queue -status etl` shows the state of the queue."
   reason: "A queue that vanished would leave its jobs without a place. A standby that was started with the queue refuses to take over for the same reason."
   cure: "Set yarn.scheduler.capacity.root.etl.state to STOPPED, and refresh again. Keep that key until every standby has restarted."
   zh:
-    task: "让 yarn rmadmin -refreshQueues 成功，并删除队列 etl。"
+    task: "让一个 pi 作业在队列 reports 中运行完成。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:
       - "yarn queue -status etl 显示队列的状态。"
     reason: "队列直接消失会使其中的作业无处可去。启动时带有该队列的 standby 也会因此拒绝接管。"
@@ -21,7 +21,7 @@ cluster:
       yarn.scheduler.capacity.root.default.capacity: 70
       yarn.scheduler.capacity.root.etl.capacity: 30
 timeline:
-  - { host: m1, run: "sed -i 's/default,etl/default/; s/>70</>100</' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml" }
+  - { host: m1, run: "sed -i 's/etl/reports/' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml" }
   - host: m1
     run: yarn rmadmin -refreshQueues
     exit: 255
@@ -29,6 +29,7 @@ timeline:
   - as: cure
     host: m1
     run: |
-      sed -i 's/etl.capacity/etl.state/; s/>30</>STOPPED</' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml
+      sed -i 's#</configuration>#<property><name>yarn.scheduler.capacity.root.etl.state</name><value>STOPPED</value></property>&#' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml
       yarn rmadmin -refreshQueues
-eventually: { host: m1, run: yarn queue -status etl, exit: 255 }
+  - { host: m1, run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=reports 1 10 }
+eventually: { application: QuasiMonteCarlo, is: FINISHED }

@@ -17,7 +17,7 @@ cluster:
   extends: ../yarn-ha/yarn-only.yaml
   conf:
     yarn-site.xml: { yarn.resourcemanager.nodes.exclude-path: /root/excluded }
-    /root/excluded: ""
+    /root/excluded: "# none\n"
 let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:
   - { host: new, run: rm /root/excluded }

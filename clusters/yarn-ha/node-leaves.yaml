@@ -6,7 +6,7 @@ cluster:
   extends: ./cluster.yaml
   conf:
     yarn-site.xml: { yarn.resourcemanager.nodes.exclude-path: /root/excluded }
-    /root/excluded: "" # without the file, no ResourceManager becomes active
+    /root/excluded: "# none\n" # without the file, no ResourceManager becomes active
 timeline:
   - host: m3
     run: |

@@ -1,7 +1,7 @@
 /** What ResourceManagers and NodeManagers refuse: at their start, at a refresh, and at a failover. */
 
 import { describe, expect, test } from 'vitest';
-import { type Conf, check, ETC, SLEEP, type Step, says, setKeys } from './situations.ts';
+import { type Conf, check, ETC, notesOf, SLEEP, type Step, says, setKeys } from './situations.ts';
 
 const queues = (keys: Conf): string =>
   setKeys(
@@ -193,7 +193,7 @@ test.each([
 );
 
 test.each([
-  ['after the start of the standby', '', ['YARN-10896']],
+  ['after the start of the standby', '# none\n', ['YARN-10896']],
   ['before it', 'm9\n', []],
 ])(
   'a failover with a host that was excluded %s notes a known bug, or none',
@@ -204,6 +204,6 @@ test.each([
       failover,
       { expect: { role: 'ResourceManager', host: 'new', is: 'active' }, within: '5s' },
     ];
-    expect(await check('yarn-only', conf, timeline)).toEqual(notes);
+    expect(await notesOf('yarn-only', conf, timeline)).toEqual(notes);
   },
 );

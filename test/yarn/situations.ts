@@ -11,7 +11,7 @@ export const PI = `yarn jar ${JARS}/hadoop-mapreduce-examples-3.3.6.jar pi`;
 export const SLEEP = `yarn jar ${JARS}/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar sleep`;
 
 /** Plays steps on a cluster of `clusters/yarn-ha`; with two ResourceManagers, `old` is active. Returns the names of its notes. */
-export async function check(
+export async function notesOf(
   cluster: 'cluster' | 'yarn-only' | 'one-host',
   conf: Conf,
   timeline: readonly Step[],
@@ -41,3 +41,7 @@ export const setKeys = (file: string, keys: Conf): string =>
   `sed -i 's#</configuration>#${properties(keys)}&#' ${file.startsWith('/') ? file : `${ETC}/${file}`}`;
 
 export const says = (...contains: string[]): Step => ({ output: { contains } });
+
+export async function check(...situation: Parameters<typeof notesOf>): Promise<void> {
+  await notesOf(...situation);
+}

@@ -8,7 +8,7 @@ cluster:
   extends: ../yarn-only.yaml
   conf:
     yarn-site.xml: { yarn.resourcemanager.nodes.exclude-path: /root/exclude }
-    /root/exclude: ""
+    /root/exclude: "# none\n"
 matrix: { behaviour: [fixed, old] }
 let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:
