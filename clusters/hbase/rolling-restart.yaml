@@ -8,7 +8,14 @@ timeline:
   - { wait: 10s }
   - host: m1
     run: graceful_stop.sh --restart --reload m3
-    expect: { output: { contains: [Unloaded m3 region(s), Reloaded m3 region(s), Restoring balancer state to true] } }
+    expect:
+      {
+        output:
+          {
+            contains:
+              [Unloaded m3 region(s), Reloaded m3 region(s), Restoring balancer state to true],
+          },
+      }
   - host: m1
     run: rolling-restart.sh --graceful
     expect: { output: { contains: ["Gracefully restarting: m1", "Gracefully restarting: m3"] } }

@@ -20,7 +20,8 @@ cluster:
 timeline:
   - host: m3
     run: sed -i 's/>0.3</>0.6</' $HBASE_HOME/conf/hbase-site.xml; hbase-daemon.sh restart regionserver
-  - expect: { log: HRegionServer, host: m3, contains: "RegionServer heap memory allocation is invalid" }
+  - expect:
+      { log: HRegionServer, host: m3, contains: "RegionServer heap memory allocation is invalid" }
     within: 10s
   - as: cure
     host: m3

@@ -17,7 +17,12 @@ cluster: ../hbase/cluster.yaml
 without: { invariant: hbase/acknowledged-survive, because: the operator deletes all data }
 timeline:
   - { host: m1, run: "stop-hbase.sh; hdfs dfs -rm -r /hbase; start-hbase.sh" }
-  - expect: { log: HMaster, host: m1, contains: "Master startup cannot progress, in holding-pattern until region onlined." }
+  - expect:
+      {
+        log: HMaster,
+        host: m1,
+        contains: "Master startup cannot progress, in holding-pattern until region onlined.",
+      }
     within: 30s
   - as: cure
     host: m1

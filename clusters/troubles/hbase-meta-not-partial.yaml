@@ -21,7 +21,12 @@ timeline:
       hdfs dfs -mv /hbase/MasterData /
       zkCli.sh deleteall /hbase
       hbase-daemon.sh start master
-  - expect: { log: HMaster, host: m1, contains: "Meta table is not partial, please sideline this meta directory" }
+  - expect:
+      {
+        log: HMaster,
+        host: m1,
+        contains: "Meta table is not partial, please sideline this meta directory",
+      }
     within: 30s
   - as: cure
     host: m1

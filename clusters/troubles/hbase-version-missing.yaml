@@ -15,7 +15,10 @@ exercise:
     cure: "检查 hbase.rootdir。从回收站或备份中恢复这个文件，或者从任意一个 HBase 2 集群复制，然后启动 HBase。"
 cluster: ../hbase/cluster.yaml
 timeline:
-  - { host: m1, run: "stop-hbase.sh; hdfs dfs -mv /hbase/hbase.version /; hbase-daemon.sh start master" }
+  - {
+      host: m1,
+      run: "stop-hbase.sh; hdfs dfs -mv /hbase/hbase.version /; hbase-daemon.sh start master",
+    }
   - expect: { log: HMaster, host: m1, contains: "hbase.version file is missing." }
     within: 20s
   - { as: cure, host: m1, run: "hdfs dfs -mv /hbase.version /hbase; start-hbase.sh" }

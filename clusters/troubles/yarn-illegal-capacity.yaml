@@ -30,5 +30,8 @@ timeline:
   - as: cure
     host: m1
     run: sed -i 's/>100</>70</' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml; yarn rmadmin -refreshQueues
-  - { host: m1, run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10 }
+  - {
+      host: m1,
+      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10,
+    }
 eventually: { application: QuasiMonteCarlo, is: FINISHED }

@@ -15,9 +15,17 @@ exercise:
     cure: "把发行版中的 capacity-scheduler.xml 复制到每台 ResourceManager（包括 standby）的 yarn-site.xml 旁边。"
 cluster: ../yarn-ha/one-host.yaml
 timeline:
-  - { host: m1, run: "yarn --daemon stop resourcemanager; mv /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml /root" }
+  - {
+      host: m1,
+      run: "yarn --daemon stop resourcemanager; mv /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml /root",
+    }
   - { host: m1, run: yarn --daemon start resourcemanager, exit: any }
-  - expect: { log: ResourceManager, host: m1, contains: "Queue configuration missing child queue names for root" }
+  - expect:
+      {
+        log: ResourceManager,
+        host: m1,
+        contains: "Queue configuration missing child queue names for root",
+      }
     within: 10s
   - as: cure
     host: m1

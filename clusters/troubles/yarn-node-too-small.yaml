@@ -18,7 +18,10 @@ cluster:
   conf:
     yarn-site.xml: { yarn.nodemanager.resource.memory-mb: 4096 }
 timeline:
-  - { host: m1, run: "yarn --daemon stop nodemanager; sed -i 's/>4096</>512</' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml" }
+  - {
+      host: m1,
+      run: "yarn --daemon stop nodemanager; sed -i 's/>4096</>512</' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml",
+    }
   - { host: m1, run: yarn --daemon start nodemanager, exit: any }
   - expect: { log: NodeManager, host: m1, contains: "doesn't satisfy minimum allocations" }
     within: 10s

@@ -37,5 +37,8 @@ timeline:
   - as: cure
     host: old
     run: scp /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml ${{ new.host }}:/root/hadoop-3.3.6/etc/hadoop; yarn rmadmin -refreshQueues
-  - { host: m3, run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10 }
+  - {
+      host: m3,
+      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10,
+    }
 eventually: { application: QuasiMonteCarlo, is: FINISHED }

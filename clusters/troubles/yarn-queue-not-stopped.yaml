@@ -21,15 +21,27 @@ cluster:
       yarn.scheduler.capacity.root.default.capacity: 70
       yarn.scheduler.capacity.root.etl.capacity: 30
 timeline:
-  - { host: m1, run: "sed -i 's/etl/reports/' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml" }
+  - {
+      host: m1,
+      run: "sed -i 's/etl/reports/' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml",
+    }
   - host: m1
     run: yarn rmadmin -refreshQueues
     exit: 255
-    expect: { output: { contains: "cannot be deleted from the capacity scheduler configuration, as the queue is not yet in stopped state" } }
+    expect:
+      {
+        output:
+          {
+            contains: "cannot be deleted from the capacity scheduler configuration, as the queue is not yet in stopped state",
+          },
+      }
   - as: cure
     host: m1
     run: |
       sed -i 's#</configuration>#<property><name>yarn.scheduler.capacity.root.etl.state</name><value>STOPPED</value></property>&#' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml
       yarn rmadmin -refreshQueues
-  - { host: m1, run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=reports 1 10 }
+  - {
+      host: m1,
+      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=reports 1 10,
+    }
 eventually: { application: QuasiMonteCarlo, is: FINISHED }

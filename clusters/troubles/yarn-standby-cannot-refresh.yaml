@@ -22,7 +22,12 @@ let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:
   - { host: new, run: rm /root/excluded }
   - { host: old, run: yarn --daemon stop resourcemanager }
-  - expect: { log: ResourceManager, host: new, contains: "Error on refreshAll during transition to Active" }
+  - expect:
+      {
+        log: ResourceManager,
+        host: new,
+        contains: "Error on refreshAll during transition to Active",
+      }
     within: 10s
   - { as: cure, host: new, run: touch /root/excluded }
   - { wait: 5s }

@@ -15,8 +15,15 @@ exercise:
     cure: "在所有主机的 yarn-site.xml 中设置 yarn.resourcemanager.webapp.address.rm1 和 .rm2。"
 cluster: ../yarn-ha/cluster.yaml
 timeline:
-  - { host: all, run: "sed -i 's/webapp.address/webapp-address/' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml" }
-  - { host: m3, run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10, exit: 1 }
+  - {
+      host: all,
+      run: "sed -i 's/webapp.address/webapp-address/' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml",
+    }
+  - {
+      host: m3,
+      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10,
+      exit: 1,
+    }
   - host: m3
     run: for host in m1 m2 m3; do ssh $host 'cat /root/hadoop-3.3.6/logs/userlogs/*/*/syslog'; done
     exit: any
@@ -24,5 +31,8 @@ timeline:
   - as: cure
     host: all
     run: sed -i 's/webapp-address/webapp.address/' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml
-  - { host: m3, run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10 }
+  - {
+      host: m3,
+      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10,
+    }
 eventually: { application: QuasiMonteCarlo, is: FINISHED }
