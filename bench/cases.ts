@@ -5,6 +5,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { performance } from 'node:perf_hooks';
+import { type AssessFigures, timeAssess } from './assess.ts';
 import { type Measured, measure } from './beside-build.ts';
 import { BUILD, CLI } from './places.ts';
 import { CLUSTERS, type ExecutorName, fileOf, load, play } from './play.ts';
@@ -123,6 +124,8 @@ export const FIGURES: readonly Figure[] = [
     repeats: 1,
     isLong: true,
   })),
+  ...assessed('assess the whole platform', 0),
+  ...assessed('assess the whole platform with 200 workers', 195),
 ];
 
 function figure(name: string, unit: string, more: boolean, measure: () => Promise<number>): Figure {
@@ -141,6 +144,27 @@ function large(name: string, yaml: string): readonly Figure[] {
     { ...figure(`${name}, CPU time`, 'ms', false, async () => measured().cpuMs), ...once },
     { ...figure(`${name}, peak memory`, 'MB', false, async () => measured().memoryMb), ...once },
   ];
+}
+
+/** One run gives all four figures. */
+function assessed(name: string, workers: number): readonly Figure[] {
+  let run: Promise<AssessFigures> | undefined;
+  const parts = {
+    'first row': 'firstRowMs',
+    'last row': 'rowsMs',
+    end: 'endMs',
+    'peak memory': 'memoryMb',
+  } as const;
+  return Object.entries(parts).map(([what, part]) => {
+    const measure = async () => {
+      run ??= timeAssess(workers);
+      return (await run)[part];
+    };
+    return {
+      ...figure(`${name}, ${what}`, part === 'memoryMb' ? 'MB' : 'ms', false, measure),
+      repeats: 1,
+    };
+  });
 }
 
 async function cli(...parameters: string[]): Promise<number> {

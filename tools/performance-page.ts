@@ -24,6 +24,7 @@ export function performancePage(): string {
   return filledIn('docs/performance.md', {
     machine: `Machine: ${cores} cores${processor ? `, ${processor}` : ''}, Linux, Node ${node.slice(1)}.`,
     labs: tableOf(['Lab', 'One thread', 'A thread per host'], DOCUMENTED.labs),
+    assess: tableOf(['Cluster', 'First row', 'Last row', 'End', 'Peak memory'], DOCUMENTED.assess),
     engine: tableOf(['Scenario', 'Time'], DOCUMENTED.engine),
     large: tableOf(['Scenario', 'CPU time', 'Peak memory'], DOCUMENTED.large),
     served: tableOf(['', 'Quorate', 'Apache'], served),

@@ -21,6 +21,8 @@ const INTERFACES: readonly string[] = [
   'Operations',
   'Operation',
   'MeasureDefinition',
+  'ServiceDefinition',
+  'Cure',
   'PluginSystem',
   'Trace',
   'TraceEvent',

@@ -45,14 +45,16 @@ export class Likeness {
   }
 
   /** Equal for hosts whose files differ at most in the host's own name. */
-  ofFiles(host: HostPlan): string {
+  ofFiles(host: HostPlan, counts = (_file: string) => true): string {
     const own = [...namesOf(host), host.address];
-    const values = this.varying.map((name) =>
-      this.settings
-        .get(host)!
-        .get(name)
-        ?.replace(/[\w.-]+/g, (word) => (own.includes(word) ? '' : word)),
-    );
+    const values = this.varying
+      .filter((name) => counts(name.split(' ')[0]!))
+      .map((name) =>
+        this.settings
+          .get(host)!
+          .get(name)
+          ?.replace(/[\w.-]+/g, (word) => (own.includes(word) ? '' : word)),
+      );
     return JSON.stringify(values);
   }
 

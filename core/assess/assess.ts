@@ -6,6 +6,7 @@
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 import { listOf } from '../plugin/problem.ts';
+import { InFlight } from '../pool/in-flight.ts';
 import { mastersOf } from '../scenario/single-points.ts';
 import { fewOf, groupsOf, Likeness } from './alike.ts';
 import type { Assessment, Row, Understanding } from './assessment.ts';
@@ -26,6 +27,7 @@ export interface AssessOptions extends Omit<Wishes, 'client'>, Pick<CureOptions,
   readonly only: { readonly text: string; test(name: string): boolean } | undefined;
   /** Play all workers, however many are alike. */
   readonly allHosts: boolean;
+  readonly jobs: number;
   readonly isInterrupted: () => boolean;
 }
 
@@ -52,8 +54,8 @@ export async function assess(
   if (!model.hosts.some(({ roles }) => roles.length > 0))
     throw new QuorateError('assess/no-daemons', { path });
   const rackOf = (host: string) => target.hosts.find(({ name }) => name === host)?.rack;
-  const likeness = new Likeness(model.hosts);
   const { client, everyHost } = withClient(model.hosts);
+  const likeness = new Likeness(everyHost);
   const few = fewerHosts(target, likeness, rackOf, options.allHosts);
   const whole: ClusterDraft = { original, hosts: everyHost, secrets: new Secrets(), edits: [] };
   const small = { ...whole, hosts: everyHost.filter(({ name }) => !few.leftOut.has(name)) };
@@ -87,12 +89,16 @@ export async function assess(
     const names = listOf(all.map(({ name }) => name));
     throw new QuorateError('assess/no-such-failure', { text: options.only.text, names });
   }
-  const pending = failures.map((failure) => tryFailure(failure, baseline!));
+  const flights = new InFlight({
+    count: failures.length,
+    // One more than there are threads, so that none idles while a scenario is loaded.
+    jobs: options.jobs + 1,
+    begin: (at) => tryFailure(failures[at]!, baseline!),
+    isLast: (row) => row === undefined,
+  });
   const tried: Tried[] = [];
-  // Rows are told in order. An error of a later one waits here for its turn.
-  for (const row of pending) row.catch(() => {});
   for (const [at, failure] of failures.entries()) {
-    const row = await pending[at];
+    const row = await flights.at(at)?.report;
     if (!row) continue;
     tried.push({ failure, row });
     progress.onRow(row, at + 1, failures.length);

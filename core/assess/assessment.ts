@@ -1,4 +1,4 @@
-/** The result of `quorate assess`, as plain data. `--reporter json` writes it unchanged. */
+/** The result of `quorate assess`, as plain data. `--reporter json` writes it, with `null` for `undefined`. */
 
 import type { ConfEdit, ImportedHost } from '../import/index.ts';
 import type { OutageResult } from '../scenario/result.ts';

@@ -84,7 +84,7 @@ export async function findBaseline(
           ? 'its clients do not succeed'
           : failure.message,
       log,
-      keys: keysNamedIn(log, plugin?.name, first),
+      keys: keysNamedIn(log, plugin, first),
       scenario,
     });
     if (!plugin) return { baseline: undefined, broken, files };

@@ -101,9 +101,14 @@ function ofDaemons(layout: Layout): SingleFailure[] {
   const { cluster, registry, likeness, leaders, masters } = layout;
   return masters.flatMap((role) => {
     const hosts = cluster.hosts.filter(({ roles }) => roles.includes(role));
-    const groups = groupsOf(hosts, (host) => likeness.ofFiles(host));
+    const { plugin, definition } = registry.roles.get(role)!;
+    const { requires = {} } = registry.plugins.find(({ name }) => name === plugin)!;
+    const reads = (file: string) => {
+      const owner = registry.configurationFiles.get(file)?.plugin;
+      return owner === undefined || owner === plugin || owner in requires;
+    };
+    const groups = groupsOf(hosts, (host) => likeness.ofFiles(host, reads));
     return groups.flatMap((group) => {
-      const { plugin, definition } = registry.roles.get(role)!;
       const host = group.find(({ name }) => leaders.get(role)?.includes(name)) ?? group[0]!;
       const [state] = leadingStates(definition);
       const leads = state

@@ -11,7 +11,7 @@ import type { Service } from './services.ts';
 export function outcomeOf(played: Played, setting: Setting): Outcome {
   const cells = setting.services.map((service) => cellOf(service, played, setting));
   const { failure, passed, caveats = [] } = played.result;
-  const isTold = failure?.kind === 'expectation' && cells.some(isBad);
+  const isTold = failure?.kind === 'expectation' && failure.step !== undefined && cells.some(isBad);
   // The real software has bugs that the simulation does not copy.
   const bugs = caveats.filter(({ text }) => text.includes(' would fail here '));
   const problems = [

@@ -1,14 +1,16 @@
 /** Reads what `quorate assess` is given: a cluster file, or any source that import knows. */
 
 import { readFileSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { posix, resolve } from 'node:path';
 import {
   CLUSTER,
   type ConfEdit,
+  type ImportedHost,
   type ImportProblems,
   importCluster,
   type Patch,
 } from '../import/index.ts';
+import { isNamed } from '../plugin/cluster-plan.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
 import type { Understanding } from './assessment.ts';
@@ -25,11 +27,7 @@ export async function readTarget(path: string): Promise<Target | ImportProblems>
     const loaded = await loadScenarios([path]);
     const cluster = clusterIn(loaded);
     if (!cluster) return loaded;
-    const hosts = cluster.model.hosts.map(({ name, roles }) => ({
-      name,
-      isGuessed: false,
-      daemons: roles.map((role) => ({ role, isGuessed: false })),
-    }));
+    const hosts = hostsOf(cluster);
     const patch = (edits: readonly ConfEdit[]) => patchCluster(cluster, loaded.sources, edits);
     return { path, source: 'a cluster file', hosts, assumptions: [], cluster, patch };
   }
@@ -45,6 +43,19 @@ export async function readTarget(path: string): Promise<Target | ImportProblems>
 export function clusterIn({ loaded: [first], problems }: LoadedFiles): LoadedCluster | undefined {
   if (!first || problems.length > 0) return undefined;
   return 'cluster' in first ? first.cluster : first;
+}
+
+function hostsOf({ model, registry }: LoadedCluster): ImportedHost[] {
+  const files = model.hosts.flatMap(({ conf }) => Object.values(conf));
+  const texts = new Map(files.map(({ name, text }) => [posix.basename(name), text]));
+  const racked = registry.plugins.flatMap(
+    ({ importing }) => importing?.racks?.(model.hosts[0]!, { texts }) ?? [],
+  );
+  return model.hosts.map((host) => {
+    const rack = racked.find(({ name }) => isNamed(host, name))?.rack;
+    const daemons = host.roles.map((role) => ({ role, isGuessed: false }));
+    return { name: host.name, ...(rack && { rack }), isGuessed: false, daemons };
+  });
 }
 
 /** Compose files and manifests are YAML too, but have none of these keys at the top. */

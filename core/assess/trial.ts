@@ -67,7 +67,7 @@ async function tryStrike(strike: Strike, baseline: Baseline): Promise<Outcome | 
   );
   if (ended.length > 0)
     notes.push(
-      `These ended and must be started again: ${ended.map(({ host, role }) => `${role} on ${host}`).join(', ')}.`,
+      `Daemons ended that an operator must start again: ${ended.map(({ host, role }) => `${role} on ${host}`).join(', ')}.`,
     );
   if (
     outcome.cells.every(({ lost }) => lost) ||

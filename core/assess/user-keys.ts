@@ -1,5 +1,6 @@
 /** What the report says about the user's own keys: where they stand, and which have no effect. */
 
+import type { PluginDefinition } from '../plugin/define.ts';
 import type { Problem, Span } from '../plugin/source.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import type { IgnoredKeys } from './assessment.ts';
@@ -31,7 +32,7 @@ export function otherWarnings({ original, secrets }: ClusterDraft): string[] {
 /** The keys that lines of a log name, by name or by the user's value, and the warnings of a plugin. */
 export function keysNamedIn(
   log: readonly string[],
-  plugin: string | undefined,
+  plugin: PluginDefinition | undefined,
   { original, secrets }: ClusterDraft,
 ): string[] {
   const text = log.join('\n');
@@ -55,7 +56,13 @@ export function keysNamedIn(
     );
     for (const key of unset) found.set(key, `\`${key}\` is not set in ${name}`);
   }
-  const warnings = original.warnings.filter(({ code }) => code.startsWith(`${plugin}/`));
+  // A plugin without a service of its own is a part of those that need it.
+  const parts = original.registry.plugins.filter(
+    (one) => one.name === plugin?.name || (!one.service && plugin?.requires?.[one.name]),
+  );
+  const warnings = original.warnings.filter(({ code }) =>
+    parts.some(({ name }) => code.startsWith(`${name}/`)),
+  );
   return [...found.values(), ...warnings.map((one) => secrets.inMessage(sentenceOf(one)))];
 }
 

@@ -112,7 +112,7 @@ export interface ImportHints {
     setByProgram: readonly string[],
   ): readonly string[];
   /** The racks of hosts, from the tables of the administrator. */
-  racks?(host: HostPlan, source: ImportSource): readonly RackedHost[];
+  racks?(host: HostPlan, source: Pick<ImportSource, 'texts'>): readonly RackedHost[];
   /** A sentence if the system cannot be played, or its files are only those of the distribution. */
   leftOut?(host: HostPlan, source: ImportSource): string | undefined;
   /** What is missing once all daemons are placed. */

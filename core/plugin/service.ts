@@ -26,6 +26,8 @@ export interface ServiceDefinition {
    * the role are stopped, and started again when it leads.
    */
   handOver?(handOver: HandOver, cluster: ClusterPlan): readonly unknown[] | undefined;
+  /** The key that sets the ZooKeeper session time-out of its daemons, for reports. */
+  readonly sessionKey?: string;
   /** Changes that may help this cluster. Each is played before it is proposed. */
   cures?(cluster: ClusterPlan): readonly Cure[];
 }

@@ -129,6 +129,7 @@ const SERVICE: Shape = {
   masters: 'texts by name',
   busy: 'function',
   handOver: 'function',
+  sessionKey: 'text',
   cures: 'function',
 };
 

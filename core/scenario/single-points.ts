@@ -33,10 +33,10 @@ export function singlePoints(
     const lost = all.filter((host) => isLost(host, role));
     const left = all.length - lost.length;
     if (lost.length === 0 || left > (needs === 'one' ? 0 : all.length / 2)) return [];
-    const what =
-      all.length === 1
-        ? `${lost[0]} has the only ${role}`
-        : `${lost.length} of ${all.length} ${role}s are lost with ${[...new Set(lost)].join(', ')}`;
+    const where = [...new Set(lost)];
+    const share =
+      all.length === 1 ? `the only ${role}` : `${lost.length} of the ${all.length} ${role}s`;
+    const what = `${where.join(' and ')} ${where.length > 1 ? 'have' : 'has'} ${share}`;
     const add =
       lost.length > 1
         ? 'Place them apart'

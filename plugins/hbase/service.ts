@@ -6,6 +6,7 @@ import { hbaseKeys } from './conf/keys.ts';
 
 export const service: ServiceDefinition = {
   name: 'HBase',
+  sessionKey: 'zookeeper.session.timeout',
   masters: { HMaster: 'one' },
   workload(cluster) {
     if (hostsOf(cluster, 'HMaster').length === 0) return undefined;
@@ -17,10 +18,15 @@ export const service: ServiceDefinition = {
     const changes = new Changes(cluster);
     return [
       {
-        when: /zookeeper\.session\.timeout|^HBase: .*sessionTimeout/,
+        when: /zookeeper\.session\.timeout/,
         set: changes.atMost(hbaseKeys['zookeeper.session.timeout'], 20_000),
         price:
           'A RegionServer or master that pauses for 20 s, as in a long garbage collection, ends.',
+      },
+      {
+        when: /socket\.timeout\.connect/,
+        set: changes.atMost(hbaseKeys['hbase.ipc.client.socket.timeout.connect'], 3_000),
+        price: 'Clients give up sooner on a RegionServer that is slow to accept connections.',
       },
       {
         when: /hbase\.rpc\.timeout/,

@@ -11,13 +11,23 @@ const CHANCE_TO_MISS = 0.005;
 
 export const service: ServiceDefinition = {
   name: 'HDFS',
+  sessionKey: 'ha.zookeeper.session-timeout.ms',
   masters: { NameNode: 'one', DFSZKFailoverController: 'one', JournalNode: 'majority' },
   workload(cluster) {
     if (hostsOf(cluster, 'NameNode').length === 0) return undefined;
-    const replicas = new Changes(cluster).valueOf(hdfsKeys['dfs.replication']) ?? 1;
-    const missed = Math.max(0, 1 - replicas / hostsOf(cluster, 'DataNode').length);
-    const files = Math.max(1, Math.ceil(Math.log(CHANCE_TO_MISS) / Math.log(missed)) || 1);
-    return { workload: 'hdfs-ha/append', path: '/assess.log', files, every: `${2 * files}s` };
+    const wanted = new Changes(cluster).valueOf(hdfsKeys['dfs.replication']) ?? 1;
+    const nodes = Math.max(1, hostsOf(cluster, 'DataNode').length);
+    const files =
+      wanted < nodes ? Math.ceil(Math.log(CHANCE_TO_MISS) / Math.log(1 - wanted / nodes)) : 1;
+    // HDFS stores a file with fewer DataNodes than replicas, but refuses to append to it.
+    const replicas = wanted > nodes ? nodes : undefined;
+    return {
+      workload: 'hdfs-ha/append',
+      path: '/assess.log',
+      files,
+      replicas,
+      every: `${2 * files}s`,
+    };
   },
   handOver,
   cures,
@@ -81,7 +91,7 @@ function cures(cluster: ClusterPlan): readonly Cure[] {
       price: '`sshfence` gives up on a host that is slow to answer.',
     },
     {
-      when: /ha\.zookeeper\.session-timeout\.ms|^HDFS: .*sessionTimeout/,
+      when: /ha\.zookeeper\.session-timeout\.ms/,
       set: changes.atMost(commonKeys['ha.zookeeper.session-timeout.ms'], 10_000),
       price: 'HDFS fails over if the failover controller pauses for 10 s.',
     },

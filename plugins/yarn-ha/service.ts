@@ -9,6 +9,7 @@ const ZK_STORE = 'org.apache.hadoop.yarn.server.resourcemanager.recovery.ZKRMSta
 
 export const service: ServiceDefinition = {
   name: 'YARN',
+  sessionKey: 'hadoop.zk.timeout-ms',
   masters: { ResourceManager: 'one' },
   workload: (cluster) =>
     hostsOf(cluster, 'ResourceManager').length > 0
@@ -63,7 +64,7 @@ function cures(cluster: ClusterPlan): readonly Cure[] {
       price: 'Clients and nodes ask more often while no ResourceManager is active.',
     },
     {
-      when: /hadoop\.zk\.timeout-ms|^YARN: .*sessionTimeout/,
+      when: /hadoop\.zk\.timeout-ms/,
       set: changes.atMost(yarnKeys['hadoop.zk.timeout-ms'], 10_000),
       price: 'YARN fails over if the ResourceManager pauses for 10 s.',
     },

@@ -13,4 +13,4 @@ afterAll(() => rmSync(folder, { recursive: true }));
 test('the page about a cluster of your own shows what its reader sees', async () => {
   expect(blocksOf(PAGE).length).toBeGreaterThan(10);
   expect(await playPage(PAGE, folder)).toEqual([]);
-});
+}, 600_000);

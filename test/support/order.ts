@@ -8,6 +8,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const LONGEST = [
   'clusters/clusters',
   'package/package.long',
+  'docs/your-cluster.long',
+  'assess/hadoop.long',
   'clusters/executors-1.long',
   'clusters/executors-2.long',
   'docs/first-failover.long',

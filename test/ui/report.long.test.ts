@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { project, zooCfg } from '../assess/project.ts';
 import { quorate } from '../support/cli.ts';
 import { NO_BROWSER, startBrowser } from './browser.ts';
 
@@ -56,3 +57,23 @@ test.skipIf(NO_BROWSER)(
     expect(alerts).toEqual([]);
   },
 );
+
+test.skipIf(NO_BROWSER)(`a cell of an assessment opens its replay${NO_BROWSER}`, async () => {
+  const here = project({
+    'etc/zoo.cfg': zooCfg(['ash', 'elm', 'oak'], 'syncLimit=5\nssl.keyStore.password=Zq-secret'),
+  });
+  const words = ['assess', 'etc', '--only', 'power', '--limit', '5s', '--reporter', 'html'];
+  const browser = await startBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.open((await here.run(...words)).stdout);
+  const row = page.getByRole('row', { name: /ash loses power/ });
+  await row.getByRole('link').nth(1).click();
+  await page
+    .getByText(/counters.longest-outage is \d/)
+    .first()
+    .waitFor();
+  expect(await row.isVisible()).toBe(false);
+  expect(await page.locator('#quorate').textContent()).not.toContain('Zq-secret');
+  await page.goBack();
+  await row.waitFor();
+});

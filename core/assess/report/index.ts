@@ -21,11 +21,14 @@ export const ASSESS_REPORTERS: ReadonlyMap<
   }),
 );
 
+/** A value that is not known stays in the report. */
+function orNull(_key: string, value: unknown): unknown {
+  return value ?? null;
+}
+
 function jsonReporter({ write, version }: AssessReporterOptions): AssessReporter {
   return {
     onEnd: ({ assessment }) =>
-      write(
-        `${JSON.stringify({ schema: SCHEMA, quorate: version, ...assessment }, undefined, 2)}\n`,
-      ),
+      write(`${JSON.stringify({ schema: SCHEMA, quorate: version, ...assessment }, orNull, 2)}\n`),
   };
 }

@@ -33,8 +33,9 @@ const MOST_NAMED = 3;
 export function understood({ path, source, hosts, assumptions }: Understanding): Block[] {
   const guess = (name: string, isGuessed: boolean) => (isGuessed ? `${name}?` : name);
   const groups = new Map<string, string[]>();
-  for (const { name, isGuessed, daemons } of hosts) {
-    const what = daemons.map((one) => guess(one.role, one.isGuessed)).join(', ') || 'no daemons';
+  for (const { name, rack, isGuessed, daemons } of hosts) {
+    const roles = daemons.map((one) => guess(one.role, one.isGuessed)).join(', ') || 'no daemons';
+    const what = rack === undefined ? roles : `${roles}; in ${rack}`;
     groups.set(what, [...(groups.get(what) ?? []), guess(name, isGuessed)]);
   }
   const table = [...groups].map(([what, names]) => [{ text: some(names) }, { text: what }]);

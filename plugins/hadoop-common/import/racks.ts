@@ -16,7 +16,7 @@ const IPV4 = /^[\d.]+$/;
 const PAIR =
   /(?:^|[\s{,])["']?(\w[\w.-]*)["']?(?:[ \t]*[=:][ \t]*|[ \t]+|\)\s*echo\s+(?:-n\s+)?)["']?(\/[\w./-]+)/gm;
 
-export function racks(host: HostPlan, { texts }: ImportSource): RackedHost[] {
+export function racks(host: HostPlan, { texts }: Pick<ImportSource, 'texts'>): RackedHost[] {
   const keys = plannedKeys(host);
   const named = ['table', 'script'].flatMap(
     (kind) => keys.get(`net.topology.${kind}.file.name`)?.trim().split('/').at(-1) ?? [],

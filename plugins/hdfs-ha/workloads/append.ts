@@ -27,6 +27,11 @@ export const append = defineWorkload({
       min: 1,
       optional: true,
     }),
+    replicas: t.int({
+      about: 'of each file; default: `dfs.replication`',
+      min: 1,
+      optional: true,
+    }),
     every: t.duration({
       about: 'average time between two lines of a file',
       positive: true,
@@ -44,7 +49,7 @@ export const append = defineWorkload({
       { length: options.files ?? 1 },
       (_, at) => new Appender(sys, at === 0 ? options.path : `${options.path}.${at + 1}`),
     );
-    for (const writer of writers) await writer.prepare();
+    for (const writer of writers) await writer.prepare(options.replicas);
     await Promise.all(
       writers.map(async (writer) => {
         while (await operations.pause(options.every)) await writer.append(operations);
@@ -76,10 +81,10 @@ class Appender {
     this.fs = DistributedFileSystem.of(sys);
   }
 
-  async prepare(): Promise<void> {
+  async prepare(replication: number | undefined): Promise<void> {
     const prepared = async () => {
-      if (await this.fs.status(this.path)) return;
-      await (await this.fs.create(this.path)).close();
+      if (!(await this.fs.status(this.path))) await (await this.fs.create(this.path)).close();
+      if (replication !== undefined) await this.fs.setReplication(this.path, replication);
     };
     await persistently(this.sys, prepared, () => {
       this.fs = DistributedFileSystem.of(this.sys);

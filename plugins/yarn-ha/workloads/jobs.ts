@@ -110,6 +110,8 @@ class JobRunner {
 
   async verify(operations: Operations): Promise<void> {
     const found = { lost: 0, forgotten: 0, twice: 0 };
+    // One client for all results, since each new one may first wait for a NameNode that is gone.
+    const { fs } = jobClient(this.sys);
     for (const job of this.accepted) {
       const { applicationId } = job;
       if (!(await this.endOf(applicationId))) found.forgotten++;
@@ -119,7 +121,7 @@ class JobRunner {
         );
         if (attempts.slice(0, -1).some(({ state }) => state === 'FINISHED')) found.twice++;
       }
-      if (job.isSuccessful && (await this.resultOf(job)) !== RESULT) found.lost++;
+      if (job.isSuccessful && (await this.resultOf(job, fs)) !== RESULT) found.lost++;
     }
     operations.measure('forgotten', found.forgotten);
     operations.measure('ended-twice', found.twice);
@@ -136,9 +138,8 @@ class JobRunner {
     }
   }
 
-  private resultOf({ output }: Accepted): Promise<string> {
+  private resultOf({ output }: Accepted, fs: JobClient['fs']): Promise<string> {
     return persistently(this.sys, async () => {
-      const { fs } = jobClient(this.sys);
       const path = `${output}/part-m-00000`;
       const isThere = (await fs.status(`${output}/_SUCCESS`)) && (await fs.status(path));
       return isThere ? new TextDecoder().decode(await (await fs.open(path)).read()) : '';

@@ -121,7 +121,7 @@ class CountingClient {
 
   /** Reads and writes until a write succeeds or its outcome is unknown. */
   private async increment(operations: Operations, path: string): Promise<void> {
-    const operation = operations.begin(`increment ${path}`, `client ${this.name}`);
+    const operation = operations.begin(`increment ${path}`, `client ${this.name.split('/')[1]}`);
     const own = this.incrementsOf(path);
     for (;;) {
       let read: Awaited<ReturnType<Client['getData']>>;

@@ -63,7 +63,8 @@ export async function assessCommand(
     return make({ write: writerTo(file), colour, columns, version, root, cluster: target.cluster });
   });
   const writePatch = flags.patch === undefined ? undefined : writerTo(flags.patch);
-  const pool = openPool(flags.jobs ?? Math.min(MOST_JOBS, availableParallelism()), 'inline');
+  const jobs = flags.jobs ?? Math.min(MOST_JOBS, availableParallelism());
+  const pool = openPool(jobs, 'inline');
   const interruption = new Interruption();
   interruption.onSignal = () => pool.stopAll();
   const limitMs = flags.limit === undefined ? LIMIT_MS : flags.limit / 1_000;
@@ -71,6 +72,7 @@ export async function assessCommand(
     limitMs,
     waitMs: Math.max(limitMs, flags.wait === undefined ? WAIT_MS : flags.wait / 1_000),
     seed: flags.seed ?? 1,
+    jobs,
     only: flags.only,
     allHosts: flags.allHosts ?? false,
     checksAll: writePatch !== undefined,

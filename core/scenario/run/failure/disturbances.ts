@@ -72,6 +72,11 @@ export class Disturbances {
     return this.all.findLast(lasting)?.record;
   }
 
+  /** The event at which a process last got this object, such as a session. */
+  holderOf(name: string): TraceRecord | undefined {
+    return this.holders.get(name);
+  }
+
   /** Returns the disturbance that caused a timeout; of several, the latest. */
   behind(timeOut: TraceRecord): TraceRecord | undefined {
     const found = timeOut.awaits.flatMap((name) => {

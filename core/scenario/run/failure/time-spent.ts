@@ -9,19 +9,19 @@ import type { OutageResult, TimeSpent } from '../../result.ts';
 import type { Past } from '../past.ts';
 import { behind } from '../workloads/operation-log.ts';
 import { lengthOf, type Outage } from '../workloads/subject.ts';
+import type { Explainer } from './why.ts';
 
 /** A time-out, as the period in which it ran. */
-interface Wait extends Period {
-  readonly record: TraceRecord;
-  /** It is the client's own, or among the causes of the recovery. Others only ran at the same time. */
-  readonly isCause: boolean;
+interface Wait extends Period, Omit<TimeSpent, 'ms'> {
+  readonly rank: (typeof RANK)[keyof typeof RANK];
 }
 
+/** While the service is down, the client's own time-outs only tell how often it tried. */
+const RANK = { beforeRecovery: 3, ofClient: 2, ofService: 1 } as const;
 /** In microseconds. Shorter waits count as the rest. */
 const SHORTEST_WAIT = 1_000_000;
 /** A wait without a limit appears in the trace about this often, in microseconds. */
 const PING_INTERVAL = 60_000_000;
-const CAUSE_WEIGHT = 3;
 
 export function explainOutage(
   { name, workload }: WorkloadModel,
@@ -38,7 +38,7 @@ export function explainOutage(
     fromMs: from / 1_000,
     toMs: to / 1_000,
     isOpen: !endedBy,
-    spent: divided(outage, waits, past),
+    spent: divided(outage, waits),
     said:
       String(said?.data.why ?? '')
         .trim()
@@ -52,45 +52,65 @@ function waitsIn(outage: Outage, workload: string, past: Past, registry: Registr
   const { plugin } = registry.workloads.get(workload)!;
   const roleOf = (record: TraceRecord) => registry.roles.get(explainer.programOf(record));
   const during = past.trace.filter(({ time }) => outage.from < time && time <= outage.to);
-  const takeovers = during.filter((record) => {
-    const standing = roleOf(record)?.definition.standing?.[String(record.data.state)];
-    return record.kind === KIND.state && roleOf(record)?.plugin === plugin && standing === 'leads';
+  const recoveries = during.filter((record) => {
+    const role = roleOf(record);
+    if (role?.plugin !== plugin) return false;
+    if (record.kind !== KIND.state)
+      return registry.events.get(record.kind)?.definition.teaches === 'much';
+    return role.definition.standing?.[String(record.data.state)] === 'leads';
   });
-  const recoveries = [outage.endedBy?.answer?.event, ...takeovers];
   const causes = new Set(recoveries.flatMap((event) => explainer.originsOf(event)));
+  const lastOperation = new Set(explainer.originsOf(outage.endedBy?.answer?.event));
+  const rankOf = (record: TraceRecord) => {
+    const isClient = explainer.programOf(record) === workload;
+    // A wait without a limit would cover the whole outage.
+    if (causes.has(record) && !isClient && record.data.ms !== 0) return RANK.beforeRecovery;
+    if (isClient || causes.has(record) || lastOperation.has(record)) return RANK.ofClient;
+    return roleOf(record)?.plugin === plugin ? RANK.ofService : undefined;
+  };
   return during.flatMap((record) => {
-    if (record.kind !== KIND.timeout) return [];
-    const isCause = causes.has(record) || explainer.programOf(record) === workload;
-    if (!isCause && roleOf(record)?.plugin !== plugin) return [];
-    const limit = Number(record.data.ms) * 1_000;
-    const from = limit === 0 ? outage.from : Math.max(outage.from, record.time - limit);
-    const to = limit === 0 ? Math.min(outage.to, record.time + PING_INTERVAL) : record.time;
-    return [{ record, from, to, isCause }];
+    const rank = record.kind === KIND.timeout ? rankOf(record) : undefined;
+    if (rank === undefined) return [];
+    const limitMs = Number(record.data.ms);
+    const from = limitMs === 0 ? outage.from : Math.max(outage.from, record.time - limitMs * 1_000);
+    const to = limitMs === 0 ? Math.min(outage.to, record.time + PING_INTERVAL) : record.time;
+    return [{ from, to, rank, limitMs, ...named(record, explainer, registry) }];
   });
 }
 
-/** Time-outs overlap. The one that explains most gets its whole period, the next what is left, and so on. */
-function divided(outage: Period, waits: readonly Wait[], { explainer }: Past): TimeSpent[] {
+/** The server counts the time-out of a session, but a key of its holder sets it. */
+function named(record: TraceRecord, explainer: Explainer, { roles, plugins }: Registry) {
+  const holder = explainer.holderOf(record);
+  const owner = plugins.find(({ name }) => name === roles.get(holder ?? '')?.plugin);
+  const key = owner?.service?.sessionKey;
+  if (key) return { what: `the session of the ${holder} expires`, key };
+  const what = `${explainer.programOf(record)}: ${record.data.label}`;
+  return { what, key: String(record.data.key) || undefined };
+}
+
+/** Time-outs overlap. The longest of the highest rank gets its whole period, the next what is left, and so on. */
+function divided(outage: Period, waits: readonly Wait[]): TimeSpent[] {
   let free: readonly Period[] = [outage];
-  const shares = new Map<string, TimeSpent & { readonly from: number }>();
+  const shares = new Map<string, TimeSpent & { readonly to: number }>();
   const share = (wait: Wait) => free.reduce((sum, part) => sum + overlap(part, wait), 0);
-  const weight = (wait: Wait) => share(wait) * (wait.isCause ? CAUSE_WEIGHT : 1);
   for (let left = waits; ; ) {
     left = left.filter((wait) => share(wait) >= SHORTEST_WAIT);
     if (left.length === 0) break;
-    const best = left.reduce((most, one) => (weight(one) > weight(most) ? one : most));
-    const { label, key, ms } = best.record.data;
-    const known = shares.get(String(key || label));
-    shares.set(String(key || label), {
-      ms: (known?.ms ?? 0) + share(best) / 1_000,
-      what: known?.what ?? `${explainer.programOf(best.record)}: ${label}`,
-      key: String(key) || undefined,
-      limitMs: known?.limitMs ?? Number(ms),
-      from: Math.min(best.from, known?.from ?? best.from),
+    const best = left.reduce((most, one) =>
+      (one.rank - most.rank || share(one) - share(most)) > 0 ? one : most,
+    );
+    const name = `${best.key ?? best.what} ${best.limitMs}`;
+    const { what, key, limitMs, ms = 0, to } = { ...best, ...shares.get(name) };
+    shares.set(name, {
+      ms: ms + share(best) / 1_000,
+      what,
+      key,
+      limitMs,
+      to: Math.max(to, best.to),
     });
     free = free.flatMap((part) => without(part, best));
   }
-  return [...shares.values()].sort((a, b) => a.from - b.from).map(({ from: _, ...one }) => one);
+  return [...shares.values()].sort((a, b) => a.to - b.to).map(({ to: _, ...one }) => one);
 }
 
 function overlap(one: Period, other: Period): number {

@@ -99,6 +99,12 @@ export class Explainer {
     return this.origins.chain(about);
   }
 
+  /** The program that holds what a time-out waited for, such as a session. */
+  holderOf({ awaits: [held = ''] }: TraceRecord): string | undefined {
+    const record = this.disturbances.holderOf(held);
+    return record && this.programOf(record);
+  }
+
   /** Whether the causes of an event include a disturbance. */
   isExplained(about: EventRef): boolean {
     return this.origins.isBroken(about);

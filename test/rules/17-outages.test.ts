@@ -1,0 +1,70 @@
+/** Rule 17, continued: a measure does not flatter. It follows each subject, and an open span has no upper bound. */
+
+import { resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { notesOf } from '../../core/report/outcome.ts';
+import { project } from '../assess/project.ts';
+import { quorate } from '../support/cli.ts';
+import { scenarioOf } from '../support/scenario-text.ts';
+import { play } from '../support/ways.ts';
+
+/** Two subjects. That of the second fails from 2 s to `heals`, each time at once. */
+async function resultOf(heals: string, checks: string) {
+  const workloads = `workloads: { w: { workload: rules/pair, host: m1, heals: ${heals} } }\n`;
+  return (await play(await scenarioOf(`  - { wait: 20s, as: waited }\n${checks}\n${workloads}`), 1))
+    .result;
+}
+
+test('the successes of one subject do not hide the outage of another', async () => {
+  const result = await resultOf('12s', 'eventually: { measure: w.longest-gap, is: at most 1s }');
+  expect(result.passed).toBe(true);
+  expect(result.workloads[0]?.measures['longest-outage']?.value).toBeCloseTo(10e6, -6);
+  expect(notesOf(result, false).map(({ text }) => text)).toEqual([
+    expect.stringMatching(
+      /^w.longest-gap hides that the second waited (9|10)\b.*: check w.longest-outage$/,
+    ),
+  ]);
+});
+
+test('an outage that has not ended keeps no limit, however short it is so far', async () => {
+  const { failure } = await resultOf(
+    '1h',
+    'eventually: { measure: w.longest-outage, is: at most 90s }',
+  );
+  expect(failure?.actual).toMatch(/is at least 1\d.* s and has not ended/);
+  expect(failure?.outages).toMatchObject([
+    { subject: 'the second', isOpen: true, said: 'not now' },
+  ]);
+});
+
+test('`always` waits until an open outage has passed its limit', async () => {
+  expect(
+    (await resultOf('1h', 'always: { measure: w.longest-outage, is: at most 90s }')).passed,
+  ).toBe(true);
+  const { failure } = await resultOf('1h', 'always: { measure: w.longest-outage, is: at most 5s }');
+  expect(failure?.atMs).toBeCloseTo(7_000, -3);
+});
+
+test('`unserved` counts the subjects without a success since a step', async () => {
+  const recover = '  - { expect: { measure: w.unserved, since: waited, is: 0 }, within: 9s..11s }';
+  expect((await resultOf('30s', recover)).failure).toBeUndefined();
+});
+
+test('a job that has not ended, or no job at all, keeps no limit on the duration of jobs', async () => {
+  const sleep =
+    'yarn jar $HADOOP_HOME/share/hadoop/mapreduce/*jobclient*tests.jar sleep -m 1 -r 0 -mt 9000000 >/dev/null 2>&1 &';
+  const here = project({
+    'jobs.yaml': `cluster: ${resolve('clusters/yarn-ha/cluster.yaml')}
+matrix: { command: ['true', '${sleep}'] }
+timeline: [{ host: m1, run: '\${{ matrix.command }}' }, { wait: 15s }]
+eventually: { measure: yarn-ha.job-duration, is: at most 30s }
+`,
+  });
+  const { scenarios } = JSON.parse(
+    (await quorate(['run', 'jobs.yaml', '--reporter', 'json'], {}, here.folder)).stdout,
+  );
+  expect(scenarios).toMatchObject([
+    { failure: { actual: 'no yarn-ha.job-duration: nothing was measured' } },
+    { failure: { actual: expect.stringContaining('and has not ended') } },
+  ]);
+});
