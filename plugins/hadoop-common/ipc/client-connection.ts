@@ -87,7 +87,7 @@ export class ClientConnection {
     const { address, connectTimeoutMs } = this.id;
     const socket = this.sys.net.connect(address.host, address.port, {
       timeoutMs: connectTimeoutMs,
-      timeoutKey: 'ipc.client.connect.timeout',
+      timeoutKey: this.id.connectTimeoutKey,
     });
     this.socket = socket;
     socket.onOpen = () => this.opened(socket);

@@ -9,6 +9,7 @@ export interface ProxyOptions {
   readonly rpcTimeoutMs?: number;
   readonly rpcTimeoutKey?: string;
   readonly connectTimeoutMs?: number;
+  readonly connectTimeoutKey?: string;
   /** Retries after a refused connection or a missing route. */
   readonly connectRetries?: number;
   readonly connectRetriesOnTimeouts?: number;
@@ -42,6 +43,7 @@ export function connectionId(
     rpcTimeoutKey: options.rpcTimeoutKey ?? 'ipc.client.rpc-timeout.ms',
     connectTimeoutMs:
       options.connectTimeoutMs ?? conf.read(commonKeys['ipc.client.connect.timeout']),
+    connectTimeoutKey: options.connectTimeoutKey ?? 'ipc.client.connect.timeout',
     connectRetries:
       options.connectRetries ?? conf.read(commonKeys['ipc.client.connect.max.retries']),
     connectRetriesOnTimeouts:

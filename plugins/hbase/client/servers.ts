@@ -21,8 +21,6 @@ import type { ServerName } from '../protocols/regions.ts';
 
 /** `hbase.ipc.client.failed.servers.expiry` */
 const FAILED_SERVER_EXPIRY_MS = 2_000;
-/** `hbase.ipc.client.socket.timeout.connect` */
-const CONNECT_TIMEOUT_MS = 10_000;
 
 /** Failures of connections, after which a server counts as failed. */
 const UNREACHABLE: readonly string[] = [
@@ -31,6 +29,19 @@ const UNREACHABLE: readonly string[] = [
   JAVA.noRoute,
   JAVA.unknownHost,
 ];
+
+/** HBase has its own RPC: it tries to connect once, whatever Hadoop's keys say. */
+export function proxyOptions(conf: Configuration): ProxyOptions {
+  const connect = hbaseKeys['hbase.ipc.client.socket.timeout.connect'];
+  return {
+    rpcTimeoutMs: conf.read(hbaseKeys['hbase.rpc.timeout']),
+    rpcTimeoutKey: 'hbase.rpc.timeout',
+    connectTimeoutMs: conf.read(connect),
+    connectTimeoutKey: connect.name,
+    connectRetries: 0,
+    connectRetriesOnTimeouts: 0,
+  };
+}
 
 export class Servers {
   private readonly rpc: RpcClient;
@@ -43,13 +54,7 @@ export class Servers {
     conf: Configuration,
   ) {
     this.rpc = new RpcClient(sys, conf);
-    this.options = {
-      rpcTimeoutMs: conf.read(hbaseKeys['hbase.rpc.timeout']),
-      rpcTimeoutKey: 'hbase.rpc.timeout',
-      connectTimeoutMs: CONNECT_TIMEOUT_MS,
-      connectRetries: 0,
-      connectRetriesOnTimeouts: 0,
-    };
+    this.options = proxyOptions(conf);
   }
 
   get clientId(): string {

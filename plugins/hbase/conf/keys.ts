@@ -125,5 +125,6 @@ export const hbaseKeys = hadoopKeys('hbase-site.xml', {
   'hbase.client.retries.number': int(15, 'retries of a client'),
   'hbase.client.operation.timeout': ms(1_200_000, 'time limit of an operation with its retries'),
   'hbase.client.scanner.timeout.period': ms(60_000, 'time limit of a scanner that is not used'),
+  'hbase.ipc.client.socket.timeout.connect': ms(10_000, 'time-out for a connection to a server'),
   'hbase.rpc.timeout': ms(60_000, 'time limit of one call'),
 });

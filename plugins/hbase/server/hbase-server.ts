@@ -9,6 +9,7 @@ import type {
   Logger,
   Remote,
 } from '../../hadoop-common/door.ts';
+import { proxyOptions } from '../client/servers.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { HBASE_VERSION } from '../conf/places.ts';
 import { HBaseFileSystem } from '../fs/hbase-file-system.ts';
@@ -78,9 +79,7 @@ export class HBaseServer {
 
   private newRemote(protocol: string, server: ServerName): Remote<unknown> {
     const { host, port } = serverAddress(server);
-    const rpcTimeoutMs = this.conf.read(hbaseKeys['hbase.rpc.timeout']);
-    const options = { rpcTimeoutMs, rpcTimeoutKey: 'hbase.rpc.timeout', connectRetries: 0 };
-    return this.process.rpc.proxy(protocol, { host, port }, options);
+    return this.process.rpc.proxy(protocol, { host, port }, proxyOptions(this.conf));
   }
 
   /** Names a region in events. That of `hbase:meta` is the same in all clusters. */
