@@ -2,6 +2,7 @@
 name: a client looks for ZooKeeper on its own host
 exercise:
   message: "KeeperErrorCode = ConnectionLoss for /hbase/master"
+  pattern: 'KeeperErrorCode = ConnectionLoss for \S*/(master|hbaseid)\b'
   task: "The client on c1 reaches HBase and creates the table `orders`."
   reason: "The client does not reach ZooKeeper. Its hbase-site.xml has no `hbase.zookeeper.quorum`, or has localhost there, and no ZooKeeper server runs on this host."
   cure: "Set `hbase.zookeeper.quorum` in the hbase-site.xml of the client to the hosts of the ZooKeeper servers, here m1,m2,m3."

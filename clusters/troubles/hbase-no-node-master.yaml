@@ -2,6 +2,7 @@
 name: a client looks for HBase at the wrong znode
 exercise:
   message: "KeeperErrorCode = NoNode for /hbase/master"
+  pattern: 'NoNode for \S*/master\b'
   task: "The client on c1 reaches HBase and creates the table `orders`."
   reason: "The client looks below /hbase, the default of `zookeeper.znode.parent`. This cluster is at /hbase-unsecure. The same message appears if no master runs."
   cure: "Look with `zkCli.sh ls /` where the cluster is, and set `zookeeper.znode.parent` in the hbase-site.xml of the client to the same znode as on the servers."

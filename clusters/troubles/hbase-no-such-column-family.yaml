@@ -2,6 +2,7 @@
 name: a row has a column family that the table does not have
 exercise:
   message: "org.apache.hadoop.hbase.regionserver.NoSuchColumnFamilyException: Column family note does not exist"
+  pattern: "NoSuchColumnFamilyException"
   task: "`sh /root/import.sh` on m1 stores its row. After that it creates the file /root/imported."
   reason: "The part of a column before the colon is its family. A put can create any column, but its family must belong to the table."
   cure: "Look at the families with `describe 'orders'` in `hbase shell`. Correct the column, or add the family: `alter 'orders', 'note'`."

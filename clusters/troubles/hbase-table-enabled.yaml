@@ -2,6 +2,7 @@
 name: a table cannot be dropped while it is enabled
 exercise:
   message: "Table orders is enabled. Disable it first."
+  pattern: 'Table \S+ is enabled\. Disable it first'
   task: "The table `orders` is gone."
   reason: "HBase drops only disabled tables, whose regions are closed."
   cure: "Type in `hbase shell`: `disable 'orders'`, then `drop 'orders'`."

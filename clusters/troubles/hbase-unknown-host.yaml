@@ -2,6 +2,7 @@
 name: hbase.rootdir names a file system that nobody knows
 exercise:
   message: "java.lang.IllegalArgumentException: java.net.UnknownHostException: mycluster"
+  pattern: 'IllegalArgumentException: java\.net\.UnknownHostException: [\w-]+\s*$'
   task: "The master on m2 runs again, as the backup master."
   reason: "`hbase.rootdir` begins with hdfs://mycluster. HBase finds no such name under `dfs.nameservices`, so it takes it for a host, and there is none."
   cure: "Write the address of the NameNode in `hbase.rootdir`, as in `fs.defaultFS`: here hdfs://m1:9000/hbase. With two NameNodes, write the name of `dfs.nameservices`. HBase must find Hadoop's hdfs-site.xml to know it."

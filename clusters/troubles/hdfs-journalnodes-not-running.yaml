@@ -2,6 +2,7 @@
 name: a NameNode starts before the JournalNodes
 exercise:
   message: "Retrying connect to server: m1/192.168.0.2:8485"
+  pattern: 'Retrying connect to server: \S+:8485'
   task: "The NameNode on m1 is active."
   reason: "8485 is the port of the JournalNodes, and none runs. A NameNode tries ten times, one second apart. One that is to become active then ends."
   cure: "Start the JournalNodes first, and then the NameNode."

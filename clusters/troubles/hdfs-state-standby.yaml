@@ -2,6 +2,7 @@
 name: both NameNodes are standby
 exercise:
   message: "Operation category READ is not supported in state standby"
+  pattern: 'Operation category \w+ is not supported in state standby'
   task: "One of the NameNodes is active."
   reason: "A standby NameNode refuses all clients. If both are standby, nobody has made one of them active: the failover controllers do not run, or do not reach ZooKeeper."
   cure: "Start the failover controllers on both hosts: `hdfs --daemon start zkfc`."

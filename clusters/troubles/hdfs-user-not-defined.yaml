@@ -4,6 +4,7 @@ exercise:
   message: |-
     but there is no HDFS_ZKFC_USER defined. Aborting operation.
     Attempting to operate on hdfs zkfc as root
+  pattern: 'there is no HDFS_\w+_USER defined'
   task: "Both failover controllers run. Use `start-dfs.sh`."
   reason: "As root, the start scripts of Hadoop 3 start a daemon only if hadoop-env.sh names its user."
   cure: "Add `export HDFS_ZKFC_USER=root` to etc/hadoop/hadoop-env.sh, and run start-dfs.sh again."

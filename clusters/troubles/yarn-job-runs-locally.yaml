@@ -2,6 +2,7 @@
 name: YARN does not know a job, because it runs in its client
 exercise:
   message: "Running job: job_local"
+  pattern: "Running job: job_local"
   task: "A `wordcount` job has run on YARN: `yarn application -list -appStates FINISHED` shows it."
   reason: "mapred-site.xml does not set mapreduce.framework.name. Its default is `local`: the client runs the whole job in its own process. So the ResourceManager never hears of it, and one host does all the work."
   cure: "Set mapreduce.framework.name to yarn in the mapred-site.xml of the client, and submit the job again. A program that you start without `yarn jar` needs this file in its class path."

@@ -4,6 +4,7 @@ exercise:
   message: |-
     but there is no YARN_RESOURCEMANAGER_USER defined. Aborting operation.
     Attempting to operate on yarn resourcemanager as root
+  pattern: 'there is no YARN_\w+_USER defined'
   task: "The ResourceManager runs. Use `start-yarn.sh`."
   reason: "As root, start-yarn.sh of Hadoop 3 starts a daemon only if yarn-env.sh or hadoop-env.sh names its user."
   cure: "Add `export YARN_RESOURCEMANAGER_USER=root` to etc/hadoop/yarn-env.sh, and run start-yarn.sh again. For NodeManagers the variable is YARN_NODEMANAGER_USER."

@@ -2,6 +2,7 @@
 name: a four-letter word is not executed
 exercise:
   message: "stat is not executed because it is not in the whitelist."
+  pattern: "is not executed because it is not in the whitelist"
   task: "The server on m1 answers the four-letter word `stat`."
   reason: "Since 3.5.3 a server answers only `srvr`, unless zoo.cfg allows more."
   cure: "Add `4lw.commands.whitelist=*` to zoo.cfg, and restart the server."

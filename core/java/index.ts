@@ -9,3 +9,4 @@ export * from './exception.ts';
 export * from './hash-order.ts';
 export * from './json.ts';
 export * from './numbers.ts';
+export * from './pauses.ts';

@@ -7,9 +7,19 @@ export type FileTree = Readonly<Record<string, FileContent>>;
 
 export type FileContent =
   | string
-  | { readonly text: string; readonly executable?: boolean }
+  | {
+      readonly text: string;
+      readonly executable?: boolean;
+      readonly owner?: string;
+      readonly mode?: number;
+    }
   /** `owner` is root by default. `shared`: all users may create files there, as in /tmp. */
-  | { readonly directory: true; readonly owner?: string; readonly shared?: boolean }
+  | {
+      readonly directory: true;
+      readonly owner?: string;
+      readonly shared?: boolean;
+      readonly mode?: number;
+    }
   /** The directory at this path, which is then in both places. */
   | { readonly sameAs: string };
 
@@ -37,9 +47,11 @@ export function place(disk: DiskDevice, trees: readonly FileTree[]): void {
     else if ('sameAs' in content) mounts.push([path, content.sameAs]);
     else if ('directory' in content) {
       disk.mkdir(path, true);
-      if (content.owner !== undefined) disk.chown(path, content.owner, content.owner);
       if (content.shared) disk.chmod(path, 0o1777);
     } else disk.place(path, bytesOf(content.text), content.executable ?? false);
+    if (typeof content === 'string' || 'sameAs' in content) continue;
+    if (content.owner !== undefined) disk.chown(path, content.owner, content.owner);
+    if (content.mode !== undefined) disk.chmod(path, content.mode);
   }
   for (const [path, source] of mounts) disk.mount(path, source);
 }

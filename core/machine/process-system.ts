@@ -220,6 +220,11 @@ export class ProcessSystem implements System {
     this.process.handlers.set(signal, handler);
   }
 
+  onPause(handler: (pausedMs: number) => void): void {
+    this.guard('onPause');
+    this.process.pauseHandlers.push(handler);
+  }
+
   exit(code: number): never {
     this.guard('exit');
     this.machine.table.end(this.process, { code });

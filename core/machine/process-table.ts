@@ -171,6 +171,7 @@ export class ProcessTable implements Processes {
   private stop(process: Process): void {
     if (process.stopped) return;
     process.stopped = true;
+    process.stoppedMs = this.machine.clock.monotonicMicros(this.machine.lane.now) / 1_000;
     this.machine.lane.emit(KIND.stopped, { program: process.program.name }, process.pid);
   }
 
@@ -179,6 +180,8 @@ export class ProcessTable implements Processes {
     const { machine } = this;
     process.stopped = false;
     machine.lane.emit(KIND.continued, { program: process.program.name }, process.pid);
+    const pausedMs = machine.clock.monotonicMicros(machine.lane.now) / 1_000 - process.stoppedMs;
+    for (const handler of process.pauseHandlers) machine.post(process, () => handler(pausedMs));
     for (const signal of process.pendingSignals.splice(0)) {
       machine.lane.at(machine.lane.now, () => this.signal(process, signal));
     }

@@ -48,6 +48,9 @@ export class Process {
   ppid: number;
   alive = true;
   stopped = false;
+  /** Monotonic time of the last stop, in ms. */
+  stoppedMs = 0;
+  readonly pauseHandlers: ((pausedMs: number) => void)[] = [];
   /** True once `main` has started. Before that, the process is loading (JVM start-up). */
   running = false;
   /** True if code may continue after an `await` in any event: the kernel must wait for it. */

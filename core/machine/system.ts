@@ -456,6 +456,8 @@ export interface System {
   readonly terminal: Terminal | undefined;
 
   onSignal(signal: 'TERM' | 'INT' | 'HUP', handler: () => void): void;
+  /** Called first when the process continues after a stop, with its length on the monotonic clock. */
+  onPause(handler: (pausedMs: number) => void): void;
   /** Ends this process. Never returns. */
   exit(code: number): never;
   /**

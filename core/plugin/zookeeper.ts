@@ -26,6 +26,7 @@ export {
   JuteUnderflow,
   JuteWriter,
 } from '../zookeeper/protocol/jute.ts';
+export { fieldLimit } from '../zookeeper/protocol/jute-limits.ts';
 export { type MultiOperation, MultiRequest, MultiResponse } from '../zookeeper/protocol/multi.ts';
 export { CreateMode, OP_NAMES, Op, Xid } from '../zookeeper/protocol/opcodes.ts';
 export {
@@ -63,6 +64,7 @@ export {
   limitsText,
 } from '../zookeeper/server/contents.ts';
 export { Logger } from '../zookeeper/server/logger.ts';
+export { isMissingClass } from '../zookeeper/start-checks.ts';
 export { startQuorumPeer } from '../zookeeper/start-quorum-peer.ts';
 export { SNAPSHOT_PREFIX } from '../zookeeper/storage/files.ts';
 export {

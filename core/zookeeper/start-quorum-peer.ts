@@ -1,5 +1,6 @@
 /** The entry point of the engine (`QuorumPeerMain.runFromConfig`, `ZooKeeperServerMain`). */
 
+import { watchPauses } from '../java/index.ts';
 import { type System, SystemError } from '../machine/system.ts';
 import { startWebServers } from './admin/start.ts';
 import { serverMetrics } from './metrics/server-metrics.ts';
@@ -11,6 +12,7 @@ import { factoryProblem } from './server/connection-factory.ts';
 import { Logger } from './server/logger.ts';
 import { StandaloneServer } from './server/standalone-server.ts';
 import { exposeViews } from './server/views.ts';
+import { servingProblem, startProblem } from './start-checks.ts';
 import { Database } from './storage/database.ts';
 import { StorageError } from './storage/files.ts';
 import { schedulePurges } from './storage/purge-task.ts';
@@ -18,13 +20,15 @@ import type { QuorumConfig } from './zoo-cfg/quorum-config.ts';
 
 /** `ExitCode.UNEXPECTED_ERROR`. */
 const EXIT_UNEXPECTED = 1;
+const EXIT_INVALID_INVOCATION = 2;
 /** `ExitCode.ERROR_STARTING_ADMIN_SERVER`. */
 const EXIT_ADMIN_SERVER = 4;
 
 /** Starts the configured server. @returns a promise that never settles, for a role's `main` */
 export function startQuorumPeer(sys: System, config: QuorumConfig): Promise<never> {
-  const problem = factoryProblem(config);
+  const problem = factoryProblem(config) ?? startProblem(sys, config);
   if (problem !== undefined) refuse(sys, new Logger(sys, config.myid), problem);
+  logPauses(sys, config);
   try {
     if (config.standalone || config.myid === undefined) startStandalone(sys, config);
     else new QuorumPeer(sys, config, config.myid).start();
@@ -35,8 +39,28 @@ export function startQuorumPeer(sys: System, config: QuorumConfig): Promise<neve
   return sys.forever();
 }
 
+function logPauses(sys: System, { pauseLimits, myid }: QuorumConfig): void {
+  if (pauseLimits === undefined) return;
+  const logger = new Logger(sys, myid);
+  const counts = { info: 0, warn: 0 };
+  watchPauses(
+    sys,
+    () => pauseLimits,
+    (level, text) => {
+      counts[level]++;
+      const total = `total pause: info level: ${counts.info}, warn level: ${counts.warn} `;
+      logger[level]('JvmPauseMonitor', `${text} ms, ${total}\nNo GCs detected`);
+    },
+  );
+}
+
 function startStandalone(sys: System, config: QuorumConfig): void {
   const logger = new Logger(sys);
+  const problem = servingProblem(config, true, logger);
+  if (problem !== undefined) {
+    logger.error('ZooKeeperServerMain', 'Invalid arguments, exiting abnormally', problem);
+    sys.exit(EXIT_INVALID_INVOCATION);
+  }
   try {
     serveAlone(sys, config, logger);
   } catch (error) {

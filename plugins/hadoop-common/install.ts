@@ -6,6 +6,7 @@ import {
   type HostPlan,
   programHeader,
 } from '../../core/plugin/index.ts';
+import { INSTALLED_KEY, isPlainPath, privateText } from '../linux/door.ts';
 import { assignmentsOf, dirname, foldersNamed, namedUsers } from '../zookeeper/door.ts';
 import { installed, jarFile, READ_BY_SCRIPTS, scriptFiles } from './archive.ts';
 import { HADOOP_CONF_DIR, HADOOP_HOME } from './conf/places.ts';
@@ -17,9 +18,6 @@ const PROFILE = `export JAVA_HOME=${JAVA_HOME}
 export HADOOP_HOME=${HADOOP_HOME}
 export PATH=$PATH:$JAVA_HOME/bin:$HADOOP_HOME/bin:$HADOOP_HOME/sbin
 `;
-
-/** Placeholder for the ssh key file named by the fencing keys. Simulated logins need no key. */
-const KEY = 'A key of this simulation.\n';
 
 export const FILES: FileTree = {
   'LICENSE.txt': 'Apache License, Version 2.0: http://www.apache.org/licenses/LICENSE-2.0\n',
@@ -40,9 +38,6 @@ export function unpacked(): FileTree {
     [`${JAVA_HOME}/bin/java`]: { text: `${programHeader('java')}\n`, executable: true },
     '/etc/environment': `JAVA_HOME=${JAVA_HOME}\n`,
     '/etc/profile.d/hadoop.sh': PROFILE,
-    '/root/.ssh/id_rsa': KEY,
-    '/root/.ssh/id_rsa.pub': KEY,
-    '/root/.ssh/authorized_keys': KEY,
   };
 }
 
@@ -104,8 +99,27 @@ export function configured(host: HostPlan): FileTree {
   return {
     ...serviceFolders(host, installations),
     ...named,
+    ...fencingKeys(host),
     ...(!named['/etc/hadoop'] && packageConf(host)),
   };
+}
+
+/** The installed key, also in each file that `sshfence` is told to read. */
+function fencingKeys(host: HostPlan): FileTree {
+  const users = namedUsers(host);
+  const lists = Object.values(host.conf).map(
+    ({ keys }) => keys['dfs.ha.fencing.ssh.private-key-files'] ?? '',
+  );
+  const paths = lists.flatMap(readList).filter((path) => isPlainPath(path));
+  return Object.fromEntries(
+    paths.map((path) => {
+      // A key in a home is its owner's secret. Who owns one elsewhere is not known, so all may read it.
+      const user = /^\/(?:home\/([^/]+)|root)\//.exec(path);
+      const owner = user?.[1] ?? 'root';
+      const isSecret = user && (owner === 'root' || users.includes(owner));
+      return [path, { text: privateText(INSTALLED_KEY), ...(isSecret && { owner, mode: 0o600 }) }];
+    }),
+  );
 }
 
 /** Packages have the configuration in this folder, and their site files name others in it. */

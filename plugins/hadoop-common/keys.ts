@@ -12,6 +12,8 @@ export const commonKeys = hadoopKeys('core-site.xml', {
     'parent of all directories that have no other place',
   ),
   'io.file.buffer.size': int(4096, 'size of read and write buffers in bytes', { inert: true }),
+  'jvm.pause.info-threshold.ms': int(1_000, 'a longer pause of a daemon is logged, in ms'),
+  'jvm.pause.warn-threshold.ms': int(10_000, 'a longer pause of a daemon is a warning, in ms'),
   'fs.permissions.umask-mode': text('022', 'umask of new files and directories'),
   'hadoop.http.staticuser.user': text('dr.who', 'user of web requests that name none'),
   'hadoop.http.authentication.type': text(

@@ -6,6 +6,8 @@
 import { namesOf } from '../../core/plugin/index.ts';
 import { ARCHIVE_ROOT } from './lib/archives.ts';
 import { type FileContent, type FileTree, programHeader } from './lib/system.ts';
+import { SSHD_CONFIG, SSHD_CONFIG_PATH } from './ssh/admission.ts';
+import { installedKeys } from './ssh/keys.ts';
 
 export interface ImageHost {
   readonly name: string;
@@ -59,21 +61,18 @@ export function baseImage(
     '/etc/group': groups(accounts),
     '/root/.bashrc': BASHRC,
     '/root/.profile': HOME_PROFILE,
+    [SSHD_CONFIG_PATH]: SSHD_CONFIG,
+    ...installedKeys('root', '/root'),
   };
-  const directories = [
-    '/root/.ssh',
-    '/etc/profile.d',
-    '/var/log',
-    '/var/lib',
-    '/var/run',
-    '/opt',
-    '/home',
-  ];
+  const directories = ['/etc/profile.d', '/var/log', '/var/lib', '/var/run', '/opt', '/home'];
   for (const path of [...directories, '/usr/local/bin', '/usr/local/sbin', ARCHIVE_ROOT]) {
     tree[path] = { directory: true };
   }
   tree['/tmp'] = { directory: true, shared: true };
-  for (const name of accounts) tree[`/home/${name}`] = { directory: true, owner: name };
+  for (const name of accounts) {
+    tree[`/home/${name}`] = { directory: true, owner: name };
+    Object.assign(tree, installedKeys(name, `/home/${name}`));
+  }
   for (const { name } of programs) {
     const folder = ADMINISTRATION.has(name) ? 'sbin' : 'bin';
     const file = { text: `${programHeader(name)}\n`, executable: true };

@@ -3,11 +3,13 @@
  * rejected as in the real server, with the same message on stderr and exit code 2.
  */
 
-import { resolvePath } from '../linux/door.ts';
+import { mayWrite, resolvePath } from '../linux/door.ts';
 import type { Command } from './commands/java-tool.ts';
 import { jvmFlags } from './commands/zk-env.ts';
+import { heapRefusal } from './heap.ts';
 import {
   type ConfigFailure,
+  isMissingClass,
   Logger,
   parseZooCfg,
   type QuorumConfig,
@@ -38,10 +40,21 @@ export const quorumPeerMain: Command = {
   summary: 'A ZooKeeper server',
   usage: 'QuorumPeerMain configfile',
   main(sys) {
+    const refusal = heapRefusal(sys);
+    if (refusal !== undefined) return sys.fail(EXIT_UNCAUGHT, refusal);
     const args = sys.argv.slice(1);
     const config = args.length === 1 ? fromFile(sys, args[0] as string) : fromArguments(sys, args);
     if (config === undefined) return EXIT_INVALID_INVOCATION;
-    if (!makeDataDirs(sys, config)) return EXIT_UNABLE_TO_ACCESS_DATADIR;
+    const unusable = directoryProblem(sys, config);
+    if (unusable !== undefined) {
+      const text = 'Unable to access datadir, exiting abnormally';
+      new Logger(sys).error(
+        PEER_MAIN,
+        text,
+        `org.apache.zookeeper.server.persistence.FileTxnSnapLog$${unusable}`,
+      );
+      return sys.fail(EXIT_UNABLE_TO_ACCESS_DATADIR, text);
+    }
     if (config.standalone) {
       const text = 'Either no config or no quorum defined in config, running in standalone mode';
       new Logger(sys).warn(PEER_MAIN, text);
@@ -69,7 +82,37 @@ function fromFile(sys: System, path: string): QuorumConfig | undefined {
   const jvmProperties = jvmFlags(sys, 'SERVER_JVMFLAGS', 'JVMFLAGS');
   const result = parseZooCfg(text, { path, readFile, jvmProperties });
   for (const { level, text } of result.log) new Logger(sys).log(level, PEER_CONFIG, text);
-  return result.ok ? absolute(sys, result.config) : refuse(sys, result.error);
+  if (!result.ok) return refuse(sys, result.error);
+  const unknown = unknownName(sys, result.config);
+  return unknown
+    ? refuse(sys, { message: `Error processing ${path}`, ...unknown })
+    : absolute(sys, result.config);
+}
+
+/** A host or a class that the server looks up while it reads the file. The names of peers can wait. */
+function unknownName(
+  sys: System,
+  config: QuorumConfig,
+): Omit<ConfigFailure, 'message'> | undefined {
+  const { metricsProvider, clientPortAddress, secureClientPortAddress, servers, myid } = config;
+  const isOfServerLine = servers.some(
+    ({ sid, clientAddress }) => sid === myid && clientAddress !== undefined,
+  );
+  for (const name of [isOfServerLine ? undefined : clientPortAddress, secureClientPortAddress]) {
+    try {
+      if (name !== undefined && !name.includes(':')) sys.net.resolve(name);
+    } catch (error) {
+      if (!(error instanceof SystemError)) throw error;
+      return {
+        causeClass: 'java.net.UnknownHostException',
+        cause: `${name}: Name or service not known`,
+      };
+    }
+  }
+  if (!isMissingClass(sys, 'metricsProvider.className', metricsProvider)) return undefined;
+  return {
+    cause: `metrics provider class was not found\nCaused by: java.lang.ClassNotFoundException: ${metricsProvider}`,
+  };
 }
 
 /** The class of the scheme `digest` fails to load, which ends `main`. */
@@ -120,18 +163,42 @@ function refuse(sys: System, error: ConfigFailure): undefined {
   return undefined;
 }
 
-/** `FileTxnSnapLog` creates `version-2` in both directories, or throws a DatadirException. */
-function makeDataDirs(sys: System, config: QuorumConfig): boolean {
-  try {
-    for (const directory of [config.dataDir, config.dataLogDir]) {
-      sys.disk.mkdir(`${directory.replace(/\/$/, '')}/version-2`, { parents: true });
+/**
+ * Creates `version-2` in both directories. Each must be writable, and if they differ, neither may have
+ * files of the other: that is how a changed `dataLogDir` shows. @returns the exception
+ */
+function directoryProblem(sys: System, config: QuorumConfig): string | undefined {
+  const { disk } = sys;
+  const [logs = '', snapshots = ''] = [config.dataLogDir, config.dataDir].map(
+    (path) => `${path.replace(/\/$/, '')}/version-2`,
+  );
+  const mayCreate =
+    !sys.env.get('ZOO_DATADIR_AUTOCREATE_DISABLE') &&
+    (config.jvmProperties.get('zookeeper.datadir.autocreate') ?? 'true').toLowerCase() === 'true';
+  for (const [kind, path] of [
+    ['data', logs],
+    ['snap', snapshots],
+  ] as const) {
+    const isThere = disk.exists(path);
+    if (!isThere && !mayCreate) {
+      const why =
+        'automatic data directory creation is disabled (zookeeper.datadir.autocreate is false).';
+      return `DatadirException: Missing ${kind} directory ${path}, ${why} Please create this directory manually.`;
     }
-    return true;
-  } catch (error) {
-    if (!(error instanceof SystemError)) throw error;
-    new Logger(sys).error(PEER_MAIN, 'Unable to access datadir, exiting abnormally');
-    sys.stdout.write(`Unable to create data directory ${error.subject}\n`);
-    sys.stderr.write('Unable to access datadir, exiting abnormally\n');
-    return false;
+    try {
+      disk.mkdir(path, { parents: true });
+    } catch (error) {
+      if (!(error instanceof SystemError)) throw error;
+      return `DatadirException: Unable to create ${kind} directory ${path}`;
+    }
+    if (!mayWrite(sys, path)) return `DatadirException: Cannot write to ${kind} directory ${path}`;
   }
+  const has = (path: string, prefix: string) =>
+    logs !== snapshots && disk.list(path).some((name) => name.startsWith(prefix));
+  const advice = 'Check if dataLogDir and dataDir configuration is correct.';
+  if (has(logs, 'snapshot.'))
+    return `LogDirContentCheckException: Log directory has snapshot files. ${advice}`;
+  if (has(snapshots, 'log.'))
+    return `SnapDirContentCheckException: Snapshot directory has log files. ${advice}`;
+  return undefined;
 }

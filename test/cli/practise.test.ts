@@ -55,9 +55,9 @@ test.each([
 test.each([
   'java.io.IOException: Connection reset by peer',
   'KeeperErrorCode = NoAuth for /hadoop-ha',
-  'm1: Permission denied (publickey,password).',
+
   'org.apache.hadoop.hbase.NotServingRegionException',
-  'Detected pause in JVM or host machine (eg GC): pause of approximately 12000ms',
+
   '端口被占用',
   '???',
 ])('finds nothing for %s', (text) => {

@@ -31,6 +31,7 @@ const ANSWERS: readonly (readonly [command: string, output: string, code?: numbe
     "ssh-keygen -q -t rsa -N '' -f k; cut -d' ' -f1,3 k.pub; head -1 k",
     'ssh-rsa root@m1\n-----BEGIN OPENSSH PRIVATE KEY-----\n',
   ],
+  ['ssh-copy-id -i k m1 2>&1 | grep added', 'Number of key(s) added: 1\n'],
   ['ssh-copy-id -i k m1 2>&1 | grep -c "already exist"', '1\n'],
   [`bash -c "trap 'echo x' TERM; trap - TERM; kill \\$\\$; sleep 1; echo no"; echo $?`, '143\n'],
   ['ln -s nowhere b; mv b c; readlink c; rm c', 'nowhere\n'],

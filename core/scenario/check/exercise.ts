@@ -9,7 +9,7 @@ import type { Scope } from './scope.ts';
 import { checkKeys, entryOf, mapOf, textsOf } from './shape.ts';
 
 const LESSON_KEYS = ['task', 'hints', 'reason', 'cure'];
-const KEYS = ['message', ...LESSON_KEYS, 'zh'];
+const KEYS = ['message', 'pattern', ...LESSON_KEYS, 'zh'];
 
 export const exercise: Takes<Exercise> = {
   kind: 'exercise',
@@ -40,6 +40,11 @@ export const exercise: Takes<Exercise> = {
     return {
       type: 'object',
       properties: {
+        pattern: {
+          ...text,
+          description:
+            'A regular expression that finds the message in logs, if it has names that vary.',
+        },
         message: {
           ...text,
           description:

@@ -140,7 +140,7 @@ export class ClientCnxn {
       frame: (bytes: Uint8Array) => this.#received(bytes),
       lost: (link: ServerLink) => this.#lost(link),
     };
-    this.#link = new ServerLink(this.#connector, server, handlers, this.#options.maxReplyBytes);
+    this.#link = new ServerLink(this.#connector, server, handlers);
     this.#liveness.connecting(this.#hosts.shareOf(this.session.timeoutMs));
   }
 

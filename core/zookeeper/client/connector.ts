@@ -2,7 +2,8 @@
 
 import { ownProperties } from '../../machine/java-properties.ts';
 import type { Connection, System } from '../../machine/system.ts';
-import { javaAddress, type Logger } from '../server/logger.ts';
+import { packetLimit } from '../protocol/jute-limits.ts';
+import { javaAddress, javaError, type Logger } from '../server/logger.ts';
 import { connectSecurely } from '../tls/connect.ts';
 import type { TlsError } from '../tls/tls-error.ts';
 import { TlsSettings } from '../tls/tls-settings.ts';
@@ -12,13 +13,15 @@ import type { ClientOptions } from './options.ts';
 const NETTY = 'ClientCnxnSocketNetty';
 
 export class Connector {
+  readonly maxReplyBytes: number;
   readonly #logger: Logger | undefined;
   readonly #settings: TlsSettings | undefined;
 
   constructor(
     private readonly sys: System,
-    { properties = ownProperties(sys), logger }: ClientOptions,
+    { properties = ownProperties(sys), logger, maxReplyBytes }: ClientOptions,
   ) {
+    this.maxReplyBytes = maxReplyBytes ?? packetLimit(properties);
     this.#logger = logger;
     const isTrue = (key: string) => properties.get(key)?.toLowerCase() === 'true';
     // Without Netty, the real client ignores the setting.
@@ -33,7 +36,12 @@ export class Connector {
     const connection = this.#settings
       ? this.#secured(server, this.#settings)
       : this.sys.net.connect(server.host, server.port);
-    connection.onError = lost;
+    connection.onError = (error) => {
+      const text = `Unable to resolve address: ${server.host}:${server.port}`;
+      if (error.code === 'ENOTFOUND')
+        this.#logger?.error('StaticHostProvider', text, javaError(error));
+      lost();
+    };
     return connection;
   }
 

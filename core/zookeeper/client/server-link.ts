@@ -16,12 +16,7 @@ export class ServerLink {
   readonly connection: Connection;
   readonly #output = new JuteWriter();
 
-  constructor(
-    connector: Connector,
-    server: ServerAddress,
-    handlers: LinkHandlers,
-    maxReplyBytes: number | undefined,
-  ) {
+  constructor(connector: Connector, server: ServerAddress, handlers: LinkHandlers) {
     const lost = () => handlers.lost(this);
     this.connection = connector.connect(server, lost);
     const frames = new FrameAssembler(
@@ -31,7 +26,7 @@ export class ServerLink {
         },
         badLength: lost,
       },
-      maxReplyBytes,
+      connector.maxReplyBytes,
     );
     this.connection.onOpen = () => handlers.open(this);
     this.connection.onData = (bytes) => frames.push(bytes);

@@ -65,9 +65,22 @@ export class ElectionConnections {
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       const text = `Exception while listening to address ${javaAddress(this.sys, own.host, own.electionPort)}`;
-      this.logger.error('QuorumCnxManager$Listener$ListenerHandler', text, javaError(error));
+      const place = 'QuorumCnxManager$Listener$ListenerHandler';
+      const isUnknown = error.code === 'ENOTFOUND';
+      this.logger.error(
+        place,
+        text,
+        isUnknown ? 'java.net.SocketException: Unresolved address' : javaError(error),
+      );
       const most = this.config.electionPortBindRetry;
-      if (most !== 0 && attempt >= most) this.sys.exit(EXIT_UNABLE_TO_BIND);
+      if (most !== 0 && attempt >= most) {
+        const cure = 'Use zookeeper.electionPortBindRetry property to increase retry count.';
+        this.logger.error(
+          place,
+          `Leaving listener thread for address ${own.host}:${own.electionPort} after ${attempt} errors. ${cure}`,
+        );
+        this.sys.exit(EXIT_UNABLE_TO_BIND);
+      }
       this.retry = this.sys.timer(BIND_RETRY_MS, () => this.start(attempt + 1));
     }
   }

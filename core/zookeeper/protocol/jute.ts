@@ -166,9 +166,11 @@ export class JuteWriter {
 export class JuteReader {
   private at: number;
 
+  /** @param limit of one field, for bytes that have not passed a limit as a whole packet */
   constructor(
     private readonly bytes: Uint8Array,
     at = 0,
+    private readonly limit?: number,
   ) {
     this.at = at;
   }
@@ -217,7 +219,7 @@ export class JuteReader {
     const length = this.int();
     if (length === -1) return null;
     // A complete packet was within the packet limit, which may have been raised.
-    const limit = Math.max(MAX_FIELD, this.remaining);
+    const limit = this.limit ?? Math.max(MAX_FIELD, this.remaining);
     if (length < 0 || length > limit) throw new JuteError(`Unreasonable length = ${length}`);
     const at = this.take(length);
     return this.bytes.subarray(at, at + length);

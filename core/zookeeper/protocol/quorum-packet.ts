@@ -80,7 +80,10 @@ export class QuorumPacketReader {
   private held = 0;
   private ended = false;
 
-  constructor(private readonly deliver: (packet: QuorumPacket) => void) {}
+  constructor(
+    private readonly deliver: (packet: QuorumPacket) => void,
+    readonly maxFieldBytes?: number,
+  ) {}
 
   push(bytes: Uint8Array): void {
     if (this.ended) return;
@@ -115,7 +118,7 @@ export class QuorumPacketReader {
   }
 
   private readPacket(): number {
-    const input = new JuteReader(this.pending, this.at);
+    const input = new JuteReader(this.pending, this.at, this.maxFieldBytes);
     let packet: QuorumPacket;
     try {
       packet = QuorumPacket.read(input);

@@ -63,6 +63,11 @@ export class Leader extends Role implements BroadcastHost, LearnerMaster<Learner
     sys.soon(() => this.countJoined(this.parts.sid, this.parts.epochs.accepted));
   }
 
+  override stop(why: string): void {
+    if (!this.stopped) this.parts.logger.info('Leader', `Shutdown called. For the reason ${why}`);
+    super.stop(why);
+  }
+
   protected release(): void {
     this.wait?.cancel();
     this.ticker.stop();

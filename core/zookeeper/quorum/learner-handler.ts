@@ -60,7 +60,10 @@ export class LearnerHandler {
     const { sys } = parts;
     this.counts = parts.handlerMetrics;
     this.stats = new LearnerStats(sys.clock.wall(), tcp.remote);
-    this.reader = new QuorumPacketReader((packet) => this.packet(packet));
+    this.reader = new QuorumPacketReader(
+      (packet) => this.packet(packet),
+      parts.config.maxFieldBytes,
+    );
     this.deadline = new Deadline(sys, () => this.close());
     this.deadline.set(limit, tcp);
     tcp.onData = (bytes) => {
@@ -169,6 +172,8 @@ export class LearnerHandler {
       this.reader.push(bytes);
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;
+      const cause = `java.io.IOException: ${error.message}`;
+      this.parts.logger.error('LearnerHandler', 'Unexpected exception in LearnerHandler: ', cause);
       this.close();
     }
   }

@@ -15,6 +15,7 @@ import {
   QuorumPacketReader,
 } from '../protocol/quorum-packet.ts';
 import { int } from '../protocol/record.ts';
+import { javaError } from '../server/logger.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
 import { Deadline } from './deadline.ts';
 import { HistoryTakeover } from './history-takeover.ts';
@@ -48,8 +49,13 @@ export class Learner extends Role {
     private readonly isObserver: boolean,
   ) {
     super(parts);
-    this.reader = new QuorumPacketReader((packet) => this.packet(packet));
-    this.deadline = new Deadline(parts.sys, () => this.stop('Read timed out'));
+    this.reader = new QuorumPacketReader(
+      (packet) => this.packet(packet),
+      parts.config.maxFieldBytes,
+    );
+    this.deadline = new Deadline(parts.sys, () =>
+      this.fail('Read timed out', 'java.net.SocketTimeoutException: Read timed out'),
+    );
     const isLogging = !isObserver || parts.config.syncEnabled;
     const acknowledge = (zxid: bigint) => this.send(encodePacket(PacketType.ack, zxid));
     this.incoming = new Incoming(parts, isLogging, isObserver ? undefined : acknowledge);
@@ -79,6 +85,19 @@ export class Learner extends Role {
     this.link.start();
   }
 
+  private fail(why: string, exception: string): void {
+    if (this.stopped) return;
+    const [place, doing] = this.isObserver ? ['Observer', 'observing'] : ['Follower', 'following'];
+    this.parts.logger.warn(place, `Exception when ${doing} the leader`, exception);
+    this.stop(why);
+  }
+
+  /** This server cannot accept what the leader sends, and the leader will send it again. */
+  private refuse(why: string): void {
+    if (!this.stopped) this.ending = 'futile';
+    this.fail(why, `java.io.IOException: ${why}`);
+  }
+
   protected release(): void {
     this.link.stop();
     this.deadline.stop();
@@ -97,8 +116,8 @@ export class Learner extends Role {
       this.deadline.heard();
       this.reading(() => this.reader.push(bytes));
     };
-    tcp.onEnd = () => this.stop('the leader closed the connection');
-    tcp.onError = (error) => this.stop(error.message);
+    tcp.onEnd = () => this.fail('the leader closed the connection', 'java.io.EOFException');
+    tcp.onError = (error) => this.fail(error.message, javaError(error));
     this.deadline.set(this.initLimit('no packet from the leader'), tcp);
     const type = this.isObserver ? PacketType.observerInfo : PacketType.followerInfo;
     const info = encode(LearnerInfo, {
@@ -119,7 +138,7 @@ export class Learner extends Role {
       read();
     } catch (error) {
       if (!(error instanceof JuteError || error instanceof ConfigError)) throw error;
-      this.stop(error.message);
+      this.refuse(error.message);
     }
   }
 
@@ -167,7 +186,7 @@ export class Learner extends Role {
     this.epoch = epoch;
     if (this.parts.isToChangeRole()) return this.stop('learned about role change');
     if (epoch < epochs.accepted && !careless) {
-      return this.stop(`Leaders epoch, ${epoch} is less than accepted epoch, ${epochs.accepted}`);
+      return this.refuse(`Leaders epoch, ${epoch} is less than accepted epoch, ${epochs.accepted}`);
     }
     if (epoch === epochs.accepted || careless) {
       return this.ackEpoch(epoch === epochs.accepted && !careless ? -1 : epochs.current);

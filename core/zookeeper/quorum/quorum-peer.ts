@@ -4,12 +4,14 @@ import { type System, SystemError } from '../../machine/system.ts';
 import { startMemberServers } from '../admin/start.ts';
 import { Election } from '../election/election.ts';
 import type { PeerState, Vote } from '../election/vote.ts';
+import { KNOWN_BUGS } from '../known-bugs.ts';
 import { serverMetrics } from '../metrics/server-metrics.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 import { ClientPort } from '../server/client-port.ts';
 import { ConnectedClients } from '../server/connected-clients.ts';
 import { Logger } from '../server/logger.ts';
 import { exposeViews } from '../server/views.ts';
+import { servingProblem } from '../start-checks.ts';
 import { Database } from '../storage/database.ts';
 import { Epochs } from '../storage/epochs.ts';
 import { StorageError } from '../storage/files.ts';
@@ -24,13 +26,13 @@ import { observerSources, sourceOf } from './observer-sources.ts';
 import { peerNetwork } from './peer-network.ts';
 import { ReadOnlyPhase } from './read-only-phase.ts';
 import { Reconfiguration } from './reconfiguration.ts';
-import type { PeerParts } from './role.ts';
+import type { Ending, PeerParts } from './role.ts';
 import { RoleTimes } from './role-times.ts';
 
 /** `ExitCode.UNEXPECTED_ERROR`. */
 const EXIT_UNEXPECTED = 1;
-/** The real server does not pause, and retries hundreds of times per second. */
-const DISK_REST_MS = 500;
+/** Before an attempt that will fail again. The real server tries hundreds of times per second. */
+const REST_MS = 500;
 
 export class QuorumPeer {
   private readonly logger: Logger;
@@ -117,6 +119,7 @@ export class QuorumPeer {
   private loadDatabase(): number {
     try {
       const count = this.db.load();
+      if (this.epochs.wasChanging) this.sys.caveat(KNOWN_BUGS.epochBeforeLog);
       this.epochs.load(this.db.lastZxid);
       return count;
     } catch (error) {
@@ -178,6 +181,12 @@ export class QuorumPeer {
 
   /** Takes the role of this server under this leader. */
   private take(leader: number): void {
+    const problem = servingProblem(this.config, leader === this.sid, this.logger);
+    if (problem !== undefined) {
+      this.logger.warn('QuorumPeer', 'Unexpected exception', problem);
+      this.sys.timer(REST_MS, () => this.look());
+      return;
+    }
     const { isObserver } = this.membership;
     this.times.found(isObserver && leader !== this.sid);
     if (leader === this.sid) {
@@ -194,14 +203,15 @@ export class QuorumPeer {
   }
 
   /** Applies the whole log again. The next leader decides which transactions remain. */
-  private roleEnded(isDiskRefused: boolean): void {
+  private roleEnded(ending: Ending): void {
+    const isDiskRefused = ending === 'disk';
     // After a disk error, memory may be ahead of the disk. The disk is authoritative.
     const catchUp = () => (isDiskRefused ? this.db.load() : this.db.fastForward());
     const replayed = this.guarded(catchUp);
     if (isDiskRefused) this.setMembership();
     this.observeHistory(replayed);
-    if (isDiskRefused) {
-      this.sys.timer(DISK_REST_MS, () => this.next());
+    if (ending !== 'usual') {
+      this.sys.timer(REST_MS, () => this.next());
       return;
     }
     const limitMs = this.state === 'OBSERVING' ? this.config.observerElectionDelayMs : 0;
@@ -250,7 +260,7 @@ export class QuorumPeer {
         this.election?.updateVoteEpoch(BigInt(epoch));
         this.setMembership();
       },
-      ended: (isDiskRefused) => this.roleEnded(isDiskRefused),
+      ended: (ending) => this.roleEnded(ending),
     };
   }
 

@@ -35,9 +35,12 @@ export interface PeerParts extends ServerParts {
   isToChangeRole(): boolean;
   /** The new epoch is established. Peers that look for a leader receive it. */
   voteEpochChanged(epoch: number): void;
-  /** The role has released everything. `isDiskRefused` is true after a disk write error. */
-  ended(isDiskRefused: boolean): void;
+  /** The role has released everything. */
+  ended(ending: Ending): void;
 }
+
+/** `disk`: after a write error. `futile`: the next attempt will end in the same way. */
+export type Ending = 'usual' | 'disk' | 'futile';
 
 /** Starts a disk operation. `done` receives the error if it fails. */
 export type DiskStep = (done: (error?: SystemError) => void) => void;
@@ -56,7 +59,7 @@ export abstract class Role {
   protected log: SyncLog | undefined;
   private stepsUnderWay = 0;
   private isSettled = false;
-  private isDiskRefused = false;
+  protected ending: Ending = 'usual';
 
   constructor(protected readonly parts: PeerParts) {}
 
@@ -91,7 +94,7 @@ export abstract class Role {
   }
 
   protected refusedByDisk(why: string): void {
-    this.isDiskRefused = true;
+    this.ending = 'disk';
     this.stop(why);
   }
 
@@ -158,6 +161,6 @@ export abstract class Role {
   private settle(): void {
     if (this.isSettled || this.log !== undefined || this.stepsUnderWay > 0) return;
     this.isSettled = true;
-    this.parts.ended(this.isDiskRefused);
+    this.parts.ended(this.ending);
   }
 }

@@ -16,7 +16,7 @@ export function receiveSnapshot(
   const signature = new SignatureSearch();
   reader.raw = (bytes) => {
     if (!signature.isIn(bytes)) return -1;
-    const input = new JuteReader(bytes);
+    const input = new JuteReader(bytes, 0, reader.maxFieldBytes);
     let snapshot: Snapshot;
     try {
       snapshot = readSnapshotBody(input);

@@ -87,6 +87,10 @@ export class ConnectedClients {
     this.touch(client);
   }
 
+  isConnected(session: bigint): boolean {
+    return this.bySession.has(session);
+  }
+
   /** @returns whether the session was connected here */
   closeSession(session: bigint): boolean {
     const client = this.bySession.get(session);

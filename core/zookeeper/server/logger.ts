@@ -14,10 +14,11 @@ export type LogLevel = 'INFO' | 'WARN' | 'ERROR';
 const PACKAGES: Readonly<Record<string, string>> = {
   'i.n.c': 'ChannelInitializer',
   'o.a.z': 'ClientCnxn ClientCnxnSocketNetty Login',
-  'o.a.z.c': 'X509Util ZKTrustManager',
+  'o.a.z.c': 'StaticHostProvider X509Util ZKTrustManager',
+  'o.a.z.s.u': 'JvmPauseMonitor',
   'o.a.z.s.a':
     'EnsembleAuthenticationProvider SaslServerCallbackHandler X509AuthenticationProvider',
-  'o.a.z.s.p': 'FileTxnSnapLog',
+  'o.a.z.s.p': 'FileSnap FileTxnLog FileTxnSnapLog',
   'o.a.z.s.q':
     'FastLeaderElection Follower FollowerZooKeeperServer Leader Learner LearnerHandler Observer ' +
     'QuorumCnxManager QuorumCnxManager$Listener$ListenerHandler QuorumPeer QuorumPeerConfig ' +

@@ -1,5 +1,6 @@
 /** Common parts of the checks of writes (`PrepRequestProcessor`). */
 
+import type { System } from '../../machine/system.ts';
 import { Code } from '../protocol/codes.ts';
 import type { Acl, Id } from '../protocol/records.ts';
 import type { TxnHeader } from '../protocol/txn.ts';
@@ -10,6 +11,7 @@ import type { Draft, FutureNode } from './pending-tree.ts';
 import { KeeperError } from './request.ts';
 
 export interface PrepContext {
+  readonly sys: System;
   readonly draft: Draft;
   readonly header: TxnHeader;
   readonly ids: readonly Id[];

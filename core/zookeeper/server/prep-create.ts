@@ -1,5 +1,6 @@
 /** The checks of a create. Their order decides which error a client gets. */
 
+import { KNOWN_BUGS } from '../known-bugs.ts';
 import { Code } from '../protocol/codes.ts';
 import { CreateMode, Op, Perm } from '../protocol/opcodes.ts';
 import type { CreateRequest } from '../protocol/requests.ts';
@@ -83,6 +84,7 @@ function ownerOf(mode: Mode, session: bigint, ttlMs: bigint | undefined): bigint
  */
 function checkTtl(context: PrepContext, mode: Mode, path: string, ttlMs: bigint | undefined): void {
   if (!mode.ttl) {
+    if (ttlMs !== undefined && ttlMs < 0n) context.sys.caveat(KNOWN_BUGS.negativeTtl);
     if (ttlMs !== undefined) throw new KeeperError(Code.badArguments, path);
     return;
   }

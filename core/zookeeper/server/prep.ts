@@ -3,6 +3,7 @@
  * refused write becomes an error transaction, with a zxid of its own.
  */
 
+import { noteQuotaBugs } from '../known-bugs.ts';
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
 import { JuteError, JuteReader, JuteWriter } from '../protocol/jute.ts';
@@ -77,6 +78,7 @@ export class Prep {
     try {
       const txn = this.transaction(request, this.context(request, header, draft));
       base.keep(draft);
+      noteQuotaBugs(this.parts.sys, txn);
       this.finish(request, header, txn);
     } catch (error) {
       request.error = codeOf(error);
@@ -119,6 +121,7 @@ export class Prep {
   private context(request: Request, header: TxnHeader, draft: Draft): PrepContext {
     const { sys, config, logger } = this.parts;
     return {
+      sys,
       draft,
       header,
       ids: request.ids,

@@ -1,5 +1,6 @@
 /** The requests that change nothing. Each reads the tree of this server, and may set a watch. */
 
+import { KNOWN_BUGS } from '../known-bugs.ts';
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
 import { JuteError, JuteReader, type JuteWriter } from '../protocol/jute.ts';
@@ -121,6 +122,9 @@ export class ReadReply {
     if (path.includes('\0')) throw new KeeperError(Code.badArguments, path);
     if (watch) this.tree.dataWatches.add(path, this.client);
     const node = this.node(path);
+    const { skipACL, auth } = this.server.config;
+    if (!skipACL && !isAllowed(node.acl, Perm.read, this.request.ids, auth))
+      this.server.sys.caveat(KNOWN_BUGS.existsNeedsRead);
     this.server.db.treeMetrics.read(path, 0);
     Stat.write(this.output, node.clientStat());
   }

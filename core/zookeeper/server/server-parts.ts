@@ -23,6 +23,7 @@ export interface ServedClients {
   readonly stats: ServerStats;
   /** A client has got its session, or got it back. */
   register(client: ConnectedClient): void;
+  isConnected(session: bigint): boolean;
   /** @returns whether the session was connected here */
   closeSession(session: bigint): boolean;
 }

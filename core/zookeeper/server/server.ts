@@ -5,6 +5,7 @@
 
 import { hexId } from '../../java/index.ts';
 import type { System } from '../../machine/system.ts';
+import { KNOWN_BUGS } from '../known-bugs.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
@@ -119,6 +120,7 @@ export abstract class ZooKeeperServer {
     // The real server closes the session's old connection before it checks the password.
     if (!isPassword(session, password)) {
       log.wrongPassword(session);
+      if (this.clients.isConnected(session)) this.sys.caveat(KNOWN_BUGS.wrongPassword);
       return connection.established(false);
     }
     this.clients.closeSession(session);
@@ -156,6 +158,7 @@ export abstract class ZooKeeperServer {
     // No reply if the leader has expired the session. Its connection will be closed.
     if (!this.sessions.touch(request.session, connection.timeoutMs)) return;
     if (!KNOWN.has(request.type)) {
+      if (request.type === Op.check) this.sys.caveat(KNOWN_BUGS.loneCheck);
       const text = `Received packet at server of unknown type ${request.type}`;
       this.logger.warn('ZooKeeperServer', text);
       connection.reply(request.cxid, -1n, Code.unimplemented);

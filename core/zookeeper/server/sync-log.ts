@@ -4,6 +4,7 @@
  */
 
 import { type System, SystemError } from '../../machine/system.ts';
+import { KNOWN_BUGS } from '../known-bugs.ts';
 import { mutant } from '../mutants.ts';
 import type { Database } from '../storage/database.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
@@ -101,10 +102,21 @@ export class SyncLog {
       return;
     }
     this.db.log.sync((error) => {
+      if (error !== undefined && this.whenRefused) this.sys.caveat(KNOWN_BUGS.failedFsync);
       if (error !== undefined) this.fail(error);
-      this.db.metrics.fsynctime.add(this.sys.clock.monotonic() - batch.flushedMs);
+      this.measureFsync(Math.floor(this.sys.clock.monotonic() - batch.flushedMs));
       this.synced(batch);
     });
+  }
+
+  private measureFsync(tookMs: number): void {
+    this.db.metrics.fsynctime.add(tookMs);
+    if (tookMs <= this.config.slowFsyncMs) return;
+    const what = `fsync-ing the write ahead log in ${this.thread} took ${tookMs}ms which will adversely effect operation latency.`;
+    this.logger.warn(
+      'FileTxnLog',
+      `${what}File size is ${this.db.log.size} bytes. See the ZooKeeper troubleshooting guide`,
+    );
   }
 
   private takeBatch(): Batch {
@@ -211,6 +223,7 @@ export class SyncLog {
     const { whenRefused } = this;
     if (whenRefused === undefined) this.fail(error);
     this.logCause(error);
+    this.sys.caveat(KNOWN_BUGS.tornRecord);
     this.hasFailed = true;
     this.queue = [];
     this.queuedMs = [];

@@ -4,6 +4,7 @@
  */
 
 import type { System, SystemError } from '../../machine/system.ts';
+import { KNOWN_BUGS } from '../known-bugs.ts';
 import { type ServerMetrics, serverMetrics } from '../metrics/server-metrics.ts';
 import { TreeMetrics } from '../metrics/tree-metrics.ts';
 import { mutant } from '../mutants.ts';
@@ -23,7 +24,7 @@ import {
   zxidFileName,
   zxidFiles,
 } from './files.ts';
-import { decodeSnapshotFile, encodeSnapshotFile, type Snapshot } from './snapshot.ts';
+import { decodeSnapshotFile, encodeSnapshotFile, NO_ROOT, type Snapshot } from './snapshot.ts';
 import { type LogEntry, TxnLog } from './txn-log.ts';
 
 /** Maximum number of snapshots that `FileSnap.deserialize` tries. */
@@ -40,6 +41,7 @@ export interface DatabaseOptions {
   readonly autoCreateDb: boolean;
   /** Loads a log without any snapshot instead of refusing it. Default: false. */
   readonly trustEmptySnapshot?: boolean;
+  readonly maxFieldBytes?: number;
 }
 
 /** The zxid of a server that may have lost its data and therefore must not vote (`restore`). */
@@ -59,6 +61,7 @@ export class Database {
   readonly treeMetrics: TreeMetrics;
   private readonly autoCreate: boolean;
   private readonly trustEmptySnapshot: boolean;
+  private readonly maxFieldBytes: number | undefined;
   private readonly digests: DigestCheck;
   private snapshotsWritten = 0;
 
@@ -79,7 +82,11 @@ export class Database {
       if (!sys.disk.exists(path)) sys.disk.mkdir(path, { parents: true });
     }
     this.committed = new CommittedLog(options.commitLogCount);
-    this.log = new TxnLog(sys.disk, this.logDirectory);
+    this.maxFieldBytes = options.maxFieldBytes;
+    this.log = new TxnLog(sys.disk, this.logDirectory, {
+      maxFieldBytes: options.maxFieldBytes,
+      skipped: () => sys.caveat(KNOWN_BUGS.emptyLog),
+    });
   }
 
   get lastZxid(): bigint {
@@ -268,9 +275,16 @@ export class Database {
   private newestSnapshot(): Snapshot | undefined {
     for (const file of this.snapshots().reverse().slice(0, SNAPSHOTS_TRIED)) {
       try {
-        return decodeSnapshotFile(this.sys.disk.read(file.path), file.zxid);
+        return decodeSnapshotFile(this.sys.disk.read(file.path), file.zxid, this.maxFieldBytes);
       } catch (error) {
         if (!(error instanceof JuteError)) throw error;
+        if (error.message === NO_ROOT) this.sys.caveat(KNOWN_BUGS.rootlessSnapshot);
+        else if (this.isWhole(file.path))
+          this.logger?.warn(
+            'FileSnap',
+            `problem reading snap file ${file.path}`,
+            `java.io.IOException: ${error.message}`,
+          );
       }
     }
     return undefined;

@@ -45,6 +45,11 @@ export class Epochs {
     }
   }
 
+  /** Whether the last run ended while it was changing to a newer epoch. */
+  get wasChanging(): boolean {
+    return (this.read(`${CURRENT}.tmp`) ?? -1) > (this.read(CURRENT) ?? 0);
+  }
+
   persist(done: (error?: SystemError) => void): void {
     if (!this.isStale) return done();
     this.isStale = false;

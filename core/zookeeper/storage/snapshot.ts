@@ -17,6 +17,8 @@ const VERSION = 2;
 /** `ReferenceCountedACLCache.OPEN_UNSAFE_ACL_ID`. */
 const OPEN_ACL_ID = -1n;
 
+export const NO_ROOT = 'Invalid Datatree, without a root';
+
 export interface Snapshot {
   readonly tree: DataTree;
   /** Time-outs in ms by session id. */
@@ -107,7 +109,7 @@ export function readSnapshotBody(input: JuteReader): Snapshot {
     const acl = lists.get(input.long()) ?? OPEN_ACL;
     tree.restore(path, new ZNode(data, acl, StatPersisted.read(input)));
   }
-  if (tree.get('') === undefined) throw new JuteError('Invalid Datatree, without a root');
+  if (tree.get('') === undefined) throw new JuteError(NO_ROOT);
   tree.quotas.setUp();
   return { tree, sessions };
 }
@@ -144,8 +146,12 @@ function seal(output: JuteWriter, before?: Sealed): Sealed {
 }
 
 /** Reverses {@link encodeSnapshotFile}; the zxid is only in the file's name. @throws JuteError */
-export function decodeSnapshotFile(bytes: Uint8Array, zxid: bigint): Snapshot {
-  const input = new JuteReader(bytes);
+export function decodeSnapshotFile(
+  bytes: Uint8Array,
+  zxid: bigint,
+  maxFieldBytes?: number,
+): Snapshot {
+  const input = new JuteReader(bytes, 0, maxFieldBytes);
   const snapshot = readUnsealed(input);
   checkSeal(input, bytes);
   snapshot.tree.lastProcessedZxid = zxid;

@@ -43,6 +43,11 @@ export class TxnLog {
   constructor(
     private readonly disk: Disk,
     private readonly directory: string,
+    private readonly reading: {
+      readonly maxFieldBytes?: number | undefined;
+      /** Hears of a file that ends inside its header. */
+      skipped?(path: string): void;
+    } = {},
   ) {}
 
   /**
@@ -140,8 +145,8 @@ export class TxnLog {
 
   private *entriesOf(path: string): Generator<PlacedEntry> {
     const bytes = this.disk.read(path);
-    if (bytes.length < LOG_HEADER_LENGTH) return;
-    const input = new JuteReader(bytes);
+    if (bytes.length < LOG_HEADER_LENGTH) return this.reading.skipped?.(path);
+    const input = new JuteReader(bytes, 0, this.reading.maxFieldBytes);
     const { magic } = readLogHeader(input);
     if (magic !== LOG_MAGIC) {
       throw new StorageError(

@@ -97,7 +97,9 @@ const FILE_KEYS = from('file', {
   ),
   'multiAddress.enabled': inert(bool('Several addresses per server', false)),
   oraclePath: inert(path('The oracle of a two-server ensemble')),
-  'jvm.pause.monitor': inert(bool('Log pauses of the JVM', false)),
+  'jvm.pause.monitor': bool('Log pauses of the JVM', false),
+  'jvm.pause.info-threshold.ms': int('A longer pause is logged', 1000, 'ms'),
+  'jvm.pause.warn-threshold.ms': int('A longer pause is a warning', 10_000, 'ms'),
 });
 
 /** The same settings exist for clients and between servers. */
@@ -210,7 +212,11 @@ const PROPERTY_KEYS = from('property', {
 
 const JVM_KEYS = from('jvm', {
   'readonlymode.enabled': bool('Serve read-only clients when there is no leader', false),
-  'jute.maxbuffer': int('Maximum size of a client packet', 1_048_575, 'bytes'),
+  'jute.maxbuffer': int(
+    'Maximum size of a client packet; twice as much is read from logs, snapshots and other servers',
+    1_048_575,
+    'bytes',
+  ),
   'znode.container.checkIntervalMs': int(
     'Time between two searches for empty containers',
     60_000,

@@ -167,6 +167,15 @@ function assemble(
     ...metricsEndpoint(keys),
     autopurgePurgeInterval: keys.int('autopurge.purgeInterval'),
     quorumListenOnAllIPs: keys.bool('quorumListenOnAllIPs'),
+    pauseLimits: keys.bool('jvm.pause.monitor')
+      ? {
+          infoMs: keys.int('jvm.pause.info-threshold.ms'),
+          warnMs: keys.int('jvm.pause.warn-threshold.ms'),
+        }
+      : undefined,
+    metricsProvider: keys.text('metricsProvider.className'),
+    quorumSasl: keys.bool('quorum.auth.enableSasl'),
+    hasOracle: keys.text('oraclePath') !== undefined,
   });
 }
 

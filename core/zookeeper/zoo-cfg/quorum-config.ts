@@ -147,6 +147,17 @@ export interface QuorumConfig {
   readonly sessionlessTimeoutMs: number;
   /** `jute.maxbuffer`. */
   readonly maxBufferBytes: number;
+  /** The longest record or field that it reads from its own files and from other servers. */
+  readonly maxFieldBytes: number;
+  /** A longer fsync of the log is a warning. */
+  readonly slowFsyncMs: number;
+  /** Undefined if pauses are not logged. */
+  readonly pauseLimits: { readonly infoMs: number; readonly warnMs: number } | undefined;
+  /** The class that collects metrics, if `zoo.cfg` names one. */
+  readonly metricsProvider: string | undefined;
+  /** SASL between servers, and the oracle. Neither is modelled. */
+  readonly quorumSasl: boolean;
+  readonly hasOracle: boolean;
   readonly quorumListenOnAllIPs: boolean;
   readonly enforceQuota: boolean;
   readonly containerCheckIntervalMs: number;

@@ -1,6 +1,6 @@
 /** JVM system properties. Invalid values fall back to the default, as in `Integer.getInteger`. */
 
-import { javaInt } from '../../java/index.ts';
+import { fieldLimit, propertyInt } from '../protocol/jute-limits.ts';
 import { authProviders } from './auth-providers.ts';
 import { ZOO_KEYS, type ZooKeyName } from './keys.ts';
 
@@ -12,7 +12,7 @@ export function tunables(
   const text = (key: ZooKeyName): string | undefined =>
     ZOO_KEYS[key].source === 'jvm' ? flags.get(key) : properties.get(`zookeeper.${key}`);
   const fallback = (key: ZooKeyName): string => ZOO_KEYS[key].default ?? '';
-  const int = (key: ZooKeyName): number => javaInt(text(key) ?? '') ?? Number(fallback(key));
+  const int = (key: ZooKeyName): number => propertyInt(text(key)) ?? Number(fallback(key));
   const bool = (key: ZooKeyName): boolean => (text(key) ?? fallback(key)).toLowerCase() === 'true';
   return {
     fourLetterWords: whitelist(text('4lw.commands.whitelist'), bool('readonlymode.enabled')),
@@ -48,6 +48,8 @@ export function tunables(
     auth: authProviders(properties),
     sessionlessTimeoutMs: int('nio.sessionlessCnxnTimeout'),
     maxBufferBytes: int('jute.maxbuffer'),
+    maxFieldBytes: fieldLimit(properties),
+    slowFsyncMs: int('fsync.warningthresholdms'),
     enforceQuota: bool('enforceQuota'),
     containerCheckIntervalMs: int('znode.container.checkIntervalMs'),
     containerMaxPerMinute: int('znode.container.maxPerMinute'),

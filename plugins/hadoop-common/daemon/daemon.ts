@@ -1,6 +1,6 @@
 /** Declares a Hadoop daemon as a role, with the startup and error handling common to all. */
 
-import { JavaException } from '../../../core/java/index.ts';
+import { JavaException, watchPauses } from '../../../core/java/index.ts';
 import type { RoleDefinition, System } from '../../../core/plugin/index.ts';
 import { hasKdc } from '../../../core/plugin/kerberos.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
@@ -8,6 +8,7 @@ import type { HadoopSite } from '../conf/hadoop-site.ts';
 import { ioException } from '../ipc/io-exception.ts';
 import { parseAddress } from '../ipc/net-utils.ts';
 import { RpcServer } from '../ipc/rpc-server.ts';
+import { commonKeys } from '../keys.ts';
 import { logInFromKeytab } from '../security/kerberos-user.ts';
 import { DaemonProcess } from './daemon-process.ts';
 
@@ -44,6 +45,8 @@ export interface DaemonSpec extends Omit<RoleDefinition, 'main' | 'jvm' | 'alias
   failed?(daemon: DaemonProcess, why: JavaException): void;
   /** The exit code after a failed start, 1 by default. */
   readonly failedCode?: number;
+  /** Whether it logs pauses of its JVM. JournalNodes and failover controllers do not. */
+  readonly logsPauses?: boolean;
 }
 
 type Started = object | number | undefined | void;
@@ -63,6 +66,7 @@ export function daemon(spec: DaemonSpec): DaemonRole {
     start,
     failed,
     failedCode,
+    logsPauses,
     ...role
   } = spec;
   const [script = '', subcommand = ''] = command.split(' ');
@@ -80,6 +84,7 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
   const process = new DaemonProcess(sys, spec.name, spec.logger, [spec.site]);
   if (spec.begin) spec.begin(process);
   else process.begin();
+  if (spec.logsPauses) logPauses(process);
   try {
     if (spec.login && hasKdc(sys.disk)) await logIn(spec, process, spec.login(process));
     const started = await spec.start(process);
@@ -95,6 +100,16 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
     process.terminate(spec.failedCode ?? 1, why);
   }
   return sys.forever();
+}
+
+function logPauses(process: DaemonProcess): void {
+  const limits = () => ({
+    infoMs: process.conf.read(commonKeys['jvm.pause.info-threshold.ms']),
+    warnMs: process.conf.read(commonKeys['jvm.pause.warn-threshold.ms']),
+  });
+  watchPauses(process.sys, limits, (level, text) => {
+    process.log[level]('util.JvmPauseMonitor', `${text}ms\nNo GCs detected`);
+  });
 }
 
 async function logIn(

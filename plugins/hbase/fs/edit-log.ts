@@ -35,6 +35,7 @@ export class EditLog {
     name: string,
     private readonly nextPath: () => string,
     private readonly failed: (why: JavaException) => void,
+    private readonly synced?: (tookMs: number) => void,
   ) {
     this.lock = sys.lock(name);
   }
@@ -75,9 +76,11 @@ export class EditLog {
       await this.lock.acquire();
       const entries = this.queue;
       this.queue = [];
+      const startedMs = this.sys.clock.monotonic();
       const isStored = await this.store(utf8.encode(entries.map(({ line }) => line).join('')));
       this.lock.release();
       if (!isStored) return;
+      this.synced?.(Math.floor(this.sys.clock.monotonic() - startedMs));
       for (const { done } of entries) done();
     }
     this.isWriting = false;

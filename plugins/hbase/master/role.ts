@@ -23,6 +23,7 @@ export const master = daemon({
   command: 'hbase master',
   logger: MASTER_LOG,
   site: HBASE_SITE,
+  logsPauses: true,
   summary: 'Assigns regions to RegionServers, changes tables, and recovers servers that died',
   states: ['backup', 'initializing', 'active'],
   standing: { initializing: 'seeks', active: 'leads' },

@@ -1,6 +1,7 @@
 /** The write-ahead logs of a RegionServer: one for all regions, and one for `hbase:meta`. */
 
 import type { JavaException } from '../../hadoop-common/door.ts';
+import { hbaseKeys } from '../conf/keys.ts';
 import { EditLog } from '../fs/edit-log.ts';
 import { urlEncoded } from '../fs/layout.ts';
 import { META_TABLE } from '../protocols/names.ts';
@@ -109,7 +110,12 @@ export class Logs {
     const folder = fs.layout.walFolder(serverName);
     const prefix = `${folder}/${urlEncoded(serverName)}${suffix}`;
     const next = () => `${prefix}.${sys.clock.wall()}${suffix}`;
-    return new EditLog(sys, fs, `wal${suffix}`, next, (why) => this.failed(why));
+    const synced = (tookMs: number) => {
+      const isSlow =
+        tookMs > this.server.conf.read(hbaseKeys['hbase.regionserver.wal.slowsync.ms']);
+      if (isSlow) this.server.log.info('wal.AbstractFSWAL', `Slow sync cost: ${tookMs} ms`);
+    };
+    return new EditLog(sys, fs, `wal${suffix}`, next, (why) => this.failed(why), synced);
   }
 
   /** The folder has been renamed: the master has declared this server dead. */

@@ -257,6 +257,7 @@ export const regionServer = daemon({
   command: 'hbase regionserver',
   logger: LOGGER,
   site: HBASE_SITE,
+  logsPauses: true,
   summary: 'Serves regions of tables, with logs and store files in HDFS',
   states: ['starting', 'online', 'stopping'],
   standing: { starting: 'seeks', stopping: 'seeks' },

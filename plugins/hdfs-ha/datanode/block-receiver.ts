@@ -113,7 +113,7 @@ export class BlockReceiver implements ReplicaWriter {
       // After a pipeline recovery, resent data may already be on disk.
       const known = Math.max(0, replica.bytesOnDisk - offset);
       if (known < data.length) dataset.files.append(replica, data.subarray(known));
-      if (sync) await dataset.files.sync(replica);
+      if (sync) await this.sync();
     } catch (error) {
       const failure = ioException(error);
       this.datanode.checkDisk();
@@ -122,6 +122,18 @@ export class BlockReceiver implements ReplicaWriter {
   }
 
   /** A replica copied from another DataNode is finalized, or joins a pipeline. */
+  private async sync(): Promise<void> {
+    const { sys, log, dataset, settings } = this.datanode;
+    const startedMs = sys.clock.monotonic();
+    await dataset.files.sync(this.replica);
+    const tookMs = Math.floor(sys.clock.monotonic() - startedMs);
+    if (tookMs <= settings.slowIoMs) return;
+    log.warn(
+      DATANODE_LOG,
+      `Slow flushOrSync took ${tookMs}ms (threshold=${settings.slowIoMs}ms), isSync:true`,
+    );
+  }
+
   private async complete(): Promise<void> {
     const { datanode, replica, request } = this;
     if (request.stage === 'TRANSFER_RBW') await datanode.dataset.convertTemporaryToRbw(replica);

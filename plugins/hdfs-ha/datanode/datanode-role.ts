@@ -28,6 +28,7 @@ export const dataNode = daemon({
   command: 'hdfs datanode',
   logger: DATANODE_LOG,
   site: HDFS_SITE,
+  logsPauses: true,
   summary: 'Stores replicas of blocks, and executes the commands of the active NameNode',
   states: ['registered', 'serving'],
   standing: { registered: 'seeks' },

@@ -26,6 +26,7 @@ export function readSettings(conf: Configuration) {
     blockSize: conf.read(hdfsKeys['dfs.blocksize']),
     balanceBandwidth: conf.read(hdfsKeys['dfs.datanode.balance.bandwidthPerSec']),
     maxBalanceMoves: conf.read(hdfsKeys['dfs.datanode.balance.max.concurrent.moves']),
+    slowIoMs: conf.read(hdfsKeys['dfs.datanode.slow.io.warning.threshold.ms']),
     syncOnClose: conf.read(hdfsKeys['dfs.datanode.synconclose']),
     socketTimeout: { ms: conf.read(socketKey), key: socketKey.name },
     writeTimeout: { ms: conf.read(writeKey), key: writeKey.name },

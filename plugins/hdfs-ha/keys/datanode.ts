@@ -38,5 +38,9 @@ export const datanodeKeys = hadoopKeys('hdfs-site.xml', {
     100,
     'blocks that a DataNode moves for the balancer at the same time',
   ),
+  'dfs.datanode.slow.io.warning.threshold.ms': int(
+    300,
+    'a longer sync of a replica is a warning, in ms',
+  ),
   'dfs.datanode.synconclose': bool(false, 'whether a finished replica is synced to disk'),
 });

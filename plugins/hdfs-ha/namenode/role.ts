@@ -24,6 +24,7 @@ export const nameNode = daemon({
   command: 'hdfs namenode',
   logger: NAMENODE_LOGGER,
   site: HDFS_SITE,
+  logsPauses: true,
   summary: 'stores the namespace of HDFS; one NameNode is active, others are standbys or observers',
   states: ['initializing', 'standby', 'active', 'observer'],
   standing: { initializing: 'seeks', active: 'leads' },

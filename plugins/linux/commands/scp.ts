@@ -5,6 +5,7 @@ import { NotModelled } from '../lib/not-modelled.ts';
 import { parseOptions } from '../lib/options.ts';
 import { parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
 import { RemoteFiles, Transfer } from '../ssh/files.ts';
+import { loggedIn } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
 
 interface Place {
@@ -39,9 +40,15 @@ export const scp = command({
     try {
       for (const source of places) {
         const { user, host } = parseDestination(sys, target.host ?? source.host ?? '');
-        const channel = await SshChannel.open(sys, { user, host, ...settings });
+        const to = { user, host, ...settings };
+        const channel = await SshChannel.open(sys, to);
         const remote = new RemoteFiles(channel);
-        await remote.login(user, host);
+        await loggedIn(
+          sys,
+          channel,
+          to,
+          async (login) => (await channel.logIn(login)) || undefined,
+        );
         const transfer = new Transfer(sys, remote, options.has('r'), (message) => {
           sys.stderr.write(`scp: ${message}\n`);
         });

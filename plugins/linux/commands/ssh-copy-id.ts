@@ -1,54 +1,89 @@
-/** ssh-copy-id: logins between simulated hosts need no key, so every key is found to be there already. */
+/**
+ * ssh-copy-id: adds a public key to `authorized_keys` on another host. It needs one login that works.
+ * The password counts as typed, so that a scenario can repair logins in one step.
+ */
 
 import { command } from '../lib/command.ts';
 import { parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
-import { parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
+import { loginWith, parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
+import { publicKeysIn } from '../ssh/keys.ts';
+import { homeOf, loggedIn, USUAL_IDENTITIES } from '../ssh/log-in.ts';
+import { readSshSettings } from '../ssh/options.ts';
 
 const NAME = '/usr/bin/ssh-copy-id';
+const APPEND =
+  '[ -d .ssh ] || { mkdir .ssh && chmod 700 .ssh; }; cat >> .ssh/authorized_keys && chmod 600 .ssh/authorized_keys';
 
 export const sshCopyId = command({
   name: 'ssh-copy-id',
-  summary: 'Allows logins with a key, which simulated logins do not need',
-  usage: 'ssh-copy-id [-i FILE] [-p PORT] [USER@]HOST',
+  summary: 'Allows logins with a key on another host',
+  usage: 'ssh-copy-id [-fn] [-i FILE] [-p PORT] [-o OPTION] [USER@]HOST',
   startup: { minMs: 100, maxMs: 200 },
   async main(sys, args) {
     const options = parseOptions(args, { flags: 'fn', values: 'iop' });
     const [target] = options.operands;
     if (target === undefined)
       return sys.fail(1, `Usage: ${NAME} [-i [identity_file]] [user@]hostname`);
-    const home = sys.env.get('HOME') ?? '/root';
     const given = options.value('i');
-    const keys =
-      given === undefined
-        ? ['id_ed25519', 'id_rsa'].map((name) => `${home}/.ssh/${name}`)
-        : [given];
-    const key = keys
+    const names =
+      given === undefined ? USUAL_IDENTITIES.map((name) => `${homeOf(sys)}/.ssh/${name}`) : [given];
+    // The newest one, which is usually that of the last ssh-keygen.
+    const [path] = names
       .map((name) => resolvePath(sys.cwd, name.endsWith('.pub') ? name : `${name}.pub`))
-      .find((path) => sys.disk.exists(path));
-    if (key === undefined) {
+      .filter((one) => sys.disk.exists(one))
+      .sort((a, b) => sys.disk.stat(b).modifiedMs - sys.disk.stat(a).modifiedMs);
+    if (path === undefined) {
       const why =
         given === undefined
           ? 'No identities found'
           : `failed to open ID file '${given}': No such file`;
       return sys.fail(1, `\n${NAME}: ERROR: ${why}`);
     }
-    sys.stderr.write(`${NAME}: INFO: Source of key(s) to be installed: "${key}"\n`);
-    const { user, host } = parseDestination(sys, target);
-    const port = Number(options.value('p') ?? 22);
+    const inform = (text: string) => sys.stderr.write(`${NAME}: INFO: ${text}\n`);
+    inform(`Source of key(s) to be installed: "${path}"`);
+    const stdin = sys.disk.readText(path);
+    const to = {
+      ...parseDestination(sys, target),
+      ...readSshSettings(options, 'p'),
+      identities: [],
+    };
     try {
-      (await SshChannel.open(sys, { user, host, port, timeoutMs: undefined })).close();
+      const channel = await SshChannel.open(sys, to);
+      if (!options.has('f')) {
+        inform(
+          'attempting to log in with the new key(s), to filter out any that are already installed',
+        );
+        if (await channel.logIn(loginWith(to.user, publicKeysIn(stdin)))) {
+          return sys.fail(
+            0,
+            `\n${NAME}: WARNING: All keys were skipped because they already exist on the remote system.\n`,
+          );
+        }
+        inform(
+          '1 key(s) remain to be installed -- if you are prompted now it is to install the new keys',
+        );
+      }
+      if (options.has('n')) {
+        sys.stdout.write(`Would have added the following key(s):\n\n${stdin}`);
+        return 0;
+      }
+      const answer = async () => {
+        sys.stderr.write('\n');
+        return 'typed';
+      };
+      const code = await loggedIn(
+        sys,
+        channel,
+        to,
+        (login) => channel.run({ ...login, command: APPEND, stdin }),
+        answer,
+      );
+      if (code === 0) sys.print('\nNumber of key(s) added: 1\n');
+      return Math.min(code, 1);
     } catch (error) {
       if (!(error instanceof SshFailure)) throw error;
       return sys.fail(1, `\n${NAME}: ERROR: ${error.message}\n`);
     }
-    sys.stderr.write(
-      `${NAME}: INFO: attempting to log in with the new key(s), to filter out any that are already installed\n`,
-    );
-    sys.stderr.write(
-      `\n${NAME}: WARNING: All keys were skipped because they already exist on the remote system.\n`,
-    );
-    sys.stderr.write('\t\t(if you think this is a mistake, you may want to use -f option)\n\n');
-    return 0;
   },
 });

@@ -5,6 +5,7 @@
 
 import { command } from '../lib/command.ts';
 import { SystemError } from '../lib/system.ts';
+import { Admission } from '../ssh/admission.ts';
 import { SshServerSession } from '../ssh/server.ts';
 
 const PORT = 22;
@@ -16,9 +17,13 @@ export const sshd = command({
   kind: 'role',
   startup: { minMs: 10, maxMs: 30 },
   main(sys) {
+    let admission = new Admission(sys);
+    sys.onSignal('HUP', () => {
+      admission = new Admission(sys);
+    });
     try {
       sys.net.listen(PORT, (connection) => {
-        new SshServerSession(sys, connection);
+        new SshServerSession(sys, connection, admission);
       });
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;

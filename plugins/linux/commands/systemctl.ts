@@ -46,19 +46,24 @@ export const service: Command = command({
   },
 });
 
-function control(sys: System, action: string, name: string): number | Promise<number> {
+/** Also lets the sshd of a host that has just booted get ready for the signal. */
+const RELOAD_MS = 50;
+
+async function control(sys: System, action: string, name: string): Promise<number> {
   const unit = /\.\w+$/.test(name) ? name : `${name}.service`;
   const installed = readUnit(sys, unit);
   if (installed) return controlUnit(sys, action, installed);
   const isThere = SSHD.test(name);
+  const sshd = isThere ? processOf(sys, { start: 'sshd' }) : undefined;
   switch (action) {
     case 'is-active':
-      sys.print(isThere ? 'active' : 'inactive');
-      return isThere ? 0 : 3;
+      sys.print(sshd ? 'active' : 'inactive');
+      return sshd ? 0 : 3;
     case 'status':
       if (!isThere) return sys.fail(4, `Unit ${unit} could not be found.`);
-      sys.print('● ssh.service - OpenBSD Secure Shell server\n     Active: active (running)');
-      return 0;
+      sys.print(`${sshd ? '●' : '○'} ssh.service - OpenBSD Secure Shell server`);
+      sys.print(`     Active: ${sshd ? 'active (running)' : 'inactive (dead)'}`);
+      return sshd ? 0 : 3;
     case 'enable':
     case 'disable':
       if (isThere) return 0;
@@ -66,7 +71,20 @@ function control(sys: System, action: string, name: string): number | Promise<nu
     case 'start':
     case 'restart':
     case 'reload':
-      return isThere ? 0 : sys.fail(5, `Failed to ${action} ${unit}: Unit ${unit} not found.`);
+      if (!isThere) return sys.fail(5, `Failed to ${action} ${unit}: Unit ${unit} not found.`);
+      if (sys.user !== 'root') return sys.fail(1, `Failed to ${action} ${unit}: Access denied`);
+      // Sessions outlive a restart, so it has the effect of a reload.
+      if (!sshd)
+        sys.spawnProgram('sshd', ['sshd'], {
+          cwd: '/',
+          detached: true,
+          stdin: 'null',
+          stdout: 'null',
+          stderr: 'null',
+        });
+      await sys.sleep(RELOAD_MS);
+      if (sshd && action !== 'start') sys.kill(sshd.pid, 'HUP');
+      return 0;
     case 'stop':
       if (isThere) throw new NotModelled('a host without sshd');
       return sys.fail(5, `Failed to stop ${unit}: Unit ${unit} not loaded.`);

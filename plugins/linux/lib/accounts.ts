@@ -44,6 +44,14 @@ export function groupNamesOf(sys: System, user: string): readonly string[] {
   return account ? groupsOf(sys, account).map(({ name }) => name) : [];
 }
 
+/** Whether the permissions of a file or directory let this process write to it. */
+export function mayWrite(sys: System, path: string): boolean {
+  if (sys.user === 'root') return true;
+  const { owner, group, mode } = sys.disk.stat(path);
+  const bit = owner === sys.user ? 0o200 : groupNamesOf(sys, sys.user).includes(group) ? 0o20 : 0o2;
+  return (mode & bit) !== 0;
+}
+
 export interface Group {
   readonly name: string;
   readonly gid: number;

@@ -27,7 +27,10 @@ export function readUnit({ disk }: System, name: string): ServiceUnit | undefine
   return { name, path, description: value('Description'), start: value('ExecStart') };
 }
 
-export function processOf(sys: System, { start }: ServiceUnit): ProcessInfo | undefined {
+export function processOf(
+  sys: System,
+  { start }: Pick<ServiceUnit, 'start'>,
+): ProcessInfo | undefined {
   const program = start.replace(/ .*/, '').replace(/.*\//, '');
   return sortedProcesses(sys).find((one) => commandName(one) === program);
 }

@@ -1,7 +1,18 @@
 /** The client side of a connection to sshd, for `ssh` and `scp`, with ssh's error messages. */
 
 import { type Connection, ERRNO_TEXT, type System, type SystemError } from '../lib/system.ts';
-import { encodeFrame, type Frame, type FrameKind, FrameReader } from './frames.ts';
+import {
+  decodeJson,
+  type ExecRequest,
+  type ExitReply,
+  encodeFrame,
+  type FileReply,
+  type Frame,
+  type FrameKind,
+  FrameReader,
+  type Login,
+} from './frames.ts';
+import { INSTALLED_KEY } from './keys.ts';
 
 /** The connection failed or was lost. ssh prints the message and exits with 255. */
 export class SshFailure extends Error {
@@ -27,8 +38,16 @@ export function parseDestination(
     : { user: text.slice(0, at), host: text.slice(at + 1) };
 }
 
+export function loginWith(user: string, keys: readonly { readonly id: string }[]): Login {
+  const isUsual = keys.length === 1 && keys[0]?.id === INSTALLED_KEY.id;
+  return isUsual ? { user } : { user, keys: keys.map(({ id }) => id) };
+}
+
 export class SshChannel {
   private readonly frames: Frame[] = [];
+  /** After a refused login. */
+  mayRetry = false;
+  private greeting: readonly string[] = [];
   private failure: SshFailure | undefined;
   private wake: (() => void) | undefined;
 
@@ -66,9 +85,36 @@ export class SshChannel {
             key: 'ConnectTimeout',
             awaits: connection,
           });
-    await channel.receive();
+    channel.greeting = new TextDecoder().decode((await channel.receive()).payload).split(' ');
     timer?.cancel();
     return channel;
+  }
+
+  /** Runs a command and passes its output on. Undefined if the login is refused. @throws SshFailure */
+  async run(request: ExecRequest): Promise<number | undefined> {
+    this.send('x', JSON.stringify(request));
+    for (;;) {
+      const frame = await this.receive();
+      if (frame.kind === 'q') {
+        const { code, signalled, mayRetry = false } = decodeJson<ExitReply>(frame);
+        this.mayRetry = mayRetry;
+        return signalled ? 255 : code;
+      }
+      this.sys[frame.kind === 'o' ? 'stdout' : 'stderr'].write(frame.payload);
+    }
+  }
+
+  /** `sha1`: signatures of RSA keys in the old way. */
+  offers(what: 'publickey' | 'password' | 'sha1'): boolean {
+    return !this.greeting.includes(`no-${what}`);
+  }
+
+  /** Logs in without a command. @returns whether the server accepts it. @throws SshFailure */
+  async logIn(login: Login): Promise<boolean> {
+    this.send('f', JSON.stringify({ op: 'login', ...login }));
+    const { error, mayRetry = false } = decodeJson<FileReply>(await this.receive());
+    this.mayRetry = mayRetry;
+    return error === undefined;
   }
 
   send(kind: FrameKind, payload: Uint8Array | string): void {

@@ -11,12 +11,6 @@ import { decodeJson, type FileReply, type FileRequest } from './frames.ts';
 export class RemoteFiles {
   constructor(private readonly channel: SshChannel) {}
 
-  async login(user: string, host: string): Promise<void> {
-    const reply = await this.ask({ op: 'login', user });
-    if (reply.error === undefined) return;
-    throw new SshFailure(`${user}@${host}: Permission denied (publickey,password).`);
-  }
-
   async stat(path: string): Promise<FileStat | undefined> {
     return (await this.ask({ op: 'stat', path })).stat;
   }

@@ -19,26 +19,38 @@ export interface Frame {
   readonly payload: Uint8Array;
 }
 
-export interface ExecRequest {
+/** The first request of a connection says who comes. It is repeated after a refusal. */
+export interface Login {
   readonly user: string;
+  /** The ids of the keys that the client can sign with. Absent: just the installed key. */
+  readonly keys?: readonly string[];
+  readonly hasPassword?: true;
+}
+
+export interface ExecRequest extends Login {
   /** Undefined for a login shell that reads commands from its input. */
   readonly command: string | undefined;
   /** All of standard input, which is read to the end before the command is sent. */
   readonly stdin: string;
 }
 
-export interface ExitReply {
+interface Refusal {
+  /** Of a refused login: the user exists, so that it is worth asking for a password. */
+  readonly mayRetry?: true;
+}
+
+export interface ExitReply extends Refusal {
   /** Undefined if the user may not log in. */
   readonly code?: number;
   readonly signalled?: boolean;
 }
 
 export type FileRequest =
-  | { readonly op: 'login'; readonly user: string }
+  | ({ readonly op: 'login' } & Login)
   | { readonly op: 'stat' | 'list' | 'read' | 'mkdir'; readonly path: string }
   | { readonly op: 'write'; readonly path: string; readonly executable: boolean };
 
-export interface FileReply {
+export interface FileReply extends Refusal {
   /** `strerror` of the error. */
   readonly error?: string;
   readonly stat?: FileStat;

@@ -1,9 +1,9 @@
-/** The common options of `ssh` and `scp`: those of the real programs that have no effect here. */
+/** The common options of `ssh`, `scp` and `ssh-copy-id`. */
 
 import { NotModelled } from '../lib/not-modelled.ts';
 import { type Options, UsageError } from '../lib/options.ts';
 
-/** Accepted keywords of ssh_config. Keys and known hosts are always set up here. */
+/** Accepted keywords of ssh_config. Every host is known here, so those about hosts have no effect. */
 const KEYWORDS = [
   ...['batchmode', 'connecttimeout', 'stricthostkeychecking', 'userknownhostsfile', 'loglevel'],
   ...['passwordauthentication', 'preferredauthentications', 'identityfile', 'identitiesonly'],
@@ -18,16 +18,27 @@ const SECONDS: Readonly<Record<string, number>> = { m: 60, h: 3_600, d: 86_400, 
 export interface SshSettings {
   readonly port: number;
   readonly timeoutMs: number | undefined;
+  /** Empty: the usual files in `~/.ssh`. */
+  readonly identities: readonly string[];
+  readonly triesKeys: boolean;
+  readonly triesPassword: boolean;
+  /** Nobody is asked for a passphrase or a password. */
+  readonly isBatch: boolean;
 }
 
 /** @throws NotModelled, UsageError */
 export function readSshSettings(options: Options, portLetter: string): SshSettings {
   let timeoutMs: number | undefined;
+  const identities: string[] = [];
+  const given = new Map<string, string>();
   for (const { letter, value } of options.values) {
+    if (letter === 'i') identities.push(value);
     if (letter !== 'o') continue;
     const [keyword = '', setting = ''] = value.split(/\s*[=\s]\s*/, 2);
     const name = keyword.toLowerCase();
     if (!KEYWORDS.includes(name)) throw new NotModelled(`option -o ${keyword}`);
+    if (name === 'identityfile') identities.push(setting);
+    if (!given.has(name)) given.set(name, setting.toLowerCase());
     if (name !== 'connecttimeout') continue;
     const [, count, unit = 's'] = /^(\d+)([smhdw]?)$/i.exec(setting) ?? [];
     if (count === undefined) {
@@ -39,5 +50,15 @@ export function readSshSettings(options: Options, portLetter: string): SshSettin
   if (!/^\d+$/.test(port)) {
     throw new UsageError(`Bad port '${port}'`, { code: 255, hint: false });
   }
-  return { port: Number(port), timeoutMs };
+  const tries = (method: string, keyword: string) =>
+    given.get(keyword) !== 'no' &&
+    (given.get('preferredauthentications') ?? method).split(',').includes(method);
+  return {
+    port: Number(port),
+    timeoutMs,
+    identities,
+    triesKeys: tries('publickey', 'pubkeyauthentication'),
+    triesPassword: tries('password', 'passwordauthentication'),
+    isBatch: given.get('batchmode') === 'yes' || options.has('B'),
+  };
 }

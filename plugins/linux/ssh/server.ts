@@ -1,12 +1,13 @@
 /**
  * A connection of sshd: a remote command, or the file operations of scp (like OpenSSH's
- * `internal-sftp`). Every user can log in; all hosts have the keys.
+ * `internal-sftp`).
  */
 
 import { type Account, accountOf, loginEnvironment } from '../lib/accounts.ts';
 import { reasonOf } from '../lib/failure.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { Connection, System } from '../lib/system.ts';
+import type { Admission } from './admission.ts';
 import {
   decodeJson,
   type ExecRequest,
@@ -18,16 +19,17 @@ import {
   FrameReader,
 } from './frames.ts';
 
-const HOME = '/root';
-
 export class SshServerSession {
   /** A file whose content has not arrived yet. */
   private writing: { readonly path: string; readonly executable: boolean } | undefined;
   private isOpen = true;
+  /** Set once a login has succeeded. */
+  private account: Account | undefined;
 
   constructor(
     private readonly sys: System,
     private readonly connection: Connection,
+    private readonly admission: Admission,
   ) {
     const reader = new FrameReader();
     connection.onData = (bytes) => {
@@ -40,7 +42,7 @@ export class SshServerSession {
     connection.onError = () => {
       this.isOpen = false;
     };
-    this.send('h', 'SSH-2.0-OpenSSH_9.2p1');
+    this.send('h', admission.greeting);
   }
 
   private handle(frame: Frame): void {
@@ -51,9 +53,10 @@ export class SshServerSession {
 
   // --- remote commands ---------------------------------------------------------------------
 
-  private execute({ user, command, stdin }: ExecRequest): void {
-    const account = accountOf(this.sys, user);
-    if (!account) return this.sendJson('q', {} satisfies ExitReply);
+  private execute({ command, stdin, ...login }: ExecRequest): void {
+    this.account ??= this.admission.admit(login);
+    const { account } = this;
+    if (!account) return this.sendJson('q', this.refusalOf(login.user));
     const argv = command === undefined ? ['-bash'] : ['bash', '-c', command];
     const child = this.sys.spawnProgram('bash', argv, {
       env: this.environment(account),
@@ -67,6 +70,10 @@ export class SshServerSession {
       const reply: ExitReply = { code, signalled: signal !== undefined };
       this.sendJson('q', reply);
     });
+  }
+
+  private refusalOf(user: string): ExitReply {
+    return accountOf(this.sys, user) ? { mayRetry: true } : {};
   }
 
   private environment(account: Account): Map<string, string> {
@@ -97,10 +104,14 @@ export class SshServerSession {
   private serveFile(request: FileRequest): void {
     const { disk } = this.sys;
     if (request.op === 'login') {
-      const isKnown = accountOf(this.sys, request.user) !== undefined;
-      return this.reply(isKnown ? {} : { error: 'Permission denied' });
+      this.account = this.admission.admit(request);
+      return this.reply(
+        this.account ? {} : { error: 'Permission denied', ...this.refusalOf(request.user) },
+      );
     }
-    const path = remotePath(request.path);
+    if (!this.account) return this.reply({ error: 'Permission denied' });
+    const { home } = this.account;
+    const path = resolvePath(home, request.path.replace(/^~(?=\/|$)/, home));
     try {
       switch (request.op) {
         case 'stat':
@@ -148,9 +159,4 @@ export class SshServerSession {
   private send(kind: 'h' | 'o' | 'e' | 'd' | 'q' | 'r', payload: Uint8Array | string): void {
     if (this.isOpen) this.connection.write(encodeFrame(kind, payload));
   }
-}
-
-/** Resolves relative paths and `~` against the user's home directory. */
-function remotePath(path: string): string {
-  return resolvePath(HOME, path.replace(/^~(?=\/|$)/, HOME));
 }

@@ -24,6 +24,7 @@ export const jobHistoryServer = daemon({
   command: 'mapred historyserver',
   logger: LOGGER,
   site: MAPRED_SITE,
+  logsPauses: true,
   summary: 'keeps the history of finished MapReduce jobs, and answers clients about them',
   states: ['waiting', 'serving'],
   standing: { waiting: 'seeks' },

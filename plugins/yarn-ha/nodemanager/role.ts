@@ -36,6 +36,7 @@ export const nodeManager = daemon({
   command: 'yarn nodemanager',
   logger: LOGGER,
   site: YARN_SITE,
+  logsPauses: true,
   summary: 'starts and watches the containers of its host, and reports them to the ResourceManager',
   states: ['connecting', 'registered'],
   standing: { connecting: 'seeks' },

@@ -27,6 +27,7 @@ export const resourceManager = daemon({
   command: 'yarn resourcemanager',
   logger: LOGGER,
   site: YARN_SITE,
+  logsPauses: true,
   summary: 'shares out the nodes of the cluster among applications; one ResourceManager is active',
   states: ['initializing', 'standby', 'active'],
   standing: { initializing: 'seeks', active: 'leads' },

@@ -2,6 +2,7 @@
 
 import { JavaException } from '../../../core/java/index.ts';
 import {
+  fieldLimit,
   isSound,
   JuteError,
   JuteReader,
@@ -9,7 +10,9 @@ import {
   readEndOfRecord,
   readLogHeader,
   readRecord,
+  type System,
 } from '../platform.ts';
+import { jvmFlags } from './zk-env.ts';
 
 export interface StoredRecord {
   readonly bytes: Uint8Array;
@@ -29,8 +32,8 @@ export interface StoredLog {
 export const PARTIAL = 'Last transaction was partial.';
 
 /** @throws JuteUnderflow without a whole header */
-export function storedLog(file: Uint8Array): StoredLog {
-  const input = new JuteReader(file);
+export function storedLog(sys: System, file: Uint8Array): StoredLog {
+  const input = new JuteReader(file, 0, fieldLimit(jvmFlags(sys, 'JVMFLAGS')));
   const header = readLogHeader(input);
   const records: StoredRecord[] = [];
   try {

@@ -103,7 +103,7 @@ async function handle(sys: System, path: string, options: CommandLine): Promise<
     throw new Refusal(1, `Recovery file ${target} already exists or not writable`);
   const file = readFile(sys, path);
   if (isRepair) createFile(sys, target);
-  const log = storedLog(file);
+  const log = storedLog(sys, file);
   if (log.header.magic !== LOG_MAGIC)
     throw new Refusal(2, `Invalid magic number for ${fileName(path)}`);
   sys.print(headerText(log.header));
@@ -161,7 +161,7 @@ function chop(sys: System, path: string, zxid: bigint): void {
   try {
     const file = readFile(sys, path);
     createFile(sys, target);
-    const log = storedLog(file);
+    const log = storedLog(sys, file);
     if (log.header.magic !== LOG_MAGIC) sys.stderr.write('Invalid magic number in txn log file\n');
     else if (writeUpTo(sys, log, zxid, target)) return;
     throw new JuteError(`Failed to chop ${fileName(path)}`);

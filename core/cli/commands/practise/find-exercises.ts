@@ -14,6 +14,8 @@ export interface Trouble {
   readonly file: string;
   readonly title: string;
   readonly message: string;
+  /** A regular expression for logs, if the message has names that vary. */
+  readonly pattern?: string;
   readonly reason: string;
   readonly cure: string;
 }
@@ -41,8 +43,16 @@ export function troubles(): readonly Trouble[] {
     const file = join(folder, path);
     const { name, exercise } = parse(readFileSync(file, 'utf8')) ?? {};
     if (exercise?.message === undefined) return [];
-    const { message, reason = '', cure = '' } = exercise;
+    const { message, pattern, reason = '', cure = '' } = exercise;
     const texts = { message: message.trim(), reason: reason.trim(), cure: cure.trim() };
-    return [{ name: path.replace(/\.yaml$/, ''), file: shown(file), title: name, ...texts }];
+    return [
+      {
+        name: path.replace(/\.yaml$/, ''),
+        file: shown(file),
+        title: name,
+        ...texts,
+        ...(pattern && { pattern }),
+      },
+    ];
   });
 }

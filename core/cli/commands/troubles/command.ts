@@ -7,18 +7,22 @@ const TROUBLES = `
 Examples:
   $ quorate troubles                                 all known messages
   $ quorate troubles Incompatible clusterIDs in /data
-  $ quorate troubles "$(grep -m1 ERROR datanode.log)"
+  $ quorate troubles namenode.log zkfc.log           the troubles in logs, earliest first
+  $ journalctl -u zookeeper | quorate troubles
 `;
 
 export const addTroubles: AddCommand = (program, context) => {
   return program
     .command('troubles')
-    .description('explain an error message of ZooKeeper or Hadoop')
-    .argument('[message...]', 'the message, or a part of it (default: list all)')
+    .description('explain an error message of ZooKeeper or Hadoop, or those in a log')
+    .argument(
+      '[message...]',
+      'a message or a part of it, or log files; - for stdin (default: list all)',
+    )
     .option('--json', 'print a JSON array')
     .addHelpText('after', TROUBLES)
     .action(async (words: string[], flags: TroublesFlags) => {
       const { troublesCommand } = await import('./action.ts');
-      context.end(troublesCommand(words, flags));
+      context.end(await troublesCommand(words, flags));
     });
 };

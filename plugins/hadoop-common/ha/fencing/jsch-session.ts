@@ -2,13 +2,17 @@
 
 import { JavaException } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { ERRNO_TEXT, SystemError } from '../../../../core/plugin/index.ts';
 import {
   decodeJson,
   type ExecRequest,
   type ExitReply,
-  type FileReply,
+  loginWith,
+  readPrivateKey,
+  resolvePath,
   SshChannel,
   SshFailure,
+  type SshKey,
 } from '../../../linux/door.ts';
 import type { LinePump } from './line-pump.ts';
 
@@ -17,6 +21,20 @@ export interface SshLogin {
   readonly host: string;
   readonly port: number;
   readonly timeoutMs: number;
+  readonly keys: readonly SshKey[];
+}
+
+/** JSch 0.1.55 reads only PEM, which ssh-keygen has not written by default since 7.8. @throws JavaException */
+export function readIdentity(sys: System, path: string): SshKey {
+  try {
+    const key = readPrivateKey(sys, resolvePath(sys.cwd, path));
+    if (key?.format === 'PEM') return key;
+  } catch (error) {
+    if (!(error instanceof SystemError)) throw error;
+    throw jschException(`java.io.FileNotFoundException: ${path} (${ERRNO_TEXT[error.code]})`);
+  }
+  // Java prints the address of an array.
+  throw jschException('invalid privatekey: [B@5f2050f6');
 }
 
 export class JSchSession {
@@ -29,11 +47,12 @@ export class JSchSession {
   static async connect(sys: System, login: SshLogin): Promise<JSchSession> {
     return throwingJSch(async () => {
       const channel = await SshChannel.open(sys, login);
-      channel.send('f', JSON.stringify({ op: 'login', user: login.user }));
-      const { error } = decodeJson<FileReply>(await channel.receive());
-      if (error === undefined) return new JSchSession(channel, login.user);
+      const usable = login.keys.filter(({ type }) => type !== 'ssh-rsa' || channel.offers('sha1'));
+      const open = usable.filter(({ passphrase }) => passphrase === '');
+      if (await channel.logIn(loginWith(login.user, open)))
+        return new JSchSession(channel, login.user);
       channel.close();
-      throw jschException('Auth fail');
+      throw jschException(open.length < usable.length ? 'USERAUTH fail' : 'Auth fail');
     });
   }
 
@@ -79,6 +98,6 @@ async function throwingJSch<T>(task: () => Promise<T>): Promise<T> {
   }
 }
 
-export function jschException(message: string): JavaException {
+function jschException(message: string): JavaException {
   return new JavaException('com.jcraft.jsch.JSchException', message);
 }

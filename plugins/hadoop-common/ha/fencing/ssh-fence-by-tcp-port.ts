@@ -10,7 +10,7 @@ import { commonKeys } from '../../keys.ts';
 import { outcomeOf } from '../../tasks.ts';
 import type { HAContext } from '../ha-context.ts';
 import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';
-import { JSchSession, jschException } from './jsch-session.ts';
+import { JSchSession, readIdentity } from './jsch-session.ts';
 import { LinePump } from './line-pump.ts';
 
 const LOGGER = 'ha.SshFenceByTcpPort';
@@ -24,12 +24,16 @@ export const sshFence: FenceMethod = (argument = '') => {
     const { conf, log, sys } = context;
     const { host } = address;
     const user = name || userOf(sys);
+    const files = conf.read(commonKeys['dfs.ha.fencing.ssh.private-key-files']);
+    const keys = await outcomeOf(() => files.map((path) => readIdentity(sys, path)));
+    if (keys instanceof JavaException) {
+      log.warn(LOGGER, 'Unable to create SSH session', keys);
+      return false;
+    }
     log.info(LOGGER, `Connecting to ${host}...`);
     const session = await outcomeOf(() => {
-      if (conf.read(commonKeys['dfs.ha.fencing.ssh.private-key-files']).length === 0)
-        throw jschException('Auth fail');
       const timeoutMs = conf.read(commonKeys['dfs.ha.fencing.ssh.connect-timeout']);
-      return JSchSession.connect(sys, { user, host, port: Number(digits), timeoutMs });
+      return JSchSession.connect(sys, { user, host, port: Number(digits), timeoutMs, keys });
     });
     if (session instanceof JavaException) {
       log.warn(LOGGER, `Unable to connect to ${host} as user ${user}`, session);

@@ -1,0 +1,22 @@
+/** The thread of a daemon that notices pauses of its JVM, because its short sleeps take too long. */
+
+import type { System } from '../machine/system.ts';
+
+/** On average, this much of a pause falls into a sleep that was due anyway. */
+const UNNOTICED_MS = 250;
+
+export function watchPauses(
+  sys: System,
+  limits: () => { readonly infoMs: number; readonly warnMs: number },
+  log: (level: 'info' | 'warn', text: string) => void,
+): void {
+  sys.onPause((pausedMs) => {
+    const { infoMs, warnMs } = limits();
+    const ms = Math.round(pausedMs) - UNNOTICED_MS;
+    if (ms <= Math.min(infoMs, warnMs)) return;
+    log(
+      ms > warnMs ? 'warn' : 'info',
+      `Detected pause in JVM or host machine (eg GC): pause of approximately ${ms}`,
+    );
+  });
+}

@@ -1,0 +1,72 @@
+/** Defects of ZooKeeper 3.8 that the engine does not copy. A run that passes one says so. */
+
+import type { KnownBug } from '../machine/caveat.ts';
+import type { System } from '../machine/system.ts';
+import { Op } from './protocol/opcodes.ts';
+import type { Txn } from './protocol/txn.ts';
+import { parseQuota, quotaNode } from './tree/quota.ts';
+
+const bug = (name: string, what: string, more: Partial<KnownBug> = {}): KnownBug => ({
+  bug: name,
+  release: 'ZooKeeper 3.8',
+  what,
+  ...more,
+});
+const POSSIBLE = { isPossible: true };
+
+export const KNOWN_BUGS = {
+  emptyLog: bug(
+    'ZOOKEEPER-2332',
+    'it cannot load its database, because a log file ends inside its header',
+  ),
+  epochBeforeLog: bug(
+    'ZOOKEEPER-4643',
+    "a server that ends while it takes over a leader's history can keep the new epoch without that history, win an election and lose committed writes",
+    POSSIBLE,
+  ),
+  existsNeedsRead: bug(
+    'ZOOKEEPER-2590',
+    '`exists` needs the permission READ since that release, and gets NoAuth',
+    { release: 'ZooKeeper 3.8.4' },
+  ),
+  failedFsync: bug(
+    'failed-fsync',
+    'after a failed fsync it goes on with data that may never reach the disk',
+    POSSIBLE,
+  ),
+  tornRecord: bug(
+    'torn-record',
+    'after a failed write it appends behind the torn record, and what follows is lost at the next start',
+    POSSIBLE,
+  ),
+  loneCheck: bug(
+    'check-outside-multi',
+    'it logs the request, and servers cannot read that record again',
+    { release: 'ZooKeeper 3.8.0' },
+  ),
+  wrongPassword: bug(
+    'wrong-session-password',
+    "a client with a wrong password ends the connection of the session's owner",
+  ),
+  rootlessSnapshot: bug(
+    'snapshot-without-root',
+    'it ends with a NullPointerException and tries no older snapshot',
+  ),
+  negativeTtl: bug('negative-ttl', 'it accepts the request, and ends when it applies it'),
+  quotaOfRoot: bug('quota-of-root', 'limits directly below /zookeeper/quota end the server'),
+  quotaCounts: bug(
+    'quota-counts',
+    'counts of a quota that are no numbers end the server at the next write below it',
+  ),
+} as const;
+
+/** Notes the writes below /zookeeper/quota that the real server does not survive. */
+export function noteQuotaBugs(sys: System, txn: Txn): void {
+  for (const one of txn.type === Op.multi ? txn.txns : [txn]) {
+    if (!('data' in one)) continue;
+    const quota = quotaNode(one.path);
+    if (quota?.kind === 'limits' && quota.of === '') sys.caveat(KNOWN_BUGS.quotaOfRoot);
+    const isCounts = quota?.kind === 'stats' && one.type === Op.setData;
+    if (isCounts && !parseQuota(one.data)) sys.caveat(KNOWN_BUGS.quotaCounts);
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * Settings that pass as a `zoo.cfg` and still keep a server from serving, and those whose effect is
+ * not modelled. The messages are those of 3.8.4.
+ */
+
+import type { System } from '../machine/system.ts';
+import { JaasError } from './sasl/jaas.ts';
+import { JAAS_KEY, readJaas } from './sasl/login.ts';
+import type { Logger } from './server/logger.ts';
+import { schemesOf } from './tree/acl.ts';
+import type { QuorumConfig } from './zoo-cfg/quorum-config.ts';
+
+const OWN = 'org.apache.zookeeper.';
+/** The classes of the release that these keys can name, below {@link OWN}. */
+const SHIPPED = {
+  'metricsProvider.className':
+    /^metrics\.(impl\.(Default|Null)|prometheus\.Prometheus)MetricsProvider$/,
+  watchManagerName: /^server\.watch\.WatchManager(Optimized)?$/,
+};
+
+/** Properties that delay or refuse requests, unless they are off. */
+const THROTTLES = [
+  'connection_throttle_tokens',
+  'request_throttle_max_requests',
+  'largeRequestThreshold',
+  'throttled_op_wait_time',
+];
+
+/** Whether the key names a class that does not exist. A user's own class may exist, and is noted. */
+export function isMissingClass(
+  sys: System,
+  key: keyof typeof SHIPPED,
+  name: string | undefined,
+): boolean {
+  if (name === undefined) return false;
+  if (name.startsWith(OWN)) return !SHIPPED[key].test(name.slice(OWN.length));
+  sys.caveat({
+    notModelled: `${key}=${name}`,
+    what: 'the real server does not start unless that class is on its class path',
+  });
+  return false;
+}
+
+/** @returns the exception that ends the server at its start */
+export function startProblem(sys: System, config: QuorumConfig): string | undefined {
+  const property = (name: string) => config.jvmProperties.get(`zookeeper.${name}`);
+  for (const name of THROTTLES.filter((one) => Number(property(one)) > 0)) {
+    sys.caveat({ notModelled: name, what: 'no connection or request is delayed or refused' });
+  }
+  if (config.hasOracle)
+    sys.caveat({ notModelled: 'oraclePath', what: 'one of two servers never goes on alone' });
+  const manager = property('watchManagerName');
+  if (isMissingClass(sys, 'watchManagerName', manager)) {
+    return `java.io.IOException: Couldn't instantiate ${manager}\nCaused by: java.lang.ClassNotFoundException: ${manager}`;
+  }
+  return config.quorumSasl && !config.standalone ? quorumLoginProblem(sys, config) : undefined;
+}
+
+function quorumLoginProblem(sys: System, { jvmProperties }: QuorumConfig): string | undefined {
+  const path = jvmProperties.get(JAAS_KEY);
+  const sections = ['Server', 'Learner'].map(
+    (side) =>
+      jvmProperties.get(`zookeeper.quorum.auth.${side.toLowerCase()}.saslLoginContext`) ??
+      `Quorum${side}`,
+  );
+  try {
+    const jaas = path === undefined ? undefined : readJaas(sys, path, jvmProperties);
+    const missing = jaas && sections.find((section) => !jaas.has(section));
+    if (missing) {
+      const why = `javax.security.auth.login.LoginException: SASL-authentication failed because the specified JAAS configuration section '${missing}' could not be found.`;
+      return `javax.security.sasl.SaslException: Failed to initialize authentication mechanism using SASL [Caused by ${why}]`;
+    }
+  } catch (error) {
+    if (!(error instanceof JaasError)) throw error;
+    return `java.lang.SecurityException: java.io.IOException: ${error.message}`;
+  }
+  const need = `the real ones need a JAAS file with matching sections ${sections.join(' and ')}`;
+  sys.caveat({
+    notModelled: 'quorum.auth.enableSasl',
+    what: `servers do not log in to each other; ${need}`,
+  });
+  return undefined;
+}
+
+/**
+ * The exception with which each attempt to serve fails. A member of an ensemble keeps running and
+ * voting. @param isPrimary for a leader or a standalone server
+ */
+export function servingProblem(
+  config: QuorumConfig,
+  isPrimary: boolean,
+  logger: Logger,
+): string | undefined {
+  const { auth, extendedTypesEnabled, myid = 0, standalone } = config;
+  const unknown = auth.enforced.find((scheme) => !schemesOf(auth).includes(scheme));
+  if (unknown !== undefined) {
+    const text =
+      unknown === ''
+        ? 'zookeeper.enforce.auth.enabled is true zookeeper.enforce.auth.schemes must be  configured.'
+        : `Authentication scheme ${unknown} is not available.`;
+    logger.error('AuthenticationHelper', text);
+    return `java.lang.IllegalArgumentException: ${text}`;
+  }
+  if (!isPrimary || standalone || !extendedTypesEnabled || myid < 255) return undefined;
+  return 'java.lang.RuntimeException: extendedTypesEnabled is true but Server ID is too large. Cannot be larger than 254';
+}

@@ -1,0 +1,83 @@
+/**
+ * Keys of ssh and their files. Nothing is encrypted: a private file has the armour of a real one, and
+ * inside it says which public key and passphrase belong to it.
+ */
+
+import type { FileTree, System } from '../lib/system.ts';
+
+export interface SshKey {
+  /** `ssh-rsa` */
+  readonly type: string;
+  /** The base64 word of the public key, which identifies the pair. */
+  readonly id: string;
+  /** The armour of the private file. Libraries before 2018 read only `PEM`. */
+  readonly format: 'OpenSSH' | 'PEM';
+  /** Empty if there is none. */
+  readonly passphrase: string;
+  readonly comment: string;
+}
+
+/** The key that every account has from the start, and accepts. */
+export const INSTALLED_KEY: SshKey = {
+  type: 'ssh-rsa',
+  id: 'AAAAB3NzaC1yc2EAAAADAQABAAABgQQuorateInstalledKey',
+  format: 'PEM',
+  passphrase: '',
+  comment: 'installed',
+};
+
+const MARK = 'quorate key ';
+const ARMOUR = /^-----BEGIN ((?:\w+ )?)PRIVATE KEY-----\r?\n(.*)^-----END \1PRIVATE KEY-----/ms;
+
+export function privateText({ type, id, format, passphrase, comment }: SshKey): string {
+  const kind = format === 'OpenSSH' ? 'OPENSSH' : type === 'ssh-rsa' ? 'RSA' : 'EC';
+  const body = btoa(MARK + encodeURI(JSON.stringify({ type, id, passphrase, comment })));
+  return `-----BEGIN ${kind} PRIVATE KEY-----\n${body.replace(/.{64}(?!$)/g, '$&\n')}\n-----END ${kind} PRIVATE KEY-----\n`;
+}
+
+export function publicText({ type, id, comment }: SshKey): string {
+  return `${type} ${id} ${comment}\n`;
+}
+
+/** The keys in `authorized_keys` or a `.pub` file. Options before a key are skipped. */
+export function publicKeysIn(text: string): { readonly type: string; readonly id: string }[] {
+  const found = text.matchAll(/^(?![ \t]*#)(?:.*?[ \t])?((?:ssh|ecdsa)-\S+)[ \t]+(AAAA\S+)/gm);
+  return [...found].map(([, type = '', id = '']) => ({ type, id }));
+}
+
+/**
+ * Undefined if the file is no private key. A real key counts as the one in its `.pub` file.
+ * @throws SystemError
+ */
+export function readPrivateKey(sys: System, path: string): SshKey | undefined {
+  const [, kind, body = ''] = ARMOUR.exec(sys.disk.readText(path)) ?? [];
+  if (kind === undefined) return undefined;
+  const format = kind === 'OPENSSH ' ? 'OpenSSH' : 'PEM';
+  if (body.startsWith(btoa(MARK))) {
+    try {
+      return { ...JSON.parse(decodeURI(atob(body).slice(MARK.length))), format };
+    } catch {
+      return undefined;
+    }
+  }
+  const [named] = sys.disk.exists(`${path}.pub`)
+    ? publicKeysIn(sys.disk.readText(`${path}.pub`))
+    : [];
+  if (!named) {
+    const what = `${path} has no .pub file beside it, and counts as the installed key`;
+    sys.caveat({ notModelled: 'a real ssh key', what });
+  }
+  const passphrase = `${kind}${body}`.includes('ENCRYPTED') ? 'unknown' : '';
+  return { ...INSTALLED_KEY, ...named, format, passphrase };
+}
+
+/** `~/.ssh` of an account, as after `ssh-keygen -m PEM` and `ssh-copy-id` to every host. */
+export function installedKeys(owner: string, home: string): FileTree {
+  const text = publicText(INSTALLED_KEY);
+  return {
+    [`${home}/.ssh`]: { directory: true, owner, mode: 0o700 },
+    [`${home}/.ssh/id_rsa`]: { text: privateText(INSTALLED_KEY), owner, mode: 0o600 },
+    [`${home}/.ssh/id_rsa.pub`]: { text, owner },
+    [`${home}/.ssh/authorized_keys`]: { text, owner, mode: 0o600 },
+  };
+}

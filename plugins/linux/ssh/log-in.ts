@@ -1,0 +1,109 @@
+/**
+ * How `ssh` and `scp` log in: with the user's keys, then with a password. Only a person at a terminal
+ * can give a passphrase or a password.
+ */
+
+import { accountOf } from '../lib/accounts.ts';
+import { reasonOf } from '../lib/failure.ts';
+import { resolvePath } from '../lib/paths.ts';
+import type { System } from '../lib/system.ts';
+import { type Destination, loginWith, type SshChannel, SshFailure } from './client.ts';
+import type { Login } from './frames.ts';
+import { readPrivateKey, type SshKey } from './keys.ts';
+import type { SshSettings } from './options.ts';
+
+export const USUAL_IDENTITIES = ['id_rsa', 'id_ecdsa', 'id_ed25519'];
+
+export function homeOf(sys: System): string {
+  return accountOf(sys, sys.user)?.home ?? '/root';
+}
+
+/**
+ * @param attempt gives undefined if the server refuses the login
+ * @param answer replies to a question; undefined if nobody does
+ * @throws SshFailure
+ */
+export async function loggedIn<T>(
+  sys: System,
+  channel: SshChannel,
+  to: Destination & SshSettings,
+  attempt: (login: Login) => Promise<T | undefined>,
+  answer = sys.stdin.interactive ? () => sys.stdin.readLine() : undefined,
+): Promise<T> {
+  const ask = async (question: string) => {
+    if (to.isBatch || !channel.mayRetry || !answer) return undefined;
+    sys.stderr.write(question);
+    return answer();
+  };
+  const { user, host } = to;
+  const keys = to.triesKeys ? identities(sys, to.identities) : [];
+  let result = await attempt(
+    loginWith(
+      user,
+      keys.filter(({ passphrase }) => passphrase === ''),
+    ),
+  );
+  for (const key of keys.filter(({ passphrase }) => passphrase !== '')) {
+    if (result !== undefined) break;
+    if ((await ask(`Enter passphrase for key '${key.path}': `)) === key.passphrase)
+      result = await attempt(loginWith(user, [key]));
+  }
+  if (result === undefined && to.triesPassword && channel.offers('password')) {
+    if (await ask(`${user}@${host}'s password: `))
+      result = await attempt({ user, keys: [], hasPassword: true });
+  }
+  if (result !== undefined) return result;
+  channel.close();
+  const methods = (['publickey', 'password'] as const).filter((method) => channel.offers(method));
+  throw new SshFailure(`${user}@${host}: Permission denied (${methods.join(',')}).`);
+}
+
+/** The keys that can be used. Says on stderr why another one cannot. */
+function identities(sys: System, named: readonly string[]): (SshKey & { readonly path: string })[] {
+  const home = homeOf(sys);
+  if (
+    sys.disk.exists(`${home}/.ssh/config`) &&
+    /^\s*(IdentityFile|User|Port|HostName|Proxy\w+)\b/im.test(
+      sys.disk.readText(`${home}/.ssh/config`),
+    )
+  ) {
+    sys.caveat({
+      notModelled: '~/.ssh/config',
+      what: 'its keys, users, ports and host names are not used',
+    });
+  }
+  const resolve = (name: string) => resolvePath(sys.cwd, name.replace(/^~(?=\/)/, home));
+  const found = named.filter((name) => sys.disk.exists(resolve(name)));
+  for (const name of named.filter((one) => !found.includes(one))) {
+    sys.stderr.write(`Warning: Identity file ${name} not accessible: No such file or directory.\n`);
+  }
+  const usual = USUAL_IDENTITIES.map((name) => `${home}/.ssh/${name}`).filter((path) =>
+    sys.disk.exists(path),
+  );
+  return (found.length > 0 ? found : usual).flatMap((path) => {
+    const key = loadKey(sys, resolve(path), path);
+    if (typeof key !== 'string') return [{ ...key, path }];
+    sys.stderr.write(`Load key "${path}": ${key}\n`);
+    return [];
+  });
+}
+
+/** @returns the key, or the reason against it */
+export function loadKey(sys: System, path: string, name: string): SshKey | string {
+  try {
+    const { owner, mode } = sys.disk.stat(path);
+    if (owner !== sys.user || (mode & 0o077) === 0)
+      return readPrivateKey(sys, path) ?? 'error in libcrypto';
+    const rule = '@'.repeat(59);
+    const bits = (mode & 0o777).toString(8).padStart(4, '0');
+    sys.stderr.write(
+      `${rule}\n@         WARNING: UNPROTECTED PRIVATE KEY FILE!          @\n${rule}\n`,
+    );
+    sys.stderr.write(
+      `Permissions ${bits} for '${name}' are too open.\nThis private key will be ignored.\n`,
+    );
+    return 'bad permissions';
+  } catch (error) {
+    return reasonOf(error);
+  }
+}
