@@ -180,5 +180,7 @@ function unmeasured({ cluster: { model, registry } }: Target): string[] {
   );
   return idle.length === 0
     ? []
-    : [`${listOf(idle.map(nameOf), 'and')} has no workload, so its outages are not measured.`];
+    : [
+        `${listOf(idle.map(nameOf), 'and')} has no workload, so only takeovers and invariants are checked.`,
+      ];
 }

@@ -10,14 +10,13 @@ import type { Service } from './services.ts';
 
 export function outcomeOf(played: Played, setting: Setting): Outcome {
   const cells = setting.services.map((service) => cellOf(service, played, setting));
-  const { failure, passed, caveats = [] } = played.result;
+  const { failure, passed, steps, caveats = [] } = played.result;
   const isTold = failure?.kind === 'expectation' && failure.step !== undefined && cells.some(isBad);
+  const missed = steps.find(({ path }) => path === failure?.step)?.name;
+  const whatFailed = `${missed ? `${missed}: ` : ''}${failure?.message}`;
   // The real software has bugs that the simulation does not copy.
   const bugs = caveats.filter(({ text }) => text.includes(' would fail here '));
-  const problems = [
-    ...(failure && !isTold ? [failure.message] : []),
-    ...bugs.map(({ text }) => text),
-  ];
+  const problems = [...(failure && !isTold ? [whatFailed] : []), ...bugs.map(({ text }) => text)];
   const notes = caveats.flatMap((one) => (bugs.includes(one) ? [] : `${one.text}.`));
   return { holds: passed && bugs.length === 0, cells, problems, notes, scenarios: [played.file] };
 }

@@ -58,6 +58,7 @@ export function struck(
   const { stage, steps } = untilFault(strike, setting, leaders);
   const timeline = [
     ...steps,
+    ...takeovers(strike, setting),
     ...clientsRecover(services, durationOf(waitMs), 'failure'),
     ...(PASSING.includes(strike.fault.fault) ? comeback : []),
   ];
@@ -81,6 +82,25 @@ export function repaired(
     ...clientsRecover(setting.services, '5m'),
   ];
   return scenario(`${strike.name}, and is repaired`, setting, { stage, timeline, hasLimit: false });
+}
+
+/** Where a role has no clients, at least another host must lead it in time. */
+function takeovers(
+  { hosts, leads, fault }: Strike,
+  { cluster, registry, services, limitMs }: Setting,
+): object[] {
+  return leads.flatMap((role) => {
+    const { plugin, definition } = registry.roles.get(role)!;
+    if (fault.fault === 'disk' || services.some((service) => service.plugin.name === plugin))
+      return [];
+    const others = cluster.hosts.filter(
+      ({ name, roles }) => roles.includes(role) && name !== hosts[0]!.name,
+    );
+    const any = others.flatMap(({ name }) =>
+      leadingStates(definition).map((is) => ({ role, host: name, is })),
+    );
+    return { name: `another ${role} takes over`, expect: { any }, within: durationOf(limitMs) };
+  });
 }
 
 function untilFault(strike: Strike, setting: Setting, leaders: Leaders | undefined) {

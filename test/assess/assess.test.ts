@@ -50,6 +50,15 @@ describe("a user's own role", () => {
     });
   });
 
+  test('without a workload must at least take over in time', async () => {
+    const here = project({});
+    const words = [resolve('clusters/custom-role/cluster.yaml'), '--only', 'Scheduler is killed'];
+    const { rows } = await here.assess(...words, '--limit', '2s');
+    expect(rows[0]?.problems).toEqual([
+      expect.stringContaining('another Scheduler takes over: not as'),
+    ]);
+  });
+
   test('that runs once is a single point of failure, which no key cures', async () => {
     const here = project(desks('d1: { roles: Desk }, c1: {}'));
     const { rows, changes } = await here.assess('cluster.yaml', '--only', 'killed', '--wait', '2m');

@@ -30,8 +30,12 @@ export function explainOutage(
   registry: Registry,
 ): OutageResult {
   const { from, to, subject, endedBy } = outage;
-  const waits = waitsIn(outage, workload, past, registry);
   const [said] = past.explainer.originsOf(behind(outage).at(-1));
+  // If operations fail to the end, their error says more than what else timed out meanwhile.
+  const isRefused = !endedBy && Boolean(said?.data.why);
+  const waits = waitsIn(outage, workload, past, registry).filter(
+    ({ rank }) => !isRefused || rank > RANK.ofService,
+  );
   return {
     workload: name,
     subject: subject.name || 'a client',
