@@ -29,7 +29,7 @@ export async function runReal(
   const { result, past } = await simulate(relaxed, {
     ...options,
     plugins: IMPORTED,
-    realTime: clock,
+    realTime: { pace: clock, slackMs },
     makeHosts: async (spec) => new RealExecutor({ spec, registry, sides, mounts, clock, slackMs }),
   });
   const products = [...sides.flatMap((side) => Object.keys(side.versions ?? {})), 'java'];

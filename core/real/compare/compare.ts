@@ -26,7 +26,7 @@ export interface Sides {
 
 /** Two waits are equally long if they differ by less than this time and this part of the shorter one. */
 const CLOSE = { ms: 2_000, part: 0.25 };
-/** The real one may be longer by this part of the slack too. No client has to start for it. */
+/** The real one may be longer by this part of the slack too, or by all of it once a JVM had to start. */
 const PART_OF_SLACK = 1 / 3;
 const OTHER_SEEDS = 6;
 
@@ -123,11 +123,16 @@ async function inTimes(
   seed: number,
 ): Promise<Difference[]> {
   const seen = [waitsIn(simulated)];
+  let hasStarted = false;
   for (const [step, realMs] of waitsIn(real)) {
+    hasStarted ||= startsJvm(real, step);
     const all = () => seen.flatMap((waits) => waits.get(step) ?? []);
     const isFar = () =>
       realMs < Math.min(...all()) - closeTo(realMs) ||
-      realMs > Math.max(...all()) + closeTo(Math.max(...all())) + slackMs * PART_OF_SLACK;
+      realMs >
+        Math.max(...all()) +
+          closeTo(Math.max(...all())) +
+          slackMs * (hasStarted ? 1 : PART_OF_SLACK);
     if (!seen[0]!.has(step)) continue;
     while (isFar() && seen.length <= OTHER_SEEDS)
       seen.push(waitsIn(await again(seed + seen.length)));
@@ -138,6 +143,15 @@ async function inTimes(
     return [{ step, what: 'time', simulated, real: [`${seconds(realMs)} s after the fault`] }];
   }
   return [];
+}
+
+/** Whether a process appeared during a step, such as a container. */
+function startsJvm(outcome: Outcome, path: string): boolean {
+  const at = outcome.steps.findIndex((step) => step.path === path);
+  const [before, after] = [at, at + 1].map((count) =>
+    statesAfter(outcome, count).map((line) => line.replace(/ \S+$/, '')),
+  );
+  return after!.some((process) => !before!.includes(process));
 }
 
 function closeTo(ms: number): number {

@@ -63,6 +63,8 @@ export class Director implements StepContext {
   current = '';
   currentAt: Span;
   keepsStates = false;
+  /** Only with real hosts: how late a step with `at` may begin, in microseconds. */
+  slack: number | undefined;
   visit: Visit | undefined;
   serving: Serving | undefined;
   private readonly sources: WorldSources;
@@ -116,6 +118,11 @@ export class Director implements StepContext {
       this.serving?.stands();
       await this.bind(scenario.bindings, this.names);
       await this.workloads.start();
+      if (this.slack !== undefined) {
+        // Real clients take seconds to start, which is no part of the timeline.
+        this.startedAt = timeline.now;
+        this.workloads.countFromNow();
+      }
       const monitor = this.monitors.open(scenario, this.names);
       await this.playAll(scenario.timeline, {
         names: this.names,
@@ -225,7 +232,7 @@ export class Director implements StepContext {
 
   private async waitUntil(step: Step, moment: number): Promise<void> {
     const time = this.startedAt + moment;
-    if (time < this.timeline.now) {
+    if (time + (this.slack ?? 0) < this.timeline.now) {
       throw new StepFailure(`\`at\` is already past: it is ${this.sinceStart()} since the start`, {
         at: step.at,
       });

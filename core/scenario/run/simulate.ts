@@ -42,7 +42,7 @@ export interface SimulationOptions
   readonly plugins: PluginSource;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
   /** The hosts are real and follow this clock. Their few events are not enough for invariants. */
-  readonly realTime?: Pace;
+  readonly realTime?: { readonly pace: Pace; readonly slackMs: number };
   /** Hears which process runs. */
   readonly progress?: Progress;
   /** Called between windows, to let this thread hear messages. */
@@ -71,6 +71,7 @@ export async function simulate(
   const { seed, onStep } = options;
   const rewrites = options.update ? [] : undefined;
   const director = new Director({ timeline, view, registry, scenario, seed, rewrites, onStep });
+  director.slack = options.realTime && options.realTime.slackMs * 1_000;
   director.keepsStates = options.keepStates ?? false;
   // Real neighbours produce no events, so invariants over the whole cluster cannot be checked.
   const seesAll = outside === undefined || outside.neighbours.length === 0;
@@ -86,7 +87,7 @@ export async function simulate(
     lookahead: spec.lookahead,
     windows: options.windows,
     keepTrace: options.keepTrace ? Number.POSITIVE_INFINITY : most,
-    pace: options.realTime ?? outside?.live?.pace,
+    pace: options.realTime?.pace ?? outside?.live?.pace,
     inputs: outside?.inputs,
     listen: options.listen,
     interrupted: (time) => {

@@ -86,6 +86,8 @@ export default {
   // The parent of a split closes before it is replaced, so the number of open regions is right without.
   optionalEvents: ['hbase/regions-replaced'],
   masks: [
+    // A dot for each second of waiting.
+    [/^(.*stopping \w+)\.*$/, '$1'],
     [/,\d+,\d{13}\b/g, ',…'],
     [/^Took [\d.]+ seconds\s*$/, ''],
   ],

@@ -12,4 +12,6 @@ export default {
   refuses: ['su', 'sudo', 'useradd', 'chown', 'systemctl', 'wget', 'ping', 'less', 'watch'],
   faults: ['kill', 'stop', 'pause', 'power-off', 'partition'],
   expectations: ['role', 'process', 'count', 'file', 'log', 'event', 'measure'],
+  // Only a shell at a terminal announces its jobs, and that of a real host has none.
+  masks: [[/^\[\d+\] \d+$/, '']],
 } satisfies RealSide;

@@ -40,7 +40,7 @@ interface Running {
   readonly log: OperationLog;
   readonly workers: readonly Worker[];
   readonly handle: { -readonly [K in keyof Handle]: Handle[K] };
-  readonly startedAt: number;
+  startedAt: number;
   stoppedAt: number | undefined;
   /** A check has read `longest-gap`. */
   isGapChecked?: boolean;
@@ -81,6 +81,11 @@ export class Workloads {
     }
     const all = [...this.running.values()].flatMap(({ workers }) => workers);
     await timeline.until(() => (all.every(hasBegun) ? true : undefined));
+  }
+
+  /** Measures leave out the time until now. */
+  countFromNow(): void {
+    for (const running of this.running.values()) running.startedAt = this.context.timeline.now;
   }
 
   /** Asks all workloads to stop and waits for their end. @throws StepFailure */

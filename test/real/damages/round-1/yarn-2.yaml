@@ -1,0 +1,21 @@
+# Written by tools/damages.ts.
+name: "yarn: yarn.resourcemanager.hostname.rm1 is removed on a standby, before a failover"
+cluster: ../../../../clusters/yarn-ha/yarn-only.yaml
+let:
+  old: active ResourceManager
+  heir: any standby ResourceManager
+timeline:
+  - host: heir
+    run: sed -i 's/<name>yarn.resourcemanager.hostname.rm1</<name>removed</' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml; true
+  - wait: 3s
+  - fault: kill
+    process: ResourceManager
+    host: old
+  - expect:
+      count: active ResourceManager
+      is: 1
+    within: 30s
+  - expect:
+      count: active ResourceManager
+      is: 1
+    for: 10s
