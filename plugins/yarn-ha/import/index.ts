@@ -22,6 +22,7 @@ import { ownManager, plannedManagers } from '../resourcemanager/placement.ts';
 import { ZK_STORE } from './missing-conf.ts';
 
 const KEY = 'yarn.resourcemanager';
+const NO_HOSTS = '# none\n';
 
 export const importing: ImportHints = {
   daemons: {
@@ -47,6 +48,7 @@ export const importing: ImportHints = {
   },
   complete: (cluster) => [
     ...addresses(cluster),
+    ...hostLists(cluster),
     ...ownIds(
       running(cluster, 'ResourceManager'),
       'yarn-site.xml',
@@ -117,6 +119,9 @@ function addresses(cluster: DraftCluster): MissingConf[] {
     [`${KEY}.ha.rm-ids`]: ids.join(),
     ...Object.fromEntries(hosts.map(({ name }, at) => [`${KEY}.hostname.${ids[at]}`, name])),
     ...unset(first, {
+      ...Object.fromEntries(
+        hosts.map(({ name }, at) => [`${KEY}.webapp.address.${ids[at]}`, `${name}:8088`]),
+      ),
       [`${KEY}.cluster-id`]: 'yarn-cluster',
       [`${KEY}.recovery.enabled`]: 'true',
       [`${KEY}.store.class`]: ZK_STORE,
@@ -131,4 +136,21 @@ function addresses(cluster: DraftCluster): MissingConf[] {
   return assumed('The addresses of YARN follow from where its daemons run.', {
     'yarn-site.xml': site,
   });
+}
+
+/** No ResourceManager becomes active without its lists of hosts, and they seldom come with the other files. */
+function hostLists(cluster: DraftCluster): MissingConf[] {
+  const [first] = running(cluster, 'ResourceManager');
+  return [`${KEY}.nodes.include-path`, `${KEY}.nodes.exclude-path`].flatMap(
+    (key): MissingConf[] => {
+      const path = first && plannedKeys(first).get(key)?.trim();
+      if (!path || first.conf[path]) return [];
+      const why = `The list of hosts ${path} is taken as empty. Check that every ResourceManager has the file: one without it does not become active.`;
+      if (/^\/[^$]*$/.test(path)) return [{ why, conf: { [path]: NO_HOSTS } }];
+      // Where a relative path or a variable leads is not known.
+      return [
+        { why, conf: { 'yarn-site.xml': { [key]: '/etc/no-hosts' }, '/etc/no-hosts': NO_HOSTS } },
+      ];
+    },
+  );
 }
