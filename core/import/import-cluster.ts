@@ -73,8 +73,8 @@ class Import {
       isManaged,
       groups,
       listsHosts: machines.length > 0,
-      listed: machines.map(({ name, aliases = [], roles, likely = [] }) => ({
-        names: [name, ...aliases],
+      listed: machines.map(({ name, aliases = [], address, roles, likely = [] }) => ({
+        names: [name, ...aliases, ...(address ? [address] : [])],
         shown: [...roles, ...likely],
       })),
       named: [],

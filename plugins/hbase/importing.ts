@@ -45,7 +45,7 @@ export const importing: ImportHints = {
       ],
       place: regionServers,
     },
-    HMaster: { names: ['hmaster', 'hbasemaster'], place: masters },
+    HMaster: { names: ['hmaster', 'hbmaster', 'hbasemaster'], place: masters },
   },
   leftOut(host, { isManaged }) {
     const keys = plannedKeys(host);
@@ -152,6 +152,11 @@ function regionServers(cluster: DraftCluster): Placement | undefined {
 function masters(cluster: DraftCluster): Placement | undefined {
   const known = running(cluster, 'HMaster');
   const shown = cluster.hosts.filter((host) => host.shown.includes('HMaster'));
+  // People also call the masters of Hadoop `hmaster`.
+  const apart = shown.filter(
+    ({ name, roles }) => !(/^hmaster/i.test(name) && roles.includes('NameNode')),
+  );
+  if (apart.length > 0 && apart.length < shown.length) return { hosts: apart };
   if (shown.length > 0) return { hosts: [...known, ...shown] };
   const backups = hostsIn(known[0]?.conf['backup-masters']?.text ?? '');
   if (known.length > backups.length) return undefined;

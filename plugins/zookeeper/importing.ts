@@ -189,7 +189,38 @@ export function missingConf(
         conf: { [FILE]: `${host.conf[FILE]!.text.replace(/^dynamicConfigFile.*/m, '')}\n${text}` },
       },
     ];
-  return source.listsHosts ? [] : ownAddress(host, servers);
+  const moved = onOwnHosts(host, source);
+  return moved.length > 0 || source.listsHosts ? moved : ownAddress(host, servers);
+}
+
+/** Servers that share a machine, or that reach each other through the ports of their containers' machines. */
+function onOwnHosts({ conf }: HostPlan, { listed }: ImportSource): MissingConf[] {
+  const { keys, text } = conf[FILE]!;
+  const lines = Object.entries(keys).filter(([key]) => key.startsWith('server.'));
+  const names = lines.map(([, value]) => value.split(':')[0]!.trim().toLowerCase());
+  const containers = listed.filter(({ shown }) => shown.includes(ROLE));
+  const isListed = (name: string) =>
+    listed.some((one) =>
+      one.names.some(
+        (own) => own.toLowerCase() === name || name.startsWith(`${own.toLowerCase()}.`),
+      ),
+    );
+  const isPublished =
+    lines.length > 1 && containers.length === lines.length && !names.some(isListed);
+  const isShared = lines.length > 1 && new Set(names).size === 1;
+  if (!isPublished && !isShared) return [];
+  if (!isPublished && Object.keys(conf).some((name) => name.endsWith('.xml'))) {
+    const why = `All servers of ZooKeeper are on one host. One server stands in for them.`;
+    return [{ why, conf: { [FILE]: text.replace(/^\s*server\..*/gm, '') } }];
+  }
+  const own = lines.map(([key, value], at) => [
+    key,
+    value.replace(/^[^:]*/, containers[at]?.names[0] ?? `zookeeper${at + 1}`),
+  ]);
+  const why = isShared
+    ? `All servers of ZooKeeper are on \`${names[0]}\`. Here each has a host, so the loss of that one machine, which ends them all, is not played.`
+    : 'The lines of the servers of ZooKeeper name the machines of their containers. They are taken in order.';
+  return [{ why, conf: { [FILE]: Object.fromEntries(own) } }];
 }
 
 /** In the file of one server, its own line can say `0.0.0.0`. Another file may have its name. */

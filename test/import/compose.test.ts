@@ -165,6 +165,16 @@ describe('ZooKeeper', () => {
     expect([placed, key('k1', 'zoo.cfg', 'server.13')]).toEqual([ALL, 'k3:2888:3888']);
   });
 
+  test('a project for each machine, whose servers meet at published ports, is one ensemble', async () => {
+    const ZOO_SERVERS = [1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888;2181`).join(' ');
+    const project = (id: number) =>
+      stringify({ services: { [`k${id}`]: { image: 'zookeeper', environment: { ZOO_SERVERS } } } });
+    const { placed, key } = await imported(
+      Object.fromEntries([1, 2, 3].map((id) => [`host${id}/compose.yaml`, project(id)])),
+    );
+    expect([placed, key('k1', 'zoo.cfg', 'server.2')]).toEqual([ALL, 'k2:2888:3888;2181']);
+  });
+
   test('a mounted file wins over the variables', async () => {
     const service = {
       image: 'zookeeper',

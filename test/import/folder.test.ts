@@ -183,6 +183,21 @@ describe('what is not modelled', () => {
     ).toBeUndefined();
   });
 
+  test('blanks behind a server are dropped only for the ZooKeeper of Hadoop 2', async () => {
+    const files = {
+      'core-site.xml': HDFS['core-site.xml'],
+      'zoo.cfg': zooCfg('ash', 'w1').replace('3888', '3888 '),
+    };
+    const [two, three] = [
+      await imported({ ...files, slaves: 'w1\n' }),
+      await imported({ ...files, workers: 'w1\n' }),
+    ];
+    expect([two, three].map(({ key }) => key('ash', 'zoo.cfg', 'server.1'))).toEqual([
+      'ash:2888:3888',
+      'ash:2888:3888 ',
+    ]);
+  });
+
   test('the table of a script in Python tells the racks', async () => {
     const core = site({
       'fs.defaultFS': 'hdfs://ash',

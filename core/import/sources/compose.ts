@@ -63,13 +63,48 @@ export const compose: Source = (input, systems) => {
   );
   const [best, ...others] = ours.sort((a, b) => weight(b) - weight(a));
   if (!best) return undefined;
-  input.problems.push(...best.problems);
-  const left = `These Compose files are not read: ${listOf(others.flatMap(({ files }) => files).map((path) => input.nameOf(path)))}. Name one to read it instead.`;
+  const parts = [best];
+  for (const one of others)
+    if (parts.every((part) => belongTogether(part, one, systems))) parts.push(one);
+  input.problems.push(...parts.flatMap(({ problems }) => problems));
+  const namesOf = (some: typeof parts) =>
+    listOf(some.flatMap(({ files }) => files).map((path) => input.nameOf(path)));
+  const left = others.filter((one) => !parts.includes(one));
+  const readings = parts.map(({ reading }) => reading);
   return {
     ...best.reading,
-    assumptions: [...(others.length > 0 ? [left] : []), ...(best.reading.assumptions ?? [])],
+    source: `the Compose ${parts.flatMap(({ files }) => files).length > 1 ? 'files' : 'file'} ${namesOf(parts)}`,
+    copies: readings.flatMap(({ copies }) => copies),
+    machines: readings.flatMap(({ machines = [] }) => machines),
+    software: readings.flatMap(({ software = [] }) => software),
+    assumptions: [
+      ...(left.length > 0
+        ? [`These Compose files are not read: ${namesOf(left)}. Name one to read it instead.`]
+        : []),
+      ...readings.flatMap(({ assumptions = [] }) => assumptions),
+    ],
   };
 };
+
+interface Read {
+  readonly files: readonly string[];
+  readonly reading: Reading;
+}
+
+/** Projects in different folders are one cluster if one uses hosts of the other, or each is for one host. */
+function belongTogether(a: Read, b: Read, systems: Systems): boolean {
+  const hostsOf = ({ reading }: Read) =>
+    (reading.machines ?? []).flatMap(({ name, aliases = [] }) => [name, ...aliases]);
+  const folderOf = ({ files }: Read) => dirname(files[0]!);
+  if (folderOf(a) === folderOf(b) || hostsOf(a).some((name) => hostsOf(b).includes(name)))
+    return false;
+  const uses = (one: Read, other: Read) =>
+    systems
+      .namedBy(systems.sketch(one.reading.copies))
+      .some(({ name }) => hostsOf(other).includes(name));
+  const stem = (one: Read) => folderOf(one).replace(/\d+$/, '');
+  return uses(a, b) || uses(b, a) || stem(a) === stem(b);
+}
 
 /** A file with its override. Files of one folder with other names and different services are one project. */
 function projectsOf(input: Input, paths: readonly string[]): string[][] {
@@ -195,7 +230,7 @@ class Project {
       (service) => !['no', undefined].includes(this.#last(service, 'restart')),
     );
     return {
-      source: `the Compose file ${listOf(this.files.map((path) => input.nameOf(path)))}`,
+      source: 'Docker Compose',
       copies: [...used, ...copies],
       machines: [...machines.values()].flat(),
       software: [...specs.values()].map(({ image }) => image),

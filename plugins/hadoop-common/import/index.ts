@@ -12,6 +12,7 @@ import { imageKeys, variableFor } from './images.ts';
 import { installation } from './installation.ts';
 import { racks, rackTable } from './racks.ts';
 import { releaseOf } from './release.ts';
+import { assumed } from './shared.ts';
 
 /** Which of several NameNodes or ResourceManagers a daemon is. */
 const OWN_IDS = ['dfs.ha.namenode.id', 'dfs.nameservice.id', 'yarn.resourcemanager.ha.id'];
@@ -43,7 +44,17 @@ function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
   const release = releaseOf(host, source);
   if (release?.major !== 2) return [];
   const why = `These are files of Hadoop 2 (${release.sign}). Hadoop 3.3.6 is played with them, whose defaults can differ.`;
-  return [{ why, conf: {}, without: ['hadoop-common/daemon-user', 'hadoop-common/workers-file'] }];
+  const padded = Object.entries(host.conf['zoo.cfg']?.keys ?? {}).filter(
+    ([key, value]) => key.startsWith('server.') && value !== value.trim(),
+  );
+  const trimmed = Object.fromEntries(padded.map(([key, value]) => [key, value.trim()]));
+  return [
+    { why, conf: {}, without: ['hadoop-common/daemon-user', 'hadoop-common/workers-file'] },
+    ...assumed(
+      'Lines of servers in `zoo.cfg` end with blanks. They are dropped, as by the ZooKeeper 3.4 of that time; since 3.5, a server refuses them.',
+      { 'zoo.cfg': trimmed },
+    ),
+  ];
 }
 
 function quorumsBehindOneName({ conf }: HostPlan, { groups }: ImportSource): MissingConf[] {
