@@ -4,7 +4,7 @@
  */
 
 import { isIPv4 } from 'node:net';
-import { basename, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { ClusterPlan, HostPlan, ImportSource, PluginDefinition } from '../plugin/define.ts';
 import { loadScenarios } from '../scenario/load-scenarios.ts';
@@ -17,15 +17,13 @@ import { patchOf } from './patch.ts';
 import { type Files, Placement } from './placement.ts';
 import { type Choice, choosePlugins } from './plugins.ts';
 import { readSource } from './read-source.ts';
-import type { Reading } from './reading.ts';
+import { type Reading, textsOf } from './reading.ts';
 import { Systems } from './systems.ts';
 
 /** The host of clients, which no file names. */
 const CLIENT = 'client';
 /** The only host of files that say `localhost`. */
 const ONLY = 'm1';
-/** Other files are scripts and tables, which are smaller, in characters. */
-const LARGEST_TEXT = 1_000_000;
 
 /** Ends an import from any depth. */
 class Refusal {
@@ -350,16 +348,4 @@ function giveAddresses(hosts: readonly Host[]): void {
     do host.address = `10.200.${Math.floor(next / 250)}.${(next++ % 250) + 1}`;
     while (taken.has(host.address));
   }
-}
-
-/** Name -> text of the small files of the source; of several, the longest. */
-function textsOf(input: Input, { texts = new Map(), copies }: Reading): Map<string, string> {
-  const usable =
-    /^[^.]+$|\.(sh|py|map|data|txt|conf|cfg|env|include|exclude|hosts|table|list|properties|dynamic|\d+)$|^Dockerfile/;
-  const paths = input.file ? [] : input.paths.filter((path) => usable.test(basename(path)));
-  const found = paths
-    .map((path) => [basename(path), input.text(path) ?? ''] as const)
-    .filter(([, text]) => text !== '' && text.length < LARGEST_TEXT);
-  const all = [...found, ...texts, ...copies.map(({ name, text }) => [name, text] as const)];
-  return new Map(all.sort(([, a], [, b]) => a.length - b.length));
 }

@@ -1,6 +1,6 @@
 /** What a source says about a cluster, in terms that all sources share. */
 
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { setProperty, setXmlProperty } from '../formats/edit-keys.ts';
 import type { Span } from '../plugin/source.ts';
 import type { Input } from './input.ts';
@@ -17,6 +17,8 @@ export interface Reading {
   readonly machines?: readonly Machine[];
   /** Hosts that have a folder. The files can name more. */
   readonly folders?: readonly string[];
+  /** Folders with the files of other clusters. */
+  readonly foreign?: readonly string[];
   readonly assumptions?: readonly string[];
   /** Name -> text of other files, such as scripts. */
   readonly texts?: ReadonlyMap<string, string>;
@@ -111,4 +113,24 @@ export function keysCopy(
   const values = [...keys].map(([key, { value }]) => [key, value] as const);
   const text = systems.written(name, values, below);
   return { name, text, edit, locate: (_at, key) => keys.get(key ?? '')?.at?.() };
+}
+
+/** Scripts and tables are smaller, in characters. */
+const LARGEST_TEXT = 1_000_000;
+
+/** Name -> text of the small files of the source; of several, the longest. */
+export function textsOf(
+  input: Input,
+  { texts = new Map(), copies, foreign = [] }: Reading,
+): Map<string, string> {
+  const usable =
+    /^[^.]+$|\.(sh|py|map|data|txt|conf|cfg|env|include|exclude|hosts|table|list|properties|dynamic|\d+)$|^Dockerfile/;
+  const paths = input.file
+    ? []
+    : input.paths.filter((path) => usable.test(basename(path)) && !foreign.includes(dirname(path)));
+  const found = paths
+    .map((path) => [basename(path), input.text(path) ?? ''] as const)
+    .filter(([, text]) => text !== '' && text.length < LARGEST_TEXT);
+  const all = [...found, ...texts, ...copies.map(({ name, text }) => [name, text] as const)];
+  return new Map(all.sort(([, a], [, b]) => a.length - b.length));
 }

@@ -50,7 +50,7 @@ export interface ImportSource {
 export interface DraftHost extends HostPlan {
   /** The roles that the source shows here, by a command, an image or a name. */
   readonly shown: readonly string[];
-  /** Equal for hosts with the same image. */
+  /** Its image. One that the project builds itself begins with `./`. */
   readonly kind?: string | undefined;
   readonly rack?: string | undefined;
 }

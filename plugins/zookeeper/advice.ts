@@ -8,7 +8,7 @@ import {
 } from '../../core/plugin/index.ts';
 import { assumedOptions, OPTIONS_SCRIPT, optionsScript } from './assumed-options.ts';
 import { factoryProblem, javaProperties, NETTY_FACTORY, parseZooCfg } from './platform.ts';
-import { asStarted, zooCfg } from './zoo-cfg.ts';
+import { asStarted, ownLine, serverId, zooCfg } from './zoo-cfg.ts';
 
 /** A line of a shell script that sets `dataDir`. */
 const ASSIGNMENT = /^\s*(export\s+)?dataDir=/;
@@ -136,9 +136,30 @@ const serversAlone: AdviceDefinition = {
   },
 };
 
+const noClientPort: AdviceDefinition = {
+  summary: 'a server has no port for clients',
+  *check({ hosts }): Iterable<Advice> {
+    const host = hosts.find((one) => {
+      const { clientPort, secureClientPort, dynamicConfigFile } = one.conf['zoo.cfg']?.keys ?? {};
+      const isSet = clientPort ?? secureClientPort ?? dynamicConfigFile;
+      return (
+        one.roles.includes('QuorumPeerMain') && isSet === undefined && !ownLine(one).includes(';')
+      );
+    });
+    if (!host) return;
+    yield {
+      reason:
+        '`zoo.cfg` has no `clientPort`, and the line of the server has none either, so no client can connect',
+      cure: 'Add `clientPort=2181`, or `;2181` to each line. The image `zookeeper` needs the latter since 3.5.',
+      at: { host: host.name, file: 'zoo.cfg', key: `server.${serverId(host)}` },
+    };
+  },
+};
+
 export const advice = {
   'assumed-option': assumed,
   'data-dir-elsewhere': dataDirElsewhere,
+  'no-client-port': noClientPort,
   'server-refuses': serverRefuses,
   'servers-alone': serversAlone,
   'unknown-server': unknownServer,

@@ -220,6 +220,20 @@ describe('what is not modelled', () => {
 });
 
 describe('the path', () => {
+  test('can have the files of another cluster, which are not mixed in', async () => {
+    const other = {
+      'old/core-site.xml': HDFS['core-site.xml'].replace('ash', 'fir'),
+      'old/workers': 'fir\n',
+    };
+    const { placed, assumptions } = await imported({
+      'core-site.xml': HA['core-site.xml'],
+      'hdfs-site.xml': HA['hdfs-site.xml'],
+      ...other,
+    });
+    expect(placed).not.toHaveProperty('fir');
+    expect(assumptions[0]).toContain('other clusters, and are not read: `old`');
+  });
+
   test('can be one file, or a folder of links', async () => {
     const { placed } = await imported({ ...HDFS, 'zoo.cfg': zooCfg('elm', 'oak') }, 'zoo.cfg');
     expect(Object.keys(placed)).toEqual(['elm', 'oak']);

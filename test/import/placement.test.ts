@@ -40,6 +40,16 @@ test('workers without their ResourceManager or NameNode get a warning', async ()
   expect(warnings).toContain('hdfs-ha/no-namenode');
 });
 
+test('an ensemble without a port for clients gets a warning', async () => {
+  const conf = {
+    'zoo.cfg':
+      'dataDir=/zk\ninitLimit=5\nsyncLimit=2\nserver.1=a:2888:3888\nserver.2=b:2888:3888\n',
+  };
+  expect((await loaded({ hosts: ['a', 'b'], conf })).warnings).toContain(
+    'zookeeper/no-client-port',
+  );
+});
+
 test('`daemons` overrules the files', async () => {
   const { on } = await loaded({
     plugins: ['hdfs-ha'],

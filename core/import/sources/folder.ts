@@ -26,7 +26,7 @@ export function readFolder(
   const own = found.flatMap((copy) =>
     owners.has(copy) ? [{ ...copy, hosts: owners.get(copy)! }] : [],
   );
-  const { copies, assumptions } = oneOfEach(
+  const { copies, assumptions, foreign } = oneOfEach(
     input,
     systems,
     found.filter((copy) => !owners.has(copy)),
@@ -41,6 +41,7 @@ export function readFolder(
     copies: [...copies, ...own],
     folders: [...new Set([...owners.values()].flat())],
     assumptions,
+    foreign,
     editNew: (name) => editFiles(systems, name, [join(dirname(first?.path ?? input.folder), name)]),
   };
 }
@@ -87,12 +88,26 @@ function ownersOf(
 }
 
 /** Of different files with one name, the one that is nearest to the folder with the most keys. */
-function oneOfEach(input: Input, systems: Systems, all: readonly Copy[]) {
+function oneOfEach(input: Input, systems: Systems, found: readonly Copy[]) {
   const weights = new Map<string, number>();
-  const keyCounts = new Map(all.map((copy) => [copy, systems.keysIn(copy.name, copy.text).length]));
+  const keyCounts = new Map(
+    found.map((copy) => [copy, systems.keysIn(copy.name, copy.text).length]),
+  );
   for (const [{ path }, count] of keyCounts)
     weights.set(dirname(path!), (weights.get(dirname(path!)) ?? 0) + count);
   const [main = ''] = [...weights].sort(([, a], [, b]) => b - a)[0] ?? [];
+  const inFolder = (one: string) => found.filter(({ path }) => dirname(path!) === one);
+  const hostsOf = (one: string) => namedIn(inFolder(one), systems).map(shortName);
+  const ours = hostsOf(main);
+  // A folder that has files of the same names, and only other hosts.
+  const foreign = [...weights.keys()].filter((one) => {
+    const isRival = inFolder(one).some(({ name }) =>
+      inFolder(main).some((copy) => copy.name === name),
+    );
+    const theirs = isRival && ours.length > 0 ? hostsOf(one) : [];
+    return theirs.length > 0 && !theirs.some((host) => ours.includes(host));
+  });
+  const all = found.filter(({ path }) => !foreign.includes(dirname(path!)));
   const nearness = ({ path }: Copy) => {
     const way = `${dirname(path!)}${sep}.`.split(sep);
     return `${main}${sep}.`
@@ -118,5 +133,10 @@ function oneOfEach(input: Input, systems: Systems, all: readonly Copy[]) {
     };
   });
   const several = `The folder has different files with the same name, and none in the folder of a host. All hosts get ${listOf(chosen)}.`;
-  return { copies, assumptions: chosen.length > 0 ? [several] : [] };
+  const others = `These folders have the files of other clusters, and are not read: ${listOf(foreign.map((one) => input.nameOf(one) || '.'))}.`;
+  return {
+    copies,
+    foreign,
+    assumptions: [...(foreign.length > 0 ? [others] : []), ...(chosen.length > 0 ? [several] : [])],
+  };
 }

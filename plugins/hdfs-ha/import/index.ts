@@ -75,11 +75,12 @@ function dataNodes(cluster: DraftCluster): Placement | undefined {
   if (!cluster.source.listsHosts) return { hosts: [first] };
   const others = cluster.hosts.filter(({ name, roles }) => roles.length === 0 && !USER.test(name));
   const alike = others.filter(({ kind }) => kind === first.kind);
+  const own = others.filter((host) => alike.includes(host) || host.kind?.startsWith('./'));
   const named = (hosts: typeof others) => hosts.filter(({ name }) => WORKER.test(name));
   const masters = cluster.hosts.filter(
     ({ kind, roles }) => kind === first.kind && roles.length > 0,
   );
-  const usual = [named(alike), named(others), alike, masters].find((hosts) => hosts.length > 0)!;
+  const usual = [named(own), named(others), alike, masters].find((hosts) => hosts.length > 0)!;
   return placeWorkers(
     cluster,
     'DataNode',
