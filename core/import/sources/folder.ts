@@ -21,7 +21,10 @@ export function readFolder(
   hosts: readonly string[] = [],
 ): Reading {
   const known = paths.filter((path) => systems.files.has(basename(path)));
-  const found = known.flatMap((path) => fileCopy(input, systems, path));
+  // An empty file only keeps the place for one that a script writes.
+  const found = known
+    .flatMap((path) => fileCopy(input, systems, path))
+    .filter(({ text }) => text.trim() !== '');
   const owners = ownersOf(input, found, [...hosts, ...namedIn(found, systems)]);
   const own = found.flatMap((copy) =>
     owners.has(copy) ? [{ ...copy, hosts: owners.get(copy)! }] : [],

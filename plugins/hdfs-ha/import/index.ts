@@ -77,18 +77,17 @@ function dataNodes(cluster: DraftCluster): Placement | undefined {
   const alike = others.filter(({ kind }) => kind === first.kind);
   const own = others.filter((host) => alike.includes(host) || host.kind?.startsWith('./'));
   const named = (hosts: typeof others) => hosts.filter(({ name }) => WORKER.test(name));
-  const masters = cluster.hosts.filter(
-    ({ kind, roles }) => kind === first.kind && roles.length > 0,
-  );
-  const usual = [named(own), named(others), alike, masters].find((hosts) => hosts.length > 0)!;
-  return placeWorkers(
-    cluster,
-    'DataNode',
-    usual,
-    usual === masters
-      ? 'on all hosts with the image of the NameNode'
-      : 'on the hosts without a master',
-  );
+  const apart = [named(own), named(others), alike].find((hosts) => hosts.length > 0);
+  if (apart) return placeWorkers(cluster, 'DataNode', apart, 'on the hosts without a master');
+  const all = cluster.hosts.filter(({ roles }) => roles.length > 0);
+  return named(all).length > 0
+    ? placeWorkers(cluster, 'DataNode', named(all), 'on the hosts with the name of a worker')
+    : placeWorkers(
+        cluster,
+        'DataNode',
+        all.filter(({ kind }) => kind === first.kind),
+        'on all hosts with the image of the NameNode',
+      );
 }
 
 /** NameNodes with a standby have none, whatever a key says. */

@@ -188,6 +188,7 @@ function listed({ conf }: HostPlan, keys: Keys, texts: Texts, named: readonly st
   const racks = [...nodes].map(([, name = '']) => name).filter((name) => !IPV4.test(name));
   const sources: readonly (readonly [string, readonly string[]])[] = [
     [fileOf('dfs.hosts'), linesOf(texts.get(fileOf('dfs.hosts')))],
+    ...['workers.txt', 'slaves.txt'].map((name) => [name, linesOf(texts.get(name))] as const),
     ['regionservers', linesOf(conf.regionservers?.text)],
     ['topology.map', racks.filter((name) => !named.includes(name))],
     ['topology.map', racks],
