@@ -1,6 +1,6 @@
 /** What `linux` exports to other plugins: host paths, the ssh client and the shell. */
 
-export { accountOf, groupNamesOf, loginEnvironment, mayWrite } from './lib/accounts.ts';
+export { accountOf, groupNamesOf, hasRight, loginEnvironment } from './lib/accounts.ts';
 export { compilePattern, patternChars } from './lib/glob.ts';
 export { assignmentsOf, foldersNamed, isPlainPath, namedUsers } from './lib/named-folders.ts';
 export { directoryName as dirname, resolvePath } from './lib/paths.ts';

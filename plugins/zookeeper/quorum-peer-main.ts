@@ -3,7 +3,7 @@
  * rejected as in the real server, with the same message on stderr and exit code 2.
  */
 
-import { mayWrite, resolvePath } from '../linux/door.ts';
+import { hasRight, resolvePath } from '../linux/door.ts';
 import type { Command } from './commands/java-tool.ts';
 import { jvmFlags } from './commands/zk-env.ts';
 import { heapRefusal } from './heap.ts';
@@ -191,7 +191,8 @@ function directoryProblem(sys: System, config: QuorumConfig): string | undefined
       if (!(error instanceof SystemError)) throw error;
       return `DatadirException: Unable to create ${kind} directory ${path}`;
     }
-    if (!mayWrite(sys, path)) return `DatadirException: Cannot write to ${kind} directory ${path}`;
+    if (!hasRight(sys, path, 'write'))
+      return `DatadirException: Cannot write to ${kind} directory ${path}`;
   }
   const has = (path: string, prefix: string) =>
     logs !== snapshots && disk.list(path).some((name) => name.startsWith(prefix));

@@ -4,6 +4,7 @@ import { accountOf, groupsIn, groupsOf } from '../lib/accounts.ts';
 import { type Command, command } from '../lib/command.ts';
 import { reasonOf } from '../lib/failure.ts';
 import { statOf } from '../lib/files.ts';
+import { noteIgnored } from '../lib/not-modelled.ts';
 import { parseOptions, UsageError } from '../lib/options.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
 import type { System } from '../lib/system.ts';
@@ -27,6 +28,10 @@ function changer(
       const [who, ...files] = options.operands;
       if (who === undefined) throw new UsageError('missing operand');
       if (files.length === 0) throw new UsageError(`missing operand after ‘${who}’`);
+      noteIgnored(sys, name, options, {
+        h: 'the target of a link changes',
+        v: 'nothing is printed',
+      });
       const change = read(sys, who);
       let code = 0;
       for (const file of files) {

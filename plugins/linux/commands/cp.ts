@@ -1,4 +1,4 @@
-/** cp: copies files and, with -r, trees. Time stamps are not kept: -p keeps only the x bit. */
+/** cp: copies files and, with -r, trees. -p keeps modes and owners, but not time stamps. */
 
 import { command } from '../lib/command.ts';
 import { copyTree } from '../lib/copy.ts';
@@ -21,7 +21,7 @@ export const cp = command({
     const isRecursive = ['r', 'R', 'a'].some((letter) => options.has(letter));
     let code = 0;
     for (const { source, target } of planTargets(sys, options.operands)) {
-      const failed = copy(sys, source, target, isRecursive);
+      const failed = copy(sys, source, target, isRecursive, options.has('p') || options.has('a'));
       if (failed !== undefined) {
         sys.stderr.write(`cp: ${failed}\n`);
         code = 1;
@@ -36,6 +36,7 @@ function copy(
   source: string,
   target: string,
   isRecursive: boolean,
+  keeps: boolean,
 ): string | undefined {
   const from = resolvePath(sys.cwd, source);
   const to = resolvePath(sys.cwd, target);
@@ -63,7 +64,7 @@ function copy(
   }
   try {
     if (from === '/dev/null') sys.disk.write(to, '');
-    else copyTree(sys, from, to);
+    else copyTree(sys, from, to, undefined, keeps);
     return undefined;
   } catch (error) {
     const what = stat.kind === 'directory' ? 'directory' : 'regular file';

@@ -1,6 +1,7 @@
 /** cut: selects fields or characters of each line. */
 
 import { command } from '../lib/command.ts';
+import { reasonOf } from '../lib/failure.ts';
 import { linesOf, readText } from '../lib/files.ts';
 import { parseOptions, UsageError } from '../lib/options.ts';
 
@@ -20,9 +21,15 @@ export const cut = command({
     if (list === undefined) {
       throw new UsageError('you must specify a list of bytes, characters, or fields');
     }
+    if ([...delimiter].length > 1) throw new UsageError('the delimiter must be a single character');
     const isChosen = readList(list);
+    let code = 0;
     for (const path of options.operands.length > 0 ? options.operands : ['-']) {
-      for (const line of linesOf(await readText(sys, path))) {
+      const text = await readText(sys, path).catch((error: unknown) => {
+        code = sys.fail(1, `cut: ${path}: ${reasonOf(error)}`);
+        return '';
+      });
+      for (const line of linesOf(text)) {
         if (fields !== undefined && !line.includes(delimiter)) {
           if (!options.has('s')) sys.stdout.write(`${line}\n`);
           continue;
@@ -32,7 +39,7 @@ export const cut = command({
         sys.stdout.write(`${parts.filter((_, at) => isChosen(at + 1)).join(joint)}\n`);
       }
     }
-    return 0;
+    return code;
   },
 });
 
@@ -44,6 +51,7 @@ function readList(text: string): (position: number) => boolean {
       throw new UsageError(`invalid field value ‘${range}’`);
     }
     const first = found[1] === '' ? 1 : Number(found[1]);
+    if (first === 0) throw new UsageError('fields are numbered from 1');
     const last = found[2] === '' ? first : found[3] === '' ? Infinity : Number(found[3]);
     return [first, last] as const;
   });

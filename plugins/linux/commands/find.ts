@@ -10,7 +10,7 @@ import { baseName, joinPath, resolvePath } from '../lib/paths.ts';
 import { launch } from '../lib/relay.ts';
 import type { System } from '../lib/system.ts';
 
-type Test = (path: string, entry: Entry) => boolean;
+type Test = (path: string, entry: Entry, sys: System) => boolean;
 
 interface Search {
   readonly tests: readonly Test[];
@@ -75,7 +75,7 @@ function readTests(args: readonly string[]): Search {
   };
   const add = (test: Test): void => {
     const isNegated = negated;
-    tests.push((path, stat) => test(path, stat) !== isNegated);
+    tests.push((...given) => test(...given) !== isNegated);
     negated = false;
   };
   for (let option = queue.shift(); option !== undefined; option = queue.shift()) {
@@ -89,8 +89,13 @@ function readTests(args: readonly string[]): Search {
       const kind = value(option);
       if (!/^[fdl]$/.test(kind)) throw new NotModelled(`-type ${kind}`);
       add((_, entry) => entry.kind[0] === kind);
-    } else if (option === '-empty') add((_, { kind, size }) => kind === 'file' && size === 0);
-    else if (option === '-maxdepth') maxDepth = Number(value(option));
+    } else if (option === '-empty') {
+      add((path, { kind, size }, { disk, cwd }) =>
+        kind === 'directory'
+          ? disk.list(resolvePath(cwd, path)).length === 0
+          : kind === 'file' && size === 0,
+      );
+    } else if (option === '-maxdepth') maxDepth = Number(value(option));
     else if (option === '-mindepth') minDepth = Number(value(option));
     else if (option === '-print0') end = '\0';
     else if (option === '-delete') deletes = true;
@@ -109,7 +114,7 @@ function readTests(args: readonly string[]): Search {
 function walk(sys: System, path: string, depth: number, search: Search): void {
   const absolute = resolvePath(sys.cwd, path);
   const entry = entryAt(sys, absolute);
-  const isFound = depth >= search.minDepth && search.tests.every((test) => test(path, entry));
+  const isFound = depth >= search.minDepth && search.tests.every((test) => test(path, entry, sys));
   if (isFound && search.exec) search.found.push(path);
   else if (isFound && !search.deletes) sys.stdout.write(`${path}${search.end}`);
   if (entry.kind === 'directory' && depth < search.maxDepth) {

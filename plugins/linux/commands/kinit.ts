@@ -3,6 +3,7 @@
 import { lifetimeMs, mitCache, writeTicketCache } from '../../../core/plugin/kerberos.ts';
 import { KinitFailure, newTicket } from '../kerberos/new-ticket.ts';
 import { command } from '../lib/command.ts';
+import { noteIgnored } from '../lib/not-modelled.ts';
 import { parseOptions } from '../lib/options.ts';
 
 const HOST_KEYTAB = '/etc/krb5.keytab';
@@ -13,6 +14,10 @@ export const kinit = command({
   usage: 'kinit [-V] [-l LIFE] [-r RENEWABLE_LIFE] [-R] [-k] [-t KEYTAB] [-c CACHE] [PRINCIPAL]',
   async main(sys, args) {
     const options = parseOptions(args, { flags: 'kVfFpPaARv', values: 'tlrcS' }, 2);
+    noteIgnored(sys, 'kinit', options, {
+      S: 'the ticket is one that grants tickets',
+      v: 'a new ticket is requested',
+    });
     const durations = ['l', 'r'].map((letter) => options.value(letter));
     const wrong = durations.find((text) => text !== undefined && lifetimeMs(text) === undefined);
     if (wrong !== undefined) {

@@ -3,6 +3,7 @@
 import { formatTime, readTicket, SystemError, type Ticket } from '../../../core/plugin/index.ts';
 import { mitCache, readKeytab, readTicketCache, realmOf } from '../../../core/plugin/kerberos.ts';
 import { command } from '../lib/command.ts';
+import { noteIgnored } from '../lib/not-modelled.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { System } from '../lib/system.ts';
@@ -15,6 +16,11 @@ export const klist = command({
   usage: 'klist [-s] [-e] [-c] [CACHE] | klist -k [-t] [-e] [KEYTAB]',
   main(sys, args) {
     const options = parseOptions(args, { flags: 'scefanktK' });
+    noteIgnored(sys, 'klist', options, {
+      f: 'no flags are shown',
+      K: 'no keys are shown',
+      a: 'no addresses are shown',
+    });
     if (options.has('k')) return printKeytab(sys, options);
     const { name, path } = mitCache(sys, options.operands[0]);
     if (options.has('s')) return readTicket(sys, path) ? 0 : 1;

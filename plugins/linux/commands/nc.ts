@@ -7,7 +7,7 @@ import { type Connection, ERRNO_TEXT, type System } from '../lib/system.ts';
 export const nc = command({
   name: 'nc',
   summary: 'Tests a TCP port, or sends data to it',
-  usage: 'nc [-z] [-v] [-w SECONDS] HOST PORT',
+  usage: 'nc [-z] [-v] [-w SECONDS] [-q SECONDS] HOST PORT',
   async main(sys, args) {
     const options = parseOptions(args, { flags: 'zvN', values: 'wq' });
     const [host, port] = options.operands;
@@ -16,7 +16,16 @@ export const nc = command({
       return 1;
     }
     const seconds = options.value('w');
-    const reached = { host, port: Number(port), timeoutMs: seconds && Number(seconds) * 1_000 };
+    if (!/^\d+$/.test(port)) return sys.fail(1, `nc: port number invalid: ${port}`);
+    if (Number(port) < 1 || Number(port) > 65_535)
+      return sys.fail(1, `nc: port number too ${Number(port) < 1 ? 'small' : 'large'}: ${port}`);
+    const quitMs = Number(options.value('q') ?? -1) * 1_000;
+    const reached = {
+      host,
+      port: Number(port),
+      timeoutMs: seconds && Number(seconds) * 1_000,
+      quitMs,
+    };
     const failure = await (options.has('z') ? failureOf : talk)(sys, reached);
     if (failure === undefined) {
       if (options.has('v')) {
@@ -36,7 +45,10 @@ export const nc = command({
 interface Reached {
   readonly host: string;
   readonly port: number;
+  /** For the connection, and for each silence. */
   readonly timeoutMs: number | '' | undefined;
+  /** The wait after the end of the input; negative: no limit. */
+  readonly quitMs: number;
 }
 
 /** @returns the error, or undefined if the port is open */
@@ -52,15 +64,31 @@ function failureOf(sys: System, { host, port, timeoutMs }: Reached): Promise<str
 }
 
 /** Sends standard input and prints the received data until the other side closes. */
-function talk(sys: System, { host, port, timeoutMs }: Reached): Promise<string | undefined> {
+function talk(
+  sys: System,
+  { host, port, timeoutMs, quitMs }: Reached,
+): Promise<string | undefined> {
   return sys.promise((resolve) => {
     const connection = sys.net.connect(host, port, timeoutMs ? { timeoutMs } : {});
-    connection.onOpen = () => void send(sys, connection);
-    connection.onData = (bytes) => sys.stdout.write(bytes);
-    connection.onEnd = () => {
+    const end = () => {
       connection.close();
       resolve(undefined);
     };
+    let silence: { cancel(): void } | undefined;
+    const heard = () => {
+      silence?.cancel();
+      if (timeoutMs) silence = sys.timer(timeoutMs, end);
+    };
+    connection.onOpen = () => {
+      heard();
+      // With -q 0, an answer that comes at once is still read.
+      void send(sys, connection).then(() => quitMs >= 0 && sys.timer(Math.max(quitMs, 10), end));
+    };
+    connection.onData = (bytes) => {
+      heard();
+      sys.stdout.write(bytes);
+    };
+    connection.onEnd = end;
     connection.onError = ({ code }) => resolve(ERRNO_TEXT[code]);
   });
 }

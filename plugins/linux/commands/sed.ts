@@ -35,7 +35,9 @@ export const sed = command({
     for (const path of files.length > 0 ? files : ['-']) {
       try {
         const read = linesOf(await readText(sys, path));
-        if (!options.has('i')) lines.push(...read);
+        if (options.has('s') && !options.has('i'))
+          sys.stdout.write(editLines(read, commands, settings));
+        else if (!options.has('i')) lines.push(...read);
         else sys.disk.write(resolvePath(sys.cwd, path), editLines(read, commands, settings));
       } catch (error) {
         sys.stderr.write(`sed: can't read ${path}: ${reasonOf(error)}\n`);

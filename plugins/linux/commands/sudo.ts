@@ -2,6 +2,7 @@
 
 import { accountOf, loginEnvironment } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
+import { noteIgnored } from '../lib/not-modelled.ts';
 import { parseOptions, UsageError } from '../lib/options.ts';
 import { singleQuoted } from '../lib/quotes.ts';
 import { relay } from '../lib/relay.ts';
@@ -18,6 +19,7 @@ export const sudo = command({
       long: { user: 'u', group: 'g', login: 'i', 'set-home': 'H', 'preserve-env': 'E' },
       ordered: true,
     });
+    noteIgnored(sys, 'sudo', options, { g: 'the command has the groups of its user' });
     const name = options.value('u') ?? 'root';
     const account = accountOf(sys, name.replace(/^#/, ''));
     if (!account) throw new UsageError(`unknown user ${name}`, { hint: false });

@@ -31,6 +31,12 @@ export const tr = command({
     });
     const [first, second] = options.operands;
     if (first === undefined) throw new UsageError('missing operand');
+    if (second === undefined && options.has('d') === options.has('s')) {
+      const why = options.has('d') ? 'both deleting and squeezing repeats' : 'translating';
+      throw new UsageError(
+        `missing operand after ‘${first}’\nTwo strings must be given when ${why}.`,
+      );
+    }
     const from = readSet(first);
     const to = second === undefined ? [] : readSet(second);
     const isIn = (char: string): boolean => from.includes(char) !== options.has('c');

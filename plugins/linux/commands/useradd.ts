@@ -21,7 +21,10 @@ export const useradd = command({
     if (name === undefined) throw new UsageError('usage: useradd [options] LOGIN', { code: 2 });
     if (accountOf(sys, name)) return sys.fail(9, `useradd: user '${name}' already exists`);
     const uid = Number(options.value('u') ?? nextId(accountsOf(sys).map((one) => one.uid)));
-    const group = options.value('g') ?? name;
+    const others = options.value('G')?.split(',') ?? [];
+    const absent = others.find((other) => !groupsIn(sys).some((one) => one.name === other));
+    if (absent !== undefined) return sys.fail(6, `useradd: group '${absent}' does not exist`);
+    const group = options.value('g') ?? (options.has('N') ? 'users' : name);
     if (!groupsIn(sys).some((one) => one.name === group)) {
       if (options.value('g')) return sys.fail(6, `useradd: group '${group}' does not exist`);
       addGroup(sys, group);
@@ -29,8 +32,11 @@ export const useradd = command({
     const gid = groupsIn(sys).find((one) => one.name === group)?.gid ?? uid;
     const home = options.value('d') ?? `/home/${name}`;
     const shell = options.value('s') ?? '/bin/bash';
-    sys.disk.append('/etc/passwd', `${name}:x:${uid}:${gid}::${home}:${shell}\n`);
-    for (const other of (options.value('G') ?? '').split(',')) join(sys, other, name);
+    sys.disk.append(
+      '/etc/passwd',
+      `${name}:x:${uid}:${gid}:${options.value('c') ?? ''}:${home}:${shell}\n`,
+    );
+    for (const other of others) join(sys, other, name);
     if (options.has('m') && !sys.disk.exists(home)) {
       sys.disk.mkdir(home, { parents: true });
       sys.disk.chown(home, name, group);
@@ -64,7 +70,7 @@ function join(sys: System, group: string, user: string): void {
     if (!line.startsWith(`${group}:`)) return line;
     return `${line}${line.endsWith(':') ? '' : ','}${user}`;
   });
-  if (group !== '') sys.disk.write('/etc/group', changed.join('\n'));
+  sys.disk.write('/etc/group', changed.join('\n'));
 }
 
 function nextId(used: readonly number[]): number {

@@ -44,12 +44,12 @@ export function groupNamesOf(sys: System, user: string): readonly string[] {
   return account ? groupsOf(sys, account).map(({ name }) => name) : [];
 }
 
-/** Whether the permissions of a file or directory let this process write to it. */
-export function mayWrite(sys: System, path: string): boolean {
+/** Whether the mode of a file or directory gives this process the right. */
+export function hasRight(sys: System, path: string, right: 'read' | 'write'): boolean {
   if (sys.user === 'root') return true;
   const { owner, group, mode } = sys.disk.stat(path);
-  const bit = owner === sys.user ? 0o200 : groupNamesOf(sys, sys.user).includes(group) ? 0o20 : 0o2;
-  return (mode & bit) !== 0;
+  const shift = owner === sys.user ? 6 : groupNamesOf(sys, sys.user).includes(group) ? 3 : 0;
+  return ((mode >> shift) & (right === 'read' ? 4 : 2)) !== 0;
 }
 
 export interface Group {

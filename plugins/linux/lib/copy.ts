@@ -9,10 +9,11 @@ import type { System } from './system.ts';
  * @throws SystemError
  */
 export function copyTree(
-  { disk }: System,
+  { disk, user }: System,
   from: string,
   to: string,
   seen: (from: string, to: string, isDirectory: boolean) => void = () => {},
+  keeps = false,
 ): void {
   const copy = (source: string, target: string): void => {
     const link = source === from ? undefined : disk.readLink(source);
@@ -22,13 +23,16 @@ export function copyTree(
     }
     const stat = disk.stat(source);
     seen(source, target, stat.kind === 'directory');
-    if (stat.kind === 'file') {
-      const isNew = !disk.exists(target);
-      disk.write(target, disk.read(source), isNew ? { executable: stat.executable } : {});
-      return;
+    const isNew = !disk.exists(target);
+    if (stat.kind === 'file') disk.write(target, disk.read(source));
+    else {
+      if (isNew) disk.mkdir(target);
+      for (const name of disk.list(source)) copy(joinPath(source, name), joinPath(target, name));
     }
-    if (!disk.exists(target)) disk.mkdir(target);
-    for (const name of disk.list(source)) copy(joinPath(source, name), joinPath(target, name));
+    // With `keeps`, a copy has the mode, and for root the owner. Otherwise a new one has the mode less the umask.
+    if (keeps && user === 'root') disk.chown(target, stat.owner, stat.group);
+    if (isNew || (keeps && user === 'root'))
+      disk.chmod(target, keeps ? stat.mode : stat.mode & 0o755);
   };
   copy(from, to);
 }

@@ -1,6 +1,7 @@
 /** The error for everything that is not modelled. It names the missing feature. */
 
 import { pastLimit, type SizeLimit } from '../../../core/plugin/index.ts';
+import type { System } from './system.ts';
 
 /** An unsupported construct or option of the real software. The exit code is 2. */
 export class NotModelled extends Error {
@@ -17,4 +18,17 @@ export class NotModelled extends Error {
 export function demandWithin(limit: SizeLimit, count: number): void {
   const past = pastLimit(limit, count);
   if (past !== undefined) throw new NotModelled(past);
+}
+
+/** Notes the given options that a command accepts without their effect. @param lacks by letter */
+export function noteIgnored(
+  sys: System,
+  command: string,
+  options: { has(letter: string): boolean; value(letter: string): string | undefined },
+  lacks: Readonly<Record<string, string>>,
+): void {
+  for (const [letter, what] of Object.entries(lacks)) {
+    if (options.has(letter) || options.value(letter) !== undefined)
+      sys.caveat({ notModelled: `${command} -${letter}`, what });
+  }
 }

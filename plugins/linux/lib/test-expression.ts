@@ -1,5 +1,6 @@
 /** The conditions of `test` and `[`: by number of arguments as in POSIX, otherwise by a grammar. */
 
+import { groupNamesOf, hasRight } from './accounts.ts';
 import { wholeNumber } from './numbers.ts';
 import { resolvePath } from './paths.ts';
 import type { System } from './system.ts';
@@ -102,7 +103,8 @@ function isUnary(operator: string): boolean {
   return /^-[a-zA-Z]$/.test(operator) && `${FILE_TESTS}nz`.includes(operator[1] ?? '');
 }
 
-function unary({ disk, cwd }: System, operator: string, operand: string): boolean {
+function unary(sys: System, operator: string, operand: string): boolean {
+  const { disk, cwd } = sys;
   if (operator === '-n') return operand !== '';
   if (operator === '-z') return operand === '';
   // The only special file is /dev/null. There are no sockets, pipes or other devices.
@@ -121,8 +123,17 @@ function unary({ disk, cwd }: System, operator: string, operand: string): boolea
       return stat.size > 0;
     case '-x':
       return stat.executable || stat.kind === 'directory';
+    case '-r':
+    case '-w':
+      return hasRight(sys, path, operator === '-r' ? 'read' : 'write');
+    case '-O':
+      return stat.owner === sys.user;
+    case '-G':
+      return stat.group === groupNamesOf(sys, sys.user)[0];
+    case '-k':
+      return (stat.mode & 0o1000) !== 0;
     default:
-      return '-e -a -r -w -O -G'.split(' ').includes(operator);
+      return operator === '-e' || operator === '-a';
   }
 }
 

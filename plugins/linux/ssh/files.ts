@@ -29,8 +29,17 @@ export class RemoteFiles {
     return (await this.ask({ op: 'mkdir', path })).error;
   }
 
-  async write(path: string, content: Uint8Array, executable: boolean): Promise<string | undefined> {
-    const opened = await this.ask({ op: 'write', path, executable });
+  async write(
+    path: string,
+    content: Uint8Array,
+    { executable, mode }: FileStat,
+  ): Promise<string | undefined> {
+    const opened = await this.ask({
+      op: 'write',
+      path,
+      executable,
+      ...((mode & 0o004) === 0 && { mode }),
+    });
     if (opened.error !== undefined) return opened.error;
     this.channel.send('d', content);
     return decodeJson<FileReply>(await this.channel.receive()).error;
@@ -92,7 +101,7 @@ export class Transfer {
   private async uploadFile(source: string, target: string): Promise<boolean> {
     const path = resolvePath(this.sys.cwd, source);
     const content = this.sys.disk.read(path);
-    const failed = await this.remote.write(target, content, this.sys.disk.stat(path).executable);
+    const failed = await this.remote.write(target, content, this.sys.disk.stat(path));
     if (failed === undefined) return true;
     // The protocol has few error codes. All other errors are "Failure".
     const known = ['No such file or directory', 'Permission denied'];
@@ -142,7 +151,10 @@ export class Transfer {
     if (content === undefined) return false;
     const { executable } = stat;
     try {
-      this.sys.disk.write(resolvePath(this.sys.cwd, target), content, { executable });
+      const path = resolvePath(this.sys.cwd, target);
+      const isNew = !this.sys.disk.exists(path);
+      this.sys.disk.write(path, content, { executable });
+      if (isNew) this.sys.disk.chmod(path, stat.mode & 0o755);
       return true;
     } catch (error) {
       this.complain(`open local "${target}": ${reasonOf(error)}`);

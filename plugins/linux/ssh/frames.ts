@@ -48,7 +48,13 @@ export interface ExitReply extends Refusal {
 export type FileRequest =
   | ({ readonly op: 'login' } & Login)
   | { readonly op: 'stat' | 'list' | 'read' | 'mkdir'; readonly path: string }
-  | { readonly op: 'write'; readonly path: string; readonly executable: boolean };
+  | {
+      readonly op: 'write';
+      readonly path: string;
+      readonly executable: boolean;
+      /** Only if others may not read the file. */
+      readonly mode?: number;
+    };
 
 export interface FileReply extends Refusal {
   /** `strerror` of the error. */

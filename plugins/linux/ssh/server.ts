@@ -3,7 +3,7 @@
  * `internal-sftp`).
  */
 
-import { type Account, accountOf, loginEnvironment } from '../lib/accounts.ts';
+import { type Account, accountOf, groupsOf, loginEnvironment } from '../lib/accounts.ts';
 import { reasonOf } from '../lib/failure.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { Connection, System } from '../lib/system.ts';
@@ -119,10 +119,10 @@ export class SshServerSession {
         case 'list':
           return this.reply({ names: disk.list(path) });
         case 'mkdir':
-          if (!disk.exists(path)) disk.mkdir(path);
+          if (!disk.exists(path)) this.create(path, () => disk.mkdir(path));
           return this.reply({});
         case 'write':
-          disk.append(path, '');
+          this.create(path, () => disk.append(path, ''), request.mode);
           this.writing = { path, executable: request.executable };
           return this.reply({});
         case 'read': {
@@ -134,6 +134,16 @@ export class SshServerSession {
     } catch (error) {
       this.reply({ error: reasonOf(error) });
     }
+  }
+
+  /** What is new belongs to the user. */
+  private create(path: string, make: () => void, mode?: number): void {
+    const { disk } = this.sys;
+    const isNew = !disk.exists(path);
+    make();
+    if (!isNew || !this.account) return;
+    disk.chown(path, this.account.name, groupsOf(this.sys, this.account)[0]!.name);
+    if (mode !== undefined) disk.chmod(path, mode & 0o755);
   }
 
   private finishWrite(content: Uint8Array): void {
