@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { isLateness } from '../../core/real/compare/compare.ts';
 import { linesOf } from '../../core/real/compare/outcome.ts';
 import { type Saved, savedOf } from '../../core/real/compare/saved.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
@@ -56,7 +57,10 @@ describe('a saved outcome', () => {
     const slower = await load();
     const { result } = await play(slower, 1);
     expect(result.passed).toBe(true);
-    expect(await differencesFrom(saved, slower, result)).toMatchObject([{ what: 'time' }]);
+    const differences = await differencesFrom(saved, slower, result);
+    expect(differences).toMatchObject([{ what: 'time' }]);
+    // No slow machine makes the real side sooner.
+    expect(differences.map(isLateness)).toEqual([false]);
   });
 
   it('differs in an exit code and in a line of output', async () => {

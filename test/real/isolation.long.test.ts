@@ -72,13 +72,13 @@ describe.skipIf(lacks)(`real hosts${lacks ? ` (this machine lacks ${lacks})` : '
     await once(listener, 'listening');
     const { port } = listener.address() as AddressInfo;
     await passes([
-      { host: 'a', run: 'ssh b hostname', expect: 'b' },
+      { host: 'a', run: 'exec 2>&1; ssh b hostname', expect: 'b' },
       { host: 'a', run: 'ip route show table main', expect: '10.2.0.1 dev eth0 scope link' },
       {
         host: 'a',
         run: `bash -c ': >/dev/tcp/127.0.0.1/${port}'`,
         exit: 1,
-        expect: { stderr: { contains: 'refused' } },
+        expect: { contains: 'refused' },
       },
     ]).finally(() => listener.close());
     expect(connections).toBe(0);

@@ -13,6 +13,10 @@ interface KnownDifference {
 
 /** By the name of the scenario. */
 export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
+  'the machine of a RegionServer loses power': {
+    at: ['3 time'],
+    why: 'real HBase recovers after 75 s, the simulation after 36 to 42 s: real servers wait several times for the dead DataNode',
+  },
   'a follower that was down for a while gets what it missed': {
     at: ['3 output'],
     why: 'the real `zkCli.sh` prints prompts and echoes commands also when they come from a pipe',

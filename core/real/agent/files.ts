@@ -7,11 +7,13 @@ import type { FileContent } from '../../machine/image.ts';
 export function place(files: Readonly<Record<string, FileContent>>): void {
   const links: [string, string][] = [];
   for (const [path, given] of Object.entries(files)) {
-    const content = typeof given === 'string' ? { text: given } : given;
+    const content: Exclude<FileContent, string> =
+      typeof given === 'string' ? { text: given } : given;
     mkdirSync('directory' in content ? path : dirname(path), { recursive: true });
     if ('sameAs' in content) links.push([path, content.sameAs]);
     else if ('text' in content) {
-      writeFileSync(path, content.text, { mode: content.executable ? 0o755 : 0o644 });
+      const { text, executable, mode = executable ? 0o755 : 0o644 } = content;
+      writeFileSync(path, text, { mode });
     }
   }
   for (const [path, target] of links) {

@@ -93,17 +93,19 @@ export class Processes {
     const state = statusOf(pid)?.state;
     const lines = daemon.log.newLines();
     if (lines.length > 0) this.tell({ pid, lines });
-    if (state === undefined || state === 'Z') return this.gone(daemon);
+    if (state === undefined || state === 'Z') return this.gone(daemon, state === 'Z');
     if (daemon.stopped === (state === 'T')) return;
     daemon.stopped = state === 'T';
     this.tell({ kind: daemon.stopped ? KIND.stopped : KIND.continued, data: {}, pid });
   }
 
-  private gone(daemon: Daemon): void {
+  private gone(daemon: Daemon, isZombie: boolean): void {
     const { pid, program, killed } = daemon;
     const file = `${INSIDE.run}/exits/${pid}`;
     const left = killed ? `${KILLED}` : textIn(file);
     daemon.goneAtMs ??= Date.now();
+    // Until its parent has reaped it, start scripts think that it runs.
+    if (isZombie && Date.now() - daemon.goneAtMs < LONGEST_SIGNAL_MS) return;
     if (!left && Date.now() - daemon.goneAtMs < EXIT_CODE_MS) return;
     rmSync(file, { force: true });
     this.living.delete(pid);

@@ -9,6 +9,8 @@ type Line = Extract<Order, { verb: 'type' }>;
 
 /** Follows the output of a line on both streams, with the exit code. */
 const END = /\0quorate (\d+)\0/;
+/** Characters of one line's output. An endless one must not fill the memory of the run. */
+const MOST_SHOWN = 16_000_000;
 const STREAMS = ['stdout', 'stderr'] as const;
 /** Bash names the line of its input, which it does not do at a keyboard. */
 const LINE_NUMBER = /^-bash: (?:eval: )?line \d+: /gm;
@@ -19,6 +21,7 @@ export class Shell {
   private readonly lines: Line[] = [];
   private last: Line | undefined;
   private endedStreams = 0;
+  private shown = 0;
 
   /** @param beforeEnd reports what a line did, before the timeline hears that it ended */
   constructor(
@@ -35,6 +38,7 @@ export class Shell {
     this.bash ??= this.open();
     this.last = line;
     this.endedStreams = 0;
+    this.shown = 0;
     this.show('typed', text, { prompt: `root@${process.env.HOSTNAME}:~# ` });
     const input = `${INSIDE.run}/stdin`;
     writeFileSync(input, stdin ?? '');
@@ -45,16 +49,17 @@ export class Shell {
     const plain = `eval ${quoted(text)}`;
     const command = own.length === 0 ? plain : `(${[...own, plain].join(' && ')})`;
     const end = `builtin printf '\\0quorate %d\\0' "$QUORATE_EXIT"`;
-    this.bash.stdin.write(`${command} <${input}; QUORATE_EXIT=$?; ${end}; ${end} >&2\n`);
+    this.bash.stdin.write(`${command} <${input}; QUORATE_EXIT=$?; ${end} >&61; ${end} >&62\n`);
   }
 
   private open(): ChildProcessWithoutNullStreams {
     const bash = spawn('/bin/bash', ['-s'], { argv0: '-bash', cwd: '/', detached: true });
-    bash.stdin.on('error', () => {}).write('shopt -s expand_aliases; cd\n');
+    // The ends of lines go to copies of both streams, which `exec >file` does not touch.
+    bash.stdin.on('error', () => {}).write('shopt -s expand_aliases; cd; exec 61>&1 62>&2\n');
     for (const stream of STREAMS) {
       bash[stream].setEncoding('utf8').on('data', (text: string) => {
         const [before = '', code, after = ''] = text.split(END);
-        this.show(stream, (before + after).replace(LINE_NUMBER, '-bash: '));
+        this.show(stream, (before + after).replace(LINE_NUMBER, 'bash: '));
         if (code !== undefined && ++this.endedStreams === STREAMS.length) this.ended(Number(code));
       });
     }
@@ -67,7 +72,8 @@ export class Shell {
   }
 
   private show(stream: string, text: string, more = {}): void {
-    if (text === '' || !this.last) return;
+    if (text === '' || !this.last || this.shown > MOST_SHOWN) return;
+    this.shown += text.length;
     const { terminal, id } = this.last;
     this.tell({ kind: KIND.output, data: { terminal, id, stream, text, ...more }, pid: 0 });
   }

@@ -43,6 +43,12 @@ export async function differencesOf(scenario: ScenarioModel, sides: Sides): Prom
   return [...ofCommands, ...(await inTimes(sides, scenario.seed)), ...atEnd];
 }
 
+/** Whether a slow machine explains a difference: the real side took longer, or missed a time limit. */
+export function isLateness({ what, simulated, real }: Difference): boolean {
+  if (what === 'time') return Number.parseFloat(real[0]!) > Number.parseFloat(simulated[0]!);
+  return what === 'result' && / within [\d.]+ s$|^it came too late$/.test(real[0]!);
+}
+
 function inResult(simulated: Outcome, real: Outcome): Difference[] {
   if (simulated.passed === real.passed && simulated.failure?.step === real.failure?.step) return [];
   const first = simulated.failure && (!real.failure || simulated.steps.length <= real.steps.length);

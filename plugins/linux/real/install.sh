@@ -1,13 +1,14 @@
-# Gives a new host the JDK's tools, and lets root log in to every other host.
+# Gives a new host the JDK's tools, and real ssh keys wherever the images have simulated ones.
 for tool in java jps jstack keytool; do ln -sf "/quorate/jdk/bin/$tool" "/usr/local/bin/$tool"; done
 echo 'hosts: files' >/etc/nsswitch.conf
 
-mkdir -p /etc/ssh /root/.ssh
-install -m 600 /quorate/built/linux/id_rsa /quorate/built/linux/id_rsa.pub /root/.ssh/
-install -m 600 /quorate/built/linux/id_rsa.pub /root/.ssh/authorized_keys
-install -m 600 /quorate/built/linux/host_key /etc/ssh/host_key
+keys=/quorate/built/linux
+# replace MARK FILE: each file of the images that has this mark gets the text of FILE.
+replace() {
+  find / -regex '/\(proc\|dev\|quorate\|usr\|bin\|sbin\|lib\|lib64\)' -prune -o -type f -print0 |
+    xargs -0 grep -l "$1" | while read -r file; do cat "$2" >"$file"; done
+}
+replace "^$(printf 'quorate key ' | base64)" $keys/id_rsa
+replace QuorateInstalledKey $keys/id_rsa.pub
+install -m 600 $keys/host_key /etc/ssh/host_key
 printf '%s\n' 'StrictHostKeyChecking no' 'LogLevel ERROR' 'BatchMode yes' >/etc/ssh/ssh_config
-# The JSch of Hadoop 3.3 signs with SHA-1, which OpenSSH refuses by default since 8.8.
-printf '%s\n' 'HostKey /etc/ssh/host_key' 'PubkeyAcceptedKeyTypes +ssh-rsa' 'StrictModes no' \
-  'PasswordAuthentication no' 'PidFile none' 'Subsystem sftp internal-sftp' \
-  "SetEnv PATH=$PATH" >/etc/ssh/sshd_config

@@ -1,8 +1,9 @@
 /** Plays both sides of one scenario, or takes the real one from its file, and gives the verdict. */
 
+import { availableParallelism, loadavg } from 'node:os';
 import { IMPORTED } from '../../../plugin/loader.ts';
 import type { RunPool } from '../../../pool/run-pool.ts';
-import { type Difference, differencesOf } from '../../../real/compare/compare.ts';
+import { type Difference, differencesOf, isLateness } from '../../../real/compare/compare.ts';
 import { type Outcome, outcomeOf } from '../../../real/compare/outcome.ts';
 import { type Saved, save, savedFileOf, savedOf } from '../../../real/compare/saved.ts';
 import type { RealOptions } from '../../../real/run.ts';
@@ -39,6 +40,7 @@ export interface Means {
   readonly save: boolean;
 }
 
+const BUSY_LOAD_PER_CORE = 4;
 /** A launcher prints this for what it does not know, which only shows while a step runs. */
 const UNSUPPORTED = /quorate: (real hosts have no .*)/;
 
@@ -69,8 +71,19 @@ export async function compareScenario(
   const [first, second] = results as [ScenarioResult, ScenarioResult];
   const simulationMs = Math.round(first.wallTimeMs);
   const real = saved ?? { ...second.real!, simulationMs, outcome: outcomeOf(second) };
-  const savedAs = means.save ? save(scenario, real) : undefined;
-  return { name, file, ...(await judged(scenario, first, real, means.pool)), real, savedAs };
+  const verdict = await judged(scenario, first, real, means.pool);
+  const late = saved ? undefined : lateOnBusyMachine(verdict.differences);
+  if (late) return cannot(late);
+  return { name, file, ...verdict, real, savedAs: means.save ? save(scenario, real) : undefined };
+}
+
+function lateOnBusyMachine(differences: readonly Difference[]): string | undefined {
+  const [first] = differences;
+  const [load, cores] = [Math.max(...loadavg().slice(0, 2)), availableParallelism()];
+  if (!first || !differences.every(isLateness) || load < BUSY_LOAD_PER_CORE * cores)
+    return undefined;
+  const machine = `this machine has a load of ${Math.round(load)} on ${cores} cores`;
+  return `the real software was late at step ${first.step}, but ${machine}; try again, or raise --slack`;
 }
 
 /** A simulation that misses a time limit gets the slack that the real software had. */
