@@ -61,6 +61,8 @@ export function hostsOfGroup(
 
 export class Hosts {
   readonly all: Host[] = [];
+  /** The one that files mean by `localhost`. */
+  local: Host | undefined;
   /** Short name or address -> hosts. */
   readonly #index = new Map<string, Set<Host>>();
   /** Name or address -> the address and names of its line in a copied `/etc/hosts`. */
@@ -76,6 +78,7 @@ export class Hosts {
 
   /** `m1` and `m1.example.com` are one host; `m1.a.com` and `m1.b.com` are two. */
   find(name: string): Host | undefined {
+    if (name === LOCALHOST) return this.local;
     const wanted = `${name.toLowerCase().replace(/\.$/, '')}.`;
     const near = [...(this.#index.get(shortName(name)) ?? [])];
     const namesOf = (host: Host) =>

@@ -1,22 +1,9 @@
 /** Decides which daemons run on which host: by the source, by the files, and last by a plugin's guess. */
 
-import type {
-  DraftCluster,
-  DraftHost,
-  HostPlan,
-  ImportSource,
-  NamedHost,
-  PluginDefinition,
-} from '../plugin/define.ts';
+import type { DraftCluster, DraftHost, ImportSource, PluginDefinition } from '../plugin/define.ts';
 import { listOf } from '../plugin/problem.ts';
+import type { Files } from './draft.ts';
 import type { Host, Hosts } from './hosts.ts';
-
-/** The files of each host, and of a host that no file names. */
-export interface Files {
-  of(host: Host): HostPlan;
-  readonly anywhere: HostPlan;
-  readonly named: readonly NamedHost[];
-}
 
 export class Placement {
   readonly assumptions: string[] = [];
@@ -26,21 +13,21 @@ export class Placement {
   /** `written`: the user's files. `completed`: those with what the plugins assume. */
   constructor(
     private readonly plugins: readonly PluginDefinition[],
-    private readonly hosts: Hosts,
+    private readonly known: Hosts,
     private readonly source: ImportSource,
     written: Files,
     private readonly completed: Files,
   ) {
-    for (const host of hosts.all) this.#roles.set(host, new Map());
+    for (const host of known.all) this.#roles.set(host, new Map());
     const hinted = plugins.flatMap(({ importing }) => Object.entries(importing?.daemons ?? {}));
     for (const [role] of hinted) {
       const read = new Set(this.#implied(role, written));
       const implied = this.#implied(role, completed);
-      const shown = hosts.all.filter(({ machine }) => machine?.roles.includes(role));
+      const shown = known.all.filter(({ machine }) => machine?.roles.includes(role));
       const likely =
         implied.length > 0
           ? []
-          : hosts.all.filter(({ machine }) => machine?.likely?.includes(role));
+          : known.all.filter(({ machine }) => machine?.likely?.includes(role));
       const inside = [
         ...shown,
         ...likely,
@@ -55,13 +42,19 @@ export class Placement {
     this.#remark();
   }
 
+  /** Those with a daemon. */
+  get hosts(): Host[] {
+    return this.known.all.filter((host) => this.rolesOf(host).size > 0);
+  }
+
+  /** Role -> whether it is a guess. */
   rolesOf(host: Host): ReadonlyMap<string, boolean> {
     return this.#roles.get(host) ?? new Map();
   }
 
   /** For the plugins: hosts with daemons, and those that could have some. */
   get cluster(): DraftCluster {
-    const usable = this.hosts.all.filter(
+    const usable = this.known.all.filter(
       (host) =>
         this.rolesOf(host).size > 0 ||
         !this.source.listsHosts ||
@@ -85,11 +78,11 @@ export class Placement {
     const { runsOn } = this.plugins.flatMap(({ roles = {} }) => roles[role] ?? [])[0]!;
     const decided = runsOn?.(files.anywhere)
       ? []
-      : this.hosts.all.filter((host) => runsOn?.(files.of(host)));
+      : this.known.all.filter((host) => runsOn?.(files.of(host)));
     const isOpen = decided.length === 0 || runsOn?.(files.anywhere) === undefined;
     const named = files.named
       .filter((one) => isOpen && one.role === role)
-      .flatMap(({ name }) => this.hosts.find(name) ?? []);
+      .flatMap(({ name }) => this.known.find(name) ?? []);
     return [...new Set([...decided, ...named])];
   }
 
@@ -110,7 +103,7 @@ export class Placement {
   #remark(): void {
     if (!this.source.listsHosts) return;
     const those = (isListed: boolean, isIdle: boolean) => {
-      const found = this.hosts.all.filter(
+      const found = this.known.all.filter(
         (host) =>
           (host.machine !== undefined) === isListed && (this.rolesOf(host).size === 0) === isIdle,
       );

@@ -114,7 +114,8 @@ function rootDir(host: HostPlan): MissingConf[] {
 /** `start-hbase.sh` starts servers of ZooKeeper that allow the session time-out of HBase. */
 function ownZooKeeper(host: HostPlan, { texts, listsHosts }: ImportSource): MissingConf[] {
   const isManaging =
-    host.conf['hbase-env.sh'] && new Map(assignmentsOf(host)).get('HBASE_MANAGES_ZK') !== 'false';
+    host.conf['hbase-env.sh']?.text.includes('HBASE_MANAGES_ZK') &&
+    new Map(assignmentsOf(host)).get('HBASE_MANAGES_ZK') !== 'false';
   if (!isManaging || texts.has('zoo.cfg') || listsHosts) return [];
   const keys = plannedKeys(host);
   const own = ['tickTime', 'initLimit', 'syncLimit'].flatMap(

@@ -248,6 +248,21 @@ describe('daemons', () => {
     });
   });
 
+  test('a list of workers that names no service is a forgotten one, also in an indented file', async () => {
+    const text = compose({
+      ash: { build: '.' },
+      elm: { build: '.' },
+      oak: { build: '.' },
+      slave: { build: 'slave' },
+    })['compose.yaml'];
+    const { placed } = await imported({
+      ...FILES,
+      'conf/workers': 'old1\n',
+      'compose.yaml': text.replace(/^/gm, '  '),
+    });
+    expect(Object.keys(placed)).toEqual(['ash', 'elm', 'oak', 'slave']);
+  });
+
   test('a daemon that no service starts does not run, although the files name its host', async () => {
     const stock = (command: string) => ({
       image: 'apache/hadoop:3',

@@ -37,7 +37,13 @@ test('workers without their ResourceManager or NameNode get a warning', async ()
   };
   const { warnings } = await loaded({ plugins: ['yarn-ha'], hosts, conf });
   expect(warnings).toContain('yarn-ha/no-manager');
-  expect(warnings).toContain('hdfs-ha/no-namenode');
+  expect(warnings).toContain('hdfs-ha/no-datanode');
+  const withHdfs = await loaded({
+    plugins: ['yarn-ha'],
+    hosts,
+    conf: { ...conf, 'hdfs-site.xml': {} },
+  });
+  expect(withHdfs.warnings).toContain('hdfs-ha/no-namenode');
 });
 
 test('an ensemble without a port for clients gets a warning', async () => {

@@ -30,9 +30,7 @@ const USUAL = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-com
 const OVERRIDE = /\.override\.ya?ml$/;
 
 export const compose: Source = (input, systems) => {
-  const paths = input
-    .candidates(/\.ya?ml$/)
-    .filter((path) => /^(\{.*)?["']?services["']?\s*:/m.test(input.text(path) ?? ''));
+  const paths = input.candidates(/\.ya?ml$/).filter((path) => hasServices(input.text(path) ?? ''));
   const projects = projectsOf(input, paths).map((files) => {
     const before = input.problems.length;
     const project = new Project(input, systems, files);
@@ -85,6 +83,12 @@ export const compose: Source = (input, systems) => {
     ],
   };
 };
+
+/** At the top, which a file may indent as a whole. */
+function hasServices(text: string): boolean {
+  const [, indent = ''] = /^( *)[^\s#-]/m.exec(text) ?? [];
+  return new RegExp(`^${indent}(\\{.*)?["']?services["']?\\s*:`, 'm').test(text);
+}
 
 interface Read {
   readonly files: readonly string[];

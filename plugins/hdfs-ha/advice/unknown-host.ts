@@ -1,7 +1,7 @@
 /** Advice about hosts that the files name and the cluster does not have: their daemons run nowhere. */
 
 import type { Advice, AdviceDefinition } from '../../../core/plugin/index.ts';
-import { hostNamed, hostsOf, namedHosts } from '../../hadoop-common/door.ts';
+import { hostNamed, hostsOf, isWorker, namedHosts } from '../../hadoop-common/door.ts';
 
 /** Keys that say where a daemon runs; others can name hosts beyond the cluster. */
 const DAEMONS = /^(dfs\.namenode\.rpc-address|yarn\.resourcemanager\.hostname)(\..+)?$/;
@@ -35,6 +35,19 @@ export const noNameNode: AdviceDefinition = {
       reason: 'no host runs a NameNode, so `start: running` does not start HDFS',
       cure: 'Name one of the hosts in `fs.defaultFS`, or in `dfs.namenode.rpc-address`.',
       at: { host, file: 'core-site.xml', key: 'fs.defaultFS' },
+    };
+  },
+};
+
+export const noDataNode: AdviceDefinition = {
+  summary: 'the workers have the files of YARN and no `hdfs-site.xml`, so they run no DataNode',
+  *check(cluster): Iterable<Advice> {
+    const worker = cluster.hosts.find((host) => isWorker(host) && !host.conf['hdfs-site.xml']);
+    if (!worker || hostsOf(cluster, 'DataNode').length > 0) return;
+    yield {
+      reason: 'no host runs a DataNode: workers with only a `yarn-site.xml` run only a NodeManager',
+      cure: 'Give them an `hdfs-site.xml`, which may be empty.',
+      at: { host: worker.name, file: 'workers' },
     };
   },
 };

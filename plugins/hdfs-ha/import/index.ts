@@ -2,6 +2,7 @@
 
 import type {
   DraftCluster,
+  DraftHost,
   ImportHints,
   MissingConf,
   Placement,
@@ -29,7 +30,7 @@ import {
 import { PROVIDER } from './missing-conf.ts';
 
 /** Names of hosts that do the work, and of hosts that only use the cluster. */
-const WORKER = /worker|slave|data|^dn\b|^dn\d/i;
+const WORKER = /worker|slave|data(?!base)|^dn\b|^dn\d/i;
 const USER = /client|edge|gateway|hive|spark|hue|jupyter|history/i;
 
 export const importing: ImportHints = {
@@ -64,30 +65,39 @@ function controllers(cluster: DraftCluster): Placement {
 function dataNodes(cluster: DraftCluster): Placement | undefined {
   const [first] = running(cluster, 'NameNode');
   if (!first) return undefined;
-  if (isWorker(first) !== undefined) {
-    const hosts = cluster.hosts.filter((host) => isWorker(host) || host.shown.includes('DataNode'));
-    if (!workersOf(first).includes('localhost')) return hosts.length > 0 ? { hosts } : undefined;
-    return {
-      hosts: [first, ...hosts],
-      why: '`localhost` among the workers is taken to be the first NameNode, where `start-dfs.sh` is typed.',
-    };
+  const listed = cluster.hosts.filter((host) => isWorker(host) || host.shown.includes('DataNode'));
+  // Containers start their daemons themselves, so their list of workers can be a forgotten one.
+  const isStale = first.kind !== undefined && listed.every(({ kind }) => kind === undefined);
+  if (isWorker(first) === undefined || isStale) {
+    if (!cluster.source.listsHosts) return { hosts: [first] };
+    return placeWorkers(cluster, 'DataNode', ...likelyWorkers(cluster, first));
   }
-  if (!cluster.source.listsHosts) return { hosts: [first] };
-  const others = cluster.hosts.filter(({ name, roles }) => roles.length === 0 && !USER.test(name));
-  const alike = others.filter(({ kind }) => kind === first.kind);
-  const own = others.filter((host) => alike.includes(host) || host.kind?.startsWith('./'));
-  const named = (hosts: typeof others) => hosts.filter(({ name }) => WORKER.test(name));
-  const apart = [named(own), named(others), alike].find((hosts) => hosts.length > 0);
-  if (apart) return placeWorkers(cluster, 'DataNode', apart, 'on the hosts without a master');
-  const all = cluster.hosts.filter(({ roles }) => roles.length > 0);
-  return named(all).length > 0
-    ? placeWorkers(cluster, 'DataNode', named(all), 'on the hosts with the name of a worker')
-    : placeWorkers(
-        cluster,
-        'DataNode',
-        all.filter(({ kind }) => kind === first.kind),
-        'on all hosts with the image of the NameNode',
-      );
+  if (!workersOf(first).includes('localhost'))
+    return listed.length > 0 ? { hosts: listed } : undefined;
+  const why =
+    '`localhost` among the workers is taken to be the first NameNode, where `start-dfs.sh` is typed.';
+  return { hosts: [first, ...listed], why };
+}
+
+/** Among containers whose scripts do not say what they start. */
+function likelyWorkers(cluster: DraftCluster, nameNode: DraftHost): [DraftHost[], where: string] {
+  const usable = cluster.hosts.filter(({ name, kind }) => kind !== undefined && !USER.test(name));
+  const alike = usable.filter(({ kind }) => kind === nameNode.kind);
+  const named = usable.filter(({ name }) => WORKER.test(name));
+  const choices: [DraftHost[], string][] = [
+    [
+      named.filter((host) => alike.includes(host) || host.kind?.startsWith('./')),
+      'on the hosts with the name of a worker',
+    ],
+    [named, 'on the hosts with the name of a worker'],
+    [
+      alike.filter(({ roles, shown }) => roles.length + shown.length === 0),
+      'on the hosts without a master',
+    ],
+    [usable.filter(({ roles }) => roles.includes('HRegionServer')), 'beside the RegionServers'],
+    [alike, 'on all hosts with the image of the NameNode'],
+  ];
+  return choices.find(([hosts]) => hosts.length > 0) ?? [[nameNode], 'beside the NameNode'];
 }
 
 /** NameNodes with a standby have none, whatever a key says. */

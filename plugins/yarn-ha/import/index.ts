@@ -80,17 +80,17 @@ function nodeManagers(cluster: DraftCluster): Placement {
     : placeWorkers(cluster, 'NodeManager', dataNodes, 'beside the DataNodes');
 }
 
-/** Some images have this name for the timeline server. */
+/** Some images have this name for the timeline server or that of Spark, and keys often name a host of another cluster. */
 function historyServer(cluster: DraftCluster): Placement {
-  const hosts =
-    running(cluster, 'ResourceManager').length === 0 ? [] : running(cluster, 'JobHistoryServer');
-  return {
-    hosts: hosts.filter(
-      (host) =>
-        cluster.source.isManaged ||
-        plannedKeys(host).get('mapreduce.jobhistory.address') !== undefined,
-    ),
-  };
+  const [manager] = running(cluster, 'ResourceManager');
+  const hosts = running(cluster, 'JobHistoryServer').filter((host) => {
+    const isNamed = plannedKeys(host).get('mapreduce.jobhistory.address') !== undefined;
+    const isMissing = manager?.kind !== undefined && host.kind === undefined;
+    return (
+      manager && !isMissing && !/spark/i.test(host.name) && (isNamed || cluster.source.isManaged)
+    );
+  });
+  return { hosts };
 }
 
 /** Ambari and Cloudera Manager write the addresses of the daemons that they place, and what jobs need. */

@@ -1,0 +1,100 @@
+/** Loads the cluster file of an import while it grows, so that the loader checks and merges the files. */
+
+import type { ClusterPlan, HostPlan, NamedHost } from '../plugin/define.ts';
+import { loadScenarios } from '../scenario/load-scenarios.ts';
+import { type ClusterEntries, clusterFile } from './cluster-file.ts';
+import type { Host } from './hosts.ts';
+import { CLUSTER, type ImportProblems } from './imported.ts';
+import type { Input } from './input.ts';
+import type { Layers } from './layers.ts';
+import type { Choice } from './plugins.ts';
+import type { Systems } from './systems.ts';
+
+/** A host of which no file speaks. */
+const ANYWHERE = 'any-other-host';
+
+/** The files of each host, as far as they are known. */
+export interface Files {
+  of(host: Host): HostPlan;
+  /** Those of a host that no file names. */
+  readonly anywhere: HostPlan;
+  readonly named: readonly NamedHost[];
+}
+
+export interface Loaded {
+  readonly plan: ClusterPlan;
+  /** Path in the project -> text. */
+  readonly files: ReadonlyMap<string, string>;
+}
+
+/** Ends an import from any depth. */
+export class Refusal {
+  constructor(readonly found: ImportProblems) {}
+}
+
+type Entries = Omit<ClusterEntries, 'plugins' | 'conf'>;
+
+export class Draft {
+  constructor(
+    private readonly input: Input,
+    private readonly systems: Systems,
+    private readonly choice: Choice,
+    readonly layers: Layers,
+    private readonly into: string,
+  ) {}
+
+  /** Loads only the hosts that have files of their own, and one other. @throws Refusal */
+  async files(): Promise<Files> {
+    const { layers } = this;
+    const hosts = [ANYWHERE, ...layers.hostsWithOwn].map((name) => ({
+      name,
+      words: {},
+      conf: layers.ofHost(name),
+    }));
+    const { plan } = await this.load({ hosts });
+    // Without the files that plugins make up from roles, and the addresses that the loader does.
+    const given = layers.files;
+    const plans = plan.hosts.map((host): HostPlan => {
+      const files = Object.entries(host.conf).filter(([name]) => given.has(name));
+      return { ...host, address: '', conf: Object.fromEntries(files) };
+    });
+    const anywhere = plans[0]!;
+    return {
+      anywhere,
+      named: plans.flatMap((host) => this.systems.namedBy(host, this.choice.loaded)),
+      of: ({ name, address = '', aliases }) => ({
+        ...(plans.find((one) => one.name === name) ?? anywhere),
+        name,
+        address,
+        aliases: [...aliases],
+      }),
+    };
+  }
+
+  /** @throws Refusal */
+  async load(entries: Entries): Promise<Loaded> {
+    const tried = await this.tryLoad(entries);
+    if ('plan' in tried) return tried;
+    throw new Refusal(tried);
+  }
+
+  async tryLoad(entries: Entries): Promise<Loaded | ImportProblems> {
+    const { layers } = this;
+    const plugins = this.choice.listed.map(({ name }) => name);
+    const files = new Map([
+      [CLUSTER, clusterFile({ ...entries, plugins, conf: layers.ofCluster() })],
+    ]);
+    for (const [path, { text }] of layers.derived) files.set(path, text);
+    const { clusters, problems, sources } = await loadScenarios([CLUSTER], {
+      cwd: this.into,
+      texts: files,
+    });
+    if (clusters[0] && problems.length === 0) return { plan: clusters[0], files };
+    // Several derived files can have one line of the source.
+    const located = problems.map((one) => layers.located(one));
+    return {
+      problems: [...new Map(located.map((one) => [JSON.stringify(one), one])).values()],
+      sources: new Map([...sources, ...this.input.sources.texts]),
+    };
+  }
+}

@@ -1,0 +1,69 @@
+/** Adds the hosts that configuration files name to those of the source, with their addresses and racks. */
+
+import { isIPv4 } from 'node:net';
+import type { NamedHost, RackedHost } from '../plugin/define.ts';
+import { type Host, type Hosts, LOCALHOST, shortName } from './hosts.ts';
+
+/** The only host of files that say `localhost`. */
+const ONLY = 'm1';
+
+/** Returns the assumptions. Afterwards, `localhost` finds a host if the files need one. */
+export function addNamedHosts(
+  hosts: Hosts,
+  named: readonly NamedHost[],
+  racked: readonly RackedHost[],
+): string[] {
+  const names = [...new Set(named.map(({ name }) => name))];
+  const assumptions = joinAddresses(hosts, named, names);
+  for (const name of names.filter((one) => one !== LOCALHOST)) {
+    const byAddress = racked.find(({ address }) => address === name)?.name;
+    hosts.call(hosts.add(fullest(byAddress ?? name, names)), name);
+  }
+  for (const { name, rack, address } of racked) {
+    const host = hosts.find(name);
+    if (host) host.rack = rack;
+    if (host && address) hosts.call(host, address);
+  }
+  if (new Set(hosts.all.flatMap(({ rack }) => rack ?? [])).size < 2) {
+    for (const host of hosts.all) host.rack = undefined;
+  }
+  if (names.includes(LOCALHOST) || hosts.all.length === 0) {
+    const shown = hosts.all.find(({ machine }) => machine?.roles.length || machine?.likely?.length);
+    hosts.local = shown ?? hosts.all[0] ?? hosts.add(ONLY);
+  }
+  return assumptions;
+}
+
+/** One daemon binds all its addresses. Two names that other keys have too are rather a mistake. */
+function joinAddresses(
+  hosts: Hosts,
+  named: readonly NamedHost[],
+  names: readonly string[],
+): string[] {
+  const mains = new Set(named.filter(({ beside }) => !beside).map(({ name }) => name));
+  return named.flatMap(({ name, beside }) => {
+    if (!beside || hosts.find(name) || shortName(name) === shortName(beside)) return [];
+    if (mains.has(name) && isIPv4(name) === isIPv4(beside)) return [];
+    const [first, second] = isIPv4(beside) ? [name, beside] : [beside, name];
+    const host = hosts.find(second) ?? hosts.add(fullest(first, names));
+    for (const one of [first, second]) hosts.call(host, one);
+    return `One daemon has addresses on \`${first}\` and \`${second}\`, so these are taken to be one host.`;
+  });
+}
+
+/** `m1.example.com` for `m1`, if the files have both. */
+export function fullest(name: string, names: readonly string[]): string {
+  if (shortName(name) !== name.toLowerCase()) return name;
+  const longer = names.filter((one) => shortName(one) === shortName(name));
+  return longer.reduce((best, one) => (one.length > best.length ? one : best), name);
+}
+
+/** Tables of racks have addresses, which must then not depend on the order of hosts. */
+export function giveAddresses(hosts: readonly Host[]): void {
+  const taken = new Set(hosts.map(({ address }) => address));
+  let next = 0;
+  for (const host of hosts.filter(({ rack, address }) => rack && !address)) {
+    do host.address = `10.200.${Math.floor(next / 250)}.${(next++ % 250) + 1}`;
+    while (taken.has(host.address));
+  }
+}

@@ -1,0 +1,82 @@
+/** Writes the placed daemons into the cluster file, with as few words as give the same result. */
+
+import type { HostPlan } from '../plugin/define.ts';
+import type { HostEntry } from './cluster-file.ts';
+import type { Draft, Files, Loaded } from './draft.ts';
+import type { Host } from './hosts.ts';
+import type { Placement } from './placement.ts';
+import type { Choice } from './plugins.ts';
+
+export interface Placed {
+  readonly placement: Placement;
+  readonly client: string;
+  /** Assumptions that belong to no file. */
+  readonly remarks: readonly string[];
+}
+
+/** With `daemons:` at each host. @throws Refusal */
+export function withDaemons(draft: Draft, placed: Placed): Promise<Loaded> {
+  return draft.load(entriesOf(draft, placed, (host) => ({ daemons: rolesOf(placed, host) })));
+}
+
+/**
+ * With `roles:` only where the files say nothing, so that they stay in charge when the user edits them.
+ * Undefined if the files would place a daemon elsewhere.
+ */
+export async function withRoles(
+  draft: Draft,
+  placed: Placed,
+  files: Files,
+  { loaded, listed }: Choice,
+): Promise<Loaded | undefined> {
+  const { hosts } = placed.placement;
+  const isImplied = (role: string, host: Host) =>
+    loaded.some(({ roles }) => roles?.[role]?.runsOn?.(files.of(host)));
+  const claims = new Map<Host | undefined, string[]>();
+  for (const host of hosts) {
+    const own = rolesOf(placed, host).filter((role) => !isImplied(role, host));
+    if (own.length > 0) claims.set(host, own);
+  }
+  // In a cluster without any claim, a plugin that lacks its files gives its role to all hosts.
+  if (claims.size === 0 && loaded.some((one) => one.conf && !listed.includes(one))) {
+    claims.set(hosts[0], rolesOf(placed, hosts[0]).slice(0, 1));
+  }
+  const tried = await draft.tryLoad(
+    entriesOf(draft, placed, (host) => ({ roles: claims.get(host) })),
+  );
+  const isRight = ({ roles }: HostPlan, at: number) =>
+    roles.toSorted().join() === rolesOf(placed, hosts[at]).sort().join();
+  return 'plan' in tried && tried.plan.hosts.every(isRight) ? tried : undefined;
+}
+
+function rolesOf({ placement }: Placed, host: Host | undefined): string[] {
+  return host ? [...placement.rolesOf(host).keys()] : [];
+}
+
+/** `wordsOf` gets no host for the added client. */
+function entriesOf(
+  { layers }: Draft,
+  { placement, client, remarks }: Placed,
+  wordsOf: (host?: Host) => HostEntry['words'],
+) {
+  const hosts = placement.hosts.map((host): HostEntry => {
+    const guessed = [...placement.rolesOf(host)].flatMap(([role, isGuessed]) =>
+      isGuessed ? role : [],
+    );
+    const aliases = host.aliases.size > 0 ? [...host.aliases] : undefined;
+    return {
+      name: host.name,
+      words: { ip: host.address, aliases, ...wordsOf(host) },
+      conf: layers.ofHost(host.name),
+      remark: guessed.length > 0 ? `guessed: ${guessed.join(', ')}` : undefined,
+    };
+  });
+  if (!hosts.some(({ name }) => name === client)) {
+    hosts.push({ name: client, words: wordsOf(), conf: [], remark: 'has no daemons' });
+  }
+  const bare = layers.assumed.filter(({ conf }) => Object.keys(conf).length === 0);
+  const without = layers.assumed.flatMap(({ without = [], why }) =>
+    without.map((warning) => ({ warning, because: why.replace(/\. .*/, '.') })),
+  );
+  return { hosts, remarks: [...remarks, ...bare.map(({ why }) => why)], without };
+}
