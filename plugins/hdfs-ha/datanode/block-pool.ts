@@ -114,6 +114,7 @@ export class BlockPool implements LinkedPool {
           : `Acknowledging ACTIVE Namenode ${link}`;
       log.log(wins ? 'INFO' : 'WARN', DATANODE_LOG, verdict);
       this.tellClaim(link, txid, wins ? 'acknowledged' : 'refused');
+      if (!wins) return;
     }
     this.datanode.showState();
   }
