@@ -1,6 +1,6 @@
 /** Keys of `core-site.xml`: file systems, RPC and automatic failover. */
 
-import { bool, float, hadoopKeys, int, list, ms, seconds, text } from './conf/hadoop-key.ts';
+import { bool, float, hadoopKeys, int, list, long, ms, seconds, text } from './conf/hadoop-key.ts';
 
 export const commonKeys = hadoopKeys('core-site.xml', {
   'fs.defaultFS': text(
@@ -31,6 +31,10 @@ export const commonKeys = hadoopKeys('core-site.xml', {
   'hadoop.prometheus.endpoint.enabled': bool(
     false,
     'whether the web port of a daemon has its metrics at `/prom`, for Prometheus',
+  ),
+  'hadoop.shell.safely.delete.limit.num.files': long(
+    100,
+    'files that `-rm -safely` deletes without asking',
   ),
   'fs.trash.interval': float(
     0,

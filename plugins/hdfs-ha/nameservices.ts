@@ -199,7 +199,7 @@ export function ownNameserviceId(conf: ConfigurationSource, isLocal: IsLocal): s
 
 /**
  * `HAUtil.getNameNodeId`: `dfs.ha.namenode.id`, or by address.
- * @throws JavaException HadoopIllegalArgumentException if none or several match
+ * @throws JavaException HadoopIllegalArgumentException if several match
  */
 export function ownNameNodeId(
   conf: ConfigurationSource,
@@ -208,11 +208,7 @@ export function ownNameNodeId(
 ): string | undefined {
   const told = textOf(conf, 'dfs.ha.namenode.id');
   if (told !== undefined) return told;
-  const found = matchingNameNode(conf, { nameserviceId, nameNodeId: undefined }, isLocal);
-  if (found) return found.nameNodeId;
-  throw hadoopIllegalArgument(
-    `Configuration ${'dfs.namenode.rpc-address'} must be suffixed with nameservice and namenode ID for HA configuration.`,
-  );
+  return matchingNameNode(conf, { nameserviceId, nameNodeId: undefined }, isLocal)?.nameNodeId;
 }
 
 /** `DFSUtil.getSuffixIDs` for the RPC address. */
@@ -236,7 +232,7 @@ function matchingNameNode(
     });
   if (found.length <= 1) return found[0];
   throw hadoopIllegalArgument(
-    `Configuration has multiple addresses that match local node's address. Please configure the system with ${'dfs.nameservice.id'} and ${'dfs.ha.namenode.id'}`,
+    `Configuration has multiple addresses that match local node's address. Please configure the system with dfs.nameservice.id and dfs.ha.namenode.id`,
   );
 }
 

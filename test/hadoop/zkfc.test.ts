@@ -134,7 +134,7 @@ test('a wrong word is answered with the usage, and a host without a NameNode wit
       const elsewhere = await cluster.type('m3', 'DFSZKFailoverController');
       expect(elsewhere.code).toBe(1);
       expect(elsewhere.output).toContain(
-        'Configuration dfs.namenode.rpc-address must be suffixed with nameservice and namenode ID for HA configuration.',
+        'Could not get the namenode ID of this node. You may run zkfc on the node other than namenode.',
       );
     },
   });

@@ -1,6 +1,7 @@
 /** The modelled release, as printed by `hdfs version` and at the start of every log. */
 
 export const VERSION = '3.3.6';
+export const RELEASE = `Hadoop ${VERSION}`;
 export const REVISION = '1be78238728da9266a4f88195058f08fd012bf9c';
 export const SOURCE = `https://github.com/apache/hadoop.git -r ${REVISION}`;
 export const COMPILED_BY = 'ubuntu';

@@ -160,6 +160,9 @@ function init(sys: System, variables: ScriptVariables): void {
   const home = variables.get('HADOOP_HOME');
   const user = variables.setDefault('USER', sys.user);
   const logLevel = variables.setDefault('HADOOP_LOGLEVEL', 'INFO');
+  if (logLevel !== 'INFO') {
+    sys.caveat({ notModelled: `The log level ${logLevel}`, what: 'logs have the lines of INFO' });
+  }
   const defaults: Readonly<Record<string, string>> = {
     HOSTNAME: sys.host.name,
     HADOOP_COMMON_HOME: home,

@@ -48,8 +48,9 @@ export function applyGenericOptions(
     else if (word === '-fs') properties.push(`fs.defaultFS=${args[++at] ?? ''}`);
     else if (word === '-conf') conf.addFile(sys, args[++at] ?? '');
     else if (word === '-files') conf.set('tmpfiles', args[++at] ?? '');
-    else if (FOR_JOBS.includes(word)) at++;
-    else break;
+    else if (FOR_JOBS.includes(word)) {
+      sys.caveat({ notModelled: word, what: `\`${args[++at] ?? ''}\` is not used` });
+    } else break;
   }
   for (const property of properties) {
     const equals = property.indexOf('=');

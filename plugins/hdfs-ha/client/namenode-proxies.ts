@@ -52,7 +52,7 @@ const PROVIDERS: Readonly<Record<string, Provider>> = {
     new ConfiguredFailoverProxyProvider(proxiesOf(caller, nameservice, protocol)),
   [`${PACKAGE}RequestHedgingProxyProvider`]: (caller, nameservice, protocol) =>
     new RequestHedgingProxyProvider(caller.sys, proxiesOf(caller, nameservice, protocol)),
-  // One floating address that always points to the active NameNode.
+  // One address, which the operator moves at a failover.
   [`${PACKAGE}IPFailoverProxyProvider`]: (caller, nameservice, protocol) =>
     new ConfiguredFailoverProxyProvider([
       proxyInfo(caller, parseAddress(nameservice, NAMENODE_RPC_PORT), protocol),

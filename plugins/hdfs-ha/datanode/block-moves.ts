@@ -99,7 +99,7 @@ export async function copyBlock(
   channel: DataChannel,
   { block }: CopyBlock,
 ): Promise<void> {
-  const { balancing, counts, dataset, log, settings, sys } = datanode;
+  const { balancing, counts, dataset, log, settings } = datanode;
   if (balancing.moves >= balancing.maxMoves) {
     const why = `because threads quota=${balancing.maxMoves} is exceeded.`;
     const text = `Not able to copy block ${block.id} to ${channel.remote} ${why}`;
@@ -110,7 +110,7 @@ export async function copyBlock(
   balancing.moves += 1;
   try {
     const range = { offset: 0, length: dataset.get(block).visibleBytes };
-    const sender = await BlockSender.open(sys, dataset, block, range);
+    const sender = await BlockSender.open(datanode, block, range);
     channel.send(answer('SUCCESS'));
     await sender.send(channel, settings.writeTimeout, (bytes) => balancing.throttle(bytes));
     counts.blocksRead += 1;

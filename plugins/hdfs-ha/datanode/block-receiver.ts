@@ -1,7 +1,7 @@
 /** `BlockReceiver`: writes the packets of a block to a replica and forwards them. */
 
 import { ioException, isJava, JAVA, JavaException } from '../../hadoop-common/door.ts';
-import { extendedName } from '../protocols/block-names.ts';
+import { extendedName, xferAddress } from '../protocols/block-names.ts';
 import { HEARTBEAT_SEQNO, type PacketHeader, type WriteBlock } from '../protocols/data-transfer.ts';
 import type { DataChannel, Patience } from '../transfer/channel.ts';
 import { crc32c } from '../transfer/crc32c.ts';
@@ -20,7 +20,7 @@ export class BlockReceiver implements ReplicaWriter {
 
   constructor(
     private readonly datanode: DataNode,
-    private readonly request: Pick<WriteBlock, 'clientName' | 'stage' | 'targets'>,
+    private readonly request: Pick<WriteBlock, 'clientName' | 'stage' | 'targets' | 'source'>,
     private readonly replica: Replica,
     private readonly upstream: DataChannel,
     private readonly mirror: DataChannel | undefined,
@@ -89,19 +89,28 @@ export class BlockReceiver implements ReplicaWriter {
       this.responder?.enqueue({ seqno, end: 0, last: false, status: 'SUCCESS' });
       return;
     }
-    const isIntact = mirror !== undefined || crc32c(data) === checksum;
+    // In the pipeline of a client, only the last DataNode checks.
+    const isIntact = (mirror && this.request.clientName !== '') || crc32c(data) === checksum;
     if (isIntact) await this.write(offset, data, sync || (last && datanode.settings.syncOnClose));
-    else
-      datanode.log.warn(
-        DATANODE_LOG,
-        `Checksum error in block ${this.name} from ${this.upstream.remote}`,
-      );
+    else await this.rejectPacket();
     const status = isIntact ? 'SUCCESS' : 'ERROR_CHECKSUM';
     this.responder?.enqueue({ seqno, end, last, status });
-    if (!isIntact && !this.responder) {
-      throw new JavaException(JAVA.io, 'Terminating due to a checksum error.');
-    }
     if (replica.writer !== this) throw new JavaException(JAVA.io, 'Interrupted receiveBlock');
+  }
+
+  /** A client hears of it in the acknowledgement. @throws JavaException for a copy */
+  private async rejectPacket(): Promise<void> {
+    const { datanode, name, replica, request, upstream } = this;
+    const { log } = datanode;
+    log.warn(DATANODE_LOG, `Checksum error in block ${name} from ${upstream.remote}`);
+    if (this.responder) return;
+    if (request.source) {
+      const from = xferAddress(request.source);
+      log.info(DATANODE_LOG, `report corrupt ${name} from datanode ${from} to namenode`);
+      await datanode.reportBad({ ...replica.block, poolId: replica.poolId }, request.source);
+    }
+    const mismatch = `Unexpected checksum mismatch while writing ${name} from ${upstream.remote}`;
+    throw new JavaException(JAVA.io, `Terminating due to a checksum error.${JAVA.io}: ${mismatch}`);
   }
 
   /** @throws JavaException for disk errors */

@@ -1,11 +1,13 @@
 /** `BlockSender`: sends a range of a replica as packets to a reader or another DataNode. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ExtendedBlock } from '../protocols/blocks.ts';
 import type { PacketHeader } from '../protocols/data-transfer.ts';
 import type { DataChannel, Patience } from '../transfer/channel.ts';
 import { crc32c, type Range } from '../transfer/crc32c.ts';
+import type { DataNode } from './datanode.ts';
 import { io } from './exceptions.ts';
 import type { FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
@@ -32,12 +34,8 @@ export class BlockSender {
   }
 
   /** @throws JavaException if there is no such replica or range */
-  static async open(
-    sys: System,
-    dataset: FsDataset,
-    block: ExtendedBlock,
-    range: Range,
-  ): Promise<BlockSender> {
+  static async open(datanode: DataNode, block: ExtendedBlock, range: Range): Promise<BlockSender> {
+    const { dataset, sys } = datanode;
     const replica = dataset.get(block);
     const end = range.offset + range.length;
     if (replica.state === 'RBW') await waitForLength(sys, replica, end);
@@ -47,6 +45,12 @@ export class BlockSender {
     }
     if (replica.visibleBytes < 0) {
       throw io(`Replica is not readable, block=${name}, replica=${replica}`);
+    }
+    if (!sys.disk.exists(replica.metaPath)) {
+      // This is how the NameNodes learn of a replica that somebody has deleted.
+      datanode.announce(replica, 'DELETED_BLOCK');
+      dataset.invalidate(replica.poolId, [replica.block], () => {});
+      throw new JavaException(JAVA.fileNotFound, `Meta-data not found for ${name}`);
     }
     if (end > replica.bytesOnDisk) {
       const what = `don't match block ${name} ( blockLen ${replica.bytesOnDisk} )`;
@@ -81,7 +85,7 @@ export class BlockSender {
     channel.send(this.header(end, nothing, true), nothing);
   }
 
-  /** Sends the checksums of the `.meta` file, so that the reader detects corrupt data. */
+  /** Data that does not match its `.meta` file gets a wrong checksum. */
   private header(offset: number, data: Uint8Array, last: boolean): PacketHeader {
     const actual = crc32c(data);
     const checksum = this.isIntact ? actual : ~actual >>> 0;

@@ -70,19 +70,21 @@ async function transfer(
   const name = extendedName(block);
   const replica = dataset.find(block.poolId, block.id);
   if (replica?.state !== 'FINALIZED' || replica.stamp !== block.stamp) {
-    const why = replica
-      ? 'replica is not finalized'
-      : `the block file doesn't exist, or is not accessible`;
-    await complain(pool, `Can't replicate block ${name} because ${why}`);
-    return;
-  }
-  if (replica.bytesOnDisk < block.bytes) {
-    const lengths = `on-disk length ${replica.bytesOnDisk} is shorter than NameNode recorded length ${block.bytes}`;
-    await complain(pool, `Can't replicate block ${name} because ${lengths}`);
-    await pool.tellAll((namenode, datanode) =>
-      namenode.reportBadBlocks({ blocks: [block], datanode }),
+    const message = `Can't send invalid block ${name}`;
+    log.info(DATANODE_LOG, message);
+    return pool.tellAll((namenode, registration) =>
+      namenode.errorReport({ registration, code: 'INVALID_BLOCK', message }),
     );
-    return;
+  }
+  const { disk } = datanode.sys;
+  const bytes = disk.exists(replica.blockPath) ? disk.stat(replica.blockPath).size : undefined;
+  if (bytes === undefined || bytes < block.bytes) {
+    const why =
+      bytes === undefined
+        ? "the block file doesn't exist, or is not accessible"
+        : `on-disk length ${bytes} is shorter than NameNode recorded length ${block.bytes}`;
+    log.warn(DATANODE_LOG, `Can't replicate block ${name} because ${why}`);
+    return datanode.reportBad(block);
   }
   const to = targets.map(datanodeName).join(' ');
   log.info(
@@ -104,11 +106,4 @@ async function send(
     const text = `${datanode.registrationText}:${what}`;
     datanode.log.warn(DATANODE_LOG, text, ioException(error));
   }
-}
-
-async function complain(pool: BlockPool, message: string): Promise<void> {
-  pool.datanode.log.warn(DATANODE_LOG, message);
-  await pool.tellAll((namenode, registration) =>
-    namenode.errorReport({ registration, code: 'INVALID_BLOCK', message }),
-  );
 }

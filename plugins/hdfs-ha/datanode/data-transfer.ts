@@ -24,11 +24,11 @@ export interface Transfer {
 
 /** @throws JavaException */
 export async function sendReplica(datanode: DataNode, transfer: Transfer): Promise<void> {
-  const { sys, dataset, settings, log } = datanode;
+  const { sys, settings, log } = datanode;
   const { block, targets, stage, clientName } = transfer;
   const target = targets[0] as DatanodeInfo;
   const range = { offset: 0, length: block.bytes };
-  const sender = await BlockSender.open(sys, dataset, block, range);
+  const sender = await BlockSender.open(datanode, block, range);
   const patience = settings.socketTimeout;
   const channel = await DataChannel.connect(sys, target.address, target.xferPort, patience);
   try {
@@ -41,6 +41,7 @@ export async function sendReplica(datanode: DataNode, transfer: Transfer): Promi
       minBytesRcvd: 0,
       maxBytesRcvd: 0,
       newStamp: block.stamp,
+      ...(clientName === '' && { source: datanode.id }),
     };
     channel.send(request);
     await sender.send(channel, settings.writeTimeout);

@@ -156,7 +156,7 @@ export class DataXceiver {
     const { block } = request;
     let sender: BlockSender;
     try {
-      sender = await BlockSender.open(datanode.sys, datanode.dataset, block, request);
+      sender = await BlockSender.open(datanode, block, request);
     } catch (error) {
       const failure = ioException(error);
       const message = `opReadBlock ${extendedName(block)} received exception ${failure.text}`;

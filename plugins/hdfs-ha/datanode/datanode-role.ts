@@ -5,7 +5,6 @@ import {
   daemon,
   ioException,
   isWorker,
-  JavaException,
   plannedKeys,
   plannedPort,
 } from '../../hadoop-common/door.ts';
@@ -14,10 +13,10 @@ import { MUTANTS } from '../mutants.ts';
 import { hasOwnNameNode, localTo } from '../nameservices.ts';
 import { DataNode } from './datanode.ts';
 import { startDataNode } from './datanode-servers.ts';
-import { DISK_ERROR } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 import { checkSecureDataNode } from './secure-config.ts';
 import { locationText } from './storage-location.ts';
+import { checkTolerance, checkVolumeCount } from './volume-failures.ts';
 
 const USAGE = `Usage: hdfs datanode [-regular | -rollback | -rollingupgrade rollback ]
   Starts a DataNode. Upgrades are not modelled.
@@ -80,8 +79,8 @@ function refuseOptions(sys: System, args: readonly string[]): number | undefined
 
 /** `checkStorageLocations` @throws JavaException DiskErrorException */
 function makeDirs(sys: System, { storage, settings, log }: DataNode): void {
-  const { dirs } = storage;
-  const good = dirs.filter((location) => {
+  checkTolerance(settings);
+  const good = storage.dirs.filter((location) => {
     try {
       sys.disk.mkdir(location.dir, { parents: true });
       return true;
@@ -91,11 +90,5 @@ function makeDirs(sys: System, { storage, settings, log }: DataNode): void {
       return false;
     }
   });
-  const failed = dirs.length - good.length;
-  if (good.length > 0 && failed <= settings.toleratedFailures) return;
-  const counts = `current valid volumes: ${good.length}, volumes configured: ${dirs.length}, volumes failed: ${failed}`;
-  throw new JavaException(
-    DISK_ERROR,
-    `Too many failed volumes - ${counts}, volume failures tolerated: ${settings.toleratedFailures}`,
-  );
+  checkVolumeCount(settings, good.length);
 }

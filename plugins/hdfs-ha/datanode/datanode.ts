@@ -12,6 +12,7 @@ import {
 } from '../../hadoop-common/door.ts';
 import type { NamespaceInfo } from '../../journalnode/door.ts';
 import { extendedName } from '../protocols/block-names.ts';
+import type { DatanodeId, ExtendedBlock } from '../protocols/blocks.ts';
 import type { WriteBlock } from '../protocols/data-transfer.ts';
 import type { DatanodeProtocol, DatanodeRegistration } from '../protocols/datanode-protocol.ts';
 import type { DataChannel } from '../transfer/channel.ts';
@@ -22,6 +23,7 @@ import { FsDataset } from './fs-dataset.ts';
 import { DATANODE_LOG } from './log.ts';
 import type { Replica } from './replica.ts';
 import { type DataNodeSettings, readSettings } from './settings.ts';
+import { checkVolumeCount, maySurvive } from './volume-failures.ts';
 
 /** A nameservice, as far as the DataNode as a whole knows it. */
 interface Pool {
@@ -96,6 +98,7 @@ export class DataNode {
   async initBlockPool(info: NamespaceInfo): Promise<void> {
     const { storage, dataset } = this;
     await withJavaIo(() => storage.load(info));
+    checkVolumeCount(this.settings, storage.volumes.length);
     const { namespaceId, blockPoolId, layoutVersion, clusterId, cTime } = info;
     const ns = `lv=${layoutVersion};cid=${clusterId};nsid=${namespaceId};c=${cTime};bpid=${blockPoolId}`;
     const setting = `nsid=${namespaceId};bpid=${blockPoolId};lv=-57;nsInfo=${ns};dnuuid=${storage.uuid}`;
@@ -105,7 +108,7 @@ export class DataNode {
     this.sys.observe('storage-ids', ids);
   }
 
-  registration(storage: DatanodeRegistration['storage']): DatanodeRegistration {
+  get id(): DatanodeId {
     const { settings } = this;
     return {
       uuid: this.storage.uuid ?? '',
@@ -114,9 +117,11 @@ export class DataNode {
       xferPort: settings.xfer.port,
       infoPort: settings.http.port,
       ipcPort: settings.ipc.port,
-      softwareVersion: VERSION,
-      storage,
     };
+  }
+
+  registration(storage: DatanodeRegistration['storage']): DatanodeRegistration {
+    return { ...this.id, softwareVersion: VERSION, storage };
   }
 
   /** `DatanodeRegistration.toString`, without the storage. */
@@ -134,6 +139,14 @@ export class DataNode {
     const pool = this.pools.find(({ info }) => info?.blockPoolId === replica.poolId);
     const change = { block: replica.block, status, delHint };
     for (const link of pool?.links ?? []) link.noteChange(replica.volume.storageId, change);
+  }
+
+  /** @param holder the DataNode that has the bad replica */
+  async reportBad(block: ExtendedBlock, holder = this.id): Promise<void> {
+    const pool = this.pools.find(({ info }) => info?.blockPoolId === block.poolId);
+    await pool?.tellAll((namenode) =>
+      namenode.reportBadBlocks({ blocks: [block], datanode: holder }),
+    );
   }
 
   written(replica: Replica): void {
@@ -193,8 +206,7 @@ export class DataNode {
       `checkDiskErrorAsync callback got ${failed.length} failed volumes: [${list}]`,
     );
     const what = `DataNode failed volumes:${failed.join(';')};`;
-    const goesOn =
-      failed.length < storage.volumes.length && failed.length <= settings.toleratedFailures;
+    const goesOn = maySurvive(settings, storage.volumes.length - failed.length);
     const error = `DataNode.handleDiskError on: [${what}] Keep Running: ${goesOn}`;
     log.warn(DATANODE_LOG, error);
     const report = { code: goesOn ? 'DISK_ERROR' : 'FATAL_DISK_ERROR', message: what } as const;

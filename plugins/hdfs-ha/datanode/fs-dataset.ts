@@ -284,8 +284,10 @@ export class FsDataset {
     this.pools.get(poolId)?.delete(replica.id);
     this.log.info(logger, `Scheduling ${name} replica ${replica} for deletion`);
     this.sys.thread(logger).run(() => {
+      // If somebody else has deleted the data, the DataNode is not to blame.
+      const hadData = this.sys.disk.exists(blockPath);
       this.files.remove(replica);
-      this.observe(replica, 'DELETED');
+      if (hadData) this.observe(replica, 'DELETED');
       this.log.info(logger, `Deleted ${poolId} ${name} URI file:${blockPath}`);
       deleted(replica);
     });

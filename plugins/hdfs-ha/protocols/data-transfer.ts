@@ -1,6 +1,6 @@
 /** `DataTransferProtocol`: messages to the streaming port, framed by `transfer/channel.ts`. */
 
-import type { DatanodeInfo, ExtendedBlock } from './blocks.ts';
+import type { DatanodeId, DatanodeInfo, ExtendedBlock } from './blocks.ts';
 import type { StorageType } from './storage-policy.ts';
 
 export type BlockConstructionStage =
@@ -40,6 +40,8 @@ export interface WriteBlock {
   readonly newStamp: number;
   /** For a new replica. Absent for a disk. */
   readonly storageType?: StorageType | undefined;
+  /** The DataNode that copies its replica. Absent for a client. */
+  readonly source?: DatanodeId;
 }
 
 /** The part of a {@link WriteBlock} that says where the replicas go. */

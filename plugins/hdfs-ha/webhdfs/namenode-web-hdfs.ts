@@ -19,6 +19,8 @@ import { redirection } from './redirect.ts';
 import { remoteException, statusOfError } from './remote-exception.ts';
 import { NotAuthenticated, webUserOf } from './web-login.ts';
 
+const IGNORED = ['renameoptions', 'excludedatanodes', 'createflag'];
+
 const JSON_TYPE = 'application/json';
 const NO_CONTENT = { type: 'application/octet-stream', headers: FRAMES } as const;
 
@@ -46,6 +48,9 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
   const user = webUserOf(parts, request, parameters);
   if (context.state === 'initializing') {
     throw new JavaException(JAVA.retriable, 'Namenode is in startup mode');
+  }
+  for (const name of IGNORED.filter((one) => parameters.text(one))) {
+    sys.caveat({ notModelled: `${name} of WebHDFS`, what: 'the answer is as without it' });
   }
   const asked: Asked = {
     op,

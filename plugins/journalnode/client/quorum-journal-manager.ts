@@ -5,6 +5,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import {
+  addressOf,
   type Configuration,
   JAVA,
   JavaException,
@@ -50,14 +51,18 @@ const UNANIMOUS = {
 
 export class QuorumJournalManager implements JournalManager {
   readonly links: readonly JournalLink[];
+  /** Where the recovered segment ended on the JournalNodes, before the recovery. */
+  readonly endsFound = new Set<number | undefined>();
   private readonly writer: Writer;
   private readonly quorum: Quorum;
   private hasRecovered = false;
 
-  /** @throws JavaException for an invalid URI */
+  /** @throws JavaException for an invalid URI, or one with a name that does not resolve */
   constructor(sys: System, conf: Configuration, rpc: RpcClient, options: QuorumJournalOptions) {
     const { uri, nsInfo, nameserviceId: nameServiceId, log = loggerOf(sys) } = options;
     const { addresses, journalId } = parseJournalUri(uri);
+    const unknown = addresses.find(({ host }) => !addressOf(sys, host));
+    if (unknown) throw new JavaException(JAVA.unknownHost, `${unknown.host}:${unknown.port}`);
     if (addresses.length % 2 === 0) {
       const text = `Quorum journal URI '${uri}' has an even number of Journal Nodes specified. This is not recommended!`;
       log.warn(QJM_LOGGER, text);
@@ -111,7 +116,8 @@ export class QuorumJournalManager implements JournalManager {
     sys.observe('journalnode/writer-epoch', { journal: ref.journalId, epoch });
     log.info(QJM_LOGGER, `Successfully started new epoch ${epoch}`);
     const lastSegments = promises.flatMap(([, reply]) => reply.lastSegmentTxId ?? []);
-    if (lastSegments.length > 0) await recoverSegment(quorum, Math.max(...lastSegments));
+    if (lastSegments.length > 0)
+      await recoverSegment(quorum, Math.max(...lastSegments), this.endsFound);
     this.hasRecovered = true;
   }
 

@@ -13,8 +13,12 @@ import { textOfCopy, textOfSegment } from '../server/paxos-record.ts';
 import { QJM_LOGGER } from './journal-link.ts';
 import type { Quorum } from './quorum.ts';
 
-/** @throws JavaException */
-export async function recoverSegment(quorum: Quorum, segmentTxId: number): Promise<void> {
+/** @param ends gets the last transaction of each copy, also of late answers. @throws JavaException */
+export async function recoverSegment(
+  quorum: Quorum,
+  segmentTxId: number,
+  ends: Set<number | undefined>,
+): Promise<void> {
   const { log, ref, sys } = quorum.writer;
   const say = (text: string) => log.info(QJM_LOGGER, text);
   say(`Beginning recovery of unclosed segment starting at txid ${segmentTxId}`);
@@ -25,7 +29,9 @@ export async function recoverSegment(quorum: Quorum, segmentTxId: number): Promi
       ask: (link) =>
         link.inOrder(async (node) => {
           if (!link.httpPort) await link.withPort(node.getJournalState(ref));
-          return node.prepareRecovery(link.sign({ segmentTxId }));
+          const copy = await node.prepareRecovery(link.sign({ segmentTxId }));
+          ends.add(copy.segmentState?.endTxId);
+          return copy;
         }),
     },
     mutant(sys, 'recover-from-minority') ? 1 : undefined,

@@ -1,9 +1,14 @@
-/** `EditLogFileOutputStream`: an open segment on a local disk, not preallocated. */
+/**
+ * `EditLogFileOutputStream`: an open segment on a local disk, not preallocated.
+ * If somebody deletes the file, writes succeed and are lost, as with any open file.
+ */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { encodeHeader } from './edit-log-header.ts';
 
 export class SegmentWriter {
+  private isDeleted = false;
+
   private constructor(
     private readonly sys: System,
     readonly path: string,
@@ -18,11 +23,16 @@ export class SegmentWriter {
 
   /** Writes encoded records to the page cache. @throws SystemError ENOSPC, after a partial write */
   append(records: Uint8Array): void {
-    this.sys.disk.append(this.path, records);
+    if (this.isThere) this.sys.disk.append(this.path, records);
   }
 
   /** @throws SystemError */
   sync(): Promise<void> {
-    return this.sys.disk.fsync(this.path);
+    return this.isThere ? this.sys.disk.fsync(this.path) : Promise.resolve();
+  }
+
+  private get isThere(): boolean {
+    this.isDeleted ||= !this.sys.disk.exists(this.path);
+    return !this.isDeleted;
   }
 }

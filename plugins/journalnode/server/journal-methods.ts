@@ -51,7 +51,10 @@ export function journalMethods(
     isFormatted: async (ref) => (await of(ref)).journal.storage.isFormatted,
     format: async (params) => (await of(params)).journal.format(params.nsInfo, params.force),
     getJournalState: (ref) =>
-      formatted(ref, ({ epochs }) => ({ lastPromisedEpoch: epochs.promised, httpPort })),
+      formatted(ref, ({ epochs }) => {
+        if (epochs.damage) throw epochs.damage;
+        return { lastPromisedEpoch: epochs.promised, httpPort };
+      }),
     getJournalCTime: (ref) => formatted(ref, ({ storage }) => storage.identity!.cTime),
     newEpoch: (params, { address }) =>
       formatted(params, async (journal) => {

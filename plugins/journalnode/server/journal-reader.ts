@@ -1,6 +1,6 @@
 /** Calls of readers, which need no epoch, and file changes outside the normal order of a writer. */
 
-import { JavaException } from '../../hadoop-common/door.ts';
+import { JavaException, RELEASE } from '../../hadoop-common/door.ts';
 import { listEditLogs, remoteEditLogs } from '../edits/edit-log-file.ts';
 import { LAYOUT_VERSION } from '../edits/edit-log-header.ts';
 import { digestOf } from '../edits/edits-digest.ts';
@@ -47,6 +47,12 @@ export class JournalReader {
       }
       const highest = journal.highestWrittenTxId;
       if (sinceTxId > highest + 1 && !mutant(journal.host.sys, 'hdfs-16771')) {
+        journal.host.sys.caveat({
+          bug: 'HDFS-16771',
+          release: RELEASE,
+          what: 'a JournalNode that lags says that there are no new edits, and the standby falls behind',
+          isPossible: true,
+        });
         throw new JavaException(
           QJOURNAL_EXCEPTIONS.newerTxnId,
           `Highest txn ID available in the journal is ${highest}, but requested txns starting at ${sinceTxId}.`,

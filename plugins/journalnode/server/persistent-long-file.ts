@@ -5,19 +5,30 @@
  */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { JAVA, JavaException } from '../../hadoop-common/door.ts';
+import { dirname } from '../../zookeeper/door.ts';
 
 export class PersistentLongFile {
+  private readonly text: string;
   private value: number;
 
   constructor(
     private readonly sys: System,
     private readonly path: string,
   ) {
-    this.value = sys.disk.exists(path) ? Number.parseInt(sys.disk.readText(path), 10) : 0;
+    this.text = sys.disk.exists(path) ? sys.disk.readText(path).split('\n')[0]! : '0';
+    this.value = Number.parseInt(this.text, 10);
   }
 
   get(): number {
-    return this.value;
+    return this.value || 0;
+  }
+
+  /** What reading the file throws if it has no number. */
+  get damage(): JavaException | undefined {
+    if (!Number.isNaN(this.value)) return undefined;
+    const why = this.text ? `For input string: "${this.text}"` : 'null';
+    return new JavaException(JAVA.io, `java.lang.NumberFormatException: ${why}`);
   }
 
   /** Writes and syncs the value. @throws SystemError, and the old value is kept */
@@ -52,7 +63,8 @@ export class BestEffortLongFile {
   set(value: number): void {
     const bytes = new Uint8Array(8);
     viewOf(bytes).setBigInt64(0, BigInt(value));
-    this.sys.disk.write(this.path, bytes);
+    // The real one keeps the file open, and does not notice if its directory is deleted.
+    if (this.sys.disk.exists(dirname(this.path))) this.sys.disk.write(this.path, bytes);
     this.value = value;
   }
 }

@@ -30,6 +30,11 @@ export class WriterEpochs {
     return this.promisedFile.get();
   }
 
+  /** A JournalNode that cannot read its promise accepts no new writer. */
+  get damage(): JavaException | undefined {
+    return this.promisedFile.damage;
+  }
+
   get lastWriter(): number {
     return this.writerFile.get();
   }

@@ -8,10 +8,18 @@ import type { AdminCommand, AdminContext } from './admin.ts';
 
 const RULE = '-'.repeat(49);
 
-const LISTS: readonly (readonly [flag: string, type: DatanodeReportType, title: string])[] = [
+const LISTS: readonly (readonly [
+  flag: string,
+  type: DatanodeReportType | undefined,
+  title: string,
+])[] = [
   ['-live', 'LIVE', 'Live'],
   ['-dead', 'DEAD', 'Dead'],
   ['-decommissioning', 'DECOMMISSIONING', 'Decommissioning'],
+  // No DataNode is ever in maintenance or counted as slow here.
+  ['-enteringmaintenance', undefined, 'Entering maintenance'],
+  ['-inmaintenance', undefined, 'In maintenance'],
+  ['-slownodes', undefined, 'Slow'],
 ];
 
 export const report: AdminCommand = {
@@ -34,11 +42,11 @@ export const report: AdminCommand = {
 
 async function list(
   { sys, client }: AdminContext,
-  type: DatanodeReportType,
+  type: DatanodeReportType | undefined,
   title: string,
   evenNone: boolean,
 ): Promise<void> {
-  const nodes = await client.namenode.getDatanodeReport({ type });
+  const nodes = type ? await client.namenode.getDatanodeReport({ type }) : [];
   if (nodes.length > 0 || evenNone) sys.print(`${title} datanodes (${nodes.length}):\n`);
   for (const node of nodes) sys.print(`${paragraph(node).join('\n')}\n\n`);
 }

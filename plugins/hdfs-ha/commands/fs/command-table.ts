@@ -27,7 +27,7 @@ export const COMMANDS: Readonly<Record<string, FsCommand>> = {
   copyFromLocal: copying.put,
   moveFromLocal: copying.put,
   copyToLocal: copying.get,
-  text: contents.cat,
+  text: contents.text,
   expunge,
   help: about(helpOfAll, helpOf),
   usage: about(usageOfAll, usageOf),

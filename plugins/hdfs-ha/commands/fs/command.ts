@@ -19,12 +19,16 @@ export interface ShellContext {
   readonly user: string;
   /** `fs.trash.interval`; 0 disables the trash. */
   readonly trashIntervalMs: number;
+  /** `-rm -safely` asks before it deletes more files than this; never if 0. */
+  readonly safeFiles: number;
 }
 
 export interface FsCommand extends Partial<Arity> {
   /** Options without a value, and with one. */
   readonly flags?: readonly string[];
   readonly valued?: readonly string[];
+  /** Options that have no effect here, and what happens instead. */
+  readonly ignored?: Readonly<Record<string, string>>;
   /** For a command whose options do not simply come first. */
   parse?(words: readonly string[]): Parsed;
   /** @throws IllegalArgumentException for a wrong call */

@@ -65,6 +65,9 @@ export async function runFsShell(sys: System, args: readonly string[]): Promise<
     const { min = 1, flags = [], valued } = command;
     const line = command.parse?.(words) ?? parseOptions(words, { ...command, min }, flags, valued);
     const call = new Call(context, name, line);
+    for (const [flag, what] of Object.entries(command.ignored ?? {})) {
+      if (call.has(flag)) sys.caveat({ notModelled: `hdfs dfs ${word} -${flag}`, what });
+    }
     await call.each([call], command.run);
     return call.exitCode;
   } catch (error) {
@@ -96,5 +99,6 @@ function contextOf(sys: System, conf: Configuration): ShellContext {
     log: loggerOf(sys),
     user: userOf(sys),
     trashIntervalMs: conf.read(commonKeys['fs.trash.interval']) * MINUTE_MS,
+    safeFiles: conf.read(commonKeys['hadoop.shell.safely.delete.limit.num.files']),
   };
 }

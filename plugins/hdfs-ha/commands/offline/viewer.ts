@@ -67,6 +67,14 @@ export function viewerCommand(viewer: Viewer): CommandDefinition {
       help();
       return FAILED;
     }
+    for (const [spec, about] of Object.entries(options)) {
+      const name = /^-(\w+)/.exec(spec)![1]!;
+      if (about !== 'without effect' || !given.has(name)) continue;
+      sys.caveat({
+        notModelled: `${usage.split(' ', 2).join(' ')} -${name}`,
+        what: 'the output is as without it',
+      });
+    }
     const processor = given.get('p') ?? viewer.usualProcessor;
     try {
       const path = resolvePath(sys.cwd, input);

@@ -1,5 +1,6 @@
 /** Processes block reports. A standby queues those of blocks that are not in its edits yet. */
 
+import { RELEASE } from '../../../hadoop-common/door.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block, ReplicaState } from '../../protocols/blocks.ts';
 import type {
@@ -78,6 +79,14 @@ export class BlockReports {
       `Processing ${all.length} messages from DataNodes that were previously queued during standby state`,
     );
     for (const message of all) this.replica(message);
+    if ([...this.queued.outdated].some((id) => this.blocks.get(id))) {
+      this.blocks.host.sys.caveat({
+        bug: 'HDFS-16987',
+        release: RELEASE,
+        what: 'the new active NameNode believes an outdated report, and takes a good replica for corrupt',
+      });
+    }
+    this.queued.outdated.clear();
   }
 
   forget(node: DatanodeDescriptor): void {
@@ -86,7 +95,7 @@ export class BlockReports {
 
   private replica(message: ReportedReplica, hint?: DatanodeDescriptor): void {
     const { storage, block, state } = message;
-    this.queued.supersede(storage, block.id);
+    this.queued.supersede(storage, block);
     if (this.postponing && block.stamp > this.blocks.host.generationStamp()) {
       this.queued.enqueue(message);
       return;

@@ -9,11 +9,24 @@ import type { NamesystemLog } from '../namesystem/context.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
 import { DatanodeDescriptor } from './block-info.ts';
-import { type HostLists, hasName, readHostLists } from './host-lists.ts';
+import { HostLists, hasName } from './host-lists.ts';
 import { checkRack } from './rack-placement.ts';
 import { BlockReportLeaseManager } from './report-leases.ts';
 
 export const NOT_INCLUDED = 'the host is not in the include-list';
+
+const REPORTED: Readonly<Record<DatanodeReportType, (node: DatanodeDescriptor) => boolean>> = {
+  ALL: () => true,
+  LIVE: ({ alive }) => alive,
+  DEAD: ({ alive }) => !alive,
+  DECOMMISSIONING: ({ adminState }) => adminState === 'Decommission in progress',
+};
+
+/** What is assumed of a DataNode that is only known from `dfs.hosts`. */
+const UNSEEN = {
+  ...{ uuid: '', xferPort: 9866, infoPort: 9864, ipcPort: 9867, softwareVersion: '' },
+  storage: { layoutVersion: 0, namespaceId: 0, clusterId: '', cTime: 0 },
+};
 
 /** `DisallowedDatanodeException` */
 export function denial(why: string, registration: DatanodeRegistration): string {
@@ -27,7 +40,7 @@ export class DatanodeManager {
   hadRacks = false;
   /** How many DataNodes have been declared dead since the start. */
   expiredHeartbeats = 0;
-  private hosts: HostLists;
+  private readonly hosts: HostLists;
 
   constructor(
     private readonly sys: System,
@@ -39,7 +52,7 @@ export class DatanodeManager {
       settings.fullBlockReportLeases,
       settings.fullBlockReportLeaseMs,
     );
-    this.hosts = readHostLists(sys, settings);
+    this.hosts = new HostLists(sys, settings, log);
   }
 
   get(uuid: string): DatanodeDescriptor | undefined {
@@ -200,26 +213,29 @@ export class DatanodeManager {
     for (const node of this.nodes.values()) node.clearQueues();
   }
 
-  /** `refreshNodes`: reads the host files again. */
+  /** `refreshNodes`: reads the host files again. @throws JavaException */
   refresh(): void {
-    this.hosts = readHostLists(this.sys, this.settings);
+    this.hosts.refresh();
     for (const node of this.nodes.values()) {
       node.disallowed = !this.hosts.allows(node.registration);
       if (!node.disallowed) this.startOrStopDecommission(node);
     }
   }
 
+  /** Of the included hosts. One that has never registered counts as dead. */
   report(type: DatanodeReportType): readonly DatanodeDescriptor[] {
-    switch (type) {
-      case 'ALL':
-        return this.all;
-      case 'LIVE':
-        return this.live;
-      case 'DEAD':
-        return this.all.filter(({ alive }) => !alive);
-      case 'DECOMMISSIONING':
-        return this.all.filter(({ adminState }) => adminState === 'Decommission in progress');
-    }
+    const { all, hosts } = this;
+    const absent = hosts.absentFrom(all.map(({ registration }) => registration)).map((entry) => {
+      const node = new DatanodeDescriptor({
+        ...UNSEEN,
+        ...entry,
+        xferPort: entry.xferPort ?? UNSEEN.xferPort,
+      });
+      if (hosts.excludes(node.registration)) node.adminState = 'Decommissioned';
+      return node;
+    });
+    const listed = all.filter(({ registration }) => hosts.allows(registration));
+    return [...listed, ...absent].filter(REPORTED[type]);
   }
 
   private startOrStopDecommission(node: DatanodeDescriptor): void {

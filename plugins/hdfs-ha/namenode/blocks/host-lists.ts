@@ -1,29 +1,82 @@
-/** `HostFileManager`: allowed DataNodes, from `dfs.hosts` and `dfs.hosts.exclude`. */
+/**
+ * The DataNodes that may join (`dfs.hosts`) and those that must leave (`dfs.hosts.exclude`). A NameNode
+ * reads the names of the two files only when it starts. It resolves their entries when it reads
+ * them, and drops those that it cannot resolve.
+ */
 
-import type { System } from '../../../../core/plugin/index.ts';
+import { type System, SystemError } from '../../../../core/plugin/index.ts';
+import { addressOf, JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import type { DatanodeId } from '../../protocols/blocks.ts';
+import type { NamesystemLog } from '../namesystem/context.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
 
 const HOSTS = '/etc/hosts';
 
-export interface HostLists {
-  allows(node: DatanodeId): boolean;
-  excludes(node: DatanodeId): boolean;
+interface Entry extends Pick<DatanodeId, 'hostName' | 'address'> {
+  readonly xferPort: number | undefined;
 }
 
-export function readHostLists(sys: System, settings: NamesystemSettings): HostLists {
-  const included = hostsIn(sys, settings.includeFile);
-  const excluded = hostsIn(sys, settings.excludeFile);
-  const names = ({ hostName, address, xferPort }: DatanodeId) => [
-    hostName,
-    address,
-    `${hostName}:${xferPort}`,
-    `${address}:${xferPort}`,
-  ];
-  return {
-    allows: (node) => included.size === 0 || names(node).some((name) => included.has(name)),
-    excludes: (node) => names(node).some((name) => excluded.has(name)),
-  };
+export class HostLists {
+  private included: readonly Entry[] = [];
+  private excluded: readonly Entry[] = [];
+
+  /** If one of the files cannot be read, both lists stay empty. */
+  constructor(
+    private readonly sys: System,
+    private readonly settings: NamesystemSettings,
+    private readonly log: NamesystemLog,
+  ) {
+    try {
+      this.refresh();
+    } catch (error) {
+      if (!(error instanceof JavaException)) throw error;
+      log.error('blockmanagement.DatanodeManager', `error reading hosts files: \n${error.text}`);
+    }
+  }
+
+  /** @throws JavaException, and the lists stay as they were */
+  refresh(): void {
+    const { includeFile, excludeFile } = this.settings;
+    [this.included, this.excluded] = [
+      this.read('included', includeFile),
+      this.read('excluded', excludeFile),
+    ];
+  }
+
+  allows(node: DatanodeId): boolean {
+    return this.included.length === 0 || this.included.some((entry) => names(entry, node));
+  }
+
+  excludes(node: DatanodeId): boolean {
+    return this.excluded.some((entry) => names(entry, node));
+  }
+
+  /** Included hosts that are none of these. */
+  absentFrom(nodes: readonly DatanodeId[]): readonly Entry[] {
+    return this.included.filter((entry) => !nodes.some((node) => names(entry, node)));
+  }
+
+  private read(kind: string, file: string): Entry[] {
+    const { log, sys } = this;
+    const entries = new Map<string, Entry>();
+    for (const word of file === '' ? [] : hostsIn(sys, file)) {
+      const adding = `Adding a node "${word}" to the list of ${kind} hosts from ${file}`;
+      log.info('util.HostsFileReader', adding);
+      const [hostName = '', port] = word.split(':');
+      const address = addressOf(sys, hostName);
+      const xferPort = Number(port) || undefined;
+      if (address) entries.set(`${address}:${xferPort}`, { hostName, address, xferPort });
+      else {
+        const text = `Failed to resolve address \`${word}\` in \`${file}\`. Ignoring in the ${kind} list.`;
+        log.warn('blockmanagement.HostFileManager', text);
+      }
+    }
+    return [...entries.values()];
+  }
+}
+
+function names({ address, xferPort }: Entry, node: DatanodeId): boolean {
+  return address === node.address && (xferPort ?? node.xferPort) === node.xferPort;
 }
 
 /** Whether a host finds a name for an address. Without `/etc/hosts`, all hosts know each other. */
@@ -31,10 +84,14 @@ export function hasName(sys: System, address: string): boolean {
   return !sys.disk.exists(HOSTS) || hostsIn(sys, HOSTS).has(address);
 }
 
-/** The words of a file; `#` starts a comment. */
+/** The words of a file; `#` starts a comment. @throws JavaException */
 export function hostsIn(sys: System, file: string): ReadonlySet<string> {
-  if (file === '' || !sys.disk.exists(file)) return new Set();
-  const lines = sys.disk.readText(file).split('\n');
-  const words = lines.flatMap((line) => line.replace(/#.*/, '').split(/\s+/));
-  return new Set(words.filter((word) => word !== ''));
+  try {
+    return new Set(sys.disk.readText(file).replace(/#.*/g, '').match(/\S+/g));
+  } catch (error) {
+    if (!(error instanceof SystemError)) throw error;
+    if (error.code === 'EISDIR') throw new JavaException(JAVA.io, 'Is a directory');
+    const kind = error.code === 'EACCES' ? 'AccessDenied' : 'NoSuchFile';
+    throw new JavaException(`java.nio.file.${kind}Exception`, file);
+  }
 }

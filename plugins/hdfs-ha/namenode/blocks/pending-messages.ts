@@ -13,6 +13,8 @@ export interface ReportedReplica {
 }
 
 export class PendingDatanodeMessages {
+  /** Blocks of which Hadoop 3.3.6 would still have a message with an old stamp. */
+  readonly outdated = new Set<number>();
   private readonly queues = new Map<number, readonly ReportedReplica[]>();
 
   constructor(private readonly sys: System) {}
@@ -22,10 +24,14 @@ export class PendingDatanodeMessages {
   }
 
   /** A new message about a replica replaces older ones from the same storage. */
-  supersede(storage: StorageInfo, blockId: number): void {
+  supersede(storage: StorageInfo, block: Block): void {
     if (mutant(this.sys, 'hdfs-16987')) return;
-    const kept = this.take(blockId).filter((message) => message.storage !== storage);
-    if (kept.length > 0) this.queues.set(blockId, kept);
+    const queue = this.take(block.id);
+    const isOutdated = (old: ReportedReplica) =>
+      old.storage === storage && old.state !== null && old.block.stamp < block.stamp;
+    if (queue.some(isOutdated)) this.outdated.add(block.id);
+    const kept = queue.filter((message) => message.storage !== storage);
+    if (kept.length > 0) this.queues.set(block.id, kept);
   }
 
   take(blockId: number): readonly ReportedReplica[] {

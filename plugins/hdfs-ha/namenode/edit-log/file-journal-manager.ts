@@ -1,7 +1,13 @@
 /** `FileJournalManager`: edits in one of the NameNode's own directories. */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException, type Logger, withJavaIo } from '../../../hadoop-common/door.ts';
+import {
+  failureOf,
+  JAVA,
+  JavaException,
+  type Logger,
+  withJavaIo,
+} from '../../../hadoop-common/door.ts';
 import {
   type EditLogFile,
   type EditLogInputStream,
@@ -67,7 +73,9 @@ export class FileJournalManager implements JournalManager {
         `Can't finalize edits file ${from} since finalized file already exists`,
       );
     }
-    await withJavaIo(() => this.sys.disk.rename(from, to));
+    if (await failureOf(() => withJavaIo(() => this.sys.disk.rename(from, to)))) {
+      throw new JavaException(JAVA.illegalState, `Unable to finalize edits file ${from}`);
+    }
   }
 
   async selectInputStreams(options: {

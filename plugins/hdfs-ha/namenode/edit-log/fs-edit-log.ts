@@ -58,10 +58,14 @@ export class FSEditLog implements EditLog {
     return this.use?.set.journals ?? [];
   }
 
+  get quorum(): QuorumJournalManager | undefined {
+    const { manager } = this.journals[0] ?? {};
+    return manager instanceof QuorumJournalManager ? manager : undefined;
+  }
+
   /** Of the writer in a quorum journal; 0 before recovery. */
   get epoch(): number {
-    const { manager } = this.journals[0] ?? {};
-    return (manager instanceof QuorumJournalManager && manager.epoch) || 0;
+    return this.quorum?.epoch ?? 0;
   }
 
   openForRead(): void {
@@ -130,6 +134,8 @@ export class FSEditLog implements EditLog {
     );
     if (error) {
       const text = `Unable to start log segment ${first}: too few journals successfully started.`;
+      this.options.log.error(LOGGER, text, error);
+      await this.options.terminate(text);
       throw new JavaException(JAVA.io, text);
     }
     this.segment = { first, isOpen: true, batched: 0, syncs: 0, syncMs: 0 };
@@ -149,11 +155,14 @@ export class FSEditLog implements EditLog {
       `Number of transactions: ${last - first + 1} Total time for transactions(ms): 0 Number of transactions batched in Syncs: ${segment.batched} Number of syncs: ${segment.syncs} SyncTimes(ms): ${Math.round(segment.syncMs)} `,
     );
     segment.isOpen = false;
-    await this.inEach(`finalize log segment ${first}, ${last}`, (journal) => {
-      const isOwed = journal.segment && !mutant(this.sys, 'roll-without-finalize');
-      journal.segment = undefined;
-      return isOwed && journal.manager.finalizeLogSegment(first, last);
-    });
+    // If too few journals are left, the next segment ends the process.
+    await failureOf(() =>
+      this.inEach(`finalize log segment ${first}, ${last}`, (journal) => {
+        const isOwed = journal.segment && !mutant(this.sys, 'roll-without-finalize');
+        journal.segment = undefined;
+        return isOwed && journal.manager.finalizeLogSegment(first, last);
+      }),
+    );
   }
 
   /** Returns the first transaction id of the new segment. @throws JavaException */

@@ -1,7 +1,13 @@
 /** `FSEditLog.initJournals`: shared journals come first for writing, and may be read only. */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import type { Logger, RpcClient } from '../../../hadoop-common/door.ts';
+import {
+  ioException,
+  JAVA,
+  JavaException,
+  type Logger,
+  type RpcClient,
+} from '../../../hadoop-common/door.ts';
 import { type NamespaceInfo, QuorumJournalManager } from '../../../journalnode/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { NodeConf } from '../startup/node-conf.ts';
@@ -17,17 +23,20 @@ export interface JournalsOptions {
   readonly namespaceInfo: () => NamespaceInfo;
 }
 
+/** Looks the JournalNodes up anew at every change of state. @throws JavaException */
 export function sharedJournal(
   options: Omit<JournalsOptions, 'terminate'>,
 ): QuorumJournalManager | undefined {
   const { sys, log, rpc, node, namespaceInfo } = options;
   if (node.sharedEdits === undefined) return undefined;
-  return new QuorumJournalManager(sys, node.conf, rpc, {
-    uri: node.sharedEdits,
-    nsInfo: namespaceInfo(),
-    nameserviceId: node.nameserviceId ?? null,
-    log,
-  });
+  const { conf, nameserviceId = null, sharedEdits: uri } = node;
+  const nsInfo = namespaceInfo();
+  try {
+    return new QuorumJournalManager(sys, conf, rpc, { uri, nsInfo, nameserviceId, log });
+  } catch (error) {
+    const cause = `Caused by: ${ioException(error).text}`;
+    throw new JavaException(JAVA.illegalArgument, `Unable to construct journal, ${uri}\n${cause}`);
+  }
 }
 
 export function journalsOf(

@@ -12,6 +12,7 @@ import {
   ioException,
   JAVA,
   JavaException,
+  RELEASE,
 } from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { mutant } from '../../mutants.ts';
@@ -75,7 +76,18 @@ export class EditLogTailer {
   async catchUp(): Promise<void> {
     // A lagging JournalNode may not know that the last segment is finalized, and would hide its
     // missing edits from a read of edits in progress.
-    await this.read(mutant(this.core.sys, 'hdfs-16689'));
+    const { sys, node, image } = this.core;
+    const hasBug = mutant(sys, 'hdfs-16689');
+    const count = await this.read(hasBug);
+    const hadLaggard = (image.editLog.quorum?.endsFound.size ?? 0) > 1;
+    const readsCaches = node.conf.read(hdfsKeys['dfs.ha.tail-edits.in-progress']);
+    if (hasBug || count === 0 || !hadLaggard || !readsCaches) return;
+    sys.caveat({
+      bug: 'HDFS-16689',
+      release: RELEASE,
+      what: 'the NameNode takes the last edits from a JournalNode that lags, misses some, and exits instead of becoming active',
+      isPossible: true,
+    });
   }
 
   private async readInTurn(): Promise<number> {

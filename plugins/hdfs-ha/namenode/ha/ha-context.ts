@@ -12,6 +12,7 @@ import { startActiveWork } from '../namesystem/active-work.ts';
 import { ActiveMonitors } from '../server/active-monitors.ts';
 import type { NameNodeCore } from '../server/core.ts';
 import { hasAvailableDiskSpace } from '../server/resource-checker.ts';
+import { checkOwnId } from '../startup/node-conf.ts';
 import { EditLogTailer } from './edit-log-tailer.ts';
 import { StandbyCheckpointer } from './standby-checkpointer.ts';
 
@@ -163,6 +164,7 @@ export class HAContext {
     log.info(LOGGER, `Starting services required for ${isObserver ? 'observer' : 'standby'} state`);
     image.editLog.openForRead();
     namesystem.startStandbyServices();
+    checkOwnId(node);
     this.tailer = new EditLogTailer(this.core, this.checkpointLock);
     void this.tailer.run();
     if (!isObserver && node.conf.read(hdfsKeys['dfs.ha.standby.checkpoints'])) {

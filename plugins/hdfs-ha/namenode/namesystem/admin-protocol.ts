@@ -72,6 +72,7 @@ export function serveAdministrators(ns: Namesystem): Served<Administration> {
     async metaSave(_, call) {
       ns.checkOperation('READ');
       checkSuperuser(ns, call);
+      ns.sys.caveat({ notModelled: 'hdfs dfsadmin -metasave', what: 'no file is written' });
       return null;
     },
     async reportBadBlocks({ blocks }, call) {

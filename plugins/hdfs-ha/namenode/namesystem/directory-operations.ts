@@ -90,7 +90,7 @@ export function verifyLimits(ns: Namesystem, path: string): void {
   const name = nameOf(path);
   const { maxComponentLength, maxDirectoryItems } = ns.settings;
   const length = utf8.encode(name).length;
-  if (length > maxComponentLength) {
+  if (maxComponentLength !== 0 && length > maxComponentLength) {
     throw new JavaException(
       HDFS.componentTooLong,
       `The maximum path component name limit of ${name} in directory ${parent} is exceeded: limit=${maxComponentLength} length=${length}`,

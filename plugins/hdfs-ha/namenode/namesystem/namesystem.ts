@@ -124,6 +124,7 @@ export class Namesystem {
     this.blocks.datanodes.markAllStale();
     this.blocks.redundancy.clear();
     this.blocks.reports.processAll();
+    this.safeMode.becomeActive();
     if (this.inSafeMode) return;
     this.context.log.info(
       'namenode.FSNamesystem',

@@ -14,7 +14,9 @@ import {
 } from '../snapshots/snapshot-changes.ts';
 import { setStoragePolicy } from '../storage-policies/storage-policy-protocol.ts';
 import { without, withXAttrs } from '../xattrs/xattr-protocol.ts';
+import { verifyLimits } from './directory-operations.ts';
 import { named, switchPolicy } from './erasure-protocol.ts';
+import { HDFS } from './exceptions.ts';
 import {
   addBlockTo,
   blockRead,
@@ -49,6 +51,7 @@ export function replayOp(ns: Namesystem, op: EditOp): void {
       return truncate(ns, op);
     case 'OP_MKDIR': {
       const { inodeId: id, permissions, timestamp: mtime } = op;
+      checkLimits(ns, op.path);
       ns.dir.addDirectory(op.path, { id, permissions, mtime });
       return;
     }
@@ -127,9 +130,21 @@ export function replayOp(ns: Namesystem, op: EditOp): void {
   }
 }
 
+/** A standby applies its own limits, and ends if they are lower. At its start it only complains. */
+function checkLimits(ns: Namesystem, path: string): void {
+  try {
+    verifyLimits(ns, path);
+  } catch (error) {
+    if (!(error instanceof JavaException) || ns.context.state() !== 'initializing') throw error;
+    const check = error.javaClass === HDFS.directoryFull ? 'MaxDirItems' : 'MaxComponentLength';
+    ns.context.log.error('namenode.NameNode', `FSDirectory.verify${check}: ${error.message}`);
+  }
+}
+
 function add(ns: Namesystem, op: EditOpOf<'OP_ADD'>): void {
   const old = ns.dir.lookup(op.path);
   if (old && op.overwrite) deleteInode(ns, old, op.mtime);
+  checkLimits(ns, op.path);
   const { inodeId: id, permissions, mtime, atime, replication, blockSize } = op;
   const file = ns.dir.addFile(
     op.path,

@@ -1,7 +1,7 @@
 /** Safe mode of `FSNamesystem`: at startup, manual, or because of low resources. */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
+import { JAVA, JavaException, RELEASE } from '../../../hadoop-common/door.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import type { StartupSafeMode } from './startup-safe-mode.ts';
@@ -14,6 +14,8 @@ const RESOURCES_LOW =
 export class NamesystemSafeMode {
   private manual = false;
   private resourcesLow = false;
+  /** Hadoop 3.3.6 would still be in safe mode. */
+  private hasForgotten = false;
 
   constructor(
     private readonly sys: System,
@@ -44,6 +46,7 @@ export class NamesystemSafeMode {
   }
 
   leave(): void {
+    this.hasForgotten = false;
     if (!this.on) {
       this.log.info('hdfs.StateChange', 'STATE* Safe mode is already OFF');
       return;
@@ -58,8 +61,18 @@ export class NamesystemSafeMode {
   /** The next active NameNode checks its resources again. */
   forgetResources(): void {
     const before = this.on;
+    this.hasForgotten ||= this.resourcesLow;
     this.resourcesLow = false;
     if (before && !this.on) this.sys.observe('safe-mode', { on: false });
+  }
+
+  becomeActive(): void {
+    if (!this.hasForgotten) return;
+    this.sys.caveat({
+      bug: 'HDFS-17368',
+      release: RELEASE,
+      what: 'the new active NameNode is still in safe mode, because its disk was full when it was last active',
+    });
   }
 
   /** An active HA NameNode lets clients retry. @throws SafeModeException, RetriableException */

@@ -74,17 +74,19 @@ async function loadNamesystem({ core }: NameNodeParts, first: string): Promise<v
   }
   log.info(FSNAMESYSTEM, `HA Enabled: ${node.haEnabled}`);
   const start = sys.clock.monotonic();
-  await storage.open();
+  const hasNewDirs = await storage.open();
   if (first === 'active') await editLog.openForWrite();
   else editLog.openForRead();
   const toAtLeastTxId = first === 'active' ? storage.maxSeenTxId() : 0;
   await image.load(namesystem, { toAtLeastTxId });
   const { namespaceId, clusterId, blockPoolId } = storage.namespaceInfo;
   sys.observe('storage-ids', { namespaceId, clusterId, poolId: blockPoolId });
+  const mustSave = hasNewDirs && !node.haEnabled;
   log.info(
     FSNAMESYSTEM,
-    `Need to save fs image? false (staleImage=false, haEnabled=${node.haEnabled}, isRollingUpgrade=false)`,
+    `Need to save fs image? ${mustSave} (staleImage=${hasNewDirs}, haEnabled=${node.haEnabled}, isRollingUpgrade=false)`,
   );
+  if (mustSave) await image.saveImage(namesystem, namesystem.lastAppliedTxId);
   const elapsed = Math.round(sys.clock.monotonic() - start);
   log.info(FSNAMESYSTEM, `Finished loading FSImage in ${elapsed} msecs`);
 }

@@ -10,7 +10,10 @@ const VOLUME = '/dev/sda1';
 
 export function hasAvailableDiskSpace(sys: System, log: Logger, node: NodeConf): boolean {
   const reserved = node.conf.read(hdfsKeys['dfs.namenode.resource.du.reserved']);
-  const free = sys.disk.freeBytes();
+  // Of the directories on one disk it watches one, and finds no space in it if it is gone.
+  const watched =
+    node.requiredEditsDirs.find((dir) => dir !== node.sharedEdits) ?? node.editsDirs.at(-1);
+  const free = watched === undefined || sys.disk.exists(watched) ? sys.disk.freeBytes() : 0;
   const available = free >= reserved;
   if (!available) {
     log.warn(

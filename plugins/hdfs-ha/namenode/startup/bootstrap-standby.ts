@@ -2,6 +2,7 @@
 
 import type { System } from '../../../../core/plugin/index.ts';
 import {
+  addressOf,
   type DaemonProcess,
   JAVA,
   JavaException,
@@ -17,7 +18,7 @@ import { assemble } from '../server/assemble.ts';
 import type { NameNodeCore } from '../server/core.ts';
 import { confirmFormat } from '../storage/confirm-format.ts';
 import { NNStorage } from '../storage/nn-storage.ts';
-import { describePeer, type NodeConf, type RemoteNameNode } from './node-conf.ts';
+import { checkOwnId, describePeer, type NodeConf, type RemoteNameNode } from './node-conf.ts';
 
 const LOGGER = 'ha.BootstrapStandby';
 
@@ -52,10 +53,12 @@ export async function bootstrapStandby(
   if (node.sharedEdits === undefined) {
     throw illegal('Shared edits storage is not enabled for this namenode.');
   }
+  checkOwnId(node);
   const { core } = assemble(daemon, node);
   const { log, image } = core;
   for (const { id, ipc } of node.others) {
     log.info(LOGGER, `Found nn: ${id}, ipc: ${socketAddressText(sys, ipc)}`);
+    if (!addressOf(sys, ipc.host)) throw new JavaException('java.lang.NullPointerException');
   }
   const found = await findNameNode(core);
   if (!found) return ERR_CODE_FAILED_CONNECT;

@@ -8,6 +8,7 @@ import { assemble, NAMENODE_LOGGER } from '../server/assemble.ts';
 import { startNameNode } from '../server/name-node.ts';
 import { newClusterId } from '../storage/storage-info.ts';
 import { bootstrapStandby } from './bootstrap-standby.ts';
+import { checkValues } from './check-values.ts';
 import { format } from './format.ts';
 import { initializeSharedEdits } from './initialize-shared-edits.ts';
 import { type NodeConf, nodeConfOf } from './node-conf.ts';
@@ -43,6 +44,7 @@ async function run(daemon: DaemonProcess, option: StartupOption): Promise<number
     return sys.fail(1, `hdfs namenode ${option.option} is not modelled`);
   }
   const node = nodeConfOf(sys, daemon.conf);
+  if (option.name !== 'bootstrapStandby') checkValues(node);
   switch (option.name) {
     case 'metadataVersion':
       sys.print(`HDFS Image Version: ${LAYOUT_VERSION}`);

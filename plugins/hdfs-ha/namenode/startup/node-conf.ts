@@ -52,7 +52,7 @@ export interface NodeConf {
   readonly others: readonly RemoteNameNode[];
 }
 
-/** @throws JavaException if no NameNode is configured on this host */
+/** @throws JavaException if the configuration is ambiguous */
 export function nodeConfOf(sys: System, conf: Configuration): NodeConf {
   const isLocal = localOn(sys);
   const nameserviceId = ownNameserviceId(conf, isLocal);
@@ -92,6 +92,15 @@ export function nodeConfOf(sys: System, conf: Configuration): NodeConf {
       http: nameNodeHttpAddress(conf, nameserviceId, id),
     })),
   };
+}
+
+/** For work that involves the other NameNodes. @throws JavaException on the wrong host */
+export function checkOwnId({ nameserviceId, nameNodeId }: NodeConf): void {
+  if (nameNodeId !== undefined) return;
+  throw new JavaException(
+    JAVA.illegalState,
+    `Could not determine own NN ID in namespace '${nameserviceId}'. Please ensure that this node is one of the machines listed as an NN RPC address, or configure dfs.ha.namenode.id`,
+  );
 }
 
 function serviceAddressOf(

@@ -75,23 +75,20 @@ export class NNStorage {
   async format(info: NamespaceInfo): Promise<void> {
     this.info = info;
     for (const dir of this.dirs) {
-      await withJavaIo(async () => {
-        const { disk } = this.sys;
-        const current = NNStorage.current(dir);
-        if (disk.exists(current)) disk.remove(current, { recursive: true });
-        disk.mkdir(current, { parents: true });
-        await this.writeVersion(dir);
-        await this.writeAtomically(`${current}/seen_txid`, '0\n');
-      });
+      await this.formatDir(dir);
       this.log.info(LOGGER, `Storage directory ${dir} has been successfully formatted.`);
     }
   }
 
-  /** `FSImage.recoverStorageDirs` @throws JavaException if one is missing, locked or unformatted */
-  async open(): Promise<void> {
+  /**
+   * Locks the directories. An empty one is formatted if another is not; returns whether any was.
+   * @throws JavaException if one is missing or locked, or all are empty
+   */
+  async open(): Promise<boolean> {
     for (const dir of this.dirs) {
-      if (!this.sys.disk.exists(dir)) {
-        this.log.warn(LOGGER, `Storage directory ${dir} does not exist`);
+      const problem = this.whyUnusable(dir);
+      if (problem) {
+        this.log.warn(LOGGER, problem);
         throw new JavaException(
           INCONSISTENT,
           `Directory ${dir} is in an inconsistent state: storage directory does not exist or is not accessible.`,
@@ -99,8 +96,32 @@ export class NNStorage {
       }
       await withJavaIo(() => this.lock(dir));
     }
-    for (const dir of this.dirs) this.readVersion(dir);
+    const empty = await withJavaIo(() => this.dirs.filter((dir) => !this.readVersion(dir)));
     if (!this.info) throw new JavaException(JAVA.io, 'NameNode is not formatted.');
+    for (const dir of empty) {
+      this.log.info('namenode.FSImage', `Storage directory ${dir} is not formatted.`);
+      this.log.info('namenode.FSImage', 'Formatting ...');
+      await this.formatDir(dir);
+    }
+    return empty.length > 0;
+  }
+
+  private whyUnusable(dir: string): string | undefined {
+    const { disk } = this.sys;
+    if (!disk.exists(dir)) return `Storage directory ${dir} does not exist`;
+    return disk.stat(dir).kind === 'directory' ? undefined : `${dir} is not a directory`;
+  }
+
+  /** @throws JavaException */
+  private formatDir(dir: string): Promise<void> {
+    return withJavaIo(async () => {
+      const { disk } = this.sys;
+      const current = NNStorage.current(dir);
+      if (disk.exists(current)) disk.remove(current, { recursive: true });
+      disk.mkdir(current, { parents: true });
+      await this.writeVersion(dir);
+      await this.writeAtomically(`${current}/seen_txid`, '0\n');
+    });
   }
 
   /** `CheckpointStorage.recoverCreate`: as {@link open}, but what is missing is created. */
@@ -134,12 +155,17 @@ export class NNStorage {
     this.locked = [];
   }
 
-  /** All images, newest first. */
+  /** All images, newest first. A directory with a damaged `seen_txid` does not count. */
   images(): readonly ImageFile[] {
     const found: ImageFile[] = [];
     for (const dir of this.imageDirs) {
       const current = NNStorage.current(dir);
       if (!this.sys.disk.exists(current)) continue;
+      if (Number.isNaN(this.seenTxId(dir))) {
+        const text = `Unable to determine the max transaction ID seen by ${NNStorage.describe(dir)}`;
+        this.log.warn('namenode.FSImageTransactionalStorageInspector', text);
+        continue;
+      }
       for (const name of this.sys.disk.list(current)) {
         const match = /^fsimage_(\d{19})$/.exec(name);
         if (match) found.push({ path: `${current}/${name}`, txid: Number(match[1]) });
@@ -150,11 +176,12 @@ export class NNStorage {
 
   /** The highest value in the `seen_txid` files. */
   maxSeenTxId(): number {
-    const seen = this.usable.map((dir) => {
-      const path = `${NNStorage.current(dir)}/seen_txid`;
-      return this.sys.disk.exists(path) ? Number.parseInt(this.sys.disk.readText(path), 10) : 0;
-    });
-    return Math.max(0, ...seen);
+    return Math.max(0, ...this.usable.map((dir) => this.seenTxId(dir) || 0));
+  }
+
+  private seenTxId(dir: string): number {
+    const path = `${NNStorage.current(dir)}/seen_txid`;
+    return this.sys.disk.exists(path) ? Number.parseInt(this.sys.disk.readText(path), 10) : 0;
   }
 
   /** `writeTransactionIdFileToStorage` */
@@ -211,9 +238,10 @@ export class NNStorage {
     await this.sys.disk.fsync(path);
   }
 
-  private readVersion(dir: string): void {
+  /** Returns whether the directory has one. */
+  private readVersion(dir: string): boolean {
     const path = `${NNStorage.current(dir)}/VERSION`;
-    if (!this.sys.disk.exists(path)) return;
+    if (!this.sys.disk.exists(path)) return false;
     const info = parseVersion(this.sys.disk.readText(path));
     if (!info) {
       throw new JavaException(
@@ -231,6 +259,7 @@ export class NNStorage {
       );
     }
     this.info = info;
+    return true;
   }
 
   /** `StorageDirectory.lock`: ignored if the process that holds it is dead. */

@@ -13,7 +13,19 @@ const POLL_MS = { tail: 5_000, truncate: 1_000, setrep: 10_000 };
 
 export const cat: FsCommand = {
   flags: ['ignoreCrc'],
+  ignored: { ignoreCrc: 'checksums are verified' },
   run: (call) => call.walk(call.args, (item) => show(call, item, 0)),
+};
+
+export const text: FsCommand = {
+  ...cat,
+  run: (call) =>
+    call.walk(call.args, (item) => {
+      if (/\.(gz|bz2|deflate|lz4|snappy|zst|seq|avro)$/.test(item.path)) {
+        call.sys.caveat({ notModelled: 'hdfs dfs -text', what: 'the file is not decoded' });
+      }
+      return show(call, item, 0);
+    }),
 };
 
 export const head: FsCommand = {
@@ -47,7 +59,8 @@ export const checksum: FsCommand = {
       const { algorithm, bytes } = isLocal
         ? { algorithm: 'NONE', bytes: '' }
         : await fileChecksum(reader, status);
-      call.sys.print(`${item.text}\t${algorithm}\t${bytes}`);
+      const more = call.has('v') ? `\tBlockSize=${status.blockSize}` : '';
+      call.sys.print(`${item.text}\t${algorithm}\t${bytes}${more}`);
     }),
 };
 
@@ -118,13 +131,13 @@ export const setrep: FsCommand = {
 
 /** @throws IllegalArgumentException */
 function leadingNumber(call: Call, what: string, least: 0 | 1): number {
-  const [text = ''] = call.args;
-  if (!/^[+-]?\d+$/.test(text)) {
+  const [word = ''] = call.args;
+  if (!/^[+-]?\d+$/.test(word)) {
     call.warn(`Illegal ${what}, a ${least ? 'positive' : 'non-negative'} integer expected`);
-    throw illegalArgument(`For input string: "${text}"`);
+    throw illegalArgument(`For input string: "${word}"`);
   }
-  if (Number(text) < least) throw illegalArgument(`${what} must be >= ${least}`);
-  return Number(text);
+  if (Number(word) < least) throw illegalArgument(`${what} must be >= ${least}`);
+  return Number(word);
 }
 
 function open(item: PathData): Promise<FileReader> {

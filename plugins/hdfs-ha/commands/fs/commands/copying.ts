@@ -24,6 +24,7 @@ const USUALLY_KEPT = 'top';
 
 export const put: FsCommand = {
   flags: ['f', 'p', 'l', 'd'],
+  ignored: { l: 'the file gets the usual replicas on disks, not a single one in memory' },
   valued: THREADS,
   async run(call) {
     const { sources, destination } = await ends(call, 'local');
@@ -40,6 +41,7 @@ export const put: FsCommand = {
 
 export const get: FsCommand = {
   flags: ['crc', 'ignoreCrc', 'p', 'f'],
+  ignored: { crc: 'no file of checksums is written', ignoreCrc: 'checksums are verified' },
   valued: THREADS,
   async run(call) {
     const [words, last] = split(call);

@@ -1,6 +1,7 @@
 /** Commands that make and remove files, directories and snapshots. */
 
 import { illegalArgument } from '../../../../../core/java/index.ts';
+import { confirmPrompt } from '../../../../hadoop-common/door.ts';
 import type { Call, FsCommand } from '../command.ts';
 import { parseTimestamp } from '../format.ts';
 import { type NameNode, namenodeOf } from '../namenode.ts';
@@ -35,11 +36,21 @@ export const rm: FsCommand = {
     await call.visit(items, async (item) => {
       if (item.isDirectory && !takesTrees) throw isDirectory(item.text);
       if (!call.has('skipTrash') && (await moveToTrash(context, item))) return;
+      if (call.has('safely') && !(await isConfirmed(call, item))) return;
       if (!(await item.fs.delete(item.path, takesTrees))) throw pathIO(item.text);
       sys.print(`Deleted ${item.text}`);
     });
   },
 };
+
+async function isConfirmed({ context, sys }: Call, { fs, path }: PathData): Promise<boolean> {
+  if (context.safeFiles <= 0) return true;
+  const { fileCount } = await fs.contentSummary(path);
+  if (fileCount <= context.safeFiles) return true;
+  if (await confirmPrompt(sys, `Proceed deleting ${fileCount} files?`)) return true;
+  sys.stderr.write('Delete aborted at user request.\n\n');
+  return false;
+}
 
 export const rmdir: FsCommand = {
   flags: ['-ignore-fail-on-non-empty'],

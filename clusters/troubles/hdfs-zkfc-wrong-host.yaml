@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+name: the failover controller does not find its NameNode
+exercise:
+  message: "Could not get the namenode ID of this node"
+  task: "The failover controller on m2 runs."
+  reason: "A failover controller looks for a dfs.namenode.rpc-address that is an address of its own host. The host has no NameNode, or its name resolves to another address."
+  cure: "Run zkfc on the hosts of the NameNodes. If this is one of them, correct its name in /etc/hosts, or set dfs.ha.namenode.id."
+  zh:
+    task: "让 m2 上的 ZKFC 运行起来。"
+    reason: "ZKFC 会在 dfs.namenode.rpc-address 中查找属于本机的地址。这台主机上没有 NameNode，或者它的主机名被解析成了别的地址。"
+    cure: "在 NameNode 所在的主机上运行 zkfc。如果本机就是其中之一，请修正 /etc/hosts 中的主机名，或设置 dfs.ha.namenode.id。"
+cluster: ../ha-hdfs/cluster.yaml
+timeline:
+  - { host: m2, run: hdfs --daemon stop zkfc }
+  - host: m3
+    run: hdfs zkfc
+    exit: 1
+    expect: { output: { contains: Could not get the namenode ID of this node } }
+  - { as: cure, host: m2, run: hdfs --daemon start zkfc }
+eventually: { process: DFSZKFailoverController, host: m2, is: running }

@@ -1,0 +1,96 @@
+/** The values with which a NameNode refuses to start or to format, and what it says of them. */
+
+import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
+import { hdfsKeys } from '../../keys/index.ts';
+import type { NodeConf } from './node-conf.ts';
+
+type Name = keyof typeof hdfsKeys;
+type Range = readonly [
+  isGood: (value: number) => boolean,
+  say: (name: Name, value: string) => string,
+];
+
+const isPositive = (value: number) => value > 0;
+const invalid = (right: string) => (name: Name, value: string) =>
+  `${name} = '${value}' is invalid. It should be a ${right}.`;
+
+const RANGES: Readonly<Partial<Record<Name, Range>>> = {
+  'dfs.namenode.num.checkpoints.retained': [
+    isPositive,
+    () => 'Must retain at least one checkpoint',
+  ],
+  'dfs.namenode.num.extra.edits.retained': [
+    (value) => value >= 0,
+    (name) => `${name} must not be negative`,
+  ],
+  'dfs.namenode.stale.datanode.interval': [isPositive, invalid('positive non-zero value')],
+  'dfs.namenode.invalidate.work.pct.per.iteration': [
+    (value) => value > 0 && value <= 1,
+    invalid('positive, non-zero float value, not greater than 1.0f, to indicate a percentage'),
+  ],
+  'dfs.namenode.replication.work.multiplier.per.iteration': [
+    isPositive,
+    invalid('positive, non-zero integer value'),
+  ],
+  'dfs.namenode.lease-recheck-interval-ms': [
+    isPositive,
+    (name) => `${name} must be greater than zero`,
+  ],
+  'dfs.namenode.fs-limits.max-xattr-size': [
+    (value) => value > 0 && value <= 32_768,
+    (name, value) =>
+      `The maximum size of an xattr should be ${Number(value) > 0 ? '<= maximum size hard limit 32768' : '> 0'}: (${name}).`,
+  ],
+  'dfs.namenode.fs-limits.max-xattrs-per-inode': [
+    (value) => value >= 0,
+    (name) => `Cannot set a negative limit on the number of xattrs per inode (${name}).`,
+  ],
+  'dfs.namenode.fs-limits.max-directory-items': [
+    (value) => value > 0 && value <= 6_400_000,
+    (name) => `Cannot set ${name} to a value less than 1 or greater than 6400000`,
+  ],
+};
+
+const MIN = 'dfs.namenode.replication.min';
+const MAX = 'dfs.replication.max';
+const MAINTENANCE = 'dfs.namenode.maintenance.replication.min';
+
+/** Pairs of which the first may not be greater than the second. */
+const ORDERS = [
+  [MAX, 32_767],
+  [MIN, MAX],
+  [MAINTENANCE, 'dfs.replication'],
+] as const;
+
+/** @throws JavaException for the first bad value */
+export function checkValues(node: NodeConf): void {
+  const { conf } = node;
+  checkEditsDirs(node);
+  for (const [name, [isGood, say]] of Object.entries(RANGES) as [Name, Range][]) {
+    if (isGood(Number(conf.read<unknown>(hdfsKeys[name])))) continue;
+    throw new JavaException(JAVA.illegalArgument, say(name, conf.get(name)?.trim() ?? ''));
+  }
+  const number = (term: string | number) =>
+    Number(typeof term === 'number' ? term : conf.get(term));
+  const text = (term: string | number) =>
+    typeof term === 'number' ? term : `${term} = ${number(term)}`;
+  const unexpected = (what: string) =>
+    new JavaException(JAVA.io, `Unexpected configuration parameters: ${what}`);
+  if (number(MIN) <= 0) throw unexpected(`${text(MIN)} <= 0`);
+  for (const [less, more] of ORDERS) {
+    if (number(less) > number(more)) throw unexpected(`${text(less)} > ${text(more)}`);
+  }
+}
+
+function checkEditsDirs({ editsDirs, requiredEditsDirs, sharedEdits }: NodeConf): void {
+  if (/,\s*\S/.test(sharedEdits ?? '')) {
+    throw new JavaException(JAVA.io, 'Multiple shared edits directories are not yet supported');
+  }
+  const stray = requiredEditsDirs.find((dir) => dir !== sharedEdits && !editsDirs.includes(dir));
+  if (stray === undefined) return;
+  const uris = (dirs: readonly string[]) => `[${dirs.map((dir) => `file:${dir}`).join(', ')}]`;
+  throw new JavaException(
+    JAVA.illegalArgument,
+    `Required edits directory file:${stray} not found: dfs.namenode.edits.dir=${uris(editsDirs)}; dfs.namenode.edits.dir.required=${uris(requiredEditsDirs)}; dfs.namenode.shared.edits.dir=[${sharedEdits ?? ''}]`,
+  );
+}
