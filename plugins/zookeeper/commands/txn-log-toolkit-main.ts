@@ -117,7 +117,8 @@ async function handle(sys: System, path: string, options: CommandLine): Promise<
 function show(sys: System, { records }: StoredLog): void {
   for (const { bytes, isSound } of records) {
     const text = txnText(bytes);
-    sys.stdout.write(isSound ? text : `CRC ERROR - ${text}${text}`);
+    if (!isSound) sys.stdout.write(`CRC ERROR - ${text}`);
+    sys.stdout.write(text);
   }
 }
 
