@@ -4,9 +4,9 @@
  */
 
 /** The event is out of date in this state, on purpose. */
-export const IGNORE = '-';
+const IGNORE = '-';
 /** The event waits for the next state. */
-export const LATER = 'later';
+const LATER = 'later';
 
 type Columns = readonly (readonly string[])[];
 type Rows<C extends Columns> = Readonly<Record<string, { readonly [K in keyof C]: string }>>;
