@@ -1,5 +1,7 @@
 /** Plays the cluster without a fault, and leaves out the services that do not work even then. */
 
+import type { Span } from '../plugin/source.ts';
+import { startCommand } from '../scenario/check/start-roles.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import type { BrokenService, Outcome } from './assessment.ts';
 import type { ClusterDraft } from './cluster-files.ts';
@@ -7,7 +9,7 @@ import type { Leaders } from './failures.ts';
 import { leadersAt, outcomeOf } from './outcome.ts';
 import { type Played, Player, type Playground } from './player.ts';
 import { type Setting, withoutFault } from './scenarios.ts';
-import { nameOf, servicesOf } from './services.ts';
+import { nameOf, type Service, servicesOf } from './services.ts';
 import { keysNamedIn } from './user-keys.ts';
 import { plainOf } from './yaml-text.ts';
 
@@ -43,9 +45,11 @@ export async function findBaseline(
   const files = new Map<string, string>();
   const idle = new Set(without);
   const unstarted = new Set<string>();
+  let whole: LoadedCluster | undefined;
   for (let draft = first; ; ) {
     const player = new Player(ground, draft, folder);
     const cluster = await player.cluster();
+    whole ??= cluster;
     const { model, registry } = cluster;
     const services = servicesOf(registry.plugins, model).filter(
       ({ plugin }) => !idle.has(plugin.name),
@@ -64,7 +68,7 @@ export async function findBaseline(
         files,
       };
     }
-    const inStage = /^\(plugin (.+)\)$/.exec(failure.at.file)?.[1];
+    const inStage = ownersOfSteps(whole).get(steps.find(({ passed }) => !passed)?.title ?? '');
     // The first service whose clients fail: the later ones may only need it.
     const unserved = services.find(
       ({ handle }) =>
@@ -75,7 +79,7 @@ export async function findBaseline(
     for (const [path, text] of kept.files) files.set(path, text);
     const scenario = `${folder}broken-${plugin?.name ?? 'cluster'}/without-a-fault.yaml`;
     files.set(scenario, withoutFault(setting).text);
-    const log = logOf(played, unserved?.handle).map((line) => line.slice(0, MOST_LOG_COLUMNS));
+    const log = logOf(played, unserved).map((line) => line.slice(0, MOST_LOG_COLUMNS));
     broken.push({
       service: plugin ? nameOf(plugin) : 'The cluster',
       why: inStage
@@ -87,16 +91,9 @@ export async function findBaseline(
       keys: keysNamedIn(log, plugin, first),
       scenario,
     });
-    if (!plugin) return { baseline: undefined, broken, files };
+    if (!plugin || unstarted.has(plugin.name)) return { baseline: undefined, broken, files };
     idle.add(plugin.name);
-    if (inStage)
-      draft = {
-        ...draft,
-        stages: stagesWithout(
-          unstarted.add(inStage),
-          await new Player(ground, first, folder).cluster(),
-        ),
-      };
+    if (inStage) draft = { ...draft, stages: stagesWithout(unstarted.add(inStage), whole) };
   }
 }
 
@@ -109,12 +106,17 @@ function whyOf({ result: { failure, steps } }: Played): string {
 /** The error of the clients, else the last warnings of a daemon, else the end of a command's output. */
 function logOf(
   { result: { failure, steps } }: Played,
-  workload: string | undefined,
+  unserved: Service | undefined,
 ): readonly string[] {
   const { log, outages } = failure!;
-  const said = outages?.find((one) => one.workload === workload)?.said;
+  const said = outages?.find((one) => one.workload === unserved?.handle)?.said;
   if (said) return [said];
-  if (log)
+  // If clients fail, the last warning of another service's daemon is no reason.
+  const isOwn =
+    !unserved ||
+    log?.process === unserved.workload.workload ||
+    Object.hasOwn(unserved.plugin.roles ?? {}, log?.process ?? '');
+  if (log && isOwn)
     return log.lines.map((line, at) => (at === 0 ? `${log.host} ${log.process}: ${line}` : line));
   const output = steps.find(({ passed }) => !passed)?.commands.at(-1)?.output ?? [];
   const lines = output.flatMap(({ stream, text }) =>
@@ -123,18 +125,44 @@ function logOf(
   return lines.filter((line) => !/\bINFO\b|^[/*]+|^[A-Z]+_MSG/.test(line)).slice(-MOST_LOG_LINES);
 }
 
-function stagesWithout(plugins: ReadonlySet<string>, { stages, written }: LoadedCluster) {
-  const isKept = (file: string) => ![...plugins].some((name) => file === `(plugin ${name})`);
+/** The plugin of each step of the stages, by its title. HDFS starts ZooKeeper too, to format it. */
+function ownersOfSteps({
+  stages,
+  registry,
+}: LoadedCluster): ReadonlyMap<string, string | undefined> {
+  const roles = [...registry.roles].filter(([, { plugin }]) =>
+    registry.plugins.some(({ name, service }) => name === plugin && service),
+  );
+  const steps = [...stages.values()].flatMap((stage) => (stage.at ? [] : stage.steps));
+  return new Map(
+    steps.map(({ title, at }) => {
+      const words = title.split(/\W+/);
+      const role = roles.find(
+        ([name, { definition }]) =>
+          words.includes(name) || title.includes(startCommand(name, definition)),
+      );
+      return [title, role?.[1].plugin ?? pluginAt(at)];
+    }),
+  );
+}
+
+function pluginAt({ file }: Span): string | undefined {
+  return /^\(plugin (.+)\)$/.exec(file)?.[1];
+}
+
+function stagesWithout(plugins: ReadonlySet<string>, cluster: LoadedCluster) {
+  const { stages, written } = cluster;
+  const owners = ownersOfSteps(cluster);
   const ofPlugins = ['formatted', 'running']
     .map((name) => stages.get(name)!)
     .filter(({ at }) => !at);
   return Object.fromEntries(
     ofPlugins.map(({ name, steps }) => {
-      const kept = steps.filter(({ at }) => isKept(at.file));
-      return [
-        name,
-        [...kept.map((step) => plainOf(written.get(step)!, (_, { text }) => text)), { wait: '1s' }],
-      ];
+      const kept = steps.filter(
+        ({ title, at }) => ![owners.get(title), pluginAt(at)].some((one) => plugins.has(one ?? '')),
+      );
+      const plain = kept.map((step) => plainOf(written.get(step)!, (_, { text }) => text));
+      return [name, [...plain, { wait: '1s' }]];
     }),
   );
 }

@@ -81,6 +81,18 @@ conf: ./etc
     });
   });
 
+  test('blames ZooKeeper if it does not start, and goes on with an HDFS that does not need it', async () => {
+    const here = project({
+      ...PLAIN_HDFS,
+      'etc/zoo.cfg': zooCfg(['ash', 'elm', 'oak'], 'syncLimit=0'),
+    });
+    const { broken, services } = await here.assess('etc', '--only', 'disk of w1');
+    expect({ broken, services }).toMatchObject({
+      broken: [{ service: 'ZooKeeper' }],
+      services: ['HDFS'],
+    });
+  });
+
   test('loses a rack that has two of three servers, also from a cluster file', async () => {
     const here = project({
       ...HA,

@@ -36,7 +36,7 @@ export function understood({ path, source, hosts, assumptions }: Understanding):
   for (const { name, rack, isGuessed, daemons } of hosts) {
     const roles = daemons.map((one) => guess(one.role, one.isGuessed)).join(', ') || 'no daemons';
     const what = rack === undefined ? roles : `${roles}; in ${rack}`;
-    groups.set(what, [...(groups.get(what) ?? []), guess(name, isGuessed)]);
+    groups.set(what, [...(groups.get(what) ?? []), guess(name, isGuessed && daemons.length > 0)]);
   }
   const table = [...groups].map(([what, names]) => [{ text: some(names) }, { text: what }]);
   const isGuess = table.flat().some(({ text }) => text.includes('?'));
@@ -93,7 +93,7 @@ export function summary(assessment: Assessment): Block[] {
       : []),
     ...section('Single points of failure', points),
     ...section(
-      'No recovery without an operator',
+      `No recovery within ${duration(waitMs)}`,
       waits.map(({ name }) => name),
     ),
   ];

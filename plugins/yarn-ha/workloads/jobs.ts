@@ -82,7 +82,10 @@ class JobRunner {
 
   async prepare(): Promise<void> {
     await persistently(this.sys, async () => {
-      const file = await jobClient(this.sys).fs.create(this.input, { overwrite: true });
+      const { fs } = jobClient(this.sys);
+      // A client that asks all NameNodes repeats a refused first call for minutes. This one finds the active one.
+      await fs.status(this.folder);
+      const file = await fs.create(this.input, { overwrite: true });
       await file.write(new TextEncoder().encode(WORDS));
       await file.close();
     });
