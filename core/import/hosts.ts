@@ -126,7 +126,7 @@ export class Hosts {
     const name = written.replace(/\.$/, '');
     if (isIPv4(name)) {
       if (isRoutable(name) && !this.find(name)) host.address ??= name;
-    } else if (hostName(name) === name) {
+    } else if (hostName(name) === name || SELECTOR_WORDS.includes(name)) {
       const known = [host.name, shortName(host.name), ...host.aliases];
       if (!known.some((one) => one.toLowerCase() === name.toLowerCase())) host.aliases.add(name);
     }

@@ -3,7 +3,6 @@
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
 import type { PluginDefinition } from '../plugin/define.ts';
 import type { Problem } from '../plugin/source.ts';
-import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
 
 export const CLUSTER = 'cluster.yaml';
 
@@ -62,15 +61,4 @@ export interface ImportProblems {
   readonly problems: readonly Problem[];
   /** The text of each file, by its name in the problems. */
   readonly sources: ReadonlyMap<string, string>;
-}
-
-/**
- * Loads scenarios that exist only in memory, beside the files of an import.
- * @param texts path in `into` -> text; a scenario says `cluster: ./cluster.yaml`
- */
-export function loadImported(
-  { into, files }: Pick<ImportedCluster, 'into' | 'files'>,
-  texts: ReadonlyMap<string, string>,
-): Promise<LoadedFiles> {
-  return loadScenarios([...texts.keys()], { cwd: into, texts: new Map([...files, ...texts]) });
 }

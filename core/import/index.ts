@@ -6,4 +6,4 @@
 export { hostTable } from './host-table.ts';
 export { importCluster } from './import-cluster.ts';
 export type * from './imported.ts';
-export { CLUSTER, loadImported } from './imported.ts';
+export { CLUSTER } from './imported.ts';

@@ -2,7 +2,6 @@
 
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { ImportSource, PluginDefinition } from '../plugin/define.ts';
-import { listOf } from '../plugin/problem.ts';
 import type { Reading } from './reading.ts';
 import type { Systems } from './systems.ts';
 
@@ -51,8 +50,7 @@ export function choosePlugins(
   const assumptions = [...reasons.values()].flatMap((why) => why || []);
   if (listed.length === 0) {
     const why =
-      assumptions.join(' ') ||
-      `It has only ${listOf([...new Set(copies.map(({ name }) => name))])}.`;
+      assumptions.join(' ') || 'It has no daemon that is simulated, and no file with keys of one.';
     throw new QuorateError('import/nothing-to-play', { path, why });
   }
   const needed = new Set(listed.map(({ name }) => name));

@@ -163,7 +163,8 @@ function imageKeys(container: Container): ImageKey[] {
 }
 
 export function namedHosts(host: HostPlan): NamedHost[] {
-  return namedServers(host).map(([, name]) => ({ name, role: ROLE }));
+  const names = namedServers(host).map(([, name]) => name);
+  return names.filter((name) => /^[\w.-]+$/.test(name)).map((name) => ({ name, role: ROLE }));
 }
 
 export function missingConf(

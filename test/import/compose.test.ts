@@ -243,7 +243,7 @@ describe('daemons', () => {
     expect(placed).toEqual({
       one: master,
       two: master,
-      oak: 'JournalNode QuorumPeerMain',
+      oak: 'DataNode? JournalNode QuorumPeerMain',
       fir: 'DataNode?',
     });
   });

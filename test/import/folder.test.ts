@@ -183,6 +183,23 @@ describe('what is not modelled', () => {
     ).toBeUndefined();
   });
 
+  test('jobs of Hadoop 2 get the web addresses of ResourceManagers, and those of Tez run on YARN', async () => {
+    const yarn = site({
+      [`${RM}.ha.enabled`]: 'true',
+      [`${RM}.ha.rm-ids`]: 'a,b',
+      [`${RM}.hostname.a`]: 'ash',
+      [`${RM}.hostname.b`]: 'elm',
+    });
+    const { key } = await imported({
+      'core-site.xml': HDFS['core-site.xml'],
+      slaves: 'w1\n',
+      'yarn-site.xml': yarn,
+      'mapred-site.xml': JOBS.replace('>yarn<', '>yarn-tez<'),
+    });
+    expect(key('w1', 'yarn-site.xml', `${RM}.webapp.address.b`)).toBe('elm:8088');
+    expect(key('w1', 'mapred-site.xml', 'mapreduce.framework.name')).toBe('yarn');
+  });
+
   test('blanks behind a server are dropped only for the ZooKeeper of Hadoop 2', async () => {
     const files = {
       'core-site.xml': HDFS['core-site.xml'],

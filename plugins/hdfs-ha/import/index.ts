@@ -32,6 +32,8 @@ import { PROVIDER } from './missing-conf.ts';
 /** Names of hosts that do the work, and of hosts that only use the cluster. */
 const WORKER = /worker|slave|data(?!base)|^dn\b|^dn\d/i;
 const USER = /client|edge|gateway|hive|spark|hue|jupyter|history/i;
+/** Small clusters have the third of these on a worker. */
+const VOTERS = ['QuorumPeerMain', 'JournalNode'];
 
 export const importing: ImportHints = {
   daemons: {
@@ -84,6 +86,7 @@ function likelyWorkers(cluster: DraftCluster, nameNode: DraftHost): [DraftHost[]
   const usable = cluster.hosts.filter(({ name, kind }) => kind !== undefined && !USER.test(name));
   const alike = usable.filter(({ kind }) => kind === nameNode.kind);
   const named = usable.filter(({ name }) => WORKER.test(name));
+  const isIdle = ({ roles, shown }: DraftHost) => roles.length + shown.length === 0;
   const choices: [DraftHost[], string][] = [
     [
       named.filter((host) => alike.includes(host) || host.kind?.startsWith('./')),
@@ -91,7 +94,11 @@ function likelyWorkers(cluster: DraftCluster, nameNode: DraftHost): [DraftHost[]
     ],
     [named, 'on the hosts with the name of a worker'],
     [
-      alike.filter(({ roles, shown }) => roles.length + shown.length === 0),
+      alike.some(isIdle)
+        ? alike.filter(
+            (host) => host.shown.length === 0 && host.roles.every((role) => VOTERS.includes(role)),
+          )
+        : [],
       'on the hosts without a master',
     ],
     [usable.filter(({ roles }) => roles.includes('HRegionServer')), 'beside the RegionServers'],

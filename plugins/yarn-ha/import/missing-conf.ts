@@ -11,11 +11,13 @@ import {
   unset,
 } from '../../hadoop-common/door.ts';
 import { yarnKeys } from '../keys/index.ts';
+import { plannedManagers } from '../resourcemanager/placement.ts';
 
 const STORES = 'org.apache.hadoop.yarn.server.resourcemanager.recovery';
 export const ZK_STORE = `${STORES}.ZKRMStateStore`;
 const STORE = 'yarn.resourcemanager.store.class';
 const SCHEDULER = yarnKeys['yarn.resourcemanager.scheduler.class'];
+const FRAMEWORK = 'mapreduce.framework.name';
 const CLASS_PATH = 'mapreduce.application.classpath';
 const LOGINS = {
   'yarn.resourcemanager.keytab': 'yarn.resourcemanager.principal',
@@ -26,6 +28,7 @@ const LOGINS = {
 export function missingConf(host: HostPlan, _texts: unknown, source: ImportSource): MissingConf[] {
   return [
     ...standIns(host),
+    ...webAddresses(host, source),
     ...ofDaemons(host, source),
     ...classPath(host, source),
     ...keyTables(host, source, 'yarn-site.xml', LOGINS),
@@ -45,10 +48,24 @@ function standIns(host: HostPlan): MissingConf[] {
       `The ${scheduler}Scheduler is not modelled. The CapacityScheduler stands in for it.`,
       { 'yarn-site.xml': scheduler ? { [SCHEDULER.name]: SCHEDULER.default! } : {} },
     ),
+    ...assumed('Tez is not modelled. Jobs run as MapReduce.', {
+      'mapred-site.xml': keys.get(FRAMEWORK) === 'yarn-tez' ? { [FRAMEWORK]: 'yarn' } : {},
+    }),
     ...assumed('The state store in LevelDB is not modelled. One in HDFS stands in for it.', {
       'yarn-site.xml': isLevelDb ? onDisk : {},
     }),
   ];
+}
+
+/** The masters of jobs in Hadoop 3 end if one of several ResourceManagers has no web address. */
+function webAddresses(host: HostPlan, source: ImportSource): MissingConf[] {
+  const managers = releaseOf(host, source)?.major === 2 ? plannedManagers(host) : [];
+  const site = managers.flatMap(({ id, host: name }) =>
+    id && name ? [[`yarn.resourcemanager.webapp.address.${id}`, `${name}:8088`]] : [],
+  );
+  return assumed('Each ResourceManager gets its web address, which only Hadoop 3 demands.', {
+    'yarn-site.xml': unset(host, Object.fromEntries(site)),
+  });
 }
 
 /** Files for clients have no key of NodeManagers, and managers of clusters have their own defaults. */
@@ -61,9 +78,24 @@ function ofDaemons(host: HostPlan, { isManaged, texts }: ImportSource): MissingC
   );
   if (!isManaged && !isForClients(host, 'yarn-site.xml', ofNodes) && !(lacksEdits && hasNone))
     return [];
-  return assumed('No key says what NodeManagers serve. They have the shuffle of MapReduce.', {
-    'yarn-site.xml': unset(host, { 'yarn.nodemanager.aux-services': 'mapreduce_shuffle' }),
+  // A node is at least as large as the largest container, or the ResourceManager refuses that.
+  const sizes = [
+    ['memory-mb', 'mb'],
+    ['cpu-vcores', 'vcores'],
+  ].flatMap(([own, largest]) => {
+    const [key, value] = [
+      `yarn.nodemanager.resource.${own}`,
+      plannedKeys(host).get(`yarn.scheduler.maximum-allocation-${largest}`),
+    ];
+    return Number(value) > (largest === 'mb' ? 8_192 : 8) ? [[key, value!.trim()]] : [];
   });
+  const site = {
+    'yarn.nodemanager.aux-services': 'mapreduce_shuffle',
+    ...Object.fromEntries(sizes),
+  };
+  const why =
+    'Keys of NodeManagers are missing. They have the shuffle of MapReduce, and room for the largest container.';
+  return assumed(why, { 'yarn-site.xml': unset(host, site) });
 }
 
 /**
@@ -73,7 +105,7 @@ function ofDaemons(host: HostPlan, { isManaged, texts }: ImportSource): MissingC
 function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
   const keys = plannedKeys(host);
   if (
-    keys.get('mapreduce.framework.name') !== 'yarn' ||
+    !keys.get(FRAMEWORK)?.startsWith('yarn') ||
     keys.get('mapreduce.application.framework.path') !== undefined
   )
     return [];

@@ -4,7 +4,7 @@ import { bool, choice, float, hadoopKeys, int, list, ms, text } from '../../hado
 
 export const mapReduceKeys = hadoopKeys('mapred-site.xml', {
   'mapreduce.framework.name': choice(
-    ['local', 'classic', 'yarn'],
+    ['local', 'classic', 'yarn', 'yarn-tez'],
     'local',
     'where jobs run: on YARN, or in their client',
   ),
