@@ -95,12 +95,12 @@ export class BlockReports {
 
   private replica(message: ReportedReplica, hint?: DatanodeDescriptor): void {
     const { storage, block, state } = message;
-    this.queued.supersede(storage, block);
+    const stored = this.blocks.get(block.id);
+    this.queued.supersede(storage, block, stored?.stamp);
     if (this.postponing && block.stamp > this.blocks.host.generationStamp()) {
       this.queued.enqueue(message);
       return;
     }
-    const stored = this.blocks.get(block.id);
     if (state === null) {
       this.blocks.redundancy.invalidates.remove(block.id, storage.node);
       if (stored) this.deleted(stored, storage);

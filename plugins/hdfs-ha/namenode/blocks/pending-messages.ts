@@ -13,7 +13,7 @@ export interface ReportedReplica {
 }
 
 export class PendingDatanodeMessages {
-  /** Blocks of which Hadoop 3.3.6 would still have a message with an old stamp. */
+  /** Blocks of which Hadoop 3.3.6 would still have a message that is older than the edits. */
   readonly outdated = new Set<number>();
   private readonly queues = new Map<number, readonly ReportedReplica[]>();
 
@@ -24,11 +24,11 @@ export class PendingDatanodeMessages {
   }
 
   /** A new message about a replica replaces older ones from the same storage. */
-  supersede(storage: StorageInfo, block: Block): void {
+  supersede(storage: StorageInfo, block: Block, knownStamp = 0): void {
     if (mutant(this.sys, 'hdfs-16987')) return;
     const queue = this.take(block.id);
     const isOutdated = (old: ReportedReplica) =>
-      old.storage === storage && old.state !== null && old.block.stamp < block.stamp;
+      old.storage === storage && old.state !== null && old.block.stamp < knownStamp;
     if (queue.some(isOutdated)) this.outdated.add(block.id);
     const kept = queue.filter((message) => message.storage !== storage);
     if (kept.length > 0) this.queues.set(block.id, kept);
