@@ -2,15 +2,24 @@
 
 import type { Lock } from '../../../core/plugin/index.ts';
 import { holding, JavaException, withJavaIo } from '../../hadoop-common/door.ts';
+import type { SegmentWriter } from '../edits/segment-writer.ts';
 import type { NamespaceInfo } from '../protocol.ts';
 import type { JNStorage } from './jn-storage.ts';
 import type { JournalContext, JournalHost } from './journal-context.ts';
 import { QJOURNAL_EXCEPTIONS } from './journal-exceptions.ts';
 import { JournaledEditsCache } from './journaled-edits-cache.ts';
 import { LOGGER } from './loggers.ts';
-import type { OpenSegment } from './open-segment.ts';
 import { SegmentFiles } from './segment-files.ts';
 import { WriterEpochs } from './writer-epochs.ts';
+
+export interface OpenSegment {
+  readonly file: SegmentWriter;
+  readonly layoutVersion: number;
+  readonly first: number;
+  /** One before `first` while it is empty. */
+  last: number;
+  digest: number;
+}
 
 export class Journal implements JournalContext {
   cache: JournaledEditsCache | undefined;

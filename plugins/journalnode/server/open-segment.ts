@@ -7,24 +7,14 @@
 import { JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { describeEditLog, findEditLog } from '../edits/edit-log-file.ts';
 import { digestOfEncoded } from '../edits/edits-digest.ts';
-import type { SegmentWriter } from '../edits/segment-writer.ts';
 import { mutant } from '../mutants.ts';
 import type { QJournalProtocol } from '../protocol.ts';
-import type { Journal } from './journal.ts';
+import type { Journal, OpenSegment } from './journal.ts';
 import { ioError, outOfSync } from './journal-exceptions.ts';
 
 const SLOW_SYNC_MS = 1_000;
 
 type Params<M extends keyof QJournalProtocol> = Parameters<QJournalProtocol[M]>[0];
-
-export interface OpenSegment {
-  readonly file: SegmentWriter;
-  readonly layoutVersion: number;
-  readonly first: number;
-  /** One before `first` while it is empty. */
-  last: number;
-  digest: number;
-}
 
 export async function startSegment(
   journal: Journal,
