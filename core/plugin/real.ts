@@ -53,6 +53,8 @@ export interface RealRole {
   readonly first?: string;
   /** State -> the line that shows it. */
   readonly states?: Readonly<Record<string, RegExp>>;
+  /** The line by which its start has failed. States that it logs while it cleans up do not count. */
+  readonly failed?: RegExp;
   /** The line whose first group is the rank of the next state, as `Number` reads it. */
   readonly rank?: RegExp;
   readonly events?: readonly RealEvent[];

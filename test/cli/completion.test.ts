@@ -43,7 +43,7 @@ describe('what is offered', () => {
     [['va'], ['validate']],
     [
       ['run', '--s'],
-      ['--seed', '--seeds', '--shard'],
+      ['--seed', '--seeds', '--shard', '--slack', '--software'],
     ],
     [['run', '--seed', '3', '--see'], ['--seeds']],
     [

@@ -13,6 +13,14 @@ interface KnownDifference {
 
 /** By the name of the scenario. */
 export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
+  'hbase: hbase.cluster.distributed is removed on all hosts, before a start': {
+    at: ['4 result'],
+    why: 'false green: the real master tries to start a ZooKeeper of its own, and ends',
+  },
+  'hbase: hbase.rootdir is removed on a backup, before a start': {
+    at: ['4 result'],
+    why: 'the real master starts, and ends only when it becomes active',
+  },
   'the machine of a RegionServer loses power': {
     at: ['3 time'],
     why: 'real HBase recovers after 75 s, the simulation after 36 to 42 s: real servers wait several times for the dead DataNode',

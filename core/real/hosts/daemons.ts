@@ -9,6 +9,7 @@ interface Daemon {
   readonly program: string;
   readonly startedAtMs: number;
   isUp: boolean;
+  hasFailed?: boolean;
   state?: string;
   rank?: number;
 }
@@ -44,6 +45,8 @@ export class Daemons {
     const daemon = this.living.get(pid);
     const role = daemon && this.roles.get(daemon.program);
     if (!daemon || !role) return [];
+    daemon.hasFailed ||= role.failed?.test(line);
+    if (daemon.hasFailed) return [];
     daemon.isUp ||= role.up?.test(line) ?? false;
     const rank = role.rank?.exec(line)?.[1];
     if (rank !== undefined) daemon.rank = Number(rank);

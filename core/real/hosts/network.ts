@@ -5,6 +5,12 @@ import type { HostPlan } from '../../plugin/cluster-plan.ts';
 import type { ClusterModel } from '../../scenario/model.ts';
 import { BRIDGE } from '../machine/enclosure.ts';
 
+/**
+ * On the host. Older clusters listen on ports from 50010 up, which a client could take by chance. Some
+ * containers do not allow this setting, and runs work without it.
+ */
+export const CLIENT_PORTS = 'echo 32768 49999 >/proc/sys/net/ipv4/ip_local_port_range || true';
+
 /** Where the bridge is: plugs in the host whose first process is `pid`. */
 export function plug(host: HostPlan, pid: number): string {
   return `link add v${host.index} type veth peer name eth0 address ${macOf(host)} netns ${pid}

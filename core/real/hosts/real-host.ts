@@ -21,7 +21,7 @@ import type { Mounts } from '../machine/sandbox.ts';
 import type { Side } from '../sides.ts';
 import { AgentLink } from './agent-link.ts';
 import type { Daemons } from './daemons.ts';
-import { addresses, firewall, plug, unplug } from './network.ts';
+import { addresses, CLIENT_PORTS, firewall, plug, unplug } from './network.ts';
 
 const LIMITS = { instant: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
 
@@ -78,10 +78,12 @@ export class RealHost {
     this.agent = agent;
     void agent.ended.then((why) => this.agent === agent && this.lost(new Error(why)));
     await agent.order({ verb: 'place', files: image ?? {} });
-    const pid = (await agent.pid)!;
+    const pid = await agent.pid;
+    if (pid === undefined) throw new Error('bubblewrap did not name its first process');
     await this.raiseFirewall();
     await enclosure.configure(['ip', '-batch', '-'], plug(plan, pid));
     await enclosure.configure(['ip', '-batch', '-'], addresses(plan, spec.cluster), pid);
+    await enclosure.configure(['bash'], CLIENT_PORTS, pid);
     const scripts = (image ? ['install.sh', 'boot.sh'] : ['boot.sh']).flatMap((script) =>
       sides
         .filter(({ folder }) => existsSync(join(folder, script)))

@@ -7,6 +7,7 @@ export default {
     ResourceManager: {
       // One that is not made active at once has started when its server for administrators has.
       up: /Transitioned to active state|Already in standby state|IPC Server listener on \d+: starting/,
+      failed: /Service ResourceManager failed in state INITED/,
       first: 'initializing',
       states: {
         standby: /Transitioned to standby state/,
