@@ -25,7 +25,7 @@ export interface Selection {
 
 /** Edits that one JournalNode can deliver. */
 interface Offer extends Omit<EditLogInputStream, 'read'> {
-  fetch(): Promise<Uint8Array>;
+  download(): Promise<Uint8Array>;
 }
 
 /** @throws JavaException without a majority */
@@ -71,7 +71,7 @@ async function cached(quorum: Quorum, wanted: Selection): Promise<Offer[]> {
       firstTxId: sinceTxId,
       lastTxId: sinceTxId + Math.min(most, txnCount) - 1,
       isInProgress: true,
-      fetch: async () => records,
+      download: async () => records,
     }));
 }
 
@@ -98,16 +98,16 @@ async function stored(quorum: Quorum, wanted: Selection): Promise<Offer[]> {
         log.warn(QJM_LOGGER, text);
       }
       const name = link.segmentUrl(firstTxId);
-      const fetch = () => fetchSegment(sys, name, http);
-      return { name, firstTxId, lastTxId: isEmpty ? firstTxId : end, isInProgress, fetch };
+      const download = () => fetchSegment(sys, name, http);
+      return { name, firstTxId, lastTxId: isEmpty ? firstTxId : end, isInProgress, download };
     }),
   );
 }
 
-function streamOf({ fetch, ...offer }: Offer): EditLogInputStream {
+function streamOf({ download, ...offer }: Offer): EditLogInputStream {
   const { lastTxId } = offer;
   const read = async () => {
-    const { records, hasCorruptHeader } = scanSegment(await fetch());
+    const { records, hasCorruptHeader } = scanSegment(await download());
     if (hasCorruptHeader) throw new JavaException(JAVA.io, 'No header found in log');
     return lastTxId === INVALID_TXID ? records : records.filter(({ txid }) => txid <= lastTxId);
   };
