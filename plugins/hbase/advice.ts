@@ -1,7 +1,7 @@
 /** Advice about clusters in which HBase would not start. */
 
 import type { Advice, AdviceDefinition } from '../../core/plugin/index.ts';
-import { hostsOf } from '../hadoop-common/door.ts';
+import { hostNamed, hostOf, hostsOf, partsOf, plannedKeys } from '../hadoop-common/door.ts';
 
 const noMaster: AdviceDefinition = {
   summary: 'there are RegionServers and no master, so `start: running` does not start HBase',
@@ -29,4 +29,25 @@ const noRegionServer: AdviceDefinition = {
   },
 };
 
-export const advice = { 'no-master': noMaster, 'no-region-server': noRegionServer };
+const rootOnNameNode: AdviceDefinition = {
+  summary: '`hbase.rootdir` names one of several NameNodes',
+  *check({ hosts }): Iterable<Advice> {
+    const master = hosts.find(({ roles }) => roles.includes('HMaster'));
+    const keys = master && plannedKeys(master);
+    const [nameservice] = partsOf(keys?.get('dfs.nameservices'));
+    if (!master || partsOf(keys?.get(`dfs.ha.namenodes.${nameservice}`)).length < 2) return;
+    const name = hostOf(keys?.get('hbase.rootdir') ?? '');
+    if (!hostNamed({ name: '', hosts }, name)?.roles.includes('NameNode')) return;
+    yield {
+      reason: `\`hbase.rootdir\` names the NameNode on \`${name}\`, so HBase works only while that one is active`,
+      cure: `Name the nameservice: \`hdfs://${nameservice}/…\`.`,
+      at: { host: master.name, file: 'hbase-site.xml', key: 'hbase.rootdir' },
+    };
+  },
+};
+
+export const advice = {
+  'root-on-namenode': rootOnNameNode,
+  'no-master': noMaster,
+  'no-region-server': noRegionServer,
+};

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
+import { haKeys } from './support.ts';
 
 async function loaded(cluster: object) {
   const texts = new Map([['cluster.yaml', stringify(cluster)]]);
@@ -53,6 +54,19 @@ test('an ensemble without a port for clients gets a warning', async () => {
   };
   expect((await loaded({ hosts: ['a', 'b'], conf })).warnings).toContain(
     'zookeeper/no-client-port',
+  );
+});
+
+test('a root folder of HBase on one of two NameNodes gets a warning', async () => {
+  const { core, hdfs } = haKeys('a', 'b', 'c');
+  const conf = {
+    'core-site.xml': core,
+    'hdfs-site.xml': hdfs,
+    'backup-masters': 'c\n',
+    'hbase-site.xml': { 'hbase.rootdir': 'hdfs://b:8020/h' },
+  };
+  expect((await loaded({ plugins: ['hbase'], hosts, conf })).warnings).toContain(
+    'hbase/root-on-namenode',
   );
 });
 

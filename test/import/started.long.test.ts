@@ -116,3 +116,14 @@ test('containers of ZooKeeper that know nothing of each other each stand alone',
     ),
   ).toBe('passed');
 });
+
+test('clients find servers whose ports are in their lines', async () => {
+  const zooCfg =
+    'initLimit=5\nsyncLimit=2\ndataDir=/zk\nserver.1=a:2888:3888;2191\nserver.2=b:2888:3888;2192\n';
+  const scenario = {
+    workloads: { counters: { workload: 'zookeeper/counters', host: 'client' } },
+    timeline: [{ wait: '2s' }],
+    eventually: [{ measure: 'counters.acknowledged', is: 'at least 1' }],
+  };
+  expect(await played({ 'zoo.cfg': zooCfg }, scenario)).toBe('passed');
+});

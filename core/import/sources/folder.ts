@@ -24,7 +24,10 @@ export function readFolder(
   // An empty file only keeps the place for one that a script writes.
   const found = known
     .flatMap((path) => fileCopy(input, systems, path))
-    .filter(({ text }) => text.trim() !== '');
+    .filter(
+      ({ name, text }) =>
+        (name.endsWith('.cfg') ? text.replace(/^\s*#.*/gm, '') : text).trim() !== '',
+    );
   const owners = ownersOf(input, found, [...hosts, ...namedIn(found, systems)]);
   const own = found.flatMap((copy) =>
     owners.has(copy) ? [{ ...copy, hosts: owners.get(copy)! }] : [],

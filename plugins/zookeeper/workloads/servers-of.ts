@@ -1,10 +1,11 @@
 /** The default ZooKeeper servers for the clients of a workload. */
 
 import type { ClusterPlan } from '../../../core/plugin/index.ts';
+import { clientPort } from '../zoo-cfg.ts';
 
 /** `m1:2181`, for every host that runs a server. */
 export function serversOf({ hosts }: ClusterPlan): string[] {
   return hosts
     .filter(({ roles }) => roles.includes('QuorumPeerMain'))
-    .map(({ name, conf }) => `${name}:${conf['zoo.cfg']?.keys.clientPort ?? '2181'}`);
+    .map((host) => `${host.name}:${clientPort(host)}`);
 }
