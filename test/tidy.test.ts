@@ -64,10 +64,14 @@ describe('files', () => {
 
 /** Has a script that only browsers run. */
 const FOR_BROWSERS = ['plugins/hdfs-ha/namenode/web/explorer-page.ts'];
+/** Replaces the clock by a constant while a library runs that asks for the time. */
+const STOPS_THE_CLOCK = ['plugins/linux/lib/diff-text.ts'];
 
 test('code that runs inside a host reaches for nothing of the real machine', () => {
   const found: string[] = [];
-  const simulated = SOURCES.filter((one) => SIMULATED.test(one) && !FOR_BROWSERS.includes(one));
+  const simulated = SOURCES.filter(
+    (one) => SIMULATED.test(one) && ![...FOR_BROWSERS, ...STOPS_THE_CLOCK].includes(one),
+  );
   for (const file of simulated) {
     for (const [at, line] of codeOf(file).entries()) {
       for (const { what, pattern } of BANS) {

@@ -32,6 +32,8 @@ export function playScenarios(
       const before = scenarios[(at + 1) % scenarios.length]!;
       const result = await comparison.compare(scenario, seed, modes, before);
       expect(told(result.failure)).toBe('passed');
+      const wrongReads = result.workloads.map(({ measures }) => measures['wrong-reads']?.value);
+      if (!scenario.fails) expect(wrongReads.filter(Boolean)).toEqual([]);
       if (seed === scenario.seed) await holdToSaved(scenario, result);
     });
   }

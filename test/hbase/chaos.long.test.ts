@@ -14,7 +14,10 @@ const whole = (open: number | string): readonly Step[] => [
   wait('3s'),
 ];
 const workloads = { rows: { workload: 'hbase/rows', host: 'm2', regions: 6, every: '300ms' } };
-const eventually = [{ measure: 'rows.lost', is: 0 }];
+const eventually = [
+  { measure: 'rows.lost', is: 0 },
+  { measure: 'rows.wrong-reads', is: 0 },
+];
 
 const SITUATIONS: Readonly<Record<string, Situation>> = {
   'all servers die, some twice': {

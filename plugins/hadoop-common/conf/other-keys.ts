@@ -8,6 +8,7 @@ export const OTHER_KEYS: readonly string[] = [
   ...['alluxio.*', 'phoenix.*', 'ranger.*', 'xasecure.*', 'spark.*', 'tez.*', 'hive.*', 'atlas.*'],
   ...['hadoop.kms.*', 'hadoop.registry.*', 'dfs.federation.router.*', 'dfs.nfs3.*', 'dfs.thrift.*'],
   // core-site.xml
+  ...['jvm.pause.info-threshold.ms', 'jvm.pause.warn-threshold.ms'],
   ...['hadoop.ssl.enabled', 'hadoop.logfile.size', 'hadoop.logfile.count', 'hadoop.native.lib'],
   ...['hadoop.http.authentication.*', 'ipc.*.decay-scheduler.thresholds'],
   // hdfs-site.xml

@@ -57,7 +57,7 @@ export class CliSession {
   }
 
   get prompt(): string {
-    return `[zk: ${this.#servers}(${this.#zk.state}) ${this.#past.length}]  `;
+    return `[zk: ${this.#servers}(${this.#zk.state}) ${this.#past.length}] `;
   }
 
   /** @throws JavaException, which ends the program */

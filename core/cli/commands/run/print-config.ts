@@ -54,6 +54,10 @@ function shown(flag: keyof RunFlags, flags: RunFlags, settings: RunSettings): st
     case 'timeout':
     case 'maxTime':
       return flags[flag] === undefined ? NONE : formatDuration(flags[flag]);
+    case 'slack':
+      return flags.slack === undefined ? '30s' : formatDuration(flags.slack);
+    case 'software':
+      return flags.software?.join(', ') || NONE;
     case 'tag':
       return flags.tag?.map(tagText).join(', ') || NONE;
     case 'reporter':

@@ -203,7 +203,10 @@ export class Candidate implements HealthListener {
     if (!error || state === 'standby') {
       this.given = state;
       sys.state(state);
-      sys.observe(`hadoop-common/became-${state}`, { target });
+      sys.observe(
+        state === 'active' ? 'hadoop-common/became-active' : 'hadoop-common/became-standby',
+        { target },
+      );
     }
     return error;
   }
