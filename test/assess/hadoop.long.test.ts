@@ -34,6 +34,7 @@ describe('assess', () => {
       'ipc.client.connect.timeout',
       'ipc.client.rpc-timeout.ms',
     ]);
+    expect(hdfs?.outage?.spent.at(-1)?.ms).toBeGreaterThan(800_000);
     expect(found.rows[0]?.after).toMatchObject({ holds: true, changes: [1, 2] });
     expect(applyPatch(here.read('etc/core-site.xml'), here.read('cure.diff'))).toContain(
       'ipc.client.rpc-timeout.ms',
@@ -158,7 +159,7 @@ describe('any-host.yaml', () => {
     expect(code).toBe(1);
     expect(stdout).toMatch(/rows: the region of r0\d waited (1 min 5\d s|2 min)/);
     expect(stdout).toMatch(
-      /session of the HRegionServer expires; `zookeeper.session.timeout` = 2 min/,
+      /HRegionServer: its session expires; `zookeeper.session.timeout` = 2 min/,
     );
   });
 

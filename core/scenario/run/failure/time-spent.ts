@@ -56,14 +56,25 @@ function waitsIn(outage: Outage, workload: string, past: Past, registry: Registr
   const { plugin } = registry.workloads.get(workload)!;
   const roleOf = (record: TraceRecord) => registry.roles.get(explainer.programOf(record));
   const during = past.trace.filter(({ time }) => outage.from < time && time <= outage.to);
-  const recoveries = during.filter((record) => {
+  // A client that waits for a silent server is not helped by whatever else the service does meanwhile.
+  const isStuck = during.some(
+    (record) =>
+      record.kind === KIND.timeout &&
+      record.data.ms === 0 &&
+      explainer.programOf(record) === workload,
+  );
+  // The first event of each kind in each process: later ones follow from the work after the recovery.
+  const recoveries = new Map<string, TraceRecord>();
+  for (const record of during.toReversed()) {
+    const { kind, lane, pid, data } = record;
     const role = roleOf(record);
-    if (role?.plugin !== plugin) return false;
-    if (record.kind !== KIND.state)
-      return registry.events.get(record.kind)?.definition.teaches === 'much';
-    return role.definition.standing?.[String(record.data.state)] === 'leads';
-  });
-  const causes = new Set(recoveries.flatMap((event) => explainer.originsOf(event)));
+    const isRecovery =
+      kind === KIND.state
+        ? role?.definition.standing?.[String(data.state)] === 'leads'
+        : !isStuck && registry.events.get(kind)?.definition.teaches === 'much';
+    if (isRecovery && role?.plugin === plugin) recoveries.set(`${lane}/${pid}/${kind}`, record);
+  }
+  const causes = new Set([...recoveries.values()].flatMap((event) => explainer.originsOf(event)));
   const lastOperation = new Set(explainer.originsOf(outage.endedBy?.answer?.event));
   const rankOf = (record: TraceRecord) => {
     const isClient = explainer.programOf(record) === workload;
@@ -87,7 +98,7 @@ function named(record: TraceRecord, explainer: Explainer, { roles, plugins }: Re
   const holder = explainer.holderOf(record);
   const owner = plugins.find(({ name }) => name === roles.get(holder ?? '')?.plugin);
   const key = owner?.service?.sessionKey;
-  if (key) return { what: `the session of the ${holder} expires`, key };
+  if (key) return { what: `${holder}: its session expires`, key };
   const what = `${explainer.programOf(record)}: ${record.data.label}`;
   return { what, key: String(record.data.key) || undefined };
 }
