@@ -61,8 +61,8 @@ describe.each(['threads', 'inline'])('%s', (executor) => {
 
 /** Hosts run built-in commands in threads that earlier runs of the command have used. */
 test.each([
-  ['never ends', 'seq 1 100000000000 > /tmp/numbers', 'executor/did-not-return', '2'],
-  ['eats memory', 'seq 1 100000000000 | sort', 'executor/thread-died', '600'],
+  ['never ends', `echo ${'a'.repeat(60)} | grep -E '(a+)+b'`, 'executor/did-not-return', '2'],
+  ['eats memory', 'seq 1 1000000 | sed p | sed p | sort', 'executor/thread-died', '600'],
 ])(
   'a command that %s takes its used threads with it, and new ones play on',
   async (_, run, kind, watchdogSeconds) => {
@@ -71,7 +71,7 @@ test.each([
       const file = join(folder, `${at}.yaml`);
       writeFileSync(
         file,
-        `cluster: { hosts: [m1, m2] }\ntimeline: [{ host: m2, run: ${command} }]\n`,
+        `cluster: { hosts: [m1, m2] }\ntimeline: [{ host: m2, run: ${JSON.stringify(command)} }]\n`,
       );
       return file;
     });
