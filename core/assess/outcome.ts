@@ -80,13 +80,13 @@ export function worstOf(outcomes: readonly Outcome[]): Outcome {
   };
 }
 
-/** Above 0 if the first is worse: lost data, then problems, a need for an operator, and long outages. */
+/** Above 0 if the first is worse: lost data, then a need for an operator, problems, and long outages. */
 export function compareOutcomes(one: Outcome, other: Outcome, tolerance = 0): number {
   const [first, second] = [one, other].map(({ holds, cells, problems }) => [
     Number(!holds),
     cells.filter(hasLoss).length,
-    problems.length,
     cells.filter(({ needsOperator }) => needsOperator).length,
+    problems.length,
     cells.reduce((sum, { outageMs = 0 }) => sum + outageMs, 0),
   ]) as [number[], number[]];
   const differences = first.map((value, at) =>
