@@ -15,7 +15,7 @@ const STYLE = `
 .assessment td a { color: inherit }
 .assessment .bad { color: light-dark(#b3261e, #ff8a80); font-weight: 600 }
 .assessment h1 { font-size: 22px } .assessment h2 { font-size: 18px; margin: 28px 0 8px } .assessment h3 { font-size: 15px; margin: 20px 0 4px }
-.assessment p, .assessment ul { margin: 6px 0 } .assessment code { overflow-wrap: anywhere }`;
+.assessment p, .assessment ul { margin: 6px 0 } .assessment ul { list-style: disc; padding-left: 20px } .assessment code { overflow-wrap: anywhere }`;
 
 export function htmlReporter({ write, root, cluster }: AssessReporterOptions): AssessReporter {
   return {
