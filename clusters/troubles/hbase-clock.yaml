@@ -23,10 +23,17 @@ timeline:
       host: m3
       contains: Reported time is too far out of sync with master.
     within: 10s
+  - { as: symptom, host: m3, run: jps }
   - as: cure
     host: m3
     run: |
       date -s "$(ssh m1 date)"
       hbase-daemon.sh start regionserver
   - { wait: 10s }
-eventually: { role: HRegionServer, host: m3, is: online }
+eventually:
+  - goal: "The RegionServer on m3 serves"
+    zh: "m3 上的 RegionServer 提供服务"
+    holds: { role: HRegionServer, host: m3, is: online }
+  - goal: "The clocks of m1 and m3 agree"
+    zh: "m1 和 m3 的时钟一致"
+    holds: { host: m3, run: "test $(( ($(date +%s) - $(ssh m1 date +%s)) / 30 )) = 0" }

@@ -4,10 +4,16 @@ exercise:
   message: "KeeperErrorCode = ConnectionLoss for /hbase/master"
   pattern: 'KeeperErrorCode = ConnectionLoss for \S*/(master|hbaseid)\b'
   task: "The client on c1 reaches HBase and creates the table `orders`."
+  hints:
+    - "At which address does the client look for ZooKeeper? Its messages say it."
+    - "Compare conf/hbase-site.xml on c1 and m1."
   reason: "The client does not reach ZooKeeper. Its hbase-site.xml has no `hbase.zookeeper.quorum`, or has localhost there, and no ZooKeeper server runs on this host."
   cure: "Set `hbase.zookeeper.quorum` in the hbase-site.xml of the client to the hosts of the ZooKeeper servers, here m1,m2,m3."
   zh:
     task: "让 c1 上的客户端连上 HBase，并创建表 orders。"
+    hints:
+      - "客户端到哪个地址去找 ZooKeeper？看它打印的消息。"
+      - "比较 c1 和 m1 上的 conf/hbase-site.xml。"
     reason: "客户端连不上 ZooKeeper。它的 hbase-site.xml 没有设置 hbase.zookeeper.quorum，或者值是 localhost，而这台主机上没有 ZooKeeper 服务器。"
     cure: "在客户端的 hbase-site.xml 中，把 hbase.zookeeper.quorum 设为 ZooKeeper 服务器所在的主机，这里是 m1,m2,m3。"
 cluster:
@@ -15,7 +21,8 @@ cluster:
   hosts:
     c1: { conf: { hbase-site.xml: { hbase.zookeeper.quorum: localhost } } }
 timeline:
-  - host: c1
+  - as: symptom
+    host: c1
     run: hbase shell -n
     stdin: create 'orders', 'item'
     exit: 1
@@ -26,5 +33,7 @@ timeline:
       sed -i 's#>localhost<#>m1,m2,m3<#' /root/hbase-2.5.13/conf/hbase-site.xml
       echo "create 'orders', 'item'" | hbase shell -n
 eventually:
-  - { file: /root/hbase-2.5.13/conf/hbase-site.xml, host: c1, contains: m1 }
-  - { regions: orders, open: 1 }
+  - goal: "The client on c1 sees the table `orders`"
+    zh: "c1 上的客户端能看到表 orders"
+    holds:
+      - { host: c1, run: "echo \"count 'orders'\" | timeout 60 hbase shell -n", expect: { contains: "row(s)" } }

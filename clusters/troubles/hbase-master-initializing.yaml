@@ -3,10 +3,14 @@ name: the master waits for RegionServers
 exercise:
   message: "org.apache.hadoop.hbase.PleaseHoldException: Master is initializing"
   task: "The master on m1 is active."
+  hints:
+    - "The log of the master says what it waits for."
   reason: "The master cannot finish its start before a RegionServer has opened hbase:meta. Here no RegionServer runs."
   cure: "Look with `jps` whether the RegionServers run, read their logs, and start them: `hbase-daemon.sh start regionserver` on each host. If they run, wait until the master is ready."
   zh:
     task: "让 m1 上的 HMaster 处于 active 状态。"
+    hints:
+      - "master 的日志说明了它在等什么。"
     reason: "必须先有 RegionServer 打开 hbase:meta，HMaster 才能完成启动。这里没有 RegionServer 在运行。"
     cure: "用 jps 查看 RegionServer 是否在运行，阅读日志，然后在每台主机上启动：hbase-daemon.sh start regionserver。如果它们在运行，等待 HMaster 启动完成即可。"
 cluster: ../hbase/cluster.yaml
@@ -16,7 +20,8 @@ timeline:
   - { host: m1, run: start-dfs.sh }
   - { host: m1, run: hbase-daemon.sh start master }
   - { wait: 5s }
-  - host: m1
+  - as: symptom
+    host: m1
     run: hbase shell -n
     stdin: list
     exit: 1
@@ -26,4 +31,10 @@ timeline:
       }
   - { as: cure, host: all, run: hbase-daemon.sh start regionserver }
   - { wait: 15s }
-eventually: { role: HMaster, host: m1, is: active }
+eventually:
+  - goal: "The master on m1 is active"
+    zh: "m1 上的 master 处于 active 状态"
+    holds: { role: HMaster, host: m1, is: active }
+  - goal: "A client can list the tables"
+    zh: "客户端可以列出表"
+    holds: { host: m1, run: "echo list | timeout 60 hbase shell -n" }

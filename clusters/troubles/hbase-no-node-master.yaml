@@ -4,10 +4,14 @@ exercise:
   message: "KeeperErrorCode = NoNode for /hbase/master"
   pattern: 'NoNode for \S*/master\b'
   task: "The client on c1 reaches HBase and creates the table `orders`."
+  hints:
+    - "`zkCli.sh ls /` on m1 shows which znodes there are."
   reason: "The client looks below /hbase, the default of `zookeeper.znode.parent`. This cluster is at /hbase-unsecure. The same message appears if no master runs."
   cure: "Look with `zkCli.sh ls /` where the cluster is, and set `zookeeper.znode.parent` in the hbase-site.xml of the client to the same znode as on the servers."
   zh:
     task: "让 c1 上的客户端连上 HBase，并创建表 orders。"
+    hints:
+      - "在 m1 上用 zkCli.sh ls / 查看有哪些 znode。"
     reason: "客户端在 /hbase 下查找，这是 zookeeper.znode.parent 的默认值，而这个集群位于 /hbase-unsecure。没有 HMaster 运行时也会出现同样的消息。"
     cure: "用 zkCli.sh ls / 查看集群所在的节点，把客户端 hbase-site.xml 中的 zookeeper.znode.parent 改成与服务器相同的值。"
 cluster:
@@ -17,7 +21,8 @@ cluster:
   hosts:
     c1: { conf: { hbase-site.xml: { zookeeper.znode.parent: /hbase } } }
 timeline:
-  - host: c1
+  - as: symptom
+    host: c1
     run: hbase shell -n
     stdin: create 'orders', 'item'
     exit: 1
@@ -28,5 +33,7 @@ timeline:
       sed -i 's#>/hbase<#>/hbase-unsecure<#' /root/hbase-2.5.13/conf/hbase-site.xml
       echo "create 'orders', 'item'" | hbase shell -n
 eventually:
-  - { file: /root/hbase-2.5.13/conf/hbase-site.xml, host: c1, contains: /hbase-unsecure }
-  - { regions: orders, open: 1 }
+  - goal: "The client on c1 sees the table `orders`"
+    zh: "c1 上的客户端能看到表 orders"
+    holds:
+      - { host: c1, run: "echo \"count 'orders'\" | timeout 60 hbase shell -n", expect: { contains: "row(s)" } }

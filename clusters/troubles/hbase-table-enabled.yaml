@@ -4,19 +4,28 @@ exercise:
   message: "Table orders is enabled. Disable it first."
   pattern: 'Table \S+ is enabled\. Disable it first'
   task: "The table `orders` is gone."
+  hints:
+    - "`help 'drop'` in the shell says which tables can be dropped."
   reason: "HBase drops only disabled tables, whose regions are closed."
   cure: "Type in `hbase shell`: `disable 'orders'`, then `drop 'orders'`."
   zh:
     task: "删除表 orders。"
+    hints:
+      - "在 shell 中输入 help 'drop'，看哪些表可以删除。"
     reason: "HBase 只能删除已禁用的表，这时它的 region 都已关闭。"
     cure: "在 hbase shell 中先输入 disable 'orders'，再输入 drop 'orders'。"
 cluster: ../hbase/cluster.yaml
 timeline:
   - { host: m1, run: hbase shell -n, stdin: "create 'orders', 'item'" }
-  - host: m1
+  - as: symptom
+    host: m1
     run: hbase shell -n
     stdin: drop 'orders'
     exit: 1
     expect: { output: { contains: Table orders is enabled. Disable it first. } }
   - { as: cure, host: m1, run: hbase shell -n, stdin: "disable 'orders'; drop 'orders'" }
-eventually: { znode: /hbase/table/orders, exists: false }
+eventually:
+  - goal: "The table `orders` is gone"
+    zh: "表 orders 已删除"
+    holds:
+      - { host: m1, run: "echo \"exists 'orders'\" | timeout 60 hbase shell -n", expect: { contains: "does not exist" } }

@@ -22,10 +22,17 @@ timeline:
       hdfs --daemon stop datanode
   - { host: m3, run: hdfs --daemon start datanode, exit: 1 }
   - expect: { log: DataNode, host: m3, contains: "java.net.BindException: Address already in use" }
+  - { as: symptom, host: m3, run: "grep -hE \"WARN|ERROR|FATAL\" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 2" }
   - as: cure
     host: m3
     run: |
       fuser -k -n tcp 9866
       hdfs --daemon start datanode
   - { wait: 10s }
-eventually: { file: /data/datanode/current/VERSION, host: m3, exists: true }
+eventually:
+  - goal: "The DataNode on m3 serves"
+    zh: "m3 上的 DataNode 提供服务"
+    holds: { role: DataNode, host: m3, is: serving }
+  - goal: "It uses /data/datanode"
+    zh: "它使用 /data/datanode"
+    holds: { host: m3, run: "grep clusterID=CID /data/datanode/current/VERSION" }

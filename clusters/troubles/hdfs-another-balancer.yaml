@@ -29,7 +29,7 @@ timeline:
       sleep 3
       hdfs --daemon start balancer
       kill -9 $(cat /tmp/hadoop-root-balancer.pid)
-  - as: refused
+  - as: symptom
     host: m1
     run: hdfs balancer
     exit: 252
@@ -39,4 +39,13 @@ timeline:
     run: |
       hdfs debug recoverLease -path /system/balancer.id -retries 3
       hdfs --daemon start balancer
-eventually: { event: hdfs-ha/mutation-acknowledged, method: delete, since: refused }
+  - { wait: 60s }
+eventually:
+  - goal: "A balancer has run to its end"
+    zh: "balancer 已运行结束"
+    holds:
+      - { hdfs: /system/balancer.id, exists: false }
+      - { event: process/started, host: m1, program: Balancer, since: symptom }
+  - keep: "The file /numbers is still there"
+    zh: "文件 /numbers 仍然存在"
+    holds: { hdfs: /numbers, length: 228894 }

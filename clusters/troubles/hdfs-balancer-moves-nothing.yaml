@@ -25,7 +25,7 @@ cluster:
       dfs.balancer.getBlocks.min-block-size: 1k
 timeline:
   - { host: m1, run: seq 1 40000 | hdfs dfs -put - /numbers }
-  - as: refused
+  - as: symptom
     host: m1
     run: sleep 3; hdfs balancer
     exit: 253
@@ -36,5 +36,11 @@ timeline:
       for host in m1 m2 m3; do hdfs dfsadmin -triggerBlockReport $host:9867; done
       hdfs balancer
 eventually:
-  - { event: hdfs-ha/replica, host: m2, state: FINALIZED, since: refused }
-  - { event: hdfs-ha/replica, host: m3, state: FINALIZED, since: refused }
+  - goal: "Blocks of /numbers are on m2 and m3"
+    zh: "/numbers 的数据块出现在 m2 和 m3 上"
+    holds:
+      - { host: m1, run: "timeout 30 hdfs fsck /numbers -files -blocks -locations", expect: { contains: "192.168.0.3:" } }
+      - { host: m1, run: "timeout 30 hdfs fsck /numbers -files -blocks -locations", expect: { contains: "192.168.0.4:" } }
+  - keep: "/numbers is whole, with one replica of each block"
+    zh: "/numbers 完整，每个数据块一个副本"
+    holds: { hdfs: /numbers, length: 228894, replication: 1 }

@@ -17,17 +17,23 @@ exercise:
 cluster: ../kerberos/cluster.yaml
 timeline:
   - { host: c1, run: "date -s 00:20:00" }
-  - host: c1
+  - as: symptom
+    host: c1
     run: |
       kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1
       hdfs dfs -mkdir /data
     exit: 1
-    as: refused
     expect: { stderr: { contains: "Clock skew too great (37) - PROCESS_TGS" } }
   - as: cure
     host: c1
     run: |
       date -s "$(ssh kdc date)"
       kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1
-  - { host: c1, run: "hdfs dfs -mkdir /data || true" }
-eventually: { event: hdfs-ha/mutation-acknowledged, method: mkdirs, since: refused }
+  - { host: c1, run: hdfs dfs -mkdir /data }
+eventually:
+  - goal: "The directory /data exists in HDFS"
+    zh: "HDFS 中存在目录 /data"
+    holds: { hdfs: /data, directory: true }
+  - goal: "The host c1 reaches HDFS"
+    zh: "主机 c1 可以访问 HDFS"
+    holds: { host: c1, run: "timeout 30 hdfs dfs -ls /" }

@@ -15,6 +15,7 @@ exercise:
     cure: "在克隆机上停止 DataNode，删除它的数据目录，再启动，它会得到自己的标识。然后启动另一个。克隆虚拟机之前，应该先删除这个目录。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: hdfs dfs -put /etc/hosts /orders }
   - { host: m3, run: hdfs --daemon stop datanode }
   - host: m3
     run: |
@@ -24,6 +25,7 @@ timeline:
   - expect: { log: DataNode, host: m2, contains: is expected to serve this storage. }
     within: 10s
   - { expect: { process: DataNode, host: m2, is: gone }, within: 5s }
+  - { as: symptom, host: m2, run: jps }
   - as: cure
     host: m3
     run: |
@@ -32,4 +34,10 @@ timeline:
       hdfs --daemon start datanode
   - { host: m2, run: hdfs --daemon start datanode }
   - { wait: 15s }
-eventually: { role: DataNode, host: [m1, m2, m3], is: serving }
+eventually:
+  - goal: "A DataNode serves on each host"
+    zh: "每台主机上都有 DataNode 提供服务"
+    holds: { role: DataNode, host: [m1, m2, m3], is: serving }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders", expect: { contains: "localhost" } }

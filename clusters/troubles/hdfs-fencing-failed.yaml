@@ -27,6 +27,7 @@ timeline:
       host: new
       contains: Unable to fence service by any configured method.
     within: 90s
+  - { as: symptom, host: new, run: "grep -h ERROR /root/hadoop-3.3.6/logs/*-zkfc-*.log | tail -n 2" }
   - as: cure
     host: new
     run: |
@@ -34,4 +35,10 @@ timeline:
       hdfs --daemon stop zkfc
       hdfs --daemon start zkfc
   - { wait: 100s }
-eventually: { role: NameNode, host: new, is: active }
+eventually:
+  - goal: "The NameNode that is left is active"
+    zh: "剩下的 NameNode 处于 active 状态"
+    holds: { role: NameNode, host: new, is: active }
+  - keep: "Its failover controller runs"
+    zh: "它的故障转移控制器在运行"
+    holds: { process: DFSZKFailoverController, host: new, is: running }

@@ -3,21 +3,25 @@ name: a file cannot be appended to, because a killed program had it open
 exercise:
   message: "because this file lease is currently owned by"
   task: "A line is appended to /orders.log."
+  hints:
+    - "`hdfs fsck / -openforwrite` lists files that somebody writes."
   reason: "Only one program at a time can write a file. Another one still writes, or it was killed, as here. Then its lease counts for another minute, or for 20 minutes if nobody asks for the file."
   cure: "Make sure that the program has ended. Then close its file: `hdfs debug recoverLease -path /orders.log -retries 3`."
   zh:
     task: "向 /orders.log 追加一行。"
+    hints:
+      - "hdfs fsck / -openforwrite 列出正在被写入的文件。"
     reason: "同一时间只有一个程序可以写一个文件。另一个程序还在写入，或者像这里一样被强行终止了。被终止的程序，租约还会保留一分钟；如果没有人请求该文件，则是 20 分钟。"
     cure: "确认该程序已经结束，再关闭它的文件：hdfs debug recoverLease -path /orders.log -retries 3。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - host: m3
     run: |
-      hdfs dfs -touchz /orders.log
+      echo old | hdfs dfs -put - /orders.log
       (echo first; sleep 1000) | hdfs dfs -appendToFile - /orders.log &
       sleep 5
       pkill -9 -f FsShell
-  - as: refused
+  - as: symptom
     host: m1
     run: echo second | hdfs dfs -appendToFile - /orders.log
     exit: 1
@@ -28,4 +32,10 @@ timeline:
       hdfs debug recoverLease -path /orders.log -retries 5
       echo second | hdfs dfs -appendToFile - /orders.log
     within: 90s
-eventually: { event: hdfs-ha/mutation-acknowledged, method: complete, since: refused }
+eventually:
+  - goal: "/orders.log has one more line"
+    zh: "/orders.log 多了一行"
+    holds: { host: m1, run: "test $(timeout 30 hdfs dfs -cat /orders.log | wc -l) -ge 2" }
+  - keep: "Its first line is still there"
+    zh: "它的第一行仍然存在"
+    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders.log", expect: { contains: "old" } }

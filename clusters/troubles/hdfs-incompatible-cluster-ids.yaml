@@ -15,6 +15,7 @@ exercise:
     cure: "如果磁盘上的数据都不需要，删除 DataNode 的目录再启动它；否则把 NameNode 的 clusterID 写入 DataNode 的 VERSION 文件。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: hdfs dfs -put /etc/hosts /orders }
   - { host: m3, run: hdfs --daemon stop datanode }
   - {
       host: m3,
@@ -24,10 +25,17 @@ timeline:
   - expect: { log: DataNode, host: m3, contains: Incompatible clusterIDs in /root/hdfs/datanode }
     within: 15s
   - { expect: { process: DataNode, host: m3, is: gone }, within: 15s }
+  - { as: symptom, host: m3, run: jps }
   - as: cure
     host: m3
     run: |
       rm -rf /root/hdfs/datanode
       hdfs --daemon start datanode
   - { wait: 10s }
-eventually: { role: DataNode, host: m3, is: serving }
+eventually:
+  - goal: "The DataNode on m3 serves"
+    zh: "m3 上的 DataNode 提供服务"
+    holds: { role: DataNode, host: m3, is: serving }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders", expect: { contains: "localhost" } }

@@ -22,7 +22,14 @@ timeline:
       log: NameNode
       host: old
       contains: "Got too many exceptions to achieve quorum size 2/3."
+  - { as: symptom, host: m3, run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null, exit: any }
   - { as: cure, host: [m2, m3], run: hdfs --daemon start journalnode }
   - { host: [m1, m2], run: hdfs --daemon start namenode }
   - { wait: 10s }
-eventually: { count: active NameNode, is: 1 }
+eventually:
+  - goal: "One NameNode is active"
+    zh: "有一个 NameNode 处于 active 状态"
+    holds: { count: active NameNode, is: 1 }
+  - goal: "A client on m1 can store a file"
+    zh: "m1 上的客户端可以写入文件"
+    holds: { host: m1, run: "timeout 30 hdfs dfs -put -f /etc/hosts /checked" }

@@ -21,7 +21,8 @@ cluster:
   hosts: { kdc: { roles: [KDC] }, c1: {} }
 timeline:
   - { fault: kill, process: KDC, host: kdc }
-  - host: c1
+  - as: symptom
+    host: c1
     run: kinit -k
     exit: 1
     expect:
@@ -30,5 +31,11 @@ timeline:
           { contains: "Cannot contact any KDC for realm 'LAB' while getting initial credentials" },
       }
   - { as: cure, host: kdc, run: krb5kdc }
-  - { host: c1, run: kinit -k || true }
-eventually: { file: /tmp/krb5cc_0, host: c1, contains: host/c1@LAB }
+  - { host: c1, run: kinit -k }
+eventually:
+  - goal: "c1 has a ticket for host/c1@LAB"
+    zh: "c1 持有 host/c1@LAB 的票据"
+    holds: { host: c1, run: "klist", expect: { contains: "Default principal: host/c1@LAB" } }
+  - goal: "The KDC runs"
+    zh: "KDC 在运行"
+    holds: { process: KDC, host: kdc, is: running }

@@ -19,11 +19,18 @@ cluster: ../kerberos/cluster.yaml
 timeline:
   - { host: c1, run: kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1 }
   - { host: kdc, run: kadmin.local ktadd -k nn.keytab nn/m1 }
-  - host: c1
+  - as: symptom
+    host: c1
     run: hdfs dfs -mkdir /data
     exit: 1
-    as: refused
     expect: { stderr: { contains: "GSS initiate failed" } }
   - { as: cure, host: kdc, run: "scp nn.keytab m1:/etc/security/keytabs/nn.service.keytab" }
-  - { host: c1, run: "hdfs dfs -mkdir /data || true" }
-eventually: { event: hdfs-ha/mutation-acknowledged, method: mkdirs, since: refused }
+eventually:
+  - goal: "A client on c1 that logs in reaches HDFS"
+    zh: "在 c1 上登录的客户端可以访问 HDFS"
+    holds:
+      - { host: c1, run: "kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1 && timeout 30 hdfs dfs -ls /" }
+  - keep: "Kerberos is still on"
+    zh: "Kerberos 仍然开启"
+    holds:
+      - { file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml, host: m1, contains: <value>kerberos</value> }

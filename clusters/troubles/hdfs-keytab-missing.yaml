@@ -23,6 +23,7 @@ timeline:
   - expect: { log: DataNode, host: m1, contains: Unable to obtain password from user }
     within: 15s
   - { expect: { process: DataNode, host: m1, is: gone }, within: 15s }
+  - { as: symptom, host: m1, run: jps }
   - as: cure
     host: kdc
     run: |
@@ -30,4 +31,11 @@ timeline:
       scp dn.keytab m1:/etc/security/keytabs/dn.service.keytab
       ssh m1 bash -lc "'hdfs --daemon start datanode'"
   - { wait: 10s }
-eventually: { role: DataNode, host: m1, is: serving }
+eventually:
+  - goal: "The DataNode on m1 serves"
+    zh: "m1 上的 DataNode 提供服务"
+    holds: { role: DataNode, host: m1, is: serving }
+  - keep: "Kerberos is still on"
+    zh: "Kerberos 仍然开启"
+    holds:
+      - { file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml, host: m1, contains: <value>kerberos</value> }

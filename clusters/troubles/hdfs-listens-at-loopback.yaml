@@ -31,6 +31,7 @@ timeline:
   - expect:
       { log: DataNode, host: m2, contains: "Problem connecting to server: m1/192.168.0.2:9000" }
     within: 15s
+  - { as: symptom, host: m2, run: "grep -hE \"WARN|ERROR|FATAL\" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1" }
   - as: cure
     host: m1
     run: |
@@ -38,4 +39,10 @@ timeline:
       hdfs --daemon stop namenode
       hdfs --daemon start namenode
   - { wait: 20s }
-eventually: { role: DataNode, host: m2, is: serving }
+eventually:
+  - goal: "The DataNode on m2 serves"
+    zh: "m2 上的 DataNode 提供服务"
+    holds: { role: DataNode, host: m2, is: serving }
+  - goal: "A client on m2 reaches the NameNode"
+    zh: "m2 上的客户端可以访问 NameNode"
+    holds: { host: m2, run: "timeout 30 hdfs dfs -ls /" }

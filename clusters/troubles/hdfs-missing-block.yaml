@@ -17,14 +17,17 @@ cluster:
   extends: ../ha-hdfs/cluster.yaml
   conf: { hdfs-site.xml: { dfs.replication: 1 } }
 timeline:
-  - { host: m3, run: hdfs dfs -put /etc/hosts /orders }
+  - { host: m3, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: m3, run: hdfs --daemon stop datanode }
-  - host: m1
+  - as: symptom
+    host: m1
     run: hdfs dfs -cat /orders
     exit: 1
     within: 60s
     expect: { output: { contains: Could not obtain block } }
   - { as: cure, host: m3, run: hdfs --daemon start datanode }
   - { wait: 5s }
-  - { host: m1, run: hdfs dfs -cat /orders }
-eventually: { role: DataNode, host: m3, is: serving }
+eventually:
+  - goal: "/orders can be read, with its old content"
+    zh: "/orders 可以读取，内容不变"
+    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders", expect: { contains: "order 4711" } }

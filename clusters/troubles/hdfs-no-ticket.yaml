@@ -26,10 +26,13 @@ timeline:
       hdfs dfs -mkdir /tmp
       hdfs dfs -chmod 1777 /tmp
       kdestroy
-  - host: c1
+  - as: symptom
+    host: c1
     run: hdfs dfs -put /etc/hosts /tmp
     exit: 1
-    as: refused
     expect: { stderr: { contains: "Client cannot authenticate via:[TOKEN, KERBEROS]" } }
   - { as: cure, host: c1, run: "echo secret | kinit ann && hdfs dfs -put /etc/hosts /tmp" }
-eventually: { event: hdfs-ha/mutation-acknowledged, method: complete, since: refused }
+eventually:
+  - goal: "/tmp/hosts is in HDFS, and belongs to ann"
+    zh: "HDFS 中有 /tmp/hosts，属于 ann"
+    holds: { hdfs: /tmp/hosts, owner: ann, length: at least 1 }

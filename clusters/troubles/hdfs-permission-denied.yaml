@@ -18,10 +18,10 @@ exercise:
     cure: "以超级用户的身份创建主目录，再用 hdfs dfs -chown 把它交给该用户。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
-  - host: m1
+  - as: symptom
+    host: m1
     run: HADOOP_USER_NAME=alice hdfs dfs -put /etc/hosts /
     exit: 1
-    as: refused
     expect:
       output:
         contains: 'Permission denied: user=alice, access=WRITE, inode="/":root:supergroup:drwxr-xr-x'
@@ -31,4 +31,10 @@ timeline:
       hdfs dfs -mkdir -p /user/alice
       hdfs dfs -chown alice /user/alice
       HADOOP_USER_NAME=alice hdfs dfs -put /etc/hosts
-eventually: { event: hdfs-ha/mutation-acknowledged, method: complete, since: refused }
+eventually:
+  - goal: "/user/alice/hosts is in HDFS, and belongs to alice"
+    zh: "HDFS 中有 /user/alice/hosts，属于 alice"
+    holds: { hdfs: /user/alice/hosts, owner: alice, length: at least 1 }
+  - keep: "Others still cannot write into /"
+    zh: "其他用户仍不能写入 /"
+    holds: { hdfs: /, owner: root, permission: rwxr-xr-x }

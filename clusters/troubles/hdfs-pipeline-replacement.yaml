@@ -6,7 +6,7 @@ exercise:
   hints:
     - "The message names a key of hdfs-site.xml."
   reason: "A client that appends replaces a DataNode that does not answer. This cluster has three DataNodes for three replicas, so there is none to take its place."
-  cure: "Start the DataNode. In a cluster of three DataNodes, set dfs.client.block.write.replace-datanode-on-failure.policy to NEVER for the clients."
+  cure: "If the DataNode cannot start and there are only three, close the file with `hdfs debug recoverLease`, and set dfs.client.block.write.replace-datanode-on-failure.policy to NEVER for the clients."
   zh:
     task: "向 /orders.log 追加一行。m3 上的 DataNode 正在更换磁盘，不要启动它。"
     hints:
@@ -17,7 +17,7 @@ cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: hdfs dfs -put /etc/hosts /orders.log }
   - { host: m3, run: hdfs --daemon stop datanode }
-  - as: refused
+  - as: symptom
     host: m1
     run: echo first | hdfs dfs -appendToFile - /orders.log
     exit: 1
@@ -30,4 +30,15 @@ timeline:
     run: |
       hdfs debug recoverLease -path /orders.log -retries 5
       echo second | hdfs dfs -D dfs.client.block.write.replace-datanode-on-failure.policy=NEVER -appendToFile - /orders.log
-eventually: { event: hdfs-ha/mutation-acknowledged, method: complete, since: refused }
+eventually:
+  - goal: "/orders.log has one more line"
+    zh: "/orders.log 多了一行"
+    holds:
+      - { host: m1, run: "test $(timeout 60 hdfs dfs -cat /orders.log | wc -l) -gt $(wc -l < /etc/hosts)" }
+  - keep: "Its old lines are still there"
+    zh: "它原有的行仍然存在"
+    holds:
+      - { host: m1, run: "timeout 60 hdfs dfs -cat /orders.log", expect: { contains: "localhost" } }
+  - keep: "The DataNode on m3 stays off"
+    zh: "m3 上的 DataNode 保持关闭"
+    holds: { process: DataNode, host: m3, is: gone }

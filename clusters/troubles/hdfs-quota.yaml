@@ -2,13 +2,13 @@
 name: a small file does not fit into a quota
 exercise:
   message: "The DiskSpace quota of /reports is exceeded"
-  task: "The file /reports/hosts exists."
+  task: "/etc/hosts of m1 is stored in HDFS as /reports/hosts."
   hints:
     - "`hdfs dfs -count -q -h /reports` shows the quota, and what is left of it."
   reason: "A block counts with its full size while it is written, and once for each replica: 3 × 128 MB here, for a file of a few bytes."
   cure: "Raise the quota to at least one block for each replica: `hdfs dfsadmin -setSpaceQuota 1g /reports`. If the directory is really full, delete files."
   zh:
-    task: "创建文件 /reports/hosts。"
+    task: "把 m1 的 /etc/hosts 存入 HDFS，路径为 /reports/hosts。"
     hints:
       - "hdfs dfs -count -q -h /reports 显示配额和剩余部分。"
     reason: "正在写入的数据块按整块大小计算，而且每个副本都计算一次：这里是 3 × 128 MB，哪怕文件只有几个字节。"
@@ -19,7 +19,7 @@ timeline:
     run: |
       hdfs dfs -mkdir /reports
       hdfs dfsadmin -setSpaceQuota 300m /reports
-  - as: refused
+  - as: symptom
     host: m1
     run: hdfs dfs -put /etc/hosts /reports/hosts
     exit: 1
@@ -27,4 +27,8 @@ timeline:
   - as: cure
     host: m1
     run: hdfs dfsadmin -setSpaceQuota 1g /reports && hdfs dfs -put /etc/hosts /reports/hosts
-eventually: { event: hdfs-ha/mutation-acknowledged, method: complete, since: refused }
+eventually:
+  - goal: "/reports/hosts has the content of /etc/hosts"
+    zh: "/reports/hosts 的内容与 /etc/hosts 相同"
+    holds:
+      - { host: m1, run: "timeout 30 hdfs dfs -cat /reports/hosts", expect: { contains: "localhost" } }

@@ -23,11 +23,18 @@ timeline:
       host: m1
       contains: Resources are low on NN. Please add or free up more resources
     within: 10s
-  - { host: m1, run: hdfs dfs -mkdir /reports, exit: 1 }
+  - { as: symptom, host: m1, run: hdfs dfs -mkdir /reports, exit: 1 }
   - as: cure
     host: m1
     run: |
       rm /var/dump
       hdfs dfsadmin -safemode leave
       hdfs dfs -mkdir /reports
-eventually: { event: hdfs-ha/mutation-acknowledged, method: mkdirs, times: at least 1 }
+eventually:
+  - goal: "The directory /reports exists in HDFS"
+    zh: "HDFS 中存在目录 /reports"
+    holds: { hdfs: /reports, directory: true }
+  - goal: "HDFS stays out of safe mode"
+    zh: "HDFS 不再回到安全模式"
+    holds:
+      - { host: m1, run: "sleep 10; timeout 30 hdfs dfsadmin -safemode get", expect: { contains: "OFF" } }

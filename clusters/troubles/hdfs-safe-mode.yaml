@@ -20,11 +20,18 @@ timeline:
   - { host: [m2, m1], run: hdfs --daemon stop namenode }
   - { host: m1, run: hdfs --daemon start namenode }
   - { expect: { role: NameNode, host: m1, is: active }, within: 30s }
-  - as: refused
+  - as: symptom
     host: m1
     run: hdfs dfs -mkdir /reports
     exit: 1
     expect: { output: { contains: Name node is in safe mode. } }
   - { as: cure, host: all, run: hdfs --daemon start datanode }
   - { wait: 40s }
-eventually: { event: hdfs-ha/safe-mode, host: m1, since: refused }
+eventually:
+  - goal: "The NameNode on m1 has left safe mode"
+    zh: "m1 上的 NameNode 已离开安全模式"
+    holds:
+      - { host: m1, run: "timeout 30 hdfs dfsadmin -fs hdfs://m1:9000 -safemode get", expect: { contains: "OFF" } }
+  - keep: "The file /hosts can be read"
+    zh: "文件 /hosts 可以读取"
+    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /hosts", expect: { contains: "localhost" } }

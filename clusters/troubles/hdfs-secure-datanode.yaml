@@ -27,6 +27,7 @@ timeline:
       { log: DataNode, host: m1, contains: Cannot start secure DataNode due to incorrect config. }
     within: 15s
   - { expect: { process: DataNode, host: m1, is: gone }, within: 15s }
+  - { as: symptom, host: m1, run: jps }
   - as: cure
     host: m1
     run: |
@@ -34,4 +35,11 @@ timeline:
       sed -i '/dfs.data.transfer.protection/,/value/s#<value>.*</value>#<value>authentication</value>#' hdfs-site.xml
       hdfs --daemon start datanode
   - { wait: 10s }
-eventually: { role: DataNode, host: m1, is: serving }
+eventually:
+  - goal: "The DataNode on m1 serves"
+    zh: "m1 上的 DataNode 提供服务"
+    holds: { role: DataNode, host: m1, is: serving }
+  - keep: "Kerberos is still on"
+    zh: "Kerberos 仍然开启"
+    holds:
+      - { file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml, host: m1, contains: <value>kerberos</value> }

@@ -4,10 +4,14 @@ exercise:
   message: "Operation category READ is not supported in state standby"
   pattern: 'Operation category \w+ is not supported in state standby'
   task: "One of the NameNodes is active."
+  hints:
+    - "Who makes a NameNode active? Compare `jps` with the daemons of an HA cluster."
   reason: "A standby NameNode refuses all clients. If both are standby, nobody has made one of them active: the failover controllers do not run, or do not reach ZooKeeper."
   cure: "Start the failover controllers on both hosts: `hdfs --daemon start zkfc`."
   zh:
     task: "让其中一个 NameNode 处于 active 状态。"
+    hints:
+      - "是谁让 NameNode 变为 active？把 jps 的结果与 HA 集群应有的守护进程比较。"
     reason: "standby 状态的 NameNode 拒绝所有客户端。如果两个都是 standby，说明没有人把其中一个切换为 active：故障转移控制器没有运行，或者连不上 ZooKeeper。"
     cure: "在两台主机上启动故障转移控制器：hdfs --daemon start zkfc。"
 cluster: ../ha-hdfs/cluster.yaml
@@ -17,10 +21,17 @@ timeline:
   - { host: all, run: hdfs --daemon start journalnode }
   - { host: [m1, m2], run: hdfs --daemon start namenode }
   - { expect: { count: standby NameNode, is: 2 }, within: 20s }
-  - host: m1
+  - as: symptom
+    host: m1
     run: hdfs dfs -ls hdfs://m1:9000/
     exit: 1
     expect: { output: { contains: Operation category READ is not supported in state standby } }
   - { as: cure, host: [m1, m2], run: hdfs --daemon start zkfc }
   - { wait: 10s }
-eventually: { count: active NameNode, is: 1 }
+eventually:
+  - goal: "One NameNode is active"
+    zh: "有一个 NameNode 处于 active 状态"
+    holds: { count: active NameNode, is: 1 }
+  - goal: "Both NameNodes have a failover controller"
+    zh: "两个 NameNode 都有故障转移控制器"
+    holds: { count: DFSZKFailoverController, is: 2 }

@@ -17,7 +17,8 @@ exercise:
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m3, run: rm /root/hadoop-3.3.6/etc/hadoop/hdfs-site.xml }
-  - host: m3
+  - as: symptom
+    host: m3
     run: hdfs dfs -mkdir /reports
     exit: nonzero
     expect: { output: { contains: "java.net.UnknownHostException: hdfs-cluster" } }
@@ -26,4 +27,10 @@ timeline:
     run: |
       scp m1:/root/hadoop-3.3.6/etc/hadoop/hdfs-site.xml /root/hadoop-3.3.6/etc/hadoop
       hdfs dfs -mkdir /reports
-eventually: { event: hdfs-ha/mutation-acknowledged, times: at least 1 }
+eventually:
+  - goal: "The directory /reports exists in HDFS"
+    zh: "HDFS 中存在目录 /reports"
+    holds: { hdfs: /reports, directory: true }
+  - goal: "Clients on m3 reach HDFS"
+    zh: "m3 上的客户端可以访问 HDFS"
+    holds: { host: m3, run: "timeout 30 hdfs dfs -ls hdfs://hdfs-cluster/" }

@@ -6,10 +6,14 @@ exercise:
     Attempting to operate on hdfs zkfc as root
   pattern: 'there is no HDFS_\w+_USER defined'
   task: "Both failover controllers run. Use `start-dfs.sh`."
+  hints:
+    - "The other daemons start. Look for their variables in etc/hadoop/hadoop-env.sh."
   reason: "As root, the start scripts of Hadoop 3 start a daemon only if hadoop-env.sh names its user."
   cure: "Add `export HDFS_ZKFC_USER=root` to etc/hadoop/hadoop-env.sh, and run start-dfs.sh again."
   zh:
     task: "用 start-dfs.sh 让两个故障转移控制器都运行起来。"
+    hints:
+      - "其他守护进程能启动。在 etc/hadoop/hadoop-env.sh 中找它们的变量。"
     reason: "以 root 身份执行时，Hadoop 3 的启动脚本要求 hadoop-env.sh 说明每个守护进程的用户。"
     cure: "在 etc/hadoop/hadoop-env.sh 中加入 export HDFS_ZKFC_USER=root，再执行 start-dfs.sh。"
 cluster:
@@ -24,6 +28,7 @@ start: formatted
 timeline:
   - { host: all, run: zkServer.sh start }
   - {
+      as: symptom,
       host: m1,
       run: start-dfs.sh,
       exit: 1,
@@ -35,4 +40,10 @@ timeline:
       echo 'export HDFS_ZKFC_USER=root' >> /root/hadoop-3.3.6/etc/hadoop/hadoop-env.sh
       start-dfs.sh
   - { wait: 5s }
-eventually: { count: DFSZKFailoverController, is: 2 }
+eventually:
+  - goal: "Both failover controllers run"
+    zh: "两个故障转移控制器都在运行"
+    holds: { count: DFSZKFailoverController, is: 2 }
+  - goal: "`start-dfs.sh` misses no variable"
+    zh: "start-dfs.sh 不再缺少变量"
+    holds: { host: m1, run: "! start-dfs.sh 2>&1 | grep \"_USER defined\"" }

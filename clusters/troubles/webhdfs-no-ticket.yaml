@@ -22,13 +22,20 @@ cluster:
       hadoop.http.authentication.kerberos.principal: HTTP/_HOST@LAB
       hadoop.http.authentication.kerberos.keytab: /etc/security/keytabs/spnego.service.keytab
 timeline:
-  - host: c1
+  - as: symptom
+    host: c1
     run: curl -s -X PUT 'http://m1:9870/webhdfs/v1/data?op=MKDIRS&user.name=nn'
-    as: refused
     expect: { stdout: { contains: "HTTP ERROR 401 Authentication required" } }
   - as: cure
     host: c1
     run: |
       kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1
       curl -s --negotiate -u : -X PUT 'http://m1:9870/webhdfs/v1/data?op=MKDIRS'
-eventually: { event: hdfs-ha/mutation-acknowledged, method: mkdirs, since: refused }
+eventually:
+  - goal: "The directory /data exists in HDFS"
+    zh: "HDFS 中存在目录 /data"
+    holds: { hdfs: /data, directory: true }
+  - keep: "Kerberos is still on"
+    zh: "Kerberos 仍然开启"
+    holds:
+      - { file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml, host: m1, contains: <value>kerberos</value> }

@@ -23,7 +23,8 @@ timeline:
       sleep 10
       yarn jar ${{ jar }} wordcount /input /output > /tmp/second.txt 2>&1 &
       sleep 5
-  - host: m1
+  - as: symptom
+    host: m1
     run: yarn application -status $(yarn application -list -appStates ACCEPTED | grep -o 'application_[0-9_]*')
     expect: { output: { contains: Queue's AM resource limit exceeded. } }
   - as: cure
@@ -32,4 +33,10 @@ timeline:
       sed -i '/maximum-am-resource-percent/,/value/s/0.1/0.5/' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml
       yarn rmadmin -refreshQueues
   - { wait: 30s }
-eventually: [{ application: word count, is: FINISHED }, { application: Sleep job, is: RUNNING }]
+eventually:
+  - goal: "The job `word count` has ended"
+    zh: "作业 word count 已结束"
+    holds: { application: word count, is: FINISHED }
+  - keep: "The first job still runs"
+    zh: "第一个作业仍在运行"
+    holds: { application: Sleep job, is: RUNNING }

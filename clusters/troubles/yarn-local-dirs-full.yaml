@@ -27,7 +27,8 @@ timeline:
       dd if=/dev/zero of=/var/dump1 bs=1M count=60
       dd if=/dev/zero of=/var/dump2 bs=1M count=45
   - { expect: { event: yarn-ha/node, state: UNHEALTHY }, within: 2m }
-  - host: m1
+  - as: symptom
+    host: m1
     run: |
       yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar wordcount /input /output > /tmp/job.txt 2>&1 &
       yarn node -status $(yarn node -list -all | grep -o 'm1:[0-9]*' | head -n 1)
@@ -36,4 +37,11 @@ timeline:
         contains: 1/1 local-dirs usable space is below configured utilization percentage/no more usable space
   - { as: cure, host: m1, run: rm /var/dump1 /var/dump2 }
   - { wait: 150s }
-eventually: { application: word count, is: FINISHED }
+eventually:
+  - goal: "The job has run on YARN"
+    zh: "作业已在 YARN 上运行完毕"
+    holds: { application: word count, is: FINISHED }
+  - goal: "HDFS has the counted words"
+    zh: "HDFS 中有单词计数的结果"
+    holds:
+      - { host: m1, run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)", expect: { contains: "localhost\t" } }

@@ -3,10 +3,14 @@ name: the output directory of a job exists
 exercise:
   message: "Output directory hdfs://m1:9000/output already exists"
   task: "A `wordcount` job has counted the words of /input, which is in HDFS. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."
+  hints:
+    - "A job creates its output directory itself."
   reason: "A MapReduce job does not overwrite results. The directory is left from an earlier run, or somebody created it."
   cure: "Remove the directory with `hdfs dfs -rm -r /output`, or name another one. Then run the job again."
   zh:
     task: "用 wordcount 作业统计 HDFS 文件 /input 中的单词。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
+    hints:
+      - "作业会自己创建输出目录。"
     reason: "MapReduce 作业不会覆盖已有的结果。这个目录是上一次运行留下的，或者是有人创建的。"
     cure: "用 hdfs dfs -rm -r /output 删除该目录，或者换一个输出目录，然后重新运行作业。"
 cluster: ../yarn-ha/one-host.yaml
@@ -15,7 +19,8 @@ timeline:
     run: |
       hdfs dfs -put /etc/hosts /input
       hdfs dfs -mkdir /output
-  - host: m1
+  - as: symptom
+    host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar wordcount /input /output
     exit: 255
     expect: { output: { contains: "Output directory hdfs://m1:9000/output already exists" } }
@@ -25,4 +30,11 @@ timeline:
       hdfs dfs -rm -r /output
       yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar wordcount /input /output
     within: 60s
-eventually: { application: word count, is: FINISHED }
+eventually:
+  - goal: "The job has run on YARN"
+    zh: "作业已在 YARN 上运行完毕"
+    holds: { application: word count, is: FINISHED }
+  - goal: "HDFS has the counted words"
+    zh: "HDFS 中有单词计数的结果"
+    holds:
+      - { host: m1, run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)", expect: { contains: "localhost\t" } }

@@ -3,10 +3,14 @@ name: an ApplicationMaster asks for more memory than a container may have
 exercise:
   message: "Invalid resource request! Cannot allocate containers as requested resource is greater than maximum allowed allocation."
   task: "A `wordcount` job has counted the words of /input, which is in HDFS. Its program is in /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar."
+  hints:
+    - "The message has two sizes: what the job asks for, and what is allowed."
   reason: "The ApplicationMaster of MapReduce asks for 1536 MB by default. yarn.scheduler.maximum-allocation-mb allows 1024 MB here. The largest NodeManager is a limit, too."
   cure: "Ask for less with yarn.app.mapreduce.am.resource.mb, and for a smaller heap with yarn.app.mapreduce.am.command-opts. Or raise yarn.scheduler.maximum-allocation-mb, and yarn.nodemanager.resource.memory-mb if needed, and restart YARN."
   zh:
     task: "用 wordcount 作业统计 HDFS 文件 /input 中的单词。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
+    hints:
+      - "消息里有两个大小：作业申请的和允许的。"
     reason: "MapReduce 的 ApplicationMaster 默认申请 1536 MB 内存，而这里 yarn.scheduler.maximum-allocation-mb 只允许 1024 MB。内存最大的 NodeManager 也是一个上限。"
     cure: "用 yarn.app.mapreduce.am.resource.mb 减少申请的内存，并用 yarn.app.mapreduce.am.command-opts 减小堆。或者调高 yarn.scheduler.maximum-allocation-mb（必要时还有 yarn.nodemanager.resource.memory-mb），然后重启 YARN。"
 cluster:
@@ -14,7 +18,8 @@ cluster:
   conf: { yarn-site.xml: { yarn.scheduler.maximum-allocation-mb: 1024 } }
 timeline:
   - { host: m1, run: hdfs dfs -put /etc/hosts /input }
-  - host: m1
+  - as: symptom
+    host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar wordcount /input /output
     exit: 255
     expect:
@@ -24,4 +29,11 @@ timeline:
     host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar wordcount -D yarn.app.mapreduce.am.resource.mb=1024 -D yarn.app.mapreduce.am.command-opts=-Xmx400m /input /output
     within: 60s
-eventually: { application: word count, is: FINISHED }
+eventually:
+  - goal: "The job has run on YARN"
+    zh: "作业已在 YARN 上运行完毕"
+    holds: { application: word count, is: FINISHED }
+  - goal: "HDFS has the counted words"
+    zh: "HDFS 中有单词计数的结果"
+    holds:
+      - { host: m1, run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)", expect: { contains: "localhost\t" } }

@@ -32,6 +32,7 @@ timeline:
       host: m2
       contains: "Retrying connect to server: 0.0.0.0/0.0.0.0:8031."
     within: 10s
+  - { as: symptom, host: m2, run: "tail -n 2 /root/hadoop-3.3.6/logs/*-nodemanager-*.log" }
   - as: cure
     host: m2
     run: |
@@ -39,4 +40,9 @@ timeline:
       yarn --daemon stop nodemanager
       yarn --daemon start nodemanager
   - { wait: 5s }
-eventually: { role: NodeManager, host: m2, is: registered }
+eventually:
+  - goal: "The NodeManager on m2 is registered at m1"
+    zh: "m2 上的 NodeManager 已在 m1 注册"
+    holds:
+      - { role: NodeManager, host: m2, is: registered }
+      - { host: m1, run: "timeout 30 yarn node -list", expect: { contains: "m2:" } }

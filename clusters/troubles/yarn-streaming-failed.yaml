@@ -16,12 +16,21 @@ exercise:
 cluster: ../yarn-ha/one-host.yaml
 timeline:
   - { host: m1, run: hdfs dfs -put /etc/hosts /hosts }
-  - host: m1
+  - as: symptom
+    host: m1
     run: mapred streaming -input /hosts -output /lines -mapper 'grep m1' -numReduceTasks 0
     exit: 1
     expect:
       output: { contains: "PipeMapRed.waitOutputThreads(): subprocess failed with code 1" }
   - as: cure
     host: m1
-    run: mapred streaming -D mapreduce.job.name=found -input /hosts -output /found -mapper 'awk /m1/' -numReduceTasks 0
-eventually: { application: found, is: FINISHED }
+    run: mapred streaming -input /hosts -output /found -mapper 'awk /m1/' -numReduceTasks 0
+eventually:
+  - goal: "A job has written /found"
+    zh: "作业已写出 /found"
+    holds: { hdfs: /found/_SUCCESS }
+  - goal: "It has the lines with `m1`, and no others"
+    zh: "其中只有包含 m1 的行"
+    holds:
+      - { host: m1, run: "timeout 30 hdfs dfs -cat '/found/part-*'", expect: { contains: "m1" } }
+      - { host: m1, run: "! hdfs dfs -cat '/found/part-*' | grep -v m1" }

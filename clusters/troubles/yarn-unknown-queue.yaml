@@ -17,7 +17,8 @@ exercise:
 cluster: ../yarn-ha/one-host.yaml
 timeline:
   - { host: m1, run: hdfs dfs -put /etc/hosts /input }
-  - host: m1
+  - as: symptom
+    host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar wordcount -D mapreduce.job.queuename=reports /input /output
     exit: 255
     expect: { output: { contains: "submitted by user root to unknown queue: reports" } }
@@ -25,4 +26,11 @@ timeline:
     host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar wordcount /input /output
     within: 60s
-eventually: { application: word count, is: FINISHED }
+eventually:
+  - goal: "The job has run on YARN"
+    zh: "作业已在 YARN 上运行完毕"
+    holds: { application: word count, is: FINISHED }
+  - goal: "HDFS has the counted words"
+    zh: "HDFS 中有单词计数的结果"
+    holds:
+      - { host: m1, run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)", expect: { contains: "localhost\t" } }

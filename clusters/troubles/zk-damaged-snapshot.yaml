@@ -22,10 +22,19 @@ timeline:
   - { host: m3, run: zkServer.sh start, exit: any }
   - expect: { log: QuorumPeerMain, host: m3, contains: Unable to load database on disk }
     within: 5s
+  - { as: symptom, host: m3, run: zkServer.sh status, exit: any }
   - as: cure
     host: m3
     run: |
       rm -r /root/zookeeper-3.8.4/data/version-2
       zkServer.sh start
   - { wait: 2s }
-eventually: { znode: /orders, is: 1, seen-from: m3 }
+eventually:
+  - goal: "The server on m3 is one of three members"
+    zh: "m3 上的服务器是三个成员之一"
+    holds:
+      - { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }
+  - keep: "The ensemble still has /orders"
+    zh: "集群中仍有 /orders"
+    holds: { znode: /orders, is: 1 }

@@ -24,10 +24,16 @@ timeline:
       { log: QuorumPeerMain, host: m1, contains: Cannot open channel to 2 at election address }
     within: 5s
   - { wait: 10s }
+  - { as: symptom, host: m2, run: zkServer.sh status, exit: any }
   - as: cure
     host: m2
     run: |
       sed -i 's/^127.0.1.1 m2/192.168.0.3 m2/' /etc/hosts
       zkServer.sh restart
   - { wait: 5s }
-eventually: { role: QuorumPeerMain, host: m2, is: <leader|follower> }
+eventually:
+  - goal: "The server on m2 is one of three members"
+    zh: "m2 上的服务器是三个成员之一"
+    holds:
+      - { role: QuorumPeerMain, host: m2, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }

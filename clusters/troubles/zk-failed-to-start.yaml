@@ -20,7 +20,8 @@ timeline:
   - { host: m3, run: dd if=/dev/zero of=/var/dump bs=1k count=20000, exit: 1 }
   - { host: m1, run: zkCli.sh create /orders 1 }
   - { wait: 2s }
-  - host: m3
+  - as: symptom
+    host: m3
     run: zkServer.sh start
     exit: 1
     expect: { output: { contains: Starting zookeeper ... FAILED TO START } }
@@ -30,4 +31,12 @@ timeline:
       rm /var/dump
       zkServer.sh start
   - { wait: 2s }
-eventually: { count: QuorumPeerMain, is: 3 }
+eventually:
+  - goal: "The server on m3 is one of three members"
+    zh: "m3 上的服务器是三个成员之一"
+    holds:
+      - { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }
+  - keep: "The ensemble still has /orders"
+    zh: "集群中仍有 /orders"
+    holds: { znode: /orders, is: 1 }

@@ -20,6 +20,7 @@ timeline:
       run: "printf 'addauth digest alice:secret\\ncreate /salary 1000 auth::cdrwa\\n' | zkCli.sh",
     }
   - {
+      as: symptom,
       host: m1,
       run: zkCli.sh set /salary 2000,
       exit: any,
@@ -30,4 +31,10 @@ timeline:
       host: m1,
       run: "printf 'addauth digest alice:secret\\nset /salary 2000\\n' | zkCli.sh",
     }
-eventually: { znode: /salary, is: 2000 }
+eventually:
+  - goal: "/salary has the value 2000"
+    zh: "/salary 的值为 2000"
+    holds: { znode: /salary, is: 2000 }
+  - keep: "Others still cannot read it"
+    zh: "其他人仍然不能读取它"
+    holds: { host: m1, run: "zkCli.sh get /salary 2>&1 | grep \"Insufficient permission\"" }

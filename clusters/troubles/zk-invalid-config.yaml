@@ -18,7 +18,7 @@ start: configured
 timeline:
   - { host: [m2, m3], run: zkServer.sh start }
   - { host: m1, run: "sed -i 's/tickTime=2000/tickTime=2s/' /root/zookeeper-3.8.4/conf/zoo.cfg" }
-  - { host: m1, run: zkServer.sh start, exit: 1 }
+  - { as: symptom, host: m1, run: zkServer.sh start, exit: 1 }
   - host: m1
     run: zkServer.sh start-foreground
     exit: 2
@@ -30,4 +30,9 @@ timeline:
       sed -i 's/tickTime=2s/tickTime=2000/' /root/zookeeper-3.8.4/conf/zoo.cfg
       zkServer.sh start
   - { wait: 3s }
-eventually: { role: QuorumPeerMain, host: m1, is: <leader|follower> }
+eventually:
+  - goal: "The server on m1 is one of three members"
+    zh: "m1 上的服务器是三个成员之一"
+    holds:
+      - { role: QuorumPeerMain, host: m1, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }

@@ -18,7 +18,7 @@ timeline:
   - { host: m1, run: zkCli.sh create /app hello, within: 5s }
   - { host: m3, run: zkServer.sh stop }
   - { host: m3, run: rm /root/zookeeper-3.8.4/data/version-2/snapshot.* }
-  - { host: m3, run: zkServer.sh start, exit: 1 }
+  - { as: symptom, host: m3, run: zkServer.sh start, exit: 1 }
   - expect:
       {
         log: QuorumPeerMain,
@@ -31,4 +31,12 @@ timeline:
       rm -r /root/zookeeper-3.8.4/data/version-2
       zkServer.sh start
   - { wait: 3s }
-eventually: { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+eventually:
+  - goal: "The server on m3 is one of three members"
+    zh: "m3 上的服务器是三个成员之一"
+    holds:
+      - { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }
+  - keep: "The ensemble still has /app"
+    zh: "集群中仍有 /app"
+    holds: { znode: /app, is: hello }

@@ -3,10 +3,14 @@ name: a client does not trust the certificate of the servers
 exercise:
   message: "unable to find valid certification path to requested target"
   task: "On c1, `zkCli.sh -server m1:2281` creates the znode /app."
+  hints:
+    - "`keytool -list -v` shows whom a trust store trusts. Its password is in conf/java.env."
   reason: "The trust store of the client (/root/trust.jks) has another authority than the one that has signed the certificates of the servers."
   cure: "Add the right authority to the trust store with `keytool -importcert`, or copy the trust store of a server."
   zh:
     task: "在 c1 上用 `zkCli.sh -server m1:2281` 创建 znode /app。"
+    hints:
+      - "keytool -list -v 显示信任库信任谁。它的口令在 conf/java.env 中。"
     reason: "客户端信任库（/root/trust.jks）中的证书颁发机构，不是签发服务器证书的那一个。"
     cure: "用 `keytool -importcert` 把正确的证书颁发机构加入信任库，或者复制某台服务器的信任库。"
 cluster:
@@ -28,7 +32,8 @@ timeline:
       keytool -exportcert -alias ca -file old.pem -rfc -keystore old.jks -storepass changeit
       keytool -importcert -noprompt -alias ca -file old.pem -keystore trust.jks -storepass changeit
       rm old.jks old.pem
-  - host: c1
+  - as: symptom
+    host: c1
     run: zkCli.sh -server m1:2281 create /app 1
     expect:
       exit: 1
@@ -38,4 +43,10 @@ timeline:
     run: |
       scp m1:/etc/zookeeper/trust.jks trust.jks
       zkCli.sh -server m1:2281 create /app 1
-eventually: { znode: /app, exists: true }
+eventually:
+  - goal: "/app exists"
+    zh: "/app 存在"
+    holds: { znode: /app, exists: true }
+  - goal: "A client on c1 connects to m1:2281"
+    zh: "c1 上的客户端可以连接 m1:2281"
+    holds: { host: c1, run: "zkCli.sh -server m1:2281 ls /", expect: { contains: "zookeeper" } }

@@ -3,10 +3,14 @@ name: a server refuses more connections from one address
 exercise:
   message: "Too many connections from /192.168.0.5 - max is 1"
   task: "The znode /orders exists. Create it from c1, where another client must stay connected."
+  hints:
+    - "Read the log of the server on m1."
   reason: "maxClientCnxns in zoo.cfg limits the connections from one address; the default is 60. Programs that open a connection for each request reach it."
   cure: "Close connections that are not needed, or raise maxClientCnxns and restart the server. Another server has a limit of its own."
   zh:
     task: "从 c1 创建 /orders 节点。c1 上的另一个客户端必须保持连接。"
+    hints:
+      - "阅读 m1 上 server 的日志。"
     reason: "zoo.cfg 中的 maxClientCnxns 限制来自同一地址的连接数，默认是 60。每个请求都新建连接的程序会达到这个上限。"
     cure: "关闭不需要的连接，或者调高 maxClientCnxns 并重启服务器。每个服务器各有自己的上限。"
 cluster:
@@ -15,7 +19,7 @@ cluster:
   conf: { zoo.cfg: { maxClientCnxns: 1 } }
 timeline:
   - { terminal: other, host: c1, run: "zkCli.sh -server m1:2181" }
-  - { host: c1, run: "zkCli.sh -server m1:2181 create /orders", exit: 1 }
+  - { as: symptom, host: c1, run: "zkCli.sh -server m1:2181 create /orders", exit: 1 }
   - {
       expect:
         {
@@ -25,4 +29,10 @@ timeline:
         },
     }
   - { as: cure, host: c1, run: "zkCli.sh -server m2:2181 create /orders" }
-eventually: { znode: /orders, exists: true }
+eventually:
+  - goal: "/orders exists"
+    zh: "/orders 存在"
+    holds: { znode: /orders, exists: true }
+  - keep: "The other client on c1 still runs"
+    zh: "c1 上的另一个客户端仍在运行"
+    holds: { host: c1, run: "ss -tn", expect: { contains: ":2181" } }

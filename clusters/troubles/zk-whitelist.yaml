@@ -4,15 +4,20 @@ exercise:
   message: "stat is not executed because it is not in the whitelist."
   pattern: "is not executed because it is not in the whitelist"
   task: "The server on m1 answers the four-letter word `stat`."
+  hints:
+    - "The list is a key in zoo.cfg: `4lw.commands.whitelist`."
   reason: "Since 3.5.3 a server answers only `srvr`, unless zoo.cfg allows more."
   cure: "Add `4lw.commands.whitelist=*` to zoo.cfg, and restart the server."
   zh:
     task: "让 m1 上的服务器应答四字命令 stat。"
+    hints:
+      - "这个列表是 zoo.cfg 中的配置项 4lw.commands.whitelist。"
     reason: "从 3.5.3 起，服务器默认只应答 srvr，其他命令要在 zoo.cfg 中允许。"
     cure: "在 zoo.cfg 中加入 4lw.commands.whitelist=*，然后重启服务器。"
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
   - {
+      as: symptom,
       host: m1,
       run: echo stat | nc localhost 2181,
       expect: stat is not executed because it is not in the whitelist.,
@@ -23,8 +28,12 @@ timeline:
       echo '4lw.commands.whitelist=*' >> /root/zookeeper-3.8.4/conf/zoo.cfg
       zkServer.sh restart
   - { wait: 2s }
-  - { host: m1, run: echo stat | nc localhost 2181, expect: { contains: "Mode:" } }
 eventually:
-  - { file: /root/zookeeper-3.8.4/conf/zoo.cfg, host: m1, contains: 4lw.commands.whitelist }
-  - { event: process/exited, host: m1, program: QuorumPeerMain, times: at least 1 }
-  - { role: QuorumPeerMain, host: m1, is: <leader|follower> }
+  - goal: "The server on m1 answers `stat`"
+    zh: "m1 上的服务器应答 stat"
+    holds: { host: m1, run: "echo stat | nc localhost 2181", expect: { contains: "Mode:" } }
+  - goal: "The server on m1 is one of three members"
+    zh: "m1 上的服务器是三个成员之一"
+    holds:
+      - { role: QuorumPeerMain, host: m1, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }

@@ -10,6 +10,7 @@ export const SIZE_LIMITS = {
   seeds: { most: 1_000_000, of: 'seeds in one range of `--seeds`' },
   jobs: { most: 256, of: 'plays at once (`--jobs`)' },
   yamlValues: { most: 200_000, of: 'values in a YAML file, with its aliases expanded' },
+  answerBytes: { most: MIB, of: 'bytes in an answer to an exercise' },
   matrixCells: { most: 256, of: 'scenarios from one `matrix`' },
   steps: { most: 10_000, of: 'steps in a scenario, with its loops expanded' },
   rounds: { most: 1_000, of: 'rounds of `repeat` or `each`' },

@@ -31,6 +31,26 @@ export const SHELL_ERRORS = {
     message: '{file} is not an exercise',
     cure: 'Add `exercise: { task: … }` and a step `as: cure` to the scenario.',
   },
+  'exercise/not-allowed': {
+    message: '`{word}` is not possible in this exercise',
+    cure: 'Repair the cluster with commands and edits, as on real hosts.',
+  },
+  'exercise/bad-answer': {
+    message: 'the answer does not count: {why}',
+    cure: 'Save it again with `:save`, or hand in a list of commands, one in each line.',
+  },
+  'exercise/no-answers': {
+    message: 'there is no answer in {path}',
+    cure: 'Put one file for each learner into the folder.',
+  },
+  'exercise/no-homework': {
+    message: 'the solution cannot be taken out of {file}',
+    cure: 'Write `exercise` and the step `as: cure` in the file itself, without placeholders.',
+  },
+  'exercise/homework-is-a-site': {
+    message: '`--homework` needs `--export`',
+    cure: 'Add `--export site`, and give the folder to the students.',
+  },
   'shell/no-editor': {
     message: 'the editor `{editor}` cannot be started: {why}',
     cure: 'Set the environment variable EDITOR to an editor that is installed.',

@@ -24,6 +24,9 @@ export interface Exercise extends Lesson {
 /** The handle of the first step that the learner has to find. */
 export const CURE = 'cure';
 
+/** The handle of the step whose commands a learner sees at the beginning. */
+export const SYMPTOM = 'symptom';
+
 /** All help in order: the hints, the reason, the cure. */
 export function helpOf({ hints, reason, cure }: Lesson): readonly string[] {
   return [...hints, reason, cure].filter((one) => one !== undefined);

@@ -54,7 +54,7 @@ export interface ScenarioModel {
   readonly timelineLines: { readonly first: number; readonly last: number };
   readonly always: readonly Check[];
   readonly never: readonly Check[];
-  readonly eventually: readonly Check[];
+  readonly eventually: readonly Goal[];
   /** Must hold at least once, in any run of a sweep. */
   readonly sometimes: readonly Check[];
   /** Limits of measures over all seeds of a sweep. */
@@ -63,6 +63,17 @@ export interface ScenarioModel {
   readonly exercise: Exercise | undefined;
   /** The required failure; undefined if all checks must hold. */
   readonly fails: Fails | undefined;
+}
+
+/** An item of `eventually`. */
+export interface Goal {
+  /** For learners. Undefined for a bare check or command, whose text may give the answer away. */
+  readonly name: string | undefined;
+  readonly zh: string | undefined;
+  /** 0 for `keep`: an answer that breaks it gets no points at all. */
+  readonly points: number;
+  /** Checks and commands, which must all pass. */
+  readonly steps: readonly Step[];
 }
 
 export interface WorkloadModel {

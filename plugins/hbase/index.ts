@@ -5,6 +5,7 @@ import { advice } from './advice.ts';
 import { hbaseFiles } from './conf/places.ts';
 import { events } from './events.ts';
 import { regions } from './expectations/regions.ts';
+import { row } from './expectations/row.ts';
 import { slowListener } from './faults/slow-listener.ts';
 import { behaviour } from './history/behaviour.ts';
 import { importing, missingConf, namedHosts } from './importing.ts';
@@ -46,7 +47,7 @@ export default definePlugin({
     ...tools,
   },
   faults: { 'hbase/behaviour': behaviour, 'hbase/slow-listener': slowListener },
-  expectations: { regions },
+  expectations: { regions, row },
   measures: { 'region-closed': regionClosed },
   invariants,
   service,

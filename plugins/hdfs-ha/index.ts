@@ -20,6 +20,7 @@ import { lsSnapshottableDir } from './commands/snapshots/ls-snapshottable-dir.ts
 import { snapshotDiff } from './commands/snapshots/snapshot-diff.ts';
 import { dataNode } from './datanode/datanode-role.ts';
 import { dataNodeEvents } from './datanode/events.ts';
+import { hdfs as hdfsPath } from './expectations/hdfs.ts';
 import { behaviour } from './history/behaviour.ts';
 import { importing } from './import/index.ts';
 import { missingConf } from './import/missing-conf.ts';
@@ -91,6 +92,7 @@ export default definePlugin({
   invariants,
   service,
   workloads: { append, names },
+  expectations: { hdfs: hdfsPath },
   measures: { 'without-active': withoutActive, 'stale-reads': staleReads },
   archives: archived(FILES),
   image: {

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { troubles } from '../../core/cli/commands/practise/find-exercises.ts';
+import { troubles } from '../../core/cli/exercise/find-exercises.ts';
 import { scanLogs } from '../../core/cli/commands/troubles/scan.ts';
 import { quorate } from '../support/cli.ts';
 

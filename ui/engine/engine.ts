@@ -96,7 +96,7 @@ class OpenEngine implements Engine {
 
   async sit(request: SitRequest, tell: (news: LabNews) => void): Promise<Lab> {
     if (!this.files) throw new Error(CLOSED);
-    const lab = new OpenLab(await baseOf(this.files, request), tell);
+    const lab = new OpenLab(await baseOf(this.files, request), request, tell);
     lab.run().catch((error: unknown) => tell({ kind: 'broken', message: String(error) }));
     return lab;
   }

@@ -1,5 +1,6 @@
 /** Reads the files of a page, and lists what can be played or sat at. */
 
+import { allowsFaults } from '../../core/cli/exercise/rules.ts';
 import type { Registry } from '../../core/plugin/registry.ts';
 import { helpOf, type Lesson } from '../../core/scenario/exercise.ts';
 import { Sources } from '../../core/scenario/load/sources.ts';
@@ -73,7 +74,7 @@ function infoOf(model: ScenarioModel | ClusterModel, index: number): ScenarioInf
   const scenario = { ...both, line: at.line, seed, cell, isCluster: false };
   if (!exercise) return { ...scenario, exercise: undefined };
   const { message = name, zh } = exercise;
-  const lesson = { ...textsOf(exercise), zh: zh && textsOf(zh) };
+  const lesson = { ...textsOf(exercise), zh: zh && textsOf(zh), allowsFaults: allowsFaults(model) };
   // The name of the scenario says what is broken.
   return { ...scenario, name: message, exercise: lesson };
 }

@@ -69,6 +69,7 @@ export interface LessonTexts {
 export interface ExerciseInfo extends LessonTexts {
   /** The same in Chinese. */
   readonly zh: LessonTexts | undefined;
+  readonly allowsFaults: boolean;
 }
 
 export interface PlayRequest {
@@ -91,6 +92,10 @@ export interface SitRequest {
   readonly seed?: number;
   /** Default: the end of the file. A cluster: when it has started. */
   readonly at?: { readonly stepPath: string } | { readonly timeMs: number };
+  /** Steps that were typed before, as `typed` told them. They are played first. */
+  readonly earlier?: readonly object[] | undefined;
+  /** Such as `zh-CN`, for an exercise. */
+  readonly locale?: string;
 }
 
 export type LabNews =
@@ -105,6 +110,8 @@ export type LabNews =
   | { readonly kind: 'step'; readonly step: StepResult }
   /** A line was taken back, or typed again in another terminal. These steps remain. */
   | { readonly kind: 'undone'; readonly steps: readonly StepResult[] }
+  /** All steps that were typed so far, as plain data to keep. */
+  | { readonly kind: 'typed'; readonly steps: readonly object[] }
   /** Somebody opened a file with `vi` or `nano`. The engine waits for `edited`. */
   | { readonly kind: 'edit'; readonly file: EditedFile }
   /** The tasks of the scenario, and whether each holds now. */
@@ -133,7 +140,7 @@ export interface Lab {
   /** Ends an editor, with the new text or without a change. */
   edited(text: string | undefined): Promise<void>;
   undo(): Promise<void>;
-  /** The typed steps as a scenario file. */
+  /** The typed steps as a scenario file; in an exercise, as an answer. */
   saved(name: string): Promise<string>;
   chart(): Promise<RunChart>;
   causes(event: EventRef): Promise<readonly ChainLink[]>;

@@ -5,8 +5,14 @@ import type { ScenarioPlace } from '../../core/report/web/embedded.ts';
 export type Address =
   | { readonly screen: 'overview' }
   | ({ readonly screen: 'run'; readonly seed?: number } & ScenarioPlace)
-  /** `before`: the path of the step before which the reader takes over. */
-  | ({ readonly screen: 'lab'; readonly seed?: number; readonly before?: string } & ScenarioPlace)
+  | ({
+      readonly screen: 'lab';
+      readonly seed?: number;
+      /** The path of the step before which the reader takes over. */
+      readonly before?: string;
+      /** Which of the graded answers is played first. */
+      readonly answer?: number;
+    } & ScenarioPlace)
   /** A scenario that the link carries. */
   | { readonly screen: 'carried'; readonly packed: string };
 
@@ -18,6 +24,7 @@ export function toFragment(address: Address): string {
   if (index > 0) query.set('index', String(index));
   if (seed !== undefined) query.set('seed', String(seed));
   if (screen === 'lab' && address.before !== undefined) query.set('before', address.before);
+  if (screen === 'lab' && address.answer !== undefined) query.set('answer', String(address.answer));
   const path = file.split('/').map(encodeURIComponent).join('/');
   return `#/${screen}/${path}${query.size > 0 ? `?${query}` : ''}`;
 }
@@ -38,7 +45,13 @@ export function fromFragment(fragment: string): Address | undefined {
     ...(seed !== undefined && { seed }),
   };
   if (screen === 'run') return { screen, ...place };
-  return { screen: 'lab', ...place, ...(before !== null && { before }) };
+  const answer = numberIn(query, 'answer');
+  return {
+    screen: 'lab',
+    ...place,
+    ...(before !== null && { before }),
+    ...(answer !== undefined && { answer }),
+  };
 }
 
 function numberIn(query: URLSearchParams, name: string): number | undefined {

@@ -5,6 +5,7 @@ import { ELEMENTS } from '../../core/report/web/embedded.ts';
 import { type Address, fromFragment, toFragment } from './address.ts';
 import { CarriedScreen } from './carried-screen.tsx';
 import { LabScreen } from './lab/lab-screen.tsx';
+import { GradesScreen } from './overview/grades-screen.tsx';
 import { OverviewScreen } from './overview/overview-screen.tsx';
 import { RunScreen } from './run/run-screen.tsx';
 import type { Workspace } from './workspace.ts';
@@ -23,6 +24,8 @@ export function App({ workspace }: { workspace: Workspace }) {
   if (address.screen === 'carried')
     return <CarriedScreen workspace={workspace} packed={address.packed} />;
   if (address.screen === 'run') return <RunScreen workspace={workspace} address={address} />;
+  const { grades, title } = workspace.embedded;
+  if (grades) return <GradesScreen title={title} grades={grades} />;
   return <OverviewScreen workspace={workspace} />;
 }
 

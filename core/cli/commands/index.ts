@@ -5,6 +5,7 @@ import type { AddCommand } from './command.ts';
 import { addCompare } from './compare/command.ts';
 import { addConf } from './conf/command.ts';
 import { addExplain } from './explain/command.ts';
+import { addGrade } from './grade/command.ts';
 import { addInit } from './init.ts';
 import { addList } from './list/command.ts';
 import { addMergeReports } from './merge-reports/command.ts';
@@ -25,6 +26,7 @@ export const COMMANDS: readonly AddCommand[] = [
   addMergeReports,
   addShell,
   addPractise,
+  addGrade,
   addTroubles,
   addServe,
   addUi,

@@ -11,6 +11,7 @@ export interface ColonContext {
   readonly words: Words;
   readonly steps: readonly PlainStep[];
   readonly inFile: boolean;
+  readonly isExercise?: boolean;
 }
 
 export type Meaning =
@@ -23,7 +24,7 @@ export type Meaning =
   /** `ssh m2`: `line` checks that it works. */
   | { readonly kind: 'login'; readonly host: string; readonly line: string }
   | { readonly kind: 'undo' | 'help' | 'hint' | 'quit' | 'time' | 'steps' }
-  | { readonly kind: 'exit' | 'clear' | 'history' };
+  | { readonly kind: 'exit' | 'clear' | 'history' | 'task' | 'check' };
 
 export interface ColonCommand {
   readonly name: string;

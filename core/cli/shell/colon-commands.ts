@@ -120,7 +120,9 @@ const save = (name: string, over: boolean): ColonCommand => {
   const command = {
     name,
     usage: `:${name} lab.yaml`,
-    about: over ? 'The same, over a file that is there' : 'Write what was done as a scenario',
+    about: over
+      ? 'The same, over a file that is there'
+      : 'Write what was done as a scenario; in an exercise, as an answer',
   };
   return {
     ...command,
@@ -132,7 +134,7 @@ const save = (name: string, over: boolean): ColonCommand => {
 };
 
 function simple(
-  name: 'undo' | 'help' | 'hint' | 'quit' | 'time' | 'steps',
+  name: 'undo' | 'help' | 'hint' | 'task' | 'check' | 'quit' | 'time' | 'steps',
   about: string,
   inFile = false,
 ) {
@@ -160,6 +162,8 @@ export const COLON_COMMANDS: readonly ColonCommand[] = [
   request('next', 'Play the next step of the file, and stop again', true),
   request('continue', 'Go on with the file', true),
   simple('undo', 'Take the last step back'),
+  simple('task', 'In an exercise: the symptom, the task, and what is missing'),
+  simple('check', 'In an exercise: which goals are reached'),
   simple('hint', 'In an exercise: the next hint'),
   save('save', false),
   save('save!', true),
@@ -197,6 +201,7 @@ export function readColon(line: string, context: ColonContext): Meaning {
   const host = hostNamed(word, context.hosts);
   if (host !== undefined && rest === '') return { kind: 'host', host };
   if (COLON_COMMANDS.some(({ name }) => name === word)) {
+    if (context.isExercise) throw new QuorateError('exercise/not-allowed', { word: `:${word}` });
     throw new QuorateError('shell/not-now', { word, why: 'no file is being played' });
   }
   const meant = nearest(word, [...known.map(({ name }) => name), ...context.hosts]);

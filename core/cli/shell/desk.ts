@@ -70,6 +70,11 @@ export abstract class Desk {
     this.write(lines.map((line) => `${line}\n`).join(''));
   }
 
+  /** Like {@link say}, also while somebody types. */
+  interject(...lines: readonly string[]): void {
+    this.say(...lines);
+  }
+
   protected takeOpen(): string {
     return this.lines.take();
   }

@@ -8,7 +8,7 @@ import type { Place, Stops, Visitor } from '../../scenario/run/live/visitor.ts';
 import type { Answering } from './answers.ts';
 import type { ColonContext } from './colon-command.ts';
 import type { Desk } from './desk.ts';
-import type { TypedStep } from './plain-step.ts';
+import type { PlainStep, TypedStep } from './plain-step.ts';
 
 export interface LiveOptions extends Answering {
   readonly desk: Desk;
@@ -16,6 +16,10 @@ export interface LiveOptions extends Answering {
   readonly registry: Registry;
   readonly stops: Stops;
   readonly greeting: (place: Place) => readonly string[];
+  /** Steps of an earlier session, which are played and shown before anybody types. */
+  readonly earlier?: readonly PlainStep[] | undefined;
+  /** Called before each prompt, with all steps so far. */
+  readonly onSteps?: (steps: readonly PlainStep[]) => void;
   /** `exit` does not end the session, only `:quit` does. */
   readonly stays?: boolean;
   /** Asks before each step of the file whether to run it. */
@@ -27,7 +31,7 @@ export type RunWith = (visitor: Visitor, signal: AbortSignal) => Promise<RunEnd>
 
 /** What colon commands and completion can refer to. */
 export function contextOf(
-  { scenario, registry }: Pick<LiveOptions, 'scenario' | 'registry'>,
+  { scenario, registry, exercise }: Pick<LiveOptions, 'scenario' | 'registry' | 'exercise'>,
   place: Place,
   steps: readonly TypedStep[],
 ): ColonContext {
@@ -36,6 +40,7 @@ export function contextOf(
     place,
     words: wordsOf(registry),
     steps: steps.map(({ step }) => step),
-    inFile: place.why !== 'end',
+    inFile: place.why !== 'end' && !exercise,
+    isExercise: exercise !== undefined,
   };
 }

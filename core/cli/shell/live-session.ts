@@ -3,6 +3,7 @@
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { RunEnd } from '../../pool/run-pool.ts';
 import type { News, Place, Request, Stops, Visitor } from '../../scenario/run/live/visitor.ts';
+import { demandAllowed } from '../exercise/rules.ts';
 import { answerTo } from './answers.ts';
 import type { ColonContext, Meaning } from './colon-command.ts';
 import { meaningOf } from './colon-commands.ts';
@@ -42,6 +43,9 @@ export class LiveSession implements Visitor {
   readonly looks = new Looks();
   private talk: Promise<Request> | undefined;
   private savedSteps = 0;
+  private readonly earlier: PlainStep[];
+  /** Why the last line was refused. */
+  refusal: string | undefined;
   private left: () => void = () => {};
   private leaving = new Promise<Request>((resolve) => {
     this.left = () => resolve(LEAVE);
@@ -50,6 +54,7 @@ export class LiveSession implements Visitor {
   constructor(private readonly options: LiveOptions) {
     this.desk = options.desk;
     this.stops = options.stops;
+    this.earlier = [...(options.earlier ?? [])];
     this.position = new Position(options.scenario.cluster.hosts[0]!.name);
   }
 
@@ -63,6 +68,10 @@ export class LiveSession implements Visitor {
 
   get steps(): readonly TypedStep[] {
     return this.journal.steps;
+  }
+
+  get plainSteps(): readonly PlainStep[] {
+    return this.steps.map(({ step }) => step);
   }
 
   /** Runs until the user leaves or the run ends. */
@@ -137,6 +146,7 @@ export class LiveSession implements Visitor {
     const known = error instanceof WrongLine || error instanceof QuorateError;
     if (!known) throw error;
     this.desk.say(...drawRefusal(error, this.options.style));
+    this.refusal = error.message;
     if (!this.desk.isTerminal) this.exitCode = 2;
   }
 
@@ -172,6 +182,10 @@ export class LiveSession implements Visitor {
 
   private async once(place: Place): Promise<Request | undefined> {
     try {
+      const earlier = this.earlier.shift();
+      this.echoed = false;
+      if (earlier) return this.typed(earlier, place);
+      this.options.onSteps?.(this.plainSteps);
       const typed = await this.readLine();
       this.echoed = 'key' in typed || !typed.line.trimStart().startsWith(':');
       const meaning = meaningOf(typed, this.seat, this.context(place), this.desk);
@@ -193,6 +207,10 @@ export class LiveSession implements Visitor {
         return this.typed(meaning.step, place);
       case 'request':
         return this.asked(meaning.request);
+      case 'task':
+      case 'check':
+        this.desk.say(...(await this.options.exercise!.check(this.plainSteps)));
+        return undefined;
       case 'undo':
         return this.undo();
       case 'quit':
@@ -216,7 +234,8 @@ export class LiveSession implements Visitor {
 
   /** Checks a typed step like a step of a file and adds it to the journal. @throws WrongLine */
   private typed(plain: PlainStep, place: Place): Request {
-    const { scenario, registry } = this.options;
+    const { scenario, registry, exercise } = this.options;
+    if (exercise) demandAllowed(plain, scenario);
     const step = checkTyped(plain, place, scenario.cluster, registry);
     const before = place.why === 'step' ? place.step?.line : undefined;
     return this.journal.add({ kind: 'step', step }, { step: plain, before });

@@ -84,6 +84,12 @@ export class TerminalDesk extends Desk {
     });
   }
 
+  override interject(...lines: readonly string[]): void {
+    if (this.editor) this.draw('');
+    this.say(...lines);
+    this.editor?.prompt(true);
+  }
+
   clear(): void {
     process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
   }

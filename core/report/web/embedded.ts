@@ -37,6 +37,8 @@ export interface Embedded {
   readonly hasFrontPage?: boolean;
   /** Only for `ui`. */
   readonly live?: Live | undefined;
+  /** Only for `quorate grade`. */
+  readonly grades?: Grades;
   /** Other pages of a site, such as its tutorial. */
   readonly links?: readonly PageLink[];
 }
@@ -52,6 +54,25 @@ export interface EmbeddedRun extends ScenarioPlace {
   /** Without a chart, `steps` is empty: the engine can play the run again. */
   readonly result: ScenarioResult;
   readonly chart: RunChart | undefined;
+}
+
+/** The answers to one exercise. */
+export interface Grades extends ScenarioPlace {
+  /** A row of titles, and one for each answer, as in the CSV file. */
+  readonly table: readonly (readonly string[])[];
+  readonly answers: readonly GradedAnswer[];
+}
+
+export interface GradedAnswer {
+  /** Its file, below the folder of answers. */
+  readonly name: string;
+  readonly solved: boolean;
+  /** For each item of `eventually`. */
+  readonly points: readonly number[];
+  readonly note: string;
+  readonly seed: number;
+  /** As in a scenario. None if the answer is broken or endless. */
+  readonly steps: readonly object[];
 }
 
 export interface Live {

@@ -7,7 +7,6 @@ import { type Stage, wayTo } from '../check/stages.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
 import type { ScenarioModel, Step } from '../model.ts';
 import type { LoadedScenario } from '../scenario-loader.ts';
-import type { Check } from '../step-parts.ts';
 import type {
   ExplainedCheck,
   ExplainedInvariant,
@@ -120,8 +119,12 @@ function faultNames(step: Step): string[] {
 }
 
 function checksOf(model: ScenarioModel): ExplainedCheck[] {
+  const eventually = model.eventually
+    .flatMap(({ steps }) => steps)
+    .map(({ title, at }) => ({ title: title.replace('eventually: ', ''), at }));
+  const all = { ...model, eventually };
   return (['always', 'never', 'eventually', 'sometimes'] as const).flatMap((when) =>
-    model[when].map(({ title, at }: Check) => ({
+    all[when].map(({ title, at }) => ({
       when,
       check: title,
       file: at.file,

@@ -2,6 +2,7 @@
 
 import { t } from '../../plugin/types.ts';
 import { exercise } from '../check/exercise.ts';
+import { goals } from '../check/goals.ts';
 import { seedLimits } from '../check/seed-limits.ts';
 import { bindings } from '../verbs/let.ts';
 import { lastingChecks, reason, texts, words } from './takes.ts';
@@ -82,8 +83,9 @@ export const SCENARIO_WORDS = {
     example: 'never: { event: zookeeper/session-expired }',
   },
   eventually: {
-    about: 'Must hold at the end of the timeline',
-    takes: lastingChecks,
+    about:
+      'Must hold at the end of the timeline: checks, commands (`{ host, run, expect }`), or the `goal`s of an exercise',
+    takes: goals,
     example: 'eventually: { znode: /config, is: alice }',
   },
   sometimes: {

@@ -51,6 +51,8 @@ export interface StepScope {
   readonly beside?: boolean;
   /** Typed by a visitor. Its failure does not end the run. */
   readonly byHand?: boolean;
+  /** For commands that name no terminal; by default the usual one of the host. */
+  readonly terminal?: string;
   /** Requested from outside in real time. It cannot fail the scenario later either. */
   readonly outside?: boolean;
 }

@@ -36,6 +36,7 @@ import { Logs } from './logs.ts';
 import { procedureService } from './procedure-service.ts';
 import { Regions } from './regions.ts';
 import { Replication } from './replication.ts';
+import { exposeRows } from './row-view.ts';
 import { RpcQuotas } from './rpc-quotas.ts';
 import { ServerLoads } from './server-loads.ts';
 import { SnapshotMember } from './snapshot-member.ts';
@@ -72,6 +73,7 @@ export class HRegionServer {
     this.replication = new Replication(this.server);
     this.logs = new Logs(this.server, this.replication);
     this.regions = new Regions(this.server, this.logs, (one) => this.reportTransition(one));
+    exposeRows(sys, this.regions);
     this.loads = new ServerLoads(this.server, this.regions, this.replication);
     this.splitter = new WalSplitter(this.server);
     this.snapshots = new SnapshotMember(this.server, this.regions);

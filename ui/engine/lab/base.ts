@@ -1,11 +1,11 @@
 /** What a lab begins with: its scenario, where it stops, its tasks, and how it is saved. */
 
+import { stopsOf as learnerStops } from '../../../core/cli/exercise/rules.ts';
 import { baseText } from '../../../core/cli/shell/base.ts';
 import { AT_THE_END, FileSteps } from '../../../core/cli/shell/file-steps.ts';
 import type { TypedStep } from '../../../core/cli/shell/plain-step.ts';
 import { sessionText } from '../../../core/cli/shell/session-text.ts';
 import type { Registry } from '../../../core/plugin/registry.ts';
-import { CURE, helpOf } from '../../../core/scenario/exercise.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import type { Stops } from '../../../core/scenario/run/live/visitor.ts';
 import type { Check } from '../../../core/scenario/step-parts.ts';
@@ -18,8 +18,8 @@ export interface LabBase {
   readonly seed: number;
   readonly stops: Stops;
   readonly tasks: readonly Check[];
-  /** The help of an exercise, in order. */
-  readonly help: readonly string[];
+  /** A learner sits here. Looking at a moment of an exercise is none. */
+  readonly isExercise: boolean;
   /** The typed steps as a scenario beside the file of the lab. */
   textOf(name: string, steps: readonly TypedStep[]): string;
 }
@@ -38,7 +38,7 @@ export async function baseOf(files: OpenFiles, request: SitRequest): Promise<Lab
     seed: seed ?? model.seed,
     stops,
     tasks: stops.timeMs === undefined ? tasksOf(model, stops.path) : [],
-    help: exercise ? helpOf(exercise) : [],
+    isExercise: exercise !== undefined && stops.timeMs === undefined,
     textOf: (_, steps) => {
       const placed = steps.map(({ step, before = AT_THE_END }) => ({ step, before }));
       return new FileSteps(model, source).textWith(placed);
@@ -64,17 +64,17 @@ async function ofCluster(
     seed: seed ?? scenario.seed,
     stops: { end: true },
     tasks: [],
-    help: [],
+    isExercise: false,
     textOf: (name, steps) => sessionText(folder + name, steps, { file, source, choices }),
   };
 }
 
 /** The reader can also look around at the end, and after a failure, unless a moment is meant. */
-function stopsOf({ timeline, exercise }: ScenarioModel, at: SitRequest['at']): Stops {
-  const always = { end: true, failure: true };
-  if (at) return 'timeMs' in at ? { timeMs: at.timeMs } : { ...always, path: at.stepPath };
-  const cure = exercise ? timeline.findIndex((step) => step.as === CURE) : -1;
-  return cure < 0 ? always : { ...always, path: String(cure + 1) };
+function stopsOf(scenario: ScenarioModel, at: SitRequest['at']): Stops {
+  if (at && 'timeMs' in at) return { timeMs: at.timeMs };
+  // No address leads behind the cure.
+  if (scenario.exercise) return learnerStops(scenario);
+  return { end: true, failure: true, ...(at && { path: at.stepPath }) };
 }
 
 /** What must hold at the end, and what the steps after the stop expect. */
@@ -82,10 +82,12 @@ function tasksOf(
   { timeline, eventually, exercise }: ScenarioModel,
   path: string | undefined,
 ): readonly Check[] {
-  if (exercise || path === undefined) return eventually;
+  if (exercise) return [];
+  const last = eventually.flatMap(({ steps }) => steps).flatMap(checksIn);
+  if (path === undefined) return last;
   const expected = timeline.slice(Number.parseInt(path, 10) - 1).flatMap(checksIn);
   const titles = new Set<string>();
-  return [...expected, ...eventually].filter(({ title }) => {
+  return [...expected, ...last].filter(({ title }) => {
     const isNew = !titles.has(title);
     titles.add(title);
     return isNew;

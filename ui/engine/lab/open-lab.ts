@@ -1,17 +1,23 @@
 /** The shell of a page: `quorate shell` with a terminal for each host, in this thread. */
 
+import { type Language, languageOf } from '../../../core/cli/exercise/texts.ts';
+import { goalNames, Tutor } from '../../../core/cli/exercise/tutor.ts';
 import { drawMishap } from '../../../core/cli/shell/draw.ts';
+import type { RunWith } from '../../../core/cli/shell/live-options.ts';
 import { LiveSession } from '../../../core/cli/shell/live-session.ts';
+import type { PlainStep } from '../../../core/cli/shell/plain-step.ts';
 import { Position } from '../../../core/cli/shell/position.ts';
 import { QuorateError } from '../../../core/errors/quorate-error.ts';
 import type { EventRef } from '../../../core/kernel/trace.ts';
 import { turn } from '../../../core/kernel/turn.ts';
+import type { RunEnd } from '../../../core/pool/run-pool.ts';
 import { styleFor } from '../../../core/report/style.ts';
 import { prepareWidths } from '../../../core/report/width.ts';
 import type { ChainLink, RunChart } from '../../../core/scenario/chart.ts';
 import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import type { Visitor } from '../../../core/scenario/run/live/visitor.ts';
 import type { Past } from '../../../core/scenario/run/past.ts';
-import type { Inspected, InspectRequest, Lab, LabNews } from '../protocol.ts';
+import type { Inspected, InspectRequest, Lab, LabNews, SitRequest } from '../protocol.ts';
 import { runHere } from '../run-here.ts';
 import type { LabBase } from './base.ts';
 import { inspect } from './inspect.ts';
@@ -29,7 +35,10 @@ export class OpenLab implements Lab {
   private told: StepResult[] = [];
   /** A step took the place of one that the page knows. */
   private isReplaced = false;
-  private hints = 0;
+  private readonly tutor: Tutor | undefined;
+  private readonly language: Language;
+  /** Only one run at a time may use this thread, so the learner's waits for that of the judge. */
+  private judging: Promise<void> = Promise.resolve();
   private read: (() => Past) | undefined;
   private past: Past | undefined;
   private hasArrived = false;
@@ -40,10 +49,17 @@ export class OpenLab implements Lab {
 
   constructor(
     private readonly base: LabBase,
+    { earlier, locale }: SitRequest,
     private readonly tell: (news: LabNews) => void,
   ) {
-    const { scenario, registry, stops, help } = base;
+    const { scenario, registry, stops, seed } = base;
     const style = styleFor(true);
+    const language = languageOf(locale);
+    const run: RunWith = (visitor, signal) => this.playApart(visitor, signal);
+    this.language = language;
+    this.tutor = base.isExercise
+      ? new Tutor({ scenario, registry, seed, language, style, run })
+      : undefined;
     this.positions = new Map(scenario.cluster.hosts.map(({ name }) => [name, new Position(name)]));
     this.desk = new PageDesk({
       positions: this.positions,
@@ -56,12 +72,14 @@ export class OpenLab implements Lab {
     });
     this.live = new LiveSession({
       ...{ desk: this.desk, style, scenario, registry, stops, stays: true },
-      greeting: () => [],
+      exercise: this.tutor,
+      earlier: earlier as readonly PlainStep[] | undefined,
+      onSteps: (steps) => tell({ kind: 'typed', steps }),
+      greeting: () => this.tutor?.task() ?? [],
       describe: ({ failure }) => (failure ? drawMishap(failure, style) : []),
       save: () => {
         throw new QuorateError('shell/not-now', SAVE);
       },
-      ...(help.length > 0 && { hint: () => [help[this.hints++] ?? 'There are no more hints.'] }),
     });
     this.live.position = this.positions.get(scenario.cluster.hosts[0]!.name)!;
   }
@@ -104,12 +122,31 @@ export class OpenLab implements Lab {
     return { result, lines: [] };
   }
 
-  type(host: string, line: string): Promise<void> {
+  private async playApart(visitor: Visitor, signal: AbortSignal): Promise<RunEnd> {
+    const { result } = await runHere(this.base.scenario, {
+      ...{ seed: this.base.seed, visitor, ofSweep: true, keepTrace: false },
+      interrupted: () => signal.aborted || this.isLeft,
+      onStep: () => {},
+      onProgress: () => {},
+    });
+    return { result, lines: [] };
+  }
+
+  private async judge(tutor: Tutor): Promise<void> {
+    const { hold } = await tutor.verdict(this.live.plainSteps);
+    const names = goalNames(this.base.scenario, this.language);
+    const tasks = names.map((title, at) => ({ title, done: hold[at]! }));
+    if (!this.isLeft) this.tell({ kind: 'tasks', tasks });
+  }
+
+  async type(host: string, line: string): Promise<void> {
+    await this.judging;
     this.desk.type(host, { line });
     return this.settled();
   }
 
   async interrupt(host: string): Promise<void> {
+    await this.judging;
     if (this.desk.isReading) this.desk.type(host, { key: '^C' });
     else if (!this.desk.edited(undefined)) await this.stop();
     await this.settled();
@@ -119,13 +156,15 @@ export class OpenLab implements Lab {
     if (this.desk.edited(text)) await this.settled();
   }
 
-  complete(host: string, line: string): Promise<readonly string[]> {
-    if (!this.desk.isReading) return Promise.resolve([]);
+  async complete(host: string, line: string): Promise<readonly string[]> {
+    await this.judging;
+    if (!this.desk.isReading) return [];
     this.live.position = this.positions.get(host)!;
     return this.live.complete(line);
   }
 
   async undo(): Promise<void> {
+    await this.judging;
     if (this.goOn) {
       this.live.takeBack();
       this.goOn();
@@ -141,7 +180,7 @@ export class OpenLab implements Lab {
   }
 
   async saved(name: string): Promise<string> {
-    return this.base.textOf(name, this.live.steps);
+    return this.tutor?.answer(this.live.plainSteps) ?? this.base.textOf(name, this.live.steps);
   }
 
   async chart(): Promise<RunChart> {
@@ -154,6 +193,7 @@ export class OpenLab implements Lab {
 
   async inspect(request: InspectRequest): Promise<Inspected> {
     await this.seen();
+    await this.judging;
     if (this.goOn) throw new Error('the run has ended; take the last step back to look around');
     return inspect(request, this.base.scenario.cluster.hosts, this.live.looks.look);
   }
@@ -165,6 +205,7 @@ export class OpenLab implements Lab {
   }
 
   private stepped(step: StepResult): void {
+    this.tutor?.saw(step);
     const known = this.told[this.steps.length];
     this.steps.push(step);
     if (known) {
@@ -181,6 +222,7 @@ export class OpenLab implements Lab {
     this.told = [...this.steps];
     this.isReplaced = false;
     this.tell({ kind: 'ready', timeMs: this.desk.place!.timeMs, prompts });
+    if (this.tutor) this.judging = this.judge(this.tutor);
     this.settle();
   }
 

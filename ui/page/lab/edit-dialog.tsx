@@ -19,6 +19,10 @@ export function EditDialog({ file: { host, name, text }, onClose }: EditDialogPr
       ref={dialog}
       class="save edit"
       aria-labelledby="edit"
+      // Esc is a habit of those who know vi. It must not throw their edit away.
+      onKeyDown={(event) =>
+        event.key === 'Escape' && area.current!.value !== text && event.preventDefault()
+      }
       onClose={({ currentTarget }) => close(currentTarget.returnValue)}
     >
       <h2 id="edit">

@@ -6,6 +6,7 @@ import type { Address } from '../address.ts';
 import { DeadEnd } from '../parts/dead-end.tsx';
 import { Progress } from '../parts/progress.tsx';
 import type { Workspace } from '../workspace.ts';
+import { keepWork, keptWork } from './kept-work.ts';
 import { LabView } from './lab-view.tsx';
 import { LabSession } from './session.ts';
 
@@ -20,7 +21,9 @@ interface OpenLab {
 }
 
 export function LabScreen({ workspace, address }: LabScreenProps) {
-  const { file, index, seed, before } = address;
+  const { file, index, seed, before, answer } = address;
+  const graded = answer === undefined ? undefined : workspace.embedded.grades?.answers[answer];
+  const [round, setRound] = useState(0);
   const [lab, setLab] = useState<OpenLab>();
   const [problem, setProblem] = useState<string>();
   useEffect(() => {
@@ -37,7 +40,10 @@ export function LabScreen({ workspace, address }: LabScreenProps) {
         {
           ...(seed !== undefined && { seed }),
           ...(before !== undefined && { at: { stepPath: before } }),
+          earlier: graded?.steps ?? keptWork(address).steps,
+          locale: navigator.language,
         },
+        (change) => graded !== undefined || keepWork(address, change),
       );
       setLab({ info, session });
     };
@@ -47,8 +53,20 @@ export function LabScreen({ workspace, address }: LabScreenProps) {
       isLeft = true;
       session?.leave().catch(() => {});
     };
-  }, [file, index, seed, before]);
+  }, [file, index, seed, before, round]);
+  const again = () => {
+    keepWork(address);
+    setRound(round + 1);
+  };
   if (problem !== undefined) return <DeadEnd workspace={workspace} why={problem} />;
   if (!lab) return <Progress workspace={workspace} />;
-  return <LabView workspace={workspace} address={address} {...lab} />;
+  return (
+    <LabView
+      workspace={workspace}
+      address={address}
+      {...lab}
+      answer={graded?.name}
+      onAgain={again}
+    />
+  );
 }

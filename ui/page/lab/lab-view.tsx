@@ -22,6 +22,7 @@ import type { Workspace } from '../workspace.ts';
 import type { Target } from './actions.ts';
 import { EditDialog } from './edit-dialog.tsx';
 import { Ended } from './ended.tsx';
+import { keptWork } from './kept-work.ts';
 import { LiveTerminal } from './live-terminal.tsx';
 import { SaveDialog } from './save-dialog.tsx';
 import type { LabSession } from './session.ts';
@@ -33,15 +34,19 @@ interface LabViewProps {
   readonly address: Address & { readonly screen: 'lab' };
   readonly info: ScenarioInfo;
   readonly session: LabSession;
+  /** The name of the graded answer that was played first. */
+  readonly answer: string | undefined;
+  onAgain(): void;
 }
 
-export function LabView({ workspace, address, info, session }: LabViewProps) {
+export function LabView({ workspace, address, info, session, answer, onAgain }: LabViewProps) {
   const chart = useStore(session.chart);
   const steps = useStore(session.steps);
   const timeMs = useStore(session.timeMs);
   const isReady = useStore(session.isReady);
   const problem = useStore(session.problem);
   const result = useStore(session.result);
+  const isKept = useStore(session.isKept);
   const editing = useStore(session.editing);
   const bars = useMemo(
     () => stepBars(info.exercise ? steps.filter(({ byHand }) => byHand) : steps),
@@ -77,7 +82,7 @@ export function LabView({ workspace, address, info, session }: LabViewProps) {
       <Title
         embedded={workspace.embedded}
         badge={<strong class="badge">LAB</strong>}
-        name={info.name}
+        name={answer ?? info.name}
         place={
           address.before === undefined ? info.file : `${info.file}, before step ${address.before}`
         }
@@ -107,6 +112,8 @@ export function LabView({ workspace, address, info, session }: LabViewProps) {
             chart={chart}
             target={target}
             onTarget={setTarget}
+            exercise={info.exercise}
+            onAgain={onAgain}
             onSave={() => setSaving(true)}
           />
         )}
@@ -137,8 +144,11 @@ export function LabView({ workspace, address, info, session }: LabViewProps) {
       </div>
       <aside class="why" aria-label="Tasks">
         {problem && <p class="problem">{problem}</p>}
+        {!isKept && (
+          <p class="problem">This browser does not keep your steps. Save them before you leave.</p>
+        )}
         {result && <Ended result={result} />}
-        <Tasks session={session} exercise={info.exercise} />
+        <Tasks session={session} exercise={info.exercise} hints={keptWork(address).hints} />
         {steps.some(({ byHand }) => byHand) && (
           <section>
             <h2>What you did</h2>
@@ -165,8 +175,9 @@ export function LabView({ workspace, address, info, session }: LabViewProps) {
       {isSaving && (
         <SaveDialog
           session={session}
+          isAnswer={info.exercise !== undefined}
           linkTo={
-            canShare(workspace.embedded)
+            canShare(workspace.embedded) && !info.exercise
               ? (name, text) => {
                   const file = beside(address.file, name);
                   return linkTo(file, { ...workspace.files.value, [file]: text });

@@ -1,4 +1,4 @@
-/** The steps of a lab as a scenario file: to copy, to download, or as a link. */
+/** The steps of a lab as a scenario file or an answer: to copy, to download, or as a link. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { copy } from '../parts/copy.ts';
@@ -6,14 +6,15 @@ import type { LabSession } from './session.ts';
 
 interface SaveDialogProps {
   readonly session: LabSession;
+  readonly isAnswer: boolean;
   /** Makes a link that carries the file. Undefined where others could not open it. */
   readonly linkTo: ((file: string, text: string) => Promise<string>) | undefined;
   onClose(): void;
 }
 
-export function SaveDialog({ session, linkTo, onClose }: SaveDialogProps) {
+export function SaveDialog({ session, isAnswer, linkTo, onClose }: SaveDialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
-  const [name, setName] = useState('lab');
+  const [name, setName] = useState(isAnswer ? 'answer' : 'lab');
   const [text, setText] = useState('');
   const [note, setNote] = useState('');
   useEffect(() => dialog.current!.showModal(), []);
@@ -27,11 +28,11 @@ export function SaveDialog({ session, linkTo, onClose }: SaveDialogProps) {
   const file = `${name.replace(/[^\p{L}\p{N}_-]+/gu, '-') || 'lab'}.yaml`;
   return (
     <dialog ref={dialog} class="save" aria-labelledby="save" onClose={onClose}>
-      <h2 id="save">Save as a scenario</h2>
+      <h2 id="save">{isAnswer ? 'Save your answer' : 'Save as a scenario'}</h2>
       <label>
-        Name{' '}
+        {isAnswer ? 'Your name' : 'Name'}{' '}
         <input
-          value={name}
+          defaultValue={name}
           onInput={({ currentTarget }) => setName(currentTarget.value || 'lab')}
         />
       </label>

@@ -6,6 +6,7 @@ import type { ScenarioResult, StepResult } from '../../../core/scenario/result.t
 import type { EditedFile, Lab, LabNews, SitRequest, Task } from '../../engine/protocol.ts';
 import { Store } from '../store.ts';
 import type { Workspace } from '../workspace.ts';
+import type { Work } from './kept-work.ts';
 import { Seat } from './seat.ts';
 
 export class LabSession {
@@ -19,6 +20,7 @@ export class LabSession {
   readonly result = new Store<ScenarioResult | undefined>(undefined);
   /** Nothing runs, and somebody can type. */
   readonly isReady = new Store(false);
+  readonly isKept = new Store(true);
   /** Open in an editor. */
   readonly editing = new Store<EditedFile | undefined>(undefined);
   readonly seats: ReadonlyMap<string, Seat>;
@@ -34,6 +36,8 @@ export class LabSession {
     /** What broke the cluster of an exercise stays hidden. */
     private readonly isExercise: boolean,
     request: Omit<SitRequest, 'scenario'>,
+    /** Returns false if the work is not kept. */
+    readonly keep: (change: Partial<Work>) => boolean,
   ) {
     const history: string[] = [];
     this.lab = workspace.sit(place, request, (news) => this.hear(news));
@@ -95,6 +99,10 @@ export class LabSession {
         break;
       case 'tasks':
         this.tasks.set(news.tasks);
+        this.keep({ isSolved: news.tasks.every(({ done }) => done) });
+        break;
+      case 'typed':
+        this.isKept.set(this.keep({ steps: news.steps }));
         break;
       case 'edit':
         this.editing.set(news.file);
@@ -118,7 +126,7 @@ export class LabSession {
     this.isReady.set(true);
     this.result.set(undefined);
     const chart = await (await this.lab).chart();
-    this.startMs ??= timeMs;
+    this.startMs ??= this.steps.value.find(({ byHand }) => byHand)?.startMs ?? timeMs;
     this.chart.set(this.isExercise ? withoutFaultsBefore(this.startMs, chart) : chart);
   }
 
@@ -126,8 +134,11 @@ export class LabSession {
   private async showPast(): Promise<void> {
     const first = this.steps.value.find(({ setup }) => !setup);
     if (!first) return;
+    // What was typed in an earlier visit is on the terminals already.
+    const untilMs =
+      this.steps.value.find(({ byHand }) => byHand)?.startMs ?? Number.POSITIVE_INFINITY;
     const { screens } = await (await this.lab).chart();
-    const typed = screens.filter(({ timeMs }) => timeMs >= first.startMs);
+    const typed = screens.filter(({ timeMs }) => timeMs >= first.startMs && timeMs < untilMs);
     for (const { host, terminal, part } of typed) {
       if (terminal !== 'main') continue;
       const text = part.stream === 'typed' ? `${part.prompt}${part.text}\n` : part.text;

@@ -9,9 +9,11 @@ import type { LabSession } from './session.ts';
 interface TasksProps {
   readonly session: LabSession;
   readonly exercise: ExerciseInfo | undefined;
+  /** How many were shown in an earlier visit. */
+  readonly hints: number;
 }
 
-export function Tasks({ session, exercise: both }: TasksProps) {
+export function Tasks({ session, exercise: both, hints }: TasksProps) {
   const exercise = navigator.language.startsWith('zh') ? (both?.zh ?? both) : both;
   const tasks = useStore(session.tasks);
   const done = tasks.filter((task) => task.done).length;
@@ -28,7 +30,7 @@ export function Tasks({ session, exercise: both }: TasksProps) {
       <h2 id="tasks">
         Tasks <small>{tasks.length > 0 && `${done} of ${tasks.length} done`}</small>
       </h2>
-      {exercise && (
+      {exercise && tasks[0]?.title !== exercise.task && (
         <p>
           <Marked text={exercise.task} />
         </p>
@@ -43,13 +45,29 @@ export function Tasks({ session, exercise: both }: TasksProps) {
           </li>
         ))}
       </ul>
-      {exercise && <Hints hints={exercise.hints} />}
+      {exercise && (
+        <Hints
+          hints={exercise.hints}
+          first={hints}
+          onShown={(shown) => session.keep({ hints: shown })}
+        />
+      )}
     </section>
   );
 }
 
-function Hints({ hints }: { hints: readonly string[] }) {
-  const [shown, setShown] = useState(0);
+interface HintsProps {
+  readonly hints: readonly string[];
+  readonly first: number;
+  onShown(count: number): void;
+}
+
+function Hints({ hints, first, onShown }: HintsProps) {
+  const [shown, setShown] = useState(first);
+  const next = () => {
+    setShown(shown + 1);
+    onShown(shown + 1);
+  };
   return (
     <>
       <ol class="hints" aria-live="polite">
@@ -60,7 +78,7 @@ function Hints({ hints }: { hints: readonly string[] }) {
         ))}
       </ol>
       {shown < hints.length && (
-        <button type="button" onClick={() => setShown(shown + 1)}>
+        <button type="button" onClick={next}>
           {shown === 0 ? 'Hint' : 'Next hint'}
         </button>
       )}

@@ -2,6 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { ExerciseInfo } from '../../engine/protocol.ts';
 import { useStore } from '../store.ts';
 import { actionsOn, hasLastingFault, type Target, targetsOf } from './actions.ts';
 import type { LabSession } from './session.ts';
@@ -11,10 +12,12 @@ interface ToolsProps {
   readonly chart: RunChart;
   readonly target: Target;
   onTarget(target: Target): void;
+  readonly exercise: ExerciseInfo | undefined;
   onSave(): void;
+  onAgain(): void;
 }
 
-export function Tools({ session, chart, target, onTarget, onSave }: ToolsProps) {
+export function Tools({ session, chart, target, exercise, onTarget, onSave, onAgain }: ToolsProps) {
   const isReady = useStore(session.isReady);
   const steps = useStore(session.steps);
   const result = useStore(session.result);
@@ -37,19 +40,23 @@ export function Tools({ session, chart, target, onTarget, onSave }: ToolsProps) 
   );
   return (
     <div class="tools" role="toolbar" aria-label="Lab">
-      <select
-        aria-label="What the buttons act on"
-        value={chosen}
-        onChange={({ currentTarget }) => onTarget(targets[currentTarget.selectedIndex]!)}
-      >
-        {targets.map(({ host, role }, at) => (
-          <option key={`${host} ${role}`} value={at}>
-            {role === undefined ? host : `${host} ${role}`}
-          </option>
-        ))}
-      </select>
-      {actionsOn(chart, targets[chosen]!).map(({ label, line }) => button(label, line))}
-      {hasLastingFault(chart) && button('Heal', ':heal')}
+      {(exercise?.allowsFaults ?? true) && (
+        <>
+          <select
+            aria-label="What the buttons act on"
+            value={chosen}
+            onChange={({ currentTarget }) => onTarget(targets[currentTarget.selectedIndex]!)}
+          >
+            {targets.map(({ host, role }, at) => (
+              <option key={`${host} ${role}`} value={at}>
+                {role === undefined ? host : `${host} ${role}`}
+              </option>
+            ))}
+          </select>
+          {actionsOn(chart, targets[chosen]!).map(({ label, line }) => button(label, line))}
+          {hasLastingFault(chart) && button('Heal', ':heal')}
+        </>
+      )}
       <span class="group">
         {button('Wait', `:wait ${seconds}s`)}
         <input
@@ -69,8 +76,15 @@ export function Tools({ session, chart, target, onTarget, onSave }: ToolsProps) 
         >
           Undo
         </button>
+        <button
+          type="button"
+          disabled={!steps.some(({ byHand }) => byHand)}
+          onClick={() => confirm('Forget all your steps?') && onAgain()}
+        >
+          Start again
+        </button>
         <button type="button" disabled={!isReady} onClick={onSave}>
-          Save as YAML
+          {exercise ? 'Save answer' : 'Save as YAML'}
         </button>
       </span>
     </div>

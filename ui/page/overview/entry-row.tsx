@@ -2,6 +2,7 @@
 
 import { duration } from '../../../core/report/units.ts';
 import { toFragment } from '../address.ts';
+import { keptWork } from '../lab/kept-work.ts';
 import { Badge } from '../parts/badge.tsx';
 import { Marked } from '../parts/marked.tsx';
 import type { Entry } from './entries.ts';
@@ -22,7 +23,11 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
   return (
     <li class="entry">
       <span class="result">
-        {run ? <Badge result={run.result} /> : <i>{screen === 'run' ? 'play' : 'try'}</i>}
+        {run ? (
+          <Badge result={run.result} />
+        ) : (
+          <i>{screen === 'run' ? 'play' : progressOf(entry)}</i>
+        )}
       </span>
       <a href={toFragment({ screen, file, index, ...seed })}>{name}</a>
       <span class="file">
@@ -42,6 +47,12 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
       )}
     </li>
   );
+}
+
+function progressOf({ file, index }: Entry): string {
+  const { steps, isSolved } = keptWork({ screen: 'lab', file, index });
+  if (steps.length === 0) return 'try';
+  return isSolved ? 'solved' : 'begun';
 }
 
 function Reason({ entry }: { entry: Entry }) {

@@ -1,20 +1,18 @@
 /** Implements `quorate practise`: the user repairs a cluster that does not work. */
 
-import { QuorateError } from '../../../errors/quorate-error.ts';
 import { openPool } from '../../../pool/open-pool.ts';
 import { duration } from '../../../report/units.ts';
-import { CURE, helpOf, type Lesson } from '../../../scenario/exercise.ts';
-import { loadScenarios } from '../../../scenario/load-scenarios.ts';
-import type { ScenarioModel } from '../../../scenario/model.ts';
-import { fileReader } from '../../output/outputs.ts';
+import { exerciseFile } from '../../exercise/find-exercises.ts';
+import { openExercise, runIn } from '../../exercise/open-exercise.ts';
+import { stopsOf } from '../../exercise/rules.ts';
+import { type Language, languageOf } from '../../exercise/texts.ts';
+import { Tutor } from '../../exercise/tutor.ts';
 import { Page } from '../../output/page.ts';
-import { FileSteps } from '../../shell/file-steps.ts';
 import { LiveSession } from '../../shell/live-session.ts';
+import type { PlainStep } from '../../shell/plain-step.ts';
+import { writeScenario } from '../../shell/save.ts';
 import { openDesk } from '../../shell/terminal-desk.ts';
 import type { SharedFlags } from '../command.ts';
-import { exerciseFile } from './find-exercises.ts';
-import { GoalVisitor } from './goal-visitor.ts';
-import { type Language, languageOf, TEXTS } from './texts.ts';
 
 export interface PractiseFlags extends SharedFlags {
   readonly lang?: Language;
@@ -26,75 +24,85 @@ const USAGE_EXIT = 2;
 /** Returns 0 if the exercise was solved, otherwise 1. @throws QuorateError */
 export async function practiseCommand(name: string, flags: PractiseFlags): Promise<number> {
   const page = new Page(flags.color);
-  const file = exerciseFile(name);
-  const loaded = await loadScenarios([file]);
-  if (loaded.problems.length > 0) {
-    await page.problems(loaded.problems, fileReader(loaded.sources));
-    return USAGE_EXIT;
-  }
-  const scenario = loaded.scenarios.find(({ exercise }) => exercise !== undefined);
-  if (!scenario) throw new QuorateError('exercise/none', { file });
-  const pool = openPool(1);
+  const exercise = await openExercise(exerciseFile(name), page);
+  if (!exercise) return USAGE_EXIT;
+  const { scenario } = exercise;
   const { style } = page;
-  const language = flags.lang ?? languageOf(process.env);
-  const texts = TEXTS[language];
-  const lesson = lessonOf(scenario, language);
-  const help = helpOf(lesson);
-  let hints = 0;
-  let begun = 0;
-  const solved = new AbortController();
+  const { LC_ALL, LC_MESSAGES, LANG } = process.env;
+  const language = flags.lang ?? languageOf(LC_ALL || LC_MESSAGES || LANG);
+  const seed = flags.seed ?? scenario.seed;
+  // One thread has the learner's cluster, the other judges meanwhile.
+  const pool = openPool(2);
+  const tutor = new Tutor({ ...exercise, seed, language, style, run: runIn(pool, scenario, seed) });
+  const { texts } = tutor;
   const desk = openDesk(() => live);
-  const steps = new FileSteps(scenario, loaded.sources.get(scenario.file) ?? '');
-  const first = scenario.timeline.find(({ as }) => as === CURE)!;
+  let begun = performance.now();
+  const solved = () => {
+    const told = texts.solved(
+      duration(performance.now() - begun),
+      live.steps.length,
+      tutor.hintsUsed,
+    );
+    return `${style.green('✓')} ${style.bold(told)}`;
+  };
+  const watch = new SolvedWatch(tutor, () => desk.interject(solved(), style.dim(texts.handIn)));
   const live: LiveSession = new LiveSession({
-    desk,
-    style,
-    scenario,
-    registry: loaded.registries.get(scenario.cluster)!,
-    stops: { at: steps.stopAt(first.at.line) },
+    ...{ ...exercise, desk, style, stops: stopsOf(scenario), exercise: tutor },
     greeting: () => {
       begun = performance.now();
-      return ['', style.bold(lesson.task), style.dim(texts.how)];
+      return ['', ...tutor.task(), style.dim(texts.how)];
     },
     describe: () => [],
-    save: () => {
-      throw new QuorateError('shell/not-now', { word: 'save', why: 'this is an exercise' });
+    save: (path, over) => {
+      writeScenario(path, over, tutor.answer(live.plainSteps));
+      return [style.dim(texts.saved(path, live.steps.length))];
     },
-    hint: () => {
-      const next = help[hints++];
-      return [next ?? texts.noMoreHints(file, first.at.line)];
-    },
+    ...(desk.isTerminal && { onSteps: (steps) => watch.follow(steps) }),
   });
   try {
-    await live.play((visitor, signal) =>
-      pool.run({
-        scenario,
-        options: {
-          seed: flags.seed ?? scenario.seed,
-          executor: 'inline',
-          perThread: 1,
-          windows: 'reach',
-          keepTrace: false,
-          ofSweep: true,
-        },
-        visitor: new GoalVisitor(visitor, () => {
-          const took = duration(performance.now() - begun);
-          const used = Math.min(hints, help.length);
-          const told = texts.solved(took, live.steps.length, used);
-          desk.say('', `${style.green('✓')} ${style.bold(told)}`);
-          solved.abort();
-          live.leave();
-        }),
-        signal: AbortSignal.any([signal, solved.signal]),
-      }),
-    );
+    await live.play(runIn(pool, scenario, seed, { onStep: (step) => tutor.saw(step) }));
+    watch.stop();
+    const isBroken = live.exitCode === USAGE_EXIT;
+    const isSolved = !isBroken && (await tutor.verdict(live.plainSteps)).solved;
+    const goals = isBroken ? [] : await tutor.check(live.plainSteps);
+    desk.say('', ...goals, isSolved ? solved() : style.bold(texts.notSolved));
+    return isSolved ? 0 : 1;
   } finally {
     desk.close();
     await pool.close();
   }
-  return solved.signal.aborted ? 0 : 1;
 }
 
-function lessonOf({ exercise }: ScenarioModel, language: Language): Lesson {
-  return (language === 'zh' ? exercise!.zh : undefined) ?? exercise!;
+/** Judges the newest steps while the learner types, and tells when they have become a solution. */
+class SolvedWatch {
+  private waiting: readonly PlainStep[] | undefined;
+  private isBusy = false;
+  private isStopped = false;
+  private wasSolved = false;
+
+  constructor(
+    private readonly tutor: Tutor,
+    private readonly onSolved: () => void,
+  ) {}
+
+  follow(steps: readonly PlainStep[]): void {
+    this.waiting = steps;
+    if (!this.isBusy) void this.work();
+  }
+
+  stop(): void {
+    this.isStopped = true;
+  }
+
+  private async work(): Promise<void> {
+    this.isBusy = true;
+    for (let steps = this.waiting; steps && !this.isStopped; steps = this.waiting) {
+      this.waiting = undefined;
+      const { solved } = await this.tutor.verdict(steps);
+      if (this.waiting || this.isStopped) continue;
+      if (solved && !this.wasSolved) this.onSolved();
+      this.wasSolved = solved;
+    }
+    this.isBusy = false;
+  }
 }

@@ -7,7 +7,8 @@ import type { AddCommand } from '../command.ts';
 import type { PractiseFlags } from './action.ts';
 
 const PRACTISE = `
-Opens a shell on a broken cluster. The exercise ends when it works again.
+Opens a shell on a broken cluster. \`:check\` shows what is still missing, and
+\`:save answer.yaml\` writes what you did, for \`quorate grade\`.
 
 Examples:
   $ quorate practise hdfs-incompatible-cluster-ids

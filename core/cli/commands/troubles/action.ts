@@ -2,9 +2,9 @@
 
 import { withoutControls } from '../../../report/clean.ts';
 import { count } from '../../../report/units.ts';
+import { type Trouble, troubles } from '../../exercise/find-exercises.ts';
 import { Page } from '../../output/page.ts';
 import type { SharedFlags } from '../command.ts';
-import { type Trouble, troubles } from '../practise/find-exercises.ts';
 import { logsIn } from './logs.ts';
 import { type FoundTrouble, scanLogs } from './scan.ts';
 import { searchTroubles } from './search.ts';

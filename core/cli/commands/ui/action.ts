@@ -2,11 +2,13 @@
 
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { QuorateError } from '../../../errors/quorate-error.ts';
 import { count } from '../../../report/units.ts';
 import { webPage } from '../../../report/web/page.ts';
 import { emptyFile, fileReader } from '../../output/outputs.ts';
 import { Page } from '../../output/page.ts';
 import { WatchedFiles } from '../run/watch/files.ts';
+import { homeworkTexts } from './homework.ts';
 import { openBrowser } from './open-browser.ts';
 import { type PageFiles, PageFolder } from './page-files.ts';
 import { PageServer } from './page-server.ts';
@@ -17,15 +19,22 @@ export interface UiFlags {
   readonly port?: number;
   readonly open?: boolean;
   readonly export?: string;
+  readonly homework?: boolean;
 }
 
 const USAGE_EXIT = 2;
 
 /** Returns the exit code. A local page is there until a signal. */
 export async function uiCommand(target: string, flags: UiFlags): Promise<number> {
+  if (flags.homework && flags.export === undefined) {
+    throw new QuorateError('exercise/homework-is-a-site');
+  }
   const page = new Page(flags.color);
   const folder = new PageFolder(target);
-  const found = await folder.read();
+  let found = await folder.read();
+  if (flags.homework && found.loaded.problems.length === 0) {
+    found = await folder.read(homeworkTexts(found.loaded));
+  }
   const { problems, sources } = found.loaded;
   const isUseless = Object.keys(found.files).length === 0 || flags.export !== undefined;
   if (problems.length > 0 && isUseless) {

@@ -29,6 +29,7 @@ export const addUi: AddCommand = (program, context) => {
         'open',
       ]),
     )
+    .option('--homework', 'with --export: leave out the reasons and cures of exercises')
     .addHelpText('after', EXAMPLES)
     .action(async (target: string, flags: UiFlags) => {
       const { uiCommand } = await import('./action.ts');

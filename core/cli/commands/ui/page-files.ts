@@ -36,8 +36,9 @@ export class PageFolder {
     this.folder = isBelow(own, process.cwd()) ? process.cwd() : own;
   }
 
-  async read(): Promise<PageFiles> {
-    const loaded = await loadScenarios([resolve(this.target)], { cwd: this.folder });
+  /** `texts`: used instead of these files. */
+  async read(texts?: ReadonlyMap<string, string>): Promise<PageFiles> {
+    const loaded = await loadScenarios([resolve(this.target)], { cwd: this.folder, texts });
     const files: Record<string, string> = {};
     const problems: string[] = [];
     for (const [name, text] of loaded.sources) {

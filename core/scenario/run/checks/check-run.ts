@@ -174,8 +174,8 @@ export function checksOf(scenario: ScenarioModel): Check[] {
         return [];
     }
   };
-  const beside = [...always, ...never, ...sometimes, ...eventually];
-  return [...[...setup, ...timeline].flatMap(ofStep), ...beside];
+  const last = eventually.flatMap(({ steps }) => steps).flatMap(ofStep);
+  return [...[...setup, ...timeline].flatMap(ofStep), ...always, ...never, ...sometimes, ...last];
 }
 
 function* leaves(checks: readonly Check[]): Generator<Leaf> {

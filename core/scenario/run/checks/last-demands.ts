@@ -1,7 +1,6 @@
 /** Checks after the timeline: armed faults were triggered, `eventually` and `sometimes` held. */
 
-import { blankStep } from '../../blank.ts';
-import type { Step } from '../../model.ts';
+import type { Goal } from '../../model.ts';
 import { type FailureDraft, StepFailure } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
 
@@ -23,12 +22,13 @@ export function demandStruck(context: StepContext): void {
 }
 
 export async function checkEventually(context: StepContext): Promise<void> {
-  for (const check of context.scenario.eventually) {
-    const title = `eventually: ${check.title}`;
-    const expected = { checks: [check], within: undefined, throughout: undefined };
-    const step: Step = { ...blankStep(check.at, title), verb: 'expect', ...expected };
-    await context.playOne(step, { names: context.names, path: 'end', depth: 0, setup: false });
-  }
+  for (const goal of context.scenario.eventually) await checkGoal(context, goal);
+}
+
+/** Commands get a terminal in which nobody has changed the directory or defined an alias. */
+export async function checkGoal(context: StepContext, goal: Goal, byHand = false): Promise<void> {
+  const scope = { names: context.names, path: 'end', depth: 0, setup: false, byHand };
+  for (const step of goal.steps) await context.playOne(step, { ...scope, terminal: 'eventually' });
 }
 
 /** Returns a failure for a `sometimes` check that never held. It is not part of the trace. */

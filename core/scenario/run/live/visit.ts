@@ -10,6 +10,7 @@ import { blankStep } from '../../blank.ts';
 import type { Step } from '../../model.ts';
 import type { ScreenPart } from '../../result.ts';
 import type { Check } from '../../step-parts.ts';
+import { checkGoal } from '../checks/last-demands.ts';
 import { StepFailure, type StepOutcome, type StepScope } from '../outcome.ts';
 import type { Past } from '../past.ts';
 import { playExpect } from '../steps/expect.ts';
@@ -108,9 +109,8 @@ export class Visit {
       if (request.kind === 'leave') return new Promise(() => {});
       if (request.kind === 'step') await this.play(request.step, { ...scope, path: nextPath() });
       else if (request.kind === 'look') await this.seen(request);
-      else if (request.kind === 'goal') {
-        this.visitor.tell({ kind: 'goal', holds: await this.reached(scope) });
-      } else if (request.kind === 'tasks') {
+      else if (request.kind === 'goals') await this.checkGoals();
+      else if (request.kind === 'tasks') {
         const hold: boolean[] = [];
         for (const check of request.checks) hold.push(await this.holds(check, scope));
         this.visitor.tell({ kind: 'tasks', hold });
@@ -129,23 +129,17 @@ export class Visit {
     }
   }
 
-  private async reached(scope: StepScope): Promise<boolean> {
-    for (const check of this.context.scenario.eventually) {
-      if (!(await this.holds(check, scope))) return false;
+  private async checkGoals(): Promise<void> {
+    for (const goal of this.context.scenario.eventually) {
+      const holds = await passes(() => checkGoal(this.context, goal, true));
+      this.visitor.tell({ kind: 'goal', holds });
     }
-    return true;
   }
 
-  private async holds(check: Check, scope: StepScope): Promise<boolean> {
+  private holds(check: Check, scope: StepScope): Promise<boolean> {
     const once = { checks: [check], within: undefined, throughout: undefined };
     const step: Step<'expect'> = { ...blankStep(check.at, check.title), verb: 'expect', ...once };
-    try {
-      await playExpect({ context: this.context, step, scope });
-      return true;
-    } catch (error) {
-      if (!(error instanceof StepFailure || error instanceof SelectionError)) throw error;
-      return false;
-    }
+    return passes(() => playExpect({ context: this.context, step, scope }));
   }
 
   private async seen({ host, probe }: Extract<Request, { kind: 'look' }>): Promise<void> {
@@ -170,6 +164,16 @@ export class Visit {
   private place(why: Place['why'], step: Step | undefined, scope: StepScope): Place {
     const seen = this.inspector.place(scope.names);
     return { ...seen, why, step: step && refOf(step, scope), failure: undefined };
+  }
+}
+
+async function passes(check: () => Promise<void>): Promise<boolean> {
+  try {
+    await check();
+    return true;
+  } catch (error) {
+    if (!(error instanceof StepFailure || error instanceof SelectionError)) throw error;
+    return false;
   }
 }
 

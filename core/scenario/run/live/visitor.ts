@@ -69,8 +69,8 @@ export type Request =
   | { readonly kind: 'trace'; readonly host?: string; readonly count: number }
   /** Read the state of a host, then ask again. Nothing changes, and no time passes. */
   | { readonly kind: 'look'; readonly host: string; readonly probe: HostProbe }
-  /** Ask whether the checks under `eventually` hold now. */
-  | { readonly kind: 'goal' }
+  /** Play `eventually`, with one `goal` of news for each item. Its commands can change the cluster. */
+  | { readonly kind: 'goals' }
   /** Ask which of these checks hold now. */
   | { readonly kind: 'tasks'; readonly checks: readonly Check[] }
   /** Continue with the file: one step, or up to the next stop. */

@@ -74,7 +74,7 @@ async function typeOnce(
   host: string,
 ): Promise<TypedCommand> {
   const text = expand(step.text, scope.names.text).trimEnd();
-  const command = context.commands.type(host, text, lineOptions(step, scope));
+  const command = context.commands.type(host, text, lineOptions(step, scope), scope.terminal);
   await untilSettled(context.timeline, command);
   return command;
 }

@@ -4,9 +4,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parse } from 'yaml';
-import { QuorateError } from '../../../errors/quorate-error.ts';
-import { nearest } from '../../../plugin/names.ts';
-import { packageRoot, shown } from '../../scaffold.ts';
+import { QuorateError } from '../../errors/quorate-error.ts';
+import { nearest } from '../../plugin/names.ts';
+import { packageRoot, shown } from '../scaffold.ts';
 
 export interface Trouble {
   /** For the command line: `troubles/safe-mode`. */

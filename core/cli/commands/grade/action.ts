@@ -1,0 +1,88 @@
+/** Implements `quorate grade`: finds the answers, has each judged, and writes the results. */
+
+import { statSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { basename, dirname, join, resolve } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import { openPool } from '../../../pool/open-pool.ts';
+import type { Style } from '../../../report/style.ts';
+import { count } from '../../../report/units.ts';
+import type { GradedAnswer } from '../../../report/web/embedded.ts';
+import { exerciseFile } from '../../exercise/find-exercises.ts';
+import { openExercise } from '../../exercise/open-exercise.ts';
+import { sum } from '../../exercise/tutor.ts';
+import { emptyFile } from '../../output/outputs.ts';
+import { Page } from '../../output/page.ts';
+import { harmless } from '../../shell/desk.ts';
+import type { SharedFlags } from '../command.ts';
+import { gradeAnswer } from './grade-answer.ts';
+import { gradesCsv, gradesPage } from './grades.ts';
+
+export interface GradeFlags extends SharedFlags {
+  readonly csv?: string;
+  readonly html?: string;
+  readonly jobs?: number;
+  /** In microseconds. */
+  readonly timeout?: number;
+}
+
+const USAGE_EXIT = 2;
+const DEFAULT_TIMEOUT_MS = 30_000;
+const byName = new Intl.Collator('en', { numeric: true });
+
+/** @throws QuorateError */
+export async function gradeCommand(
+  name: string,
+  target: string,
+  flags: GradeFlags,
+): Promise<number> {
+  const page = new Page(flags.color);
+  const exercise = await openExercise(exerciseFile(name), page);
+  if (!exercise) return USAGE_EXIT;
+  const outputs = [flags.csv, flags.html].filter((file) => file !== undefined);
+  const { folder, names } = answersIn(target, [...outputs, ...exercise.loaded.sources.keys()]);
+  for (const file of outputs) emptyFile(file);
+  const jobs = Math.min(flags.jobs ?? availableParallelism(), names.length);
+  const timeoutMs = flags.timeout === undefined ? DEFAULT_TIMEOUT_MS : flags.timeout / 1_000;
+  const most = sum(exercise.scenario.eventually.map(({ points }) => points));
+  const pool = openPool(jobs, 'inline');
+  const graded: GradedAnswer[] = [];
+  const waiting = names.entries();
+  let printed = 0;
+  const work = async () => {
+    for (const [at, one] of waiting) {
+      graded[at] = await gradeAnswer(one, join(folder, one), { ...exercise, pool, timeoutMs });
+      for (; graded[printed]; printed++) page.print([lineOf(graded[printed]!, most, page.style)]);
+    }
+  };
+  try {
+    await Promise.all(Array.from({ length: jobs }, work));
+  } finally {
+    await pool.close();
+  }
+  if (flags.csv !== undefined) writeFileSync(flags.csv, gradesCsv(exercise.scenario, graded));
+  if (flags.html !== undefined) writeFileSync(flags.html, await gradesPage(exercise, graded));
+  const solved = graded.filter((one) => one.solved).length;
+  page.print(['', `Solved: ${solved} of ${count(graded.length, 'answer')}.`]);
+  return 0;
+}
+
+/** All files below a folder but hidden ones and the teacher's own. @throws QuorateError */
+function answersIn(target: string, own: readonly string[]) {
+  const status = statSync(target, { throwIfNoEntry: false });
+  if (!status) throw new QuorateError('input/no-such-file', { path: target });
+  if (!status.isDirectory()) return { folder: dirname(target), names: [basename(target)] };
+  const skipped = new Set(own.map((file) => resolve(file)));
+  const names = globSync('**', { cwd: target, followSymbolicLinks: false, ignore: ['**/__MACOSX'] })
+    .filter((name) => !skipped.has(resolve(target, name)))
+    .sort(byName.compare);
+  if (names.length === 0) throw new QuorateError('exercise/no-answers', { path: target });
+  return { folder: target, names };
+}
+
+function lineOf({ name, solved, points, note }: GradedAnswer, most: number, style: Style): string {
+  const plain = (text: string) => harmless(text).replaceAll('\n', ' ');
+  const sign = solved ? style.green('✓') : style.red('✗');
+  return `${sign} ${sum(points)}/${most}  ${plain(name)}  ${style.dim(plain(note))}`.trimEnd();
+}

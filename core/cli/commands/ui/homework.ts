@@ -1,0 +1,51 @@
+/** Takes the solutions out of exercises, for a site that students get. */
+
+import { isMap, isSeq, parseDocument, visit } from 'yaml';
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import { CURE } from '../../../scenario/exercise.ts';
+import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
+import type { ScenarioModel } from '../../../scenario/model.ts';
+import { allowsFaults, settling } from '../../exercise/rules.ts';
+
+/** File -> its text without the solution. @throws QuorateError exercise/no-homework */
+export function homeworkTexts({ scenarios, sources }: LoadedFiles): ReadonlyMap<string, string> {
+  const exercises = scenarios.filter(({ exercise }) => exercise !== undefined);
+  return new Map(exercises.map((one) => [one.file, withoutSolution(one, sources.get(one.file)!)]));
+}
+
+/** What comes before the cure stays, so an answer has the same effect here and in the teacher's file. */
+function withoutSolution(scenario: ScenarioModel, text: string): string {
+  const document = parseDocument(text, { schema: 'failsafe' });
+  const timeline = document.get('timeline');
+  const steps = isSeq(timeline) ? timeline.items : [];
+  const cure = steps.findIndex((step) => isMap(step) && step.get('as') === CURE);
+  if (cure < 0 || !isMap(document.get('exercise'))) {
+    throw new QuorateError('exercise/no-homework', { file: scenario.file });
+  }
+  // Nobody plays this step. It marks the place, and says whether learners may use faults.
+  const mark = allowsFaults(scenario) ? { as: CURE, heal: 'all' } : { as: CURE, wait: '0s' };
+  const wait = settling(scenario);
+  const last = wait?.verb === 'wait' && 'duration' in wait.until ? wait.until.duration : undefined;
+  steps.splice(cure, steps.length, mark, ...(last === undefined ? [] : [{ wait: `${last}us` }]));
+  for (const key of ['reason', 'cure']) {
+    for (const path of [
+      ['exercise', key],
+      ['exercise', 'zh', key],
+    ]) {
+      if (document.hasIn(path)) document.deleteIn(path);
+    }
+  }
+  document.delete('note');
+  // The name of a scenario usually says what is broken.
+  const { message, task } = scenario.exercise!;
+  document.set('name', message?.split('\n')[0] ?? task);
+  document.commentBefore = null;
+  document.comment = null;
+  visit(document, {
+    Node(_, node) {
+      node.commentBefore = null;
+      node.comment = null;
+    },
+  });
+  return document.toString({ lineWidth: 0 });
+}

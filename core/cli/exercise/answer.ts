@@ -1,0 +1,50 @@
+/** What a learner hands in: a file with their own steps, or a plain list of lines as they are typed. */
+
+import { QuorateError } from '../../errors/quorate-error.ts';
+import { type Plain, type PlainMap, type PlainStep, readPlain } from '../shell/plain-step.ts';
+import { stepText } from '../shell/step-text.ts';
+
+const VERSION_KEY = 'quorate-answer';
+const VERSION = '1';
+
+export interface Answer {
+  /** The name of the file of the exercise, without its folder and ending. */
+  readonly exercise: string;
+  /** Process ids and ports depend on it, and commands may name them. */
+  readonly seed: number;
+  readonly steps: readonly PlainStep[];
+}
+
+export function exerciseName(file: string): string {
+  return file.replace(/^.*[/\\]|\.ya?ml$/gi, '');
+}
+
+export function answerText({ exercise, seed, steps }: Answer): string {
+  const lines = steps.map(({ exit: _, ...step }) => stepText(step));
+  const head = `${VERSION_KEY}: ${VERSION}\nexercise: ${JSON.stringify(exercise)}\nseed: ${seed}\n`;
+  return `${head}steps:${lines.length === 0 ? ' []' : ''}\n${lines.join('')}`;
+}
+
+/** Undefined for a plain list of lines. @throws QuorateError exercise/bad-answer, WrongLine */
+export function readAnswer(text: string): Answer | undefined {
+  if (!new RegExp(`^${VERSION_KEY}:`, 'm').test(text)) return undefined;
+  const all = readPlain(text);
+  const {
+    [VERSION_KEY]: version,
+    exercise = '',
+    seed,
+    steps,
+  } = isMap(all) ? all : ({} as PlainMap);
+  if (version !== VERSION)
+    refuseAnswer(`its version is not ${VERSION}; a newer Quorate may read it`);
+  if (typeof seed !== 'string' || !/^\d{1,15}$/.test(seed)) refuseAnswer('it has no `seed`');
+  if (!Array.isArray(steps) || !steps.every(isMap)) refuseAnswer('it has no list of `steps`');
+  return { exercise: String(exercise), seed: Number(seed), steps };
+}
+
+const isMap = (value: Plain): value is PlainMap =>
+  typeof value === 'object' && !Array.isArray(value);
+
+export function refuseAnswer(why: string): never {
+  throw new QuorateError('exercise/bad-answer', { why });
+}

@@ -1,0 +1,45 @@
+/** What Quorate says beside an exercise, in its languages. */
+
+export interface Texts {
+  readonly how: string;
+  readonly symptom: string;
+  readonly noMoreHints: string;
+  readonly notSolved: string;
+  readonly handIn: string;
+  goal(number: number): string;
+  solved(took: string, steps: number, hints: number): string;
+  points(reached: number, all: number): string;
+  saved(path: string, steps: number): string;
+}
+
+export type Language = 'en' | 'zh';
+
+export const TEXTS: Readonly<Record<Language, Texts>> = {
+  en: {
+    how: 'Type commands as on a real host. :check shows what is missing, :hint helps, :wait 10s lets time pass.',
+    symptom: 'This is what you see:',
+    noMoreHints: 'There are no more hints.',
+    notSolved: 'Not solved.',
+    handIn: ':save answer.yaml writes your answer, :quit ends.',
+    goal: (number) => `Goal ${number}`,
+    solved: (took, steps, hints) => `Solved in ${took}. Commands: ${steps}. Hints: ${hints}.`,
+    points: (reached, all) => `Points: ${reached} of ${all}.`,
+    saved: (path, steps) => `Your answer is in ${path}. Commands: ${steps}.`,
+  },
+  zh: {
+    how: '像在真实主机上一样输入命令。:check 显示还缺什么，:hint 给出提示，:wait 10s 让时间前进。',
+    symptom: '你看到的现象：',
+    noMoreHints: '没有更多提示了。',
+    notSolved: '未完成。',
+    handIn: ':save answer.yaml 保存你的答案，:quit 结束。',
+    goal: (number) => `目标 ${number}`,
+    solved: (took, steps, hints) => `完成！用时 ${took}，命令 ${steps} 条，提示 ${hints} 条。`,
+    points: (reached, all) => `得分：${reached} / ${all}。`,
+    saved: (path, steps) => `答案已保存到 ${path}，命令 ${steps} 条。`,
+  },
+};
+
+/** The language of a locale such as `zh_CN.UTF-8`, if there are texts in it. */
+export function languageOf(locale = ''): Language {
+  return locale.startsWith('zh') ? 'zh' : 'en';
+}

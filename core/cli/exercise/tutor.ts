@@ -1,0 +1,113 @@
+/** What a learner is told in an exercise, at a terminal or on the page: task, symptom, hints, verdict. */
+
+import type { Style } from '../../report/style.ts';
+import { helpOf, type Lesson, SYMPTOM } from '../../scenario/exercise.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { CommandResult, StepResult } from '../../scenario/result.ts';
+import { harmless } from '../shell/desk.ts';
+import type { RunWith } from '../shell/live-options.ts';
+import type { PlainStep } from '../shell/plain-step.ts';
+import { answerText, exerciseName } from './answer.ts';
+import { judge, type OpenExercise, type Verdict } from './judge.ts';
+import { type Language, TEXTS, type Texts } from './texts.ts';
+
+/** Of the output of one command of the symptom. */
+const MOST_LINES = 12;
+
+export interface TutorOptions extends OpenExercise {
+  readonly seed: number;
+  readonly language: Language;
+  readonly style: Style;
+  /** Plays the exercise apart from the learner's own run. */
+  readonly run: RunWith;
+}
+
+export class Tutor {
+  readonly texts: Texts;
+  hintsUsed = 0;
+  private readonly lesson: Lesson;
+  private symptom: readonly CommandResult[] = [];
+  private last: { readonly answer: string; readonly verdict: Promise<Verdict> } | undefined;
+
+  constructor(private readonly options: TutorOptions) {
+    const { scenario, language } = options;
+    this.texts = TEXTS[language];
+    this.lesson = (language === 'zh' ? scenario.exercise!.zh : undefined) ?? scenario.exercise!;
+  }
+
+  /** Hears the steps of the learner's run, to find the symptom among them. */
+  saw({ path, byHand, commands }: StepResult): void {
+    const at = this.options.scenario.timeline.findIndex(({ as }) => as === SYMPTOM);
+    if (!byHand && path === String(at + 1) && at >= 0) this.symptom = commands;
+  }
+
+  /** The task, and what an operator has seen: commands with their output, or else the message. */
+  task(): string[] {
+    const { style, scenario } = this.options;
+    const messages = scenario.exercise!.message?.split('\n') ?? [];
+    const typed = this.symptom.flatMap((command) => screenOf(command, messages[0]));
+    const seen = typed.length > 0 ? typed : messages.slice(0, 1);
+    const shown =
+      seen.length > 0 ? [this.texts.symptom, ...seen.map((line) => `  ${line}`), ''] : [];
+    return [...shown, style.bold(this.lesson.task)];
+  }
+
+  hint(): string[] {
+    const next = helpOf(this.lesson)[this.hintsUsed];
+    if (next !== undefined) this.hintsUsed++;
+    return [next ?? this.texts.noMoreHints];
+  }
+
+  answer(steps: readonly PlainStep[]): string {
+    const { scenario, seed } = this.options;
+    return answerText({ exercise: exerciseName(scenario.file), seed, steps });
+  }
+
+  verdict(steps: readonly PlainStep[]): Promise<Verdict> {
+    const answer = this.answer(steps);
+    if (this.last?.answer !== answer) {
+      this.last = { answer, verdict: judge(this.options, steps, this.options.run) };
+    }
+    return this.last.verdict;
+  }
+
+  async check(steps: readonly PlainStep[]): Promise<string[]> {
+    const { style, scenario, language } = this.options;
+    const { hold, points, problem } = await this.verdict(steps);
+    const goals = goalNames(scenario, language).map(
+      (name, at) => `${hold[at] ? style.green('✓') : style.red('○')} ${name}`,
+    );
+    const all = sum(scenario.eventually.map((goal) => goal.points));
+    const end = this.texts.points(sum(points), all);
+    return [...goals, ...(problem === undefined ? [] : [style.red(problem)]), style.dim(end)];
+  }
+}
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** Never the text of a check, which may give the answer away. */
+export function goalNames({ eventually, exercise }: ScenarioModel, language: Language): string[] {
+  const isChinese = language === 'zh';
+  const { task } = (isChinese ? exercise!.zh : undefined) ?? exercise!;
+  return eventually.map(({ name, zh }, at) => {
+    const unnamed = eventually.length === 1 ? task : TEXTS[language].goal(at + 1);
+    return (isChinese ? zh : undefined) ?? name ?? unnamed;
+  });
+}
+
+function screenOf({ output }: CommandResult, message: string | undefined): string[] {
+  const text = output.map((part) =>
+    part.stream === 'typed' ? `${part.prompt}${part.text}\n` : part.text,
+  );
+  const [first = '', ...lines] = harmless(text.join('')).trimEnd().split('\n');
+  if (lines.length <= MOST_LINES) return [first, ...lines];
+  const found = message === undefined ? -1 : lines.findIndex((line) => line.includes(message));
+  const end = found < 0 ? lines.length : Math.max(MOST_LINES, found + MOST_LINES / 2);
+  const shown = lines.slice(0, end).slice(-MOST_LINES);
+  return [
+    first,
+    ...(end > MOST_LINES ? ['…'] : []),
+    ...shown,
+    ...(end < lines.length ? ['…'] : []),
+  ];
+}

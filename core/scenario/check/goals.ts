@@ -1,0 +1,94 @@
+/** Reads `eventually`: checks, commands with their results, and goals that name a group of them. */
+
+import { type JsonSchema, PLACEHOLDER, ref, TEXT, when } from '../../plugin/json-schema.ts';
+import type { MapNode, SourceNode } from '../../plugin/source.ts';
+import { t } from '../../plugin/types.ts';
+import { blankStep } from '../blank.ts';
+import type { Takes } from '../grammar/word.ts';
+import type { Goal, Step } from '../model.ts';
+import { readChecks } from './checks.ts';
+import type { Scope } from './scope.ts';
+import { checkKeys, entryOf, listedIn } from './shape.ts';
+import { readStep } from './steps.ts';
+
+const GOAL_KEYS = ['goal', 'zh', 'points', 'holds'];
+const KEEP_KEYS = ['keep', 'zh', 'holds'];
+const POINTS = t.int({ min: 1 });
+
+export const goals: Takes<readonly Goal[]> = {
+  kind: 'checks, commands or goals',
+  // The order in which goals hold is open, so none can capture a value for another.
+  read: (node, scope) =>
+    scope.withoutCaptures(() => itemsOf(node).map((item) => readGoal(item, scope))),
+  schema() {
+    const text = (description: string) => ({ ...TEXT, description });
+    const both = {
+      zh: text('The same in Chinese.'),
+      holds: { ...oneOrMore(DEMAND), description: 'Checks and commands, which must all hold.' },
+    };
+    const named = (key: string, own: JsonSchema): JsonSchema => ({
+      properties: { ...own, ...both },
+      required: [key, 'holds'],
+      additionalProperties: false,
+    });
+    const goal = named('goal', {
+      goal: text('What a learner has to reach.'),
+      points: { ...POINTS.schema(), description: 'What it is worth. Default: 1.' },
+    });
+    const keep = named('keep', { keep: text('What a learner must not break.') });
+    return oneOrMore(when(has('goal'), goal, when(has('keep'), keep, DEMAND)));
+  },
+};
+
+const has = (key: string): JsonSchema => ({ type: 'object', required: [key] });
+const DEMAND = when(has('run'), ref('step'), ref('check'));
+
+function oneOrMore(item: JsonSchema): JsonSchema {
+  const one = when({ type: 'string' }, { pattern: PLACEHOLDER }, item);
+  return when({ type: 'array' }, { minItems: 1, items: item }, one);
+}
+
+/** An empty list stays whole, to be reported as no check. */
+const itemsOf = (node: SourceNode): readonly SourceNode[] =>
+  listedIn(node).length === 0 ? [node] : listedIn(node);
+
+/** An expectation may have options of any name, so its subject decides first. */
+function isMapWith(node: SourceNode, keys: readonly string[], scope: Scope): node is MapNode {
+  if (node.kind !== 'map' || scope.registry.expectations.has(node.entries[0]?.key ?? '')) {
+    return false;
+  }
+  return keys.some((key) => entryOf(node, key));
+}
+
+function readGoal(node: SourceNode, scope: Scope): Goal {
+  const map = isMapWith(node, ['goal', 'keep'], scope) ? node : undefined;
+  if (!map) return { name: undefined, zh: undefined, points: 1, steps: readDemand(node, scope) };
+  const word = entryOf(map, 'goal') ? 'goal' : 'keep';
+  checkKeys(map, word === 'goal' ? GOAL_KEYS : KEEP_KEYS, `\`${word}\``, scope);
+  const textAt = (key: string) => {
+    const value = entryOf(map, key)?.value;
+    return value && scope.scalar(value, `\`${key}\``, 'a text')?.text.trim();
+  };
+  const [holds, points] = [entryOf(map, 'holds')?.value, entryOf(map, 'points')?.value];
+  if (!holds) {
+    const parameters = { where: `\`${word}\``, key: 'holds', example: '{ znode: /a, is: alice }' };
+    scope.report('language/missing-key', parameters, map.at);
+  }
+  return {
+    name: textAt(word),
+    zh: textAt('zh'),
+    points: word === 'keep' ? 0 : ((points && POINTS.read(points, scope)) ?? 1),
+    steps: holds ? itemsOf(holds).flatMap((item) => readDemand(item, scope)) : [],
+  };
+}
+
+function readDemand(node: SourceNode, scope: Scope): Step[] {
+  if (isMapWith(node, ['run'], scope)) {
+    const step = readStep(node, scope);
+    return step ? [{ ...step, title: `eventually: ${step.title}` }] : [];
+  }
+  return readChecks(node, scope).map((check) => ({
+    ...blankStep(check.at, `eventually: ${check.title}`),
+    ...{ verb: 'expect', checks: [check], within: undefined, throughout: undefined },
+  }));
+}

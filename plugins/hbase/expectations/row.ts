@@ -1,0 +1,41 @@
+/** `{ row: anna, table: orders, column: "item:name", is: tea }`: checks a row where it is served. */
+
+import { defineExpectation, describeMatcher, t } from '../../../core/plugin/index.ts';
+
+/** Column -> its newest value. */
+type RowView = Readonly<Record<string, string>>;
+
+export const row = defineExpectation({
+  summary: 'Checks a row of a table: whether it exists, and the value of a column',
+  options: {
+    row: t.text({ about: 'its key' }),
+    table: t.text({ about: 'the table, as `orders` or `shop:orders`' }),
+    column: t.text({ about: 'only this column, as `family:qualifier`', optional: true }),
+    exists: t.bool({ about: 'whether it has a cell', default: 'true' }),
+    is: t.matcher(undefined, { about: 'the newest value of a cell', optional: true }),
+  },
+  example: { row: 'anna', table: 'orders', column: 'item:name', is: 'tea' },
+  kinds: () => [],
+  probes: ({ row, table }, { cluster }) =>
+    cluster.hosts
+      .filter(({ roles }) => roles.includes('HRegionServer'))
+      .map(({ name: host }) => {
+        const argument = `${table.replace(/^default:/, '')} ${row}`;
+        return { kind: 'view', host, program: 'HRegionServer', view: 'row', argument };
+      }),
+  check({ row, table, column, exists, is }, world, answers) {
+    const view = answers.find((answer) => answer !== null) as RowView | undefined;
+    if (!view) {
+      const saw = `no RegionServer has a region of ${table} open for the row ${row}`;
+      return { holds: false, saw, absent: `the row ${row} of ${table} never was served` };
+    }
+    const cells = Object.entries(view).filter(([name]) => column === undefined || name === column);
+    const isThere = cells.some(([, value]) => !exists || !is || world.test(is, value));
+    const seen = cells.map(([name, value]) => `${name}=${value}`).join(', ');
+    const hint = is && !isThere ? ` (expected ${describeMatcher(is)})` : '';
+    return {
+      holds: isThere === exists,
+      saw: `${row} has ${seen || `no ${column ?? 'cells'}`}${hint}`,
+    };
+  },
+});

@@ -1,0 +1,27 @@
+/** A read-only view of a row for probes, from the region that has it. */
+
+import type { System } from '../../../core/plugin/index.ts';
+import { bytesOfText, textOfBytes } from '../protocols/bytes.ts';
+import { RowFilter } from '../protocols/row-filter.ts';
+import type { Regions } from './regions.ts';
+
+/** The argument is the table, a blank and the row. The answer is null if another server has the row. */
+export function exposeRows(sys: System, regions: Regions): void {
+  sys.expose('row', (argument) => {
+    const [table, key = ''] = argument.split(/ (.*)/s);
+    const row = bytesOfText(key);
+    const found = regions.all().find(({ region: { info } }) => {
+      const isInside = info.startKey <= row && (info.endKey === '' || row < info.endKey);
+      return info.tableName === table && isInside;
+    });
+    if (!found) return null;
+    const query = { columns: [], maxVersions: 1 };
+    const cells = found.region.select(row, query, new RowFilter(undefined))?.cells ?? [];
+    return Object.fromEntries(
+      cells.map((cell) => [
+        textOfBytes(`${cell.family}:${cell.qualifier}`),
+        textOfBytes(cell.value),
+      ]),
+    );
+  });
+}

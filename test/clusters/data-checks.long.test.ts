@@ -1,0 +1,48 @@
+/** The checks `hdfs` and `row` hold for what is there, and for nothing else. */
+
+import { test } from 'vitest';
+import { play } from '../../core/play/index.ts';
+
+const path = { hdfs: '/a/f' };
+const row = { row: 'x y', table: 't' };
+const holds = (yes: object[], no: object[]) =>
+  [...yes, ...no.map((check) => ({ not: check }))].map((check) => ({ expect: check }));
+
+test('files in HDFS and rows in HBase', async () => {
+  const played = await play({
+    cluster: { extends: 'clusters/hbase/cluster.yaml' },
+    timeline: [
+      { host: 'm1', run: 'hdfs dfs -mkdir /a; echo tea | hdfs dfs -put - /a/f' },
+      {
+        host: 'm1',
+        run: 'hbase shell -n',
+        stdin: "create 't', 'f', SPLITS => ['m']; put 't', 'x y', 'f:a', 'tea'",
+      },
+      ...holds(
+        [
+          { ...path, length: 4, owner: 'root', permission: 'rw-r--r--', directory: false },
+          { hdfs: '/a', directory: true },
+          { hdfs: '/b', exists: false },
+          { ...row, column: 'f:a', is: 'tea' },
+          { ...row, column: 'f:b', exists: false },
+          { row: 'b', table: 'default:t', exists: false },
+        ],
+        [
+          ...[{ length: 5 }, { owner: 'ann' }, { directory: true }, { exists: false }].map(
+            (one) => ({ ...path, ...one }),
+          ),
+          { hdfs: '/a', length: 'at least 0' },
+          { hdfs: '/b' },
+          ...[{ is: 'milk' }, { exists: false }, { column: 'f:b' }].map((one) => ({
+            ...row,
+            ...one,
+          })),
+          { row: 'b', table: 'none', exists: false },
+        ],
+      ),
+      { fault: 'kill', process: 'NameNode', host: 'm1' },
+      ...holds([], [path, { hdfs: '/b', exists: false }]),
+    ],
+  });
+  played.expectPassed();
+});
