@@ -36,6 +36,7 @@ fi
 `;
 
 const BASHRC = `# ~/.bashrc: read by interactive shells, and by bash when sshd runs a command with it.
+alias ll='ls -al'
 `;
 
 /** Users that packages of Hadoop, HBase and ZooKeeper create. All are in the group `hadoop`. */

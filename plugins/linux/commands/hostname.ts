@@ -1,4 +1,4 @@
-/** hostname: the name or the addresses of this host. */
+/** hostname and hostnamectl: the name or the addresses of this host. */
 
 import { command } from '../lib/command.ts';
 import { reasonOf } from '../lib/failure.ts';
@@ -26,6 +26,26 @@ export const hostname = command({
     } catch (error) {
       return sys.fail(1, `hostname: ${reasonOf(error)}`);
     }
+  },
+});
+
+export const hostnamectl = command({
+  name: 'hostnamectl',
+  summary: 'Prints the name of this host; it can be set only to what it is',
+  usage: 'hostnamectl [--static] [status | hostname [NAME] | set-hostname NAME]',
+  main(sys, args) {
+    const options = parseOptions(args, { long: { static: 's' } });
+    const [verb = 'status', wanted] = options.operands;
+    const { name } = sys.host;
+    if (!['status', 'hostname', 'set-hostname'].includes(verb)) throw new NotModelled(verb);
+    if (wanted === name) return 0;
+    if (wanted !== undefined) throw new NotModelled('another name than that in the cluster file');
+    if (verb === 'set-hostname') return sys.fail(1, 'Too few arguments.');
+    if (verb === 'hostname' || options.has('s')) return sys.print(name);
+    return sys.print(` Static hostname: ${name}
+Operating System: Debian GNU/Linux 12 (bookworm)
+          Kernel: Linux 6.1.0-18-amd64
+    Architecture: x86-64`);
   },
 });
 

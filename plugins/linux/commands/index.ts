@@ -29,9 +29,9 @@ import { fuser } from './fuser.ts';
 import { getent } from './getent.ts';
 import { grep } from './grep.ts';
 import { head } from './head.ts';
-import { hostname } from './hostname.ts';
+import { hostname, hostnamectl } from './hostname.ts';
 import { groups, id, whoami } from './id.ts';
-import { ip } from './ip.ts';
+import { ifconfig, ip } from './ip.ts';
 import { jps } from './jps.ts';
 import { kdestroy } from './kdestroy.ts';
 import { kill } from './kill.ts';
@@ -59,6 +59,7 @@ import { ps } from './ps.ts';
 import { readlink, realpath } from './readlink.ts';
 import { rm } from './rm.ts';
 import { rmdir } from './rmdir.ts';
+import { rsync } from './rsync.ts';
 import { scp } from './scp.ts';
 import { sed } from './sed.ts';
 import { seq } from './seq.ts';
@@ -78,6 +79,7 @@ import { tac } from './tac.ts';
 import { tail } from './tail.ts';
 import { tar } from './tar.ts';
 import { tee } from './tee.ts';
+import { telnet } from './telnet.ts';
 import { bracket, test } from './test.ts';
 import { timeout } from './timeout.ts';
 import { touch } from './touch.ts';
@@ -134,6 +136,7 @@ export const COMMANDS: readonly Command[] = [
   ],
   ...[kill, bracket, test, printf],
   ...[getent, file, yes, watch],
+  ...[hostnamectl, ifconfig, rsync, telnet],
   ...[rmdir, killall, pidof, dd, sync],
   ...[kinit, klist, kdestroy, kvno],
   ...[df, du, expr, ip, ln, service, sshCopyId, sshKeygen, systemctl, uptime, ...UNMODELLED],

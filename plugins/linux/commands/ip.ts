@@ -1,8 +1,8 @@
-/** ip: the addresses of this host, which has one network card. Changing them is not modelled. */
+/** ip and ifconfig: the addresses of this host, which has one network card. Changing them is not modelled. */
 
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/not-modelled.ts';
-import { UsageError } from '../lib/options.ts';
+import { parseOptions, UsageError } from '../lib/options.ts';
 
 const FOREVER = '       valid_lft forever preferred_lft forever';
 
@@ -20,8 +20,7 @@ export const ip = command({
     const [device, ...more] = words.filter((word) => !/^(s|sh|show|l|ls|list|dev)$/.test(word));
     if (more.length > 0) throw new NotModelled(`ip addr ${words.join(' ')}`);
     const { address } = sys.host;
-    const subnet = address.replace(/\d+$/, '');
-    const hardware = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
+    const { hardware, broadcast } = cardOf(address);
     const cards = [
       {
         name: 'lo',
@@ -38,8 +37,8 @@ export const ip = command({
         brief: `eth0             UP             ${address}/24 `,
         lines: [
           '2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP group default qlen 1000',
-          `    link/ether 02:42:${hardware.join(':')} brd ff:ff:ff:ff:ff:ff`,
-          `    inet ${address}/24 brd ${subnet}255 scope global eth0`,
+          `    link/ether ${hardware} brd ff:ff:ff:ff:ff:ff`,
+          `    inet ${address}/24 brd ${broadcast} scope global eth0`,
           FOREVER,
         ],
       },
@@ -54,3 +53,32 @@ export const ip = command({
     return 0;
   },
 });
+
+/** Without the counters of packets, which hosts do not keep. */
+export const ifconfig = command({
+  name: 'ifconfig',
+  summary: 'Prints the addresses of this host',
+  usage: 'ifconfig [-a] [DEVICE]',
+  main(sys, args) {
+    const [device, ...more] = parseOptions(args, { flags: 'a' }).operands;
+    if (more.length > 0) throw new NotModelled('changing a network card');
+    const { address } = sys.host;
+    const { hardware, broadcast } = cardOf(address);
+    const cards = [
+      `eth0: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu 1500
+        inet ${address}  netmask 255.255.255.0  broadcast ${broadcast}
+        ether ${hardware}  txqueuelen 1000  (Ethernet)`,
+      `lo: flags=73<UP,LOOPBACK,RUNNING>  mtu 65536
+        inet 127.0.0.1  netmask 255.0.0.0
+        loop  txqueuelen 1000  (Local Loopback)`,
+    ].filter((text) => device === undefined || text.startsWith(`${device}: `));
+    for (const text of cards) sys.print(`${text}\n`);
+    if (cards.length > 0) return 0;
+    return sys.fail(1, `${device}: error fetching interface information: Device not found`);
+  },
+});
+
+function cardOf(address: string): { readonly hardware: string; readonly broadcast: string } {
+  const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
+  return { hardware: `02:42:${bytes.join(':')}`, broadcast: address.replace(/\d+$/, '255') };
+}

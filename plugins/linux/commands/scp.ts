@@ -70,7 +70,7 @@ export const scp = command({
 });
 
 /** A colon before any slash separates host and path. An empty path is the home directory. */
-function parsePlace(text: string): Place {
+export function parsePlace(text: string): Place {
   const colon = text.indexOf(':');
   const slash = text.indexOf('/');
   if (colon <= 0 || (slash >= 0 && slash < colon)) return { host: undefined, path: text };

@@ -1,4 +1,4 @@
-/** tar: lists and extracts archives of the catalogue (see lib/archives.ts), but creates none. */
+/** tar: creates, lists and extracts archives: its own, and those of the catalogue (lib/archives.ts). */
 
 import { ARCHIVE_ROOT, archiveOf } from '../lib/archives.ts';
 import { command } from '../lib/command.ts';
@@ -6,13 +6,14 @@ import { copyTree } from '../lib/copy.ts';
 import { reasonOf } from '../lib/failure.ts';
 import { isDirectory } from '../lib/files.ts';
 import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
-import { joinPath, resolvePath } from '../lib/paths.ts';
+import { type Options, parseOptions, UsageError } from '../lib/options.ts';
+import { type Member, packMembers, unpackMembers } from '../lib/packed-files.ts';
+import { directoryName, joinPath, resolvePath } from '../lib/paths.ts';
 import type { System } from '../lib/system.ts';
 
-/** One operation is required. Those that write an archive are not modelled. */
 const HINT = "Try 'tar --help' or 'tar --usage' for more information.";
 const LONG = {
+  create: 'c',
   extract: 'x',
   get: 'x',
   list: 't',
@@ -25,14 +26,15 @@ const LONG = {
 
 export const tar = command({
   name: 'tar',
-  summary: 'Lists and extracts archives',
-  usage: 'tar -x | -t [-vz] -f ARCHIVE [-C DIRECTORY]',
+  summary: 'Creates, lists and extracts archives',
+  usage: 'tar -c | -x | -t [-vz] -f ARCHIVE [-C DIRECTORY] [FILE]...',
   main(sys, args) {
     const options = parseOptions(
       modernStyle(args),
-      { flags: 'xtvzjJ', values: 'fC', long: LONG },
+      { flags: 'cxtvzjJ', values: 'fC', long: LONG },
       2,
     );
+    if (options.has('c')) return create(sys, options);
     const isExtract = options.has('x');
     if (!isExtract && !options.has('t')) {
       const choices = "'-Acdtrux', '--delete' or '--test-label'";
@@ -45,15 +47,22 @@ export const tar = command({
     const file = options.value('f');
     if (file === undefined) throw new NotModelled('an archive from standard input');
     const isCompressed = ['z', 'j', 'J'].some((letter) => options.has(letter));
-    const name = openArchive(sys, file, isCompressed);
+    const archive = openArchive(sys, file, isCompressed);
     const directory = options.value('C') ?? '.';
     if (!isDirectory(sys, directory)) {
       const reason = 'No such file or directory';
       throw fatal(`${directory}: Cannot open: ${reason}`);
     }
-    const root = `${ARCHIVE_ROOT}/${name}`;
     const shows = !isExtract || options.has('v');
     const into = resolvePath(sys.cwd, directory);
+    if (typeof archive !== 'string') {
+      for (const member of archive) {
+        if (shows) sys.print(member.name);
+        if (isExtract) restore(sys, member, resolvePath(into, member.name));
+      }
+      return 0;
+    }
+    const root = `${ARCHIVE_ROOT}/${archive}`;
     for (const entry of sys.disk.list(root)) {
       const show = (from: string, isFolder: boolean): void => {
         if (shows) sys.stdout.write(`${from.slice(root.length + 1)}${isFolder ? '/' : ''}\n`);
@@ -64,6 +73,67 @@ export const tar = command({
     return 0;
   },
 });
+
+function create(sys: System, options: Options): number {
+  const { disk } = sys;
+  const { operands } = options;
+  if (operands.length === 0) {
+    throw new UsageError(`Cowardly refusing to create an empty archive\n${HINT}`, {
+      code: 2,
+      hint: false,
+    });
+  }
+  const file = options.value('f');
+  if (file === undefined || file === '-') throw new NotModelled('an archive on standard output');
+  const own = resolvePath(sys.cwd, file);
+  const members: Member[] = [];
+  let hasFailed = false;
+  const add = (shown: string): void => {
+    const path = resolvePath(resolvePath(sys.cwd, options.value('C') ?? '.'), shown);
+    if (path === own) return;
+    try {
+      const target = disk.readLink(path)?.target;
+      const { kind, mode } = target === undefined ? disk.stat(path) : { kind: 'link', mode: 0o777 };
+      const name = kind === 'directory' ? shown.replace(/\/*$/, '/') : shown;
+      const content = kind === 'file' ? disk.read(path) : new Uint8Array(0);
+      if (options.has('v')) sys.print(name);
+      members.push({
+        name: name.replace(/^(\/|\.\.\/)+/, '') || './',
+        mode,
+        content,
+        ...(target && { target }),
+      });
+      if (kind === 'directory') for (const child of disk.list(path)) add(name + child);
+    } catch (error) {
+      sys.stderr.write(`tar: ${shown}: Cannot stat: ${reasonOf(error)}\n`);
+      hasFailed = true;
+    }
+  };
+  if (operands.some((name) => name.startsWith('/'))) {
+    sys.stderr.write("tar: Removing leading `/' from member names\n");
+  }
+  operands.forEach(add);
+  try {
+    disk.write(own, packMembers(members));
+  } catch (error) {
+    throw fatal(`${file}: Cannot open: ${reasonOf(error)}`);
+  }
+  return hasFailed ? sys.fail(2, 'tar: Exiting with failure status due to previous errors') : 0;
+}
+
+function restore({ disk }: System, { name, mode, target, content }: Member, path: string): void {
+  try {
+    disk.mkdir(name.endsWith('/') ? path : directoryName(path), { parents: true });
+    if (target !== undefined) {
+      if (!disk.readLink(path)) disk.symlink(target, path);
+      return;
+    }
+    if (!name.endsWith('/')) disk.write(path, content);
+    disk.chmod(path, mode);
+  } catch (error) {
+    throw fatal(`${name}: Cannot open: ${reasonOf(error)}`);
+  }
+}
 
 type Show = (path: string, isFolder: boolean) => void;
 
@@ -102,10 +172,11 @@ function modernStyle(args: readonly string[]): string[] {
   return [...words, ...rest];
 }
 
-function openArchive(sys: System, file: string, isCompressed: boolean): string {
-  let text: string;
+/** Returns the members, or the name in the catalogue. */
+function openArchive(sys: System, file: string, isCompressed: boolean): Member[] | string {
+  let bytes: Uint8Array;
   try {
-    text = sys.disk.readText(resolvePath(sys.cwd, file));
+    bytes = sys.disk.read(resolvePath(sys.cwd, file));
   } catch (error) {
     const message = `${file}: Cannot open: ${reasonOf(error)}`;
     if (!isCompressed) throw fatal(message);
@@ -113,8 +184,8 @@ function openArchive(sys: System, file: string, isCompressed: boolean): string {
     sys.stderr.write('tar (child): Error is not recoverable: exiting now\n');
     throw fatal('Child returned status 2');
   }
-  const name = archiveOf(text);
-  if (name !== undefined) return name;
+  const found = unpackMembers(bytes) ?? archiveOf(new TextDecoder().decode(bytes));
+  if (found !== undefined) return found;
   if (isCompressed) {
     sys.stderr.write('\ngzip: stdin: not in gzip format\n');
     throw fatal('Child returned status 1');

@@ -17,7 +17,6 @@ const REASONS: Readonly<Record<string, string>> = {
   gunzip: 'compressed files',
   gzip: 'compressed files',
   host: DNS,
-  ifconfig: 'packet counters; `ip addr` prints the addresses',
   iptables: 'firewalls; a `partition` fault cuts hosts off from each other',
   journalctl: 'systemd; daemons write to log files of their own',
   nslookup: DNS,

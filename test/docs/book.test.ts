@@ -1,0 +1,30 @@
+/** The book can be typed into `quorate shell`, with only the corrections of docs/claims.md. */
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { quorate } from '../support/cli.ts';
+
+test('on the machines that the chapter before leaves, the book ends with its failover', async () => {
+  const book = readFileSync('test/fixtures/book.txt', 'utf8');
+  const shell = ['shell', 'clusters/ha-hdfs/by-hand.yaml', '--executor', 'inline'];
+  const { code, stdout } = await quorate(shell, {}, '.', book);
+  const count = (pattern: RegExp) => stdout.match(pattern)?.length ?? 0;
+  // A13: nn2 ends at the first `start-dfs.sh`, which may say so.
+  expect(stdout.match(/^.*(ERROR:|not found|No such file).*$/gm) ?? []).toEqual(
+    stdout.match(/^m2: ERROR: Cannot set priority.*$/gm) ?? [],
+  );
+  const programs = [
+    'DataNode',
+    'JournalNode',
+    'QuorumPeerMain',
+    'NameNode',
+    'DFSZKFailoverController',
+  ];
+  expect(programs.map((name) => count(new RegExp(`^\\d+ ${name}$`, 'gm')))).toEqual([
+    3, 3, 3, 2, 2,
+  ]);
+  expect(
+    [/^Mode: leader$/gm, /^Mode: follower$/gm, /^active$/gm, /^standby$/gm].map(count),
+  ).toEqual([1, 2, 1, 1]);
+  expect(code).toBe(0);
+});
