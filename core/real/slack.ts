@@ -31,7 +31,14 @@ export function withSlack(
     ...scenario,
     setup: scenario.setup.map((step) => ofStage.step(step)),
     timeline: scenario.timeline.map((step) => slack.step(step)),
-    eventually: scenario.eventually.map((check) => slack.check(check)),
+    eventually: scenario.eventually.map((goal) => ({
+      ...goal,
+      steps: goal.steps.map((step) =>
+        step.verb === 'expect'
+          ? { ...step, checks: step.checks.map((check) => slack.check(check)) }
+          : slack.step(step),
+      ),
+    })),
   };
 }
 

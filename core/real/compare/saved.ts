@@ -95,7 +95,10 @@ export function fingerprintOf(scenario: ScenarioModel): string {
     describeSelector(one.hosts),
     sorted(one.options),
   ]);
-  const checks = [always, never, eventually].map((some) => some.map(({ title }) => title));
+  const last = eventually.flatMap(({ steps }) => steps);
+  const checks = [always, never, last].map((some) =>
+    some.map(({ title }) => title.replace(/^eventually: /, '')),
+  );
   const all = [hosts, start, clients, timeline.map(deedOf), checks];
   return createHash('sha256').update(JSON.stringify(all)).digest('hex').slice(0, 16);
 }
