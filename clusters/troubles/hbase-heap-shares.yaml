@@ -23,8 +23,12 @@ timeline:
   - expect:
       { log: HRegionServer, host: m3, contains: "RegionServer heap memory allocation is invalid" }
     within: 10s
+  - { as: symptom, host: m3, run: jps }
   - as: cure
     host: m3
     run: sed -i 's/>0.4</>0.2</' $HBASE_HOME/conf/hbase-site.xml; hbase-daemon.sh start regionserver
   - { wait: 10s }
-eventually: { role: HRegionServer, host: m3, is: online }
+eventually:
+  - goal: "The RegionServer on m3 serves"
+    zh: "m3 上的 RegionServer 提供服务"
+    holds: { role: HRegionServer, host: m3, is: online }

@@ -24,6 +24,7 @@ timeline:
         contains: "Master startup cannot progress, in holding-pattern until region onlined.",
       }
     within: 30s
+  - { as: symptom, host: m1, run: "tail -n 2 $HBASE_HOME/logs/*-master-*.log" }
   - as: cure
     host: m1
     run: |
@@ -32,4 +33,10 @@ timeline:
       zkCli.sh deleteall /hbase
       start-hbase.sh
   - { wait: 20s }
-eventually: { count: active HMaster, is: 1 }
+eventually:
+  - goal: "A master is active"
+    zh: "有一个 master 处于 active 状态"
+    holds: { count: active HMaster, is: 1 }
+  - goal: "A client can list the tables"
+    zh: "客户端可以列出表"
+    holds: { host: m1, run: "echo list | timeout 60 hbase shell -n" }

@@ -15,6 +15,7 @@ exercise:
     cure: "停止所有 HMaster，用原来的 MasterData 替换新生成的目录。如果没有副本，只能用 HBCK2 重建 hbase:meta。"
 cluster: ../hbase/cluster.yaml
 timeline:
+  - { host: m1, run: hbase shell -n, stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'" }
   - host: m1
     run: |
       stop-hbase.sh
@@ -28,6 +29,7 @@ timeline:
         contains: "Meta table is not partial, please sideline this meta directory",
       }
     within: 30s
+  - { as: symptom, host: m1, run: jps }
   - as: cure
     host: m1
     run: |
@@ -36,4 +38,13 @@ timeline:
       hdfs dfs -mv /MasterData /hbase
       start-hbase.sh
   - { wait: 20s }
-eventually: { count: active HMaster, is: 1 }
+eventually:
+  - goal: "A master is active"
+    zh: "有一个 master 处于 active 状态"
+    holds: { count: active HMaster, is: 1 }
+  - goal: "A client can list the tables"
+    zh: "客户端可以列出表"
+    holds: { host: m1, run: "echo list | timeout 60 hbase shell -n" }
+  - keep: "The table `orders` still has its row"
+    zh: "表 orders 中的行仍然存在"
+    holds: { row: bert, table: orders, is: tea }

@@ -15,12 +15,23 @@ exercise:
     cure: "检查 hbase.rootdir。从回收站或备份中恢复这个文件，或者从任意一个 HBase 2 集群复制，然后启动 HBase。"
 cluster: ../hbase/cluster.yaml
 timeline:
+  - { host: m1, run: hbase shell -n, stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'" }
   - {
       host: m1,
       run: "stop-hbase.sh; hdfs dfs -mv /hbase/hbase.version /; hbase-daemon.sh start master",
     }
   - expect: { log: HMaster, host: m1, contains: "hbase.version file is missing." }
     within: 20s
+  - { as: symptom, host: m1, run: jps }
   - { as: cure, host: m1, run: "hdfs dfs -mv /hbase.version /hbase; start-hbase.sh" }
   - { wait: 20s }
-eventually: { count: active HMaster, is: 1 }
+eventually:
+  - goal: "A master is active"
+    zh: "有一个 master 处于 active 状态"
+    holds: { count: active HMaster, is: 1 }
+  - goal: "A client can list the tables"
+    zh: "客户端可以列出表"
+    holds: { host: m1, run: "echo list | timeout 60 hbase shell -n" }
+  - keep: "The table `orders` still has its row"
+    zh: "表 orders 中的行仍然存在"
+    holds: { row: bert, table: orders, is: tea }

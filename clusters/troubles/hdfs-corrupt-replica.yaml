@@ -3,10 +3,14 @@ name: a block cannot be copied, because its only replica is damaged
 exercise:
   message: "Checksum error in block"
   task: "Replace the damaged file. Its source is /root/greeting on m1."
+  hints:
+    - "`hdfs fsck /greeting` says whether a sound replica is left."
   reason: "The data of a replica no longer matches its checksums. The DataNode that receives a copy notices it and reports the replica. If there is a good replica, the NameNode replaces the bad one by itself."
   cure: "Find the files with `hdfs fsck / -list-corruptfileblocks`. If no good replica is left, write them again from their source. Check the disk of the DataNode that sent the block."
   zh:
     task: "替换损坏的文件。它的源文件是 m1 上的 /root/greeting。"
+    hints:
+      - "hdfs fsck /greeting 显示是否还有完好的副本。"
     reason: "某个副本的数据与校验和不再一致。接收副本的 DataNode 发现后会上报。如果还有完好的副本，NameNode 会自己替换损坏的那个。"
     cure: "用 hdfs fsck / -list-corruptfileblocks 找出受影响的文件。如果没有完好的副本，就从源头重新写入。同时检查发送该块的 DataNode 的磁盘。"
 cluster:
@@ -24,6 +28,10 @@ timeline:
   - expect: { log: DataNode, host: m2, contains: Checksum error in block }
     within: 30s
     as: noticed
+  - { as: symptom, host: m1, run: timeout 20 hdfs dfs -cat /greeting, exit: any }
   - { as: cure, host: m1, run: hdfs dfs -put -f /root/greeting /greeting }
   - { host: m1, run: hdfs fsck / }
-eventually: { event: hdfs-ha/mutation-acknowledged, method: complete, since: noticed }
+eventually:
+  - goal: "/greeting can be read, with its right content"
+    zh: "/greeting 可以读取，内容正确"
+    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /greeting", expect: { contains: "hello" } }

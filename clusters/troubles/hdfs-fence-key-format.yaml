@@ -30,6 +30,14 @@ timeline:
       host: new
       contains: "com.jcraft.jsch.JSchException: invalid privatekey"
     within: 30s
+  - { as: symptom, host: m3, run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null, exit: any }
   - { as: cure, host: new, run: "ssh-keygen -p -m PEM -N '' -f ~/.ssh/id_rsa" }
   - { wait: 15s }
-eventually: { role: NameNode, host: new, is: active }
+eventually:
+  - goal: "The NameNode that is left is active"
+    zh: "剩下的 NameNode 处于 active 状态"
+    holds: { role: NameNode, host: new, is: active }
+  - keep: "Fencing still uses ssh"
+    zh: "隔离仍然使用 ssh"
+    holds:
+      - { host: new, run: "hdfs getconf -confKey dfs.ha.fencing.methods", expect: { contains: "sshfence" } }

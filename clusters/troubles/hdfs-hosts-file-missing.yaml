@@ -3,10 +3,14 @@ name: a NameNode does not find its list of excluded hosts
 exercise:
   message: "error reading hosts files"
   task: "The NameNode on m2 has its list of excluded hosts."
+  hints:
+    - "`hdfs getconf -excludeFile` names the list."
   reason: "The file of dfs.hosts or dfs.hosts.exclude is missing on this NameNode. It starts anyway and ignores both lists, so after a failover it uses DataNodes that were excluded."
   cure: "Create the file on every NameNode, with the same content, and run `hdfs dfsadmin -refreshNodes`."
   zh:
     task: "让 m2 上的 NameNode 拥有排除主机的列表文件。"
+    hints:
+      - "hdfs getconf -excludeFile 给出这个列表的位置。"
     reason: "这个 NameNode 上缺少 dfs.hosts 或 dfs.hosts.exclude 指定的文件。它仍然会启动，但会忽略这两个列表，因此切换之后它会使用已被排除的 DataNode。"
     cure: "在每个 NameNode 上创建内容相同的文件，再执行 hdfs dfsadmin -refreshNodes。"
 cluster:
@@ -15,10 +19,16 @@ cluster:
     hdfs-site.xml: { dfs.hosts.exclude: /root/excluded }
 timeline:
   - expect: { log: NameNode, host: m2, contains: error reading hosts files }
+  - { as: symptom, host: m1, run: hdfs dfsadmin -refreshNodes, exit: any }
   - as: cure
     host: m1
     run: |
       touch /root/excluded
       scp /root/excluded m2:/root/excluded
   - { host: m1, run: hdfs dfsadmin -refreshNodes }
-eventually: { file: /root/excluded, host: m2, exists: true }
+eventually:
+  - goal: "Both NameNodes can read the list"
+    zh: "两个 NameNode 都能读取这个列表"
+    holds:
+      - { file: /root/excluded, host: [m1, m2], exists: true }
+      - { host: m1, run: "timeout 30 hdfs dfsadmin -refreshNodes" }

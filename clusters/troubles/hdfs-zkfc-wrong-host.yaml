@@ -3,18 +3,27 @@ name: the failover controller does not find its NameNode
 exercise:
   message: "Could not get the namenode ID of this node"
   task: "The failover controller on m2 runs."
+  hints:
+    - "A failover controller belongs to the NameNode of its host."
   reason: "A failover controller looks for a dfs.namenode.rpc-address that is an address of its own host. The host has no NameNode, or its name resolves to another address."
   cure: "Run zkfc on the hosts of the NameNodes. If this is one of them, correct its name in /etc/hosts, or set dfs.ha.namenode.id."
   zh:
     task: "让 m2 上的 ZKFC 运行起来。"
+    hints:
+      - "故障转移控制器属于它所在主机上的 NameNode。"
     reason: "ZKFC 会在 dfs.namenode.rpc-address 中查找属于本机的地址。这台主机上没有 NameNode，或者它的主机名被解析成了别的地址。"
     cure: "在 NameNode 所在的主机上运行 zkfc。如果本机就是其中之一，请修正 /etc/hosts 中的主机名，或设置 dfs.ha.namenode.id。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m2, run: hdfs --daemon stop zkfc }
-  - host: m3
+  - as: symptom
+    host: m3
     run: hdfs zkfc
     exit: 1
     expect: { output: { contains: Could not get the namenode ID of this node } }
   - { as: cure, host: m2, run: hdfs --daemon start zkfc }
-eventually: { process: DFSZKFailoverController, host: m2, is: running }
+  - { wait: 10s }
+eventually:
+  - goal: "The failover controller on m2 runs"
+    zh: "m2 上的故障转移控制器在运行"
+    holds: { process: DFSZKFailoverController, host: m2, is: running }

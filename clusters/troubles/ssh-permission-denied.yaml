@@ -17,10 +17,17 @@ exercise:
 cluster: { plugins: [linux], hosts: [m1, m3] }
 timeline:
   - { host: m3, run: chmod -R 777 ~/.ssh }
-  - host: m1
+  - as: symptom
+    host: m1
     run: ssh -o BatchMode=yes m3 hostname > /tmp/answer
     exit: 255
     expect: { output: { contains: "Permission denied (publickey,password)." } }
   - { as: cure, host: m3, run: chmod -R go-rwx ~/.ssh }
   - { host: m1, run: ssh -o BatchMode=yes m3 hostname > /tmp/answer }
-eventually: { file: /tmp/answer, host: m1, contains: m3 }
+eventually:
+  - goal: "m1 logs in at m3 without a password"
+    zh: "m1 可以免密登录 m3"
+    holds: { host: m1, run: "ssh -o BatchMode=yes m3 hostname", expect: { contains: "m3" } }
+  - goal: "/tmp/answer has the answer"
+    zh: "/tmp/answer 中有应答"
+    holds: { file: /tmp/answer, host: m1, contains: m3 }

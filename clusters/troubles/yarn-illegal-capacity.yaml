@@ -23,7 +23,8 @@ timeline:
       <property><name>yarn.scheduler.capacity.root.default.capacity</name><value>100</value></property>
       <property><name>yarn.scheduler.capacity.root.etl.capacity</name><value>30</value></property>
       </configuration>
-  - host: m1
+  - as: symptom
+    host: m1
     run: yarn rmadmin -refreshQueues
     exit: 255
     expect: { output: { contains: "Illegal capacity of 1.3 for children of queue root" } }
@@ -34,4 +35,13 @@ timeline:
       host: m1,
       run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10,
     }
-eventually: { application: QuasiMonteCarlo, is: FINISHED }
+eventually:
+  - goal: "The queue etl is running"
+    zh: "队列 etl 处于运行状态"
+    holds:
+      - { host: m1, run: "timeout 60 yarn queue -status etl", expect: { contains: "State : RUNNING" } }
+  - goal: "A `pi` job has finished"
+    zh: "pi 作业已结束"
+    holds:
+      - { application: QuasiMonteCarlo, is: FINISHED }
+      - { event: process/exited, program: YarnChild, code: 0, since: symptom }

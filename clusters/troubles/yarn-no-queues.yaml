@@ -27,8 +27,12 @@ timeline:
         contains: "Queue configuration missing child queue names for root",
       }
     within: 10s
+  - { as: symptom, host: m1, run: jps }
   - as: cure
     host: m1
     run: cp /root/capacity-scheduler.xml /root/hadoop-3.3.6/etc/hadoop; yarn --daemon start resourcemanager
   - { wait: 5s }
-eventually: { role: ResourceManager, host: m1, is: active }
+eventually:
+  - goal: "The ResourceManager on m1 is active"
+    zh: "m1 上的 ResourceManager 处于 active 状态"
+    holds: { role: ResourceManager, host: m1, is: active }

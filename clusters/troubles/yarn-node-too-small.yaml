@@ -25,8 +25,12 @@ timeline:
   - { host: m1, run: yarn --daemon start nodemanager, exit: any }
   - expect: { log: NodeManager, host: m1, contains: "doesn't satisfy minimum allocations" }
     within: 10s
+  - { as: symptom, host: m1, run: jps }
   - as: cure
     host: m1
     run: sed -i 's/>512</>2048</' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml; yarn --daemon start nodemanager
   - { wait: 5s }
-eventually: { role: NodeManager, host: m1, is: registered }
+eventually:
+  - goal: "The NodeManager on m1 is registered"
+    zh: "m1 上的 NodeManager 已注册"
+    holds: { role: NodeManager, host: m1, is: registered }

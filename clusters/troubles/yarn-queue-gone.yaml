@@ -30,7 +30,8 @@ timeline:
       yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar sleep -D mapreduce.job.queuename=etl -m 1 -r 0 -mt 60000 > /root/job.txt 2>&1 &
   - { expect: { application: Sleep job, is: RUNNING }, within: 30s }
   - { host: old, run: yarn --daemon stop resourcemanager }
-  - host: m3
+  - as: symptom
+    host: m3
     run: cat /root/job.txt
     expect: { output: { contains: "which no longer exists after restart." } }
     within: 2m
@@ -41,4 +42,13 @@ timeline:
       host: m3,
       run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10,
     }
-eventually: { application: QuasiMonteCarlo, is: FINISHED }
+eventually:
+  - goal: "The queue etl is running"
+    zh: "队列 etl 处于运行状态"
+    holds:
+      - { host: m3, run: "timeout 60 yarn queue -status etl", expect: { contains: "State : RUNNING" } }
+  - goal: "A `pi` job has finished"
+    zh: "pi 作业已结束"
+    holds:
+      - { application: QuasiMonteCarlo, is: FINISHED }
+      - { event: process/exited, program: YarnChild, code: 0, since: symptom }

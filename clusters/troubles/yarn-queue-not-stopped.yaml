@@ -25,7 +25,8 @@ timeline:
       host: m1,
       run: "sed -i 's/etl/reports/' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml",
     }
-  - host: m1
+  - as: symptom
+    host: m1
     run: yarn rmadmin -refreshQueues
     exit: 255
     expect:
@@ -44,4 +45,13 @@ timeline:
       host: m1,
       run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=reports 1 10,
     }
-eventually: { application: QuasiMonteCarlo, is: FINISHED }
+eventually:
+  - goal: "The queue reports is running"
+    zh: "队列 reports 处于运行状态"
+    holds:
+      - { host: m1, run: "timeout 60 yarn queue -status reports", expect: { contains: "State : RUNNING" } }
+  - goal: "A `pi` job has finished"
+    zh: "pi 作业已结束"
+    holds:
+      - { application: QuasiMonteCarlo, is: FINISHED }
+      - { event: process/exited, program: YarnChild, code: 0, since: symptom }

@@ -29,6 +29,10 @@ timeline:
         contains: "Error on refreshAll during transition to Active",
       }
     within: 10s
+  - { as: symptom, host: new, run: timeout 30 yarn rmadmin -getAllServiceState 2> /dev/null, exit: any }
   - { as: cure, host: new, run: touch /root/excluded }
   - { wait: 5s }
-eventually: { count: active ResourceManager, is: 1 }
+eventually:
+  - goal: "A ResourceManager is active"
+    zh: "有一个 ResourceManager 处于 active 状态"
+    holds: { count: active ResourceManager, is: 1 }

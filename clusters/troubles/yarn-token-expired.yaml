@@ -17,7 +17,8 @@ cluster: ../yarn-ha/cluster.yaml
 timeline:
   - { host: [m1, m2], run: yarn --daemon stop nodemanager }
   - { fault: clock, host: m3, offset: 8h }
-  - host: m1
+  - as: symptom
+    host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10
     exit: nonzero
     expect: { output: { contains: "Unauthorized request to start container." } }
@@ -26,4 +27,9 @@ timeline:
       host: m1,
       run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10,
     }
-eventually: { application: QuasiMonteCarlo, is: FINISHED }
+eventually:
+  - goal: "A `pi` job has finished"
+    zh: "pi 作业已结束"
+    holds:
+      - { application: QuasiMonteCarlo, is: FINISHED }
+      - { event: process/exited, program: YarnChild, code: 0, since: symptom }

@@ -18,11 +18,17 @@ cluster:
   conf:
     mapred-site.xml: { mapreduce.map.memory.mb: 1024, mapreduce.map.java.opts: -Xmx4g }
 timeline:
-  - host: m1
+  - as: symptom
+    host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar sleep -m 1 -r 0
     exit: 1
     expect: { output: { contains: "beyond the 'VIRTUAL' memory limit" } }
   - as: cure
     host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.map.java.opts=-Xmx800m 1 10
-eventually: { application: QuasiMonteCarlo, is: FINISHED }
+eventually:
+  - goal: "A `pi` job has finished"
+    zh: "pi 作业已结束"
+    holds:
+      - { application: QuasiMonteCarlo, is: FINISHED }
+      - { event: process/exited, program: YarnChild, code: 0, since: symptom }

@@ -20,6 +20,7 @@ timeline:
       run: "sed -i 's/webapp.address/webapp-address/' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml",
     }
   - {
+      as: symptom,
       host: m3,
       run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10,
       exit: 1,
@@ -35,4 +36,9 @@ timeline:
       host: m3,
       run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10,
     }
-eventually: { application: QuasiMonteCarlo, is: FINISHED }
+eventually:
+  - goal: "A `pi` job has finished"
+    zh: "pi 作业已结束"
+    holds:
+      - { application: QuasiMonteCarlo, is: FINISHED }
+      - { event: process/exited, program: YarnChild, code: 0, since: symptom }

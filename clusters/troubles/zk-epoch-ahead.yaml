@@ -28,6 +28,12 @@ timeline:
         contains: "Leaders epoch, 1 is less than accepted epoch, 9",
       }
     within: 5s
+  - { as: symptom, host: ahead, run: zkServer.sh status, exit: any }
   - { as: cure, host: leader, run: zkServer.sh restart }
   - { wait: 3s }
-eventually: { role: QuorumPeerMain, host: ahead, is: <leader|follower> }
+eventually:
+  - goal: "All three servers are members"
+    zh: "三台服务器都是成员"
+    holds:
+      - { role: QuorumPeerMain, host: ahead, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }

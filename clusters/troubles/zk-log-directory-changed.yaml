@@ -26,10 +26,21 @@ timeline:
       log: QuorumPeerMain
       host: m3
       contains: Snapshot directory has log files. Check if dataLogDir and dataDir configuration is correct.
+  - { as: symptom, host: m3, run: zkServer.sh status, exit: any }
   - as: cure
     host: m3
     run: |
       mv /root/zookeeper-3.8.4/data/version-2/log.* /root/txlog/version-2/
       zkServer.sh start
   - { wait: 3s }
-eventually: { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+eventually:
+  - goal: "The server on m3 is one of three members"
+    zh: "m3 上的服务器是三个成员之一"
+    holds:
+      - { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }
+  - goal: "Its logs are in /root/txlog"
+    zh: "它的事务日志位于 /root/txlog"
+    holds:
+      - { host: m3, run: "zkCli.sh create -s /checked && sleep 1 && ls /root/txlog/version-2/log.*" }
+      - { file: /root/zookeeper-3.8.4/conf/zoo.cfg, host: m3, contains: dataLogDir=/root/txlog }

@@ -21,10 +21,16 @@ timeline:
       zkServer.sh restart
   - { wait: 3s }
   - expect: { log: QuorumPeerMain, host: m3, contains: Exception while listening to address }
+  - { as: symptom, host: m3, run: zkServer.sh status, exit: any }
   - as: cure
     host: m3
     run: |
       sed -i 's/=zk3:/=m3:/' /root/zookeeper-3.8.4/conf/zoo.cfg
       zkServer.sh start
   - { wait: 3s }
-eventually: { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+eventually:
+  - goal: "The server on m3 is one of three members"
+    zh: "m3 上的服务器是三个成员之一"
+    holds:
+      - { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }

@@ -24,10 +24,19 @@ timeline:
   - expect:
       { log: QuorumPeerMain, host: m3, contains: "java.io.IOException: Unreasonable length = 5088" }
     within: 5s
+  - { as: symptom, host: m3, run: zkServer.sh status, exit: any }
   - as: cure
     host: m3
     run: |
       rm /root/zookeeper-3.8.4/conf/java.env
       zkServer.sh restart
   - { wait: 3s }
-eventually: { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+eventually:
+  - goal: "The server on m3 is one of three members"
+    zh: "m3 上的服务器是三个成员之一"
+    holds:
+      - { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+      - { count: follower QuorumPeerMain, is: 2 }
+  - keep: "The ensemble still has /big"
+    zh: "集群中仍有 /big"
+    holds: { znode: /big, dataLength: 5000 }
