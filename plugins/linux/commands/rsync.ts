@@ -12,6 +12,7 @@ import { baseName, joinPath, resolvePath, stripSlashes } from '../lib/paths.ts';
 import type { FileStat, System } from '../lib/system.ts';
 import { parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
 import { RemoteFiles } from '../ssh/files.ts';
+import { loggedIn } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
 import { parsePlace } from './scp.ts';
 
@@ -42,10 +43,11 @@ export const rsync = command({
     const filesOf = async (place: string | undefined): Promise<Files> => {
       if (place === undefined) return localFiles(sys);
       const { user, host } = parseDestination(sys, place);
-      channel = await SshChannel.open(sys, { user, host, ...readSshSettings(options, 'Q') });
-      const remote = new RemoteFiles(channel);
-      await remote.login(user, host);
-      return remote;
+      const to = { user, host, ...readSshSettings(options, 'Q') };
+      const opened = await SshChannel.open(sys, to);
+      channel = opened;
+      await loggedIn(sys, opened, to, async (login) => (await opened.logIn(login)) || undefined);
+      return new RemoteFiles(opened);
     };
     try {
       const copy = new Copy(sys, await filesOf(from), await filesOf(target.host), {
@@ -144,7 +146,7 @@ class Copy {
     if (!content) return this.complain(`[sender] send_files failed to open "${source}"`);
     const old = known?.size === stat.size ? await this.to.read(target) : undefined;
     if (old?.every((byte, at) => byte === content[at])) return;
-    const failed = await this.to.write(target, content, stat.executable);
+    const failed = await this.to.write(target, content, stat);
     if (failed === undefined) this.say(name);
     else this.complain(`[receiver] mkstemp "${target}" failed: ${failed}`);
   }
@@ -184,7 +186,7 @@ function localFiles(sys: System): Files {
         () => undefined,
       ),
     mkdir: (path) => changed(() => disk.mkdir(at(path))),
-    write: (path, content, executable) =>
+    write: (path, content, { executable }) =>
       changed(() => disk.write(at(path), content, { executable })),
   };
 }
