@@ -36,4 +36,8 @@ eventually:
   - goal: "The client on c1 sees the table `orders`"
     zh: "c1 上的客户端能看到表 orders"
     holds:
-      - { host: c1, run: "echo \"count 'orders'\" | timeout 60 hbase shell -n", expect: { contains: "row(s)" } }
+      - {
+          host: c1,
+          run: 'echo "count ''orders''" | timeout 60 hbase shell -n',
+          expect: { contains: "row(s)" },
+        }

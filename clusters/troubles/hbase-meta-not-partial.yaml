@@ -15,7 +15,11 @@ exercise:
     cure: "停止所有 HMaster，用原来的 MasterData 替换新生成的目录。如果没有副本，只能用 HBCK2 重建 hbase:meta。"
 cluster: ../hbase/cluster.yaml
 timeline:
-  - { host: m1, run: hbase shell -n, stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'" }
+  - {
+      host: m1,
+      run: hbase shell -n,
+      stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'",
+    }
   - host: m1
     run: |
       stop-hbase.sh

@@ -28,4 +28,8 @@ eventually:
   - goal: "The table `orders` is gone"
     zh: "表 orders 已删除"
     holds:
-      - { host: m1, run: "echo \"exists 'orders'\" | timeout 60 hbase shell -n", expect: { contains: "does not exist" } }
+      - {
+          host: m1,
+          run: 'echo "exists ''orders''" | timeout 60 hbase shell -n',
+          expect: { contains: "does not exist" },
+        }

@@ -15,7 +15,11 @@ exercise:
     cure: "检查 hbase.rootdir。从回收站或备份中恢复这个文件，或者从任意一个 HBase 2 集群复制，然后启动 HBase。"
 cluster: ../hbase/cluster.yaml
 timeline:
-  - { host: m1, run: hbase shell -n, stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'" }
+  - {
+      host: m1,
+      run: hbase shell -n,
+      stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'",
+    }
   - {
       host: m1,
       run: "stop-hbase.sh; hdfs dfs -mv /hbase/hbase.version /; hbase-daemon.sh start master",

@@ -22,7 +22,11 @@ timeline:
       hdfs --daemon stop datanode
   - { host: m3, run: hdfs --daemon start datanode, exit: 1 }
   - expect: { log: DataNode, host: m3, contains: "java.net.BindException: Address already in use" }
-  - { as: symptom, host: m3, run: "grep -hE \"WARN|ERROR|FATAL\" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 2" }
+  - {
+      as: symptom,
+      host: m3,
+      run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 2',
+    }
   - as: cure
     host: m3
     run: |

@@ -29,7 +29,12 @@ timeline:
       host: new
       contains: "com.jcraft.jsch.JSchException: Auth fail"
     within: 30s
-  - { as: symptom, host: m3, run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null, exit: any }
+  - {
+      as: symptom,
+      host: m3,
+      run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null,
+      exit: any,
+    }
   - as: cure
     host: old
     run: |
@@ -43,4 +48,8 @@ eventually:
   - keep: "Fencing still uses ssh"
     zh: "隔离仍然使用 ssh"
     holds:
-      - { host: new, run: "hdfs getconf -confKey dfs.ha.fencing.methods", expect: { contains: "sshfence" } }
+      - {
+          host: new,
+          run: "hdfs getconf -confKey dfs.ha.fencing.methods",
+          expect: { contains: "sshfence" },
+        }

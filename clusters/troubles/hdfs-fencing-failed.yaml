@@ -27,7 +27,11 @@ timeline:
       host: new
       contains: Unable to fence service by any configured method.
     within: 90s
-  - { as: symptom, host: new, run: "grep -h ERROR /root/hadoop-3.3.6/logs/*-zkfc-*.log | tail -n 2" }
+  - {
+      as: symptom,
+      host: new,
+      run: "grep -h ERROR /root/hadoop-3.3.6/logs/*-zkfc-*.log | tail -n 2",
+    }
   - as: cure
     host: new
     run: |

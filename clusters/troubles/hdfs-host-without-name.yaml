@@ -23,7 +23,11 @@ timeline:
       host: m3
       contains: Datanode denied communication with namenode because hostname cannot be resolved
     within: 5s
-  - { as: symptom, host: m3, run: "grep -hE \"WARN|ERROR|FATAL\" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1" }
+  - {
+      as: symptom,
+      host: m3,
+      run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1',
+    }
   - { as: cure, host: [m1, m2], run: echo 192.168.0.4 m3 >> /etc/hosts }
   - { wait: 10s }
 eventually:

@@ -27,7 +27,11 @@ timeline:
         contains: "Datanode denied communication with namenode because the host is not in the include-list",
       }
     within: 10s
-  - { as: symptom, host: m3, run: "grep -hE \"WARN|ERROR|FATAL\" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1" }
+  - {
+      as: symptom,
+      host: m3,
+      run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1',
+    }
   - as: cure
     host: m1
     run: |
@@ -41,4 +45,4 @@ eventually:
     holds: { role: DataNode, host: m3, is: serving }
   - keep: "The cluster still has a list of allowed hosts"
     zh: "集群仍然使用允许主机列表"
-    holds: { host: m1, run: "test -s \"$(hdfs getconf -includeFile)\"" }
+    holds: { host: m1, run: 'test -s "$(hdfs getconf -includeFile)"' }

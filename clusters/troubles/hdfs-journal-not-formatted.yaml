@@ -28,7 +28,11 @@ timeline:
       expect: { log: JournalNode, host: m3, contains: "not formatted ; journal id: hdfs-cluster" },
       within: 5s,
     }
-  - { as: symptom, host: m1, run: "grep -hE \"WARN|ERROR|FATAL\" /root/hadoop-3.3.6/logs/*-namenode-*.log | tail -n 1" }
+  - {
+      as: symptom,
+      host: m1,
+      run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-namenode-*.log | tail -n 1',
+    }
   - as: cure
     host: m3
     run: |
@@ -43,7 +47,10 @@ eventually:
   - goal: "The JournalNode on m3 stores new edits"
     zh: "m3 上的 JournalNode 保存新的 edits"
     holds:
-      - { host: m1, run: "timeout 30 hdfs dfsadmin -rollEdits && timeout 30 hdfs dfsadmin -rollEdits && sleep 2" }
+      - {
+          host: m1,
+          run: "timeout 30 hdfs dfsadmin -rollEdits && timeout 30 hdfs dfsadmin -rollEdits && sleep 2",
+        }
       - { event: journalnode/segment-started, host: m3, since: symptom }
   - keep: "The file /orders can still be read"
     zh: "文件 /orders 仍然可以读取"

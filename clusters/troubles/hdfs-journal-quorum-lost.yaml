@@ -22,7 +22,12 @@ timeline:
       log: NameNode
       host: old
       contains: "Got too many exceptions to achieve quorum size 2/3."
-  - { as: symptom, host: m3, run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null, exit: any }
+  - {
+      as: symptom,
+      host: m3,
+      run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null,
+      exit: any,
+    }
   - { as: cure, host: [m2, m3], run: hdfs --daemon start journalnode }
   - { host: [m1, m2], run: hdfs --daemon start namenode }
   - { wait: 10s }

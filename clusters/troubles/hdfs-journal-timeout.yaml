@@ -22,7 +22,12 @@ timeline:
       log: NameNode
       host: old
       contains: "Timed out waiting 20000ms for a quorum of nodes to respond."
-  - { as: symptom, host: m3, run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null, exit: any }
+  - {
+      as: symptom,
+      host: m3,
+      run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null,
+      exit: any,
+    }
   - { as: cure, host: old, run: hdfs --daemon start namenode }
   - { wait: 10s }
 eventually:

@@ -23,7 +23,12 @@ timeline:
   - expect: { log: NameNode, host: old, contains: Detected pause in JVM or host machine }
     within: 5s
   - { expect: { process: NameNode, host: old, is: gone }, within: 10s }
-  - { as: symptom, host: m3, run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null, exit: any }
+  - {
+      as: symptom,
+      host: m3,
+      run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null,
+      exit: any,
+    }
   - { as: cure, host: old, run: hdfs --daemon start namenode }
   - { wait: 10s }
 eventually:

@@ -29,8 +29,15 @@ eventually:
   - goal: "A client on c1 that logs in reaches HDFS"
     zh: "在 c1 上登录的客户端可以访问 HDFS"
     holds:
-      - { host: c1, run: "kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1 && timeout 30 hdfs dfs -ls /" }
+      - {
+          host: c1,
+          run: "kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1 && timeout 30 hdfs dfs -ls /",
+        }
   - keep: "Kerberos is still on"
     zh: "Kerberos 仍然开启"
     holds:
-      - { file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml, host: m1, contains: <value>kerberos</value> }
+      - {
+          file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml,
+          host: m1,
+          contains: <value>kerberos</value>,
+        }

@@ -25,7 +25,12 @@ timeline:
       host: old
       contains: "is less than the last promised epoch"
     within: 10s
-  - { as: symptom, host: m3, run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null, exit: any }
+  - {
+      as: symptom,
+      host: m3,
+      run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null,
+      exit: any,
+    }
   - { as: cure, host: old, run: hdfs --daemon start namenode }
   - { wait: 10s }
 eventually:

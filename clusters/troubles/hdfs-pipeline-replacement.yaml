@@ -34,7 +34,10 @@ eventually:
   - goal: "/orders.log has one more line"
     zh: "/orders.log 多了一行"
     holds:
-      - { host: m1, run: "test $(timeout 60 hdfs dfs -cat /orders.log | wc -l) -gt $(wc -l < /etc/hosts)" }
+      - {
+          host: m1,
+          run: "test $(timeout 60 hdfs dfs -cat /orders.log | wc -l) -gt $(wc -l < /etc/hosts)",
+        }
   - keep: "Its old lines are still there"
     zh: "它原有的行仍然存在"
     holds:

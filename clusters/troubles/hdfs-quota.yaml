@@ -31,4 +31,8 @@ eventually:
   - goal: "/reports/hosts has the content of /etc/hosts"
     zh: "/reports/hosts 的内容与 /etc/hosts 相同"
     holds:
-      - { host: m1, run: "timeout 30 hdfs dfs -cat /reports/hosts", expect: { contains: "localhost" } }
+      - {
+          host: m1,
+          run: "timeout 30 hdfs dfs -cat /reports/hosts",
+          expect: { contains: "localhost" },
+        }

@@ -31,7 +31,11 @@ eventually:
   - goal: "The NameNode on m1 has left safe mode"
     zh: "m1 上的 NameNode 已离开安全模式"
     holds:
-      - { host: m1, run: "timeout 30 hdfs dfsadmin -fs hdfs://m1:9000 -safemode get", expect: { contains: "OFF" } }
+      - {
+          host: m1,
+          run: "timeout 30 hdfs dfsadmin -fs hdfs://m1:9000 -safemode get",
+          expect: { contains: "OFF" },
+        }
   - keep: "The file /hosts can be read"
     zh: "文件 /hosts 可以读取"
     holds: { host: m1, run: "timeout 30 hdfs dfs -cat /hosts", expect: { contains: "localhost" } }

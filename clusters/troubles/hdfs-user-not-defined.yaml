@@ -46,4 +46,4 @@ eventually:
     holds: { count: DFSZKFailoverController, is: 2 }
   - goal: "`start-dfs.sh` misses no variable"
     zh: "start-dfs.sh 不再缺少变量"
-    holds: { host: m1, run: "! start-dfs.sh 2>&1 | grep \"_USER defined\"" }
+    holds: { host: m1, run: '! start-dfs.sh 2>&1 | grep "_USER defined"' }

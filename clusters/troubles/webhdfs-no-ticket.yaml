@@ -38,4 +38,8 @@ eventually:
   - keep: "Kerberos is still on"
     zh: "Kerberos 仍然开启"
     holds:
-      - { file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml, host: m1, contains: <value>kerberos</value> }
+      - {
+          file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml,
+          host: m1,
+          contains: <value>kerberos</value>,
+        }

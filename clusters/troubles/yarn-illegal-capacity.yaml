@@ -39,7 +39,11 @@ eventually:
   - goal: "The queue etl is running"
     zh: "队列 etl 处于运行状态"
     holds:
-      - { host: m1, run: "timeout 60 yarn queue -status etl", expect: { contains: "State : RUNNING" } }
+      - {
+          host: m1,
+          run: "timeout 60 yarn queue -status etl",
+          expect: { contains: "State : RUNNING" },
+        }
   - goal: "A `pi` job has finished"
     zh: "pi 作业已结束"
     holds:

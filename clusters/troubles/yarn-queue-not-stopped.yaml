@@ -49,7 +49,11 @@ eventually:
   - goal: "The queue reports is running"
     zh: "队列 reports 处于运行状态"
     holds:
-      - { host: m1, run: "timeout 60 yarn queue -status reports", expect: { contains: "State : RUNNING" } }
+      - {
+          host: m1,
+          run: "timeout 60 yarn queue -status reports",
+          expect: { contains: "State : RUNNING" },
+        }
   - goal: "A `pi` job has finished"
     zh: "pi 作业已结束"
     holds:

@@ -29,7 +29,12 @@ timeline:
         contains: "Error on refreshAll during transition to Active",
       }
     within: 10s
-  - { as: symptom, host: new, run: timeout 30 yarn rmadmin -getAllServiceState 2> /dev/null, exit: any }
+  - {
+      as: symptom,
+      host: new,
+      run: timeout 30 yarn rmadmin -getAllServiceState 2> /dev/null,
+      exit: any,
+    }
   - { as: cure, host: new, run: touch /root/excluded }
   - { wait: 5s }
 eventually:

@@ -38,4 +38,8 @@ eventually:
   - goal: "HDFS has the counted words"
     zh: "HDFS 中有单词计数的结果"
     holds:
-      - { host: m1, run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)", expect: { contains: "localhost\t" } }
+      - {
+          host: m1,
+          run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)",
+          expect: { contains: "localhost\t" },
+        }

@@ -43,4 +43,4 @@ eventually:
     holds: { role: ResourceManager, host: m1, is: active }
   - goal: "`start-yarn.sh` misses no variable"
     zh: "start-yarn.sh 不再缺少变量"
-    holds: { host: m1, run: "! start-yarn.sh 2>&1 | grep \"_USER defined\"" }
+    holds: { host: m1, run: '! start-yarn.sh 2>&1 | grep "_USER defined"' }

@@ -37,4 +37,4 @@ eventually:
     holds: { znode: /salary, is: 2000 }
   - keep: "Others still cannot read it"
     zh: "其他人仍然不能读取它"
-    holds: { host: m1, run: "zkCli.sh get /salary 2>&1 | grep \"Insufficient permission\"" }
+    holds: { host: m1, run: 'zkCli.sh get /salary 2>&1 | grep "Insufficient permission"' }

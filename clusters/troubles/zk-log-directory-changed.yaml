@@ -42,5 +42,8 @@ eventually:
   - goal: "Its logs are in /root/txlog"
     zh: "它的事务日志位于 /root/txlog"
     holds:
-      - { host: m3, run: "zkCli.sh create -s /checked && sleep 1 && ls /root/txlog/version-2/log.*" }
+      - {
+          host: m3,
+          run: "zkCli.sh create -s /checked && sleep 1 && ls /root/txlog/version-2/log.*",
+        }
       - { file: /root/zookeeper-3.8.4/conf/zoo.cfg, host: m3, contains: dataLogDir=/root/txlog }

@@ -20,7 +20,11 @@ timeline:
   - expect: { log: QuorumPeerMain, host: m3, contains: fsync-ing the write ahead log in }
     within: 30s
   - heal: busy
-  - { as: symptom, host: m3, run: "grep -hE \"WARN|ERROR|FATAL\" /root/zookeeper-3.8.4/logs/*.out | tail -n 1" }
+  - {
+      as: symptom,
+      host: m3,
+      run: 'grep -hE "WARN|ERROR|FATAL" /root/zookeeper-3.8.4/logs/*.out | tail -n 1',
+    }
   - as: cure
     host: m3
     run: |

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { troubles } from '../../core/cli/exercise/find-exercises.ts';
 import { scanLogs } from '../../core/cli/commands/troubles/scan.ts';
+import { troubles } from '../../core/cli/exercise/find-exercises.ts';
 import { quorate } from '../support/cli.ts';
 
 const KNOWN = troubles();
