@@ -10,7 +10,7 @@ import type { PlainValue } from './codec.ts';
 import type { Executor, WindowRequest, WindowResult } from './executor.ts';
 import type { Lane } from './lane.ts';
 import type { Message } from './message.ts';
-import type { TraceRecord } from './trace.ts';
+import type { Aside, TraceRecord } from './trace.ts';
 import { TraceLog } from './trace-log.ts';
 
 /** `reach`: as long as is safe. A number: fixed length in microseconds. `heap`: no windows. */
@@ -129,6 +129,10 @@ export class Coordinator {
   /** The records that the timeline can know now: those at least one look-ahead old. */
   known(wants?: (kind: string) => boolean): TraceRecord[] {
     return this.log.before(this.timeline.lane.now - this.options.lookahead + 1, wants);
+  }
+
+  asides(before: number): Aside[] {
+    return this.log.asides(before);
   }
 
   /** Sends a query to a host after the end of the run. The answer is not part of the run. */

@@ -68,6 +68,8 @@ export class Lane {
   private readonly limits: LaneLimits;
   private readonly trace: TraceWriter;
   private queue = new TinyQueue<LaneEvent>([], byOrder);
+  /** How often {@link remark} was called. */
+  remarks = 0;
   private readonly topics = new Set<string>();
   private outbox: Message[] = [];
   private sequence = 0;
@@ -163,6 +165,12 @@ export class Lane {
   aside(topic: string, words: readonly string[]): void {
     if (this.topics.has(topic)) return;
     this.topics.add(topic);
+    this.trace.aside(this.now, words);
+  }
+
+  /** The same without a topic. The caller limits how many there are. */
+  remark(words: readonly string[]): void {
+    this.remarks++;
     this.trace.aside(this.now, words);
   }
 

@@ -10,6 +10,7 @@ import { ProcessDisk } from './process-disk.ts';
 import { childStreams, holdStreams, standardStreams } from './process-streams.ts';
 import { armTimer } from './process-timers.ts';
 import { clockOf, networkOf } from './process-views.ts';
+import { MOST_SHOWN, type Shown, shownWords } from './shown.ts';
 import { Sleepers } from './sleepers.ts';
 import { BytePipe, ProcessInput, ProcessOutput } from './streams.ts';
 import {
@@ -191,6 +192,13 @@ export class ProcessSystem implements System {
     this.guard('caveat');
     const [kind, name, text] = wordsOf(caveat);
     this.machine.lane.aside(`${kind} ${name}`, [kind, name, text, this.process.program.name]);
+  }
+
+  show(shown: Shown): void {
+    this.guard('show');
+    const { lane } = this.machine;
+    const { program, pid } = this.process;
+    if (lane.remarks <= MOST_SHOWN) lane.remark(shownWords(shown, program.name, pid, lane.remarks));
   }
 
   state(name: string, rank = 0): void {

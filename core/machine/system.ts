@@ -10,6 +10,7 @@
  */
 
 import type { Caveat } from './caveat.ts';
+import type { Shown } from './shown.ts';
 
 /** The Linux errno values that the simulation uses. */
 export type Errno =
@@ -440,6 +441,11 @@ export interface System {
    * neither the verdict nor the trace. Repeated calls for the same name cost nothing.
    */
   caveat(caveat: Caveat): void;
+  /**
+   * Adds a message or a lock to the picture of the hosts in the browser. It changes neither the
+   * verdict nor the trace. Meant for the few messages that decide something, such as votes.
+   */
+  show(shown: Shown): void;
   /**
    * Sets the role's state, until the next call or the end of the process. `rank` orders candidates
    * in a selector (the leader of the highest epoch wins).

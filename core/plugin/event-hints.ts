@@ -10,4 +10,6 @@ export interface EventHints {
    * for this process.
    */
   readonly holds?: string;
+  /** The field that names a session which is over now. The locks of that session end with it. */
+  readonly ends?: string;
 }

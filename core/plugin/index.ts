@@ -28,6 +28,7 @@ export type { DiskFault } from '../machine/disk/device.ts';
 export { type FileContent, type FileTree, programHeader } from '../machine/image.ts';
 export { javaProperties, ownProperties } from '../machine/java-properties.ts';
 export type { LinkRule } from '../machine/network/links.ts';
+export type { Shown } from '../machine/shown.ts';
 export type {
   Child,
   Clock,

@@ -13,7 +13,13 @@ type Shape = Readonly<Record<string, Kind | `${Kind}!`>>;
 const PIECES: Readonly<Record<string, { readonly one: string; readonly shape: Shape }>> = {
   events: {
     one: 'event',
-    shape: { fields: 'options!', sentence: 'function!', teaches: 'text', holds: 'text' },
+    shape: {
+      fields: 'options!',
+      sentence: 'function!',
+      teaches: 'text',
+      holds: 'text',
+      ends: 'text',
+    },
   },
   roles: {
     one: 'role',

@@ -4,6 +4,7 @@
  */
 
 import type { EventRef } from '../kernel/trace.ts';
+import type { LinkRule } from '../machine/network/links.ts';
 import type { Standing } from '../plugin/role.ts';
 import type { CauseLink, ScreenPart } from './result.ts';
 
@@ -15,6 +16,23 @@ export interface RunChart {
   readonly faults: readonly FaultBar[];
   /** What terminals showed, in order of time. */
   readonly screens: readonly TimedScreen[];
+  /** Messages that programs have shown, in order of departure. Absent in older reports. */
+  readonly flights?: readonly Flight[];
+  readonly holds?: readonly Hold[];
+}
+
+/** A message on its way from one host to another, such as a vote. */
+export interface Flight extends Period {
+  readonly from: string;
+  readonly to: string;
+  readonly text: string;
+}
+
+/** A process has a lock. The lock of a session lasts longer than a process that dies. */
+export interface Hold extends Period {
+  readonly lock: string;
+  readonly host: string;
+  readonly role: string;
 }
 
 export interface HostChart {
@@ -50,6 +68,14 @@ export interface FaultBar extends Period {
   /** The hosts that it concerns; empty for all. */
   readonly hosts: readonly string[];
   readonly event: EventRef;
+  /** What it does to the network, if anything. */
+  readonly links?: readonly LinkChange[];
+}
+
+/** Concerns packets in one direction. No ports means all. */
+export interface LinkChange extends Pick<LinkRule, 'from' | 'to' | 'ports'> {
+  /** Otherwise packets are delayed, or some are lost. */
+  readonly isCut: boolean;
 }
 
 export interface TimedScreen {

@@ -15,6 +15,7 @@ export interface EventSpec {
   sentence(data: Readonly<Record<string, TraceValue>>): string;
   readonly teaches?: 'much' | 'little';
   readonly holds?: string;
+  readonly ends?: string;
 }
 
 const hex = (value: TraceValue | undefined): string => hexId(BigInt(value as bigint));
@@ -198,6 +199,7 @@ export const ZOOKEEPER_EVENTS = {
     sentence: (d) => `expired session ${hex(d.session)} after ${d.timeoutMs} ms`,
   },
   'zookeeper/session-closed': {
+    ends: 'session',
     fields: { session: 'long', ephemerals: 'integer' },
     sentence: (d) => `closed session ${hex(d.session)} with ${d.ephemerals} ephemerals`,
   },

@@ -2,18 +2,15 @@
 
 import type { EventRef, TraceRecord } from '../../kernel/trace.ts';
 import { KIND } from '../../machine/kinds.ts';
-import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { Standing } from '../../plugin/role.ts';
 import type { FaultBar, HostChart, RunChart, StateSpan, TimedScreen } from '../chart.ts';
 import type { ScreenPart } from '../result.ts';
+import { endedField, type PictureSources, pictureOf } from './chart-picture.ts';
 import type { Alterations } from './view/alterations.ts';
 
-export interface ChartSources {
-  readonly cluster: ClusterPlan;
-  readonly registry: Registry;
+export interface ChartSources extends PictureSources {
   readonly alterations: Alterations;
-  readonly endMs: number;
 }
 
 const FAULT = { began: 'timeline/fault', ended: 'timeline/healed' } as const;
@@ -24,8 +21,8 @@ const CHARTED = new Set<string>([
 ]);
 
 /** Whether the chart needs events of this kind. */
-export function isCharted(kind: string): boolean {
-  return CHARTED.has(kind);
+export function isCharted(kind: string, registry: Registry): boolean {
+  return CHARTED.has(kind) || endedField(kind, registry) !== undefined;
 }
 
 /** `trace`: the events up to `endMs` for which {@link isCharted} holds, in merged order. */
@@ -56,9 +53,13 @@ export function chartOf(trace: readonly TraceRecord[], sources: ChartSources): R
     faults: [...faults].flatMap(([id, { event, fromMs, toMs = sources.endMs }]): FaultBar[] => {
       const { title, hosts } = sources.alterations.struck.get(id) ?? { title: id, hosts: [] };
       const isAll = hosts.length === sources.cluster.hosts.length;
-      return [{ title, hosts: isAll ? [] : hosts, fromMs, toMs, event }];
+      const links = sources.alterations.linksOf
+        .get(id)
+        ?.map(({ from, to, ports, cut }) => ({ from, to, ports, isCut: cut === true }));
+      return [{ title, hosts: isAll ? [] : hosts, fromMs, toMs, event, ...(links && { links }) }];
     }),
     screens,
+    ...pictureOf(trace, sources),
   };
 }
 

@@ -5,7 +5,7 @@ import type { RunChart } from '../chart.ts';
 import { type ChartSources, chartOf, isCharted } from './chart.ts';
 import { Explainer, type ExplainerSources } from './failure/why.ts';
 
-export interface PastSources extends ChartSources, Omit<ExplainerSources, 'trace'> {
+export interface PastSources extends ChartSources, Omit<ExplainerSources, 'trace' | 'cluster'> {
   /** The events so far, in merged order. */
   readonly read: (wants?: (kind: string) => boolean) => readonly TraceRecord[];
 }
@@ -33,6 +33,10 @@ export class Past {
   }
 
   chart(): RunChart {
-    return chartOf(this.sources.read(isCharted), this.sources);
+    const { read, registry } = this.sources;
+    return chartOf(
+      read((kind) => isCharted(kind, registry)),
+      this.sources,
+    );
   }
 }

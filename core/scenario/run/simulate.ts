@@ -10,6 +10,7 @@ import { FAILED, failureOf } from '../../kernel/failure.ts';
 import type { Progress } from '../../kernel/lane.ts';
 import type { Aside } from '../../kernel/trace.ts';
 import { OutsideHost } from '../../machine/outside.ts';
+import { PICTURE } from '../../machine/shown.ts';
 import type { PluginSource } from '../../plugin/plugin-source.ts';
 import { blankResult } from '../blank.ts';
 import type { ScenarioModel } from '../model.ts';
@@ -99,6 +100,7 @@ export async function simulate(
     new Past({
       ...{ read, names, registry, cluster: scenario.cluster, endMs: end / 1_000 },
       alterations: director.alterations,
+      asides: () => coordinator.asides(end),
       placeOf: (path) => director.played.placeOf(path),
     });
   if (options.visitor) {
@@ -225,6 +227,7 @@ function caveatsOf(
 ): Pick<ScenarioResult, 'caveats'> {
   const byName = new Map<string, CaveatResult>();
   for (const { time, lane, words } of asides) {
+    if (words[0] === PICTURE) continue;
     const [kind, name, text, program] = words as [CaveatResult['kind'], string, string, string];
     const first = byName.get(name) ?? { kind, name, text, program, atMs: time / 1_000, hosts: [] };
     byName.set(name, { ...first, hosts: [...first.hosts, lanes[lane]!] });

@@ -117,12 +117,19 @@ export class Election {
     const { configText } = notification;
     if (configText !== undefined && this.self.heardMembership?.(configText)) return;
     const cast = { ...notification, sid };
+    this.show(cast);
     const state = this.self.peerState();
     const answer = this.answerTo(cast, state);
     if (answer) this.tell([sid], { ...answer, state });
     if (state !== 'LOOKING' || !this.members.isVoter(sid)) return;
     if (this.search && this.found) this.count(this.search, cast);
     else this.early.push(cast);
+  }
+
+  private show({ sid, leader, state }: Cast): void {
+    const [from, chosen] = [sid, leader].map((one) => this.members.member(one)?.host);
+    if (sid === this.self.sid || from === undefined || chosen === undefined) return;
+    this.sys.show({ from, text: state === 'LOOKING' ? `vote for ${chosen}` : `${chosen} leads` });
   }
 
   private answerTo(cast: Cast, state: PeerState): Vote | undefined {

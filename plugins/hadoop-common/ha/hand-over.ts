@@ -44,10 +44,11 @@ export async function handOver(context: HAContext, plan: HandOver): Promise<stri
 
 /** Returns whether the service became standby when it was asked. */
 export async function askToStepDown(
-  { conf, log }: HAContext,
+  { conf, log, sys }: HAContext,
   target: HAServiceTarget,
   source: RequestSource,
 ): Promise<boolean> {
+  sys.show({ to: target.address.host, text: 'step down' });
   const error = await failureOf(() =>
     target.gracefulFenceProxy(limitFor(conf, 'stepDown')).transitionToStandby({ source }),
   );

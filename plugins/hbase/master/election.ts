@@ -31,6 +31,7 @@ export async function winElection(server: HBaseServer): Promise<Term | undefined
   const whenMissing = (path: string) => sys.promise<string>((tell) => listeners.set(path, tell));
   const look = async (path: string): Promise<void> => {
     if (![seat, running].includes(path) || (await zk.exists(path))) return;
+    if (path === seat) sys.show({ gives: seat });
     const seemsShutDown = path === seat && isOld(sys, 'HBASE-8519') && !(await zk.exists(running));
     const missing = seemsShutDown ? running : path;
     listeners.get(missing)?.(missing);
@@ -51,6 +52,7 @@ export async function winElection(server: HBaseServer): Promise<Term | undefined
     if (missing === running) log.info(LOG, 'Cluster went down before this master became active');
     if (missing !== seat) return undefined;
   }
+  sys.show({ takes: seat, session: zk.sessionId });
   log.info(LOG, `Deleting ZNode for ${candidacy} from backup master directory`);
   await zk.delete(candidacy);
   server.rememberZnode(serverName);

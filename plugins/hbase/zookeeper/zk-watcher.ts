@@ -74,6 +74,10 @@ export class ZKWatcher {
     });
   }
 
+  get sessionId(): bigint {
+    return this.zk.sessionId;
+  }
+
   /** Listeners hear events in the order in which they were registered. */
   register(listener: ZKListener): void {
     this.listeners.push(listener);

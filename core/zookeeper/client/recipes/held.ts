@@ -12,6 +12,7 @@ export class Held implements Guard {
   readonly czxid: bigint;
   readonly #zk: Client;
   readonly #session: bigint;
+  readonly #lock: string;
 
   constructor(
     zk: Client,
@@ -22,11 +23,15 @@ export class Held implements Guard {
      * {@link check} or {@link token} besides.
      */,
     readonly lost: Lost,
+    /** Its name in the picture of the hosts, which has one holder for each name. */
+    lock = path,
   ) {
     this.#zk = zk;
     this.held = path;
     this.czxid = czxid;
     this.#session = session;
+    this.#lock = lock;
+    zk.sys.show({ takes: lock, session });
   }
 
   /** The fencing token, higher for each later holder. External stores must reject lower ones. */
@@ -43,5 +48,6 @@ export class Held implements Guard {
   async release(): Promise<void> {
     this.lost.settle('it was given up');
     await removeOwn(this.#zk, this.held, this.#session);
+    this.#zk.sys.show({ gives: this.#lock });
   }
 }

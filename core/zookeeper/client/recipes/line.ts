@@ -89,7 +89,8 @@ export class Line {
         lost.settle('it never was held');
         return undefined;
       }
-      if (!lost.settled) return new Held(this.#zk, own, lost);
+      const isShared = !this.#blocks(this.#kind);
+      if (!lost.settled) return new Held(this.#zk, own, lost, isShared ? own.path : this.#path);
     }
   }
 }

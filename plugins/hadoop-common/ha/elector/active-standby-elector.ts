@@ -231,7 +231,7 @@ export class ActiveStandbyElector {
 
   private async act(session: Session, finding: Finding): Promise<void> {
     for (const move of MOVES[finding]) {
-      if (move === 'follow' || move === 'claim') this.lose(LOSSES[finding]);
+      if (move === 'follow' || move === 'claim') this.miss(LOSSES[finding]);
       if (move === 'lead' && !(await this.lead(session))) {
         return this.startOver('the session was given up', AFTER_FAILED_TAKEOVER_MS);
       }
@@ -259,6 +259,7 @@ export class ActiveStandbyElector {
       const won = { path: this.lockPath, session: winner.client.sessionId };
       const stale = winner !== this.session && { stale: true };
       context.sys.observe('hadoop-common/lock-won', { ...won, ...stale });
+      context.sys.show({ takes: won.path, session: won.session });
     }
     if (this.told === 'lead') return true;
     try {
@@ -272,8 +273,15 @@ export class ActiveStandbyElector {
     return this.told === 'lead';
   }
 
-  private lose(why: string | undefined): void {
-    if (why === undefined || !this.begun.delete('lead')) return;
+  /** The znode is gone or another's. One that is only given up lasts as long as its session. */
+  private miss(why: string | undefined): void {
+    if (why === undefined) return;
+    if (this.begun.has('lead')) this.context.sys.show({ gives: this.lockPath });
+    this.lose(why);
+  }
+
+  private lose(why: string): void {
+    if (!this.begun.delete('lead')) return;
     this.context.sys.observe('hadoop-common/lock-lost', { path: this.lockPath, why });
   }
 

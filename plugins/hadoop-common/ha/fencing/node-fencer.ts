@@ -27,8 +27,9 @@ export function fencerFor(context: HAContext, text: string): Fencer {
   return {
     async fence(old, next) {
       log.info(LOGGER, '====== Beginning Service Fencing Process... ======');
-      for (const [at, { label, fence }] of methods.entries()) {
+      for (const [at, { name, label, fence }] of methods.entries()) {
         log.info(LOGGER, `Trying method ${at + 1}/${methods.length}: ${label}`);
+        sys.show({ to: old.address.host, text: `fence: ${name}` });
         const result = await outcomeOf(async () => {
           if (!next || (await fence(context, next))) return fence(context, old);
           log.error(LOGGER, '====== Fencing on target failed, skipping fencing on source ======');
@@ -55,5 +56,5 @@ function readLine(line: string) {
   const [javaClass, method] = METHODS.get(name) ?? [];
   if (!method) throw badFencingConfiguration(`Could not find configured fencing method ${name}`);
   const label = `org.apache.hadoop.ha.${javaClass}(${argument ?? 'null'})`;
-  return { label, fence: method(argument) };
+  return { name, label, fence: method(argument) };
 }

@@ -195,6 +195,7 @@ export class Candidate implements HealthListener {
     const { log, sys } = this.context;
     const target = String(this.target);
     sys.observe('hadoop-common/transition-asked', { target, state });
+    sys.show({ to: this.target.address.host, text: `become ${state}` });
     const error = await this.order(state);
     if (error) {
       log.error(ZKFC_LOG, failure, error);

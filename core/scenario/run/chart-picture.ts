@@ -1,0 +1,80 @@
+/** The messages and locks of a chart, from what programs have shown with `sys.show`. */
+
+import type { Aside, TraceRecord } from '../../kernel/trace.ts';
+import { KIND } from '../../machine/kinds.ts';
+import { PICTURE, type ShownWords } from '../../machine/shown.ts';
+import type { Registry } from '../../plugin/registry.ts';
+import type { Flight, Hold, RunChart } from '../chart.ts';
+import type { ClusterModel } from '../cluster-model.ts';
+
+export interface PictureSources {
+  readonly cluster: ClusterModel;
+  readonly registry: Registry;
+  readonly endMs: number;
+  asides(): readonly Aside[];
+}
+
+/** The field of such an event that names a session which is over. */
+export function endedField(kind: string, registry: Registry): string | undefined {
+  return registry.events.get(kind)?.definition.ends;
+}
+
+export function pictureOf(
+  trace: readonly TraceRecord[],
+  { cluster, registry, endMs, asides }: PictureSources,
+): Pick<RunChart, 'flights' | 'holds'> {
+  const ends = endsIn(trace, registry);
+  const travelMs = cluster.network.latency / 1_000;
+  const flights: Flight[] = [];
+  const holds: Hold[] = [];
+  /** By lock: its last hold, and the process as `lane/pid`. */
+  const held = new Map<string, { readonly hold: { toMs: number }; readonly by: string }>();
+  const end = (lock: string, timeMs: number) => {
+    const { hold } = held.get(lock) ?? {};
+    if (hold) hold.toMs = Math.min(hold.toMs, timeMs);
+  };
+  for (const { time, lane, words } of asides()) {
+    if (words[0] !== PICTURE) continue;
+    const [, verb, name, more, role, pid] = words as ShownWords;
+    const [timeMs, host, by] = [time / 1_000, cluster.hosts[lane - 1]!.name, `${lane}/${pid}`];
+    if (verb === 'to' || verb === 'from') {
+      const peer = hostCalled(name, cluster, host);
+      if (peer === undefined) continue;
+      const [from, to] = verb === 'to' ? [host, peer] : [peer, host];
+      const fromMs = verb === 'to' ? timeMs : timeMs - travelMs;
+      flights.push({ from, to, text: more, fromMs, toMs: fromMs + travelMs });
+    } else if (verb === 'full') {
+      for (const [lock, { by }] of held) if (by.startsWith(`${lane}/`)) end(lock, timeMs);
+    } else if (verb === 'takes') {
+      end(name, timeMs);
+      // A host can give out a pid again after it has booted.
+      const over = more ? ends.get(more)?.[0] : ends.get(by)?.find((one) => one >= timeMs);
+      const toMs = Math.max(timeMs, over ?? endMs);
+      const hold = { lock: name, host, role, fromMs: timeMs, toMs };
+      holds.push(hold);
+      held.set(name, { hold, by });
+    } else if (held.get(name)?.by === by) end(name, timeMs);
+  }
+  return { flights: flights.sort((a, b) => a.fromMs - b.fromMs), holds };
+}
+
+/** When each process (`lane/pid`) and each session ended. */
+function endsIn(trace: readonly TraceRecord[], registry: Registry): ReadonlyMap<string, number[]> {
+  const ends = new Map<string, number[]>();
+  for (const { kind, lane, pid, data, time } of trace) {
+    const field = endedField(kind, registry);
+    if (field === undefined && kind !== KIND.exited) continue;
+    const what = field === undefined ? `${lane}/${pid}` : String(data[field]);
+    ends.set(what, [...(ends.get(what) ?? []), time / 1_000]);
+  }
+  return ends;
+}
+
+/** Programs know a host by its name, its full name or its address. */
+function hostCalled(name: string, { hosts }: ClusterModel, own: string): string | undefined {
+  if (name === 'localhost' || name.startsWith('127.')) return own;
+  const found = hosts.find((host) =>
+    [host.name, host.address, ...(host.aliases ?? [])].includes(name),
+  );
+  return (found ?? hosts.find((host) => host.name === name.split('.')[0]))?.name;
+}

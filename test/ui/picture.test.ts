@@ -1,0 +1,31 @@
+/** What the picture of the hosts gets from a run: votes, locks and cut links, also of a user's role. */
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { openEngine } from '../../ui/engine/engine.ts';
+
+const CUT_OFF = `
+name: cut off
+cluster: ./cluster.yaml
+start: running
+timeline:
+  - { let: { old: leader QuorumPeerMain } }
+  - { fault: partition, between: [old, rest], for: 20s, as: cut }
+  - { wait: cut }
+  - { wait: 5s }
+`;
+
+test('an election has its votes, and a partition its links', async () => {
+  const engine = openEngine();
+  const cluster = readFileSync('clusters/zk-ensemble/cluster.yaml', 'utf8');
+  await engine.open({ 'cluster.yaml': cluster, 'cut.yaml': CUT_OFF });
+  const { chart } = await engine.play({ scenario: 0 });
+  const [cut] = chart.faults;
+  const [old] = cut!.links![0]!.from;
+  expect(cut!.links!.map(({ isCut }) => isCut)).toEqual([true, true]);
+  const during = chart.flights!.filter((one) => one.fromMs > cut!.fromMs && one.toMs < cut!.toMs);
+  expect(during.flatMap(({ from, to }) => [from, to])).not.toContain(old);
+  const leads = chart.hosts.find(({ bands }) => bands[0]!.spans.at(-1)!.state === 'leader')!.name;
+  expect(during.at(-1)!.text).toBe(`vote for ${leads}`);
+  expect(chart.flights!.findLast(({ to }) => to === old)!.text).toBe(`${leads} leads`);
+});
