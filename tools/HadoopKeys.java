@@ -79,7 +79,7 @@ public class HadoopKeys {
     keys.write(to + "/yarn-ha/known-keys/yarn-site.json", "yarn-default.xml", perManager,
         YARN + "conf.YarnConfiguration");
     Class.forName(MAPREDUCE + "util.ConfigUtil").getMethod("loadResources").invoke(null);
-    keys.write(to + "/yarn-ha/known-keys/mapred-site.json", "mapred-default.xml",
+    keys.write(to + "/mapreduce/known-keys.json", "mapred-default.xml",
         List.of("mapreduce.shuffle.*", "mapreduce.job.counters.*"), MAPREDUCE + "MRJobConfig",
         MAPREDUCE + "MRConfig", MAPREDUCE + "v2.jobhistory.JHAdminConfig");
     List<String> perQueue = new ArrayList<>();

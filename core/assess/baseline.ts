@@ -1,5 +1,6 @@
 /** Plays the cluster without a fault, and leaves out the services that do not work even then. */
 
+import type { Registry } from '../plugin/registry.ts';
 import type { Span } from '../plugin/source.ts';
 import { startCommand } from '../scenario/check/start-roles.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
@@ -79,7 +80,7 @@ export async function findBaseline(
     for (const [path, text] of kept.files) files.set(path, text);
     const scenario = `${folder}broken-${plugin?.name ?? 'cluster'}/without-a-fault.yaml`;
     files.set(scenario, withoutFault(setting).text);
-    const log = logOf(played, unserved).map((line) => line.slice(0, MOST_LOG_COLUMNS));
+    const log = logOf(played, unserved, registry).map((line) => line.slice(0, MOST_LOG_COLUMNS));
     broken.push({
       service: plugin ? nameOf(plugin) : 'The cluster',
       why: inStage
@@ -107,6 +108,7 @@ function whyOf({ result: { failure, steps } }: Played): string {
 function logOf(
   { result: { failure, steps } }: Played,
   unserved: Service | undefined,
+  { roles }: Registry,
 ): readonly string[] {
   const { log, outages } = failure!;
   const said = outages?.find((one) => one.workload === unserved?.handle)?.said;
@@ -115,7 +117,7 @@ function logOf(
   const isOwn =
     !unserved ||
     log?.process === unserved.workload.workload ||
-    Object.hasOwn(unserved.plugin.roles ?? {}, log?.process ?? '');
+    roles.get(log?.process ?? '')?.plugin === unserved.plugin.name;
   if (log && isOwn)
     return log.lines.map((line, at) => (at === 0 ? `${log.host} ${log.process}: ${line}` : line));
   const output = steps.find(({ passed }) => !passed)?.commands.at(-1)?.output ?? [];

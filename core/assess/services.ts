@@ -1,6 +1,7 @@
 /** The services of a cluster, and the parts of a scenario that put clients on them and judge the result. */
 
 import type { ClusterPlan, PluginDefinition } from '../plugin/define.ts';
+import { wholeOf } from '../plugin/reserved.ts';
 import { STANDARD_MEASURES } from '../plugin/workload.ts';
 import { inOrderOfNeed } from '../scenario/check/start-roles.ts';
 
@@ -35,7 +36,8 @@ export function servicesOf(plugins: readonly PluginDefinition[], cluster: Cluste
     if (!entry) return [];
     const { host: _, ...workload } = entry;
     const [owner, kind = ''] = String(workload.workload).split('/');
-    const own = plugins.find(({ name }) => name === owner)?.workloads?.[kind]?.measures;
+    const owners = plugins.filter(({ name }) => wholeOf(name) === owner);
+    const own = owners.flatMap((one) => one.workloads?.[kind] ?? [])[0]?.measures;
     const measures = Object.entries({ ...STANDARD_MEASURES, ...own });
     const harms = measures.flatMap(([name, spec]) => ('isHarm' in spec && spec.isHarm ? name : []));
     const handle = taken.has(kind) ? `${plugin.name}-${kind}` : kind;

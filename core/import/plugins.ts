@@ -2,6 +2,7 @@
 
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { ImportSource, PluginDefinition } from '../plugin/define.ts';
+import { wholeOf, withParts } from '../plugin/reserved.ts';
 import type { Reading } from './reading.ts';
 import type { Systems } from './systems.ts';
 
@@ -22,15 +23,15 @@ export function choosePlugins(
   { copies, machines = [] }: Reading,
   source: ImportSource,
 ): Choice {
-  const filesOf = ({ configuration = {} }: PluginDefinition) => Object.keys(configuration);
+  const partsOf = (plugin: PluginDefinition) => withParts(plugin, systems.plugins);
+  const filesOf = (plugin: PluginDefinition) =>
+    partsOf(plugin).flatMap(({ configuration = {} }) => Object.keys(configuration));
   const shown = new Set(machines.flatMap(({ roles }) => roles));
-  const hasDaemon = ({ roles = {} }: PluginDefinition) =>
-    Object.keys(roles).some((role) => shown.has(role));
+  const hasDaemon = (plugin: PluginDefinition) =>
+    partsOf(plugin).some(({ roles = {} }) => Object.keys(roles).some((role) => shown.has(role)));
   const hasFile = (plugin: PluginDefinition) =>
     copies.some(({ name }) => filesOf(plugin).includes(name) && systems.hasKeys(name));
-  const found = systems.plugins.filter(
-    (one) => one.workloads && one.importing && (hasDaemon(one) || hasFile(one)),
-  );
+  const found = systems.playable.filter((one) => one.importing && (hasDaemon(one) || hasFile(one)));
   const sketch = systems.sketch(copies.toSorted((a, b) => a.text.length - b.text.length));
   // A source that lists all its daemons can have files of others.
   const isExact = machines.length > 0 && machines.every((one) => one.isExact) && source.isManaged;
@@ -57,7 +58,7 @@ export function choosePlugins(
   for (const { name, requires = {} } of systems.plugins.toReversed()) {
     if (needed.has(name)) for (const other of Object.keys(requires)) needed.add(other);
   }
-  const loaded = systems.plugins.filter(({ name }) => needed.has(name));
+  const loaded = systems.plugins.filter(({ name }) => needed.has(wholeOf(name)));
   // A system without files of its own runs too if another one has its data there.
   const playing = loaded.filter((one) => listed.includes(one) || (one.workloads && one.formatted));
   return {

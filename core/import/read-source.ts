@@ -57,9 +57,9 @@ export function readSource(input: Input, systems: Systems): Reading | undefined 
   const [archive] = input.candidates(/./).filter((path) => /\.(zip|tar|tgz|gz)$/i.test(path));
   if (archive !== undefined)
     throw new QuorateError('import/archive', { path: input.sources.nameOf(archive) });
-  const files = systems.plugins
-    .filter(({ workloads }) => workloads)
-    .flatMap(({ configuration = {} }) => Object.keys(configuration).slice(0, 1));
+  const files = systems.playable.flatMap(({ configuration = {} }) =>
+    Object.keys(configuration).slice(0, 1),
+  );
   throw new QuorateError('command-line/no-conf-files', {
     folder: input.path,
     kind: input.file ? 'file' : 'folder',

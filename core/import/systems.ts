@@ -18,6 +18,7 @@ import type {
 } from '../plugin/define.ts';
 import { IMPORTED } from '../plugin/loader.ts';
 import { BUILT_IN_PLUGINS, makeRegistry, type Registry } from '../plugin/registry.ts';
+import { withParts } from '../plugin/reserved.ts';
 import { inOrderOfNeed } from '../scenario/check/start-roles.ts';
 
 /** Words in the names of containers that only work with a daemon. */
@@ -49,6 +50,13 @@ export class Systems {
   static async load(): Promise<Systems> {
     return new Systems(
       makeRegistry(await Promise.all(BUILT_IN_PLUGINS.map((name) => IMPORTED.load(name)))),
+    );
+  }
+
+  /** Those that have workloads. */
+  get playable(): readonly PluginDefinition[] {
+    return this.plugins.filter((one) =>
+      withParts(one, this.plugins).some((part) => part.workloads),
     );
   }
 

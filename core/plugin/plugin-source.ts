@@ -3,7 +3,7 @@
 import { QuorateError, throwAll } from '../errors/quorate-error.ts';
 import type { PluginDefinition } from './define.ts';
 import { prepareDocuments } from './document.ts';
-import { BUILT_IN_PLUGINS } from './reserved.ts';
+import { BUILT_IN_PLUGINS, partsOf } from './reserved.ts';
 import { shapeErrors } from './shape.ts';
 
 /** Always loaded first. */
@@ -30,14 +30,14 @@ export async function loadPluginsFrom(
 ): Promise<PluginDefinition[]> {
   const wanted = [ALWAYS_LOADED, ...specifiers.filter((one) => one !== ALWAYS_LOADED)];
   const plugins: PluginDefinition[] = [];
+  const isMissing = (one: string) =>
+    !wanted.includes(one) && !plugins.some(({ name }) => name === one);
   const load = async (specifier: string) => {
     const plugin = await source.load(source.resolve(specifier, baseDir));
-    for (const needed of builtInNeeds(plugin)) {
-      if (!wanted.includes(needed) && !plugins.some(({ name }) => name === needed)) {
-        await load(needed);
-      }
-    }
-    plugins.push(plugin);
+    for (const needed of builtInNeeds(plugin)) if (isMissing(needed)) await load(needed);
+    // A part comes with the plugin that it requires.
+    if (!plugins.includes(plugin)) plugins.push(plugin);
+    for (const part of partsOf(plugin.name)) if (isMissing(part)) await load(part);
   };
   for (const specifier of wanted) await load(specifier);
   await prepareDocuments(plugins);

@@ -21,12 +21,12 @@ import type {
   RoleDefinition,
 } from './define.ts';
 import { registrationErrors } from './registration.ts';
-import { BUILT_IN_PLUGINS } from './reserved.ts';
+import { BUILT_IN_PLUGINS, wholeOf } from './reserved.ts';
 import type { MeasureDefinition, WorkloadDefinition } from './workload.ts';
 
 export { BUILT_IN_PLUGINS } from './reserved.ts';
 
-/** A piece and the name of its plugin. */
+/** A piece and the name of its plugin; see {@link wholeOf} for plugins that are parts of others. */
 export interface Piece<D> {
   readonly plugin: string;
   readonly definition: D;
@@ -87,7 +87,7 @@ function filesOf(
     for (const [name, spec] of Object.entries<ConfigurationSpec>(configuration)) {
       const definition = configurationFile(plugin, name, spec);
       const other = files.get(name);
-      if (!other) files.set(name, { plugin, definition });
+      if (!other) files.set(name, { plugin: wholeOf(plugin), definition });
       else if (other.definition.path === definition.path) {
         const merged = withKeysOf(other.definition, definition);
         files.set(name, { plugin: other.plugin, definition: merged });
@@ -147,7 +147,7 @@ function collectPieces(
         errors.push(new QuorateError('plugin/clash', parameters));
         continue;
       }
-      pieces.set(name, { plugin: plugin.name, definition });
+      pieces.set(name, { plugin: wholeOf(plugin.name), definition });
     }
   }
   return pieces;
@@ -156,9 +156,9 @@ function collectPieces(
 /** Returns the name of a piece in the language. A key with `/` is already complete. */
 export function pieceName(plugin: string, kind: Kind, key: string): string {
   if (kind === 'roles' || kind === 'commands') return key;
-  if (kind === 'measures') return `${plugin}.${key}`;
+  if (kind === 'measures') return `${wholeOf(plugin)}.${key}`;
   const bare = (kind === 'faults' || kind === 'expectations') && BUILT_IN_PLUGINS.includes(plugin);
-  return bare || key.includes('/') ? key : `${plugin}/${key}`;
+  return bare || key.includes('/') ? key : `${wholeOf(plugin)}/${key}`;
 }
 
 /** Returns `leader` for `scheduler/leader`. This is also the name of the subject option. */

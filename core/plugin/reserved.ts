@@ -14,7 +14,31 @@ export const BUILT_IN_PLUGINS: readonly string[] = [
   'hdfs-ha',
   'hbase',
   'yarn-ha',
+  'mapreduce',
 ];
+
+/**
+ * Built-in plugins that are parts of another one. That one loads them, and their pieces have its name:
+ * the workload of `mapreduce` is `yarn-ha/jobs`.
+ */
+const WHOLES: ReadonlyMap<string, string> = new Map([['mapreduce', 'yarn-ha']]);
+
+/** The plugin of which this one is a part, or else itself. */
+export function wholeOf(plugin: string): string {
+  return WHOLES.get(plugin) ?? plugin;
+}
+
+export function partsOf(plugin: string): readonly string[] {
+  return [...WHOLES.keys()].filter((part) => WHOLES.get(part) === plugin);
+}
+
+/** A plugin and its parts. */
+export function withParts<P extends { readonly name: string }>(
+  { name }: P,
+  all: readonly P[],
+): P[] {
+  return all.filter((one) => wholeOf(one.name) === name);
+}
 
 /** Whether all plugins are built in. These keep no state, so hosts and runs share their code. */
 export function areBuiltIn(plugins: readonly string[]): boolean {

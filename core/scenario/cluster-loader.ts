@@ -7,6 +7,7 @@ import type { PluginDefinition } from '../plugin/define.ts';
 import { builtInNeeds, type PluginSource } from '../plugin/plugin-source.ts';
 import { problem, report } from '../plugin/problem.ts';
 import { makeRegistry, type Registry } from '../plugin/registry.ts';
+import { partsOf } from '../plugin/reserved.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../plugin/source.ts';
 import { readCluster } from './check/cluster.ts';
 import { mergeClusters } from './check/merge.ts';
@@ -186,9 +187,12 @@ export class ClusterLoader {
       const plugin = await this.plugins.load(resolved);
       if (plugins.includes(plugin)) return;
       for (const needed of builtInNeeds(plugin)) await add(needed, from);
+      // A part comes with the plugin that it requires.
+      if (names.includes(resolved)) return;
       names.push(resolved);
       plugins.push(plugin);
       folders.set(plugin.name, folderOf(resolved));
+      for (const part of partsOf(plugin.name)) await add(part, from);
     };
     const added = (this.plugins.added ?? []).map((text) => ({ text, at }));
     for (const { text, at } of [{ text: ALWAYS, at: root.at }, ...wanted, ...added]) {

@@ -1,11 +1,10 @@
-/** `yarn-ha`: ResourceManagers, NodeManagers, MapReduce jobs and their commands. */
+/** `yarn-ha`: ResourceManagers, NodeManagers and their commands. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
 import { archived, installed, siteFile, textFile } from '../hadoop-common/door.ts';
 import { advice } from './advice/index.ts';
 import { applicationCli } from './commands/application/application-cli.ts';
 import { clusterCli } from './commands/cluster-cli.ts';
-import { jobCli } from './commands/job/job-cli.ts';
 import { logsCli } from './commands/logs-cli.ts';
 import { nodeCli } from './commands/node-cli.ts';
 import { queueCli } from './commands/queue-cli.ts';
@@ -13,13 +12,11 @@ import { rmAdminCli } from './commands/rm-admin/rm-admin-cli.ts';
 import { events } from './events.ts';
 import { application } from './expectations/application.ts';
 import { behaviour } from './history/behaviour.ts';
-import { jobHistoryServer } from './historyserver/role.ts';
 import { importing } from './import/index.ts';
 import { missingConf } from './import/missing-conf.ts';
 import { configured, FILES, ONE_QUEUE, running } from './install.ts';
 import { invariants } from './invariants/index.ts';
-import { CAPACITY_SCHEDULER, MAPRED_SITE, YARN_SITE } from './keys/index.ts';
-import { hadoopStreaming, mrAppMaster, runJar, yarnChild } from './mapreduce/index.ts';
+import { CAPACITY_SCHEDULER, YARN_SITE } from './keys/index.ts';
 import { jobDuration } from './measures/job-duration.ts';
 import { untilNodesAreBack } from './measures/until-nodes-are-back.ts';
 import { withoutActive } from './measures/without-active.ts';
@@ -27,23 +24,19 @@ import { CONTAINER_EXECUTOR, containerExecutor } from './nodemanager/container-e
 import { nodeManager } from './nodemanager/role.ts';
 import { resourceManager } from './resourcemanager/role.ts';
 import { formerScripts } from './scripts/former-scripts.ts';
-import { mapred } from './scripts/mapred.ts';
 import { startYarn, stopYarn } from './scripts/start-stop-yarn.ts';
 import { yarn } from './scripts/yarn.ts';
 import { service } from './service.ts';
-import { jobs } from './workloads/jobs.ts';
 
 export default definePlugin({
   name: 'yarn-ha',
-  summary: 'YARN with high availability: ResourceManagers, NodeManagers and MapReduce jobs',
+  summary: 'YARN with high availability: ResourceManagers and NodeManagers',
   version: '1.0.0',
   requires: { zookeeper: '^1', 'hadoop-common': '^1', 'hdfs-ha': '^1' },
   configuration: {
     'yarn-site.xml': siteFile(YARN_SITE, ['core-site.xml']),
-    'mapred-site.xml': siteFile(MAPRED_SITE, ['core-site.xml', 'yarn-site.xml']),
     'capacity-scheduler.xml': { ...siteFile(CAPACITY_SCHEDULER), base: ONE_QUEUE },
     'yarn-env.sh': textFile('yarn-env.sh'),
-    'mapred-env.sh': textFile('mapred-env.sh'),
   },
   missingConf,
   importing,
@@ -52,22 +45,15 @@ export default definePlugin({
   roles: {
     ResourceManager: resourceManager,
     NodeManager: nodeManager,
-    JobHistoryServer: jobHistoryServer,
-    MRAppMaster: mrAppMaster,
-    YarnChild: yarnChild,
   },
   commands: {
     yarn,
-    mapred,
     'start-yarn.sh': startYarn,
     'stop-yarn.sh': stopYarn,
     ...formerScripts,
-    RunJar: runJar,
-    HadoopStreaming: hadoopStreaming,
     [CONTAINER_EXECUTOR]: containerExecutor,
     ApplicationCLI: applicationCli,
     ClusterCLI: clusterCli,
-    JobClient: jobCli,
     LogsCLI: logsCli,
     NodeCLI: nodeCli,
     QueueCLI: queueCli,
@@ -80,7 +66,6 @@ export default definePlugin({
   faults: { 'yarn-ha/behaviour': behaviour },
   invariants,
   service,
-  workloads: { jobs },
   measures: {
     'job-duration': jobDuration,
     'without-active': withoutActive,

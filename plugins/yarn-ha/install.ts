@@ -1,4 +1,4 @@
-/** Files of YARN and MapReduce, and the start of their daemons until all nodes have registered. */
+/** Files of YARN, and the start of its daemons until all nodes have registered. */
 
 import { type ClusterPlan, type FileTree, writeHadoopXml } from '../../core/plugin/index.ts';
 import {
@@ -13,7 +13,6 @@ import {
   scriptFiles,
 } from '../hadoop-common/door.ts';
 import { yarnKeys } from './keys/index.ts';
-import { MAPREDUCE_JARS } from './mapreduce/index.ts';
 import { formerScripts } from './scripts/former-scripts.ts';
 
 const YARN_ENV = `# yarn-env.sh: read by the scripts of YARN after hadoop-env.sh.
@@ -22,8 +21,6 @@ const YARN_ENV = `# yarn-env.sh: read by the scripts of YARN after hadoop-env.sh
 # export YARN_RESOURCEMANAGER_USER=yarn
 # export YARN_NODEMANAGER_USER=yarn
 `;
-
-const MAPRED_ENV = '# mapred-env.sh: read by bin/mapred after hadoop-env.sh.\n';
 
 /** Without these no ResourceManager starts. Keys of a cluster are added to them. */
 export const ONE_QUEUE = {
@@ -59,15 +56,11 @@ const JARS = [
 
 export const FILES: FileTree = {
   ...scriptFiles('yarn'),
-  ...scriptFiles('mapred'),
   ...Object.fromEntries(SCRIPTS.map((name) => [`sbin/${name}`, scriptFile(name)])),
   'etc/hadoop/yarn-site.xml': SITE,
-  'etc/hadoop/mapred-site.xml': SITE,
   'etc/hadoop/capacity-scheduler.xml': CAPACITY_SCHEDULER,
   'etc/hadoop/yarn-env.sh': YARN_ENV,
-  'etc/hadoop/mapred-env.sh': MAPRED_ENV,
   ...Object.fromEntries(JARS.map((name) => [jarFile(name), ''])),
-  ...MAPREDUCE_JARS,
 };
 
 export function configured(): FileTree {
@@ -94,7 +87,6 @@ export function running(cluster: ClusterPlan): Steps {
     ...(nodes.length === 0
       ? []
       : [{ expect: { role: 'NodeManager', host: nodes, is: 'registered' }, within: '60s' }]),
-    ...each(hostsOf(cluster, 'JobHistoryServer'), 'mapred --daemon start historyserver'),
   ];
 }
 

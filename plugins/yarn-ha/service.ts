@@ -2,7 +2,7 @@
 
 import type { ClusterPlan, Cure, HandOver, ServiceDefinition } from '../../core/plugin/index.ts';
 import { Changes, hostsOf, rpcCures } from '../hadoop-common/door.ts';
-import { mapredKeys, yarnKeys } from './keys/index.ts';
+import { yarnKeys } from './keys/index.ts';
 import { resourceManager } from './resourcemanager/role.ts';
 
 const ZK_STORE = 'org.apache.hadoop.yarn.server.resourcemanager.recovery.ZKRMStateStore';
@@ -52,11 +52,6 @@ function cures(cluster: ClusterPlan): readonly Cure[] {
         ...changes.atMost(yarnKeys['yarn.am.liveness-monitor.expiry-interval-ms'], 20_000),
       ],
       price: 'A node or an ApplicationMaster that is silent for 20 s loses its work.',
-    },
-    {
-      when: /mapreduce\.task\.timeout/,
-      set: changes.atMost(mapredKeys['mapreduce.task.timeout'], 30_000),
-      price: 'A task that reports no progress for 30 s is killed and runs again.',
     },
     {
       when: /^YARN: pauses between retries/,

@@ -16,6 +16,7 @@ const MODULES: Readonly<Record<string, () => Promise<{ readonly default: unknown
   'hdfs-ha': () => import('../../plugins/hdfs-ha/index.ts'),
   hbase: () => import('../../plugins/hbase/index.ts'),
   'yarn-ha': () => import('../../plugins/yarn-ha/index.ts'),
+  mapreduce: () => import('../../plugins/mapreduce/index.ts'),
 };
 
 /** Compiled by core/report/web/own-plugins.ts. By the names of their files. */

@@ -7,6 +7,7 @@ import type { PluginDefinition } from '../../plugin/define.ts';
 import { didYouMean } from '../../plugin/names.ts';
 import { listOf, problem } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
+import { wholeOf } from '../../plugin/reserved.ts';
 import type { MapEntry, MapNode, Problem, ScalarNode, Span } from '../../plugin/source.ts';
 import { fromPlain, placeOf } from '../load/plain.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../model.ts';
@@ -92,7 +93,7 @@ function pluginSteps(
     const { hosts } = cluster;
     const own = readingValues(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
     const steps = own ?? usual;
-    const node = fromPlain(steps, placeOf(`(plugin ${plugin.name})`));
+    const node = fromPlain(steps, placeOf(`(plugin ${wholeOf(plugin.name)})`));
     return readSteps(node, scope, `\`${stage}\` of ${plugin.name}`);
   });
 }

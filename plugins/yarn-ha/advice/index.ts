@@ -1,6 +1,6 @@
 /** Checks for common mistakes in the configuration of YARN. Clusters turn them off by these names. */
 
-import { leftOut, mapredHome, noShuffle, queueCapacities } from './jobs.ts';
+import { leftOut, queueCapacities } from './left-out.ts';
 import { election, noManager, oneId, recoveryOff, sameAddress, unfencedStore } from './managers.ts';
 
 export const advice = {
@@ -10,8 +10,6 @@ export const advice = {
   'no-manager': noManager,
   'recovery-off': recoveryOff,
   'unfenced-store': unfencedStore,
-  'no-shuffle': noShuffle,
-  'mapred-home': mapredHome,
   'left-out': leftOut,
   'queue-capacities': queueCapacities,
 };

@@ -28,10 +28,6 @@ export const importing: ImportHints = {
   daemons: {
     ResourceManager: { names: ['resourcemanager', 'rm'], place: managers },
     NodeManager: { names: ['nodemanager', 'nodemanagers', 'nm'], place: nodeManagers },
-    JobHistoryServer: {
-      names: ['historyserver', 'jobhistory', 'jobhistoryserver'],
-      place: historyServer,
-    },
   },
   leftOut(host, { listsHosts }) {
     if (host.roles.includes('ResourceManager')) return undefined;
@@ -78,19 +74,6 @@ function nodeManagers(cluster: DraftCluster): Placement {
   return isListed && !isShown
     ? { hosts: dataNodes }
     : placeWorkers(cluster, 'NodeManager', dataNodes, 'beside the DataNodes');
-}
-
-/** Some images have this name for the timeline server or that of Spark, and keys often name a host of another cluster. */
-function historyServer(cluster: DraftCluster): Placement {
-  const [manager] = running(cluster, 'ResourceManager');
-  const hosts = running(cluster, 'JobHistoryServer').filter((host) => {
-    const isNamed = plannedKeys(host).get('mapreduce.jobhistory.address') !== undefined;
-    const isMissing = manager?.kind !== undefined && host.kind === undefined;
-    return (
-      manager && !isMissing && !/spark/i.test(host.name) && (isNamed || cluster.source.isManaged)
-    );
-  });
-  return { hosts };
 }
 
 /** Ambari and Cloudera Manager write the addresses of the daemons that they place, and what jobs need. */

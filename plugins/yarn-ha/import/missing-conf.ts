@@ -3,7 +3,6 @@
 import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
 import {
   assumed,
-  HADOOP_HOME,
   isForClients,
   keyTables,
   plannedKeys,
@@ -17,8 +16,6 @@ const STORES = 'org.apache.hadoop.yarn.server.resourcemanager.recovery';
 export const ZK_STORE = `${STORES}.ZKRMStateStore`;
 const STORE = 'yarn.resourcemanager.store.class';
 const SCHEDULER = yarnKeys['yarn.resourcemanager.scheduler.class'];
-const FRAMEWORK = 'mapreduce.framework.name';
-const CLASS_PATH = 'mapreduce.application.classpath';
 const LOGINS = {
   'yarn.resourcemanager.keytab': 'yarn.resourcemanager.principal',
   'yarn.nodemanager.keytab': 'yarn.nodemanager.principal',
@@ -30,7 +27,6 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
     ...standIns(host),
     ...webAddresses(host, source),
     ...ofDaemons(host, source),
-    ...classPath(host, source),
     ...keyTables(host, source, 'yarn-site.xml', LOGINS),
   ];
 }
@@ -48,9 +44,6 @@ function standIns(host: HostPlan): MissingConf[] {
       `The ${scheduler}Scheduler is not modelled. The CapacityScheduler stands in for it.`,
       { 'yarn-site.xml': scheduler ? { [SCHEDULER.name]: SCHEDULER.default! } : {} },
     ),
-    ...assumed('Tez is not modelled. Jobs run as MapReduce.', {
-      'mapred-site.xml': keys.get(FRAMEWORK) === 'yarn-tez' ? { [FRAMEWORK]: 'yarn' } : {},
-    }),
     ...assumed('The state store in LevelDB is not modelled. One in HDFS stands in for it.', {
       'yarn-site.xml': isLevelDb ? onDisk : {},
     }),
@@ -96,39 +89,4 @@ function ofDaemons(host: HostPlan, { isManaged, texts }: ImportSource): MissingC
   const why =
     'Keys of NodeManagers are missing. They have the shuffle of MapReduce, and room for the largest container.';
   return assumed(why, { 'yarn-site.xml': unset(host, site) });
-}
-
-/**
- * Jobs of Hadoop 3 find MapReduce only if a key says where it is, and then in a folder of the real
- * hosts. If no key does, they fail here as they do there.
- */
-function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
-  const keys = plannedKeys(host);
-  if (
-    !keys.get(FRAMEWORK)?.startsWith('yarn') ||
-    keys.get('mapreduce.application.framework.path') !== undefined
-  )
-    return [];
-  const paths = `${keys.get(CLASS_PATH) ?? ''},${keys.get('yarn.application.classpath') ?? ''}`;
-  const homes = [
-    'yarn.app.mapreduce.am.env',
-    'yarn.app.mapreduce.am.admin.user.env',
-    'yarn.nodemanager.admin-env',
-    'yarn.nodemanager.env-whitelist',
-  ].map((key) => keys.get(key) ?? '');
-  const isUsual =
-    /HADOOP_MAPRED_HOME=\$\{?HADOOP_(COMMON_)?HOME\b/.test(homes[0]!) &&
-    keys.get(CLASS_PATH) === undefined;
-  const isSaid =
-    homes.some((value) => value.includes('HADOOP_MAPRED_HOME')) ||
-    /(^|[,:\s])(\/|\$\{?HADOOP_(COMMON_)?HOME)[^,:]*mapreduce|MR2_CLASSPATH/.test(paths);
-  const release = releaseOf(host, source);
-  if (isUsual || (!isSaid && release?.major === 3 && !source.isManaged)) return [];
-  const why =
-    isSaid || release
-      ? 'Jobs find MapReduce where the simulated hosts have it.'
-      : 'No key tells jobs where MapReduce is. That is taken to work, as in Hadoop 2; in Hadoop 3 they would fail.';
-  return assumed(why, {
-    'mapred-site.xml': { [CLASS_PATH]: `${HADOOP_HOME}/share/hadoop/mapreduce/*` },
-  });
 }

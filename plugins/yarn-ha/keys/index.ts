@@ -1,12 +1,10 @@
-/** All declared keys of the configuration files of YARN and MapReduce. */
+/** All declared keys of the configuration files of YARN. */
 
 import { hadoopSite } from '../../hadoop-common/door.ts';
 import queueNames from '../known-keys/capacity-scheduler.json' with { type: 'json' };
-import mapredNames from '../known-keys/mapred-site.json' with { type: 'json' };
 import yarnNames from '../known-keys/yarn-site.json' with { type: 'json' };
 import { capacityKeys, shippedKeys } from './capacity-scheduler.ts';
 import { yarnClientKeys } from './client.ts';
-import { mapReduceKeys } from './mapreduce.ts';
 import { nodeManagerKeys } from './nodemanager.ts';
 import { resourceManagerKeys, zooKeeperKeys } from './resourcemanager.ts';
 
@@ -17,10 +15,7 @@ export const yarnKeys = {
   ...zooKeeperKeys,
 };
 
-export const mapredKeys = mapReduceKeys;
-
 export const YARN_SITE = hadoopSite('yarn-site.xml', yarnKeys, yarnNames);
-export const MAPRED_SITE = hadoopSite('mapred-site.xml', mapredKeys, mapredNames);
 export const CAPACITY_SCHEDULER = hadoopSite(
   'capacity-scheduler.xml',
   { ...capacityKeys, ...shippedKeys },

@@ -3,10 +3,10 @@
 import { type Child, SystemError } from '../../../core/plugin/index.ts';
 import { type HadoopProcess, ioException } from '../../hadoop-common/door.ts';
 import { yarnKeys } from '../keys/index.ts';
-import { classPathAdvice } from '../mapreduce/class-path.ts';
 import type { LaunchContext } from '../records/application.ts';
 import { type Container, EXIT, type RegisteredContainer } from '../records/container.ts';
 import { applicationIdText, parseContainerId } from '../records/ids.ts';
+import { classPathAdvice } from './class-path-advice.ts';
 import { CONTAINER_EXECUTOR } from './container-executor.ts';
 import { type ContainerProgram, programIn } from './launch-command.ts';
 import type { Localizer } from './localizer.ts';

@@ -12,7 +12,6 @@ import {
   RpcServer,
 } from '../../hadoop-common/door.ts';
 import { YARN_SITE, yarnKeys } from '../keys/index.ts';
-import { startShuffleHandler } from '../mapreduce/shuffle-handler.ts';
 import { MUTANTS } from '../mutants.ts';
 import {
   CONTAINER_MANAGEMENT_PROTOCOL,
@@ -23,6 +22,7 @@ import { ContainerManager } from './container-manager.ts';
 import { DiskHealth } from './disk-health.ts';
 import { LogAggregation } from './log-aggregation.ts';
 import { type NodeIdentity, NodeStatusUpdater } from './node-status-updater.ts';
+import { startShuffleHandler } from './shuffle-handler.ts';
 import { NMStateStore } from './state-store.ts';
 import { nodeManagerBeans } from './web/beans.ts';
 import { startNodeWeb } from './web/node-web.ts';

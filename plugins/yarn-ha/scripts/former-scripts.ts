@@ -1,4 +1,4 @@
-/** Scripts of Hadoop 2 for daemons of YARN and MapReduce. */
+/** Scripts of Hadoop 2 for daemons of YARN. */
 
 import { formerScript } from '../../hadoop-common/door.ts';
 
@@ -13,10 +13,5 @@ export const formerScripts = {
     now: 'yarn',
     daemons: 'YARN daemons',
     onWorkers: true,
-  }),
-  'mr-jobhistory-daemon.sh': formerScript({
-    name: 'mr-jobhistory-daemon.sh',
-    now: 'mapred',
-    daemons: 'the MR JobHistory daemon',
   }),
 };

@@ -2,12 +2,12 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { rangesOf } from '../../../plugins/yarn-ha/mapreduce/io/file-input.ts';
-import { decodePairs, encodePairs } from '../../../plugins/yarn-ha/mapreduce/io/i-file.ts';
-import { readSplitInfo, writeSplits } from '../../../plugins/yarn-ha/mapreduce/io/split.ts';
-import { readLines } from '../../../plugins/yarn-ha/mapreduce/io/text-lines.ts';
-import { INT, TEXT } from '../../../plugins/yarn-ha/mapreduce/io/writable.ts';
-import { pointsInside } from '../../../plugins/yarn-ha/mapreduce/jobs/halton.ts';
+import { rangesOf } from '../../../plugins/mapreduce/io/file-input.ts';
+import { decodePairs, encodePairs } from '../../../plugins/mapreduce/io/i-file.ts';
+import { readSplitInfo, writeSplits } from '../../../plugins/mapreduce/io/split.ts';
+import { readLines } from '../../../plugins/mapreduce/io/text-lines.ts';
+import { INT, TEXT } from '../../../plugins/mapreduce/io/writable.ts';
+import { pointsInside } from '../../../plugins/mapreduce/jobs/halton.ts';
 
 const utf8 = new TextEncoder();
 

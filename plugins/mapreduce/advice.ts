@@ -1,0 +1,45 @@
+/** Advice about MapReduce jobs that cannot run. */
+
+import type { Advice, AdviceDefinition } from '../../core/plugin/index.ts';
+import { partsOf, plannedHosts } from '../hadoop-common/door.ts';
+import { yarnKeys } from '../yarn-ha/door.ts';
+import { mapredKeys } from './keys.ts';
+
+const FRAMEWORK = mapredKeys['mapreduce.framework.name'];
+const SERVICES = yarnKeys['yarn.nodemanager.aux-services'];
+const CLASS_PATH = mapredKeys['mapreduce.application.classpath'];
+const HOME = 'HADOOP_MAPRED_HOME';
+const SHUFFLE = 'mapreduce_shuffle';
+
+export const noShuffle: AdviceDefinition = {
+  summary: 'NodeManagers have no `mapreduce_shuffle`, so MapReduce jobs fail',
+  *check(cluster): Iterable<Advice> {
+    for (const planned of plannedHosts(cluster)) {
+      if (planned.get(FRAMEWORK) !== 'yarn') continue;
+      if (partsOf(planned.get(SERVICES)).includes(SHUFFLE)) continue;
+      yield {
+        reason: `\`${SERVICES.name}\` lacks \`${SHUFFLE}\`: tasks of MapReduce cannot start`,
+        cure: `Set it to \`${SHUFFLE}\` in \`yarn-site.xml\`.`,
+        at: planned.at(planned.get(SERVICES) === undefined ? FRAMEWORK : SERVICES),
+      };
+    }
+  },
+};
+
+export const mapredHome: AdviceDefinition = {
+  summary: 'containers do not know `HADOOP_MAPRED_HOME`, so they find no classes of MapReduce',
+  *check(cluster): Iterable<Advice> {
+    const masterEnv = mapredKeys['yarn.app.mapreduce.am.env'];
+    const whitelist = yarnKeys['yarn.nodemanager.env-whitelist'];
+    for (const planned of plannedHosts(cluster)) {
+      const path = planned.get(CLASS_PATH) ?? CLASS_PATH.default ?? '';
+      if (planned.get(FRAMEWORK) !== 'yarn' || !path.includes(`$${HOME}`)) continue;
+      if ([masterEnv, whitelist].some((key) => planned.get(key)?.includes(HOME))) continue;
+      yield {
+        reason: `containers have no \`${HOME}\`, which the class path of jobs needs: they end with "Could not find or load main class org.apache.hadoop.mapreduce.v2.app.MRAppMaster"`,
+        cure: `Set \`${masterEnv.name}\`, \`mapreduce.map.env\` and \`mapreduce.reduce.env\` to \`${HOME}=/root/hadoop-3.3.6\`, or write the folder into \`${CLASS_PATH.name}\`.`,
+        at: planned.at(planned.get(CLASS_PATH) === undefined ? FRAMEWORK : CLASS_PATH),
+      };
+    }
+  },
+};

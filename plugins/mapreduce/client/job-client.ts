@@ -1,0 +1,77 @@
+/** Runs the programs of a jar: with the configuration, with HDFS, and their jobs to the end. */
+
+import type { System } from '../../../core/plugin/index.ts';
+import {
+  applyGenericOptions,
+  HadoopProcess,
+  JAVA,
+  JavaException,
+  userOf,
+} from '../../hadoop-common/door.ts';
+import { DistributedFileSystem, HDFS_SITE } from '../../hdfs-ha/door.ts';
+import { YARN_SITE } from '../../yarn-ha/door.ts';
+import type { AnyJobType, JobResult, JobSpec, JobTool } from '../jobs/job-type.ts';
+import { MAPRED_SITE, mapredKeys } from '../keys.ts';
+import { monitorJob } from './job-monitor.ts';
+import { submitJob } from './job-submitter.ts';
+import { runLocalJob } from './local-job-runner.ts';
+
+const NOT_MODELLED = 2;
+const NO_FRAMEWORK =
+  'Cannot initialize Cluster. Please check your configuration for mapreduce.framework.name and the correspond server addresses.';
+
+export class JobClient extends HadoopProcess implements JobTool {
+  private openedFs: DistributedFileSystem | undefined;
+  private jobs = 0;
+
+  /** @param command the name of the command in messages */
+  constructor(
+    sys: System,
+    private readonly command = 'yarn jar',
+  ) {
+    super(sys, HDFS_SITE, YARN_SITE, MAPRED_SITE);
+  }
+
+  /** Applies the generic options and returns the remaining arguments. */
+  configure(args: readonly string[]): readonly string[] {
+    for (const option of ['-libjars', '-archives'].filter((one) => args.includes(one))) {
+      this.sys.caveat({ notModelled: option, what: 'the files do not reach the tasks' });
+    }
+    return applyGenericOptions(this.sys, this.conf, args);
+  }
+
+  private get framework(): string {
+    return this.conf.read(mapredKeys['mapreduce.framework.name']);
+  }
+
+  /** Ends the command if jobs do not run on YARN. */
+  requireYarn(): void {
+    if (this.framework !== 'yarn') {
+      const cure = 'set mapreduce.framework.name to yarn in mapred-site.xml';
+      const why = `${this.command}: not modelled: jobs outside of YARN; ${cure}`;
+      this.sys.exit(this.sys.fail(NOT_MODELLED, why));
+    }
+  }
+
+  /** @throws JavaException if the default is not HDFS */
+  get fs(): DistributedFileSystem {
+    this.openedFs ??= DistributedFileSystem.of(this.sys, this.conf);
+    return this.openedFs;
+  }
+
+  /** `MRApps.getJobFile` */
+  jobFile(jobId: string, user = userOf(this.sys)): string {
+    const staging = this.conf.read(mapredKeys['yarn.app.mapreduce.am.staging-dir']);
+    return this.fs.qualify(`${staging}/${user}/.staging/${jobId}/job.xml`);
+  }
+
+  /** @throws JavaException if the job cannot start */
+  async runJob(type: AnyJobType, spec: JobSpec): Promise<JobResult> {
+    const number = ++this.jobs;
+
+    if (this.framework === 'local') return runLocalJob(this, type, spec, number);
+    if (this.framework !== 'yarn') throw new JavaException(JAVA.io, NO_FRAMEWORK);
+    const { jobId, client } = await submitJob(this, type, spec, number);
+    return { jobId, isSuccessful: await monitorJob(this, jobId, client) };
+  }
+}

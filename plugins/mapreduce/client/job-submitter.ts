@@ -1,0 +1,123 @@
+/** `JobSubmitter` and `YARNRunner`: writes the files of a job to HDFS and submits its application. */
+
+import { writeHadoopXml } from '../../../core/plugin/index.ts';
+import {
+  type Configuration,
+  JavaException,
+  kerberosUserOf,
+  type Remote,
+  tokenText,
+  userOf,
+} from '../../hadoop-common/door.ts';
+import { type DistributedFileSystem, getDelegationToken, PathData } from '../../hdfs-ha/door.ts';
+import type { ApplicationClientProtocol } from '../../yarn-ha/door.ts';
+import {
+  clientProxy,
+  lookForResourceTypes,
+  submitApplication,
+  yarnKeys,
+} from '../../yarn-ha/door.ts';
+import { jobIdOf } from '../ids.ts';
+import { fileSplits, only } from '../io/file-input.ts';
+import { writeSplits } from '../io/split.ts';
+import type { AnyJobType, JobSpec, JobTool } from '../jobs/job-type.ts';
+import { limit } from '../jobs/limits.ts';
+import { mapredKeys } from '../keys.ts';
+import { uploadFiles } from './job-files.ts';
+import { masterSubmission } from './master-submission.ts';
+
+const LOG = 'mapreduce.JobSubmitter';
+const ONLY_OWNER = 0o700;
+
+export interface SubmittedJob {
+  readonly jobId: string;
+  readonly client: Remote<ApplicationClientProtocol>;
+}
+
+/** @param number of the job in this client, from 1. @throws JavaException */
+export async function submitJob(
+  tool: JobTool,
+  type: AnyJobType,
+  spec: JobSpec,
+  number = 1,
+): Promise<SubmittedJob> {
+  const { sys, conf, log, fs } = tool;
+  await describeJob(conf, fs, type, spec);
+  const client = clientProxy(tool);
+  const { applicationId } = await client.getNewApplication({});
+  const jobId = jobIdOf(applicationId);
+  const staging = `${conf.read(mapredKeys['yarn.app.mapreduce.am.staging-dir'])}/${userOf(sys)}/.staging`;
+  const folder = `${staging}/${jobId}`;
+  try {
+    await makeFolder(fs, staging);
+    await makeFolder(fs, folder);
+    log.info('mapreduce.JobResourceUploader', `Disabling Erasure Coding for path: ${folder}`);
+    await uploadFiles(tool, folder);
+    const splits = spec.splits ?? (await fileSplits(tool, spec.input ?? [], type.isOldApi));
+    log.info(LOG, `number of splits:${splits.length}`);
+    limit(sys, 'tasks', splits.length + conf.read(mapredKeys['mapreduce.job.reduces']));
+    conf.set('mapreduce.job.maps', String(splits.length));
+    conf.set('mapreduce.job.dir', fs.qualify(folder));
+    const { data, info } = writeSplits(splits);
+    const renewer = conf.read(yarnKeys['yarn.resourcemanager.principal']) ?? '';
+    const token = kerberosUserOf(sys) && (await getDelegationToken(fs.client, renewer));
+    const tokens = token ? [token] : [];
+    log.info(LOG, `Submitting tokens for job: ${jobId}`);
+    log.info(LOG, `Executing with tokens: [${tokens.map(tokenText).join(', ')}]`);
+    const files = {
+      'job.jar': `${type.program}\n`,
+      'job.split': data,
+      'job.splitmetainfo': info,
+      'job.xml': writeHadoopXml(conf.written()),
+    };
+    for (const [name, content] of Object.entries(files))
+      await write(fs, `${folder}/${name}`, content);
+    if (number === 1) lookForResourceTypes(tool);
+    const submission = await masterSubmission(tool, applicationId, folder, tokens);
+    const { trackingUrl } = await submitApplication(tool, client, submission);
+    log.info('mapreduce.Job', `The url to track the job: ${trackingUrl}`);
+    return { jobId, client };
+  } catch (error) {
+    log.info(LOG, `Cleaning up the staging area ${folder}`);
+    await fs.delete(folder, true).catch(ignoreJavaException);
+    throw error;
+  }
+}
+
+function ignoreJavaException(error: unknown): void {
+  if (!(error instanceof JavaException)) throw error;
+}
+
+/** Writes the job into the configuration. @throws JavaException FileAlreadyExistsException */
+export async function describeJob(
+  conf: Configuration,
+  fs: DistributedFileSystem,
+  type: AnyJobType,
+  { name, output }: JobSpec,
+): Promise<void> {
+  conf.set('mapreduce.job.name', name);
+  conf.set('mapreduce.job.map.class', type.mapClass);
+  if (output === undefined) return;
+  const folder = await PathData.of(only(fs), output);
+  if (folder.exists) {
+    throw new JavaException(
+      'org.apache.hadoop.mapred.FileAlreadyExistsException',
+      `Output directory ${folder.qualified} already exists`,
+    );
+  }
+  conf.set('mapreduce.output.fileoutputformat.outputdir', folder.qualified);
+}
+
+async function makeFolder(fs: DistributedFileSystem, src: string): Promise<void> {
+  await fs.client.namenode.mkdirs({ src, permission: ONLY_OWNER, createParent: true });
+}
+
+async function write(
+  fs: DistributedFileSystem,
+  path: string,
+  content: string | Uint8Array,
+): Promise<void> {
+  const file = await fs.create(path, { overwrite: true });
+  await file.write(typeof content === 'string' ? new TextEncoder().encode(content) : content);
+  await file.close();
+}

@@ -1,0 +1,108 @@
+/** `YARNRunner.createApplicationSubmissionContext`: how YARN starts the ApplicationMaster of a job. */
+
+import { type Configuration, type Token, tokensText } from '../../hadoop-common/door.ts';
+import type { DistributedFileSystem } from '../../hdfs-ha/door.ts';
+import type { LocalResource, Submission } from '../../yarn-ha/door.ts';
+import { yarnKeys } from '../../yarn-ha/door.ts';
+import type { JobTool } from '../jobs/job-type.ts';
+import { mapredKeys } from '../keys.ts';
+
+export const MR_APP_MASTER = 'org.apache.hadoop.mapreduce.v2.app.MRAppMaster';
+
+/** Names in the container. */
+const RESOURCES = [
+  'jobSubmitDir/job.splitmetainfo',
+  'job.jar',
+  'jobSubmitDir/job.split',
+  'job.xml',
+] as const;
+
+export async function masterSubmission(
+  { conf, fs }: JobTool,
+  applicationId: string,
+  folder: string,
+  tokens: readonly Token[],
+): Promise<Submission> {
+  const localResources = await Promise.all(
+    RESOURCES.map((name) => localResource(fs, folder, name)),
+  );
+  const tags = [
+    ...new Set(conf.read(mapredKeys['mapreduce.job.tags']).map((tag) => tag.toLowerCase())),
+  ];
+  return {
+    applicationId,
+    ...(tags.length > 0 && { tags }),
+    name: conf.get('mapreduce.job.name') ?? '',
+    type: 'MAPREDUCE',
+    queue: conf.read(mapredKeys['mapreduce.job.queuename']),
+    priority: 0,
+    maxAttempts: conf.read(mapredKeys['mapreduce.am.max-attempts']),
+    resource: {
+      memoryMb: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.mb']),
+      vcores: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.cpu-vcores']),
+    },
+    master: {
+      command: javaCommand(
+        conf.read(mapredKeys['yarn.app.mapreduce.am.command-opts']),
+        MR_APP_MASTER,
+      ),
+      environment: environmentOf(conf, conf.read(mapredKeys['yarn.app.mapreduce.am.env'])),
+      localResources,
+      ...(tokens.length > 0 && { tokens: tokensText(tokens) }),
+    },
+  };
+}
+
+/** A file of the staging folder for a container. */
+export async function localResource(
+  fs: DistributedFileSystem,
+  folder: string,
+  name: string,
+): Promise<LocalResource> {
+  const file = name.slice(name.lastIndexOf('/') + 1);
+  const status = await fs.status(`${folder}/${file}`);
+  const { length: size = 0, modificationTime: timestamp = 0 } = status ?? {};
+  const resource = { name, url: fs.qualify(`${folder}/${file}`), size, timestamp };
+  return file === 'job.jar' ? { ...resource, pattern: '(?:classes/|lib/).*' } : resource;
+}
+
+/** The command of a container. Its log is `syslog`. */
+export function javaCommand(
+  options: string,
+  javaClass: string,
+  ...args: readonly string[]
+): string {
+  const properties = [
+    'java.io.tmpdir=$PWD/tmp',
+    'log4j.configuration=container-log4j.properties',
+    'yarn.app.container.log.dir=<LOG_DIR>',
+    'yarn.app.container.log.filesize=0',
+    'hadoop.root.logger=INFO,CLA',
+    'hadoop.root.logfile=syslog',
+  ];
+  const defined = properties.map((property) => `-D${property}`);
+  const words = ['$JAVA_HOME/bin/java', ...defined, '', options, javaClass, ...args];
+  return `${words.join(' ')} 1><LOG_DIR>/stdout 2><LOG_DIR>/stderr `;
+}
+
+/** @param own variables of this container: `A=b,C=d` */
+export function environmentOf(conf: Configuration, own: string): Record<string, string> {
+  const classPath = [
+    '$PWD',
+    ...conf.read(yarnKeys['yarn.application.classpath']),
+    ...conf.read(mapredKeys['mapreduce.application.classpath']),
+    'job.jar/*',
+    'job.jar/classes/',
+    'job.jar/lib/*',
+    '$PWD/*',
+  ];
+  const pairs = own.split(',').map((pair) => pair.trim().split(/=(.*)/s));
+  return {
+    SHELL: '/bin/bash',
+    LD_LIBRARY_PATH: '$PWD:{{HADOOP_COMMON_HOME}}/lib/native',
+    CLASSPATH: classPath.join(':'),
+    ...Object.fromEntries(
+      pairs.filter(([name]) => name).map(([name, value = '']) => [name, value]),
+    ),
+  };
+}

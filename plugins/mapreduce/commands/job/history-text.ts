@@ -1,0 +1,167 @@
+/** `HumanReadableHistoryViewerPrinter`: what `mapred job -history` prints. */
+
+import { formatTime } from '../../../../core/plugin/index.ts';
+import { groupsOf } from '../../counters.ts';
+import type { JobRecord } from '../../history/job-record.ts';
+import type { TaskReport } from '../../protocols/mr-client-protocol.ts';
+
+const RULE = '=====================================';
+const SHORT_RULE = '============================';
+const LONG_RULE = '====================================================';
+const WORST = 10;
+const CELLS = [30, 30, 10, 10, 10];
+const MINUTE = 60;
+const HOUR = 3_600;
+
+type Attempt = TaskReport['attempts'][number];
+
+const isMap = ({ taskId }: TaskReport): boolean => taskId.includes('_m_');
+
+const timeText = (ms: number): string => formatTime(ms, '%d-%b-%Y %H:%M:%S');
+
+/** `StringUtils.formatTime`: `1hrs, 2mins, 3sec` */
+function spanText(ms: number): string {
+  const all = Math.floor(ms / 1_000);
+  const hours = Math.floor(all / HOUR);
+  const minutes = Math.floor((all % HOUR) / MINUTE);
+  return `${hours ? `${hours}hrs, ` : ''}${minutes ? `${minutes}mins, ` : ''}${all % MINUTE}sec`;
+}
+
+const endText = (end: number, start: number): string =>
+  `${timeText(end)} (${spanText(end - start)})`;
+
+export function historyText(job: JobRecord): string {
+  const lines = [
+    '',
+    `Hadoop job: ${job.jobId}`,
+    RULE,
+    `User: ${job.user}`,
+    `JobName: ${job.name}`,
+    `JobConf: ${job.jobFile}`,
+    `Submitted At: ${timeText(job.submittedAt)}`,
+    `Launched At: ${endText(job.startedAt, job.submittedAt)}`,
+    `Finished At: ${endText(job.finishedAt, job.startedAt)}`,
+    `Status: ${job.state}`,
+    ...counterLines(job),
+    '',
+    RULE,
+    '',
+    'Task Summary',
+    SHORT_RULE,
+    'Kind\tTotal\tSuccessful\tFailed\tKilled\tStartTime\tFinishTime',
+    '',
+    summaryLine('Setup', []),
+    summaryLine('Map', job.tasks.filter(isMap)),
+    summaryLine(
+      'Reduce',
+      job.tasks.filter((task) => !isMap(task)),
+    ),
+    summaryLine('Cleanup', []),
+    SHORT_RULE,
+    '',
+    ...(job.state === 'SUCCEEDED'
+      ? analysisLines(job)
+      : ['No Analysis available as job did not finish']),
+    ...failedLines(job),
+    ...(['FAILED', 'KILLED'] as const).flatMap((state) => nodeLines(job, state)),
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+function counterLines({ counters }: JobRecord): string[] {
+  if (!counters) return [];
+  const row = (cells: readonly string[]) =>
+    `|${cells.map((cell, at) => cell.padEnd(CELLS[at] ?? 0)).join('|')}`;
+  const number = (value = 0) => String(value).replaceAll(/\B(?=(\d{3})+$)/g, ',');
+  const head = row(['Group Name', 'Counter name', 'Map Value', 'Reduce Value', 'Total Value']);
+  const rows = groupsOf(counters.total).flatMap((group) =>
+    group.counters.map(({ title, value }) => {
+      const [map, reduce] = [counters.map[title], counters.reduce[title]];
+      return row([group.title, title, number(map), number(reduce), number(value)]);
+    }),
+  );
+  return ['Counters: ', '', `${head}|`, '-'.repeat(87), ...rows];
+}
+
+/** Counts attempts that ran. */
+function summaryLine(kind: string, tasks: readonly TaskReport[]): string {
+  const ran = tasks.flatMap(({ attempts }) => attempts).filter(({ startedAt }) => startedAt > 0);
+  const count = (state: Attempt['state']) => ran.filter((one) => one.state === state).length;
+  const start = Math.min(...ran.map(({ startedAt }) => startedAt));
+  const end = Math.max(...ran.map(({ endedAt }) => endedAt));
+  const times = ran.length > 0 ? `${timeText(start)}\t${endText(end, start)}` : '\t';
+  return `${kind}\t${ran.length}\t${count('SUCCEEDED')}\t\t${count('FAILED')}\t${count('KILLED')}\t${times}`;
+}
+
+/** Of the maps only: when a reduce task has its input is not recorded. */
+function analysisLines({ tasks, startedAt }: JobRecord): string[] {
+  const maps = tasks
+    .filter(isMap)
+    .flatMap(({ taskId, attempts }) =>
+      attempts.filter(({ state }) => state === 'SUCCEEDED').map((one) => ({ ...one, taskId })),
+    )
+    .map((one) => ({ ...one, ms: one.endedAt - one.startedAt }))
+    .sort((one, other) => other.ms - one.ms);
+  const best = maps.at(-1);
+  if (!best) return ['', 'Analysis', '=========', '========='];
+  const last = maps.reduce((latest, one) => (one.endedAt > latest.endedAt ? one : latest));
+  const average = maps.reduce((sum, { ms }) => sum + ms, 0) / maps.length;
+  return [
+    '',
+    'Analysis',
+    '=========',
+    '',
+    `Time taken by best performing map task ${best.taskId}: ${spanText(best.ms)}`,
+    `Average time taken by map tasks: ${spanText(average)}`,
+    'Worse performing map tasks: ',
+    'TaskId\t\tTimetaken',
+    ...maps.slice(0, WORST).map(({ taskId, ms }) => `${taskId} ${spanText(ms)}`),
+    `The last map task ${last.taskId} finished at (relative to the Job launch time): ${endText(last.endedAt, startedAt)}`,
+    '=========',
+  ];
+}
+
+/** The real one repeats the title for each task, and counts killed tasks as failed. */
+function failedLines({ jobId, tasks, startedAt }: JobRecord): string[] {
+  return tasks
+    .filter(({ state }) => state !== 'SUCCEEDED')
+    .flatMap((task) => {
+      const [kind, more, splits] = isMap(task)
+        ? ['MAP', '\tInputSplits', '\t']
+        : ['REDUCE', '', ''];
+      const start = task.startedAt || startedAt;
+      const error = task.attempts
+        .filter(({ state }) => state === 'FAILED')
+        .at(-1)
+        ?.diagnostics.join(', ');
+      const times = `${timeText(start)}\t${endText(Math.max(start, task.endedAt), start)}`;
+      return [
+        '',
+        `FAILED ${kind} task list for ${jobId}`,
+        `TaskId\t\tStartTime\tFinishTime\tError${more}`,
+        LONG_RULE,
+        `${task.taskId}\t${times}\t${error ?? ''}${splits}${task.hosts.join(',')}`,
+      ];
+    });
+}
+
+function nodeLines({ tasks }: JobRecord, state: Attempt['state']): string[] {
+  const nodes = new Map<string, Set<string>>();
+  for (const { taskId, attempts } of tasks) {
+    for (const one of attempts) {
+      if (one.state !== state || one.host === '') continue;
+      nodes.set(one.host, (nodes.get(one.host) ?? new Set()).add(taskId));
+    }
+  }
+  if (nodes.size === 0) return [];
+  const rows = [...nodes].map(
+    ([host, ids]) => `${host}\t${[...ids].map((id) => `${id}, `).join('')}`,
+  );
+  return [
+    '',
+    `${state} task attempts by nodes`,
+    'Hostname\tFailedTasks',
+    '===============================',
+    ...rows,
+  ];
+}

@@ -1,0 +1,61 @@
+/** `org.apache.hadoop.mapreduce.tools.CLI`: `mapred job`. */
+
+import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
+import { COMMAND_STARTUP, JavaException } from '../../../hadoop-common/door.ts';
+import { FAILED } from '../../../yarn-ha/door.ts';
+import { JobClient } from '../../client/job-client.ts';
+import { countJob, listAttempts, showStatus } from './job-actions.ts';
+import { listJobs, listTrackers } from './job-lists.ts';
+import { killJob } from './kill-job.ts';
+import { displayUsage, isCall } from './usage.ts';
+import { viewHistory } from './view-history.ts';
+
+interface Action {
+  /** The numbers of arguments that it takes. */
+  readonly takes: readonly number[];
+  run(client: JobClient, args: readonly string[]): Promise<number>;
+}
+
+const ACTIONS: Readonly<Record<string, Action>> = {
+  list: { takes: [0, 1], run: listJobs },
+  'list-active-trackers': { takes: [0], run: listTrackers },
+  status: { takes: [1], run: showStatus },
+  counter: { takes: [3], run: countJob },
+  kill: { takes: [1], run: killJob },
+  history: { takes: [1], run: viewHistory },
+  'list-attempt-ids': { takes: [3], run: listAttempts },
+};
+const NOT_MODELLED = 2;
+
+export const jobCli: CommandDefinition = {
+  summary: 'Lists, shows and kills MapReduce jobs: mapred job',
+  usage: 'mapred job -list [all]|-status JOB|-kill JOB|...',
+  jvm: true,
+  startup: COMMAND_STARTUP,
+  main,
+};
+
+async function main(sys: System, words: readonly string[]): Promise<number> {
+  const client = new JobClient(sys, 'mapred job');
+  const [word = '', ...args] = client.configure(words);
+  const name = word.startsWith('-') ? word.slice(1) : '';
+  const action = Object.hasOwn(ACTIONS, name) ? ACTIONS[name] : undefined;
+  if (!action?.takes.includes(args.length) && isCall(name, args.length)) {
+    const modelled = Object.keys(ACTIONS).map((one) => `-${one}`);
+    return sys.fail(
+      NOT_MODELLED,
+      `mapred job: not modelled: ${[word, ...args].join(' ')}; modelled are ${modelled.join(', ')}`,
+    );
+  }
+  const isWrong = name === 'list' && args.length === 1 && args[0] !== 'all';
+  if (!action?.takes.includes(args.length) || isWrong) {
+    displayUsage(sys, name);
+    return FAILED;
+  }
+  try {
+    return await action.run(client, args);
+  } catch (error) {
+    if (!(error instanceof JavaException)) throw error;
+    return sys.fail(1, `Exception in thread "main" ${error.text}`);
+  }
+}

@@ -1,0 +1,43 @@
+/** `mapreduce`: jobs on YARN, their history server and their commands. */
+
+import { definePlugin } from '../../core/plugin/index.ts';
+import { archived, installed, siteFile, textFile } from '../hadoop-common/door.ts';
+import { mapredHome, noShuffle } from './advice.ts';
+import { hadoopStreaming, runJar } from './client/run-jar.ts';
+import { jobCli } from './commands/job/job-cli.ts';
+import { jobHistoryServer } from './historyserver/role.ts';
+import { importing, missingConf } from './import.ts';
+import { FILES, running } from './install.ts';
+import { MAPRED_SITE } from './keys.ts';
+import { mrAppMaster } from './master/mr-app-master.ts';
+import { historyDaemon, mapred } from './scripts/mapred.ts';
+import { service } from './service.ts';
+import { yarnChild } from './task/yarn-child.ts';
+import { jobs } from './workloads/jobs.ts';
+
+export default definePlugin({
+  name: 'mapreduce',
+  summary: 'MapReduce jobs on YARN, and the JobHistoryServer; `yarn-ha` loads it',
+  version: '1.0.0',
+  requires: { 'hadoop-common': '^1', 'hdfs-ha': '^1', 'yarn-ha': '^1' },
+  configuration: {
+    'mapred-site.xml': siteFile(MAPRED_SITE, ['core-site.xml', 'yarn-site.xml']),
+    'mapred-env.sh': textFile('mapred-env.sh'),
+  },
+  missingConf,
+  importing,
+  advice: { 'no-shuffle': noShuffle, 'mapred-home': mapredHome },
+  roles: { JobHistoryServer: jobHistoryServer, MRAppMaster: mrAppMaster, YarnChild: yarnChild },
+  commands: {
+    mapred,
+    'mr-jobhistory-daemon.sh': historyDaemon,
+    RunJar: runJar,
+    HadoopStreaming: hadoopStreaming,
+    JobClient: jobCli,
+  },
+  archives: archived(FILES),
+  image: { bare: () => installed(FILES) },
+  running,
+  service,
+  workloads: { jobs },
+});

@@ -1,0 +1,114 @@
+/** `FileInputFormat`: the files of a job and their splits. */
+
+import {
+  type Configuration,
+  hadoopKeys,
+  JavaException,
+  type Logger,
+  size,
+} from '../../hadoop-common/door.ts';
+import { type DistributedFileSystem, PathData } from '../../hdfs-ha/door.ts';
+import { FILE_SPLIT, type Split } from './split.ts';
+
+export const splitKeys = hadoopKeys('mapred-site.xml', {
+  'mapreduce.input.fileinputformat.split.minsize': size(0, 'least bytes of a split'),
+  'mapreduce.input.fileinputformat.split.maxsize': size(
+    Number.MAX_SAFE_INTEGER,
+    'most bytes of a split; by default a split is a block',
+  ),
+});
+
+/** The old API aims at this number of splits. */
+const MAPS = 2;
+const INVALID_INPUT = 'org.apache.hadoop.mapreduce.lib.input.InvalidInputException';
+
+interface Context {
+  readonly fs: DistributedFileSystem;
+  readonly conf: Configuration;
+  readonly log: Logger;
+}
+
+interface InputFile {
+  readonly path: string;
+  readonly length: number;
+  readonly blockSize: number;
+}
+
+/** @param patterns paths of files or folders, which may have wildcards. @throws JavaException */
+export async function fileSplits(
+  { fs, conf, log }: Context,
+  patterns: readonly string[],
+  isOldApi = false,
+): Promise<Split[]> {
+  const files = (await Promise.all(patterns.map((pattern) => filesOf(fs, pattern)))).flat();
+  log.info(
+    `${isOldApi ? 'mapred' : 'input'}.FileInputFormat`,
+    `Total input files to process : ${files.length}`,
+  );
+  const least = Math.max(1, conf.read(splitKeys['mapreduce.input.fileinputformat.split.minsize']));
+  const most = conf.read(splitKeys['mapreduce.input.fileinputformat.split.maxsize']);
+  const total = files.reduce((sum, { length }) => sum + length, 0);
+  const wanted = isOldApi
+    ? Math.floor(total / Number(conf.get('mapreduce.job.maps') ?? MAPS))
+    : most;
+  const splits: Split[] = [];
+  for (const { path, length, blockSize } of files) {
+    const hostsAt = await locate(fs, path, length);
+    for (const range of rangesOf(length, Math.max(least, Math.min(wanted, blockSize)))) {
+      const file = { path: fs.qualify(path), ...range };
+      splits.push({ className: FILE_SPLIT, file, hosts: hostsAt(range.start) });
+    }
+  }
+  // The largest splits run first.
+  return splits.sort((one, other) => (other.file?.length ?? 0) - (one.file?.length ?? 0));
+}
+
+/** Equal parts of a file. The last one takes the rest, and may be a tenth larger than the others. */
+export function rangesOf(length: number, size: number): { start: number; length: number }[] {
+  const count = Math.max(1, Math.ceil((10 * length - size) / (10 * size)));
+  return Array.from({ length: count }, (_, at) => ({
+    start: at * size,
+    length: at < count - 1 ? size : length - at * size,
+  }));
+}
+
+/** Resolves paths of one file system, for {@link PathData}. */
+export function only(fs: DistributedFileSystem) {
+  return {
+    of: ({ scheme }: { readonly scheme: string | undefined }) => {
+      if (scheme === undefined || scheme === 'hdfs') return fs;
+      const message = `not modelled: files of jobs in ${scheme}:`;
+      throw new JavaException('org.apache.hadoop.fs.UnsupportedFileSystemException', message);
+    },
+  };
+}
+
+/** Returns the hosts of the block at an offset. */
+async function locate(fs: DistributedFileSystem, src: string, length: number) {
+  const located =
+    length === 0 ? null : await fs.client.namenode.getBlockLocations({ src, offset: 0, length });
+  return (offset: number): readonly string[] => {
+    const block = located?.blocks.findLast((one) => one.offset <= offset);
+    return block?.locations.map(({ hostName }) => hostName) ?? [];
+  };
+}
+
+/** Files that begin with `_` or `.` are hidden. A folder in a folder fails later, in its map task. */
+async function filesOf(fs: DistributedFileSystem, pattern: string): Promise<InputFile[]> {
+  const found = await PathData.glob(only(fs), pattern);
+  if (found.length === 0) {
+    const message = `Input Pattern ${fs.qualify(pattern)} matches 0 files`;
+    throw new JavaException(INVALID_INPUT, message);
+  }
+  const files: InputFile[] = [];
+  for (const one of found) {
+    if (!one.status) {
+      throw new JavaException(INVALID_INPUT, `Input path does not exist: ${one.qualified}`);
+    }
+    const entries = one.isDirectory ? await one.children() : [one];
+    for (const { name, path, status } of entries) {
+      if (status && (entries[0] === one || !/^[_.]/.test(name))) files.push({ ...status, path });
+    }
+  }
+  return files;
+}

@@ -1,0 +1,51 @@
+/** `SequenceFile` without compression, for files that one job writes and the next one reads. */
+
+import { JuteWriter } from '../../../core/plugin/zookeeper.ts';
+import type { Pair, PairType } from './i-file.ts';
+import { bytesOf, TEXT } from './writable.ts';
+
+const MAGIC = [...new TextEncoder().encode('SEQ'), 6];
+export const SYNC_BYTES = 16;
+
+/** @param sync the random mark of the file, 16 bytes */
+export function sequenceFile<K, V>(
+  { key, value }: PairType<K, V>,
+  pairs: readonly Pair<K, V>[],
+  sync: Uint8Array,
+): Uint8Array {
+  const output = new JuteWriter();
+  for (const byte of MAGIC) output.byte(byte);
+  TEXT.write(output, key.className);
+  TEXT.write(output, value.className);
+  output.bool(false); // compressed
+  output.bool(false); // compressed in blocks
+  output.int(0); // metadata
+  output.raw(sync);
+  for (const [one, other] of pairs) {
+    const keyBytes = bytesOf(key, one);
+    const valueBytes = bytesOf(value, other);
+    output.int(keyBytes.length + valueBytes.length);
+    output.int(keyBytes.length);
+    output.raw(keyBytes);
+    output.raw(valueBytes);
+  }
+  return output.finish();
+}
+
+/** Reads the pairs of a file that {@link sequenceFile} wrote with the same types. */
+export function readSequenceFile<K, V>(type: PairType<K, V>, bytes: Uint8Array): Pair<K, V>[] {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  const pairs: Pair<K, V>[] = [];
+  let at = sequenceFile(type, [], new Uint8Array(SYNC_BYTES)).length;
+  while (at < bytes.length) {
+    const end = at + 8 + view.getInt32(at);
+    const key = at + 8;
+    const value = key + view.getInt32(at + 4);
+    pairs.push([
+      type.key.read(bytes.subarray(key, value)),
+      type.value.read(bytes.subarray(value, end)),
+    ]);
+    at = end;
+  }
+  return pairs;
+}

@@ -1,0 +1,88 @@
+/** `grep`: counts the matches of a regular expression, and then sorts them by their number. */
+
+import { GENERIC_USAGE, JavaException } from '../../hadoop-common/door.ts';
+import { readSequenceFile, SYNC_BYTES, sequenceFile } from '../io/sequence-file.ts';
+import { pathOf } from '../io/split.ts';
+import { readText } from '../io/text-lines.ts';
+import { textOutput } from '../io/text-output.ts';
+import { LONG, TEXT } from '../io/writable.ts';
+import type { JobType } from './job-type.ts';
+import { wordCount } from './word-count.ts';
+
+const PATTERN = 'mapreduce.mapper.regex';
+const GROUP = 'mapreduce.mapper.regexmapper..group';
+const LIBRARY = 'org.apache.hadoop.mapreduce.lib.map';
+const LARGEST_INT = 2 ** 31 - 1;
+
+export const grep: JobType<string, string, number> = {
+  mapClass: `${LIBRARY}.RegexMapper`,
+  program: 'grep',
+  output: { key: TEXT, value: LONG },
+
+  async run(tool, args) {
+    const [input, output, pattern, group] = args;
+    const { sys, conf } = tool;
+    if (input === undefined || output === undefined || pattern === undefined) {
+      sys.print(`Grep <inDir> <outDir> <regex> [<group>]\n${GENERIC_USAGE.trimEnd()}\n`);
+      return 2;
+    }
+    const { fs } = tool;
+    const found = `${fs.workingDirectory}/grep-temp-${sys.random('Grep').int(0, LARGEST_INT - 1)}`;
+    conf.set(PATTERN, pattern);
+    if (group !== undefined) conf.set(GROUP, group);
+    try {
+      await tool.runJob(grep, { name: 'grep-search', input: [input], output: found });
+      conf.set('mapreduce.job.reduces', '1');
+      await tool.runJob(grepSort, { name: 'grep-sort', input: [found], output });
+    } finally {
+      await fs.delete(found, true);
+    }
+    return 0;
+  },
+
+  read: readText,
+  map({ conf }, line, emit) {
+    const group = Number(conf.get(GROUP) ?? 0);
+    for (const match of line.matchAll(javaPattern(conf.get(PATTERN) ?? ''))) {
+      if (!(group in match)) {
+        throw new JavaException('java.lang.IndexOutOfBoundsException', `No group ${group}`);
+      }
+      emit(match[group] ?? '', 1);
+    }
+  },
+  combine: wordCount.combine,
+  reducer: ({ random }) => ({
+    reduce: wordCount.combine!,
+    encode: (pairs) => sequenceFile(grep.output, pairs, random.bytes(SYNC_BYTES)),
+  }),
+};
+
+/** The most frequent matches come first. */
+export const grepSort: JobType<readonly [string, number], number, string> = {
+  mapClass: `${LIBRARY}.InverseMapper`,
+  program: 'grep',
+  output: { key: { ...LONG, compare: (one, other) => other - one }, value: TEXT },
+
+  async read({ fs }, file) {
+    const bytes = file ? await (await fs.open(pathOf(file.path))).read() : new Uint8Array(0);
+    return { records: readSequenceFile(grep.output, bytes), bytes: bytes.length };
+  },
+  map(_context, [match, count], emit) {
+    emit(count, match);
+  },
+  reducer: () => ({
+    reduceAll: (groups) =>
+      groups.flatMap(([count, matches]) => matches.map((match) => [count, match] as const)),
+    encode: textOutput,
+  }),
+};
+
+/** @throws JavaException PatternSyntaxException */
+function javaPattern(text: string): RegExp {
+  const [, flags = '', rest = ''] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(text)!;
+  try {
+    return new RegExp(rest, `g${flags}`);
+  } catch {
+    throw new JavaException('java.util.regex.PatternSyntaxException', `not modelled: ${text}`);
+  }
+}

@@ -1,0 +1,94 @@
+/** What a MapReduce program declares. `jobs/index.ts` lists all programs. */
+
+import type { Random, System } from '../../../core/plugin/index.ts';
+import type { Configuration, HadoopProcess } from '../../hadoop-common/door.ts';
+import type { DistributedFileSystem } from '../../hdfs-ha/door.ts';
+import type { Pair, PairType } from '../io/i-file.ts';
+import type { FileRange, Split } from '../io/split.ts';
+
+/** What a map or reduce task can use. */
+export interface TaskContext {
+  readonly conf: Configuration;
+  readonly fs: DistributedFileSystem;
+  readonly random: Random;
+  sleep: System['sleep'];
+  /** Runs a program in the folder of the container. @throws JavaException if there is none */
+  run(
+    argv: readonly string[],
+    input: string,
+  ): Promise<{ readonly code: number; readonly output: string }>;
+}
+
+/** What the commands of programs use. */
+export interface JobTool extends HadoopProcess {
+  readonly fs: DistributedFileSystem;
+  /** `Job.waitForCompletion` @throws JavaException */
+  runJob(type: AnyJobType, spec: JobSpec): Promise<JobResult>;
+}
+
+export interface JobSpec {
+  readonly name: string;
+  /** Files and folders; or splits without data. */
+  readonly input?: readonly string[];
+  readonly splits?: readonly Split[];
+  /** The folder of the result, which must not exist. */
+  readonly output?: string;
+}
+
+export interface JobResult {
+  readonly jobId: string;
+  readonly isSuccessful: boolean;
+}
+
+/** `I`: an input record. `K`, `V`: the output of maps. */
+export interface JobType<I, K, V> {
+  /** `mapreduce.job.map.class`, by which tasks find this declaration. */
+  readonly mapClass: string;
+  /** Its name in the usage of its jar. */
+  readonly program: string;
+  /**
+   * The command: reads its arguments, then submits jobs. Left out by jobs that another type submits.
+   * @returns the exit code
+   */
+  run?(tool: JobTool, args: readonly string[]): Promise<number>;
+  /** Uses the package `mapred`: it asks for two splits, and writes `part-00000`. */
+  readonly isOldApi?: boolean;
+  /** Types of the output of maps. */
+  readonly output: PairType<K, V>;
+  /** Reads a split. `file` is undefined for splits without data. */
+  read(context: TaskContext, file: FileRange | undefined): Promise<InputRead<I>>;
+  map?(context: TaskContext, record: I, emit: Emit<K, V>): void | Promise<void>;
+  /** In place of `map`: returns the output for all records of a split. */
+  mapAll?(context: TaskContext, records: readonly I[]): MaybePromise<readonly Pair<K, V>[]>;
+  /** Reduces the output of each map before it is written. */
+  readonly combine?: (key: K, values: readonly V[]) => V;
+  /** Called once for each reduce task, which may keep a state. */
+  reducer(context: TaskContext): Reducer<K, V>;
+}
+
+type MaybePromise<T> = T | Promise<T>;
+/** A key and its values. */
+type Group<K, V> = readonly [key: K, values: readonly V[]];
+
+export type Emit<K, V> = (key: K, value: V) => void;
+
+export interface InputRead<I> {
+  readonly records: readonly I[];
+  /** Read from HDFS. */
+  readonly bytes: number;
+}
+
+export interface Reducer<K, V> {
+  /** Returns the value to write for the key, or undefined. */
+  reduce?(key: K, values: readonly V[]): V | undefined | Promise<V | undefined>;
+  /** In place of `reduce`: returns all pairs to write. */
+  reduceAll?(groups: readonly Group<K, V>[]): MaybePromise<readonly Pair<K, V>[]>;
+  /** Called after the last key. @returns bytes of further files that it wrote */
+  cleanup?(): Promise<number>;
+  /** Encodes `part-r-00000`. Jobs without it write no files. */
+  encode?(pairs: readonly Pair<K, V>[]): Uint8Array;
+}
+
+/** A type whose records only the framework passes on. */
+// biome-ignore lint/suspicious/noExplicitAny: each program declares its own types of records
+export type AnyJobType = JobType<any, any, any>;

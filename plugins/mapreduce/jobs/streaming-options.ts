@@ -1,0 +1,148 @@
+/** The options of Hadoop Streaming (`StreamJob.parseArgv`). */
+
+import {
+  type CommandLine,
+  isParseException,
+  optionHelp,
+  parseCommandLine,
+} from '../../../core/java/index.ts';
+import type { System } from '../../../core/plugin/index.ts';
+import { GENERIC_USAGE } from '../../hadoop-common/door.ts';
+import { resolvePath } from '../../linux/door.ts';
+import type { JobTool } from './job-type.ts';
+
+const HELP = 'Try -help for more information\nStreaming Command Failed!';
+const NOT_MODELLED = 2;
+const LOG = 'streaming.StreamJob';
+const OPTIONS = {
+  '-input <path>...': 'files or directories to read',
+  '-output <path>': 'a new directory for the result',
+  '-mapper <cmd|JavaClassName>': 'the command of the map tasks',
+  '-combiner <cmd|JavaClassName>': 'without effect',
+  '-reducer <cmd|JavaClassName>': 'the command of the reduce tasks, or NONE',
+  '-file <file>...': 'the older form of -files',
+  '-inputformat <JavaClassName>': 'only TextInputFormat is modelled',
+  '-outputformat <JavaClassName>': 'only TextOutputFormat is modelled',
+  '-partitioner <JavaClassName>': 'not modelled',
+  '-numReduceTasks <num>': 'how many reduce tasks run',
+  '-inputreader <spec>': 'not modelled',
+  '-cmdenv <n=v>': 'a variable for the commands',
+  '-jobconf <n=v>': 'the older form of -D',
+  '-mapdebug <cmd>': 'without effect',
+  '-reducedebug <cmd>': 'without effect',
+  '-io <identifier>': 'only text is modelled',
+  '-lazyOutput': 'without effect',
+  '-background': 'not modelled',
+  '-verbose': 'without effect',
+  '-info': 'show this text',
+  '-help': 'show this text',
+};
+const USAGE = `Usage: $HADOOP_HOME/bin/hadoop jar hadoop-streaming.jar [options]
+Options:
+${optionHelp(OPTIONS)}
+${GENERIC_USAGE}`;
+const NO_ARGUMENTS = `No Arguments Given!
+Usage: mapred streaming [options]
+Options:
+  dumptb <glob-pattern>   not modelled
+  loadtb <path>           not modelled
+  [streamjob] <args>      run a job; -help lists the arguments`;
+/** Classes that would change the result. */
+const CLASSES = ['inputformat', 'inputreader', 'io', 'outputformat', 'partitioner'];
+const MODELLED_CLASS = /^(?:org\.apache\.hadoop\.mapred\.)?Text(?:In|Out)putFormat$|^text$/;
+
+export interface StreamingOptions {
+  readonly input: readonly string[];
+  readonly output: string;
+  readonly mapper: string;
+  readonly reducer: string | undefined;
+  /** Of the deprecated `-file`. */
+  readonly files: readonly string[];
+}
+
+/** Returns the exit code if the command must end. */
+export function readStreamingOptions(
+  tool: JobTool,
+  args: readonly string[],
+): StreamingOptions | number {
+  const { sys } = tool;
+  const words = args[0] === 'streamjob' ? args.slice(1) : args;
+  if (words.length === 0) return sys.fail(1, NO_ARGUMENTS);
+  const line = parse(tool, words);
+  if (typeof line === 'number') return line;
+  const [input, output] = [line.values('input'), line.get('output')];
+  if (input.length === 0) return sys.fail(1, `Required argument: -input <name>\n${HELP}`);
+  if (output === undefined) return sys.fail(1, `Required argument: -output <name>\n${HELP}`);
+  const [mapper, reducer] = [line.get('mapper'), line.get('reducer')];
+  const refused = notModelled(sys, line);
+  if (mapper === undefined || refused !== undefined) {
+    const what = refused ?? 'a job without `-mapper`';
+    return sys.fail(NOT_MODELLED, `streaming: not modelled: ${what}`);
+  }
+  configure(tool, line);
+  const files = line.values('file');
+  return { input: input.flatMap((paths) => paths.split(',')), output, mapper, reducer, files };
+}
+
+/** Returns the exit code for help and for mistakes. */
+function parse({ sys, log }: JobTool, words: readonly string[]): CommandLine | number {
+  try {
+    const line = parseCommandLine({ parser: 'basic', options: OPTIONS }, words);
+    const { args } = line;
+    if (args.length > 0) {
+      const text = `Found ${args.length} unexpected arguments on the command line [${args.join(', ')}]`;
+      return sys.fail(1, `${text}\n${HELP}`);
+    }
+    if (!line.has('help') && !line.has('info')) return line;
+    sys.stdout.write(USAGE);
+    return 0;
+  } catch (error) {
+    if (!isParseException(error)) throw error;
+    log.error(LOG, error.message);
+    sys.stdout.write(USAGE);
+    return sys.fail(1, HELP);
+  }
+}
+
+function notModelled(sys: System, line: CommandLine): string | undefined {
+  if (line.has('background')) return 'the option -background';
+  for (const name of CLASSES) {
+    const value = line.values(name).find((one) => !MODELLED_CLASS.test(one));
+    if (value !== undefined) return `-${name} ${value}`;
+  }
+  for (const name of ['mapper', 'reducer']) {
+    const command = line.get(name);
+    if (command === undefined) continue;
+    if (command === 'aggregate' || command.startsWith('org.apache.')) return `the class ${command}`;
+    const language = languageOf(sys, command);
+    if (language) {
+      return `programs in ${language}; use commands of the host, such as \`awk\`, or a script for bash`;
+    }
+  }
+  return undefined;
+}
+
+function configure({ conf, log }: JobTool, line: CommandLine): void {
+  const deprecated = { file: 'generic option -files', jobconf: '-D' };
+  for (const [name, other] of Object.entries(deprecated)) {
+    const text = `-${name} option is deprecated, please use ${other} instead.`;
+    if (line.has(name)) log.warn(LOG, text);
+  }
+  const isMapOnly = line.get('reducer') === 'NONE';
+  const reduces = isMapOnly ? '0' : line.get('numReduceTasks');
+  if (reduces !== undefined) conf.set('mapreduce.job.reduces', reduces);
+  for (const pair of ['cmdenv', 'jobconf'].flatMap((name) => line.values(name))) {
+    const [name = '', value = ''] = pair.split(/=(.*)/s);
+    conf.set(name, value);
+  }
+}
+
+const LANGUAGE = /\b(?:python|perl|ruby|php|node|Rscript)(?=[\d.]*\b)/;
+
+/** The language of a program that hosts here cannot run: `python3 map.py`, or a file that begins so. */
+function languageOf(sys: System, command: string): string | undefined {
+  const [program = ''] = command.trim().split(/\s+/);
+  const path = resolvePath(sys.cwd, program);
+  const head = sys.disk.exists(path) ? sys.disk.readText(path).split('\n', 1)[0]! : '';
+  return LANGUAGE.exec(head.startsWith('#!') ? head : program)?.[0];
+}

@@ -1,0 +1,93 @@
+/** Keys of MapReduce jobs. */
+
+import {
+  bool,
+  choice,
+  float,
+  hadoopKeys,
+  hadoopSite,
+  int,
+  list,
+  ms,
+  text,
+} from '../hadoop-common/door.ts';
+import names from './known-keys.json' with { type: 'json' };
+
+export const mapredKeys = hadoopKeys('mapred-site.xml', {
+  'mapreduce.framework.name': choice(
+    ['local', 'classic', 'yarn', 'yarn-tez'],
+    'local',
+    'where jobs run: on YARN, or in their client',
+  ),
+  'yarn.app.mapreduce.am.staging-dir': text(
+    '/tmp/hadoop-yarn/staging',
+    'folder in HDFS for the files of jobs',
+  ),
+  'yarn.app.mapreduce.am.resource.mb': int(1_536, 'memory of the ApplicationMaster'),
+  'yarn.app.mapreduce.am.resource.cpu-vcores': int(1, 'cores of the ApplicationMaster'),
+  'yarn.app.mapreduce.am.env': text('', 'environment of the ApplicationMaster'),
+  'mapreduce.map.env': text('', 'environment of map tasks'),
+  'mapreduce.reduce.env': text('', 'environment of reduce tasks'),
+  'mapreduce.application.classpath': list(
+    '$HADOOP_MAPRED_HOME/share/hadoop/mapreduce/*,$HADOOP_MAPRED_HOME/share/hadoop/mapreduce/lib/*',
+    'class path of tasks; without a set HADOOP_MAPRED_HOME the ApplicationMaster is not found',
+  ),
+  'mapreduce.map.memory.mb': int(-1, 'memory of a map task; -1 means what its heap needs, or 1024'),
+  'mapreduce.reduce.memory.mb': int(
+    -1,
+    'memory of a reduce task; -1 means what its heap needs, or 1024',
+  ),
+  'mapreduce.map.cpu.vcores': int(1, 'cores of a map task'),
+  'mapreduce.reduce.cpu.vcores': int(1, 'cores of a reduce task'),
+  'mapreduce.map.maxattempts': int(4, 'attempts of a map task'),
+  'mapreduce.reduce.maxattempts': int(4, 'attempts of a reduce task'),
+  'mapreduce.am.max-attempts': int(2, 'attempts of the ApplicationMaster'),
+  'mapreduce.job.reduces': int(1, 'reduce tasks of a job that does not set them'),
+  'mapreduce.job.queuename': text('default', 'queue of a job'),
+  'mapreduce.job.reduce.slowstart.completedmaps': float(
+    0.05,
+    'part of the maps that must be done before reduce tasks start',
+  ),
+  'mapreduce.task.timeout': ms(600_000, 'time without progress after which a task is killed'),
+  'mapreduce.client.progressmonitor.pollinterval': ms(
+    1_000,
+    'time between two lines about the progress of a job',
+  ),
+  'mapreduce.jobhistory.address': text('0.0.0.0:10020', 'address of the JobHistoryServer'),
+  'mapreduce.jobhistory.keytab': text(
+    undefined,
+    'key table with which the JobHistoryServer logs in to Kerberos',
+  ),
+  'mapreduce.jobhistory.principal': text(undefined, 'principal of the JobHistoryServer'),
+  'mapreduce.jobhistory.webapp.address': text('0.0.0.0:19888', 'its web pages'),
+  'mapreduce.jobhistory.done-dir': text(
+    '${yarn.app.mapreduce.am.staging-dir}/history/done',
+    'folder in HDFS where it keeps finished jobs',
+  ),
+  'mapreduce.jobhistory.intermediate-done-dir': text(
+    '${yarn.app.mapreduce.am.staging-dir}/history/done_intermediate',
+    'folder in HDFS where ApplicationMasters leave them',
+  ),
+  'mapreduce.jobhistory.move.interval-ms': ms(
+    180_000,
+    'time between two searches for finished jobs; a question about a job causes one, too',
+  ),
+  'mapreduce.map.speculative': bool(true, 'whether slow tasks run twice', { inert: true }),
+  'yarn.app.mapreduce.am.command-opts': text(
+    '-Xmx1024m',
+    'options of Java; `-Xmx` counts against the virtual memory of the container',
+  ),
+  'mapred.child.java.opts': text('', 'options of Java for tasks that have none of their own'),
+  'mapreduce.job.heap.memory-mb.ratio': float(0.8, 'part of the memory of a task that is its heap'),
+  'mapreduce.job.tags': list('', 'tags by which `yarn application -list -appTags` finds the job'),
+  'mapreduce.map.java.opts': text(
+    '',
+    'options of Java; `-Xmx` counts against the virtual memory of the container',
+  ),
+  'mapreduce.reduce.java.opts': text(
+    '',
+    'options of Java; `-Xmx` counts against the virtual memory of the container',
+  ),
+});
+
+export const MAPRED_SITE = hadoopSite('mapred-site.xml', mapredKeys, names);

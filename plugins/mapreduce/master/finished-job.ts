@@ -1,0 +1,90 @@
+/** The last work of `JobHistoryEventHandler`: leaves a finished job for the JobHistoryServer. */
+
+import { writeHadoopXml } from '../../../core/plugin/index.ts';
+import { type HadoopProcess, userOf } from '../../hadoop-common/door.ts';
+import type { DistributedFileSystem } from '../../hdfs-ha/door.ts';
+import { sumOf } from '../counters.ts';
+import { createFolder, intermediateFolder, PERMISSION } from '../history/folders.ts';
+import { fileNameOf, type JobRecord } from '../history/job-record.ts';
+import { mapredKeys } from '../keys.ts';
+import type { TaskReport } from '../protocols/mr-client-protocol.ts';
+import type { Job } from './job.ts';
+import { countersOf, taskReportOf } from './job-report.ts';
+import type { Task } from './task.ts';
+
+const LOG = 'jobhistory.JobHistoryEventHandler';
+const OVER = ['SUCCEEDED', 'FAILED', 'KILLED'];
+const ADDRESS = 'mapreduce.jobhistory.address';
+
+/**
+ * Whether a JobHistoryServer can be there: its address is configured, or it runs on this host. The
+ * real ApplicationMaster always writes the files.
+ */
+export function hasHistoryServer({ conf, sys }: HadoopProcess): boolean {
+  const isConfigured = [...conf.written()].some(([name]) => name === ADDRESS);
+  return isConfigured || sys.processes().some(({ program }) => program === 'JobHistoryServer');
+}
+
+/** @param folder the staging folder of the job. @throws JavaException */
+export async function leaveHistory(
+  { sys, conf, log }: HadoopProcess,
+  fs: DistributedFileSystem,
+  folder: string,
+  job: Job,
+  startedAt: number,
+): Promise<void> {
+  const { jobId, end = 'FAILED', maps, reduces } = job;
+  const isSuccessful = end === 'SUCCEEDED';
+  const user = userOf(sys);
+  const now = sys.clock.wall();
+  const record: JobRecord = {
+    jobId,
+    submittedAt: Number(sys.env.get('APP_SUBMIT_TIME_ENV') ?? startedAt),
+    user,
+    name: conf.get('mapreduce.job.name') ?? '',
+    finishedAt: now,
+    maps: isSuccessful ? maps.length : 0,
+    reduces: isSuccessful ? reduces.length : 0,
+    state: end,
+    queue: conf.read(mapredKeys['mapreduce.job.queuename']),
+    startedAt,
+    jobFile: fs.qualify(`${folder}/job.xml`),
+    diagnostics: job.diagnostics,
+    tasks: job.tasks.map((task) => stopped(taskReportOf(task), now)),
+    events: job.events,
+    ...(isSuccessful
+      ? { counters: { map: sum(maps), reduce: sum(reduces), total: countersOf(job, conf) } }
+      : {}),
+  };
+  const own = `${intermediateFolder(conf)}/${user}`;
+  await createFolder(fs, intermediateFolder(conf), PERMISSION.intermediate);
+  await createFolder(fs, own, PERMISSION.done);
+  const { tasks, events, counters, ...summary } = record;
+  // The server looks for the last one.
+  const files = {
+    [`${jobId}.summary`]: JSON.stringify(summary),
+    [`${jobId}_conf.xml`]: writeHadoopXml(conf.written()),
+    [fileNameOf(record)]: JSON.stringify(record),
+  };
+  for (const [name, content] of Object.entries(files)) {
+    const path = `${own}/${name}`;
+    const file = await fs.create(`${path}_tmp`, { overwrite: true });
+    await file.write(new TextEncoder().encode(content));
+    await file.close();
+    await fs.setPermission(`${path}_tmp`, PERMISSION.file);
+    await fs.rename(`${path}_tmp`, path);
+    log.info(LOG, `Moved tmp to done: ${fs.qualify(`${path}_tmp`)} to ${fs.qualify(path)}`);
+  }
+}
+
+/** What had not ended before the job was killed with it. */
+function stopped(task: TaskReport, now: number): TaskReport {
+  const isOver = ({ state }: { readonly state: string }) => OVER.includes(state);
+  const attempts = task.attempts.map((one) =>
+    isOver(one) ? one : { ...one, state: 'KILLED' as const, endedAt: now },
+  );
+  return isOver(task) ? task : { ...task, state: 'KILLED', endedAt: now, attempts };
+}
+
+const sum = (tasks: readonly Task[]) =>
+  sumOf(tasks.flatMap(({ successful }) => (successful ? [successful.counters] : [])));

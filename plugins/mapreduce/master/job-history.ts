@@ -1,0 +1,71 @@
+/**
+ * `JobHistoryEventHandler`: writes finished tasks to `…_1.jhist` in the staging folder. If the
+ * ApplicationMaster fails, the next one reads them and does not repeat their work.
+ */
+
+import { JavaException } from '../../hadoop-common/door.ts';
+import type { DFSOutputStream, DistributedFileSystem } from '../../hdfs-ha/door.ts';
+import type { Container } from '../../yarn-ha/door.ts';
+import type { Counters } from '../counters.ts';
+import type { TaskAttempt } from './task.ts';
+
+/** A line of the file. */
+export interface FinishedTask {
+  /** The id of the attempt that succeeded. */
+  readonly id: string;
+  readonly container: Container | undefined;
+  readonly startedAt: number;
+  readonly endedAt: number;
+  readonly counters: Counters;
+}
+
+export class JobHistory {
+  private file: DFSOutputStream | undefined;
+  private written: Promise<void> = Promise.resolve();
+
+  /** @param folder the staging folder of the job */
+  constructor(
+    private readonly fs: DistributedFileSystem,
+    private readonly folder: string,
+    private readonly jobId: string,
+  ) {}
+
+  async open(applicationAttempt: number): Promise<void> {
+    this.file = await this.fs.create(this.pathOf(applicationAttempt), { overwrite: true });
+  }
+
+  add({ id, container, startedAt, endedAt, counters }: TaskAttempt): void {
+    const line: FinishedTask = { id, container, startedAt, endedAt, counters };
+    const bytes = new TextEncoder().encode(`${JSON.stringify(line)}\n`);
+    this.written = this.written.then(() => this.append(bytes));
+  }
+
+  /** Without the history, the next attempt repeats the task. */
+  private async append(bytes: Uint8Array): Promise<void> {
+    try {
+      await this.file?.write(bytes);
+      await this.file?.hflush();
+    } catch (error) {
+      if (!(error instanceof JavaException)) throw error;
+      this.file = undefined;
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.written;
+    await this.file?.close();
+  }
+
+  /** What the ApplicationMaster before this one has written. */
+  async read(applicationAttempt: number): Promise<readonly FinishedTask[]> {
+    const path = this.pathOf(applicationAttempt - 1);
+    if (!(await this.fs.status(path))) return [];
+    const text = new TextDecoder().decode(await (await this.fs.open(path)).read());
+    const lines = text.split('\n').slice(0, -1);
+    return lines.map((line) => JSON.parse(line) as FinishedTask);
+  }
+
+  private pathOf(applicationAttempt: number): string {
+    return `${this.folder}/${this.jobId}_${applicationAttempt}.jhist`;
+  }
+}

@@ -1,0 +1,105 @@
+/** What the client of a job hears: its progress and its counters. */
+
+import type { Configuration } from '../../hadoop-common/door.ts';
+import { type Counters, sumOf } from '../counters.ts';
+import { mapredKeys } from '../keys.ts';
+import type { JobReport, TaskReport } from '../protocols/mr-client-protocol.ts';
+import type { Job } from './job.ts';
+import type { Task, TaskAttempt } from './task.ts';
+import { memoryOf } from './task-size.ts';
+
+/** @param isUnregistered until then, the job counts as running */
+export function reportOf(job: Job, isUnregistered: boolean): JobReport {
+  const isKilled = job.end === 'KILLED';
+  return {
+    state: isUnregistered && job.end ? job.end : 'RUNNING',
+    mapProgress: isKilled ? 1 : averageOf(job.maps),
+    reduceProgress: isKilled ? 1 : averageOf(job.reduces),
+    diagnostics: job.diagnostics,
+  };
+}
+
+export function taskReportOf(task: Task): TaskReport {
+  const attempts = task.attempts.map(({ id, state, host, startedAt, endedAt, diagnostics }) => {
+    return { attemptId: id, state, host, startedAt, endedAt, diagnostics };
+  });
+  return {
+    taskId: task.text,
+    state: task.state,
+    startedAt: attempts.find(({ startedAt }) => startedAt > 0)?.startedAt ?? 0,
+    endedAt: Math.max(0, ...attempts.map(({ endedAt }) => endedAt)),
+    hosts: task.split?.hosts ?? [],
+    attempts,
+  };
+}
+
+/** Maps and reduce tasks have the same weight. */
+export function progressOf({ maps, reduces }: Job): number {
+  return (averageOf(maps) + averageOf(reduces)) / (reduces.length > 0 ? 2 : 1);
+}
+
+function averageOf(tasks: readonly Task[]): number {
+  if (tasks.length === 0) return 0;
+  return tasks.reduce((sum, { progress }) => sum + progress, 0) / tasks.length;
+}
+
+/** Before the end of the first attempt, nothing has taken time. */
+export function countersOf({ maps, reduces, tasks, end }: Job, conf: Configuration): Counters {
+  const attempts = tasks.flatMap((task) => task.attempts);
+  if (!end && !attempts.some(({ isOver }) => isOver)) return launched('map', startedOf(maps));
+  const successful = tasks.flatMap(({ successful: one }) => (one ? [one.counters] : []));
+  return sumOf([
+    countTasks('map', maps, conf),
+    reduces.some(({ attempts }) => attempts.some(({ startedAt }) => startedAt > 0))
+      ? countTasks('reduce', reduces, conf)
+      : { ...killedOf(reduces), 'Total time spent by all reduces in occupied slots (ms)': 0 },
+    ...successful,
+  ]);
+}
+
+/** Reduce tasks that were killed before they ran. */
+function killedOf(reduces: readonly Task[]): Counters {
+  const killed = reduces.filter(({ state }) => state === 'KILLED').length;
+  return killed > 0 ? { 'Killed reduce tasks': killed } : {};
+}
+
+function countTasks(kind: 'map' | 'reduce', tasks: readonly Task[], conf: Configuration): Counters {
+  const started = startedOf(tasks);
+  const ms = started.reduce((sum, { startedAt, endedAt }) => {
+    return sum + Math.max(0, endedAt - startedAt);
+  }, 0);
+  const cores = conf.read(mapredKeys[`mapreduce.${kind}.cpu.vcores`]);
+  const memoryMb = memoryOf(kind, conf);
+  return {
+    ...launched(kind, started),
+    [`Total time spent by all ${kind}s in occupied slots (ms)`]: ms,
+    [`Total time spent by all ${kind} tasks (ms)`]: ms,
+    [`Total vcore-milliseconds taken by all ${kind} tasks`]: ms * cores,
+    [`Total megabyte-milliseconds taken by all ${kind} tasks`]: ms * memoryMb,
+  };
+}
+
+const startedOf = (tasks: readonly Task[]): readonly TaskAttempt[] =>
+  tasks.flatMap(({ attempts }) => attempts).filter(({ startedAt }) => startedAt > 0);
+
+function launched(kind: 'map' | 'reduce', started: readonly TaskAttempt[]): Counters {
+  const inState = (state: TaskAttempt['state']) =>
+    started.filter((one) => one.state === state).length;
+  const counts = {
+    [`Failed ${kind} tasks`]: inState('FAILED'),
+    [`Killed ${kind} tasks`]: inState('KILLED'),
+    [`Launched ${kind} tasks`]: started.length,
+    ...(kind === 'map' ? placesOf(started) : {}),
+  };
+  return Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
+}
+
+function placesOf(maps: readonly TaskAttempt[]): Counters {
+  const count = (isSo: (hosts: readonly string[], host: string) => boolean) =>
+    maps.filter(({ task, host }) => isSo(task.split?.hosts ?? [], host)).length;
+  return {
+    'Other local map tasks': count((hosts) => hosts.length === 0),
+    'Data-local map tasks': count((hosts, host) => hosts.includes(host)),
+    'Rack-local map tasks': count((hosts, host) => hosts.length > 0 && !hosts.includes(host)),
+  };
+}

@@ -1,0 +1,185 @@
+/** `JobImpl`: the tasks of a job, what happens when one ends, and what clients hear about it. */
+
+import type { HadoopProcess } from '../../hadoop-common/door.ts';
+import { SHUFFLE_PORT } from '../../yarn-ha/door.ts';
+import type { Counters } from '../counters.ts';
+import { parseTaskAttemptId } from '../ids.ts';
+import { mapredKeys } from '../keys.ts';
+import type { CompletionEvent, JobState } from '../protocols/mr-client-protocol.ts';
+import type { FinishedTask } from './job-history.ts';
+import type { AttemptState, Task, TaskAttempt } from './task.ts';
+
+/** Reports of reduce tasks after which the output of a map counts as lost. */
+const MAX_FETCH_FAILURES = 3;
+
+/** What the job asks of the rest of the ApplicationMaster. */
+interface Workers {
+  /** @param isUrgent whether an earlier attempt has failed */
+  request(attempt: TaskAttempt, isUrgent: boolean): void;
+  /** Ends a container that is not needed any more. */
+  stop(attempt: TaskAttempt): void;
+  /** A task has succeeded. */
+  completed(attempt: TaskAttempt): void;
+}
+
+export class Job {
+  readonly events: CompletionEvent[] = [];
+  /** The final state, before the client may hear of it. */
+  end: Exclude<JobState, 'PREP' | 'RUNNING'> | undefined;
+  diagnostics = '';
+  private readonly fetchFailures = new Map<string, number>();
+  private finish: () => void = () => {};
+  /** Resolves when all tasks are done, or one of them has failed. */
+  readonly tasksEnded: Promise<void>;
+
+  constructor(
+    private readonly process: HadoopProcess,
+    readonly jobId: string,
+    readonly maps: readonly Task[],
+    readonly reduces: readonly Task[],
+    private readonly workers: Workers,
+  ) {
+    this.tasksEnded = process.sys.promise((resolve) => {
+      this.finish = () => resolve();
+    });
+  }
+
+  get tasks(): readonly Task[] {
+    return [...this.maps, ...this.reduces];
+  }
+
+  get completedMaps(): number {
+    return this.maps.filter(({ successful }) => successful).length;
+  }
+
+  start(): void {
+    for (const task of this.tasks)
+      if (!task.successful) this.workers.request(task.addAttempt(), false);
+    this.check();
+  }
+
+  attempt(id: string): TaskAttempt | undefined {
+    return this.tasks.flatMap(({ attempts }) => attempts).find((one) => one.id === id);
+  }
+
+  // --- attempts ------------------------------------------------------------------------------
+
+  succeeded(attempt: TaskAttempt, counters: Counters): void {
+    if (attempt.isOver) return;
+    attempt.counters = counters;
+    attempt.progress = 1;
+    this.move(attempt, 'SUCCEEDED');
+    const { log } = this.process;
+    log.info('impl.TaskImpl', `Task succeeded with attempt ${attempt.id}`);
+    const done = this.tasks.filter(({ successful }) => successful).length;
+    log.info('impl.JobImpl', `Num completed Tasks: ${done}`);
+    this.workers.completed(attempt);
+    this.check();
+  }
+
+  /** A task that succeeded under an earlier ApplicationMaster. */
+  recover({ id, container, startedAt, endedAt, counters }: FinishedTask): void {
+    const { type, number, attempt } = parseTaskAttemptId(id);
+    const recovered = (type === 'm' ? this.maps : this.reduces)[number]?.addAttempt(attempt);
+    if (!recovered) return;
+    recovered.container = container;
+    this.succeeded(recovered, counters);
+    Object.assign(recovered, { startedAt, endedAt });
+  }
+
+  /** The attempt counts: after too many the job fails. */
+  failed(attempt: TaskAttempt, why: string): void {
+    if (!attempt.isOver) this.repeat(attempt, 'FAILED', why);
+  }
+
+  /** The attempt was lost without its fault. */
+  killed(attempt: TaskAttempt, why: string): void {
+    if (!attempt.isOver) this.repeat(attempt, 'KILLED', why);
+  }
+
+  private repeat(attempt: TaskAttempt, state: 'FAILED' | 'KILLED', why: string): void {
+    const { conf, log } = this.process;
+    const { id, task } = attempt;
+    attempt.diagnostics.push(why);
+    log.info('impl.TaskAttemptImpl', `Diagnostics report from ${id}: ${why}`);
+    this.move(attempt, state);
+    this.workers.stop(attempt);
+    const key = task.isMap ? 'mapreduce.map.maxattempts' : 'mapreduce.reduce.maxattempts';
+    if (this.end) return;
+    if (task.failures < conf.read(mapredKeys[key])) {
+      this.workers.request(task.addAttempt(), state === 'FAILED');
+    } else this.fail(task);
+  }
+
+  /** A reduce task cannot fetch the output of a map. */
+  fetchFailed(mapAttemptId: string, reduce: TaskAttempt): void {
+    const map = this.attempt(mapAttemptId);
+    if (map?.state !== 'SUCCEEDED') return;
+    const failures = (this.fetchFailures.get(map.id) ?? 0) + 1;
+    this.fetchFailures.set(map.id, failures);
+    const running = this.reduces.filter(({ attempts }) =>
+      attempts.some(({ state }) => state === 'RUNNING'),
+    );
+    if (failures < MAX_FETCH_FAILURES || failures < running.length / 2) return;
+    this.process.log.info(
+      'impl.JobImpl',
+      `Too many fetch-failures for output of task attempt: ${map.id} ... raising fetch failure to map`,
+    );
+    const event = this.events.findIndex(({ attemptId }) => attemptId === map.id);
+    this.events[event] = { ...this.events[event]!, status: 'OBSOLETE' };
+    const reporter = `Last failure reported by ${reduce.id} from host ${reduce.host}`;
+    this.repeat(map, 'FAILED', `Too many fetch failures. Failing the attempt. ${reporter}`);
+  }
+
+  move(attempt: TaskAttempt, to: AttemptState): void {
+    const { log, sys } = this.process;
+    const text = `${attempt.id} TaskAttempt Transitioned from ${attempt.state} to ${to}`;
+    log.info('impl.TaskAttemptImpl', text);
+    attempt.state = to;
+    if (to === 'ASSIGNED') attempt.startedAt = sys.clock.wall();
+    if (!attempt.isOver) return;
+    attempt.endedAt = sys.clock.wall();
+    const status = to as CompletionEvent['status'];
+    const shuffleAddress = `${attempt.host}:${SHUFFLE_PORT}`;
+    this.events.push({ attemptId: attempt.id, status, shuffleAddress });
+  }
+
+  // --- the end -------------------------------------------------------------------------------
+
+  /** @param user who asks for it, and from where */
+  kill(user: string): void {
+    if (this.end) return;
+    const running = this.tasks.flatMap(({ attempts }) => attempts).filter((one) => !one.isOver);
+    const why = `Kill job ${this.jobId} received from ${user}`;
+    this.conclude('KILLED', `${why}\nJob received Kill while in RUNNING state.\n`);
+    for (const attempt of running) this.move(attempt, 'KILLED');
+  }
+
+  private check(): void {
+    if (!this.end && this.tasks.every(({ successful }) => successful)) this.conclude('SUCCEEDED');
+  }
+
+  private fail(task: Task): void {
+    const failed = (tasks: readonly Task[]) => tasks.filter((one) => one === task).length;
+    const counts = `failedMaps:${failed(this.maps)} failedReduces:${failed(this.reduces)} killedMaps:0 killedReduces: 0`;
+    this.conclude('FAILED', `Task failed ${task.text}\nJob failed as tasks failed. ${counts}\n`);
+  }
+
+  /** The tasks are done, but their output was not committed. */
+  revoke(diagnostics: string): void {
+    this.end = 'FAILED';
+    this.diagnostics = diagnostics;
+  }
+
+  /** Ends the job and stops what still runs. */
+  conclude(end: NonNullable<Job['end']>, diagnostics = ''): void {
+    if (this.end) return;
+    this.end = end;
+    this.diagnostics = diagnostics;
+    if (diagnostics) this.process.log.info('impl.JobImpl', diagnostics.trimEnd());
+    for (const attempt of this.tasks.flatMap(({ attempts }) => attempts)) {
+      if (!attempt.isOver) this.workers.stop(attempt);
+    }
+    this.finish();
+  }
+}

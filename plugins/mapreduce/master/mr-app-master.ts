@@ -1,0 +1,305 @@
+/** `MRAppMaster`: runs one job, from its registration with the ResourceManager to its committed output. */
+
+import type { RoleDefinition, System } from '../../../core/plugin/index.ts';
+import {
+  type HadoopProcess,
+  ioException,
+  JavaException,
+  parseAddress,
+  RpcServer,
+  type Served,
+  userOf,
+} from '../../hadoop-common/door.ts';
+import { DistributedFileSystem } from '../../hdfs-ha/door.ts';
+import type { Container } from '../../yarn-ha/door.ts';
+import {
+  applicationIdText,
+  attemptIdText,
+  parseContainerId,
+  yarnKeys,
+} from '../../yarn-ha/door.ts';
+import { findsMainClass } from '../class-path.ts';
+import { cachedFiles } from '../client/job-files.ts';
+import { localResource } from '../client/master-submission.ts';
+import { containerProcess } from '../container-process.ts';
+import { jobIdOf } from '../ids.ts';
+import { readSplitInfo } from '../io/split.ts';
+import { mapredKeys } from '../keys.ts';
+import { OutputCommitter } from '../output-committer.ts';
+import { MR_CLIENT_PROTOCOL, type MRClientProtocol } from '../protocols/mr-client-protocol.ts';
+import {
+  TASK_UMBILICAL_PROTOCOL,
+  type TaskUmbilicalProtocol,
+} from '../protocols/task-umbilical-protocol.ts';
+import { ContainerAllocator } from './container-allocator.ts';
+import { ContainerLauncher } from './container-launcher.ts';
+import { hasHistoryServer, leaveHistory } from './finished-job.ts';
+import { Job } from './job.ts';
+import { JobHistory } from './job-history.ts';
+import { countersOf, reportOf, taskReportOf } from './job-report.ts';
+import { Task, type TaskAttempt } from './task.ts';
+import { TaskListener } from './task-listener.ts';
+
+const LOG = 'app.MRAppMaster';
+/** Clients can still ask for the result for this long. */
+const LINGER_MS = 5_000;
+const SECOND_MS = 1_000;
+const SILENCE_CHECK_MS = 30_000;
+/** A second ApplicationMaster numbers attempts of tasks from 1000. */
+const ATTEMPTS_OF_A_MASTER = 1_000;
+/** Empty files in the staging folder. */
+const COMMIT = { started: 'COMMIT_STARTED', ended: 'COMMIT_SUCCESS' } as const;
+
+/** Only the commit of files can be repeated. */
+const INTERRUPTED =
+  'Job commit from a prior MRAppMaster attempt is potentially in progress. Preventing multiple commit executions';
+
+export const mrAppMaster: RoleDefinition = {
+  summary: 'The ApplicationMaster of a MapReduce job: gets containers, and runs tasks in them',
+  states: ['running', 'committing', 'ended'],
+  jvm: true,
+  startup: { minMs: 1_500, maxMs: 2_500 },
+  startedWith: 'yarn jar',
+  async main(sys: System): Promise<number> {
+    const containerId = sys.env.get('CONTAINER_ID');
+    if (containerId === undefined) return sys.fail(1, 'MRAppMaster: CONTAINER_ID is null');
+    if (!findsMainClass(sys)) return 1;
+    const process = containerProcess(sys);
+    return hasWebAddresses(process) ? new MRAppMaster(process, containerId).run() : 1;
+  },
+};
+
+/**
+ * Its web pages need the web address of every id in `yarn.resourcemanager.ha.rm-ids`; a host name is not
+ * enough. Without pages it has no port to register with, and ends.
+ */
+function hasWebAddresses({ conf, log }: HadoopProcess): boolean {
+  const isHttps = conf.get('yarn.http.policy') === 'HTTPS_ONLY';
+  const key = `yarn.resourcemanager.webapp${isHttps ? '.https' : ''}.address`;
+  const ids = conf.read(yarnKeys['yarn.resourcemanager.ha.rm-ids']);
+  if (ids.every((id) => conf.get(`${key}.${id}`) !== undefined)) return true;
+  const failure = (where: string) =>
+    new JavaException('java.lang.NullPointerException', `\n\tat org.apache.hadoop.${where}`);
+  log.error(
+    'client.MRClientService',
+    'Webapps failed to start. Ignoring for now:',
+    failure('yarn.server.webproxy.amfilter.AmFilterInitializer.initFilter'),
+  );
+  const why = failure('mapreduce.v2.app.client.MRClientService.getHttpPort');
+  log.error('rm.RMCommunicator', 'Exception while registering', why);
+  log.error(LOG, 'Error starting MRAppMaster', why);
+  return false;
+}
+
+class MRAppMaster {
+  private readonly attemptId: string;
+  /** From 1. */
+  private readonly attempt: number;
+  private readonly jobId: string;
+  private readonly fs: DistributedFileSystem;
+  /** The staging folder. */
+  private readonly folder: string;
+  private readonly committer: OutputCommitter | undefined;
+  private readonly history: JobHistory;
+  private readonly server: RpcServer;
+  private readonly allocator: ContainerAllocator;
+  private launcher: ContainerLauncher | undefined;
+  private job!: Job;
+  private isUnregistered = false;
+  private startedAt = 0;
+
+  constructor(
+    private readonly process: HadoopProcess,
+    containerId: string,
+  ) {
+    const { sys, conf, log } = process;
+    const id = parseContainerId(containerId);
+    this.attemptId = attemptIdText(id);
+    this.attempt = id.attempt;
+    this.jobId = jobIdOf(applicationIdText(id));
+    log.info(LOG, `Created MRAppMaster for application ${this.attemptId}`);
+    this.fs = DistributedFileSystem.of(sys, conf);
+    const staging = conf.read(mapredKeys['yarn.app.mapreduce.am.staging-dir']);
+    this.folder = `${staging}/${userOf(sys)}/.staging/${this.jobId}`;
+    this.committer = OutputCommitter.of(this.fs, conf, this.attempt);
+    this.history = new JobHistory(this.fs, this.folder, this.jobId);
+    this.server = new RpcServer(sys, { name: '0.0.0.0', port: 0, handlers: 30 });
+    this.server.start();
+    const { host } = sys;
+    const address = {
+      attemptId: this.attemptId,
+      host: host.name,
+      rpcPort: this.server.port,
+      trackingUrl: `http://${host.name}:${this.server.port}`,
+    };
+    this.allocator = new ContainerAllocator(process, address, (attempt, container) => {
+      void this.launch(attempt, container);
+    });
+  }
+
+  async run(): Promise<number> {
+    const { sys } = this.process;
+    const [maps, reduces] = await this.readTasks();
+    this.job = new Job(this.process, this.jobId, maps, reduces, {
+      request: (attempt, isUrgent) => this.allocator.request(attempt, isUrgent),
+      stop: (attempt) => {
+        this.allocator.withdraw(attempt);
+        void this.launcher?.stop(attempt);
+      },
+      completed: (attempt) => this.history.add(attempt),
+    });
+    this.serve();
+    await this.allocator.register();
+    this.startedAt = sys.clock.wall();
+    if (await this.exists(COMMIT.ended)) this.job.conclude('SUCCEEDED');
+    else if (!this.committer && (await this.exists(COMMIT.started))) {
+      this.job.conclude('FAILED', INTERRUPTED);
+    } else {
+      await this.runTasks();
+      if (this.job.end === 'SUCCEEDED') await this.commit();
+    }
+    await this.finish();
+    sys.state('ended');
+    await sys.sleep(LINGER_MS);
+    return 0;
+  }
+
+  // --- preparation ---------------------------------------------------------------------------
+
+  private async readTasks(): Promise<[Task[], Task[]]> {
+    const { conf } = this.process;
+    const info = await (await this.fs.open(`${this.folder}/job.splitmetainfo`)).read();
+    const { length = 0 } = (await this.fs.status(`${this.folder}/job.split`)) ?? {};
+    const { jobId } = this;
+    const first = (this.attempt - 1) * ATTEMPTS_OF_A_MASTER;
+    const maps = readSplitInfo(info, length).map(
+      (split, number) => new Task({ jobId, type: 'm', number }, split, first),
+    );
+    const count = conf.read(mapredKeys['mapreduce.job.reduces']);
+    const reduces = Array.from(
+      { length: count },
+      (_, number) => new Task({ jobId, type: 'r', number }, undefined, first),
+    );
+    return [maps, reduces];
+  }
+
+  private serve(): void {
+    const { job, process, attempt, allocator } = this;
+    const listener = new TaskListener(process, job, attempt, () => allocator.isInTouch);
+    this.server.serve<TaskUmbilicalProtocol>(TASK_UMBILICAL_PROTOCOL, listener);
+    const client: Served<MRClientProtocol> = {
+      getJobReport: () => reportOf(job, this.isUnregistered),
+      getCounters: () => countersOf(job, process.conf),
+      getTaskAttemptCompletionEvents: ({ from, max }) => job.events.slice(from, from + max),
+      getDiagnostics: ({ attemptId }) => job.attempt(attemptId)?.diagnostics ?? [],
+      getTaskReports: ({ type }) => (type === 'm' ? job.maps : job.reduces).map(taskReportOf),
+      killJob: (_, { user, address }) => {
+        job.kill(`${user} (auth:SIMPLE) at ${address}`);
+        return null;
+      },
+    };
+    this.server.serve<MRClientProtocol>(MR_CLIENT_PROTOCOL, client);
+    const check = () => {
+      listener.endSilent();
+      process.sys.timer(SILENCE_CHECK_MS, check);
+    };
+    check();
+  }
+
+  // --- work ----------------------------------------------------------------------------------
+
+  private async runTasks(): Promise<void> {
+    const { sys, log } = this.process;
+    sys.state('running');
+    const resources = await Promise.all(
+      ['job.jar', 'job.xml'].map((name) => localResource(this.fs, this.folder, name)),
+    );
+    resources.push(...(await cachedFiles(this.fs, this.process.conf)));
+    this.launcher = new ContainerLauncher(this.process, this.server.port, resources);
+    if (this.committer) {
+      const finished = await this.history.read(this.attempt);
+      if (this.attempt > 1) log.info(LOG, `Read completed tasks from history ${finished.length}`);
+      await this.history.open(this.attempt);
+      for (const one of finished) this.job.recover(one);
+      await this.committer.setupJob();
+    }
+    if (!this.job.end) this.job.start();
+    this.allocator.run(this.job).catch((error: unknown) => this.leave(error));
+    await this.job.tasksEnded;
+  }
+
+  /** The ResourceManager does not know this attempt any more, or cannot be reached. */
+  private leave(error: unknown): never {
+    const why = ioException(error);
+    this.process.log.error('rm.RMCommunicator', 'ERROR IN CONTACTING RM. ', why);
+    this.process.sys.exit(1);
+  }
+
+  private async launch(attempt: TaskAttempt, container: Container): Promise<void> {
+    attempt.container = container;
+    this.job.move(attempt, 'ASSIGNED');
+    try {
+      await this.launcher?.launch(attempt);
+      // From now on its silence counts, whether its process ever asks for the task or not.
+      attempt.heardAt = this.process.sys.clock.monotonic();
+      if (!attempt.isOver) this.job.move(attempt, 'RUNNING');
+    } catch (error) {
+      const why = ioException(error).text;
+      this.job.failed(attempt, `Container launch failed for ${container.containerId} : ${why}`);
+    }
+  }
+
+  // --- the end -------------------------------------------------------------------------------
+
+  /** Two files tell the next attempt whether the output was committed. */
+  private async commit(): Promise<void> {
+    const { sys } = this.process;
+    sys.state('committing');
+    try {
+      while (!this.allocator.isInTouch) await sys.sleep(SECOND_MS);
+      await this.touch(COMMIT.started);
+      await this.committer?.commitJob();
+      await this.touch(COMMIT.ended);
+    } catch (error) {
+      this.job.revoke(`Job commit failed: ${ioException(error).text}`);
+    }
+  }
+
+  private async finish(): Promise<void> {
+    const { end = 'FAILED', diagnostics } = this.job;
+    const { log, sys } = this.process;
+    log.info(LOG, 'Job finished cleanly, recording last MRAppMaster retry');
+    if (end !== 'SUCCEEDED') await this.committer?.abortJob();
+    this.allocator.stop();
+    await this.history.close();
+    await this.leaveHistory();
+    const { host, port } = parseAddress(
+      this.process.conf.read(mapredKeys['mapreduce.jobhistory.webapp.address']),
+    );
+    const server = host === '0.0.0.0' ? sys.host.name : host;
+    const page = `http://${server}:${port}/jobhistory/job/${this.jobId}`;
+    await this.allocator.unregister(end, diagnostics, page);
+    this.isUnregistered = true;
+    log.info(LOG, `Deleting staging directory ${this.fs.uri} ${this.folder}`);
+    await this.fs.delete(this.folder, true);
+  }
+
+  /** The job has ended as it has, with or without its history. */
+  private async leaveHistory(): Promise<void> {
+    if (!hasHistoryServer(this.process)) return;
+    try {
+      await leaveHistory(this.process, this.fs, this.folder, this.job, this.startedAt);
+    } catch (error) {
+      const why = ioException(error);
+      this.process.log.error('jobhistory.JobHistoryEventHandler', 'Error writing History', why);
+    }
+  }
+
+  private async exists(name: string): Promise<boolean> {
+    return (await this.fs.status(`${this.folder}/${name}`)) !== undefined;
+  }
+
+  private async touch(name: string): Promise<void> {
+    await (await this.fs.create(`${this.folder}/${name}`, { overwrite: true })).close();
+  }
+}

@@ -1,0 +1,91 @@
+/** `TaskAttemptListenerImpl`: serves the tasks of a job. */
+
+import type { HadoopProcess, Served } from '../../hadoop-common/door.ts';
+import { mapredKeys } from '../keys.ts';
+import type { TaskUmbilicalProtocol } from '../protocols/task-umbilical-protocol.ts';
+import type { Job } from './job.ts';
+import type { TaskAttempt } from './task.ts';
+
+const LOG = 'mapred.TaskAttemptListenerImpl';
+type Protocol = Served<TaskUmbilicalProtocol>;
+
+export class TaskListener implements Protocol {
+  constructor(
+    private readonly process: HadoopProcess,
+    private readonly job: Job,
+    private readonly applicationAttempt: number,
+    private readonly isInTouch: () => boolean,
+  ) {}
+
+  getTask: Protocol['getTask'] = ({ attemptId }) => {
+    const attempt = this.alive(attemptId);
+    if (!attempt) return null;
+    this.process.log.info(LOG, `JVM with ID: ${attemptId} given task: ${attemptId}`);
+    return {
+      split: attempt.task.split ?? null,
+      maps: this.job.maps.length,
+      applicationAttempt: this.applicationAttempt,
+    };
+  };
+
+  statusUpdate: Protocol['statusUpdate'] = ({ attemptId, progress }) => {
+    const attempt = this.alive(attemptId);
+    if (!attempt) return false;
+    attempt.progress = progress;
+    this.process.log.info(LOG, `Progress of TaskAttempt ${attemptId} is : ${progress}`);
+    return true;
+  };
+
+  getMapCompletionEvents: Protocol['getMapCompletionEvents'] = ({ from, max }) =>
+    this.job.events.filter(({ attemptId }) => attemptId.includes('_m_')).slice(from, from + max);
+
+  reportFetchFailure: Protocol['reportFetchFailure'] = ({ attemptId, mapAttemptId }) => {
+    const reduce = this.alive(attemptId);
+    if (reduce) this.job.fetchFailed(mapAttemptId, reduce);
+    return null;
+  };
+
+  canCommit: Protocol['canCommit'] = ({ attemptId }) => {
+    const attempt = this.alive(attemptId);
+    if (!attempt || !this.isInTouch()) return false;
+    const { task } = attempt;
+    if (!task.committer || task.committer.isOver) task.committer = attempt;
+    const answer = task.committer === attempt;
+    this.process.log.info(LOG, `Result of canCommit for ${attemptId}:${answer}`);
+    return answer;
+  };
+
+  done: Protocol['done'] = ({ attemptId, counters }) => {
+    this.process.log.info(LOG, `Done acknowledgment from ${attemptId}`);
+    const attempt = this.alive(attemptId);
+    if (attempt) this.job.succeeded(attempt, counters);
+    return null;
+  };
+
+  fatalError: Protocol['fatalError'] = ({ attemptId, message }) => {
+    this.process.log.fatal(LOG, `Task: ${attemptId} - exited : ${message}`);
+    const attempt = this.alive(attemptId);
+    if (attempt) this.job.failed(attempt, `Error: ${message}`);
+    return null;
+  };
+
+  /** `TaskHeartbeatHandler`: ends attempts that have been silent for too long. */
+  endSilent(): void {
+    const { conf, sys } = this.process;
+    const limitMs = conf.read(mapredKeys['mapreduce.task.timeout']);
+    if (limitMs <= 0) return;
+    const now = sys.clock.monotonic();
+    for (const attempt of this.job.tasks.flatMap(({ attempts }) => attempts)) {
+      if (attempt.state !== 'RUNNING' || now - attempt.heardAt <= limitMs) continue;
+      const seconds = Math.floor(limitMs / 1_000);
+      this.job.failed(attempt, `AttemptID:${attempt.id} Timed out after ${seconds} secs`);
+    }
+  }
+
+  private alive(attemptId: string): TaskAttempt | undefined {
+    const attempt = this.job.attempt(attemptId);
+    if (!attempt || attempt.isOver || this.job.end) return undefined;
+    attempt.heardAt = this.process.sys.clock.monotonic();
+    return attempt;
+  }
+}

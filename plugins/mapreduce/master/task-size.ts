@@ -1,0 +1,30 @@
+/** The memory of a task and the heap of its JVM. Each follows from the other if only one is set. */
+
+import type { Configuration } from '../../hadoop-common/door.ts';
+import { heapMbIn } from '../../yarn-ha/door.ts';
+import { mapredKeys } from '../keys.ts';
+
+const USUAL_MEMORY_MB = 1_024;
+
+type Kind = 'map' | 'reduce';
+
+const writtenOptions = (kind: Kind, conf: Configuration): string =>
+  conf.read(mapredKeys[`mapreduce.${kind}.java.opts`]) ||
+  conf.read(mapredKeys['mapred.child.java.opts']);
+
+const heapPart = (conf: Configuration): number =>
+  conf.read(mapredKeys['mapreduce.job.heap.memory-mb.ratio']);
+
+export function memoryOf(kind: Kind, conf: Configuration): number {
+  const memoryMb = conf.read(mapredKeys[`mapreduce.${kind}.memory.mb`]);
+  if (memoryMb > 0) return memoryMb;
+  const heapMb = heapMbIn(writtenOptions(kind, conf));
+  return heapMb ? Math.ceil(heapMb / heapPart(conf)) : USUAL_MEMORY_MB;
+}
+
+export function javaOptionsOf(kind: Kind, conf: Configuration): string {
+  const options = writtenOptions(kind, conf);
+  return options.includes('-Xmx')
+    ? options
+    : `${options} -Xmx${Math.ceil(memoryOf(kind, conf) * heapPart(conf))}m`;
+}

@@ -1,0 +1,92 @@
+/** `TaskImpl` and `TaskAttemptImpl`: a task of a job, and its attempts. */
+
+import type { Container } from '../../yarn-ha/door.ts';
+import type { Counters } from '../counters.ts';
+import { type TaskId, taskAttemptIdText, taskIdText } from '../ids.ts';
+import type { SplitInfo } from '../io/split.ts';
+import type { TaskState } from '../protocols/mr-client-protocol.ts';
+
+export type AttemptState =
+  | 'UNASSIGNED'
+  | 'ASSIGNED'
+  | 'RUNNING'
+  | 'SUCCEEDED'
+  | 'FAILED'
+  | 'KILLED';
+
+export class TaskAttempt {
+  readonly id: string;
+  state: AttemptState = 'UNASSIGNED';
+  container: Container | undefined;
+  /** From 0 to 1. */
+  progress = 0;
+  startedAt = 0;
+  endedAt = 0;
+  /** The last sign of life, by the monotonic clock. */
+  heardAt = 0;
+  counters: Counters = {};
+  readonly diagnostics: string[] = [];
+
+  constructor(
+    readonly task: Task,
+    number: number,
+  ) {
+    this.id = taskAttemptIdText(task.id, number);
+  }
+
+  get isOver(): boolean {
+    return this.state === 'SUCCEEDED' || this.state === 'FAILED' || this.state === 'KILLED';
+  }
+
+  get host(): string {
+    return this.container?.nodeId.split(':')[0] ?? '';
+  }
+}
+
+export class Task {
+  readonly attempts: TaskAttempt[] = [];
+  /** The only attempt that may write its output. */
+  committer: TaskAttempt | undefined;
+
+  /** @param firstAttempt a later ApplicationMaster numbers attempts from 1000, 2000, … */
+  constructor(
+    readonly id: TaskId,
+    readonly split: SplitInfo | undefined,
+    private readonly firstAttempt: number,
+  ) {}
+
+  get text(): string {
+    return taskIdText(this.id);
+  }
+
+  get isMap(): boolean {
+    return this.id.type === 'm';
+  }
+
+  get successful(): TaskAttempt | undefined {
+    return this.attempts.find(({ state }) => state === 'SUCCEEDED');
+  }
+
+  get failures(): number {
+    return this.attempts.filter(({ state }) => state === 'FAILED').length;
+  }
+
+  get state(): TaskState {
+    if (this.successful) return 'SUCCEEDED';
+    const has = (state: AttemptState) => this.attempts.some((one) => one.state === state);
+    if (has('RUNNING')) return 'RUNNING';
+    if (has('UNASSIGNED') || has('ASSIGNED') || this.attempts.length === 0) return 'SCHEDULED';
+    return has('KILLED') ? 'KILLED' : 'FAILED';
+  }
+
+  get progress(): number {
+    if (this.successful) return 1;
+    return Math.max(0, ...this.attempts.filter((one) => !one.isOver).map((one) => one.progress));
+  }
+
+  addAttempt(number = this.firstAttempt + this.attempts.length): TaskAttempt {
+    const attempt = new TaskAttempt(this, number);
+    this.attempts.push(attempt);
+    return attempt;
+  }
+}

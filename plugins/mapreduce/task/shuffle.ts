@@ -1,0 +1,82 @@
+/** `Shuffle`: a reduce task fetches its part of the output of every map. */
+
+import { httpGet, JavaException } from '../../hadoop-common/door.ts';
+import { parseTaskAttemptId } from '../ids.ts';
+import type { CompletionEvent } from '../protocols/mr-client-protocol.ts';
+import type { TaskProcess } from './task-process.ts';
+
+const LOG = 'reduce.Fetcher';
+const EVENTS_AT_ONCE = 10_000;
+const POLL_MS = 1_000;
+/** `mapreduce.reduce.shuffle.connect.timeout` and `mapreduce.reduce.shuffle.read.timeout` */
+const TIMEOUT_MS = 180_000;
+/** The pause after a failure grows by this factor. */
+const PENALTY = { firstMs: 10_000, growth: 1.3, mostMs: 60_000 } as const;
+
+interface Source {
+  readonly event: CompletionEvent;
+  failures: number;
+  /** Monotonic time. */
+  notBefore: number;
+}
+
+/** Part of the progress of a reduce task. */
+export const COPY_PHASE = 1 / 3;
+
+/** Returns the parts in the order of the maps. */
+export async function fetchMapOutputs(task: TaskProcess): Promise<readonly Uint8Array[]> {
+  const { sys } = task.process;
+  const { maps } = task.spec;
+  /** Maps with output that was not fetched yet, by their attempt. */
+  const sources = new Map<string, Source>();
+  const fetched = new Map<number, Uint8Array>();
+  for (let from = 0; fetched.size < maps; ) {
+    const events = await task.umbilical.getMapCompletionEvents({ from, max: EVENTS_AT_ONCE });
+    from += events.length;
+    for (const event of events) {
+      if (event.status === 'SUCCEEDED') {
+        sources.set(event.attemptId, { event, failures: 0, notBefore: 0 });
+      } else sources.delete(event.attemptId);
+    }
+    const now = sys.clock.monotonic();
+    const due = [...sources.values()].filter(({ notBefore }) => notBefore <= now);
+    for (const source of due) {
+      const { number } = parseTaskAttemptId(source.event.attemptId);
+      const bytes = fetched.get(number) ?? (await fetchFrom(task, source));
+      if (!bytes) continue;
+      fetched.set(number, bytes);
+      sources.delete(source.event.attemptId);
+      task.progress = (COPY_PHASE * fetched.size) / maps;
+    }
+    if (fetched.size < maps) await sys.sleep(POLL_MS);
+  }
+  return Array.from({ length: maps }, (_, map) => fetched.get(map) as Uint8Array);
+}
+
+/** Returns undefined after a failure, which the ApplicationMaster hears of. */
+async function fetchFrom(task: TaskProcess, source: Source): Promise<Uint8Array | undefined> {
+  const { process, attemptId, id } = task;
+  const { attemptId: map, shuffleAddress } = source.event;
+  const url = `http://${shuffleAddress}/mapOutput?job=${id.jobId}&reduce=${id.number}&map=${map}`;
+  const options = {
+    connectTimeoutMs: TIMEOUT_MS,
+    readTimeoutMs: TIMEOUT_MS,
+    timeoutKey: 'mapreduce.reduce.shuffle.read.timeout',
+  };
+  try {
+    const { status, reason, body } = await httpGet(process.sys, url, options);
+    if (status === 200) return body;
+    throw new JavaException(
+      'java.io.IOException',
+      `Got invalid response code ${status}: ${reason}`,
+    );
+  } catch (error) {
+    if (!(error instanceof JavaException)) throw error;
+    process.log.warn(LOG, `Failed to connect to ${shuffleAddress} with 1 map outputs`, error);
+    const pause = PENALTY.firstMs * PENALTY.growth ** source.failures;
+    source.failures++;
+    source.notBefore = process.sys.clock.monotonic() + Math.min(pause, PENALTY.mostMs);
+    await task.umbilical.reportFetchFailure({ attemptId, mapAttemptId: map });
+    return undefined;
+  }
+}

@@ -1,0 +1,153 @@
+/**
+ * `yarn-ha/jobs`: runs one job after the other during failures. In the end it asks the ResourceManager
+ * and looks at the results: each accepted job must have ended exactly once.
+ */
+
+import { defineWorkload, type Operations, type System, t } from '../../../core/plugin/index.ts';
+import { HADOOP_HOME, JavaException, type Remote } from '../../hadoop-common/door.ts';
+import { logInWorkload, persistently } from '../../hdfs-ha/door.ts';
+import type { ApplicationClientProtocol, ApplicationReport } from '../../yarn-ha/door.ts';
+import { clientProxy } from '../../yarn-ha/door.ts';
+import { JobClient } from '../client/job-client.ts';
+import { submitJob } from '../client/job-submitter.ts';
+import { applicationIdOf } from '../ids.ts';
+import { wordCount } from '../jobs/word-count.ts';
+import { mapredKeys } from '../keys.ts';
+
+const WORDS = 'each job ends once\n';
+const RESULT = 'each\t1\njob\t1\nends\t1\nonce\t1\n';
+const ENDS: readonly ApplicationReport['state'][] = ['FINISHED', 'FAILED', 'KILLED'];
+const AGAIN_MS = 1_000;
+
+export const jobs = defineWorkload({
+  summary: 'A client runs MapReduce jobs; each accepted one must end exactly once',
+  options: {
+    path: t.path({ about: 'the folder in HDFS for input and results', default: '/jobs' }),
+    every: t.duration({ about: 'average pause between two jobs', positive: true, default: '1s' }),
+  },
+  example: { workload: 'yarn-ha/jobs', host: 'm3', path: '/jobs', every: '1s' },
+  measures: {
+    'ended-twice': { about: 'jobs that ran again after their end', unit: 'count', isHarm: true },
+    forgotten: {
+      about: 'accepted jobs that no ResourceManager knows',
+      unit: 'count',
+      isHarm: true,
+    },
+  },
+  async main(sys, { path, every }, operations) {
+    await logInWorkload(sys);
+    const runner = new JobRunner(sys, path);
+    await runner.prepare();
+    while (await operations.pause(every)) await runner.run(operations);
+    await runner.verify(operations);
+  },
+});
+
+/**
+ * Finds the classes of MapReduce also where no `mapred-site.xml` says how, or where it names the
+ * archive of a distribution.
+ */
+function jobClient(sys: System): JobClient {
+  const client = new JobClient(sys);
+  const { conf } = client;
+  const framework = mapredKeys['mapreduce.framework.name'];
+  const classPath = mapredKeys['mapreduce.application.classpath'];
+  const hasArchive = conf.get('mapreduce.application.framework.path') !== undefined;
+  if (conf.read(framework) === 'yarn' && !hasArchive) return client;
+  conf.set(framework.name, 'yarn');
+  conf.set(classPath.name, classPath.default ?? '');
+  for (const name of ['yarn.app.mapreduce.am.env', 'mapreduce.map.env', 'mapreduce.reduce.env']) {
+    conf.set(name, `HADOOP_MAPRED_HOME=${HADOOP_HOME}`);
+  }
+  return client;
+}
+
+interface Accepted {
+  readonly applicationId: string;
+  readonly output: string;
+  readonly isSuccessful: boolean;
+}
+
+class JobRunner {
+  private readonly input: string;
+  private readonly client: Remote<ApplicationClientProtocol>;
+  private readonly accepted: Accepted[] = [];
+  private number = 0;
+
+  constructor(
+    private readonly sys: System,
+    private readonly folder: string,
+  ) {
+    this.input = `${folder}/words.txt`;
+    this.client = clientProxy(jobClient(sys));
+  }
+
+  async prepare(): Promise<void> {
+    await persistently(this.sys, async () => {
+      const { fs } = jobClient(this.sys);
+      // A client that asks all NameNodes repeats a refused first call for minutes. This one finds the active one.
+      await fs.status(this.folder);
+      const file = await fs.create(this.input, { overwrite: true });
+      await file.write(new TextEncoder().encode(WORDS));
+      await file.close();
+    });
+  }
+
+  async run(operations: Operations): Promise<void> {
+    const tool = jobClient(this.sys);
+    const name = `job ${++this.number}`;
+    const output = `${this.folder}/${this.sys.host.name}-${this.number}`;
+    const operation = operations.begin(name, 'a job');
+    try {
+      tool.conf.set('mapreduce.job.reduces', '0');
+      const { jobId } = await submitJob(tool, wordCount, { name, input: [this.input], output });
+      const applicationId = applicationIdOf(jobId);
+      const end = await this.endOf(applicationId);
+      this.accepted.push({ applicationId, output, isSuccessful: end?.finalStatus === 'SUCCEEDED' });
+      if (!end) operation.unknown('no ResourceManager knows the job');
+      else if (end.finalStatus === 'SUCCEEDED') operation.acknowledged();
+      else operation.failed(end.diagnostics);
+    } catch (error) {
+      if (!(error instanceof JavaException)) throw error;
+      operation.unknown(error.message);
+    }
+  }
+
+  async verify(operations: Operations): Promise<void> {
+    const found = { lost: 0, forgotten: 0, twice: 0 };
+    // One client for all results, since each new one may first wait for a NameNode that is gone.
+    const { fs } = jobClient(this.sys);
+    for (const job of this.accepted) {
+      const { applicationId } = job;
+      if (!(await this.endOf(applicationId))) found.forgotten++;
+      else {
+        const attempts = await persistently(this.sys, () =>
+          this.client.getApplicationAttempts({ applicationId }),
+        );
+        if (attempts.slice(0, -1).some(({ state }) => state === 'FINISHED')) found.twice++;
+      }
+      if (job.isSuccessful && (await this.resultOf(job, fs)) !== RESULT) found.lost++;
+    }
+    operations.measure('forgotten', found.forgotten);
+    operations.measure('ended-twice', found.twice);
+    operations.verified(found.lost);
+  }
+
+  /** Waits for the end of an application. Returns undefined if it is unknown. */
+  private async endOf(applicationId: string): Promise<ApplicationReport | undefined> {
+    for (;;) {
+      const all = await persistently(this.sys, () => this.client.getApplications({}));
+      const report = all.find((one) => one.applicationId === applicationId);
+      if (!report || ENDS.includes(report.state)) return report;
+      await this.sys.sleep(AGAIN_MS);
+    }
+  }
+
+  private resultOf({ output }: Accepted, fs: JobClient['fs']): Promise<string> {
+    return persistently(this.sys, async () => {
+      const path = `${output}/part-m-00000`;
+      const isThere = (await fs.status(`${output}/_SUCCESS`)) && (await fs.status(path));
+      return isThere ? new TextDecoder().decode(await (await fs.open(path)).read()) : '';
+    });
+  }
+}
