@@ -1,7 +1,7 @@
 /** docs/language.md: written by hand, but for the words, which are those of the grammar's tables. */
 
 import type { Type } from '../core/plugin/types.ts';
-import { DISK, LIMITS, NETWORK } from '../core/scenario/check/sections.ts';
+import { DISK, LIMITS, NETWORK, SYSTEMD } from '../core/scenario/check/sections.ts';
 import { CLUSTER_WORDS, HOST_WORDS } from '../core/scenario/grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS, SCENARIO_KEYS } from '../core/scenario/grammar/index.ts';
 import { SCENARIO_WORDS } from '../core/scenario/grammar/scenario-words.ts';
@@ -54,6 +54,8 @@ const SHAPES: Readonly<Record<string, string>> = {
   network: '[map](#network-disk-and-limits)',
   disk: '[map](#network-disk-and-limits)',
   limits: '[map](#network-disk-and-limits)',
+  healed: '[handle](#names-and-handles), `all`, `daemons` or [`everything`](#notes-on-heal)',
+  systemd: '[map](#network-disk-and-limits)',
   'seed limits': '[limits](seeds.md#limits-over-all-seeds) of a measure, or list of these',
   startup: 'map from programs to ranges of durations',
   stages: 'map of [stages](#stages)',
@@ -81,7 +83,7 @@ export async function languagePage(): Promise<string> {
     'steps file': words(STEPS_FILE_WORDS),
     cluster: words(CLUSTER_WORDS, CLUSTER_KEYS),
     host: words(HOST_WORDS, HOST_KEYS),
-    sections: sections({ network: NETWORK, disk: DISK, limits: LIMITS }),
+    sections: sections({ network: NETWORK, disk: DISK, systemd: SYSTEMD, limits: LIMITS }),
     common: words(COMMON),
     verbs: VERB_NAMES.map(verbSection).join('\n\n'),
     checks: table(['Check', 'About', 'Example', 'Plugin'], checks),

@@ -5,6 +5,14 @@ import type { ClusterPlan } from '../plugin/define.ts';
 /** Microseconds of virtual time. */
 export type Micros = number;
 
+export interface Systemd {
+  readonly enabled: boolean;
+  readonly restart: 'no' | 'on-failure' | 'always';
+  readonly after: Micros;
+  readonly hosts: readonly string[] | undefined;
+  readonly roles: readonly string[] | undefined;
+}
+
 export interface ClusterModel extends ClusterPlan {
   readonly file: string;
   /** Specifiers from the cluster file, resolved to absolute paths or built-in names. */
@@ -19,6 +27,8 @@ export interface ClusterModel extends ClusterPlan {
     readonly unreachable: 'silent' | 'neighbour';
   };
   readonly disk: { readonly fsync: Micros; readonly capacityBytes: number };
+  /** Without it, only steps start daemons. */
+  readonly systemd?: Systemd;
   /** Milliseconds since 1970 at time zero. */
   readonly epochMs: number;
   /** Startup times by program name. They override those of the programs. */

@@ -21,7 +21,7 @@ export interface StepBase {
   readonly skip: string | undefined;
   /** The earliest start, relative to the start of the timeline. */
   readonly notBefore: Micros | undefined;
-  /** For random faults: skip the step, without a failure, if the fault would have no effect. */
+  /** `if possible`: a fault without effect, or an event that does not come, is no failure. */
   readonly orSkip?: boolean;
 }
 

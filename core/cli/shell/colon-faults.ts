@@ -80,9 +80,10 @@ const cut: ColonCommand = {
 const heal: ColonCommand = {
   name: 'heal',
   usage: ':heal [all | name]',
-  about: 'End a fault by its name, or all active faults',
+  about: 'End a fault by its name, or all; `everything` also starts the daemons',
   read(rest, { place }) {
     const name = rest === '' ? 'all' : rest;
+    if (name === 'daemons' || name === 'everything') return { kind: 'step', step: { heal: name } };
     if (place.lasting.length === 0) {
       throw new QuorateError('shell/not-now', { word: 'heal', why: 'no fault lasts' });
     }

@@ -25,7 +25,7 @@ function wordsBehind(line: string, context: ColonContext): string[] {
   const roles = Object.entries(words.roles).flatMap(([name, states]) => [name, ...states]);
   if (OF_PROCESSES.includes(command)) return [...hosts, ...bound, ...roles];
   if (OF_HOSTS.includes(command)) return [...hosts, ...bound, ...roles, 'from', 'rest', 'for'];
-  if (command === 'heal') return ['all', ...place.lasting];
+  if (command === 'heal') return ['all', 'daemons', 'everything', ...place.lasting];
   if (command === 'wait') return [...place.lasting, ...words.events];
   if (command === 'fault') {
     const options = Object.values(words.faults).flatMap((fault) =>

@@ -26,6 +26,7 @@ import { type HostSource, readHosts } from './hosts.ts';
 import { type ConfOrigins, type FileOrigins, originsOf } from './origins.ts';
 import { DISK, LIMITS, NETWORK } from './sections.ts';
 import { checkKeys, entryOf, mapOf } from './shape.ts';
+import { readSystemd } from './systemd.ts';
 import { readingValues } from './wrong-value.ts';
 
 export interface ClusterSource extends ConfContext {
@@ -52,6 +53,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const epochMs = readClock(root, reading);
   const hosts = readHosts(root, registry, reporter);
   const planned = planHosts(hosts, source);
+  const systemd = readSystemd(root, planned, reading);
   const nameEntry = entryOf(root, 'name');
   const name = nameEntry?.value.kind === 'scalar' ? nameEntry.value.text : source.fallbackName;
   if (hosts.length === 0 || !network || !disk || !limits) return undefined;
@@ -67,6 +69,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
       unreachable: network.unreachable,
     },
     disk: { fsync: disk.fsync, capacityBytes: disk.capacity },
+    ...systemd,
     epochMs,
     startup,
     limits,

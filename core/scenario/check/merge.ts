@@ -15,6 +15,7 @@ export function mergeClusters(base: MapNode, over: MapNode): MapNode {
         return mergeConf(below, above);
       case 'network':
       case 'disk':
+      case 'systemd':
       case 'limits':
       case 'startup':
       case 'stages':

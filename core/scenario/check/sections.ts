@@ -1,4 +1,4 @@
-/** Options and defaults of the cluster sections `network`, `disk` and `limits`. */
+/** Options and defaults of the cluster sections `network`, `disk`, `systemd` and `limits`. */
 
 import { t } from '../../plugin/types.ts';
 
@@ -22,6 +22,17 @@ export const NETWORK = {
 export const DISK = {
   fsync: t.duration({ about: 'duration of an fsync', default: '2ms' }),
   capacity: t.bytes({ about: 'capacity of the disk of each host', default: '100GB' }),
+};
+
+export const SYSTEMD = {
+  enabled: t.bool({ about: 'a host starts its daemons when it boots', default: 'true' }),
+  restart: t.oneOf(['no', 'on-failure', 'always'], {
+    about: 'which daemons are started again when they end; `on-failure` leaves out a clean stop',
+    default: 'on-failure',
+  }),
+  after: t.duration({ about: 'the time from the end of a daemon to its restart', default: '5s' }),
+  hosts: t.list(t.text(), { about: 'only on these hosts', optional: true }),
+  roles: t.list(t.text(), { about: 'only these roles', optional: true }),
 };
 
 export const LIMITS = {

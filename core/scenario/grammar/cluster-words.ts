@@ -44,6 +44,11 @@ export const CLUSTER_WORDS = {
     takes: 'disk',
     example: 'disk: { fsync: 2ms, capacity: 100GB }',
   },
+  systemd: {
+    about: 'Hosts start their daemons when they boot, and again after a crash',
+    takes: 'systemd',
+    example: 'systemd: { restart: on-failure, after: 5s }',
+  },
   clock: {
     about: 'The date and time at which a run starts',
     takes: 'date',

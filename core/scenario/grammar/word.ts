@@ -27,6 +27,7 @@ export type Shape =
   | 'roles'
   | 'network'
   | 'disk'
+  | 'systemd'
   | 'startup'
   | 'limits'
   | 'stages'

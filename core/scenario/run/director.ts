@@ -9,6 +9,7 @@ import type { ScenarioModel, Step } from '../model.ts';
 import type { Rewrite, StepResult } from '../result.ts';
 import { Commands } from './actions/commands.ts';
 import { Edits } from './actions/edits.ts';
+import { Supervisor } from './actions/supervisor.ts';
 import { Terminals } from './actions/terminals.ts';
 import { checksOf, kindsOf, kindsOfFaults } from './checks/check-run.ts';
 import { Effects } from './checks/effects.ts';
@@ -25,7 +26,7 @@ import {
 } from './outcome.ts';
 import { PlayedSteps } from './played-steps.ts';
 import { playStep } from './steps/index.ts';
-import type { StepContext } from './steps/step-context.ts';
+import type { ArmedStep, StepContext } from './steps/step-context.ts';
 import { remarkOf } from './steps/within.ts';
 import type { TimelineHost } from './timeline.ts';
 import { Alterations } from './view/alterations.ts';
@@ -37,6 +38,9 @@ import type { WorldView } from './view/world-view.ts';
 import { Measures } from './workloads/measures.ts';
 import { Workloads } from './workloads/workloads.ts';
 
+/** After such a step, a daemon that ends may be meant to. */
+const ACTS: readonly Step['verb'][] = ['fault', 'run', 'type', 'transcript'];
+
 export class Director implements StepContext {
   readonly timeline: TimelineHost;
   readonly view: WorldView;
@@ -47,6 +51,7 @@ export class Director implements StepContext {
   readonly terminals: Terminals;
   readonly edits: Edits;
   readonly alterations = new Alterations();
+  readonly supervisor = new Supervisor(this);
   readonly effects = new Effects(this);
   readonly names = new Names();
   readonly workloads: Workloads;
@@ -54,7 +59,7 @@ export class Director implements StepContext {
   readonly played = new PlayedSteps();
   readonly monitors = new Monitors(this);
   /** Armed faults that have not been triggered yet, by id. */
-  readonly armed = new Map<string, { readonly step: Step<'fault'>; readonly path: string }>();
+  readonly armed = new Map<string, ArmedStep>();
   readonly steps: StepResult[] = [];
   failure: FailureDraft | undefined;
   /** Handles and names of the steps that were running at the failure. */
@@ -115,6 +120,7 @@ export class Director implements StepContext {
     try {
       await this.playAll(scenario.setup, { names: new Names(), path: '0', depth: 0, setup: true });
       this.startedAt = timeline.now;
+      this.supervisor.begin();
       this.serving?.stands();
       await this.bind(scenario.bindings, this.names);
       await this.workloads.start();
@@ -162,6 +168,7 @@ export class Director implements StepContext {
     timeline.lane.cause = undefined;
     timeline.lane.emit('timeline/step', { path: scope.path, title: step.title });
     this.played.begins(scope.path, step);
+    if (ACTS.includes(step.verb) && scope.path !== 'end') this.supervisor.keepRunning(false);
     let outcome: StepOutcome = {};
     try {
       outcome = (await playStep({ context: this, step, scope })) ?? {};
@@ -284,7 +291,7 @@ export class Director implements StepContext {
       startMs: started / 1_000,
       endMs: this.timeline.now / 1_000,
       passed,
-      skipped: step.skip,
+      skipped: step.skip ?? outcome.skipped,
       commands: outcome.commands ?? [],
       ...(this.keepsStates && { states: this.states() }),
     };

@@ -61,4 +61,6 @@ export interface StepOutcome {
   readonly commands?: readonly CommandResult[];
   /** The hosts selected by a fault. */
   readonly hosts?: readonly string[];
+  /** Why a step with `if possible` was not. */
+  readonly skipped?: string;
 }

@@ -13,7 +13,7 @@ import {
   when,
 } from '../../plugin/json-schema.ts';
 import type { Registry } from '../../plugin/registry.ts';
-import { DISK, LIMITS, NETWORK } from '../check/sections.ts';
+import { DISK, LIMITS, NETWORK, SYSTEMD } from '../check/sections.ts';
 import { CLUSTER_WORDS, HOST_WORDS } from '../grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS } from '../grammar/index.ts';
 import {
@@ -55,6 +55,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
     conf: confSchema(registry),
     network: sectionSchema('network', NETWORK),
     disk: sectionSchema('disk', DISK),
+    systemd: sectionSchema('systemd', SYSTEMD),
     limits: sectionSchema('limits', LIMITS),
     startup: { type: 'object', additionalProperties: ref('range') },
     stages: { type: 'object', additionalProperties: stageSchema() },

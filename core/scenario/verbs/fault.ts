@@ -7,7 +7,11 @@ import { t } from '../../plugin/types.ts';
 import { entryOf, inOneLine } from '../check/shape.ts';
 import { COMMON } from './common.ts';
 import { defineVerb } from './define-verb.ts';
+import { ifPossible } from './modifiers.ts';
 import { readArmed } from './trigger.ts';
+
+/** Keys that are not part of the title. */
+const UNTOLD = ['fault', 'if possible', ...Object.keys(COMMON)];
 
 export const fault = defineVerb({
   about: 'Breaks something; the options of the fault stand beside it',
@@ -30,6 +34,9 @@ export const fault = defineVerb({
       takes: 'trigger',
       example: 'after: { event: zookeeper/proposed }',
     },
+    'if possible': ifPossible(
+      'If the fault finds no target or has no effect, the step is skipped and the run goes on',
+    ),
   },
   choice: { of: ['before', 'after'] },
   read(step, scope) {
@@ -59,9 +66,12 @@ export const fault = defineVerb({
     const options = readOptions(definition.options, source, scope);
     const trigger = entryOf(map, 'before') ?? entryOf(map, 'after');
     const armed = trigger && readArmed(trigger, scope);
-    const told = map.entries.filter(({ key }) => key !== 'fault' && !Object.hasOwn(COMMON, key));
+    const told = map.entries.filter(({ key }) => !UNTOLD.includes(key));
     const title = [base.title, ...told.map(({ key, value }) => `${key}: ${inOneLine(value)}`)];
     if (!options) return undefined;
-    return { title: title.join(', '), fault: name.text, options, lasts: step.beside.for, armed };
+    return {
+      ...{ title: title.join(', '), fault: name.text, options, lasts: step.beside.for, armed },
+      ...(step.beside['if possible'] && { orSkip: true }),
+    };
   },
 });

@@ -1,4 +1,4 @@
-/** `heal`: ends a fault by its handle, or all lasting faults. */
+/** `heal`: ends faults, and starts the daemons that are down. */
 
 import { ref } from '../../plugin/json-schema.ts';
 import type { SourceNode } from '../../plugin/source.ts';
@@ -7,19 +7,29 @@ import type { Scope } from '../check/scope.ts';
 import type { Takes } from '../grammar/word.ts';
 import { defineVerb } from './define-verb.ts';
 
-const handleOrAll: Takes<string> = {
-  kind: 'handle',
-  read: (node, scope) =>
-    node.kind === 'scalar' && node.text === 'all' ? 'all' : readFaultHandle(node, scope),
-  schema: () => ref('handle'),
+const WORDS = ['all', 'daemons', 'everything'] as const;
+
+type Healed = { readonly handle: string } | { readonly word: (typeof WORDS)[number] };
+
+const healed: Takes<Healed> = {
+  kind: 'healed',
+  read(node, scope) {
+    const word = WORDS.find((one) => node.kind === 'scalar' && node.text === one);
+    // Older scenarios may have a fault with such a handle.
+    if (word && scope.boundKind(word) !== 'fault') return { word };
+    const handle = readFaultHandle(node, scope);
+    return handle === undefined ? undefined : { handle };
+  },
+  schema: () => ({ ...ref('handle'), examples: WORDS }),
 };
 
 export const heal = defineVerb({
-  about: 'Ends a fault by its handle, or `all` faults that last',
-  takes: handleOrAll,
+  about:
+    'Ends a fault by its handle, or `all` faults that last; `daemons` starts those that are down, and `everything` does both',
+  takes: healed,
   example: '{ heal: cut }',
   beside: {},
-  read: ({ value }) => (value === undefined ? undefined : { handle: value }),
+  read: ({ value }) => value && { healed: value },
 });
 
 export function readFaultHandle(node: SourceNode, scope: Scope): string | undefined {

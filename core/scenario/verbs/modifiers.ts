@@ -36,6 +36,10 @@ export const since = {
   needs: 'within',
 };
 
+export function ifPossible(about: string) {
+  return { about, takes: t.bool(), example: 'if possible: true', default: 'false' };
+}
+
 export const terminal = {
   about: 'A named shell that stays open; the first step in it also sets the host',
   takes: { ...words, kind: 'name', schema: () => ref('name') },

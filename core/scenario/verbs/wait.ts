@@ -8,7 +8,7 @@ import type { Takes } from '../grammar/word.ts';
 import type { Check } from '../step-parts.ts';
 import { defineVerb } from './define-verb.ts';
 import { readFaultHandle } from './heal.ts';
-import { since, within, withinOf } from './modifiers.ts';
+import { ifPossible, since, within, withinOf } from './modifiers.ts';
 
 type Until =
   | { readonly duration: number }
@@ -47,7 +47,14 @@ export const wait = defineVerb({
   about: 'Waits for a time, until a fault or workload ends, or until an event happens',
   takes: until,
   example: '{ wait: { event: zookeeper/elected }, within: 10s }',
-  beside: { within, since },
+  beside: {
+    within,
+    since,
+    'if possible': {
+      ...ifPossible('If it has not happened `within` this time, the run goes on'),
+      needs: 'within',
+    },
+  },
   instead: { for: 'write the duration itself: `wait: 10s`' },
   read(step, scope) {
     const limit = entryOf(step.map, 'within');
@@ -56,6 +63,7 @@ export const wait = defineVerb({
       const hint = 'a pause lasts exactly as long as it says; leave it out';
       scope.report('language/misplaced', parameters, limit.keyAt, hint);
     }
-    return step.value && { until: step.value, within: withinOf(step) };
+    const orSkip = step.beside['if possible'] && { orSkip: true };
+    return step.value && { until: step.value, within: withinOf(step), ...orSkip };
   },
 });

@@ -1,6 +1,7 @@
 /** Checks for any cluster. To add one, write its file and list it here. */
 
 import type { ExpectationDefinition } from '../../../core/plugin/index.ts';
+import { cluster } from './cluster.ts';
 import { count } from './count.ts';
 import { event } from './event.ts';
 import { file } from './file.ts';
@@ -13,6 +14,7 @@ export const expectations: Readonly<Record<string, ExpectationDefinition>> = {
   process,
   role,
   count,
+  cluster,
   file,
   log,
   event,

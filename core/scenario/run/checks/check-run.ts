@@ -19,8 +19,7 @@ import type { Question } from '../view/questions.ts';
 import type { StepWorld } from '../view/step-world.ts';
 import { WORKLOAD_KIND } from '../workloads/operations.ts';
 
-/** Events that can affect any check. */
-const WORLD_KINDS: readonly string[] = [
+const PROCESS_KINDS: readonly string[] = [
   KIND.booted,
   KIND.poweredOff,
   KIND.started,
@@ -28,11 +27,13 @@ const WORLD_KINDS: readonly string[] = [
   KIND.stopped,
   KIND.continued,
   KIND.state,
-  KIND.answered,
 ];
 
-/** Checks whose verdicts change only when processes start, end or change. */
-const OF_PROCESSES: ReadonlySet<string> = new Set(['count', 'process', 'role']);
+/** Events that can affect any check. */
+const WORLD_KINDS: readonly string[] = [...PROCESS_KINDS, KIND.answered];
+
+/** Checks whose verdicts change only when processes start, end or change, or links are cut. */
+const OF_PROCESSES: ReadonlySet<string> = new Set(['cluster', 'count', 'process', 'role']);
 
 type Leaf = Extract<Check, { kind: 'check' }>;
 
@@ -41,7 +42,7 @@ export class CheckRun {
   /** Options with the numbers that are bound when the step begins. */
   private readonly options = new Map<Leaf, BoundValues<Options>>();
   private readonly isOfProcesses: boolean;
-  private last: { readonly revision: number; readonly verdict: Verdict } | undefined;
+  private last: { revision: number; rules: unknown; verdict: Verdict } | undefined;
 
   /** Sends the required queries. @throws SelectionError, BoundNumberError */
   constructor(
@@ -69,9 +70,10 @@ export class CheckRun {
   get changesAfter(): ReadonlySet<string> | undefined {
     const isOfOperations = [...this.options].every(
       ([{ expectation }, { measure }]) =>
-        expectation === 'measure' && String(measure).endsWith('.unserved'),
+        (expectation === 'measure' && String(measure).endsWith('.unserved')) ||
+        expectation === 'cluster',
     );
-    return isOfOperations ? new Set([WORKLOAD_KIND.ended]) : undefined;
+    return isOfOperations ? new Set([WORKLOAD_KIND.ended, ...PROCESS_KINDS]) : undefined;
   }
 
   /** Whether every host has answered at least once. */
@@ -82,9 +84,12 @@ export class CheckRun {
   /** Evaluates all checks together; all must hold. `saw` describes those that do not. */
   evaluate(): Verdict {
     const { revision } = this.context.view;
-    if (this.isOfProcesses && this.last?.revision === revision) return this.last.verdict;
+    const rules = this.world.linkRules();
+    const { last } = this;
+    if (this.isOfProcesses && last?.revision === revision && last.rules === rules)
+      return last.verdict;
     const verdict = allOf(this.checks.map((check) => this.evaluateOne(check)));
-    this.last = { revision, verdict };
+    this.last = { revision, rules, verdict };
     return verdict;
   }
 

@@ -13,7 +13,7 @@ import { SelectionError } from '../view/selection.ts';
 import type { Playing, StepContext } from './step-context.ts';
 
 export async function playFault(playing: Playing<'fault'>): Promise<StepOutcome> {
-  const { context, step } = playing;
+  const { context, step, scope } = playing;
   try {
     return { hosts: await strike(playing) };
   } catch (error) {
@@ -21,7 +21,9 @@ export async function playFault(playing: Playing<'fault'>): Promise<StepOutcome>
     if (!step.orSkip || !idle) throw error;
     const { lane } = context.timeline;
     lane.emit('timeline/skipped', { fault: step.fault, why: error.message });
-    return {};
+    const handle = { endedAt: lane.now, wasSkipped: true, heal: () => {} };
+    if (step.as !== undefined) scope.names.setHandle(step.as, handle);
+    return { skipped: error.message };
   }
 }
 
@@ -132,12 +134,15 @@ function arm(
   const pid = target && 'pid' in target.control ? { pid: target.control.pid } : {};
   const own = planned.filter(({ host }) => host === place).map(({ control }) => control);
   const others = planned.filter(({ host }) => host !== place);
-  context.armed.set(id, { step, path: scope.path });
+  const disarm = () => {
+    if (context.armed.delete(id)) timeline.send(place, { verb: 'disarm', id });
+  };
+  context.armed.set(id, { step, path: scope.path, disarm });
   context.alterations.struck.set(id, { title: saidIn(step), hosts: planner.meant() });
   const { heal } = handle;
   if (heal) {
     handle.heal = () => {
-      if (context.armed.delete(id)) timeline.send(place, { verb: 'disarm', id });
+      disarm();
       heal();
     };
   }
@@ -153,7 +158,8 @@ function arm(
     },
   });
   timeline.on(KIND.fired, ({ data }) => {
-    if (data.id !== id) return;
+    // It may have been healed while the news was on its way.
+    if (data.id !== id || handle.endedAt !== undefined) return;
     context.armed.delete(id);
     handle.beganAt = timeline.now;
     if (!scope.outside) context.effects.began(id, step, scope.path, options);

@@ -1,27 +1,35 @@
-/** `heal`: ends a fault by its handle, or all lasting faults. */
+/** `heal`: ends faults, and starts the daemons that are down. */
 
-import type { Step } from '../../model.ts';
 import { StepFailure } from '../outcome.ts';
 import type { Names } from '../view/names.ts';
 import { untilSeen } from './fault.ts';
 import type { Playing } from './step-context.ts';
 
 export async function playHeal({ context, step, scope }: Playing<'heal'>): Promise<void> {
-  heal(step, scope.names);
+  const { healed } = step;
+  const { supervisor } = context;
+  if ('handle' in healed) endFault(healed.handle, scope.names);
+  else if (healed.word === 'daemons') void supervisor.startAll();
+  else {
+    const lasting = scope.names.healable;
+    if (healed.word === 'all' && lasting.length === 0)
+      throw new StepFailure('no fault lasts that could be healed');
+    for (const handle of lasting) handle.heal?.();
+  }
+  const isEverything = 'word' in healed && healed.word === 'everything';
+  if (isEverything) for (const { disarm } of context.armed.values()) disarm();
   await untilSeen(context);
+  if (!isEverything) return;
+  supervisor.keepRunning(true);
+  await supervisor.startAll();
 }
 
-function heal(step: Step<'heal'>, names: Names): void {
-  if (step.handle === 'all') {
-    const lasting = names.healable;
-    if (lasting.length === 0) throw new StepFailure('no fault lasts that could be healed');
-    for (const handle of lasting) handle.heal?.();
-    return;
-  }
-  const handle = names.handle(step.handle);
-  if (!handle?.heal) throw new StepFailure(`\`${step.handle}\` is no fault that lasts`);
-  if (handle.endedAt !== undefined) {
-    throw new StepFailure(`\`${step.handle}\` has already ended`, { kind: 'fault' });
+function endFault(name: string, names: Names): void {
+  const handle = names.handle(name);
+  if (!handle?.heal) throw new StepFailure(`\`${name}\` is no fault that lasts`);
+  // A fault that was not possible has ended at once.
+  if (handle.endedAt !== undefined && !handle.wasSkipped) {
+    throw new StepFailure(`\`${name}\` has already ended`, { kind: 'fault' });
   }
   handle.heal();
 }

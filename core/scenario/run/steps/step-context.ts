@@ -5,6 +5,7 @@ import type { StepResult } from '../../result.ts';
 import type { Binding } from '../../step-parts.ts';
 import type { Commands } from '../actions/commands.ts';
 import type { Edits } from '../actions/edits.ts';
+import type { Supervisor } from '../actions/supervisor.ts';
 import type { Effects } from '../checks/effects.ts';
 import type { Monitors } from '../checks/monitors.ts';
 import type { StepOutcome, StepScope } from '../outcome.ts';
@@ -20,15 +21,23 @@ export interface Playing<V extends Step['verb'] = Step['verb']> {
   readonly scope: StepScope;
 }
 
+/** A fault that waits for its call or event. */
+export interface ArmedStep {
+  readonly step: Step<'fault'>;
+  readonly path: string;
+  disarm(): void;
+}
+
 export interface StepContext extends RunContext {
   readonly commands: Commands;
   readonly edits: Edits;
+  readonly supervisor: Supervisor;
   readonly alterations: Alterations;
   readonly effects: Effects;
   readonly monitors: Monitors;
   readonly steps: readonly StepResult[];
   readonly worldSources: WorldSources;
-  readonly armed: Map<string, { readonly step: Step<'fault'>; readonly path: string }>;
+  readonly armed: Map<string, ArmedStep>;
   nextFaultId(name: string): string;
   bind(bindings: readonly Binding[], names: Names): Promise<void>;
   playAll(steps: readonly Step[], scope: StepScope): Promise<void>;

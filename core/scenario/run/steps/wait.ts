@@ -3,11 +3,12 @@
 import { formatSeconds } from '../../../kernel/time.ts';
 import type { Step } from '../../model.ts';
 import { CheckRun, kindsThatMatter } from '../checks/check-run.ts';
-import { StepFailure } from '../outcome.ts';
+import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { untilSeen } from './fault.ts';
 import type { Playing } from './step-context.ts';
 
-export async function playWait({ context, step, scope }: Playing<'wait'>): Promise<void> {
+export async function playWait(playing: Playing<'wait'>): Promise<StepOutcome | void> {
+  const { context, step, scope } = playing;
   const { timeline } = context;
   const { until, within } = step;
   if ('duration' in until) return timeline.sleepUntil(timeline.now + until.duration);
@@ -16,7 +17,7 @@ export async function playWait({ context, step, scope }: Playing<'wait'>): Promi
   if ('handle' in until) {
     const { handle } = until;
     const ended = await timeline.until(() => scope.names.handle(handle)?.endedAt, deadline);
-    if (ended === undefined) throw tooLate(`\`${handle}\` has not ended`, step);
+    if (ended === undefined) return tooLate(`\`${handle}\` has not ended`, step);
     return untilSeen(context);
   }
   const world = context.world(scope, scope.path, started + 1);
@@ -27,13 +28,15 @@ export async function playWait({ context, step, scope }: Playing<'wait'>): Promi
     kindsThatMatter(context.registry, [until.event]),
   );
   run.close();
-  if (came) run.bindCaptures();
-  else throw tooLate(`${until.event.title} did not happen`, step);
+  if (!came) return tooLate(`${until.event.title} did not happen`, step);
+  run.bindCaptures();
   if (within && timeline.now - started < within.min) {
     throw new StepFailure(`it came after ${formatSeconds(timeline.now - started)}, too soon`);
   }
 }
 
-function tooLate(what: string, { within }: Step<'wait'>): StepFailure {
-  return new StepFailure(`${what} within ${formatSeconds(within!.max)}`, { attempts: 1 });
+function tooLate(what: string, { within, orSkip }: Step<'wait'>): StepOutcome {
+  const why = `${what} within ${formatSeconds(within!.max)}`;
+  if (orSkip) return { skipped: why };
+  throw new StepFailure(why, { attempts: 1 });
 }

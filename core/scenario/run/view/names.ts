@@ -16,6 +16,7 @@ export interface Handle {
     readonly exit: number;
   };
   readonly heal?: () => void;
+  readonly wasSkipped?: boolean;
 }
 
 export class Names {

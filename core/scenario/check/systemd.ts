@@ -1,0 +1,34 @@
+/** Reads `systemd: { restart: on-failure, after: 5s }` of a cluster. */
+
+import { reportChoice } from '../../plugin/names.ts';
+import { readOptions } from '../../plugin/options.ts';
+import type { MapNode } from '../../plugin/source.ts';
+import type { ReadContext, Values } from '../../plugin/types.ts';
+import type { ClusterModel } from '../model.ts';
+import { SYSTEMD } from './sections.ts';
+import { entryOf, mapOf, textsOf } from './shape.ts';
+
+export function readSystemd(
+  root: MapNode,
+  planned: ClusterModel['hosts'],
+  reading: ReadContext,
+): Pick<ClusterModel, 'systemd'> {
+  const entry = entryOf(root, 'systemd');
+  const wanted = 'a map, as `{ restart: on-failure }`';
+  const map = entry && mapOf(entry.value, '`systemd`', reading, wanted);
+  if (!map) return {};
+  const known = {
+    hosts: planned.map(({ name }) => name),
+    roles: [...new Set(planned.flatMap(({ roles }) => roles))],
+  };
+  const source = { owner: '`systemd`', entries: map.entries, at: entry.keyAt };
+  const systemd = readOptions(SYSTEMD, source, reading) as Values<typeof SYSTEMD> | undefined;
+  if (!systemd) return {};
+  for (const [key, names] of Object.entries(known)) {
+    const node = entryOf(map, key)?.value;
+    for (const name of node ? textsOf(node, `\`${key}\``, reading) : []) {
+      if (!names.includes(name.text)) reportChoice(reading, name, names);
+    }
+  }
+  return { systemd };
+}

@@ -1,0 +1,82 @@
+/** `{ cluster: whole }`: one check for all daemons, whatever their roles are. */
+
+import {
+  type CheckWorld,
+  defineExpectation,
+  type EventPlace,
+  type ProcessView,
+  t,
+} from '../../../core/plugin/index.ts';
+
+interface Defect {
+  readonly text: string;
+  readonly changed: EventPlace | undefined;
+}
+
+export const cluster = defineExpectation({
+  summary: 'Checks that each role has a leader, or also that all daemons run and are ready',
+  options: {
+    cluster: t.oneOf(['whole', 'led'], {
+      about:
+        '`led`: each role that can lead has a leader that is neither paused nor cut off; `whole`: also, each daemon runs and has found its place',
+    }),
+  },
+  example: { cluster: 'whole' },
+  kinds: () => [],
+  check({ cluster }, world) {
+    const defects = [...(cluster === 'whole' ? unready(world) : []), ...unled(world)];
+    return {
+      holds: defects.length === 0,
+      saw: defects.map(({ text }) => text).join(', ') || `the cluster is ${cluster}`,
+      // The first role is the one that the others need.
+      evidence: defects.slice(0, 1).flatMap(({ changed }) => changed ?? []),
+    };
+  },
+});
+
+function unready(world: CheckWorld): Defect[] {
+  return [...world.roles].flatMap(([role, { states, standing = {} }]) =>
+    world.cluster.hosts.flatMap(({ name, roles }) => {
+      const wanted = roles.filter((one) => one === role).length;
+      if (wanted === 0) return [];
+      const here = processesOf(world, role).filter(({ host }) => host === name);
+      const defectOf = ({ stopped, state }: ProcessView) => {
+        if (stopped) return 'paused';
+        if (state === undefined) return states.length > 0 ? 'starting' : [];
+        return standing[state] === 'seeks' ? state : [];
+      };
+      const [defect] = here.length < wanted ? ['gone'] : here.flatMap(defectOf);
+      const changed = world.lastChange(role, name);
+      return defect === undefined ? [] : { text: `${role} on ${name} is ${defect}`, changed };
+    }),
+  );
+}
+
+function unled(world: CheckWorld): Defect[] {
+  return [...world.roles].flatMap(([role, { standing = {} }]) => {
+    const [leading] = Object.keys(standing).filter((state) => standing[state] === 'leads');
+    if (!leading || !world.cluster.hosts.some(({ roles }) => roles.includes(role))) return [];
+    const isLed = processesOf(world, role).some(
+      ({ state = '', stopped, host }) =>
+        standing[state] === 'leads' && !stopped && !isCutOff(world, host),
+    );
+    return isLed ? [] : { text: `no ${role} is ${leading}`, changed: world.lastChange(role) };
+  });
+}
+
+function processesOf(world: CheckWorld, role: string): ProcessView[] {
+  return world.processes().filter(({ program }) => program === role);
+}
+
+function isCutOff(world: CheckWorld, host: string): boolean {
+  const others = world.cluster.hosts.filter(({ name }) => name !== host);
+  return world
+    .linkRules()
+    .some(
+      ({ cut, ports, from, to }) =>
+        cut &&
+        ports.length === 0 &&
+        from.includes(host) &&
+        others.every(({ name }) => to.includes(name)),
+    );
+}
