@@ -1,33 +1,17 @@
 /** The report as one HTML file with the simulator in it. Each cell of a table opens its replay. */
 
 import { pluginNames } from '../../plugin/registry.ts';
+import { frontPage } from '../../report/blocks/html.ts';
 import { ownPluginsOf } from '../../report/web/own-plugins.ts';
 import { webPage } from '../../report/web/page.ts';
-import { element, type XmlElement } from '../../report/xml.ts';
-import { type Block, details, type Field, summary, understood, verdictOf } from './outline.ts';
+import { details, summary, understood, verdictOf } from './outline.ts';
 import type { AssessReporter, AssessReporterOptions } from './reporter.ts';
-
-const STYLE = `
-.assessment table { border-collapse: collapse; margin: 8px 0 }
-.assessment th, .assessment td { padding: 3px 12px; text-align: left; vertical-align: top }
-.assessment tr + tr { border-top: 1px solid #8884 }
-.assessment .figures :is(th, td):not(:first-child) { text-align: right; white-space: nowrap }
-.assessment td a { color: inherit }
-.assessment .bad { color: light-dark(#b3261e, #ff8a80); font-weight: 600 }
-.assessment h1 { font-size: 22px } .assessment h2 { font-size: 18px; margin: 28px 0 8px } .assessment h3 { font-size: 15px; margin: 20px 0 4px }
-.assessment p, .assessment ul { margin: 6px 0 } .assessment ul { list-style: disc; padding-left: 20px } .assessment code { overflow-wrap: anywhere }`;
 
 export function htmlReporter({ write, root, cluster }: AssessReporterOptions): AssessReporter {
   return {
     async onEnd({ assessment, files }) {
       const title = `${assessment.passed ? '✓' : '✗'} ${assessment.path}: ${verdictOf(assessment)}`;
       const blocks = [...summary(assessment), ...details(assessment), ...understood(assessment)];
-      const body = element(
-        'article',
-        { class: 'assessment' },
-        element('h1', {}, title),
-        ...blocks.map(htmlOf),
-      );
       const page = await webPage({
         embedded: {
           mode: 'site',
@@ -38,41 +22,9 @@ export function htmlReporter({ write, root, cluster }: AssessReporterOptions): A
         },
         plugins: pluginNames([cluster.registry]),
         ownPlugins: ownPluginsOf([cluster.model], root),
-        still: [element('style', {}, STYLE), body],
+        still: frontPage(title, blocks),
       });
       write(page);
     },
   };
-}
-
-function htmlOf(block: Block): XmlElement {
-  if ('heading' in block) return element(`h${block.level}`, {}, block.heading);
-  if ('text' in block) return element('p', {}, ...inline(block.text));
-  if ('list' in block)
-    return element('ul', {}, ...block.list.map((item) => element('li', {}, ...inline(item))));
-  if ('quote' in block) return element('pre', {}, block.quote.join('\n'));
-  const rows = block.table.map((row, at) =>
-    element(
-      'tr',
-      {},
-      ...row.map((field) => cellOf(block.hasHead && at === 0 ? 'th' : 'td', field)),
-    ),
-  );
-  return element(
-    'figure',
-    {},
-    element('table', block.hasHead ? { class: 'figures' } : {}, ...rows),
-  );
-}
-
-function cellOf(name: string, { text, isBad, scenario }: Field): XmlElement {
-  const inside =
-    scenario === undefined ? inline(text) : [element('a', { href: `#/run/${scenario}` }, text)];
-  return element(name, isBad ? { class: 'bad' } : {}, ...inside);
-}
-
-function inline(text: string): (XmlElement | string)[] {
-  return text
-    .split(/`([^`]+)`/)
-    .map((part, at) => (at % 2 === 1 ? element('code', {}, part) : part));
 }

@@ -1,10 +1,11 @@
 /** The report as JUnit XML: a case for each service without a fault, and one for each row. */
 
+import type { Block } from '../../report/blocks/block.ts';
+import { drawBlocks } from '../../report/blocks/terminal.ts';
 import { styleFor } from '../../report/style.ts';
 import { element, xmlDocument } from '../../report/xml.ts';
-import { type Block, badRow, brokenService, details, summary, understood } from './outline.ts';
+import { badRow, brokenService, details, summary, understood } from './outline.ts';
 import type { AssessReporter, AssessReporterOptions } from './reporter.ts';
-import { drawBlocks } from './terminal.ts';
 
 export function junitReporter({ write }: AssessReporterOptions): AssessReporter {
   const textOf = (blocks: readonly Block[]) => drawBlocks(blocks, styleFor(false)).join('\n');

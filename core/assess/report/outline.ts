@@ -1,5 +1,6 @@
 /** What the report says, as blocks that the terminal, Markdown and HTML draw each in their way. */
 
+import type { Block, Field } from '../../report/blocks/block.ts';
 import { partsOf, whoWaited } from '../../report/outage.ts';
 import { count, duration } from '../../report/units.ts';
 import type {
@@ -12,21 +13,6 @@ import type {
   Understanding,
 } from '../assessment.ts';
 import { hasLoss } from '../outcome.ts';
-
-/** In all texts but `quote`, backticks mark code. */
-export type Block =
-  | { readonly heading: string; readonly level: 2 | 3 }
-  | { readonly text: string }
-  | { readonly list: readonly string[] }
-  | { readonly quote: readonly string[] }
-  | { readonly table: readonly (readonly Field[])[]; readonly hasHead: boolean };
-
-export interface Field {
-  readonly text: string;
-  readonly isBad?: boolean;
-  /** The file of the scenario that shows it. */
-  readonly scenario?: string | undefined;
-}
 
 const MOST_NAMED = 3;
 

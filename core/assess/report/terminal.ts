@@ -1,22 +1,13 @@
 /** The report for a terminal: what was understood, a line for each row as it is played, and the result. */
 
+import type { Block } from '../../report/blocks/block.ts';
+import { drawBlocks } from '../../report/blocks/terminal.ts';
 import { printable } from '../../report/clean.ts';
-import { type Style, styleFor } from '../../report/style.ts';
+import { styleFor } from '../../report/style.ts';
 import { count } from '../../report/units.ts';
-import { padEnd, padStart, prepareWidths, widthOf } from '../../report/width.ts';
-import {
-  type Block,
-  details,
-  type Field,
-  outageText,
-  summary,
-  understood,
-  verdictOf,
-} from './outline.ts';
+import { padStart, prepareWidths } from '../../report/width.ts';
+import { details, outageText, summary, understood, verdictOf } from './outline.ts';
 import type { AssessReporter, AssessReporterOptions } from './reporter.ts';
-
-const INDENT = '   ';
-const USUAL_COLUMNS = 110;
 
 export function terminalReporter({
   write,
@@ -55,54 +46,4 @@ export function terminalReporter({
       print(['', `${style.inverse(badge)} ${verdictOf(assessment)}`]);
     },
   };
-}
-
-export function drawBlocks(
-  blocks: readonly Block[],
-  style: Style,
-  columns = USUAL_COLUMNS,
-): string[] {
-  const room = Math.max(40, columns - INDENT.length);
-  return blocks.flatMap((block) => {
-    if ('heading' in block)
-      return ['', `${block.level === 2 ? ' ' : INDENT}${style.bold(printable(block.heading))}`];
-    return linesOf(block, style, room).map((line) => `${INDENT}${line}`.trimEnd());
-  });
-}
-
-function linesOf(block: Exclude<Block, { heading: string }>, style: Style, room: number): string[] {
-  if ('text' in block) return filled(block.text, room);
-  if ('quote' in block) return block.quote.map((line) => style.dim(`  │ ${printable(line)}`));
-  if ('list' in block) {
-    return block.list.flatMap((item) =>
-      filled(item, room - 2).map((line, at) => `${at === 0 ? '-' : ' '} ${line}`),
-    );
-  }
-  const { table, hasHead } = block;
-  const widths = table[0]!.map((_, at) => Math.max(...table.map((row) => widthOf(row[at]!.text))));
-  const paint = ({ isBad }: Field, text: string) => (isBad ? style.red(text) : text);
-  if (!hasHead) {
-    return table.flatMap(([first, second]) =>
-      filled(second!.text, Math.max(30, room - widths[0]! - 4)).map(
-        (line, at) => `  ${padEnd(at === 0 ? printable(first!.text) : '', widths[0]!)}  ${line}`,
-      ),
-    );
-  }
-  return table.map((row, line) => {
-    const cells = row.map((field, at) =>
-      paint(field, (at === 0 ? padEnd : padStart)(printable(field.text), widths[at]!)),
-    );
-    return line === 0 ? style.dim(cells.join('  ')) : cells.join('  ');
-  });
-}
-
-/** Breaks lines between words. */
-function filled(text: string, room: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(/\s+/).map(printable)) {
-    const last = lines.at(-1);
-    if (last === undefined || widthOf(`${last} ${word}`) > room) lines.push(word);
-    else lines[lines.length - 1] = `${last} ${word}`;
-  }
-  return lines;
 }
