@@ -1,106 +1,205 @@
-/** Traps a program's calls to the real clock, timers, random source, files and network. */
+/**
+ * What a program must not use of Node: the real clock, timers, chance, files, network and machine. The
+ * usual calls are trapped in every thread. The rest costs time, and is trapped when a user's plugin loads.
+ */
 
-import nodeChildProcess from 'node:child_process';
 import nodeCrypto from 'node:crypto';
-import nodeDns from 'node:dns';
 import nodeFs from 'node:fs';
-import nodeHttp from 'node:http';
 import { syncBuiltinESMExports } from 'node:module';
-import nodeNet from 'node:net';
-import nodePerf from 'node:perf_hooks';
-import nodeTimers from 'node:timers';
-import nodeTimersPromises from 'node:timers/promises';
-import { QuorateError } from '../errors/quorate-error.ts';
-import type { Machine } from '../machine/machine.ts';
+import { useHostLocale } from './host-locale.ts';
+import {
+  type Active,
+  type Callable,
+  functionsOf,
+  isSimulated,
+  type Rule,
+  refuse,
+  replace,
+  trap,
+  watchProcesses,
+} from './traps.ts';
 
-type Callable = (...parameters: unknown[]) => unknown;
-type Holder = Record<string, unknown>;
+const WALL: Rule = { instead: '`sys.clock.wall()`' };
+const MONOTONIC: Rule = { instead: '`sys.clock.monotonic()`' };
+const TIMER: Rule = { instead: '`sys.sleep(ms)` or `sys.timer(ms, …)`' };
+const CHANCE: Rule = { instead: "`sys.random('purpose')`" };
+const DISK: Rule = { instead: '`sys.disk`', isForLoading: true };
+const NETWORK: Rule = { instead: '`sys.net`' };
+const HTTP: Rule = { instead: '`quorate/plugin/http`' };
+const NAMES: Rule = { instead: '`sys.net.resolve(host)`' };
+const CHILD: Rule = { instead: '`sys.spawn(argv)`' };
+const EXIT: Rule = { instead: '`sys.exit(code)` or `sys.kill(pid, …)`' };
+const MACHINE: Rule = { instead: '`sys.host`, `sys.user` or a key of a configuration file' };
+const PROCESS: Rule = {
+  instead: '`sys.pid`, `sys.argv`, `sys.user` or `sys.cwd`',
+  isForLoading: true,
+};
+const ENVIRONMENT: Rule = { instead: '`sys.env`', isCommon: true, isForLoading: true };
+const COLLECTOR: Rule = { instead: 'an ordinary reference', isCommon: true };
 
-/** The machine whose process is running; undefined between events. */
-export type Active = () => Machine | undefined;
+const TIMERS = ['setTimeout', 'setInterval', 'setImmediate'];
+const trapped = { usual: false, all: false };
 
 export function forbidCalls(active: Active): void {
-  const trap = (holder: object, names: readonly string[], prefix: string, instead: string) => {
-    for (const name of names) trapCall(active, holder as Holder, name, `${prefix}${name}`, instead);
-  };
-  const timers = ['setTimeout', 'setInterval', 'setImmediate'];
-  trap(globalThis, timers, '', '`sys.sleep(ms)` or `sys.timer(ms, …)`');
-  trap(globalThis, ['fetch'], '', '`sys.net.connect(host, port)`');
-  trap(nodeTimers, timers, 'timers.', '`sys.sleep(ms)` or `sys.timer(ms, …)`');
-  trap(nodeTimersPromises, timers, 'timers/promises.', '`sys.sleep(ms)`');
-  trap(Math, ['random'], 'Math.', "`sys.random('purpose')`");
-  trap(globalThis.performance, ['now'], 'performance.', '`sys.clock.monotonic()`');
-  trap(nodePerf.performance, ['now'], 'performance.', '`sys.clock.monotonic()`');
-  trap(process, ['hrtime', 'uptime'], 'process.', '`sys.clock.monotonic()`');
-  trap(process, ['exit', 'kill', 'abort'], 'process.', '`sys.exit(code)` or `sys.kill(pid, …)`');
-  const randomness = ['randomBytes', 'randomInt', 'randomUUID', 'randomFill', 'getRandomValues'];
-  trap(nodeCrypto, randomness, 'crypto.', "`sys.random('purpose')`");
-  trap(globalThis.crypto, ['randomUUID', 'getRandomValues'], 'crypto.', "`sys.random('purpose')`");
-  trap(nodeNet, ['connect', 'createConnection', 'createServer'], 'net.', '`sys.net`');
-  trap(nodeHttp, ['request', 'get', 'createServer'], 'http.', '`sys.net`');
-  trap(nodeDns, ['lookup', 'resolve'], 'dns.', '`sys.net.resolve(host)`');
-  trap(
-    nodeChildProcess,
-    ['spawn', 'exec', 'execFile', 'fork', 'spawnSync', 'execSync'],
-    'child_process.',
-    '`sys.spawn(argv)`',
-  );
-  trap(nodeFs, functionsOf(nodeFs), 'fs.', '`sys.disk`');
-  trap(nodeFs.promises, functionsOf(nodeFs.promises), 'fs.promises.', '`sys.disk`');
-  trapDate(active);
+  watchProcesses(active);
+  if (trapped.usual) return;
+  trapped.usual = true;
+  trap(globalThis, TIMERS, '', TIMER);
+  trap(globalThis, ['fetch'], '', HTTP);
+  trap(Math, ['random'], 'Math.', CHANCE);
+  trap(performance, ['now'], 'performance.', MONOTONIC);
+  trap(process, ['hrtime', 'uptime'], 'process.', MONOTONIC);
+  trap(process, ['exit', 'kill', 'abort'], 'process.', EXIT);
+  trap(nodeCrypto, functionsOf(nodeCrypto, /^random/), 'crypto.', CHANCE);
+  trap(nodeFs, functionsOf(nodeFs), 'fs.', DISK);
+  trapDate();
   syncBuiltinESMExports();
 }
 
-function functionsOf(holder: object): string[] {
-  return Object.keys(holder).filter(
-    (name) => typeof (holder as Holder)[name] === 'function' && /^[a-z]/.test(name),
+/** Call it before a user's module loads, which may keep references. It does nothing without {@link forbidCalls}. */
+export function forbidAllCalls(): void {
+  if (!trapped.usual || trapped.all) return;
+  trapped.all = true;
+  trapTime();
+  trapChance();
+  trapOutside();
+  trapMachine();
+  useHostLocale();
+  syncBuiltinESMExports();
+}
+
+/** `new Date()`, `Date()` and `Date.now()` read the clock. `new Date(ms)` does not, and passes. */
+function trapDate(): void {
+  trap(Date, ['now'], 'Date.', WALL);
+  replace(globalThis, 'Date', (real) => {
+    const apply = (): unknown => {
+      refuse('Date()', WALL, apply);
+      return real();
+    };
+    const construct = (_: unknown, parameters: unknown[], target: Callable): object => {
+      if (parameters.length === 0) refuse('new Date()', WALL, construct);
+      return Reflect.construct(real, parameters, target);
+    };
+    return new Proxy(real, { apply, construct } as ProxyHandler<Callable>);
+  });
+}
+
+/** Traps functions of a built-in module; by default all of them. */
+function trapModule(id: string, rule: Rule, names?: readonly string[]): void {
+  const module = process.getBuiltinModule(id)!;
+  trap(module, names ?? functionsOf(module), `${id}.`, rule);
+}
+
+function trapTime(): void {
+  trapModule('timers', TIMER, TIMERS);
+  trapModule('timers/promises', TIMER, TIMERS);
+  const { scheduler } = process.getBuiltinModule('timers/promises');
+  trap(scheduler, ['wait', 'yield'], 'scheduler.', TIMER);
+  trap(AbortSignal, ['timeout'], 'AbortSignal.', TIMER);
+  trap(Atomics, ['wait', 'waitAsync'], 'Atomics.', TIMER);
+  const measuring = ['mark', 'measure', 'timerify', 'eventLoopUtilization', 'toJSON'];
+  trap(performance, measuring, 'performance.', MONOTONIC);
+  trapProperties(performance, ['timeOrigin', 'nodeTiming'], 'performance.', WALL);
+  trapProperties(Event.prototype, ['timeStamp'], 'Event.', MONOTONIC);
+  trapModule('perf_hooks', MONOTONIC, ['monitorEventLoopDelay', 'PerformanceMark']);
+  // Without a date, these format the present.
+  const { prototype } = Intl.DateTimeFormat;
+  const dated = (real: Callable, name: string) =>
+    function format(this: unknown, date: unknown) {
+      if (date === undefined) refuse(`Intl.DateTimeFormat.${name}()`, WALL, format);
+      return real.call(this, date);
+    };
+  replace(prototype, 'formatToParts', (real) => dated(real, 'formatToParts'));
+  const { get: bound } = Object.getOwnPropertyDescriptor(prototype, 'format')!;
+  Object.defineProperty(prototype, 'format', {
+    get() {
+      return dated(bound!.call(this), 'format');
+    },
+  });
+}
+
+function trapChance(): void {
+  const keys = functionsOf(nodeCrypto, /^(generate|create(DiffieHellman|ECDH)|getDiffie)/);
+  trap(
+    nodeCrypto,
+    [...keys, 'pseudoRandomBytes', 'prng', 'rng', 'publicEncrypt'],
+    'crypto.',
+    CHANCE,
   );
-}
-
-function trapCall(
-  active: Active,
-  holder: Holder,
-  name: string,
-  api: string,
-  instead: string,
-): void {
-  const real = holder[name];
-  if (typeof real !== 'function') return;
-  const trapped = function (this: unknown, ...parameters: unknown[]): unknown {
-    refuse(active, `${api}()`, instead);
-    return (real as Callable).apply(this, parameters);
-  };
-  Object.defineProperties(trapped, Object.getOwnPropertyDescriptors(real));
-  const descriptor = Object.getOwnPropertyDescriptor(holder, name);
-  if (descriptor && !descriptor.configurable && !descriptor.writable) return;
-  Object.defineProperty(holder, name, { configurable: true, writable: true, value: trapped });
-}
-
-/** `new Date()` and `Date.now()` read the clock. `new Date(ms)` does not, and passes. */
-function trapDate(active: Active): void {
-  const RealDate = Date;
-  const instead = '`sys.clock.wall()`';
-  class TrappedDate extends RealDate {
-    constructor(...parameters: ConstructorParameters<typeof Date> | []) {
-      if (parameters.length === 0) refuse(active, 'new Date()', instead);
-      super(...(parameters as ConstructorParameters<typeof Date>));
-    }
-
-    static override now(): number {
-      refuse(active, 'Date.now()', instead);
-      return RealDate.now();
-    }
+  trap(globalThis.crypto, ['randomUUID', 'getRandomValues'], 'crypto.', CHANCE);
+  trap(WeakRef.prototype, ['deref'], 'WeakRef.', COLLECTOR);
+  trap(FinalizationRegistry.prototype, ['register'], 'FinalizationRegistry.', COLLECTOR);
+  for (const name of ['allocUnsafe', 'allocUnsafeSlow']) {
+    replace(
+      Buffer,
+      name,
+      (real) => (size) => (isSimulated() ? Buffer.alloc(size as number) : real(size)),
+    );
   }
-  globalThis.Date = TrappedDate as DateConstructor;
 }
 
-/** Ends the run immediately, even if the program catches the error. */
-function refuse(active: Active, api: string, instead: string): void {
-  const machine = active();
-  if (!machine) return;
-  const process = machine.lane.current!.title;
-  const host = machine.options.self.name;
-  const error = new QuorateError('machine/trapped', { process, host, api, instead });
-  machine.lane.fail(error.code, error.parameters);
-  throw error;
+function trapOutside(): void {
+  const sockets = ['connect', 'createConnection', 'createServer', 'createSocket'];
+  for (const id of ['net', 'tls', 'dgram']) trapModule(id, NETWORK, sockets);
+  const { Socket, Server } = process.getBuiltinModule('net');
+  trap(Socket.prototype, ['connect'], 'net.Socket.', NETWORK);
+  trap(Server.prototype, ['listen'], 'net.Server.', NETWORK);
+  const requests = ['request', 'get', 'connect', 'createServer', 'createSecureServer'];
+  for (const id of ['http', 'https', 'http2']) trapModule(id, HTTP, requests);
+  for (const id of ['dns', 'dns/promises']) trapModule(id, NAMES);
+  trapModule('fs/promises', DISK);
+  trapModule('child_process', CHILD);
+  trapModule('worker_threads', CHILD, ['Worker']);
+}
+
+function trapMachine(): void {
+  trapModule('os', MACHINE);
+  trapModule('v8', MACHINE, functionsOf(process.getBuiltinModule('v8'), /Heap/));
+  const use = ['cpuUsage', 'memoryUsage', 'resourceUsage', 'getActiveResourcesInfo'];
+  trap(process, [...use, 'availableMemory', 'constrainedMemory'], 'process.', MACHINE);
+  const ids = ['getuid', 'geteuid', 'getgid', 'getegid', 'getgroups'];
+  trap(process, [...ids, 'cwd', 'chdir', 'umask'], 'process.', PROCESS);
+  const own = ['pid', 'ppid', 'argv', 'execArgv', 'execPath'];
+  trapProperties(process, own, 'process.', { ...PROCESS, isCommon: true });
+  const facts = ['platform', 'arch', 'version', 'versions', 'release'];
+  const fact = { ...MACHINE, isCommon: true, isForLoading: true };
+  trapProperties(process, facts, 'process.', fact);
+  trapProperties(globalThis, ['navigator'], '', fact);
+  // A variable that is not set tells nothing, so `if (process.env.DEBUG)` passes.
+  const get = (real: NodeJS.ProcessEnv, name: string): unknown => {
+    if (Object.hasOwn(real, name)) refuse(`process.env.${name}`, ENVIRONMENT, get);
+    return real[name];
+  };
+  const ownKeys = (real: NodeJS.ProcessEnv) => {
+    refuse('process.env', ENVIRONMENT, ownKeys);
+    return Reflect.ownKeys(real);
+  };
+  process.env = new Proxy(process.env, {
+    get,
+    ownKeys,
+    set: (real, name, to) => Reflect.set(real, name, to),
+  });
+}
+
+function trapProperties(
+  holder: object,
+  names: readonly string[],
+  prefix: string,
+  rule: Rule,
+): void {
+  for (const name of names.filter((one) => one in holder)) {
+    const real = Object.getOwnPropertyDescriptor(holder, name) ?? {
+      get: () => Reflect.get(Object.getPrototypeOf(holder), name, holder),
+    };
+    let { value } = real;
+    Reflect.defineProperty(holder, name, {
+      get: function get(this: unknown) {
+        refuse(`${prefix}${name}`, rule, get);
+        return real.get ? real.get.call(this) : value;
+      },
+      set(to: unknown) {
+        value = to;
+      },
+    });
+  }
 }

@@ -18,6 +18,8 @@ export interface HostThreadTask {
 }
 
 export default async function hostThread(task: HostThreadTask): Promise<void> {
+  // Before any plugin loads: a module may keep references to what is trapped.
+  fence(undefined);
   const world = await loadWorld(task.worldUrl);
   const machines = await world.build(task.specification, task.lanes);
   const watch = new WatchBoard(task.watch);

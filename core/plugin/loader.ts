@@ -2,8 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { QuorateError, throwAll } from '../errors/quorate-error.ts';
+import { forbidAllCalls } from '../executor/forbidden-calls.ts';
+import { whileLoading } from '../executor/traps.ts';
 import type { PluginDefinition } from './define.ts';
+import { canBeFresh } from './fresh-plugin.ts';
 import { moduleState } from './module-state.ts';
+import { importOfPackage, importOwn } from './own-module.ts';
 import { slashed } from './paths.ts';
 import { checkedPlugin, loadPluginsFrom, type PluginSource } from './plugin-source.ts';
 import { BUILT_IN_PLUGINS } from './reserved.ts';
@@ -28,45 +32,26 @@ export function loadPlugins(
  * @throws QuorateError plugin/threw, plugin/no-plugin, plugin/same-name, and errors in the plugin
  */
 export async function importPlugin(resolved: string): Promise<PluginDefinition> {
-  const isBuiltIn = BUILT_IN_PLUGINS.includes(resolved);
-  if (!isBuiltIn) checkModule(resolved);
-  let module: { readonly default?: unknown };
-  try {
-    module = await (isBuiltIn ? importBuiltIn(resolved) : importOwn(resolved));
-  } catch (error) {
+  if (BUILT_IN_PLUGINS.includes(resolved)) {
+    const module = await loading(resolved, importOfPackage(`plugins/${resolved}/index`));
+    return checkedPlugin(module.default, resolved);
+  }
+  checkModule(resolved);
+  forbidAllCalls();
+  const { exports, again, files } = await loading(resolved, importOwn(resolved));
+  const plugin = checkedPlugin(exports.default, resolved);
+  if (again) return canBeFresh(plugin, () => whileLoading(again));
+  // Its processes share its modules.
+  for (const file of files) checkModule(file);
+  return plugin;
+}
+
+function loading<T>(name: string, module: Promise<T>): Promise<T> {
+  return module.catch((error: unknown) => {
     const why = error instanceof Error ? error.message : String(error);
     const detail = error instanceof Error ? error.stack : undefined;
-    throw new QuorateError('plugin/threw', { name: resolved, why }, detail);
-  }
-  return checkedPlugin(module.default, resolved);
-}
-
-async function importBuiltIn(name: string): Promise<{ readonly default?: unknown }> {
-  // Computed, since layering rules forbid this import, and dist has `.js` where core has `.ts`.
-  const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  const url = new URL(`../../plugins/${name}/index.${ending}`, import.meta.url);
-  return import(/* @vite-ignore */ url.href);
-}
-
-/**
- * Evaluates a user's TypeScript or JavaScript module anew. Its `quorate/plugin` is this package, so
- * that `instanceof SystemError` works.
- */
-async function importOwn(path: string): Promise<{ readonly default?: unknown }> {
-  const { createJiti } = await import('jiti');
-  const virtualModules = {
-    'quorate/plugin': await import('./index.ts'),
-    'quorate/plugin/zookeeper': await import('./zookeeper.ts'),
-  };
-  const jiti = createJiti(import.meta.url, { moduleCache: false, virtualModules });
-  try {
-    // `import` would leave JavaScript to Node, which caches every module.
-    return jiti(path);
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    // Handles top-level `await`, and errors, for which Node has the best messages.
-    return jiti.import(path);
-  }
+    throw new QuorateError('plugin/threw', { name, why }, detail);
+  });
 }
 
 /** Skips published packages: their authors test them, and they may bundle foreign code. */

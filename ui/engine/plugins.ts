@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { QuorateError } from '../../core/errors/quorate-error.ts';
+import { canBeFresh } from '../../core/plugin/fresh-plugin.ts';
 import { didYouMean } from '../../core/plugin/names.ts';
 import { checkedPlugin, type PluginSource } from '../../core/plugin/plugin-source.ts';
 import { BUILT_IN_PLUGINS } from '../../core/plugin/reserved.ts';
@@ -43,8 +44,11 @@ export function pluginsIn(folder: string): PluginSource {
       throw new QuorateError('plugin/unknown', { name: specifier, builtIn }, detail);
     },
     async load(resolved) {
-      const load = Object.hasOwn(MODULES, resolved) ? MODULES[resolved] : OWN[resolved];
-      return checkedPlugin((await load!()).default, resolved);
+      if (Object.hasOwn(MODULES, resolved)) {
+        return checkedPlugin((await MODULES[resolved]!()).default, resolved);
+      }
+      const evaluate = OWN[resolved]!;
+      return canBeFresh(checkedPlugin(evaluate().default, resolved), evaluate);
     },
   };
 }

@@ -5,14 +5,9 @@
 
 import { readFile } from 'node:fs/promises';
 import { compiledModule } from '../../executor/compiled.ts';
+import { PUBLIC_MODULES } from '../../plugin/public-modules.ts';
 import { BUILT_IN_PLUGINS } from '../../plugin/reserved.ts';
 import { type OwnPlugins, ownScripts } from './own-plugins.ts';
-
-/** What plugins import from this package. */
-const PUBLIC = [
-  ['quorate/plugin', 'core/plugin/index.js'],
-  ['quorate/plugin/zookeeper', 'core/plugin/zookeeper.js'],
-] as const;
 
 /** Code that is loaded later, as with `import()`, has to be asked for by name. */
 const REQUIRED = /(\.then\(\(\)=>)?\brequire\("\.\/([^"]+)"\)/g;
@@ -32,7 +27,7 @@ require.importModule = async (id) => require(id);
 
 /**
  * Plugins of a user, by the names that the page has for them. As under Node, each load evaluates their
- * files anew, so that no host shares state with another.
+ * files anew, so that no process shares state with another.
  */
 const OWN_LOADER = `
 function anew(path) {
@@ -70,11 +65,14 @@ export async function engineScript(
     if (plugins.includes(name)) await add(await scriptOf(`plugins/${name}/index.js`));
   }
   const entries: Record<string, string> = {};
-  for (const [id, entry] of own.size > 0 ? PUBLIC : []) {
-    entries[id] = await scriptOf(entry);
+  const ownTexts = [...(await ownScripts(own))];
+  for (const [id, file] of Object.entries(PUBLIC_MODULES)) {
+    const required = new RegExp(`["']${id}["']`);
+    if (!ownTexts.some(([, text]) => required.test(text))) continue;
+    entries[id] = await scriptOf(`${file}.js`);
     await add(entries[id]);
   }
-  const compiled = [...(await ownScripts(own))].map(
+  const compiled = ownTexts.map(
     ([path, text]) => `${JSON.stringify(path)}(exports,require,module){${text}\n}`,
   );
   const functions = [...scripts].map(([name, text]) => `"${name}"(exports,require){${text}\n}`);

@@ -10,6 +10,7 @@ import type { NetworkOptions } from '../../machine/network/peers.ts';
 import type { Program } from '../../machine/system.ts';
 import { confReader } from '../../plugin/conf-reader.ts';
 import type { HostPlan, PluginDefinition } from '../../plugin/define.ts';
+import { freshPiece } from '../../plugin/fresh-plugin.ts';
 import { loadPluginsFrom, type PluginSource } from '../../plugin/plugin-source.ts';
 import { makeRegistry, type Registry } from '../../plugin/registry.ts';
 import { areBuiltIn } from '../../plugin/reserved.ts';
@@ -146,21 +147,24 @@ function under(directory: string, tree: FileTree): FileTree {
 
 function programsOf(registry: Registry, hosts: readonly string[]): ReadonlyMap<string, Program> {
   const programs = new Map<string, Program>();
+  const { plugins } = registry;
+  const ofPlugin = (plugin: string) => ({ plugin, conf: confReader(registry, plugin, hosts) });
   for (const [name, { plugin, definition }] of registry.roles) {
     const { jvm = true, startup = ROLE_STARTUP } = definition;
-    const main = definition.main.bind(definition);
-    const conf = confReader(registry, plugin, hosts);
-    programs.set(name, { name, kind: 'role', jvm, startup, plugin, conf, main });
+    const fresh = freshPiece(plugins, 'roles', definition);
+    const main: Program['main'] = (sys, args) => fresh().main(sys, args);
+    programs.set(name, { name, kind: 'role', jvm, startup, main, ...ofPlugin(plugin) });
   }
   for (const [name, { plugin, definition }] of registry.commands) {
     const { jvm = false, startup = COMMAND_STARTUP, usage, setuid = false } = definition;
-    const main = definition.main.bind(definition);
-    const conf = confReader(registry, plugin, hosts);
-    const program = { jvm, startup, plugin, usage, setuid, conf, main };
+    const fresh = freshPiece(plugins, 'commands', definition);
+    const main: Program['main'] = (sys, args) => fresh().main(sys, args);
+    const program = { jvm, startup, usage, setuid, main, ...ofPlugin(plugin) };
     programs.set(name, { name, kind: 'command', ...program });
   }
-  for (const [name, { definition }] of registry.workloads) {
-    programs.set(name, workloadProgram(name, definition));
+  for (const [name, { plugin, definition }] of registry.workloads) {
+    const fresh = freshPiece(plugins, 'workloads', definition);
+    programs.set(name, { ...workloadProgram(name, fresh), ...ofPlugin(plugin) });
   }
   return programs;
 }

@@ -37,6 +37,8 @@ export async function runScenario(
   options: RunOptions,
 ): Promise<RunReport> {
   const { plugins = IMPORTED } = options;
+  // Before any plugin loads: a module may keep references to what is trapped.
+  if (options.fenced) fence(undefined);
   const progress = new WatchBoard(options.watch);
   const makeHosts = (spec: RunSpecification) => hostsOf(spec, { ...options, plugins }, progress);
   const run = { ...options, plugins, makeHosts, progress, listen: listener() };

@@ -27,7 +27,7 @@ export const SUBJECT = 'for ';
 const STARTUP = { minMs: 1, maxMs: 3 };
 
 /** The program's arguments are the name in the scenario and the options. */
-export function workloadProgram(name: string, { main }: WorkloadDefinition): Program {
+export function workloadProgram(name: string, definition: () => WorkloadDefinition): Program {
   return {
     name,
     kind: 'command',
@@ -37,7 +37,7 @@ export function workloadProgram(name: string, { main }: WorkloadDefinition): Pro
       const [, workload = name, options = '{}'] = sys.argv;
       const operations = new ProcessOperations(sys, workload);
       sys.observe(WORKLOAD_KIND.started, { workload });
-      return main(sys, JSON.parse(options) as Values<never>, operations);
+      return definition().main(sys, JSON.parse(options) as Values<never>, operations);
     },
   };
 }

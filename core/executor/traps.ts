@@ -1,0 +1,115 @@
+/** Replaces functions of the thread with ones that refuse a simulated process, and serve everybody else. */
+
+import { fileURLToPath } from 'node:url';
+import { QuorateError } from '../errors/quorate-error.ts';
+import type { Machine } from '../machine/machine.ts';
+import { compiledModule } from './compiled.ts';
+
+export type Callable = (...parameters: unknown[]) => unknown;
+type Holder = Record<string, unknown>;
+
+/** The machine whose process is running; undefined between events. */
+export type Active = () => Machine | undefined;
+
+export interface Rule {
+  /** What a program uses in its place. */
+  readonly instead: string;
+  /** Node and packages ask for it without depending on it, so only the user's own files are refused. */
+  readonly isCommon?: boolean;
+  /** A module may use it while it loads, to read its own files and settings. */
+  readonly isForLoading?: boolean;
+}
+
+const thread: { active: Active; doing: 'program' | 'loading' | 'anything' } = {
+  active: () => undefined,
+  doing: 'program',
+};
+
+export function watchProcesses(active: Active): void {
+  thread.active = active;
+}
+
+/** Whether the caller is a simulated process. */
+export function isSimulated(): boolean {
+  return thread.doing !== 'anything' && thread.active() !== undefined;
+}
+
+/** Runs `work` of a simulated process with all traps off. */
+export function untrapped<T>(work: () => T): T {
+  return during('anything', work);
+}
+
+/** Evaluates modules for a simulated process: they may read files, but no clock and no chance. */
+export function whileLoading<T>(work: () => T): T {
+  return during('loading', work);
+}
+
+function during<T>(doing: typeof thread.doing, work: () => T): T {
+  const before = thread.doing;
+  thread.doing = doing;
+  try {
+    return work();
+  } finally {
+    thread.doing = before;
+  }
+}
+
+/** Traps functions and constructors, and those that hang on them, as `process.hrtime.bigint`. */
+export function trap(holder: object, names: readonly string[], prefix: string, rule: Rule): void {
+  for (const name of names) {
+    replace(holder, name, (real) => {
+      trap(real, functionsOf(real), `${prefix}${name}.`, rule);
+      const api = `${prefix}${name}()`;
+      const apply = (_: unknown, self: unknown, parameters: unknown[]): unknown => {
+        refuse(api, rule, apply);
+        return Reflect.apply(real, self, parameters);
+      };
+      const construct = (_: unknown, parameters: unknown[], target: Callable): object => {
+        refuse(`new ${api}`, rule, construct);
+        return Reflect.construct(real, parameters, target);
+      };
+      return new Proxy(real, { apply, construct } as ProxyHandler<Callable>);
+    });
+  }
+}
+
+/** Replaces a function, if this version of Node has it and lets it be replaced. */
+export function replace(holder: object, name: string, by: (real: Callable) => Callable): void {
+  const real = (holder as Holder)[name];
+  if (typeof real !== 'function') return;
+  const enumerable = Object.getOwnPropertyDescriptor(holder, name)?.enumerable ?? false;
+  const value = by(real as Callable);
+  Reflect.defineProperty(holder, name, { configurable: true, writable: true, enumerable, value });
+  if (real.prototype?.constructor === real) real.prototype.constructor = value;
+}
+
+/** The functions of a module; by default all but its classes. */
+export function functionsOf(holder: object, named = /^[a-z]/): string[] {
+  return Object.keys(holder).filter(
+    (name) => named.test(name) && typeof (holder as Holder)[name] === 'function',
+  );
+}
+
+/** Ends the run immediately, even if the program catches the error. `called`: the trap. */
+export function refuse(api: string, rule: Rule, called: (...all: never[]) => unknown): void {
+  const machine = thread.doing === 'anything' ? undefined : thread.active();
+  const isLoading = thread.doing === 'loading';
+  if (!machine || (isLoading && rule.isForLoading)) return;
+  if ((isLoading || rule.isCommon) && !isCalledByUser(called)) return;
+  const process = machine.lane.current!.title;
+  const host = machine.options.self.name;
+  const error = new QuorateError('machine/trapped', { process, host, api, instead: rule.instead });
+  machine.lane.fail(error.code, error.parameters);
+  throw error;
+}
+
+function isCalledByUser(called: (...all: never[]) => unknown): boolean {
+  const found: { stack?: unknown } = {};
+  Error.captureStackTrace(found, called);
+  const frames = untrapped(() => String(found.stack)).split('\n');
+  // Frames of built-in functions have no line. After loading, jiti only passes on what a file imports.
+  const isPassing = (frame: string) => thread.doing === 'program' && /\bjiti\.cjs/.test(frame);
+  const caller = frames.find((frame) => /:\d+:\d+\)?$/.test(frame) && !isPassing(frame)) ?? '';
+  const build = untrapped(() => fileURLToPath(compiledModule('')));
+  return !/[ (]node:|node_modules/.test(caller) && !caller.includes(build);
+}

@@ -1,0 +1,92 @@
+/** Evaluates a user's TypeScript or JavaScript module, and the files that it imports, as often as needed. */
+
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type { ModuleCache } from 'jiti';
+import { slashed } from './paths.ts';
+import { PUBLIC_MODULES } from './public-modules.ts';
+
+interface Exports {
+  readonly default?: unknown;
+}
+
+export interface OwnModule {
+  readonly exports: Exports;
+  /** Evaluates the files of its own package anew. Undefined for a module with a top-level `await`. */
+  readonly again: (() => Exports) | undefined;
+  /** Those files, as far as they were not left to Node. */
+  readonly files: readonly string[];
+}
+
+/** Stops an evaluation, which cannot wait, until a public module is imported. */
+class NotImported extends Error {}
+
+const imported = new Map<string, unknown>();
+const { cache: nodeCache } = createRequire(import.meta.url);
+
+/** A file of this package, by its path without an ending. */
+export function importOfPackage(path: string): Promise<Exports> {
+  // Computed, since layering rules forbid imports of plugins, and dist has `.js` where core has `.ts`.
+  const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
+  return import(/* @vite-ignore */ new URL(`../../${path}.${ending}`, import.meta.url).href);
+}
+
+/** Its `quorate/plugin` is this package, so that `instanceof SystemError` works. */
+export async function importOwn(given: string): Promise<OwnModule> {
+  const { createJiti } = await import('jiti');
+  const jiti = createJiti(import.meta.url, { moduleCache: false, virtualModules: publicModules() });
+  const path = jiti.resolve(given);
+  const source = readFileSync(path, 'utf8');
+  // Other packages are evaluated once: they can be large.
+  const cache: ModuleCache = {};
+  const ownIn = (files: object) =>
+    Object.keys(files).filter((file) => packageOf(file) === packageOf(path));
+  const evaluate = (async = false) => {
+    for (const [file, { loaded }] of Object.entries(cache)) if (!loaded) delete cache[file];
+    for (const file of ownIn(cache)) delete cache[file];
+    // jiti leaves CommonJS and JSON to Node, which would keep them.
+    const before = new Set(Object.keys(nodeCache));
+    try {
+      return jiti.evalModule(source, { filename: path, cache, async }) as Exports;
+    } finally {
+      for (const file of ownIn(nodeCache)) if (!before.has(file)) delete nodeCache[file];
+    }
+  };
+  try {
+    return { exports: await importing(evaluate), again: evaluate, files: ownIn(cache) };
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    // Handles top-level `await`, and errors, for which Node has the best messages.
+    return {
+      exports: await importing(() => evaluate(true)),
+      again: undefined,
+      files: ownIn(cache),
+    };
+  }
+}
+
+/** Only those that a plugin asks for are imported: most bring a part of Hadoop with them. */
+function publicModules(): Record<string, unknown> {
+  return new Proxy(PUBLIC_MODULES, {
+    get(_, id: string) {
+      if (!imported.has(id)) throw new NotImported(id);
+      return imported.get(id);
+    },
+  });
+}
+
+async function importing(evaluate: () => Exports): Promise<Exports> {
+  for (;;) {
+    try {
+      return await evaluate();
+    } catch (error) {
+      if (!(error instanceof NotImported)) throw error;
+      imported.set(error.message, await importOfPackage(PUBLIC_MODULES[error.message]!));
+    }
+  }
+}
+
+/** Empty for a file of the project itself. */
+function packageOf(file: string): string {
+  return /.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(slashed(file))?.[0] ?? '';
+}
