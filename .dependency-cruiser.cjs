@@ -47,7 +47,7 @@ const rules = [
         '^core/plugin/(index|zookeeper|kerberos|real)\\.ts$',
         // Shared with the built-in plugins only.
         '^core/(java|http)/index\\.ts$',
-        '^plugins/[^/]+/door\\.ts$',
+        '^plugins/[^/]+/(door|public/index)\\.ts$',
         '^plugins/$1/',
       ],
     },

@@ -25,6 +25,8 @@ const ENTRIES = [
   'core/serve/serve-worker.ts',
   'core/plugin/index.ts',
   'core/plugin/zookeeper.ts',
+  'core/plugin/http.ts',
+  'core/plugin/rpc.ts',
   'core/report/index.ts',
   'core/play/index.ts',
   // Browsers run the same modules, put together by core/report/web/engine.ts.
@@ -37,7 +39,7 @@ const ENTRIES = [
   'core/import/index.ts',
   'core/real/compare/compare.ts',
   'bench/raw-client.ts',
-  ...globSync(['plugins/*/index.ts', 'plugins/*/real/index.ts']).sort(),
+  ...globSync(['plugins/*/index.ts', 'plugins/*/{public,real}/index.ts']).sort(),
 ];
 const SCRIPTS = 'core/shared';
 const LOADER = `${SCRIPTS}/scripts.cjs`;

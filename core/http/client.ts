@@ -22,7 +22,9 @@ export interface HttpCall {
   readonly connectTimeoutMs?: number;
   /** The longest wait for bytes. */
   readonly readTimeoutMs?: number;
-  /** The configuration key of these two, for failure reports. */
+  /** Makes `timeoutMs` a time-out that failure reports can explain. */
+  readonly timeoutLabel?: string;
+  /** The configuration key of the time-outs, for failure reports. */
   readonly timeoutKey?: string;
   readonly onOpen?: () => void;
   /** Hears the head of `100 Continue`, for which a request with `Expect` waits before its body. */
@@ -52,7 +54,7 @@ export function hostHeader({ host, port }: HttpTarget): string {
 /** Sends a request and waits for the answer. @throws HttpFailure */
 export function exchange(sys: System, target: HttpTarget, request: HttpCall): Promise<HttpResult> {
   const { method, headers, body = new Uint8Array(0), hasAnswerBody = method !== 'HEAD' } = request;
-  const { timeoutMs, connectTimeoutMs, readTimeoutMs, timeoutKey } = request;
+  const { timeoutMs, connectTimeoutMs, readTimeoutMs, timeoutKey, timeoutLabel } = request;
   return sys.promise((resolve, reject) => {
     const connection = sys.net.connect(target.host, target.port, {
       ...(connectTimeoutMs ? { timeoutMs: connectTimeoutMs } : {}),
@@ -71,15 +73,20 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
       reject(new HttpFailure(kind, error));
     };
     const late = () => fail('late');
-    const deadline = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, late);
+    const originOf = (label: string) => ({
+      label,
+      awaits: connection,
+      ...(timeoutKey && { key: timeoutKey }),
+    });
+    const origin = timeoutLabel === undefined ? undefined : originOf(timeoutLabel);
+    const deadline = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, late, origin);
     const waitForBytes = () => {
       silence?.cancel();
       if (!readTimeoutMs) return;
-      const origin = { label: `no answer from http://${hostHeader(target)}`, awaits: connection };
       silence = sys.timer(
         readTimeoutMs,
         late,
-        timeoutKey ? { ...origin, key: timeoutKey } : origin,
+        originOf(`no answer from http://${hostHeader(target)}`),
       );
     };
     connection.onOpen = () => {

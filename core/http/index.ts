@@ -1,4 +1,4 @@
-/** HTTP between simulated programs. For core and the built-in plugins; not part of the public API. */
+/** HTTP between simulated programs. For core and the built-in plugins; `quorate/plugin/http` is the public form. */
 
 export * from './client.ts';
 export * from './server.ts';

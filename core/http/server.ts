@@ -47,6 +47,8 @@ export interface HttpServerOptions {
 const REASONS: Readonly<Record<number, string>> = {
   200: 'OK',
   201: 'Created',
+  202: 'Accepted',
+  204: 'No Content',
   302: 'Found',
   307: 'Temporary Redirect',
   400: 'Bad Request',
@@ -56,6 +58,7 @@ const REASONS: Readonly<Record<number, string>> = {
   409: 'Conflict',
   500: 'Server Error',
   501: 'Not Implemented',
+  503: 'Service Unavailable',
 };
 
 const TLS_HANDSHAKE = 22;

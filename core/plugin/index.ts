@@ -21,6 +21,7 @@ export {
 } from '../formats/hadoop-xml.ts';
 export { remembered } from '../formats/remembered.ts';
 export { encodeMessage, type HttpMessage, MessageReader, writeMessage } from '../http/message.ts';
+export { JavaException } from '../java/exception.ts';
 export { Decoder, Encoder, type PlainValue } from '../kernel/codec.ts';
 export { formatTime } from '../machine/calendar.ts';
 export type { Caveat } from '../machine/caveat.ts';
@@ -84,6 +85,9 @@ export type {
   Period,
   WorkloadDefinition,
 } from './workload.ts';
+
+/** Keys of Hadoop or HBase that a client uses in place of those in the files of its host. */
+export type SiteKeys = Readonly<Record<string, string | number | boolean>>;
 
 /**
  * Declares a plugin and returns it unchanged. Its states, hooks, events, configuration keys and

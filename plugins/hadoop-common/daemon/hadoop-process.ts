@@ -1,6 +1,6 @@
 /** What every Hadoop program uses besides the system. Each part is created on first use. */
 
-import type { System } from '../../../core/plugin/index.ts';
+import type { SiteKeys, System } from '../../../core/plugin/index.ts';
 import { Configuration } from '../conf/configuration.ts';
 import type { HadoopSite } from '../conf/hadoop-site.ts';
 import { RpcClient } from '../ipc/rpc-client.ts';
@@ -25,6 +25,12 @@ export class HadoopProcess {
   get conf(): Configuration {
     this.readConf ??= Configuration.load(this.sys, ...this.sites);
     return this.readConf;
+  }
+
+  /** Sets keys over those of the files, as `-D` does. */
+  with(settings: SiteKeys): this {
+    for (const [key, value] of Object.entries(settings)) this.conf.set(key, String(value));
+    return this;
   }
 
   get rpc(): RpcClient {

@@ -11,17 +11,13 @@ import {
   type System,
   t,
 } from '../../../core/plugin/index.ts';
-import { Configuration, isJava, JavaException } from '../../hadoop-common/door.ts';
+import { isJava, JavaException } from '../../hadoop-common/door.ts';
 import { logInWorkload } from '../../hdfs-ha/door.ts';
-import { HBaseConnection } from '../client/connection.ts';
-import { getRow, putCell, valueIn } from '../client/operations.ts';
-import type { Table } from '../client/table.ts';
-import { HBASE_SITE } from '../conf/places.ts';
 import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
-import { familyDescriptor } from '../protocols/table-text.ts';
+import { connectHBase, type HBase, type HBaseTable } from '../public/index.ts';
 
 const FAMILY = 'f';
-const QUALIFIER = 'n';
+const COLUMN = `${FAMILY}:n`;
 const ROWS_PER_REGION = 10;
 const RETRY_MS = 1_000;
 
@@ -51,13 +47,13 @@ export const rows = defineWorkload({
   },
   async main(sys, { table: name, regions, every, master }, operations) {
     await logInWorkload(sys);
-    const connection = new HBaseConnection(sys, Configuration.load(sys, HBASE_SITE));
+    const hbase = connectHBase(sys);
     const starts = Array.from({ length: regions }, (_, at) => prefixOf(at, regions));
-    await createTable(sys, connection, name, starts.slice(1));
-    const table = connection.table(name);
+    await createTable(sys, hbase, name, starts.slice(1));
+    const table = hbase.table(name);
     const clients = starts.map((prefix) => new Client(table, prefix, sys.random(prefix)));
     const steps = clients.map((client) => () => client.step(operations));
-    if (master) steps.push(() => askMaster(connection, operations));
+    if (master) steps.push(() => askMaster(hbase, operations));
     await Promise.all(
       steps.map(async (step) => {
         while (await operations.pause(every)) await step();
@@ -68,7 +64,7 @@ export const rows = defineWorkload({
     const wrong = clients.reduce((sum, { wrongReads }) => sum + wrongReads, 0);
     operations.measure('wrong-reads', wrong);
     operations.verified(lost);
-    await connection.close();
+    await hbase.close();
   },
 });
 
@@ -79,14 +75,13 @@ function prefixOf(region: number, regions: number): string {
 
 async function createTable(
   sys: System,
-  { admin }: HBaseConnection,
+  hbase: HBase,
   tableName: string,
   splitKeys: readonly string[],
 ): Promise<void> {
-  const descriptor = { tableName, values: {}, families: [familyDescriptor(FAMILY)] };
   for (;;) {
     try {
-      await admin.run((master) => master.createTable({ descriptor, splitKeys }));
+      await hbase.createTable(tableName, [FAMILY], splitKeys);
       return;
     } catch (error) {
       if (isJava(error, HBASE_EXCEPTION.tableExists)) return;
@@ -97,10 +92,10 @@ async function createTable(
 }
 
 /** Rows need no master, so only this client notices when there is none. */
-async function askMaster({ admin }: HBaseConnection, operations: Operations): Promise<void> {
+async function askMaster(hbase: HBase, operations: Operations): Promise<void> {
   const operation = operations.begin('list', 'a client of the master');
   try {
-    await admin.ask((master) => master.getTableDescriptors({ includeSysTables: false }));
+    await hbase.tables();
     operation.acknowledged();
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
@@ -119,7 +114,7 @@ class Client {
   private readonly rows = new Map<string, Row>();
 
   constructor(
-    private readonly table: Table,
+    private readonly table: HBaseTable,
     private readonly prefix: string,
     private readonly random: Random,
   ) {}
@@ -136,8 +131,7 @@ class Client {
     try {
       if (isWrite) {
         row.sent += 1;
-        const column = { family: FAMILY, qualifier: QUALIFIER };
-        await this.table.mutate(putCell(key, column, String(row.sent)));
+        await this.table.put(key, { [COLUMN]: String(row.sent) });
         row.acknowledged = row.sent;
       } else if (!(await this.isRight(key, row))) this.wrongReads += 1;
       operation.acknowledged();
@@ -164,7 +158,7 @@ class Client {
   }
 
   private async isRight(key: string, { acknowledged, sent }: Row): Promise<boolean> {
-    const found = Number(valueIn(await this.table.get(getRow(key)), FAMILY, QUALIFIER) ?? 0);
+    const found = Number((await this.table.get(key))?.text(COLUMN) ?? 0);
     return acknowledged <= found && found <= sent;
   }
 }

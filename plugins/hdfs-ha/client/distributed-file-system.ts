@@ -10,7 +10,7 @@ import {
   userOf,
 } from '../../hadoop-common/door.ts';
 import type { CreateOptions, FileSystem, FsUsage } from '../commands/fs/file-system.ts';
-import { nameOf, parsePath } from '../commands/fs/path.ts';
+import { childOf, nameOf, parsePath } from '../commands/fs/path.ts';
 import { HDFS_SITE, hdfsKeys } from '../keys/index.ts';
 import type { ContentSummary, FileStatus } from '../protocols/client-protocol.ts';
 import { createModes } from '../protocols/create-modes.ts';
@@ -54,6 +54,15 @@ export class DistributedFileSystem implements FileSystem {
 
   qualify(path: string): string {
     return this.uri + path;
+  }
+
+  /** The absolute path for a URI or a relative path. @throws JavaException for another file system */
+  pathOf(text: string): string {
+    const { scheme = 'hdfs', authority = this.client.authority, path } = parsePath(text);
+    if (scheme !== 'hdfs' || authority !== this.client.authority) {
+      throw new JavaException(JAVA.illegalArgument, `Wrong FS: ${text}, expected: ${this.uri}`);
+    }
+    return path.startsWith('/') ? path : parsePath(childOf(this.workingDirectory, path)).path;
   }
 
   async status(path: string): Promise<FileStatus | undefined> {

@@ -11,8 +11,7 @@ import {
   t,
 } from '../../../core/plugin/index.ts';
 import { JavaException } from '../../hadoop-common/door.ts';
-import { DistributedFileSystem } from '../client/distributed-file-system.ts';
-import type { FileOutput } from '../client/streams/stream-client.ts';
+import { connectHdfs, type Hdfs, type HdfsWriter } from '../public/index.ts';
 import { countLines, verifyLines } from './lines.ts';
 import { persistently } from './persistence.ts';
 import { logInWorkload } from './workload-login.ts';
@@ -69,7 +68,7 @@ export const append = defineWorkload({
 });
 
 class Appender {
-  private fs: DistributedFileSystem;
+  private fs: Hdfs;
   private number = 0;
   private readonly acknowledged: string[] = [];
   private readonly unanswered: string[] = [];
@@ -78,7 +77,7 @@ class Appender {
     private readonly sys: System,
     private readonly path: string,
   ) {
-    this.fs = DistributedFileSystem.of(sys);
+    this.fs = connectHdfs(sys);
   }
 
   async prepare(replication: number | undefined): Promise<void> {
@@ -87,7 +86,7 @@ class Appender {
       if (replication !== undefined) await this.fs.setReplication(this.path, replication);
     };
     await persistently(this.sys, prepared, () => {
-      this.fs = DistributedFileSystem.of(this.sys);
+      this.fs = connectHdfs(this.sys);
     });
   }
 
@@ -97,7 +96,7 @@ class Appender {
     const stream = await this.open(operation);
     if (!stream) return;
     try {
-      await stream.write(new TextEncoder().encode(`${line}\n`));
+      await stream.write(`${line}\n`);
       await stream.close();
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
@@ -112,7 +111,7 @@ class Appender {
   }
 
   /** If opening fails, nothing has been written. */
-  private async open(operation: Operation): Promise<FileOutput | undefined> {
+  private async open(operation: Operation): Promise<HdfsWriter | undefined> {
     try {
       return await this.fs.append(this.path);
     } catch (error) {
@@ -125,19 +124,18 @@ class Appender {
 
   /** Uses a new client, so that the NameNode ends the lease of the old one. */
   private async recover(): Promise<void> {
-    this.fs.client.close();
-    this.fs = DistributedFileSystem.of(this.sys);
-    const { namenode, clientName } = this.fs.client;
+    this.fs.close();
+    this.fs = connectHdfs(this.sys);
     await persistently(this.sys, async () => {
-      while (!(await namenode.recoverLease({ src: this.path, clientName }))) {
+      while (!(await this.fs.recoverLease(this.path))) {
         await this.sys.sleep(1_000);
       }
     });
   }
 
   async verify(): Promise<ReturnType<typeof verifyLines>> {
-    const bytes = await persistently(this.sys, async () => (await this.fs.open(this.path)).read());
-    const there = countLines(new TextDecoder().decode(bytes));
+    const text = await persistently(this.sys, () => this.fs.readText(this.path));
+    const there = countLines(text);
     return verifyLines(there, this.acknowledged, this.unanswered);
   }
 }

@@ -8,8 +8,8 @@ import {
   t,
 } from '../../../core/plugin/index.ts';
 import { JavaException } from '../../hadoop-common/door.ts';
-import { DistributedFileSystem } from '../client/distributed-file-system.ts';
 import { childOf } from '../commands/fs/path.ts';
+import { connectHdfs, type Hdfs } from '../public/index.ts';
 import { persistently } from './persistence.ts';
 import { logInWorkload } from './workload-login.ts';
 
@@ -50,7 +50,7 @@ interface Change {
 
 class NameChanger {
   private readonly directory: string;
-  private fs: DistributedFileSystem;
+  private fs: Hdfs;
   private readonly random: Random;
   private readonly expected = new Map<string, Expected>();
   private number = 0;
@@ -61,14 +61,14 @@ class NameChanger {
     path: string,
   ) {
     this.directory = childOf(path, sys.host.name);
-    this.fs = DistributedFileSystem.of(sys);
+    this.fs = connectHdfs(sys);
     this.random = sys.random('names');
   }
 
   async prepare(): Promise<void> {
     const made = () => this.fs.mkdirs(this.directory);
     await persistently(this.sys, made, () => {
-      this.fs = DistributedFileSystem.of(this.sys);
+      this.fs = connectHdfs(this.sys);
     });
   }
 
@@ -125,7 +125,7 @@ class NameChanger {
   }
 
   private delete(name: string): Change {
-    const make = () => this.fs.delete(this.at(name), false);
+    const make = () => this.fs.delete(this.at(name));
     return { what: `delete ${name}`, make, after: { [name]: 'gone' } };
   }
 

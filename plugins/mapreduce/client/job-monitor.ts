@@ -3,9 +3,9 @@
  * each failed attempt, and last the result with the counters. It prints what it heard one pause earlier.
  */
 
-import type { HadoopProcess, Remote } from '../../hadoop-common/door.ts';
+import type { HadoopProcess } from '../../hadoop-common/door.ts';
 import { JAVA, JavaException } from '../../hadoop-common/door.ts';
-import type { ApplicationClientProtocol } from '../../yarn-ha/door.ts';
+import type { YarnClient } from '../../yarn-ha/door.ts';
 import { countersText } from '../counters.ts';
 import { mapredKeys } from '../keys.ts';
 import type { CompletionEvent, JobReport } from '../protocols/mr-client-protocol.ts';
@@ -18,10 +18,10 @@ const EVENTS_AT_ONCE = 10;
 export async function monitorJob(
   process: HadoopProcess,
   jobId: string,
-  manager: Remote<ApplicationClientProtocol>,
+  yarn: YarnClient,
 ): Promise<boolean> {
   const { sys, log } = process;
-  const { ask } = new RemoteJob(process, jobId, manager);
+  const { ask } = new RemoteJob(process, jobId, yarn);
   const seen: CompletionEvent[] = [];
   let shown: readonly string[] = [];
   const show = async ({ mapProgress, reduceProgress }: JobReport): Promise<void> => {

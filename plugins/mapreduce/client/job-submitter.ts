@@ -5,18 +5,11 @@ import {
   type Configuration,
   JavaException,
   kerberosUserOf,
-  type Remote,
   tokenText,
   userOf,
 } from '../../hadoop-common/door.ts';
 import { type DistributedFileSystem, getDelegationToken, PathData } from '../../hdfs-ha/door.ts';
-import type { ApplicationClientProtocol } from '../../yarn-ha/door.ts';
-import {
-  clientProxy,
-  lookForResourceTypes,
-  submitApplication,
-  yarnKeys,
-} from '../../yarn-ha/door.ts';
+import { lookForResourceTypes, YarnClient, yarnKeys } from '../../yarn-ha/door.ts';
 import { jobIdOf } from '../ids.ts';
 import { fileSplits, only } from '../io/file-input.ts';
 import { writeSplits } from '../io/split.ts';
@@ -31,7 +24,7 @@ const ONLY_OWNER = 0o700;
 
 export interface SubmittedJob {
   readonly jobId: string;
-  readonly client: Remote<ApplicationClientProtocol>;
+  readonly client: YarnClient;
 }
 
 /** @param number of the job in this client, from 1. @throws JavaException */
@@ -43,8 +36,8 @@ export async function submitJob(
 ): Promise<SubmittedJob> {
   const { sys, conf, log, fs } = tool;
   await describeJob(conf, fs, type, spec);
-  const client = clientProxy(tool);
-  const { applicationId } = await client.getNewApplication({});
+  const client = new YarnClient(tool);
+  const applicationId = await client.newApplicationId();
   const jobId = jobIdOf(applicationId);
   const staging = `${conf.read(mapredKeys['yarn.app.mapreduce.am.staging-dir'])}/${userOf(sys)}/.staging`;
   const folder = `${staging}/${jobId}`;
@@ -74,7 +67,7 @@ export async function submitJob(
       await write(fs, `${folder}/${name}`, content);
     if (number === 1) lookForResourceTypes(tool);
     const submission = await masterSubmission(tool, applicationId, folder, tokens);
-    const { trackingUrl } = await submitApplication(tool, client, submission);
+    const { trackingUrl } = await client.submit(submission);
     log.info('mapreduce.Job', `The url to track the job: ${trackingUrl}`);
     return { jobId, client };
   } catch (error) {

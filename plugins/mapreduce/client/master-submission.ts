@@ -1,9 +1,8 @@
 /** `YARNRunner.createApplicationSubmissionContext`: how YARN starts the ApplicationMaster of a job. */
 
-import { type Configuration, type Token, tokensText } from '../../hadoop-common/door.ts';
+import type { Configuration, Token } from '../../hadoop-common/door.ts';
 import type { DistributedFileSystem } from '../../hdfs-ha/door.ts';
-import type { LocalResource, Submission } from '../../yarn-ha/door.ts';
-import { yarnKeys } from '../../yarn-ha/door.ts';
+import { type FullApplication, type LocalResource, yarnKeys } from '../../yarn-ha/door.ts';
 import type { JobTool } from '../jobs/job-type.ts';
 import { mapredKeys } from '../keys.ts';
 
@@ -22,34 +21,26 @@ export async function masterSubmission(
   applicationId: string,
   folder: string,
   tokens: readonly Token[],
-): Promise<Submission> {
+): Promise<FullApplication> {
   const localResources = await Promise.all(
     RESOURCES.map((name) => localResource(fs, folder, name)),
   );
-  const tags = [
-    ...new Set(conf.read(mapredKeys['mapreduce.job.tags']).map((tag) => tag.toLowerCase())),
-  ];
   return {
     applicationId,
-    ...(tags.length > 0 && { tags }),
     name: conf.get('mapreduce.job.name') ?? '',
     type: 'MAPREDUCE',
+    tags: conf.read(mapredKeys['mapreduce.job.tags']),
     queue: conf.read(mapredKeys['mapreduce.job.queuename']),
-    priority: 0,
     maxAttempts: conf.read(mapredKeys['mapreduce.am.max-attempts']),
-    resource: {
-      memoryMb: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.mb']),
-      vcores: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.cpu-vcores']),
-    },
-    master: {
-      command: javaCommand(
-        conf.read(mapredKeys['yarn.app.mapreduce.am.command-opts']),
-        MR_APP_MASTER,
-      ),
-      environment: environmentOf(conf, conf.read(mapredKeys['yarn.app.mapreduce.am.env'])),
-      localResources,
-      ...(tokens.length > 0 && { tokens: tokensText(tokens) }),
-    },
+    memoryMb: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.mb']),
+    vcores: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.cpu-vcores']),
+    command: javaCommand(
+      conf.read(mapredKeys['yarn.app.mapreduce.am.command-opts']),
+      MR_APP_MASTER,
+    ),
+    env: environmentOf(conf, conf.read(mapredKeys['yarn.app.mapreduce.am.env'])),
+    localResources,
+    tokens,
   };
 }
 

@@ -8,8 +8,7 @@
 
 import type { HadoopProcess, Remote } from '../../hadoop-common/door.ts';
 import { JAVA, JavaException, parseAddress, remoteOf } from '../../hadoop-common/door.ts';
-import type { ApplicationClientProtocol, ApplicationReport } from '../../yarn-ha/door.ts';
-import { findApplication } from '../../yarn-ha/door.ts';
+import type { ApplicationReport, YarnClient } from '../../yarn-ha/door.ts';
 import { applicationIdOf } from '../ids.ts';
 import { mapredKeys } from '../keys.ts';
 import type {
@@ -39,7 +38,7 @@ export class RemoteJob {
   constructor(
     private readonly process: HadoopProcess,
     readonly jobId: string,
-    private readonly manager: Remote<ApplicationClientProtocol>,
+    private readonly yarn: YarnClient,
   ) {}
 
   private async call(method: string, params: unknown, chances: number): Promise<unknown> {
@@ -59,7 +58,7 @@ export class RemoteJob {
 
   private async lookUp(): Promise<Answers> {
     const { sys, rpc } = this.process;
-    const report = await findApplication(this.manager, applicationIdOf(this.jobId));
+    const report = await this.yarn.status(applicationIdOf(this.jobId));
     this.application = report;
     switch (report?.state) {
       case undefined:

@@ -1,20 +1,7 @@
 /** `ContainerLauncherImpl`: starts and stops the containers of tasks on their nodes. */
 
-import {
-  type HadoopProcess,
-  JavaException,
-  kerberosUserOf,
-  type Remote,
-  tokensText,
-  userOf,
-} from '../../hadoop-common/door.ts';
-import type {
-  Container,
-  ContainerManagementProtocol,
-  LaunchContext,
-  LocalResource,
-} from '../../yarn-ha/door.ts';
-import { nodeProxy } from '../../yarn-ha/door.ts';
+import { type HadoopProcess, JavaException } from '../../hadoop-common/door.ts';
+import type { FullLaunch, LocalResource, MasterClient } from '../../yarn-ha/door.ts';
 import { environmentOf, javaCommand } from '../client/master-submission.ts';
 import { mapredKeys } from '../keys.ts';
 import type { TaskAttempt } from './task.ts';
@@ -26,6 +13,7 @@ const YARN_CHILD = 'org.apache.hadoop.mapred.YarnChild';
 export class ContainerLauncher {
   constructor(
     private readonly process: HadoopProcess,
+    private readonly client: MasterClient<TaskAttempt>,
     /** Where tasks reach the ApplicationMaster. */
     private readonly port: number,
     private readonly localResources: readonly LocalResource[],
@@ -36,9 +24,7 @@ export class ContainerLauncher {
     const { container } = attempt;
     if (!container) return;
     this.process.log.info(LOG, `Launching ${attempt.id}`);
-    const launch = this.contextOf(attempt);
-    const user = userOf(this.process.sys);
-    await this.node(container).startContainer({ container, launch, user });
+    await this.client.startContainer(container, this.launchOf(attempt));
   }
 
   /** The process may be gone already, and its node, too. */
@@ -46,28 +32,22 @@ export class ContainerLauncher {
     if (!container) return;
     this.process.log.info(LOG, `KILLING ${id}`);
     try {
-      await this.node(container).stopContainer({ containerId: container.containerId });
+      await this.client.stopContainer(container);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       this.process.log.warn(LOG, `cleanup failed for container ${container.containerId}`, error);
     }
   }
 
-  private node({ nodeId }: Container): Remote<ContainerManagementProtocol> {
-    return nodeProxy(this.process, nodeId);
-  }
-
-  private contextOf({ id, task }: TaskAttempt): LaunchContext {
+  private launchOf({ id, task }: TaskAttempt): FullLaunch {
     const { conf, sys } = this.process;
     const kind = task.isMap ? 'map' : 'reduce';
     const args = [sys.host.address, String(this.port), id];
-    const tokens = kerberosUserOf(sys)?.tokens ?? [];
     return {
       command: javaCommand(javaOptionsOf(kind, conf), YARN_CHILD, ...args),
-      environment: environmentOf(conf, conf.read(mapredKeys[`mapreduce.${kind}.env`])),
+      env: environmentOf(conf, conf.read(mapredKeys[`mapreduce.${kind}.env`])),
       localResources: this.localResources,
       services: ['mapreduce_shuffle'],
-      ...(tokens.length > 0 && { tokens: tokensText(tokens) }),
     };
   }
 }

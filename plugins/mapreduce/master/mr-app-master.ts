@@ -11,10 +11,10 @@ import {
   userOf,
 } from '../../hadoop-common/door.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/door.ts';
-import type { Container } from '../../yarn-ha/door.ts';
 import {
   applicationIdText,
   attemptIdText,
+  type Container,
   parseContainerId,
   yarnKeys,
 } from '../../yarn-ha/door.ts';
@@ -92,7 +92,6 @@ function hasWebAddresses({ conf, log }: HadoopProcess): boolean {
 }
 
 class MRAppMaster {
-  private readonly attemptId: string;
   /** From 1. */
   private readonly attempt: number;
   private readonly jobId: string;
@@ -114,10 +113,9 @@ class MRAppMaster {
   ) {
     const { sys, conf, log } = process;
     const id = parseContainerId(containerId);
-    this.attemptId = attemptIdText(id);
     this.attempt = id.attempt;
     this.jobId = jobIdOf(applicationIdText(id));
-    log.info(LOG, `Created MRAppMaster for application ${this.attemptId}`);
+    log.info(LOG, `Created MRAppMaster for application ${attemptIdText(id)}`);
     this.fs = DistributedFileSystem.of(sys, conf);
     const staging = conf.read(mapredKeys['yarn.app.mapreduce.am.staging-dir']);
     this.folder = `${staging}/${userOf(sys)}/.staging/${this.jobId}`;
@@ -125,13 +123,8 @@ class MRAppMaster {
     this.history = new JobHistory(this.fs, this.folder, this.jobId);
     this.server = new RpcServer(sys, { name: '0.0.0.0', port: 0, handlers: 30 });
     this.server.start();
-    const { host } = sys;
-    const address = {
-      attemptId: this.attemptId,
-      host: host.name,
-      rpcPort: this.server.port,
-      trackingUrl: `http://${host.name}:${this.server.port}`,
-    };
+    const { port } = this.server;
+    const address = { rpcPort: port, trackingUrl: `http://${sys.host.name}:${port}` };
     this.allocator = new ContainerAllocator(process, address, (attempt, container) => {
       void this.launch(attempt, container);
     });
@@ -149,7 +142,7 @@ class MRAppMaster {
       completed: (attempt) => this.history.add(attempt),
     });
     this.serve();
-    await this.allocator.register();
+    await this.allocator.client.register();
     this.startedAt = sys.clock.wall();
     if (await this.exists(COMMIT.ended)) this.job.conclude('SUCCEEDED');
     else if (!this.committer && (await this.exists(COMMIT.started))) {
@@ -215,7 +208,12 @@ class MRAppMaster {
       ['job.jar', 'job.xml'].map((name) => localResource(this.fs, this.folder, name)),
     );
     resources.push(...(await cachedFiles(this.fs, this.process.conf)));
-    this.launcher = new ContainerLauncher(this.process, this.server.port, resources);
+    this.launcher = new ContainerLauncher(
+      this.process,
+      this.allocator.client,
+      this.server.port,
+      resources,
+    );
     if (this.committer) {
       const finished = await this.history.read(this.attempt);
       if (this.attempt > 1) log.info(LOG, `Read completed tasks from history ${finished.length}`);

@@ -4,10 +4,10 @@
  */
 
 import { defineWorkload, type Operations, type System, t } from '../../../core/plugin/index.ts';
-import { HADOOP_HOME, JavaException, type Remote } from '../../hadoop-common/door.ts';
+import { HADOOP_HOME, JavaException } from '../../hadoop-common/door.ts';
 import { logInWorkload, persistently } from '../../hdfs-ha/door.ts';
-import type { ApplicationClientProtocol, ApplicationReport } from '../../yarn-ha/door.ts';
-import { clientProxy } from '../../yarn-ha/door.ts';
+import { connectHdfs, type Hdfs } from '../../hdfs-ha/public/index.ts';
+import { type ApplicationReport, hasEnded, YarnClient } from '../../yarn-ha/door.ts';
 import { JobClient } from '../client/job-client.ts';
 import { submitJob } from '../client/job-submitter.ts';
 import { applicationIdOf } from '../ids.ts';
@@ -16,7 +16,6 @@ import { mapredKeys } from '../keys.ts';
 
 const WORDS = 'each job ends once\n';
 const RESULT = 'each\t1\njob\t1\nends\t1\nonce\t1\n';
-const ENDS: readonly ApplicationReport['state'][] = ['FINISHED', 'FAILED', 'KILLED'];
 const AGAIN_MS = 1_000;
 
 export const jobs = defineWorkload({
@@ -70,7 +69,7 @@ interface Accepted {
 
 class JobRunner {
   private readonly input: string;
-  private readonly client: Remote<ApplicationClientProtocol>;
+  private readonly client: YarnClient;
   private readonly accepted: Accepted[] = [];
   private number = 0;
 
@@ -79,17 +78,15 @@ class JobRunner {
     private readonly folder: string,
   ) {
     this.input = `${folder}/words.txt`;
-    this.client = clientProxy(jobClient(sys));
+    this.client = new YarnClient(jobClient(sys));
   }
 
   async prepare(): Promise<void> {
     await persistently(this.sys, async () => {
-      const { fs } = jobClient(this.sys);
+      const fs = connectHdfs(this.sys);
       // A client that asks all NameNodes repeats a refused first call for minutes. This one finds the active one.
       await fs.status(this.folder);
-      const file = await fs.create(this.input, { overwrite: true });
-      await file.write(new TextEncoder().encode(WORDS));
-      await file.close();
+      await fs.write(this.input, WORDS, { overwrite: true });
     });
   }
 
@@ -116,14 +113,12 @@ class JobRunner {
   async verify(operations: Operations): Promise<void> {
     const found = { lost: 0, forgotten: 0, twice: 0 };
     // One client for all results, since each new one may first wait for a NameNode that is gone.
-    const { fs } = jobClient(this.sys);
+    const fs = connectHdfs(this.sys);
     for (const job of this.accepted) {
       const { applicationId } = job;
       if (!(await this.endOf(applicationId))) found.forgotten++;
       else {
-        const attempts = await persistently(this.sys, () =>
-          this.client.getApplicationAttempts({ applicationId }),
-        );
+        const attempts = await persistently(this.sys, () => this.client.attempts(applicationId));
         if (attempts.slice(0, -1).some(({ state }) => state === 'FINISHED')) found.twice++;
       }
       if (job.isSuccessful && (await this.resultOf(job, fs)) !== RESULT) found.lost++;
@@ -136,18 +131,18 @@ class JobRunner {
   /** Waits for the end of an application. Returns undefined if it is unknown. */
   private async endOf(applicationId: string): Promise<ApplicationReport | undefined> {
     for (;;) {
-      const all = await persistently(this.sys, () => this.client.getApplications({}));
+      const all = await persistently(this.sys, () => this.client.list());
       const report = all.find((one) => one.applicationId === applicationId);
-      if (!report || ENDS.includes(report.state)) return report;
+      if (!report || hasEnded(report)) return report;
       await this.sys.sleep(AGAIN_MS);
     }
   }
 
-  private resultOf({ output }: Accepted, fs: JobClient['fs']): Promise<string> {
+  private resultOf({ output }: Accepted, fs: Hdfs): Promise<string> {
     return persistently(this.sys, async () => {
       const path = `${output}/part-m-00000`;
       const isThere = (await fs.status(`${output}/_SUCCESS`)) && (await fs.status(path));
-      return isThere ? new TextDecoder().decode(await (await fs.open(path)).read()) : '';
+      return isThere ? fs.readText(path) : '';
     });
   }
 }

@@ -1,50 +1,106 @@
-/** Proxies of the active ResourceManager, by protocol. */
+/** `YarnClient`: the client behind `quorate/plugin/yarn`. Built-in frameworks also get its full records. */
 
-import type { HAContext, Remote } from '../../hadoop-common/door.ts';
 import {
-  APPLICATION_CLIENT_PROTOCOL,
-  type ApplicationClientProtocol,
-} from '../protocols/application-client-protocol.ts';
+  type HadoopProcess,
+  kerberosUserOf,
+  type Remote,
+  type Token,
+} from '../../hadoop-common/door.ts';
+import { getDelegationToken } from '../../hdfs-ha/door.ts';
+import { yarnKeys } from '../keys/index.ts';
+import type { ApplicationClientProtocol } from '../protocols/application-client-protocol.ts';
+import type { Application, Yarn } from '../public/types.ts';
+import type { ApplicationReport, AttemptReport } from '../records/application.ts';
+import type { NodeReport } from '../records/node.ts';
+import { findApplication, killApplication, submitApplication } from './applications.ts';
 import {
-  APPLICATION_MASTER_PROTOCOL,
-  type ApplicationMasterProtocol,
-} from '../protocols/application-master-protocol.ts';
-import {
-  ADMINISTRATION_PROTOCOL,
-  type ResourceManagerAdministrationProtocol,
-} from '../protocols/resource-manager-administration-protocol.ts';
-import { RESOURCE_TRACKER, type ResourceTracker } from '../protocols/resource-tracker.ts';
-import { rmProxy } from './rm-proxy.ts';
+  type FullLaunch,
+  launchContext,
+  localResourcesOf,
+  resourceOf,
+  withHdfs,
+} from './launch-context.ts';
+import { clientProxy } from './proxies.ts';
 
-export function clientProxy(process: HAContext): Remote<ApplicationClientProtocol> {
-  return rmProxy(process, {
-    protocol: APPLICATION_CLIENT_PROTOCOL,
-    key: 'yarn.resourcemanager.address',
-    className: 'ApplicationClientProtocolPBClientImpl',
-  });
+const ENDS: readonly ApplicationReport['state'][] = ['FINISHED', 'FAILED', 'KILLED'];
+const POLL_MS = 1_000;
+
+export interface FullApplication extends Application, FullLaunch {
+  /** From {@link YarnClient.newApplicationId}, for files that are named after it. */
+  readonly applicationId?: string;
+  /** Default: with Kerberos, a new one for HDFS. */
+  readonly tokens?: readonly Token[];
 }
 
-export function masterProxy(process: HAContext): Remote<ApplicationMasterProtocol> {
-  return rmProxy(process, {
-    protocol: APPLICATION_MASTER_PROTOCOL,
-    key: 'yarn.resourcemanager.scheduler.address',
-    className: 'ApplicationMasterProtocolPBClientImpl',
-  });
+export class YarnClient implements Yarn {
+  private readonly manager: Remote<ApplicationClientProtocol>;
+
+  constructor(private readonly process: HadoopProcess) {
+    this.manager = clientProxy(process);
+  }
+
+  async newApplicationId(): Promise<string> {
+    return (await this.manager.getNewApplication({})).applicationId;
+  }
+
+  async submit(application: FullApplication): Promise<ApplicationReport> {
+    const { name, type = 'YARN', queue = 'default', maxAttempts = 0 } = application;
+    const tags = [...new Set(application.tags?.map((tag) => tag.toLowerCase()))];
+    const files = await localResourcesOf(this.process, application);
+    const master = launchContext(
+      application,
+      files,
+      application.tokens ?? (await this.newTokens()),
+    );
+    return submitApplication(this.process, this.manager, {
+      applicationId: application.applicationId ?? (await this.newApplicationId()),
+      ...(tags.length > 0 && { tags }),
+      ...{ name, type, queue, priority: 0, maxAttempts, resource: resourceOf(application), master },
+    });
+  }
+
+  status(applicationId: string): Promise<ApplicationReport | undefined> {
+    return findApplication(this.manager, applicationId);
+  }
+
+  async ended(applicationId: string): Promise<ApplicationReport> {
+    for (;;) {
+      const report = await this.manager.getApplicationReport({ applicationId });
+      if (hasEnded(report)) return report;
+      await this.process.sys.sleep(POLL_MS);
+    }
+  }
+
+  list(types?: readonly string[]): Promise<readonly ApplicationReport[]> {
+    return this.manager.getApplications(types ? { types } : {});
+  }
+
+  attempts(applicationId: string): Promise<readonly AttemptReport[]> {
+    return this.manager.getApplicationAttempts({ applicationId });
+  }
+
+  runningNodes(): Promise<readonly NodeReport[]> {
+    return this.manager.getClusterNodes({ states: ['RUNNING'] });
+  }
+
+  kill(applicationId: string): Promise<void> {
+    return killApplication(this.process, this.manager, applicationId);
+  }
+
+  close(): void {
+    this.process.rpc.close();
+  }
+
+  /** Containers have no ticket. */
+  private async newTokens(): Promise<readonly Token[]> {
+    const { sys, conf } = this.process;
+    if (!kerberosUserOf(sys) || !conf.get('fs.defaultFS')?.startsWith('hdfs:')) return [];
+    const renewer = conf.read(yarnKeys['yarn.resourcemanager.principal']) ?? '';
+    const token = await withHdfs(this.process, (fs) => getDelegationToken(fs.client, renewer));
+    return token ? [token] : [];
+  }
 }
 
-export function trackerProxy(process: HAContext, failingOver: () => void): Remote<ResourceTracker> {
-  return rmProxy(process, {
-    failingOver,
-    protocol: RESOURCE_TRACKER,
-    key: 'yarn.resourcemanager.resource-tracker.address',
-    className: 'ResourceTrackerPBClientImpl',
-  });
-}
-
-export function adminProxy(process: HAContext): Remote<ResourceManagerAdministrationProtocol> {
-  return rmProxy(process, {
-    protocol: ADMINISTRATION_PROTOCOL,
-    key: 'yarn.resourcemanager.admin.address',
-    className: 'ResourceManagerAdministrationProtocolPBClientImpl',
-  });
+export function hasEnded({ state }: ApplicationReport): boolean {
+  return ENDS.includes(state);
 }

@@ -5,7 +5,7 @@
 
 import { type CommandLine, optionHelp } from '../../../core/java/index.ts';
 import { httpGet } from '../../hadoop-common/door.ts';
-import { clientProxy } from '../client/yarn-client.ts';
+import { clientProxy } from '../client/proxies.ts';
 import { missingLogFolders } from '../nodemanager/remote-logs.ts';
 import type { ApplicationReport } from '../records/application.ts';
 import { applicationOf, parseContainerId } from '../records/ids.ts';

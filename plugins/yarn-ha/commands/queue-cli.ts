@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.yarn.client.cli.QueueCLI`: `yarn queue`. */
 
-import { clientProxy } from '../client/yarn-client.ts';
+import { clientProxy } from '../client/proxies.ts';
 import { QUEUE_OPTIONS } from './cli/options.ts';
 import { FAILED, invalidUsage, printUsage, readLine, tool } from './cli/tool.ts';
 

@@ -6,7 +6,7 @@ import {
   JavaException,
   type Remote,
 } from '../../hadoop-common/door.ts';
-import { trackerProxy } from '../client/yarn-client.ts';
+import { trackerProxy } from '../client/proxies.ts';
 import { yarnKeys } from '../keys/index.ts';
 import { mutant } from '../mutants.ts';
 import type { ResourceTracker } from '../protocols/resource-tracker.ts';

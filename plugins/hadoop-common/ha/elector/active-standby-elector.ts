@@ -140,6 +140,14 @@ export class ActiveStandbyElector {
     }
   }
 
+  /** The zxid that made the lock, a fencing token. @throws KeeperException if this session does not hold it */
+  async getLockZxid(): Promise<bigint> {
+    const session = this.current;
+    const stat = await session.insist((client) => client.exists(this.lockPath));
+    if (stat?.ephemeralOwner !== session.client.sessionId) throw new KeeperException(Code.noNode);
+    return stat.czxid;
+  }
+
   // --- from replies and events to findings -------------------------------------------------------
 
   private inSession(session: Session, task: () => Promise<void>): Promise<void> {

@@ -1,6 +1,6 @@
 /** `CLI.getJob`: the job that a command names, with a few retries. */
 
-import { clientProxy } from '../../../yarn-ha/door.ts';
+import { YarnClient } from '../../../yarn-ha/door.ts';
 import type { JobClient } from '../../client/job-client.ts';
 import { RemoteJob } from '../../client/remote-job.ts';
 import { parseJobId } from '../../ids.ts';
@@ -20,7 +20,7 @@ export async function findJob(client: JobClient, text: string): Promise<FoundJob
   const { sys, log } = client;
   const jobId = parseJobId(text);
   client.requireYarn();
-  const remote = new RemoteJob(client, jobId, clientProxy(client));
+  const remote = new RemoteJob(client, jobId, new YarnClient(client));
   for (let tries = 1; ; tries++) {
     const report = await remote.ask.getJobReport({});
     if (report) return { remote, report };

@@ -1,12 +1,12 @@
 /** `mapred job -list` and `-list-active-trackers`, which ask the ResourceManager only. */
 
-import type { ApplicationReport } from '../../../yarn-ha/door.ts';
 import {
+  type ApplicationReport,
   addressOfRM,
-  clientProxy,
   lookForResourceTypes,
   printRow,
   resourceManagerIds,
+  YarnClient,
 } from '../../../yarn-ha/door.ts';
 import type { JobClient } from '../../client/job-client.ts';
 import { jobStateOf } from '../../client/remote-job.ts';
@@ -36,7 +36,7 @@ const PRIORITIES = ['DEFAULT', 'VERY_LOW', 'LOW', 'NORMAL', 'HIGH', 'VERY_HIGH']
 export async function listJobs(client: JobClient, [all]: readonly string[]): Promise<number> {
   const { sys } = client;
   client.requireYarn();
-  const applications = await clientProxy(client).getApplications({ types: ['MAPREDUCE'] });
+  const applications = await new YarnClient(client).list(['MAPREDUCE']);
   if (applications.length > 0) lookForResourceTypes(client);
   const shown = applications.filter(
     (one) => all !== undefined || ['PREP', 'RUNNING'].includes(jobStateOf(one)),
@@ -78,7 +78,7 @@ function linkOf({ conf }: JobClient, { applicationId, trackingUrl }: Application
 
 export async function listTrackers(client: JobClient): Promise<number> {
   client.requireYarn();
-  const nodes = await clientProxy(client).getClusterNodes({ states: ['RUNNING'] });
+  const nodes = await new YarnClient(client).runningNodes();
   for (const { nodeId } of nodes) client.sys.print(`tracker_${nodeId}`);
   return 0;
 }

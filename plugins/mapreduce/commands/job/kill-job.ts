@@ -4,7 +4,7 @@
  */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import { clientProxy, FAILED, killApplication } from '../../../yarn-ha/door.ts';
+import { FAILED, YarnClient } from '../../../yarn-ha/door.ts';
 import type { JobClient } from '../../client/job-client.ts';
 import type { RemoteJob } from '../../client/remote-job.ts';
 import { applicationIdOf } from '../../ids.ts';
@@ -33,7 +33,7 @@ export async function killJob(client: JobClient, [text = '']: readonly string[])
     return FAILED;
   }
   const hasObeyed = report.state === 'RUNNING' && (await obeys(sys, remote));
-  if (!hasObeyed) await killApplication(client, clientProxy(client), applicationIdOf(jobId));
+  if (!hasObeyed) await new YarnClient(client).kill(applicationIdOf(jobId));
   sys.print(`Killed job ${jobId}`);
   return 0;
 }

@@ -4,7 +4,7 @@ import type { CommandLine } from '../../../../core/java/index.ts';
 import { parseJavaInt } from '../../../../core/java/index.ts';
 import { JavaException } from '../../../hadoop-common/door.ts';
 import { findApplication, killApplication } from '../../client/applications.ts';
-import { clientProxy } from '../../client/yarn-client.ts';
+import { clientProxy } from '../../client/proxies.ts';
 import {
   APPLICATION_STATES,
   type ApplicationReport,

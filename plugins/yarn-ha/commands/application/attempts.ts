@@ -1,7 +1,7 @@
 /** What `yarn applicationattempt` does. */
 
 import { isJava } from '../../../hadoop-common/door.ts';
-import { clientProxy } from '../../client/yarn-client.ts';
+import { clientProxy } from '../../client/proxies.ts';
 import { YARN } from '../../protocols/exceptions.ts';
 import { applicationOf, parseApplicationId, parseAttemptId } from '../../records/ids.ts';
 import { FAILED, printReport, printRow, type ToolContext } from '../cli/tool.ts';

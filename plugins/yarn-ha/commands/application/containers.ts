@@ -1,7 +1,7 @@
 /** What `yarn container` does. */
 
 import { isJava, JavaException } from '../../../hadoop-common/door.ts';
-import { clientProxy } from '../../client/yarn-client.ts';
+import { clientProxy } from '../../client/proxies.ts';
 import { YARN } from '../../protocols/exceptions.ts';
 import type { ContainerReport } from '../../records/container.ts';
 import { parseAttemptId, parseContainerId } from '../../records/ids.ts';

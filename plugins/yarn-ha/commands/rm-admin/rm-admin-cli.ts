@@ -8,9 +8,9 @@ import {
   type Remote,
   userOf,
 } from '../../../hadoop-common/door.ts';
+import { adminProxy } from '../../client/proxies.ts';
 import { isHaEnabled } from '../../client/rm-addresses.ts';
 import { RMHAServiceTarget } from '../../client/rm-ha-service-target.ts';
-import { adminProxy } from '../../client/yarn-client.ts';
 import { yarnKeys } from '../../keys/index.ts';
 import type { ResourceManagerAdministrationProtocol } from '../../protocols/resource-manager-administration-protocol.ts';
 import { FAILED, notModelled, tool } from '../cli/tool.ts';

@@ -1,0 +1,228 @@
+/** `quorate/plugin/http`: an HTTP server and client for programs on simulated hosts. */
+
+import { exchange, HttpFailure, hostHeader } from '../http/client.ts';
+import {
+  type HttpResponse,
+  type HttpRequest as Received,
+  serveHttp as serve,
+  urlDecoded,
+} from '../http/server.ts';
+import { type Listener, ProgramError, type System } from '../machine/system.ts';
+
+/** What a request or a response has brought. */
+export interface Content {
+  /** Names are in lower case. */
+  readonly headers: ReadonlyMap<string, string>;
+  readonly body: Uint8Array;
+  /** The body as UTF-8. */
+  text(): string;
+  /** The body as JSON. If it is none, a server answers 400. @throws ProgramError */
+  json<T = unknown>(): T;
+}
+
+/** What a request or a reply sends. */
+export interface Sent {
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: Uint8Array | string;
+  /** Sent as JSON, in place of `body`. */
+  readonly json?: unknown;
+}
+
+export interface ServerRequest extends Content {
+  readonly method: string;
+  /** Without the query. */
+  readonly path: string;
+  /** The parts of the path that `:name` and `*` of the route stand for, decoded. */
+  readonly params: Readonly<Record<string, string>>;
+  /** The first value of each name. */
+  readonly query: ReadonlyMap<string, string>;
+  /** The address of the client. */
+  readonly address: string;
+}
+
+export interface Reply extends Sent {
+  /** Default: 200. */
+  readonly status?: number;
+}
+
+/** `GET /jobs/:id` -> its handler. `*` at the end of a path stands for the rest of it. */
+export type Routes = Readonly<Record<string, (request: ServerRequest) => Reply | Promise<Reply>>>;
+
+export interface RequestOptions extends Sent {
+  /** Default: `POST` with a body, else `GET`. */
+  readonly method?: string;
+  /** The time for each answer, from the start of its connection. Default: 30 s. */
+  readonly timeoutMs?: number;
+  /** The configuration key that sets `timeoutMs`, for reports. */
+  readonly timeoutKey?: string;
+  /** Default: true. */
+  readonly followRedirects?: boolean;
+}
+
+export interface ClientResponse extends Content {
+  readonly status: number;
+  /** Whether the status is from 200 to 299. */
+  readonly ok: boolean;
+}
+
+/** A request got no response. */
+export class HttpError extends ProgramError {
+  override readonly name = 'HttpError';
+
+  constructor(
+    message: string,
+    /** False if no connection was made, so that the server has certainly done nothing. */
+    readonly wasSent: boolean,
+  ) {
+    super(message);
+  }
+}
+
+class NotJson extends ProgramError {}
+
+const ROUTE = /^([A-Z]+) (\/[^\s*?]*\*?)$/;
+const REDIRECTS = [301, 302, 303, 307, 308];
+const MOST_REDIRECTS = 20;
+
+/**
+ * Serves routes on a port; the first that matches gets the request. A handler that throws a
+ * `ProgramError` answers 500. @throws SystemError EADDRINUSE
+ */
+export function serveHttp(sys: System, port: number, routes: Routes): Listener {
+  const table = Object.entries(routes).map(([route, handle]) => ({ ...parsed(route), handle }));
+  return serve(sys, { port, onError: failed }, async (received): Promise<HttpResponse> => {
+    // Lets the kernel wait for a handler, also in a process that otherwise awaits nothing.
+    await sys.promise<void>((resolve) => resolve());
+    const { method, path } = received;
+    const found = table.filter(({ pattern }) => pattern.test(path));
+    const route = found.find(
+      (one) => one.method === method || (one.method === 'GET' && method === 'HEAD'),
+    );
+    if (found.length === 0) return { status: 404, body: `no route for ${path}\n` };
+    if (!route)
+      return { status: 405, headers: { Allow: found.map((one) => one.method).join(', ') } };
+    const reply = await route.handle(requestOf(received, route));
+    return { status: reply.status ?? 200, ...encoded(reply) };
+  });
+}
+
+/** Sends a request to `http://host:port/path`. Any status is a response. @throws HttpError */
+export async function request(
+  sys: System,
+  url: string,
+  options: RequestOptions = {},
+): Promise<ClientResponse> {
+  const hasBody = options.body !== undefined || options.json !== undefined;
+  let sent = { ...options, method: options.method?.toUpperCase() ?? (hasBody ? 'POST' : 'GET') };
+  let target = urlOf(url);
+  for (let redirects = 0; redirects <= MOST_REDIRECTS; redirects++) {
+    const response = await send(sys, target, sent);
+    const { status, headers } = response;
+    const location = REDIRECTS.includes(status) ? headers.get('location') : undefined;
+    if (location === undefined || options.followRedirects === false) return response;
+    target = urlOf(location, target);
+    const becomesGet = status === 303 || (status < 303 && sent.method === 'POST');
+    if (becomesGet) sent = { ...sent, method: 'GET', body: undefined, json: undefined };
+  }
+  throw new HttpError(`${url}: more than ${MOST_REDIRECTS} redirects`, true);
+}
+
+async function send(
+  sys: System,
+  url: URL,
+  options: RequestOptions & { method: string },
+): Promise<ClientResponse> {
+  const { method, timeoutMs = 30_000, timeoutKey } = options;
+  const target = {
+    host: url.hostname,
+    port: Number(url.port || 80),
+    path: url.pathname + url.search,
+  };
+  const { headers, body } = encoded(options);
+  let wasSent = false;
+  try {
+    const answer = await exchange(sys, target, {
+      ...{ method, body, timeoutMs, timeoutKey },
+      headers: {
+        Host: hostHeader(target),
+        ...headers,
+        'Content-Length': `${body.length}`,
+        Connection: 'close',
+      },
+      timeoutLabel: `no answer from ${url.origin}`,
+      onOpen: () => {
+        wasSent = true;
+      },
+    });
+    const { status } = answer;
+    return { status, ok: status >= 200 && status < 300, ...contentOf(answer) };
+  } catch (error) {
+    if (!(error instanceof HttpFailure)) throw error;
+    const silence =
+      error.kind === 'late' ? `no answer in ${timeoutMs} ms` : 'closed without an answer';
+    throw new HttpError(error.error?.message ?? `${hostHeader(target)}: ${silence}`, wasSent);
+  }
+}
+
+function urlOf(text: string, base?: URL): URL {
+  const url = URL.canParse(text, base?.href) ? new URL(text, base) : undefined;
+  if (url?.protocol === 'http:') return url;
+  const why =
+    url?.protocol === 'https:' ? 'https is not modelled' : 'not of the form http://host:port/path';
+  throw new HttpError(`${text}: ${why}`, base !== undefined);
+}
+
+function parsed(route: string) {
+  const [, method, path] = ROUTE.exec(route) ?? [];
+  if (!method || !path)
+    throw new TypeError(`the route \`${route}\` is not of the form \`GET /jobs/:id\``);
+  const names: string[] = [];
+  const source = path.replace(/(?<=\/):(\w+)|\W/g, (sign, name: string | undefined) => {
+    if (name === undefined && sign !== '*') return `\\${sign}`;
+    names.push(name ?? sign);
+    return name ? '([^/]+)' : '(.*)';
+  });
+  return { method, names, pattern: new RegExp(`^${source}$`) };
+}
+
+function requestOf(
+  received: Received,
+  { names, pattern }: ReturnType<typeof parsed>,
+): ServerRequest {
+  const { method, path, query, address } = received;
+  const [, ...parts] = pattern.exec(path)!;
+  // `+` is a blank only in a query.
+  const decoded = parts.map((part) => urlDecoded(part.replaceAll('+', '%2B')));
+  const params = Object.fromEntries(names.map((name, at) => [name, decoded[at]!]));
+  return { method, path, params, query, address, ...contentOf(received) };
+}
+
+function contentOf({ headers, body }: Pick<Content, 'headers' | 'body'>): Content {
+  const text = () => new TextDecoder().decode(body);
+  const json = () => {
+    try {
+      return JSON.parse(text());
+    } catch {
+      // The parser's own message differs between versions of Node.
+      throw new NotJson('the body is not JSON');
+    }
+  };
+  return { headers, body, text, json };
+}
+
+function encoded({ headers = {}, body = '', json }: Sent) {
+  const names = Object.keys(headers);
+  const broken = names.find((name) => /[\r\n]/.test(`${name}${headers[name]}`));
+  if (broken !== undefined) throw new ProgramError(`the header \`${broken}\` has a line break`);
+  const needsType = json !== undefined && !names.some((name) => /^content-type$/i.test(name));
+  const content = json === undefined ? body : JSON.stringify(json);
+  return {
+    headers: { ...(needsType && { 'Content-Type': 'application/json' }), ...headers },
+    body: typeof content === 'string' ? new TextEncoder().encode(content) : content,
+  };
+}
+
+function failed(error: unknown): HttpResponse {
+  if (!(error instanceof ProgramError)) throw error;
+  return { status: error instanceof NotJson ? 400 : 500, body: `${error.message}\n` };
+}

@@ -1,0 +1,173 @@
+/** `quorate/plugin/rpc`: typed calls between one's own roles, with failover. They travel over HTTP. */
+
+import { Decoder, Encoder, type PlainValue } from '../kernel/codec.ts';
+import { type Listener, ProgramError, type System } from '../machine/system.ts';
+import { HttpError, type Reply, request, serveHttp } from './http.ts';
+
+/** The server's side of a protocol `P`, which is an interface of methods. Each may be `async`. */
+export type Methods<P> = {
+  readonly [M in keyof P]: P[M] extends (...args: infer A) => infer R
+    ? (...args: A) => Awaited<R> | Promise<Awaited<R>>
+    : never;
+};
+
+/** The client's side of a protocol `P`. */
+export type Remote<P> = {
+  readonly [M in keyof P]: P[M] extends (...args: infer A) => infer R
+    ? (...args: A) => Promise<Awaited<R>>
+    : never;
+};
+
+export interface RpcOptions<P> {
+  /** The time for one server to answer. Default: 10 s. */
+  readonly timeoutMs?: number;
+  /** The configuration key that sets `timeoutMs`, for reports. */
+  readonly timeoutKey?: string;
+  /** How long a call looks for a server that takes it. 0: each is tried once. Default: 60 s. */
+  readonly waitMs?: number;
+  /** Methods that may run twice. Only these are sent again after a lost answer. */
+  readonly idempotent?: readonly (keyof P)[];
+}
+
+/** A call has no result. */
+export class RpcError extends ProgramError {
+  override readonly name = 'RpcError';
+
+  constructor(
+    message: string,
+    /** `refused`: the method threw. `unserved`: no server ran it. `unknown`: it may have run. */
+    readonly outcome: 'refused' | 'unserved' | 'unknown',
+  ) {
+    super(message);
+  }
+}
+
+/** A method throws it before it has done anything. The client then tries the next server. */
+export class StandbyError extends ProgramError {
+  override readonly name = 'StandbyError';
+
+  constructor(message = 'is not active') {
+    super(message);
+  }
+}
+
+const TYPE = 'application/x-quorate-rpc';
+const STATUS = { done: 200, refused: 409, standby: 503 } as const;
+const BETWEEN_ROUNDS_MS = 500;
+
+/**
+ * Serves methods on a port. Their arguments and results are plain data: what JSON has, `bigint` and
+ * `Uint8Array`. A `ProgramError` of a method reaches the caller. @throws SystemError EADDRINUSE
+ */
+export function serveRpc<P>(sys: System, port: number, methods: Methods<P>): Listener {
+  const reply = (status: number, value: unknown): Reply => ({ status, ...packed([value]) });
+  return serveHttp(sys, port, {
+    async 'POST /rpc/:name'({ params: { name = '' }, headers, body }) {
+      if (headers.get('content-type') !== TYPE)
+        return { status: 400, body: 'this port is for RPC\n' };
+      const method: unknown = name in Object.prototype ? undefined : Reflect.get(methods, name);
+      if (typeof method !== 'function')
+        return reply(STATUS.refused, `there is no method \`${name}\``);
+      try {
+        return reply(STATUS.done, await method.apply(methods, unpacked(body)));
+      } catch (error) {
+        if (!(error instanceof ProgramError)) throw error;
+        return reply(
+          error instanceof StandbyError ? STATUS.standby : STATUS.refused,
+          error.message,
+        );
+      }
+    },
+  });
+}
+
+/**
+ * Returns the methods of the servers `m1:7000,m2:7000`. A call goes to the server that answered last, and on
+ * to the next if that one is down or a standby. Calls throw {@link RpcError}.
+ */
+export function connectRpc<P>(
+  sys: System,
+  servers: string | readonly string[],
+  { timeoutMs = 10_000, timeoutKey, waitMs = 60_000, idempotent = [] }: RpcOptions<P> = {},
+): Remote<P> {
+  const all = [servers].flat().flatMap((list) => list.split(',').map((one) => one.trim()));
+  if (all.length === 0 || !all.every((one) => /^[\w.-]+:\d+$/.test(one))) {
+    throw new ProgramError(`\`${servers}\` is not a list of servers, such as m1:7000,m2:7000`);
+  }
+  let active = 0;
+
+  /** Returns the result, or why this server gave none. */
+  async function ask(server: string, name: string, sent: ReturnType<typeof packed>) {
+    try {
+      const url = `http://${server}/rpc/${encodeURIComponent(name)}`;
+      const { status, headers, body } = await request(sys, url, {
+        ...sent,
+        timeoutMs,
+        timeoutKey,
+        followRedirects: false,
+      });
+      if (headers.get('content-type') !== TYPE) return { why: `${server}: is no RPC server` };
+      const [value] = unpacked(body);
+      if (status === STATUS.refused) throw new RpcError(String(value), 'refused');
+      return status === STATUS.done ? { value } : { why: `${server}: ${value}` };
+    } catch (error) {
+      if (!(error instanceof HttpError)) throw error;
+      return { why: error.message, mayHaveRun: error.wasSent };
+    }
+  }
+
+  async function call(name: string, args: readonly unknown[]): Promise<unknown> {
+    const sent = packed(args);
+    const deadlineMs = sys.clock.monotonic() + waitMs;
+    let outcome: RpcError['outcome'] = 'unserved';
+    for (;;) {
+      const whys: string[] = [];
+      for (let at = active; whys.length < all.length; at = (at + 1) % all.length) {
+        const { why, value, mayHaveRun } = await ask(all[at]!, name, sent);
+        active = why === undefined ? at : (at + 1) % all.length;
+        if (why === undefined) return value;
+        if (mayHaveRun) outcome = 'unknown';
+        if (mayHaveRun && !idempotent.includes(name as keyof P)) throw new RpcError(why, outcome);
+        whys.push(why);
+      }
+      if (sys.clock.monotonic() >= deadlineMs) throw new RpcError(whys.join('; '), outcome);
+      await sys.sleep(BETWEEN_ROUNDS_MS);
+    }
+  }
+
+  return new Proxy({} as Remote<P>, {
+    // An object with a `then` method would be treated as a promise.
+    get: (_, name) =>
+      typeof name === 'string' && name !== 'then'
+        ? (...args: unknown[]) => call(name, args)
+        : undefined,
+  });
+}
+
+/** Each value is a list of one, or an empty list for `undefined`. */
+function packed(values: readonly unknown[]) {
+  const encoder = new Encoder();
+  encoder.value(values.map((value) => (value === undefined ? [] : [plain(value)])));
+  return { headers: { 'Content-Type': TYPE }, body: encoder.take() };
+}
+
+function unpacked(body: Uint8Array): unknown[] {
+  const decoder = new Decoder();
+  decoder.feed(body);
+  return (decoder.value() as PlainValue[][]).map(([value]) => value);
+}
+
+/** Omits what is `undefined`, as JSON does. A `Map` or a `Date` would arrive empty, and is a bug. */
+function plain(value: unknown): PlainValue {
+  if (value === undefined || value === null) return null;
+  if (Array.isArray(value)) return Array.from(value, plain);
+  if (typeof value === 'bigint' && BigInt.asIntN(64, value) !== value) {
+    throw new TypeError(`RPC cannot send ${value}, which has more than 64 bits`);
+  }
+  if (Object(value) !== value || value instanceof Uint8Array) return value as PlainValue;
+  if (![Object.prototype, null].includes(Object.getPrototypeOf(value))) {
+    throw new TypeError(`RPC sends only plain data, and no ${value.constructor.name}`);
+  }
+  const entries = Object.entries(value).filter(([, one]) => one !== undefined);
+  return Object.fromEntries(entries.map(([key, one]) => [key, plain(one)]));
+}

@@ -1,0 +1,103 @@
+/** `quorate/plugin/elector`: the elector of NameNodes and ResourceManagers, for one's own roles. */
+
+import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { ProgramError, type System } from '../../../core/plugin/index.ts';
+import { connect, Lost, OPEN_ACL } from '../../../core/plugin/zookeeper.ts';
+import { HadoopProcess } from '../daemon/hadoop-process.ts';
+import { ActiveStandbyElector } from '../ha/elector/active-standby-elector.ts';
+
+export interface ElectionOptions {
+  /** The ZooKeeper servers: `m1:2181,m2:2181,m3:2181`. */
+  readonly quorum: string;
+  /** The znode of the election. It is created if it is missing. */
+  readonly path: string;
+  /** Tells this candidate from the others, and is what their `fence` gets. Default: the name of the host. */
+  readonly name?: string;
+  /** The time-out of the session. Default: 10 s. */
+  readonly timeoutMs?: number;
+  /** The configuration key that sets `timeoutMs`, for reports. */
+  readonly timeoutKey?: string;
+  /**
+   * Makes the last leader harmless, unless it has left by itself. If this throws a `ProgramError`, the
+   * candidate does not lead, and tries again after a second.
+   */
+  fence?(old: string): Promise<void> | void;
+}
+
+export interface Elector {
+  /** Waits until this candidate has won and has fenced. @throws ProgramError if it has left the election */
+  lead(): Promise<Term>;
+  /** Leaves the election. Stop the work first: the next leader does not fence this one. */
+  leave(): Promise<void>;
+}
+
+/** A time in which a candidate leads. */
+export interface Term {
+  /** Settles as soon as the lead is in doubt. A process that was paused learns it late. */
+  readonly lost: Lost;
+  /** Higher than that of any other candidate that has led before. */
+  readonly token: bigint;
+}
+
+/** Waits for ZooKeeper, and joins. The candidate stays in the election, also after its session expires. */
+export async function joinElection(sys: System, options: ElectionOptions): Promise<Elector> {
+  const { quorum, path, name = sys.host.name, timeoutMs = 10_000, timeoutKey, fence } = options;
+  const zk = await connect(sys, quorum, { timeout: timeoutMs });
+  await zk.ensure(path);
+  await zk.close();
+
+  let term: Term | undefined;
+  let end: ProgramError | undefined;
+  let changed = new Lost(sys);
+  const change = (why: string, next?: Term) => {
+    term?.lost.settle(why);
+    term = next;
+    changed.settle(why);
+    changed = new Lost(sys);
+  };
+  const finish = (why: string) => {
+    end = new ProgramError(why);
+    change(why);
+  };
+  const settings = {
+    ...{ quorum, parentZnode: path, sessionTimeoutMs: timeoutMs, sessionTimeoutKey: timeoutKey },
+    ...{ acl: OPEN_ACL, auth: [], maxRetries: Number.POSITIVE_INFINITY },
+  };
+  const elector: ActiveStandbyElector = new ActiveStandbyElector(new HadoopProcess(sys), settings, {
+    becomeActive: async () =>
+      change('', { token: await elector.getLockZxid(), lost: new Lost(sys) }),
+    becomeStandby: async () => change('another candidate leads'),
+    enterNeutralMode: () => change('the lock is in doubt'),
+    notifyFatalError: finish,
+    fenceOldActive: fence && ((old) => fenced(sys, new TextDecoder().decode(old), fence)),
+  });
+  await elector.exclusively(() => elector.joinElection(new TextEncoder().encode(name)));
+  return {
+    async lead() {
+      while (!term && !end) await changed;
+      if (end) throw end;
+      return term!;
+    },
+    async leave() {
+      await elector.exclusively(() => elector.quitElection(false));
+      finish('the candidate has left the election');
+    },
+  };
+}
+
+async function fenced(
+  sys: System,
+  target: string,
+  fence: NonNullable<ElectionOptions['fence']>,
+): Promise<void> {
+  const observe = (outcome: string) =>
+    sys.observe('hadoop-common/fencing', { target, method: 'fence', outcome });
+  try {
+    await fence(target);
+  } catch (error) {
+    if (!(error instanceof ProgramError)) throw error;
+    observe('failed');
+    throw new JavaException(JAVA.io, `Unable to fence ${target}: ${error.message}`);
+  }
+  observe('fenced');
+}

@@ -1,0 +1,157 @@
+/** `quorate/plugin/hbase`: the client of HBase. Its calls wait while a region moves or a server is dead. */
+
+import type { SiteKeys, System } from '../../../core/plugin/index.ts';
+import { HadoopProcess, JAVA, JavaException } from '../../hadoop-common/door.ts';
+import { HBaseConnection } from '../client/connection.ts';
+import { getRow, scanRows, valueIn } from '../client/operations.ts';
+import type { Table } from '../client/table.ts';
+import { HBASE_SITE } from '../conf/places.ts';
+import {
+  type Bytes,
+  bytesOf,
+  bytesOfLong,
+  bytesOfText,
+  longOfBytes,
+  rawBytes,
+  textOfBytes,
+} from '../protocols/bytes.ts';
+import type { CellType, Mutation, MutationCell, Result } from '../protocols/cells.ts';
+import { familyDescriptor } from '../protocols/table-text.ts';
+
+/** All calls throw `JavaException`. A write that has failed may still have been made. */
+export interface HBase {
+  /** Waits until the table is ready. `splits`: the first rows of all regions but the first. */
+  createTable(name: string, families: readonly string[], splits?: readonly string[]): Promise<void>;
+  /** Disables a table and deletes it. */
+  deleteTable(name: string): Promise<void>;
+  /** The names of the users' tables. */
+  tables(): Promise<string[]>;
+  table(name: string): HBaseTable;
+  /** Closes all connections. */
+  close(): Promise<void>;
+}
+
+/** A column is `family:qualifier`. Texts are stored as UTF-8. */
+export interface HBaseTable {
+  /** The newest values of a row; undefined if it has none. */
+  get(row: string): Promise<Row | undefined>;
+  /** Writes columns of a row, all or none. */
+  put(row: string, values: Readonly<Record<string, Uint8Array | string>>): Promise<void>;
+  /** Deletes these columns or families of a row; by default all. */
+  delete(row: string, columns?: readonly string[]): Promise<void>;
+  /** Adds to a counter of eight bytes, once even if the call is repeated, and returns the sum. Default: 1. */
+  increment(row: string, column: string, by?: number): Promise<number>;
+  /** Reads rows in the order of their keys. */
+  scan(range?: RowRange): Promise<Row[]>;
+}
+
+export interface RowRange {
+  /** The first key. */
+  readonly start?: string;
+  /** The first key that is left out. */
+  readonly stop?: string;
+  /** Only keys that begin with it. */
+  readonly prefix?: string;
+  /** The most rows. */
+  readonly limit?: number;
+}
+
+export interface Row {
+  readonly key: string;
+  /** Those that have a value, in order. */
+  readonly columns: readonly string[];
+  /** The value of a column as UTF-8. */
+  text(column: string): string | undefined;
+  bytes(column: string): Uint8Array | undefined;
+}
+
+/** Returns a client by this host's `hbase-site.xml`. It connects at its first call. */
+export function connectHBase(sys: System, keys: SiteKeys = {}): HBase {
+  const connection = new HBaseConnection(sys, new HadoopProcess(sys, HBASE_SITE).with(keys).conf);
+  const { admin } = connection;
+  return {
+    async createTable(tableName, families, splits = []) {
+      const descriptor = {
+        tableName,
+        values: {},
+        families: families.map((name) => familyDescriptor(bytesOfText(name))),
+      };
+      return admin.createTable(descriptor, splits.map(bytesOfText));
+    },
+    async deleteTable(tableName) {
+      const isDisabled = (await admin.tableState(tableName)) === 'DISABLED';
+      if (!isDisabled) await admin.run((master) => master.disableTable({ tableName }));
+      await admin.run((master) => master.deleteTable({ tableName }));
+    },
+    async tables() {
+      const all = await admin.ask((master) =>
+        master.getTableDescriptors({ includeSysTables: false }),
+      );
+      return all.map(({ tableName }) => tableName);
+    },
+    table: (name) => tableOf(connection.table(name)),
+    close: () => connection.close(),
+  };
+}
+
+function tableOf(table: Table): HBaseTable {
+  const mutate = (kind: Mutation['kind'], row: string, cells: readonly MutationCell[]) =>
+    table.mutate({ kind, row: keyOf(row), cells });
+  return {
+    async get(row) {
+      const result = await table.get(getRow(keyOf(row)));
+      return result.cells.length > 0 ? rowOf(result) : undefined;
+    },
+    async put(row, values) {
+      const cells = Object.entries(values).map(([column, value]) =>
+        cellOf(column, 'Put', typeof value === 'string' ? bytesOfText(value) : bytesOf(value)),
+      );
+      if (cells.length === 0) throw new JavaException(JAVA.illegalArgument, 'No columns to insert');
+      await mutate('PUT', row, cells);
+    },
+    async delete(row, columns) {
+      const cells = columns?.map((one) =>
+        cellOf(one, one.includes(':') ? 'DeleteColumn' : 'DeleteFamily'),
+      );
+      if (cells?.length !== 0) await mutate('DELETE', row, cells ?? []);
+    },
+    async increment(row, column, by = 1) {
+      const { cells } = await mutate('INCREMENT', row, [
+        cellOf(column, 'Put', bytesOfLong(BigInt(by))),
+      ]);
+      return Number(longOfBytes(cells[0]!.value));
+    },
+    async scan({ start = '', stop = '', prefix = '', limit } = {}) {
+      const first = bytesOfText(prefix);
+      const startRow = [bytesOfText(start), first].sort()[1]!;
+      // UTF-8 has no byte 0xff.
+      const [stopRow = ''] = [bytesOfText(stop), first && `${first}\xff`].filter(Boolean).sort();
+      if (stopRow !== '' && startRow >= stopRow) return [];
+      return (await table.scan(scanRows({ startRow, stopRow }), limit).all()).map(rowOf);
+    },
+  };
+}
+
+function keyOf(row: string): Bytes {
+  if (row === '') throw new JavaException(JAVA.illegalArgument, 'Row length is 0');
+  return bytesOfText(row);
+}
+
+function cellOf(column: string, type: CellType, value: Bytes = ''): MutationCell {
+  const [family = '', qualifier = ''] = bytesOfText(column).split(/:(.*)/s);
+  return { family, qualifier, type, value };
+}
+
+function rowOf(result: Result): Row {
+  const read = <T>(column: string, as: (value: Bytes) => T) => {
+    const { family, qualifier } = cellOf(column, 'Put');
+    const value = valueIn(result, family, qualifier);
+    return value === undefined ? undefined : as(value);
+  };
+  return {
+    key: textOfBytes(result.row),
+    columns: result.cells.map(({ family, qualifier }) => textOfBytes(`${family}:${qualifier}`)),
+    text: (column) => read(column, textOfBytes),
+    bytes: (column) => read(column, rawBytes),
+  };
+}

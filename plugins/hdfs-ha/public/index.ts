@@ -1,0 +1,123 @@
+/** `quorate/plugin/hdfs`: the client of HDFS, with the retries, failover and leases of Hadoop's. */
+
+import type { SiteKeys, System } from '../../../core/plugin/index.ts';
+import { HadoopProcess } from '../../hadoop-common/door.ts';
+import { DistributedFileSystem } from '../client/distributed-file-system.ts';
+import type { FileOutput } from '../client/streams/stream-client.ts';
+import { nameOf } from '../commands/fs/path.ts';
+import { HDFS_SITE } from '../keys/index.ts';
+import type { FileStatus } from '../protocols/client-protocol.ts';
+
+/** Relative paths begin in `/user/NAME`. All calls throw `JavaException`. */
+export interface Hdfs {
+  /** Reads a file, or `length` bytes of it from `offset`. */
+  read(path: string, offset?: number, length?: number): Promise<Uint8Array>;
+  /** Reads a file as UTF-8. */
+  readText(path: string): Promise<string>;
+  /** Creates a file, writes it and closes it. After a failure, a part of it may exist. */
+  write(
+    path: string,
+    content: Uint8Array | string,
+    options?: { overwrite?: boolean },
+  ): Promise<void>;
+  /** Creates a file and its directories. This client holds its lease until the writer is closed. */
+  create(path: string, options?: { overwrite?: boolean }): Promise<HdfsWriter>;
+  /** Opens an existing file at its end. */
+  append(path: string): Promise<HdfsWriter>;
+  /** Undefined if there is no such path. */
+  status(path: string): Promise<HdfsStatus | undefined>;
+  /** The entries of a directory, by name. */
+  list(path: string): Promise<HdfsStatus[]>;
+  /** Creates a directory and those above it. */
+  mkdirs(path: string): Promise<void>;
+  /** Atomic. False if `from` is missing or the file `to` exists. */
+  rename(from: string, to: string): Promise<boolean>;
+  /** False if there is no such path. */
+  delete(path: string, options?: { recursive?: boolean }): Promise<boolean>;
+  /** False if it is no file. */
+  setReplication(path: string, replicas: number): Promise<boolean>;
+  /** Takes the lease from the writer of a file, which fences it. Repeat it until it is true: the file is closed. */
+  recoverLease(path: string): Promise<boolean>;
+  /** Closes the connections to the NameNodes. Close or abort the writers first. */
+  close(): void;
+}
+
+export interface HdfsWriter {
+  /** Buffers the content; a text as UTF-8. */
+  write(content: Uint8Array | string): Promise<void>;
+  /** Waits until new readers see all that was written. */
+  hflush(): Promise<void>;
+  /** Waits until it is on the disks of the DataNodes. */
+  hsync(): Promise<void>;
+  /** Waits until the NameNode has completed the file. */
+  close(): Promise<void>;
+  /** Gives up the file. It stays open until its lease is recovered. */
+  abort(): void;
+}
+
+export interface HdfsStatus {
+  /** Without the directory. */
+  readonly name: string;
+  readonly isDirectory: boolean;
+  /** In bytes. Of an open file, only its finished blocks may count. */
+  readonly length: number;
+  readonly replication: number;
+  /** Milliseconds since 1970. */
+  readonly modificationTime: number;
+  readonly owner: string;
+  readonly group: string;
+  /** As `0o644`. */
+  readonly permission: number;
+}
+
+/**
+ * Returns a client of `fs.defaultFS`, by this host's `core-site.xml` and `hdfs-site.xml`. It connects at its
+ * first call. @throws JavaException if the files name no HDFS
+ */
+export function connectHdfs(sys: System, keys: SiteKeys = {}): Hdfs {
+  const fs = DistributedFileSystem.of(sys, new HadoopProcess(sys, HDFS_SITE).with(keys).conf);
+  const { client } = fs;
+  const at = (text: string) => fs.pathOf(text);
+  const hdfs: Hdfs = {
+    read: async (path, offset, length) => (await fs.open(at(path))).read(offset, length),
+    readText: async (path) => new TextDecoder().decode(await hdfs.read(path)),
+    async write(path, content, options) {
+      const writer = await hdfs.create(path, options);
+      await writer.write(content);
+      await writer.close();
+    },
+    create: async (path, { overwrite = false } = {}) =>
+      writerOf(await fs.create(at(path), { overwrite })),
+    append: async (path) => writerOf(await fs.append(at(path))),
+    async status(path) {
+      const status = await fs.status(at(path));
+      return status && statusOf(status, at(path));
+    },
+    list: async (path) => (await fs.list(at(path))).map((status) => statusOf(status, at(path))),
+    mkdirs: async (path) => void (await fs.mkdirs(at(path))),
+    rename: async (from, to) => fs.rename(at(from), at(to)),
+    delete: async (path, { recursive = false } = {}) => fs.delete(at(path), recursive),
+    setReplication: async (path, replicas) => fs.setReplication(at(path), replicas),
+    recoverLease: async (path) =>
+      client.namenode.recoverLease({ src: at(path), clientName: client.clientName }),
+    close: () => client.close(),
+  };
+  return hdfs;
+}
+
+function writerOf(output: FileOutput): HdfsWriter {
+  return {
+    write: (content) =>
+      output.write(typeof content === 'string' ? new TextEncoder().encode(content) : content),
+    hflush: () => output.hflush(),
+    hsync: () => output.hsync(),
+    close: () => output.close(),
+    abort: () => output.abort(),
+  };
+}
+
+function statusOf(status: FileStatus, path: string): HdfsStatus {
+  const { isDirectory, length, replication, modificationTime, owner, group, permission } = status;
+  const name = status.name || nameOf(path);
+  return { name, isDirectory, length, replication, modificationTime, owner, group, permission };
+}

@@ -1,0 +1,68 @@
+/** Makes a `ContainerLaunchContext` of what the caller of a client says about a container. */
+
+import {
+  type HadoopProcess,
+  JAVA,
+  JavaException,
+  type Token,
+  tokensText,
+} from '../../hadoop-common/door.ts';
+import { DistributedFileSystem } from '../../hdfs-ha/door.ts';
+import type { ContainerSize, Launch } from '../public/types.ts';
+import type { LaunchContext, LocalResource } from '../records/application.ts';
+import type { Resource } from '../records/resource.ts';
+
+/** With what built-in frameworks need beside a public {@link Launch}. */
+export interface FullLaunch extends Launch {
+  /** Files whose size and time are known. */
+  readonly localResources?: readonly LocalResource[];
+  readonly services?: readonly string[];
+}
+
+export function resourceOf({ memoryMb = 1_024, vcores = 1 }: ContainerSize): Resource {
+  return { memoryMb, vcores };
+}
+
+/** @param files from {@link localResourcesOf} */
+export function launchContext(
+  { command, env = {}, localResources = [], services }: FullLaunch,
+  files: readonly LocalResource[],
+  tokens: readonly Token[],
+): LaunchContext {
+  return {
+    command,
+    environment: env,
+    localResources: [...localResources, ...files],
+    ...(services && { services }),
+    ...(tokens.length > 0 && { tokens: tokensText(tokens) }),
+  };
+}
+
+/** @throws JavaException FileNotFoundException */
+export async function localResourcesOf(
+  process: HadoopProcess,
+  { files = [] }: Launch,
+): Promise<LocalResource[]> {
+  if (files.length === 0) return [];
+  return withHdfs(process, (fs) => Promise.all(files.map((path) => localResourceOf(fs, path))));
+}
+
+export async function withHdfs<T>(
+  { sys, conf }: HadoopProcess,
+  work: (fs: DistributedFileSystem) => Promise<T>,
+): Promise<T> {
+  const fs = DistributedFileSystem.of(sys, conf);
+  try {
+    return await work(fs);
+  } finally {
+    fs.client.close();
+  }
+}
+
+async function localResourceOf(fs: DistributedFileSystem, text: string): Promise<LocalResource> {
+  const path = fs.pathOf(text);
+  const url = fs.qualify(path);
+  const status = await fs.status(path);
+  if (!status) throw new JavaException(JAVA.fileNotFound, `File does not exist: ${url}`);
+  return { name: status.name, url, size: status.length, timestamp: status.modificationTime };
+}

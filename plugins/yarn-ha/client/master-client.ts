@@ -1,0 +1,264 @@
+/**
+ * `AMRMClient` and `NMClient`: how an ApplicationMaster gets containers for its tasks, and starts them.
+ * After a failover it registers again and repeats what it still needs.
+ */
+
+import {
+  type HadoopProcess,
+  ioException,
+  isJava,
+  JAVA,
+  JavaException,
+  kerberosUserOf,
+  type Remote,
+  userOf,
+} from '../../hadoop-common/door.ts';
+import type {
+  Allocation,
+  ApplicationMasterProtocol,
+  ResourceRequest,
+} from '../protocols/application-master-protocol.ts';
+import { YARN } from '../protocols/exceptions.ts';
+import type * as Public from '../public/types.ts';
+import type { FinalStatus } from '../records/application.ts';
+import { type Container, EXIT } from '../records/container.ts';
+import { applicationIdText, attemptIdText, parseContainerId } from '../records/ids.ts';
+import { NOTHING, type Resource, resourceText } from '../records/resource.ts';
+import { type FullLaunch, launchContext, localResourcesOf, resourceOf } from './launch-context.ts';
+import { nodeProxy } from './node-proxy.ts';
+import { masterProxy } from './proxies.ts';
+
+const ANY = '*';
+const UNREGISTERING_MS = 1_000;
+
+/** What a framework with a client of its own logs in other words. */
+export interface MasterLog {
+  registered?(queue: string, most: Resource): void;
+  outOfSync(): void;
+  unregistering(): void;
+}
+
+interface Waiting<T> {
+  readonly task: T;
+  readonly priority: number;
+  /** Preferred hosts, and {@link ANY}. */
+  readonly places: readonly string[];
+}
+
+interface Assigned<T> {
+  readonly task: T;
+  readonly container: Container;
+}
+
+export interface FullHeartbeat<T> extends Public.Heartbeat<T> {
+  readonly allocated: readonly Assigned<T>[];
+  /** Containers that no task needed any more. They are released. */
+  readonly surplus: readonly Container[];
+  /** What the application can still get. Undefined if the master had to register again. */
+  readonly headroom?: Resource;
+}
+
+export class MasterClient<T> implements Public.ApplicationMaster<T> {
+  readonly applicationId: string;
+  readonly attempt: number;
+  /** The largest container that it can get. */
+  most: Resource = NOTHING;
+  private readonly attemptId: string;
+  private readonly manager: Remote<ApplicationMasterProtocol>;
+  private waiting: Waiting<T>[] = [];
+  private readonly sizes = new Map<number, Resource>();
+  /** `priority place`: requests that the ResourceManager has not heard of yet. */
+  private changed = new Set<string>();
+  private readonly assigned = new Map<string, Assigned<T>>();
+  private readonly releases = new Set<string>();
+  private readonly notStarted: Public.Completed<T>[] = [];
+  private responseId = 0;
+
+  /** @throws JavaException outside of a container */
+  constructor(
+    private readonly process: HadoopProcess,
+    private readonly address: Public.MasterAddress,
+    private readonly log: MasterLog = usualLog(process),
+  ) {
+    const containerId = process.sys.env.get('CONTAINER_ID');
+    if (containerId === undefined) {
+      throw new JavaException(
+        JAVA.illegalState,
+        'CONTAINER_ID is not set: YARN has not started this process',
+      );
+    }
+    const id = parseContainerId(containerId);
+    this.applicationId = applicationIdText(id);
+    this.attemptId = attemptIdText(id);
+    this.attempt = id.attempt;
+    this.manager = masterProxy(process);
+  }
+
+  /** @throws JavaException if the ResourceManager does not know the attempt */
+  async register(): Promise<void> {
+    const { rpcPort = -1, trackingUrl = '' } = this.address;
+    const own = {
+      attemptId: this.attemptId,
+      host: this.process.sys.host.name,
+      rpcPort,
+      trackingUrl,
+    };
+    const { maximumCapability, queue } = await this.manager.registerApplicationMaster(own);
+    this.most = maximumCapability;
+    this.log.registered?.(queue, maximumCapability);
+  }
+
+  get waitingTasks(): readonly T[] {
+    return this.waiting.map(({ task }) => task);
+  }
+
+  get assignedTasks(): readonly T[] {
+    return [...this.assigned.values()].map(({ task }) => task);
+  }
+
+  request(task: T, request: Public.ContainerRequest = {}): void {
+    const { priority = 1, hosts = [] } = request;
+    const size = resourceOf(request);
+    const before =
+      this.waiting.some((one) => one.priority === priority) && this.sizes.get(priority);
+    if (before && resourceText(before) !== resourceText(size)) {
+      const text = `Requests of priority ${priority} have the size ${resourceText(before)}; ${resourceText(size)} needs another priority`;
+      throw new JavaException(JAVA.illegalArgument, text);
+    }
+    this.sizes.set(priority, size);
+    const one = { task, priority, places: [...hosts, ANY] };
+    this.waiting.push(one);
+    for (const key of keysOf(one)) this.changed.add(key);
+  }
+
+  cancel(task: T): void {
+    for (const one of this.waiting) if (one.task === task) this.remove(one);
+  }
+
+  release({ containerId }: Public.Container): void {
+    this.assigned.delete(containerId);
+    this.releases.add(containerId);
+  }
+
+  async heartbeat(progress: number): Promise<FullHeartbeat<T>> {
+    const answer = await this.allocate(progress);
+    const completed = this.notStarted.splice(0);
+    for (const { containerId, exitStatus, diagnostics } of answer?.completed ?? []) {
+      const assigned = this.assigned.get(containerId);
+      if (assigned) completed.push({ ...assigned, exitStatus, diagnostics });
+      this.assigned.delete(containerId);
+    }
+    const given = answer?.allocated ?? [];
+    const allocated = given.flatMap((container) => this.place(container) ?? []);
+    const surplus = given.filter(({ containerId }) => !this.assigned.has(containerId));
+    for (const container of surplus) this.release(container);
+    return { allocated, completed, surplus, headroom: answer?.headroom };
+  }
+
+  start({ containerId }: Public.Container, launch: Public.Launch): void {
+    const assigned = this.assigned.get(containerId);
+    if (!assigned)
+      throw new JavaException(JAVA.illegalArgument, `Container ${containerId} is not allocated`);
+    this.startContainer(assigned.container, launch).catch((error: unknown) => {
+      const diagnostics = ioException(error).text;
+      if (!this.assigned.has(containerId)) return;
+      this.release(assigned.container);
+      this.notStarted.push({ ...assigned, exitStatus: EXIT.invalid, diagnostics });
+    });
+  }
+
+  /** @throws JavaException if the node does not take the container */
+  async startContainer(container: Container, given: FullLaunch): Promise<void> {
+    const { process } = this;
+    const files = await localResourcesOf(process, given);
+    const launch = launchContext(given, files, kerberosUserOf(process.sys)?.tokens ?? []);
+    const user = userOf(process.sys);
+    await nodeProxy(process, container.nodeId).startContainer({ container, launch, user });
+  }
+
+  /** Asks the node itself, which is quicker than {@link release}. @throws JavaException */
+  async stopContainer({ containerId, nodeId }: Container): Promise<void> {
+    await nodeProxy(this.process, nodeId).stopContainer({ containerId });
+  }
+
+  async finish(finalStatus: FinalStatus, diagnostics = '', trackingUrl = ''): Promise<void> {
+    const params = { attemptId: this.attemptId, finalStatus, diagnostics, trackingUrl };
+    for (;;) {
+      try {
+        const { isUnregistered } = await this.manager.finishApplicationMaster(params);
+        if (isUnregistered) return;
+        this.log.unregistering();
+        await this.process.sys.sleep(UNREGISTERING_MS);
+      } catch (error) {
+        if (!isJava(error, YARN.notRegistered)) throw error;
+        await this.register();
+      }
+    }
+  }
+
+  /** Undefined after a failover. */
+  private async allocate(progress: number): Promise<Allocation | undefined> {
+    const { attemptId, responseId } = this;
+    const asks = this.asks();
+    const releases = [...this.releases];
+    this.changed = new Set();
+    try {
+      const answer = await this.manager.allocate({
+        attemptId,
+        responseId,
+        progress,
+        asks,
+        releases,
+      });
+      this.responseId = answer.responseId;
+      for (const id of releases) this.releases.delete(id);
+      return answer;
+    } catch (error) {
+      this.changed = new Set(this.waiting.flatMap(keysOf));
+      if (!isJava(error, YARN.notRegistered)) throw error;
+      this.log.outOfSync();
+      this.responseId = 0;
+      await this.register();
+      return undefined;
+    }
+  }
+
+  private asks(): ResourceRequest[] {
+    return [...this.changed].map((key) => {
+      const [number, place = ''] = key.split(' ');
+      const priority = Number(number);
+      const containers = this.waiting.filter((one) => keysOf(one).includes(key)).length;
+      return { priority, place, resource: this.sizes.get(priority)!, containers };
+    });
+  }
+
+  /** Gives a container to a task that prefers its node, or to the first one that waits. */
+  private place(container: Container): Assigned<T> | undefined {
+    const [host = ''] = container.nodeId.split(':');
+    const fitting = this.waiting.filter(({ priority }) => priority === container.priority);
+    const found = fitting.find(({ places }) => places.includes(host)) ?? fitting[0];
+    if (!found) return undefined;
+    this.remove(found);
+    const assigned = { task: found.task, container };
+    this.assigned.set(container.containerId, assigned);
+    return assigned;
+  }
+
+  private remove(one: Waiting<T>): void {
+    this.waiting = this.waiting.filter((other) => other !== one);
+    for (const key of keysOf(one)) this.changed.add(key);
+  }
+}
+
+function keysOf({ priority, places }: Waiting<unknown>): string[] {
+  return places.map((place) => `${priority} ${place}`);
+}
+
+function usualLog({ log }: HadoopProcess): MasterLog {
+  const name = 'impl.AMRMClientImpl';
+  return {
+    outOfSync: () =>
+      log.warn(name, 'ApplicationMaster is out of sync with ResourceManager, hence resyncing.'),
+    unregistering: () => log.info(name, 'Waiting for application to be successfully unregistered.'),
+  };
+}

@@ -1,0 +1,31 @@
+/** `quorate/plugin/yarn`: submits applications to YARN, and is the client of an ApplicationMaster. */
+
+import type { SiteKeys, System } from '../../../core/plugin/index.ts';
+import { HadoopProcess } from '../../hadoop-common/door.ts';
+import { HDFS_SITE } from '../../hdfs-ha/door.ts';
+import { MasterClient } from '../client/master-client.ts';
+import { YarnClient } from '../client/yarn-client.ts';
+import { YARN_SITE } from '../keys/index.ts';
+import type { ApplicationMaster, MasterAddress, Yarn } from './types.ts';
+
+export type * from './types.ts';
+
+/** Returns a client by this host's `yarn-site.xml`. It connects at its first call. */
+export function connectYarn(sys: System, keys: SiteKeys = {}): Yarn {
+  return new YarnClient(processOf(sys, keys));
+}
+
+/** Registers this process, which YARN has started for an application, as its master. @throws JavaException */
+export async function registerMaster<T>(
+  sys: System,
+  address: MasterAddress = {},
+  keys: SiteKeys = {},
+): Promise<ApplicationMaster<T>> {
+  const master = new MasterClient<T>(processOf(sys, keys), address);
+  await master.register();
+  return master;
+}
+
+function processOf(sys: System, keys: SiteKeys): HadoopProcess {
+  return new HadoopProcess(sys, HDFS_SITE, YARN_SITE).with(keys);
+}
