@@ -266,8 +266,8 @@ export interface Disk {
   stat(path: string): FileStat;
   /** Returns the names, sorted by code unit. @throws SystemError ENOENT, ENOTDIR */
   list(path: string): string[];
-  /** @throws SystemError ENOENT, EISDIR */
-  read(path: string): Uint8Array;
+  /** Returns a copy of the file, or of a part of it. @throws SystemError ENOENT, EISDIR */
+  read(path: string, offset?: number, length?: number): Uint8Array;
   readText(path: string): string;
   /** Creates or truncates a file. @throws SystemError ENOENT (no such directory), EISDIR, ENOSPC */
   write(path: string, content: Uint8Array | string, options?: { executable?: boolean }): void;
@@ -354,7 +354,7 @@ export type StreamSource =
   | 'inherit'
   | 'null'
   | { readonly file: string }
-  | { readonly text: string }
+  | { readonly text: string | Uint8Array }
   | { readonly pipe: Pipe };
 
 /** A byte pipe between two processes of a host, created by {@link System.pipe}. */

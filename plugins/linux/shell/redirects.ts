@@ -93,7 +93,7 @@ function openSource(shell: Shell, target: string, stdin: Source): Source {
   if (path === '/dev/stdin') return stdin;
   try {
     // In the real system, a directory can be opened, and reading it fails.
-    return { from: 'text', text: new TextInput(shell.sys.disk.readText(path)) };
+    return { from: 'text', text: new TextInput(shell.sys.disk.read(path)) };
   } catch (error) {
     throw failure(target, error);
   }

@@ -33,24 +33,24 @@ export const OWN_STREAMS: Streams = {
   stderr: { to: 'stderr' },
 };
 
-/** A text with a read position. Children read a copy of the rest and do not move the position. */
+/** Data with a read position. Children read a copy of the rest and do not move the position. */
 export class TextInput {
-  private rest: string;
+  private rest: Uint8Array;
 
-  constructor(text: string) {
-    this.rest = text;
+  constructor(data: string | Uint8Array) {
+    this.rest = typeof data === 'string' ? new TextEncoder().encode(data) : data;
   }
 
-  get remaining(): string {
+  get remaining(): Uint8Array {
     return this.rest;
   }
 
   readLine(): string | undefined {
-    if (this.rest === '') return undefined;
-    const newline = this.rest.indexOf('\n');
+    if (this.rest.length === 0) return undefined;
+    const newline = this.rest.indexOf(10);
     const end = newline < 0 ? this.rest.length : newline;
-    const line = this.rest.slice(0, end);
-    this.rest = this.rest.slice(end + 1);
+    const line = new TextDecoder().decode(this.rest.subarray(0, end));
+    this.rest = this.rest.subarray(end + 1);
     return line;
   }
 }
