@@ -4,6 +4,7 @@ import { Decoder, Encoder, type PlainValue } from '../kernel/codec.ts';
 import type { WindowRequest, WindowResult } from '../kernel/executor.ts';
 import type { Message } from '../kernel/message.ts';
 import { because } from '../kernel/trace.ts';
+import { isZeros } from '../kernel/zeros.ts';
 
 /** Asks a host between windows. */
 export interface Question {
@@ -11,9 +12,33 @@ export interface Question {
   readonly question: PlainValue;
 }
 
+/** Tag of bytes that have only zeros after a header, as the packets of large files do. */
+const PADDED = 11;
+const HEADER_BYTES = 512;
+
+class PaddingEncoder extends Encoder {
+  override value(value: PlainValue): void {
+    const isLong = value instanceof Uint8Array && value.length > HEADER_BYTES;
+    if (!isLong || !isZeros(value.subarray(HEADER_BYTES))) return super.value(value);
+    this.byte(PADDED);
+    this.varint(value.length);
+    this.raw(value.subarray(0, HEADER_BYTES));
+  }
+}
+
+class PaddingDecoder extends Decoder {
+  override value(): PlainValue {
+    if (this.bytes[this.at] !== PADDED) return super.value();
+    this.at++;
+    const bytes = new Uint8Array(this.varint());
+    bytes.set(this.raw());
+    return bytes;
+  }
+}
+
 /** Encodes one direction of a mailbox. The encoder and its decoder live as long as the mailbox. */
 export class TransportEncoder {
-  private readonly encoder = new Encoder();
+  private readonly encoder = new PaddingEncoder();
 
   plain(value: PlainValue): Uint8Array {
     this.encoder.value(value);
@@ -38,7 +63,7 @@ export class TransportEncoder {
 }
 
 export class TransportDecoder {
-  private readonly decoder = new Decoder();
+  private readonly decoder = new PaddingDecoder();
 
   request(bytes: Uint8Array): WindowRequest[] | Question {
     const request = this.plain(bytes);

@@ -198,7 +198,7 @@ export class Encoder {
     }
   }
 
-  private raw(bytes: Uint8Array): void {
+  protected raw(bytes: Uint8Array): void {
     this.varint(bytes.length);
     this.room(bytes.length);
     this.bytes.set(bytes, this.length);

@@ -51,7 +51,11 @@ export class RandomStream {
   }
 
   bytes(length: number): Uint8Array {
-    return Uint8Array.from({ length }, () => this.int(0, 255));
+    const { generator } = this;
+    const bytes = new Uint8Array(length);
+    // The lowest byte of each number, as `int(0, 255)` draws it.
+    for (let at = 0; at < length; at++) bytes[at] = generator.next();
+    return bytes;
   }
 }
 

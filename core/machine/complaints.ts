@@ -4,6 +4,8 @@
 export type Complaint = readonly [time: number, text: string];
 
 const MOST_KEPT = 20;
+/** More at once is the content of a file, and no entry of a log. */
+const LONGEST_BYTES = 65_536;
 const LEVEL = /\b(?:WARN|ERROR|FATAL)\b/;
 const HARMLESS = /\b(?:INFO|DEBUG|TRACE)\b/;
 
@@ -12,6 +14,7 @@ export class Complaints {
   private readonly decoder = new TextDecoder();
 
   written(file: string, time: number, data: string | Uint8Array): void {
+    if (typeof data !== 'string' && data.length > LONGEST_BYTES) return;
     const text = typeof data === 'string' ? data : this.decoder.decode(data);
     const known = this.byFile.get(file) ?? [];
     // An exception follows its error on lines without a level.

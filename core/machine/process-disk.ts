@@ -32,9 +32,9 @@ export class ProcessDisk implements Disk {
     return this.machine.disk.list(path);
   }
 
-  read(path: string): Uint8Array {
+  read(path: string, offset?: number, length?: number): Uint8Array {
     this.access.read(path);
-    return this.machine.disk.read(path);
+    return this.machine.disk.read(path, offset, length);
   }
 
   readText(path: string): string {

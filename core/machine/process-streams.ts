@@ -6,6 +6,7 @@ import type { Process } from './process.ts';
 import {
   BytePipe,
   bytesOf,
+  join,
   NULL_SINK,
   type Sink,
   type Source,
@@ -65,7 +66,7 @@ function sinkOf(machine: Host, parent: Process, target: StreamTarget): Sink {
   if ('collect' in target) {
     const { collect } = target;
     return {
-      write: (data) => machine.post(parent, () => collect(bytesOf(data))),
+      write: (data) => machine.post(parent, () => collect(join([bytesOf(data)]))),
       close: () => {},
     };
   }

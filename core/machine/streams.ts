@@ -1,5 +1,6 @@
 /** Standard streams and pipes. A write to a pipe wakes the reader in a separate event. */
 
+import { fixedCopy, isZeros } from '../kernel/zeros.ts';
 import type { Process } from './process.ts';
 import { type InputStream, type OutputStream, type Pipe, SystemError } from './system.ts';
 
@@ -17,7 +18,7 @@ export const NULL_SINK: Sink = { write: () => {}, close: () => {} };
 
 export interface Source {
   readonly interactive: boolean;
-  /** Returns the available data, or `undefined` at the end. */
+  /** Returns the available data, which nobody may change, or `undefined` at the end. */
   take(): Uint8Array | undefined;
   /** Calls `ready` once, when there is more data or the end. */
   onReady(ready: () => void, reader: Process): void;
@@ -103,7 +104,7 @@ export class ProcessInput implements InputStream {
         return line;
       }
       if (this.ended) return this.rest();
-      await this.fill();
+      this.buffered = join([this.buffered, await this.next()]);
     }
   }
 
@@ -116,16 +117,18 @@ export class ProcessInput implements InputStream {
   }
 
   readReady(): Promise<Uint8Array> {
-    return this.readUntil(() => this.ended || (this.endless && this.buffered.length > 0));
+    return this.readUntil((hasData) => this.ended || (this.endless && hasData));
   }
 
-  private async readUntil(isEnough: () => boolean): Promise<Uint8Array> {
+  private async readUntil(isEnough: (hasData: boolean) => boolean): Promise<Uint8Array> {
     this.process.called('read');
-    while (!isEnough()) await this.fill();
-    const all = this.buffered;
+    const parts = [this.buffered];
+    for (let { length } = this.buffered; !isEnough(length > 0); length += parts.at(-1)!.length) {
+      parts.push(await this.next());
+    }
     this.ended &&= !this.interactive;
     this.buffered = new Uint8Array(0);
-    return all;
+    return join(parts);
   }
 
   private rest(): string | undefined {
@@ -137,11 +140,11 @@ export class ProcessInput implements InputStream {
     return line;
   }
 
-  private async fill(): Promise<void> {
+  private async next(): Promise<Uint8Array> {
     await this.until((ready) => this.source.onReady(ready, this.process));
     const taken = this.source.take();
     if (taken === undefined) this.ended = true;
-    else if (taken.length > 0) this.buffered = concat([this.buffered, taken]);
+    return taken ?? new Uint8Array(0);
   }
 }
 
@@ -159,7 +162,7 @@ export class ProcessOutput implements OutputStream {
   write(text: string | Uint8Array): void {
     this.process.called('write');
     if (text.length === 0) return;
-    const data = typeof text === 'string' ? text : text.slice();
+    const data = typeof text === 'string' ? text : fixedCopy(text);
     if (this.process.program.jvm) writeIfPossible(this.sink, data);
     else this.sink.write(data);
   }
@@ -179,11 +182,15 @@ export function bytesOf(data: string | Uint8Array): Uint8Array {
 }
 
 export function concat(parts: readonly Uint8Array[]): Uint8Array {
-  if (parts.length === 1) return parts[0]!;
+  return parts.length === 1 ? parts[0]! : join(parts);
+}
+
+/** Always returns a new array. */
+export function join(parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let at = 0;
   for (const part of parts) {
-    whole.set(part, at);
+    if (!isZeros(part)) whole.set(part, at);
     at += part.length;
   }
   return whole;

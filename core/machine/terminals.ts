@@ -1,12 +1,13 @@
 /** The terminals of a host, each with a permanent shell. All input and output is traced. */
 
+import { pastLimit } from '../errors/limits.ts';
 import type { Control, Input } from './control.ts';
 import { type Host, loginEnvironment, type ServedTerminal } from './host.ts';
 import { Keyboard } from './keyboard.ts';
 import { KIND } from './kinds.ts';
 import type { Process } from './process.ts';
 import { bytesOf, type Sink, type Source } from './streams.ts';
-import type { Terminal, TypedLine } from './system.ts';
+import { ProgramError, type Terminal, type TypedLine } from './system.ts';
 
 const SHELL = 'bash';
 
@@ -23,6 +24,8 @@ export class HostTerminal implements ServedTerminal {
   private unfinished = '';
   /** That text when a program began to wait for input: its prompt. */
   private prompt = '';
+  /** How much the current line has printed. */
+  private printedBytes = 0;
   private waiting: ((line: TypedLine) => void) | undefined;
 
   constructor(
@@ -61,7 +64,9 @@ export class HostTerminal implements ServedTerminal {
   sink(stream: 'stdout' | 'stderr'): Sink {
     return {
       write: (data) => {
-        const text = fromUtf8.decode(bytesOf(data));
+        const bytes = bytesOf(data);
+        this.count(bytes.length);
+        const text = fromUtf8.decode(bytes);
         this.show(stream, text);
         const newline = text.lastIndexOf('\n');
         this.unfinished = newline < 0 ? this.unfinished + text : text.slice(newline + 1);
@@ -105,6 +110,15 @@ export class HostTerminal implements ServedTerminal {
     for (const id of lost) this.report(id, code);
   }
 
+  /** All output is kept in the trace. @throws ProgramError */
+  private count(bytes: number): void {
+    this.printedBytes += bytes;
+    const past = pastLimit('printedBytes', this.printedBytes);
+    if (!past) return;
+    this.printedBytes = 0;
+    throw new ProgramError(`not modelled: ${past}; send them to a file or a pipe`);
+  }
+
   private show(stream: string, text: string, more: { readonly prompt?: string } = {}): void {
     const data = { terminal: this.name, id: this.lastTyped, stream, text, ...more };
     this.machine.lane.emit(KIND.output, data);
@@ -140,6 +154,7 @@ export class HostTerminal implements ServedTerminal {
     const line = this.lines.shift()!;
     this.waiting = undefined;
     this.current = line;
+    this.printedBytes = 0;
     this.lastTyped = line.id;
     this.machine.wake(shell, () => waiting(line));
   }

@@ -23,6 +23,7 @@ export { remembered } from '../formats/remembered.ts';
 export { encodeMessage, type HttpMessage, MessageReader, writeMessage } from '../http/message.ts';
 export { JavaException } from '../java/exception.ts';
 export { Decoder, Encoder, type PlainValue } from '../kernel/codec.ts';
+export { fixedCopy, isZeros } from '../kernel/zeros.ts';
 export { formatTime } from '../machine/calendar.ts';
 export type { Caveat } from '../machine/caveat.ts';
 export type { DiskFault } from '../machine/disk/device.ts';

@@ -1,6 +1,6 @@
 /** Bytes: joined, and as text (hexadecimal, and random UUIDs). */
 
-import type { System } from '../../core/plugin/index.ts';
+import { isZeros, type System } from '../../core/plugin/index.ts';
 
 /** `StringUtils.byteToHexString` */
 export function hex(bytes: Uint8Array): string {
@@ -12,7 +12,7 @@ export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const part of parts) {
-    bytes.set(part, at);
+    if (!isZeros(part)) bytes.set(part, at);
     at += part.length;
   }
   return bytes;

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { File, type Write } from '../../core/machine/disk/file.ts';
+import type { Write } from '../../core/machine/disk/content.ts';
+import { File } from '../../core/machine/disk/file.ts';
 
 /** What a file is to be: all writes applied one after another, once to the cache, once at fsync. */
 class Twice {
@@ -48,38 +49,52 @@ const action = fc.oneof(
   }),
 );
 
-test('a file is what was written in the cache, and what was synced on the platter', () => {
-  fc.assert(
-    fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
-      const file = new File();
-      const model = new Twice();
-      for (const one of actions) {
-        if ('part' in one) {
-          const count = Math.round(one.part * file.dirtyCount);
-          if (one.what === 'crash')
-            file.crash(
-              () => count,
-              () => 0,
-            );
-          else file[one.what as 'sync' | 'forget'](count);
-          model[one.what as 'sync' | 'forget' | 'crash'](count);
-        } else {
-          const write: Write =
-            one.what === 'size'
-              ? { kind: 'size', size: one.size }
-              : {
-                  kind: 'data',
-                  offset: one.what === 'append' ? file.size : one.offset,
-                  bytes: one.bytes,
-                };
-          file.write(write);
-          model.write(write);
+const isSame = (a: Uint8Array, b: Uint8Array) => Buffer.compare(a, b) === 0;
+
+// With the large unit, writes cross pages, and some are long runs of zeros.
+test.each([
+  { unit: 1, numRuns: 500 },
+  { unit: 16_384, numRuns: 40 },
+])(
+  'a file is what was written in the cache, and what was synced on the platter: $unit',
+  ({ unit, numRuns }) => {
+    const widened = (bytes: Uint8Array) =>
+      Buffer.concat([...bytes].map((byte) => Buffer.alloc(unit, byte % 2 === 0 ? 0 : byte)));
+    fc.assert(
+      fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
+        const file = new File();
+        const model = new Twice();
+        for (const one of actions) {
+          if ('part' in one) {
+            const count = Math.round(one.part * file.dirtyCount);
+            if (one.what === 'crash')
+              file.crash(
+                () => count,
+                () => 0,
+              );
+            else file[one.what as 'sync' | 'forget'](count);
+            model[one.what as 'sync' | 'forget' | 'crash'](count);
+          } else {
+            const write: Write =
+              one.what === 'size'
+                ? { kind: 'size', size: one.size * unit }
+                : {
+                    kind: 'data',
+                    offset: one.what === 'append' ? file.size : one.offset * unit,
+                    bytes: widened(one.bytes),
+                  };
+            file.write(write);
+            model.write(write);
+          }
+          expect(file.dirtyCount).toBe(model.dirty.length);
+          expect(isSame(file.read(), model.cached)).toBe(true);
+          expect(
+            isSame(file.read(3 * unit, 2 * unit), model.cached.subarray(3 * unit, 5 * unit)),
+          ).toBe(true);
+          expect(isSame(file.readSynced(), model.durable)).toBe(true);
         }
-        expect(file.dirtyCount).toBe(model.dirty.length);
-        expect([...file.read()]).toEqual([...model.cached]);
-        expect([...file.readSynced()]).toEqual([...model.durable]);
-      }
-    }),
-    { numRuns: 500 },
-  );
-});
+      }),
+      { numRuns },
+    );
+  },
+);

@@ -7,6 +7,7 @@ import type { Lane } from '../../kernel/lane.ts';
 import { RandomStream } from '../../kernel/random.ts';
 import { because, type EventRef } from '../../kernel/trace.ts';
 import { utf8 } from '../../kernel/utf8.ts';
+import { fixedCopy } from '../../kernel/zeros.ts';
 import { type FileStat, type SymbolicLink, SystemError } from '../system.ts';
 import { File } from './file.ts';
 import { Directory, DirectoryTree, ImageFile, parentOf } from './tree.ts';
@@ -128,8 +129,8 @@ export class DiskDevice {
     return [...this.tree.directory(path).entries.keys()].sort();
   }
 
-  read(path: string): Uint8Array {
-    return this.tree.file(path).read();
+  read(path: string, offset?: number, length?: number): Uint8Array {
+    return this.tree.file(path).read(offset, length);
   }
 
   textOf(path: string): string | undefined {
@@ -147,7 +148,7 @@ export class DiskDevice {
   }
 
   readHead(path: string): string {
-    return fromUtf8.decode(this.tree.file(path).readHead(128));
+    return fromUtf8.decode(this.tree.file(path).read(0, 128));
   }
 
   /** The content that is certain to survive a power loss. */
@@ -171,11 +172,12 @@ export class DiskDevice {
   append(path: string, content: Uint8Array | string, reserved = false): void {
     const file = this.tree.create(path);
     const bytes =
-      typeof content === 'string' ? utf8(content) : reserved ? content : content.slice();
+      typeof content === 'string' ? utf8(content) : reserved ? content : fixedCopy(content);
     const free = reserved && this.full ? bytes.length : Math.max(0, this.freeBytes());
     const fits = Math.min(bytes.length, free);
     file.modifiedMs = this.options.wallMs();
-    file.write({ kind: 'data', offset: file.size, bytes: bytes.subarray(0, fits) });
+    const taken = fits < bytes.length ? bytes.subarray(0, fits) : bytes;
+    file.write({ kind: 'data', offset: file.size, bytes: taken });
     this.account(fits);
     if (fits < bytes.length) throw this.noSpace(path);
   }

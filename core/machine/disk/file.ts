@@ -3,77 +3,17 @@
  * keeps a prefix of the unsynced writes, the last of them perhaps torn at a sector.
  */
 
+import { Content, type Write } from './content.ts';
+
 const SECTOR = 512;
 /** Up to this size, a file keeps its text: many processes read the same configuration. */
 const SMALL = 65_536;
 const MOST_DIRTY = 1_000;
-/** From this size on, files grow by less than they have. */
-const LARGE = 1024 * 1024;
 
-export type Write =
-  | { readonly kind: 'data'; readonly offset: number; readonly bytes: Uint8Array }
-  | { readonly kind: 'size'; readonly size: number };
-
-/** A growing byte array. Bytes beyond the written part read as zeros (a sparse file). */
-class Content {
-  private written: number;
-  /** True if `bytes` has other users: copy it before the first change. */
-  private shared: boolean;
-  size: number;
-
-  constructor(private bytes: Uint8Array = NOTHING) {
-    this.written = bytes.length;
-    this.size = bytes.length;
-    this.shared = true;
-  }
-
-  apply(write: Write): void {
-    if (write.kind === 'size') {
-      this.size = write.size;
-      if (write.size < this.written) {
-        this.own(this.written);
-        this.bytes.fill(0, write.size, this.written);
-        this.written = write.size;
-      }
-      return;
-    }
-    const end = write.offset + write.bytes.length;
-    if (this.written === 0 && write.offset === 0) {
-      this.bytes = write.bytes;
-      this.shared = true;
-      this.written = end;
-      this.size = Math.max(this.size, end);
-      return;
-    }
-    this.own(end);
-    this.bytes.set(write.bytes, write.offset);
-    this.written = Math.max(this.written, end);
-    this.size = Math.max(this.size, end);
-  }
-
-  read(size = this.size): Uint8Array {
-    const copy = new Uint8Array(size);
-    copy.set(this.bytes.subarray(0, Math.min(this.written, size)));
-    return copy;
-  }
-
-  /** Ensures a private buffer of at least `needed` bytes. */
-  private own(needed: number): void {
-    if (!this.shared && needed <= this.bytes.length) return;
-    const { length } = this.bytes;
-    const spare = length < LARGE ? length : length / 4;
-    const larger = new Uint8Array(Math.max(needed, length + spare, 256));
-    larger.set(this.bytes.subarray(0, this.written));
-    this.bytes = larger;
-    this.shared = false;
-  }
-}
-
-const NOTHING = new Uint8Array(0);
 const utf8 = new TextDecoder();
 
 export class File {
-  private cached: Content;
+  private cached = new Content();
   /** Number of cached bytes on the platter, while all writes are appends. */
   private durableSize: number;
   /** The platter's content after any other write. */
@@ -100,7 +40,7 @@ export class File {
 
   /** @param bytes initial content, already on the platter; must not be modified */
   constructor(bytes?: Uint8Array) {
-    this.cached = new Content(bytes);
+    if (bytes) this.cached.apply({ kind: 'data', offset: 0, bytes });
     this.durableSize = this.cached.size;
   }
 
@@ -116,12 +56,8 @@ export class File {
     return this.cached.size;
   }
 
-  read(): Uint8Array {
-    return this.cached.read();
-  }
-
-  readHead(length: number): Uint8Array {
-    return this.cached.read(Math.min(length, this.size));
+  read(offset?: number, length?: number): Uint8Array {
+    return this.cached.read(offset, length);
   }
 
   readText(): string {
@@ -133,7 +69,7 @@ export class File {
 
   /** The content after a power loss that loses all unsynced writes. */
   readSynced(): Uint8Array {
-    return this.durable ? this.durable.read() : this.cached.read(this.durableSize);
+    return this.durable ? this.durable.read() : this.cached.read(0, this.durableSize);
   }
 
   write(write: Write): void {
@@ -189,7 +125,7 @@ export class File {
       if (length > 0) this.durable?.apply({ ...torn, bytes: torn.bytes.subarray(0, length) });
     }
     this.dirty = [];
-    this.cached = new Content(this.readSynced());
+    this.cached = this.durable ?? this.cached;
     this.durable = undefined;
     this.durableSize = this.cached.size;
     this.hasLost = false;
@@ -198,12 +134,16 @@ export class File {
   /** Gives the platter its own copy of the content. */
   private part(): void {
     if (this.durable) return;
-    const bytes = this.cached.read();
-    this.durable = new Content(bytes.subarray(0, this.durableSize));
-    let offset = this.durableSize;
+    const start = this.durableSize;
+    const unsynced = this.cached.read(start);
+    this.durable = this.cached.upTo(start);
+    let offset = start;
     for (const size of this.sizes) {
       if (size < 0) this.dirty.push({ kind: 'size', size: ~size });
-      else this.dirty.push({ kind: 'data', offset, bytes: bytes.subarray(offset, size) });
+      else {
+        const bytes = unsynced.subarray(offset - start, size - start);
+        this.dirty.push({ kind: 'data', offset, bytes });
+      }
       offset = size < 0 ? ~size : size;
     }
     this.sizes = [];

@@ -3,7 +3,7 @@
 import { ioException, isJava, JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { extendedName, xferAddress } from '../protocols/block-names.ts';
 import { HEARTBEAT_SEQNO, type PacketHeader, type WriteBlock } from '../protocols/data-transfer.ts';
-import type { DataChannel, Patience } from '../transfer/channel.ts';
+import type { DataChannel, Message, Patience } from '../transfer/channel.ts';
 import { crc32c } from '../transfer/crc32c.ts';
 import type { DataNode } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
@@ -55,8 +55,9 @@ export class BlockReceiver implements ReplicaWriter {
     const { settings, log } = this.datanode;
     try {
       for (;;) {
-        const { header, data } = await this.next(settings.socketTimeout);
-        await this.packet(header, data);
+        const packet = await this.next(settings.socketTimeout);
+        const { header, data } = packet;
+        await this.packet(packet);
         if (this.throttle) await this.throttle(data.length);
         if (header.last) return;
       }
@@ -80,10 +81,11 @@ export class BlockReceiver implements ReplicaWriter {
   }
 
   /** `receivePacket`: forwards the packet first, then writes it to disk. */
-  private async packet(header: PacketHeader, data: Uint8Array): Promise<void> {
+  private async packet(packet: Message<PacketHeader>): Promise<void> {
+    const { header, data } = packet;
     const { mirror, replica, datanode } = this;
     const { seqno, offset, last, sync, checksum } = header;
-    mirror?.send(header, data);
+    mirror?.forward(packet);
     const end = offset + data.length;
     if (seqno === HEARTBEAT_SEQNO) {
       this.responder?.enqueue({ seqno, end: 0, last: false, status: 'SUCCESS' });

@@ -4,33 +4,36 @@ import type { System } from '../../../core/plugin/index.ts';
 import { JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ExtendedBlock } from '../protocols/blocks.ts';
-import type { PacketHeader } from '../protocols/data-transfer.ts';
+import { PACKETS_AS_ONE, type PacketHeader } from '../protocols/data-transfer.ts';
 import type { DataChannel, Patience } from '../transfer/channel.ts';
-import { crc32c, type Range } from '../transfer/crc32c.ts';
+import { BYTES_PER_CHECKSUM, chunksOf, crc32c, type Range } from '../transfer/crc32c.ts';
 import type { DataNode } from './datanode.ts';
 import { io } from './exceptions.ts';
-import type { FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
 
 const PACKET_BYTES = 64 * 1024;
-/** `dfs.bytes-per-checksum`: Hadoop sends whole chunks, each with a checksum of four bytes. */
-const CHUNK_BYTES = 512;
+/** A disk delivers this much at once, and then takes a moment for the next part. */
+const BURST = { bytes: 4 * 1024 * 1024, ms: 4 };
 const CHECKSUM_BYTES = 4;
 /** `waitForMinLength`: waits for data that the reader knows of but that has not arrived yet. */
 const WAIT_TRIES = 30;
 const WAIT_MS = 100;
 
 export class BlockSender {
+  /** Hadoop sends whole chunks, each with its checksum. */
+  private readonly chunks: Range;
   private readonly data: Uint8Array;
   private readonly isIntact: boolean;
 
   private constructor(
-    dataset: FsDataset,
+    private readonly datanode: DataNode,
     replica: Replica,
     private readonly range: Range,
   ) {
-    this.data = dataset.files.read(replica);
-    this.isIntact = dataset.files.isIntact(replica, this.data, range);
+    const { files } = datanode.dataset;
+    this.chunks = chunksOf(range);
+    this.data = files.read(replica, this.chunks);
+    this.isIntact = files.isIntact(replica, this.data, this.chunks);
   }
 
   /** @throws JavaException if there is no such replica or range */
@@ -56,16 +59,12 @@ export class BlockSender {
       const what = `don't match block ${name} ( blockLen ${replica.bytesOnDisk} )`;
       throw io(` Offset ${range.offset} and length ${range.length} ${what}`);
     }
-    return new BlockSender(dataset, replica, range);
+    return new BlockSender(datanode, replica, range);
   }
 
   /** What the real one sends for this range. */
   get wireBytes(): number {
-    const { offset, length } = this.range;
-    const start = Math.floor(offset / CHUNK_BYTES);
-    const end = Math.ceil((offset + length) / CHUNK_BYTES);
-    const data = Math.min(end * CHUNK_BYTES, this.data.length) - start * CHUNK_BYTES;
-    return Math.max(0, data) + (end - start) * CHECKSUM_BYTES;
+    return this.data.length + (this.chunks.length / BYTES_PER_CHECKSUM) * CHECKSUM_BYTES;
   }
 
   /** `sendBlock`, including the empty last packet. @throws JavaException */
@@ -74,10 +73,15 @@ export class BlockSender {
     patience: Patience,
     throttle?: (bytes: number) => Promise<void>,
   ): Promise<void> {
-    const end = this.range.offset + this.range.length;
-    for (let at = this.range.offset; at < end; at += PACKET_BYTES) {
-      const data = this.data.subarray(at, Math.min(at + PACKET_BYTES, end));
-      channel.send(this.header(at, data, false), data);
+    const { offset, length } = this.range;
+    const end = offset + length;
+    const wanted = this.data.subarray(offset - this.chunks.offset, end - this.chunks.offset);
+    for (let done = 0; done < length; ) {
+      if (done > 0 && done % BURST.bytes === 0) await this.datanode.sys.sleep(BURST.ms);
+      const packets = length - done >= PACKETS_AS_ONE * PACKET_BYTES ? PACKETS_AS_ONE : 1;
+      const data = wanted.subarray(done, done + packets * PACKET_BYTES);
+      channel.send(this.header(offset + done, data, false), data);
+      done += packets * PACKET_BYTES;
       await channel.flush(patience);
       if (throttle) await throttle(data.length);
     }

@@ -1,12 +1,14 @@
 /** File operations on a replica's block and `.meta` files, and loading them at startup. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { joinBytes } from '../../hadoop-common/door.ts';
 import { parseBlockId } from '../protocols/block-names.ts';
 import type { ReplicaState } from '../protocols/blocks.ts';
 import {
   BYTES_PER_CHECKSUM,
   isVerified,
   META_HEADER_BYTES,
+  metaBytes,
   metaOf,
   type Range,
   verifiedLength,
@@ -31,14 +33,10 @@ export class ReplicaFiles {
     const { disk } = this.sys;
     const { blockPath, metaPath, bytesOnDisk: end } = replica;
     const from = end - (end % BYTES_PER_CHECKSUM);
-    const tail = from < end ? this.lastChunk(replica, from) : NOTHING;
-    const chunks = new Uint8Array(tail.length + data.length);
-    chunks.set(tail);
-    chunks.set(data, tail.length);
-    const metaEnd = META_HEADER_BYTES + (4 * from) / BYTES_PER_CHECKSUM;
+    const chunks = from < end ? joinBytes([this.lastChunk(replica, from), data]) : data;
     try {
       disk.append(blockPath, data);
-      disk.truncate(metaPath, metaEnd);
+      disk.truncate(metaPath, metaBytes(from));
       disk.append(metaPath, metaOf(chunks).subarray(META_HEADER_BYTES));
     } catch (error) {
       this.truncate(replica, end);
@@ -52,7 +50,7 @@ export class ReplicaFiles {
   private lastChunk(replica: Replica, from: number): Uint8Array {
     const { blockPath, bytesOnDisk: end, lastChunk } = replica;
     if (lastChunk?.length === end - from) return lastChunk;
-    return this.sys.disk.read(blockPath).subarray(from, end);
+    return this.sys.disk.read(blockPath, from, end - from);
   }
 
   /** `truncateBlock` */
@@ -80,14 +78,17 @@ export class ReplicaFiles {
     if (blockPath !== replica.blockPath) await disk.rename(blockPath, replica.blockPath);
   }
 
-  read(replica: Replica): Uint8Array {
-    return this.sys.disk.read(replica.blockPath).subarray(0, replica.bytesOnDisk);
+  read(replica: Replica, { offset, length }: Range = { offset: 0, length: Infinity }): Uint8Array {
+    const most = Math.min(length, replica.bytesOnDisk - offset);
+    return this.sys.disk.read(replica.blockPath, offset, most);
   }
 
-  isIntact(replica: Replica, data: Uint8Array, range: Range): boolean {
+  /** @param data what the replica has in a range of whole chunks */
+  isIntact(replica: Replica, data: Uint8Array, { offset, length }: Range): boolean {
     const { disk } = this.sys;
     if (!disk.exists(replica.metaPath)) return false;
-    return isVerified(data, disk.read(replica.metaPath), range);
+    const from = metaBytes(offset);
+    return isVerified(data, disk.read(replica.metaPath, from, metaBytes(offset + length) - from));
   }
 
   remove(replica: Replica): void {

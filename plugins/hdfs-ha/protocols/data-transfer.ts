@@ -120,3 +120,6 @@ export interface ClientReadStatus {
 export const UNKNOWN_SEQNO = -2;
 /** `DFSPacket.HEART_BEAT_SEQNO` */
 export const HEARTBEAT_SEQNO = -1;
+
+/** Of a large amount of data, so many packets travel as one, which is that much cheaper to play. */
+export const PACKETS_AS_ONE = 16;

@@ -3,8 +3,13 @@
  * header as JSON, and packet contents. Errors are those of Java streams.
  */
 
-import type { Connection, System, SystemError } from '../../../core/plugin/index.ts';
-import { JAVA, JavaException } from '../../hadoop-common/door.ts';
+import {
+  type Connection,
+  isZeros,
+  type System,
+  type SystemError,
+} from '../../../core/plugin/index.ts';
+import { JAVA, JavaException, joinBytes } from '../../hadoop-common/door.ts';
 
 /** A timeout and the configuration key that sets it. */
 export interface Patience {
@@ -15,6 +20,8 @@ export interface Patience {
 export interface Message<H> {
   readonly header: H;
   readonly data: Uint8Array;
+  /** All bytes of the message. */
+  readonly frame: Uint8Array;
 }
 
 interface Waiting {
@@ -84,7 +91,12 @@ export class DataChannel {
     view.setUint32(0, head.length + data.length);
     view.setUint16(4, head.length);
     frame.set(head, PREFIX_BYTES);
-    frame.set(data, PREFIX_BYTES + head.length);
+    if (!isZeros(data)) frame.set(data, PREFIX_BYTES + head.length);
+    this.connection.write(frame);
+  }
+
+  /** Sends a message that another channel has received. */
+  forward({ frame }: Message<unknown>): void {
     this.connection.write(frame);
   }
 
@@ -146,7 +158,7 @@ export class DataChannel {
     this.received.push(bytes);
     this.receivedBytes += bytes.length;
     if (this.receivedBytes < this.wantedBytes) return;
-    const rest = this.read(join(this.received, this.receivedBytes));
+    const rest = this.read(joinBytes(this.received));
     this.received = rest.length === 0 ? [] : [rest];
     this.receivedBytes = rest.length;
   }
@@ -163,7 +175,8 @@ export class DataChannel {
       }
       const body = PREFIX_BYTES + view.getUint16(4);
       const text = fromUtf8.decode(rest.subarray(PREFIX_BYTES, body));
-      const message = { header: JSON.parse(text), data: rest.subarray(body, end) };
+      const frame = rest.length === end ? rest : rest.subarray(0, end);
+      const message = { header: JSON.parse(text), data: frame.subarray(body), frame };
       rest = rest.subarray(end);
       if (this.waiting) this.waiting.resolve(message);
       else this.messages.push(message);
@@ -188,18 +201,6 @@ export class DataChannel {
 
 const UNEXPECTED_EOF = 'Unexpected EOF while trying to read response from server';
 export const CLOSED_CHANNEL = 'java.nio.channels.ClosedChannelException';
-
-function join(parts: readonly Uint8Array[], length: number): Uint8Array {
-  const [only] = parts;
-  if (only && parts.length === 1) return only;
-  const all = new Uint8Array(length);
-  let at = 0;
-  for (const part of parts) {
-    all.set(part, at);
-    at += part.length;
-  }
-  return all;
-}
 
 /** The `java.net` exception for an errno on an open connection. */
 function exceptionOf(error: SystemError): JavaException {

@@ -1,5 +1,7 @@
 /** CRC32C (`DataChecksum.Type.CRC32C`) of packets and of replica chunks in `.meta` files. */
 
+import { isZeros } from '../../../core/plugin/index.ts';
+
 const POLYNOMIAL = 0x82f63b78;
 
 const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
@@ -16,9 +18,25 @@ function next(crc: number): number {
   return (crc >>> 8) ^ TABLE[crc & 0xff]!;
 }
 
+const RUN_BYTES = 4_096;
+/** A CRC is linear: this is what a run of zeros makes of each of its 32 bits. */
+let afterRun: Int32Array | undefined;
+
+function afterZeros(crc: number): number {
+  afterRun ??= Int32Array.from({ length: 32 }, (_, bit) => {
+    let value = 1 << bit;
+    for (let at = 0; at < RUN_BYTES; at++) value = next(value);
+    return value;
+  });
+  let after = 0;
+  for (let bit = 0; bit < 32; bit++) after ^= afterRun[bit]! & ((crc << (31 - bit)) >> 31);
+  return after;
+}
+
 export function crc32c(bytes: Uint8Array): number {
   let crc = -1;
   let at = 0;
+  if (isZeros(bytes)) for (; at + RUN_BYTES <= bytes.length; at += RUN_BYTES) crc = afterZeros(crc);
   for (; at + 4 <= bytes.length; at += 4) {
     crc ^= bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
     crc =
@@ -46,11 +64,20 @@ export function metaOf(data: Uint8Array): Uint8Array {
   const meta = new Uint8Array(metaBytes(data.length));
   meta.set(HEADER);
   const view = new DataView(meta.buffer);
-  for (let at = 0; at < chunks; at++) {
-    const chunk = data.subarray(at * BYTES_PER_CHECKSUM, (at + 1) * BYTES_PER_CHECKSUM);
-    view.setUint32(HEADER.length + 4 * at, crc32c(chunk));
-  }
+  const sumOf = chunkSums(data);
+  for (let at = 0; at < chunks; at++) view.setUint32(HEADER.length + 4 * at, sumOf(at));
   return meta;
+}
+
+const SUM_OF_ZEROS = crc32c(new Uint8Array(BYTES_PER_CHECKSUM));
+
+/** Returns the checksum of a chunk of `data` by its index. */
+function chunkSums(data: Uint8Array): (chunk: number) => number {
+  const zeroChunks = isZeros(data) ? Math.floor(data.length / BYTES_PER_CHECKSUM) : 0;
+  return (at) =>
+    at < zeroChunks
+      ? SUM_OF_ZEROS
+      : crc32c(data.subarray(at * BYTES_PER_CHECKSUM, (at + 1) * BYTES_PER_CHECKSUM));
 }
 
 export interface Range {
@@ -58,13 +85,15 @@ export interface Range {
   readonly length: number;
 }
 
-/** Whether the checksums in `meta` match all chunks that overlap the range. */
-export function isVerified(data: Uint8Array, meta: Uint8Array, { offset, length }: Range): boolean {
-  const first = Math.floor(offset / BYTES_PER_CHECKSUM);
-  const end = Math.ceil((offset + length) / BYTES_PER_CHECKSUM);
-  const chunks = data.subarray(first * BYTES_PER_CHECKSUM, end * BYTES_PER_CHECKSUM);
-  const from = META_HEADER_BYTES + 4 * first;
-  const sums = meta.subarray(from, META_HEADER_BYTES + 4 * end);
+/** The whole chunks that overlap a range of a replica. */
+export function chunksOf({ offset, length }: Range): Range {
+  const start = offset - (offset % BYTES_PER_CHECKSUM);
+  const end = Math.ceil((offset + length) / BYTES_PER_CHECKSUM) * BYTES_PER_CHECKSUM;
+  return { offset: start, length: end - start };
+}
+
+/** @param sums the part of a `.meta` file for these chunks */
+export function isVerified(chunks: Uint8Array, sums: Uint8Array): boolean {
   const wanted = metaOf(chunks).subarray(META_HEADER_BYTES);
   return sums.length === wanted.length && wanted.every((byte, at) => byte === sums[at]);
 }
@@ -74,10 +103,9 @@ export function verifiedLength(data: Uint8Array, meta: Uint8Array): number {
   if (meta.length < HEADER.length) return 0;
   const view = new DataView(meta.buffer, meta.byteOffset, meta.length);
   const chunks = Math.floor((meta.length - HEADER.length) / 4);
-  for (let at = 0; at < chunks; at++) {
-    const chunk = data.subarray(at * BYTES_PER_CHECKSUM, (at + 1) * BYTES_PER_CHECKSUM);
-    if (chunk.length === 0) return data.length;
-    if (crc32c(chunk) !== view.getUint32(HEADER.length + 4 * at)) return at * BYTES_PER_CHECKSUM;
+  const sumOf = chunkSums(data);
+  for (let at = 0; at < chunks && at * BYTES_PER_CHECKSUM < data.length; at++) {
+    if (sumOf(at) !== view.getUint32(HEADER.length + 4 * at)) return at * BYTES_PER_CHECKSUM;
   }
   return Math.min(data.length, chunks * BYTES_PER_CHECKSUM);
 }

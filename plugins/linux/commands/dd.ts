@@ -3,8 +3,8 @@
  * measure whether a disk is fast enough for ZooKeeper.
  */
 
-import { pastLimit } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
+import { readDevice, readSize } from '../lib/devices.ts';
 import { reasonOf } from '../lib/failure.ts';
 import { readBytes } from '../lib/files.ts';
 import { NotModelled } from '../lib/not-modelled.ts';
@@ -12,10 +12,6 @@ import { UsageError } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { System } from '../lib/system.ts';
 
-const UNITS: Readonly<Record<string, number>> = {
-  ...{ '': 1, c: 1, w: 2, b: 512, kB: 1_000, K: 1_024, k: 1_024, KiB: 1_024 },
-  ...{ MB: 1_000_000, M: 1_048_576, MiB: 1_048_576, GB: 1e9, G: 1_073_741_824, GiB: 1_073_741_824 },
-};
 const OPERANDS = ['if', 'of', 'bs', 'count', 'skip', 'status', 'conv', 'oflag'];
 const FLAGS = ['direct', 'dsync', 'sync', 'fdatasync', 'fsync'];
 export const dd = command({
@@ -33,7 +29,7 @@ export const dd = command({
     const [from = '-', to] = [given.get('if'), given.get('of')];
     let input: Uint8Array;
     try {
-      input = await readInput(sys, from, block * count);
+      input = readDevice(sys, from, block * count) ?? (await readBytes(sys, from));
     } catch (error) {
       return sys.fail(1, `dd: failed to open '${from}': ${reasonOf(error)}`);
     }
@@ -73,19 +69,9 @@ function readOperands(args: readonly string[]): Map<string, string> {
 }
 
 function sizeOf(text: string): number {
-  const [, digits, unit = ''] = /^(\d+)([A-Za-z]*)$/.exec(text) ?? [];
-  if (digits === undefined || !Object.hasOwn(UNITS, unit)) {
-    throw new UsageError(`invalid number: ‘${text}’`, { hint: false });
-  }
-  return Number(digits) * UNITS[unit]!;
-}
-
-async function readInput(sys: System, path: string, length: number): Promise<Uint8Array> {
-  const isRandom = path === '/dev/urandom' || path === '/dev/random';
-  if (path !== '/dev/zero' && !isRandom) return readBytes(sys, path);
-  const past = pastLimit('generatedBytes', length);
-  if (past) throw new NotModelled(`${past}; to fill a disk, use the fault \`disk\``);
-  return isRandom ? sys.random('bytes').bytes(length) : new Uint8Array(length);
+  const size = readSize(text, { c: 1, w: 2 });
+  if (size === undefined) throw new UsageError(`invalid number: ‘${text}’`, { hint: false });
+  return size;
 }
 
 /** @param block the number of bytes after which to wait for the disk; 0: never */

@@ -10,8 +10,8 @@ export const head = command({
   main(sys, args) {
     return showParts(sys, 'head', args, (units, count) => {
       const amount = readCount(count);
-      if (count.text.startsWith('-')) return units.slice(0, Math.max(0, units.length - amount));
-      return units.slice(0, amount);
+      const end = count.text.startsWith('-') ? Math.max(0, units.length - amount) : amount;
+      return units instanceof Uint8Array ? units.subarray(0, end) : units.slice(0, end);
     });
   },
 });

@@ -22,9 +22,9 @@ export const wc = command({
     let code = 0;
     const outputs: (() => void)[] = [];
     for (const path of paths) {
-      let bytes = new Uint8Array(0);
+      let bytes: Uint8Array = new Uint8Array(0);
       try {
-        bytes = Uint8Array.from(await readBytes(sys, path));
+        bytes = await readBytes(sys, path);
       } catch (error) {
         const reason = reasonOf(error);
         outputs.push(() => sys.stderr.write(`wc: ${path}: ${reason}\n`));
@@ -56,6 +56,8 @@ export const wc = command({
 
 function countOf(letter: string, bytes: Uint8Array): number {
   if (letter === 'c') return bytes.length;
-  if (letter === 'l') return bytes.reduce((lines, byte) => lines + Number(byte === 10), 0);
-  return new TextDecoder().decode(bytes).match(/\S+/g)?.length ?? 0;
+  if (letter === 'w') return new TextDecoder().decode(bytes).match(/\S+/g)?.length ?? 0;
+  let lines = 0;
+  for (let at = bytes.indexOf(10); at >= 0; at = bytes.indexOf(10, at + 1)) lines++;
+  return lines;
 }

@@ -1,5 +1,6 @@
 /** Common parts of `head` and `tail`: options, file headers, and counting lines or bytes. */
 
+import { readDevice, readSize } from './devices.ts';
 import { reasonOf } from './failure.ts';
 import { readBytes } from './files.ts';
 import { parseOptions, UsageError } from './options.ts';
@@ -16,10 +17,11 @@ type Units = readonly string[] | Uint8Array;
 
 /** @throws UsageError */
 export function readCount({ text, unit }: Count): number {
-  if (!/^[+-]?\d+$/.test(text)) {
+  const count = readSize(text.replace(/^[+-]/, ''));
+  if (count === undefined) {
     throw new UsageError(`invalid number of ${unit}: ‘${text}’`, { hint: false });
   }
-  return Math.abs(Number(text));
+  return count;
 }
 
 export async function showParts(
@@ -39,7 +41,10 @@ export async function showParts(
   const last = options.values.at(-1);
   const unit = last?.letter === 'c' ? 'bytes' : 'lines';
   const count: Count = { text: last?.value ?? '10', unit };
-  readCount(count);
+  const amount = readCount(count);
+  // All else would read a device for ever.
+  const deviceBytes =
+    name === 'head' && unit === 'bytes' && !count.text.startsWith('-') ? amount : Infinity;
   const paths = options.operands.length > 0 ? options.operands : ['-'];
   const hasHeaders = options.has('v') || (paths.length > 1 && !options.has('q'));
   let code = 0;
@@ -53,7 +58,9 @@ export async function showParts(
   for (const path of paths) {
     try {
       const isInput = name === 'head' && path === '-';
-      const bytes = await (isInput ? sys.stdin.readReady() : readBytes(sys, path));
+      const bytes =
+        readDevice(sys, path, deviceBytes) ??
+        (await (isInput ? sys.stdin.readReady() : readBytes(sys, path)));
       header(path);
       if (unit === 'bytes') sys.stdout.write(choose(bytes, count) as Uint8Array);
       else {

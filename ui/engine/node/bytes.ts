@@ -8,6 +8,12 @@ export class Bytes extends Uint8Array {
     return new Bytes(source as ArrayLike<number>);
   }
 
+  static compare(a: Uint8Array, b: Uint8Array): number {
+    const length = Math.min(a.length, b.length);
+    for (let at = 0; at < length; at++) if (a[at] !== b[at]) return Math.sign(a[at]! - b[at]!);
+    return Math.sign(a.length - b.length);
+  }
+
   override toString(encoding: string = 'utf8'): string {
     if (encoding === 'hex') return bytesToHex(this);
     if (encoding === 'latin1') return this.latin1();

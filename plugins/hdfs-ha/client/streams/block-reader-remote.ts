@@ -1,5 +1,6 @@
 /** `BlockReaderRemote`: reads a range of one block from one DataNode. */
 
+import { isZeros } from '../../../../core/plugin/index.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
 import type {
@@ -69,7 +70,7 @@ export class BlockReaderRemote {
           const text = `Checksum error: ${range.src} at ${range.offset + at}`;
           throw new JavaException(CHECKSUM_EXCEPTION, text);
         }
-        bytes.set(data.subarray(0, bytes.length - at), at);
+        if (!isZeros(data)) bytes.set(data.subarray(0, bytes.length - at), at);
         at += data.length;
       }
       if (at < bytes.length) throw new JavaException(JAVA.io, 'Unexpected EOS from the reader');

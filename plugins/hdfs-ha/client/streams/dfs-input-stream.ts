@@ -4,7 +4,7 @@
  * locations.
  */
 
-import { isJava, JAVA, JavaException } from '../../../hadoop-common/door.ts';
+import { isJava, JAVA, JavaException, joinBytes } from '../../../hadoop-common/door.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import {
   datanodeName,
@@ -50,13 +50,11 @@ export class DFSInputStream {
   /** Reads up to `length` bytes from `offset`, by default to the end. @throws JavaException */
   async read(offset = 0, length = this.length - offset): Promise<Uint8Array> {
     const end = Math.min(offset + length, this.length);
-    const bytes = new Uint8Array(Math.max(0, end - offset));
-    for (let at = offset; at < end; ) {
-      const piece = await this.readBlock(at, end);
-      bytes.set(piece, at - offset);
-      at += piece.length;
+    const pieces: Uint8Array[] = [];
+    for (let at = offset; at < end; at += pieces.at(-1)!.length) {
+      pieces.push(await this.readBlock(at, end));
     }
-    return bytes;
+    return joinBytes(pieces);
   }
 
   private async readBlock(from: number, end: number): Promise<Uint8Array> {

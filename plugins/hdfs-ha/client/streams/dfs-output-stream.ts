@@ -3,12 +3,14 @@
  * pipeline have acknowledged them. Closing completes the file at the NameNode.
  */
 
-import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
+import { fixedCopy } from '../../../../core/plugin/index.ts';
+import { JAVA, JavaException, joinBytes } from '../../../hadoop-common/door.ts';
 import { ecPolicyById } from '../../erasure/policies.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { ExtendedBlock, LocatedBlock } from '../../protocols/blocks.ts';
 import type { FileStatus } from '../../protocols/client-protocol.ts';
 import type { CreateModes } from '../../protocols/create-modes.ts';
+import { PACKETS_AS_ONE } from '../../protocols/data-transfer.ts';
 import { DataStreamer } from './data-streamer.ts';
 import { DFSStripedOutputStream } from './dfs-striped-output-stream.ts';
 import { completeFile } from './locate-following-block.ts';
@@ -88,9 +90,12 @@ export class DFSOutputStream implements FileOutput {
   /** @throws JavaException the error that closed the stream */
   async write(bytes: Uint8Array): Promise<void> {
     this.check();
-    this.pending.push(bytes.slice());
+    this.pending.push(bytes);
     this.pendingBytes += bytes.length;
     while (this.pendingBytes >= this.room()) await this.queuePacket(false);
+    // The caller may now use its array again.
+    const rest = this.pending.pop();
+    if (rest) this.pending.push(rest.slice());
   }
 
   /** Waits until new readers can see the written data. @throws JavaException */
@@ -131,18 +136,21 @@ export class DFSOutputStream implements FileOutput {
     if (!this.isOpen || this.streamer.isClosed) this.streamer.check();
   }
 
+  /** How many packets the next one stands for. */
+  private get packets(): number {
+    return this.pendingBytes >= PACKETS_AS_ONE * this.packetSize ? PACKETS_AS_ONE : 1;
+  }
+
   private room(): number {
-    return Math.min(this.packetSize, this.file.blockSize - this.bytesCurBlock);
+    return Math.min(this.packets * this.packetSize, this.file.blockSize - this.bytesCurBlock);
   }
 
   private async queuePacket(sync: boolean): Promise<void> {
+    const limit = Math.ceil(this.maxPackets / this.packets);
     const data = this.takePending(Math.min(this.pendingBytes, this.room()));
     const offset = this.bytesCurBlock;
     this.bytesCurBlock += data.length;
-    await this.streamer.queue(
-      { seqno: this.seqno++, offset, data, last: false, sync },
-      this.maxPackets,
-    );
+    await this.streamer.queue({ seqno: this.seqno++, offset, data, last: false, sync }, limit);
     if (this.bytesCurBlock === this.file.blockSize) await this.queueLastPacket();
   }
 
@@ -155,17 +163,16 @@ export class DFSOutputStream implements FileOutput {
   }
 
   private takePending(length: number): Uint8Array {
-    const taken = new Uint8Array(length);
-    let at = 0;
-    while (at < length) {
+    const pieces: Uint8Array[] = [];
+    for (let at = 0; at < length; ) {
       const part = this.pending.shift() as Uint8Array;
       const piece = part.subarray(0, length - at);
-      taken.set(piece, at);
+      pieces.push(piece);
       at += piece.length;
       if (piece.length < part.length) this.pending.unshift(part.subarray(piece.length));
     }
     this.pendingBytes -= length;
-    return taken;
+    return fixedCopy(joinBytes(pieces));
   }
 
   private async flushOrSync(sync: boolean): Promise<void> {

@@ -55,8 +55,8 @@ export interface FileSystem {
   blockReplicas(path: string): Promise<readonly number[]>;
 }
 
-/** Buffer size of `IOUtils.copyBytes`. */
-const BUFFER_BYTES = 128 * 1024;
+/** Each read of HDFS is a connection of its own. */
+const BUFFER_BYTES = 4 * 1024 * 1024;
 
 export async function readThrough(
   reader: FileReader,
@@ -64,7 +64,9 @@ export async function readThrough(
   from = 0,
 ): Promise<number> {
   for (let at = from; ; ) {
-    const bytes = await reader.read(at, BUFFER_BYTES);
+    // The blocks before a missing one are delivered whole.
+    const blockEnd = reader.blockOffsets?.find((offset) => offset > at) ?? Infinity;
+    const bytes = await reader.read(at, Math.min(BUFFER_BYTES, blockEnd - at));
     if (bytes.length === 0) return at - from;
     await take(bytes);
     at += bytes.length;

@@ -1,0 +1,81 @@
+/** The bytes of a file, in pages. Zeros take no memory, and copies share their pages. */
+
+import { isZeros } from '../../kernel/zeros.ts';
+
+const PAGE_BYTES = 65_536;
+const SMALLEST_PAGE = 256;
+
+export type Write =
+  | { readonly kind: 'data'; readonly offset: number; readonly bytes: Uint8Array }
+  | { readonly kind: 'size'; readonly size: number };
+
+export class Content {
+  size = 0;
+  /** A page that is missing or short has zeros in place of the rest. */
+  private pages: (Uint8Array | undefined)[] = [];
+  /** The one page that nobody else has. All others are copied before a change. */
+  private own: Uint8Array | undefined;
+
+  /** The bytes of the write become a part of the content: nobody may change them. */
+  apply(write: Write): void {
+    if (write.kind === 'size') return this.resize(write.size);
+    const { offset, bytes } = write;
+    for (let done = 0; done < bytes.length; ) {
+      const start = (offset + done) % PAGE_BYTES;
+      const length = Math.min(PAGE_BYTES - start, bytes.length - done);
+      const part = length === bytes.length ? bytes : bytes.subarray(done, done + length);
+      this.put(Math.floor((offset + done) / PAGE_BYTES), start, part);
+      done += length;
+    }
+    this.size = Math.max(this.size, offset + bytes.length);
+  }
+
+  /** Returns a new array, which is shorter at the end of the content. */
+  read(offset = 0, length = this.size): Uint8Array {
+    const end = Math.min(offset + length, this.size);
+    const copy = new Uint8Array(Math.max(0, end - offset));
+    for (let at = offset - (offset % PAGE_BYTES); at < end; at += PAGE_BYTES) {
+      const from = Math.max(at, offset);
+      const part = this.pages[at / PAGE_BYTES]?.subarray(from - at, end - at);
+      if (part?.length) copy.set(part, from - offset);
+    }
+    return copy;
+  }
+
+  /** A copy of the first `size` bytes. */
+  upTo(size: number): Content {
+    const copy = new Content();
+    copy.pages = this.pages.slice();
+    copy.size = this.size;
+    copy.resize(size);
+    this.own = undefined;
+    return copy;
+  }
+
+  private put(index: number, start: number, bytes: Uint8Array): void {
+    const page = this.pages[index];
+    if (!page && isZeros(bytes)) return;
+    if (!page && start === 0) {
+      this.pages[index] = bytes;
+      return;
+    }
+    const end = start + bytes.length;
+    if (!page || page !== this.own || end > page.length) {
+      const wanted = Math.max(end, 2 * (page?.length ?? 0), SMALLEST_PAGE);
+      this.own = new Uint8Array(Math.min(wanted, PAGE_BYTES));
+      if (page) this.own.set(page);
+      this.pages[index] = this.own;
+    }
+    this.own!.set(bytes, start);
+  }
+
+  private resize(size: number): void {
+    const last = Math.floor(size / PAGE_BYTES);
+    if (size < this.size && last < this.pages.length) {
+      const rest = size % PAGE_BYTES;
+      this.pages.length = last + 1;
+      this.pages[last] = rest > 0 ? this.pages[last]?.subarray(0, rest) : undefined;
+    }
+    this.size = size;
+  }
+}
