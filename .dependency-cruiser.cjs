@@ -48,6 +48,7 @@ const rules = [
         // Shared with the built-in plugins only.
         '^core/(java|http)/index\\.ts$',
         '^plugins/[^/]+/(door|public/index)\\.ts$',
+        '^core/plugin/guest\\.ts$',
         '^plugins/$1/',
       ],
     },
@@ -55,7 +56,8 @@ const rules = [
   {
     name: 'plugins-are-deterministic',
     comment: 'The only built-in module for plugins is node:crypto, for its hashes.',
-    from: { path: '^plugins/' },
+    // The plugin `node` makes deterministic modules out of the real ones.
+    from: { path: '^plugins/', pathNot: '^plugins/node/' },
     to: { dependencyTypes: ['core'], pathNot: '^(node:)?crypto$' },
   },
   {

@@ -66,11 +66,16 @@ describe('files', () => {
 const FOR_BROWSERS = ['plugins/hdfs-ha/namenode/web/explorer-page.ts'];
 /** Replaces the clock by a constant while a library runs that asks for the time. */
 const STOPS_THE_CLOCK = ['plugins/linux/lib/diff-text.ts'];
+/** Gives programs a simulated Node, which has the same names as the real one. */
+const STANDS_IN_FOR_NODE = /^plugins\/node\/(runtime|modules)\//;
 
 test('code that runs inside a host reaches for nothing of the real machine', () => {
   const found: string[] = [];
   const simulated = SOURCES.filter(
-    (one) => SIMULATED.test(one) && ![...FOR_BROWSERS, ...STOPS_THE_CLOCK].includes(one),
+    (one) =>
+      SIMULATED.test(one) &&
+      !STANDS_IN_FOR_NODE.test(one) &&
+      ![...FOR_BROWSERS, ...STOPS_THE_CLOCK].includes(one),
   );
   for (const file of simulated) {
     for (const [at, line] of codeOf(file).entries()) {

@@ -10,6 +10,8 @@ import { join } from 'node:path';
 
 const MAIN = 'dist/core/cli/main.js';
 const LAB = 'clusters/ha-hdfs/lab.yaml';
+/** It runs on the streams and the `http` of each Node. */
+const NODE_PROGRAM = 'examples/node-scheduler/pause-mended.yaml';
 /** The first scenarios of this folder, in order of their names. */
 const FOLDER = 'clusters/zk-ensemble';
 const MOST = 3;
@@ -19,7 +21,7 @@ const files = readdirSync(FOLDER)
   .sort()
   .slice(0, MOST)
   .map((name) => join(FOLDER, name))
-  .concat(LAB);
+  .concat(LAB, NODE_PROGRAM);
 
 /** Name of each scenario -> hash, as this Node finds them. */
 function hashes(node, executor) {

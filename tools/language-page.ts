@@ -63,6 +63,7 @@ const SHAPES: Readonly<Record<string, string>> = {
   params: 'map of [parameters](#parameters-and-matrix)',
   matrix: 'map of lists',
   workloads: 'map of [workloads](plugins-reference.md#index)',
+  programs: 'map of [programs](node.md#the-cluster-file)',
   unwarned: 'map with `warning` and `because`, or list of these',
   exceptions: 'map with `invariant` and `because`, or list of these',
   exercise: '[map](exercises.md#write-an-exercise) with `task`',

@@ -29,7 +29,7 @@ export interface ClusterDraft {
 
 export const HEAD = 'The cluster that `quorate assess` played. Secrets in its files are replaced.';
 /** Sections that are taken over as they are written. */
-const KEPT = ['network', 'disk', 'systemd', 'clock', 'startup', 'stages'];
+const KEPT = ['programs', 'network', 'disk', 'systemd', 'clock', 'startup', 'stages'];
 
 /** Returns path in `folder` -> text. */
 export function clusterFiles(draft: ClusterDraft, folder: string): ReadonlyMap<string, string> {
@@ -58,7 +58,9 @@ export function clusterFiles(draft: ClusterDraft, folder: string): ReadonlyMap<s
   const from = (path: string) => `./${relative(folder, path).split(sep).join('/')}`;
   const kept = original.root.entries.filter(({ key }) => KEPT.includes(key));
   const sections = plainOf({ ...original.root, entries: kept }, (key, { text, at }) =>
-    key === 'use' ? from(resolve(dirname(at.file), text)) : draft.secrets.inText(text),
+    key === 'use' || key === 'script'
+      ? from(resolve(dirname(at.file), text))
+      : draft.secrets.inText(text),
   ) as { readonly stages?: object };
   const data = {
     name: original.model.name,

@@ -104,6 +104,18 @@ export const FILE_ERRORS = {
     message: 'this file extends itself: {chain}',
     cure: 'Remove one of the `extends:` keys.',
   },
+  'cluster/no-runtime': {
+    message: '`programs` needs the plugin `node`',
+    cure: 'Add it to the plugins of the cluster: `plugins: [zookeeper, node]`.',
+  },
+  'cluster/no-script': {
+    message: 'there is no script `{path}`',
+    cure: 'Name a file. The path is relative to the folder of this file.',
+  },
+  'cluster/undeclared': {
+    message: '`{name}` is not {what}',
+    cure: 'Declare it, or remove it here.',
+  },
   'cluster/no-hosts': {
     message: 'the cluster has no hosts',
     cure: 'Add them: `hosts: { m1: {}, m2: {}, m3: {} }`.',

@@ -7,6 +7,10 @@ export const PLUGIN_ERRORS = {
     message: 'there is no plugin `{name}`',
     cure: 'Use a built-in plugin ({builtIn}), an npm package, or a path that starts with `./`.',
   },
+  'plugin/not-in-browser': {
+    message: 'the plugin `{name}` cannot run in a browser, because it needs Node and your files',
+    cure: 'Play the scenario with `quorate run`, or work on its cluster with `quorate shell`.',
+  },
   'plugin/no-plugin': {
     message: '`{name}` is not a plugin: {why}',
     cure: 'The default export must be the result of `definePlugin({ … })`.',

@@ -27,6 +27,7 @@ export default async function hostThread(task: HostThreadTask): Promise<void> {
   const executor = new InlineExecutor(machines);
   fence(executor);
   await serve(new HostsMailbox(task.mailbox), executor);
+  await executor.stop();
   task.mailbox.port.close();
   // Releases the hosts, which may be large.
   fence(undefined);

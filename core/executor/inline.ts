@@ -42,7 +42,9 @@ export class InlineExecutor implements Executor {
     return this.byLane.get(lane)!.control.answer(question as unknown as HostProbe);
   }
 
-  async stop(): Promise<void> {}
+  async stop(): Promise<void> {
+    for (const { table } of this.machines) for (const one of table.living.values()) one.release?.();
+  }
 
   get active(): Machine | undefined {
     for (const machine of this.machines) if (machine.lane.current) return machine;

@@ -105,8 +105,12 @@ export function refuse(api: string, rule: Rule, called: (...all: never[]) => unk
 
 function isCalledByUser(called: (...all: never[]) => unknown): boolean {
   const found: { stack?: unknown } = {};
+  // A Node program has a format of its own, which leaves out Node's frames.
+  const { prepareStackTrace } = Error;
+  Reflect.set(Error, 'prepareStackTrace', undefined);
   Error.captureStackTrace(found, called);
   const frames = untrapped(() => String(found.stack)).split('\n');
+  Error.prepareStackTrace = prepareStackTrace;
   // Frames of built-in functions have no line. After loading, jiti only passes on what a file imports.
   const isPassing = (frame: string) => thread.doing === 'program' && /\bjiti\.cjs/.test(frame);
   const caller = frames.find((frame) => /:\d+:\d+\)?$/.test(frame) && !isPassing(frame)) ?? '';

@@ -59,8 +59,8 @@ export class ProcessSystem implements System {
   private readonly sleepers = new Sleepers();
 
   constructor(
-    private readonly machine: Host,
-    private readonly process: Process,
+    readonly machine: Host,
+    readonly process: Process,
     options: StartOptions,
   ) {
     process.onCall = (call) => this.guard(call);

@@ -68,6 +68,8 @@ export class Process {
   readonly deferred: { readonly run: () => void; readonly cause: Cause | undefined }[] = [];
   /** The file that receives standard output. Read by `log` checks. */
   logFile: string | undefined;
+  /** Frees what it holds of the real machine, if the run ends before it does. */
+  release: (() => void) | undefined;
   lastCall = 'none';
   /** The event of its last state change. */
   became: EventRef | undefined;

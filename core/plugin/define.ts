@@ -11,6 +11,7 @@ import type { ClusterPlan, HostPlan, WrittenKeys } from './cluster-plan.ts';
 import type { ConfigurationSpec } from './configuration-file.ts';
 import type { EventHints } from './event-hints.ts';
 import type { ImportHints, ImportSource, MissingConf, NamedHost } from './importing.ts';
+import type { ProgramPlan } from './programs.ts';
 import type { CommandDefinition, RoleDefinition } from './role.ts';
 import type { ServiceDefinition } from './service.ts';
 import type { Options, Type, Values } from './type.ts';
@@ -59,6 +60,8 @@ export interface PluginDefinition {
   readonly events?: Readonly<Record<string, EventDefinition>>;
   /** Daemons, by the name that `jps` prints. */
   readonly roles?: Readonly<Record<string, RoleDefinition>>;
+  /** Turns a script under `programs:` of a cluster into a role. Only the plugin `node` has it. */
+  roleOf?(program: ProgramPlan): RoleDefinition;
   /** Shell commands, by name. */
   readonly commands?: Readonly<Record<string, CommandDefinition>>;
   /** Faults for `fault:`. */

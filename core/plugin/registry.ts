@@ -20,6 +20,7 @@ import type {
   PluginDefinition,
   RoleDefinition,
 } from './define.ts';
+import type { ProgramPlan } from './programs.ts';
 import { registrationErrors } from './registration.ts';
 import { BUILT_IN_PLUGINS, wholeOf } from './reserved.ts';
 import type { MeasureDefinition, WorkloadDefinition } from './workload.ts';
@@ -71,6 +72,18 @@ export function makeRegistry(plugins: readonly PluginDefinition[]): Registry {
   };
   throwAll(errors);
   return registry;
+}
+
+/** Adds the roles of a cluster's programs. */
+export function withPrograms(registry: Registry, programs: readonly ProgramPlan[] = []): Registry {
+  if (programs.length === 0) return registry;
+  const plugins = registry.plugins.map((plugin) => {
+    const { roleOf } = plugin;
+    if (!roleOf) return plugin;
+    const roles = Object.fromEntries(programs.map((one) => [one.name, roleOf(one)]));
+    return { ...plugin, roles: { ...plugin.roles, ...roles } };
+  });
+  return makeRegistry(plugins);
 }
 
 export function pluginNames(registries: Iterable<Registry>): readonly string[] {

@@ -15,7 +15,11 @@ export const BUILT_IN_PLUGINS: readonly string[] = [
   'hbase',
   'yarn-ha',
   'mapreduce',
+  'node',
 ];
+
+/** The built-in plugin that no page has: it needs the real Node, and the user's files. */
+export const NOT_IN_BROWSER = 'node';
 
 /**
  * Built-in plugins that are parts of another one. That one loads them, and their pieces have its name:

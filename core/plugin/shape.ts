@@ -120,6 +120,7 @@ const PLUGIN: Shape = {
   missingConf: 'function',
   importing: 'map',
   ...Object.fromEntries(Object.keys(PIECES).map((kind) => [kind, 'map' as const])),
+  roleOf: 'function',
   service: 'map',
   services: 'texts',
   archives: 'map',

@@ -6,12 +6,13 @@ import { allErrors, QuorateError } from '../errors/quorate-error.ts';
 import type { PluginDefinition } from '../plugin/define.ts';
 import { builtInNeeds, type PluginSource } from '../plugin/plugin-source.ts';
 import { problem, report } from '../plugin/problem.ts';
-import { makeRegistry, type Registry } from '../plugin/registry.ts';
+import { makeRegistry, type Registry, withPrograms } from '../plugin/registry.ts';
 import { partsOf } from '../plugin/reserved.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../plugin/source.ts';
 import { readCluster } from './check/cluster.ts';
 import { mergeClusters } from './check/merge.ts';
 import type { ConfOrigins } from './check/origins.ts';
+import { readPrograms } from './check/programs.ts';
 import { entryOf, mapOf, textsOf } from './check/shape.ts';
 import { readStages, type Stages } from './check/stages.ts';
 import { nowhere, type Surroundings, type WrittenSteps } from './check/surroundings.ts';
@@ -206,8 +207,13 @@ export class ClusterLoader {
     }
     if (!right) return undefined;
     try {
-      const registry = makeRegistry(plugins);
-      return { registry, folders, plugins: names.filter((name) => name !== ALWAYS) };
+      const loaded = makeRegistry(plugins);
+      const problem = (one: Problem) => this.problem(one);
+      const { sources } = this;
+      const programs = readPrograms({ cluster: root, registry: loaded, sources, problem });
+      if (!programs) return undefined;
+      const registry = withPrograms(loaded, programs);
+      return { registry, folders, programs, plugins: names.filter((name) => name !== ALWAYS) };
     } catch (error) {
       for (const one of problemsOf(error, at)) this.problem(one);
       return undefined;

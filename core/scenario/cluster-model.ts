@@ -1,6 +1,7 @@
 /** A cluster after loading and checking, as plain data for the threads of a run. */
 
 import type { ClusterPlan } from '../plugin/define.ts';
+import type { ProgramPlan } from '../plugin/programs.ts';
 
 /** Microseconds of virtual time. */
 export type Micros = number;
@@ -17,6 +18,8 @@ export interface ClusterModel extends ClusterPlan {
   readonly file: string;
   /** Specifiers from the cluster file, resolved to absolute paths or built-in names. */
   readonly plugins: readonly string[];
+  /** The scripts that run as roles; undefined if there are none. */
+  readonly programs?: readonly ProgramPlan[];
   readonly network: {
     /** One-way, between different hosts. */
     readonly latency: Micros;

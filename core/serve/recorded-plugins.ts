@@ -1,4 +1,4 @@
-/** A recording names the user's plugins relative to itself, so that it can move with them. */
+/** A recording names the user's plugins and scripts relative to itself, so that it can move with them. */
 
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -36,5 +36,6 @@ function withPlugins(scenario: ScenarioModel, change: (path: string) => string):
   const plugins = cluster.plugins.map((one) =>
     BUILT_IN_PLUGINS.includes(one) ? one : change(one),
   );
-  return { ...scenario, cluster: { ...cluster, plugins } };
+  const programs = cluster.programs?.map((one) => ({ ...one, script: change(one.script) }));
+  return { ...scenario, cluster: { ...cluster, plugins, ...(programs && { programs }) } };
 }

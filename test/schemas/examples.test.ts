@@ -32,6 +32,7 @@ const CLUSTER = `${PLUGINS}\nhosts: { m1: {}, m2: {}, m3: {}, c1: {} }\n`;
 
 beforeAll(() => {
   writeFileSync(join(folder, 'cluster.yaml'), CLUSTER);
+  writeFileSync(join(folder, 'server.js'), '');
   for (const name of ['steps', 'kill-leader']) writeFileSync(join(folder, `${name}.yaml`), USED);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -103,6 +104,7 @@ describe('words of a scenario', () => {
 describe('words of a cluster', () => {
   test.each(entries(CLUSTER_WORDS, CLUSTER_KEYS))('%s', async (name, { example }) => {
     const own = ['hosts', 'extends'].includes(name) ? [] : ['hosts: { m1: {}, m2: {} }'];
+    if (name === 'programs') own.push('plugins: node');
     const text = example.replace('../zk-ensemble/cluster.yaml', './cluster.yaml');
     await isRight([...own, text.replace(', ./scheduler.ts', '')].join('\n'));
   });

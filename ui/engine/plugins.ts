@@ -5,7 +5,7 @@ import { QuorateError } from '../../core/errors/quorate-error.ts';
 import { canBeFresh } from '../../core/plugin/fresh-plugin.ts';
 import { didYouMean } from '../../core/plugin/names.ts';
 import { checkedPlugin, type PluginSource } from '../../core/plugin/plugin-source.ts';
-import { BUILT_IN_PLUGINS } from '../../core/plugin/reserved.ts';
+import { BUILT_IN_PLUGINS, NOT_IN_BROWSER } from '../../core/plugin/reserved.ts';
 
 const MODULES: Readonly<Record<string, () => Promise<{ readonly default: unknown }>>> = {
   linux: () => import('../../plugins/linux/index.ts'),
@@ -30,6 +30,9 @@ export function pluginsIn(folder: string): PluginSource {
   return {
     resolve(specifier, baseDir) {
       if (Object.hasOwn(MODULES, specifier) || Object.hasOwn(OWN, specifier)) return specifier;
+      if (specifier === NOT_IN_BROWSER) {
+        throw new QuorateError('plugin/not-in-browser', { name: specifier });
+      }
       const path = resolve(baseDir, specifier);
       const names = [specifier, `quorate-plugin-${specifier}`];
       const own = Object.keys(OWN).find(

@@ -182,6 +182,12 @@ export class DiskDevice {
     if (fits < bytes.length) throw this.noSpace(path);
   }
 
+  overwrite(path: string, offset: number, bytes: Uint8Array): void {
+    const file = this.tree.file(path);
+    file.modifiedMs = this.options.wallMs();
+    file.write({ kind: 'data', offset, bytes: new Uint8Array(bytes) });
+  }
+
   truncate(path: string, size: number): void {
     const file = this.tree.file(path);
     if (size - file.size > this.freeBytes()) throw this.noSpace(path);
@@ -225,6 +231,18 @@ export class DiskDevice {
     });
   }
 
+  fsyncNow(path: string): void {
+    const file = this.tree.file(path);
+    if (this.fault?.kind !== 'failing') return file.sync(file.dirtyCount);
+    file.forget(file.dirtyCount);
+    throw new SystemError('EIO', path);
+  }
+
+  renameNow(from: string, to: string): void {
+    if (this.fault?.kind === 'failing') throw new SystemError('EIO', from);
+    this.tree.rename(from, to);
+  }
+
   /** Adds a file of the disk image, already synced. */
   place(path: string, bytes: Uint8Array, executable: boolean): void {
     const isSystem = SYSTEM_PATH.test(path);
@@ -259,7 +277,8 @@ export class DiskDevice {
     }
   }
 
-  private queue(complete: (failed: boolean) => void): void {
+  /** Calls `complete` when the device has done all earlier operations, and this one. */
+  queue(complete: (failed: boolean) => void): void {
     if (this.fault?.kind === 'hung') {
       this.waiting.push(() => this.queue(complete));
       return;

@@ -6,7 +6,7 @@
 import { readFile } from 'node:fs/promises';
 import { compiledModule } from '../../executor/compiled.ts';
 import { PUBLIC_MODULES } from '../../plugin/public-modules.ts';
-import { BUILT_IN_PLUGINS } from '../../plugin/reserved.ts';
+import { BUILT_IN_PLUGINS, NOT_IN_BROWSER } from '../../plugin/reserved.ts';
 import { type OwnPlugins, ownScripts } from './own-plugins.ts';
 
 /** Code that is loaded later, as with `import()`, has to be asked for by name. */
@@ -61,7 +61,7 @@ export async function engineScript(
   };
   const worker = await scriptOf('ui/engine/worker.js');
   await add(worker);
-  for (const name of BUILT_IN_PLUGINS) {
+  for (const name of BUILT_IN_PLUGINS.filter((one) => one !== NOT_IN_BROWSER)) {
     if (plugins.includes(name)) await add(await scriptOf(`plugins/${name}/index.js`));
   }
   const entries: Record<string, string> = {};

@@ -7,6 +7,7 @@ import { derivedKeys } from '../../plugin/configuration-keys.ts';
 import type { ClusterPlan, ConfPlan, HostPlan, WrittenKeys } from '../../plugin/define.ts';
 import { readOptions } from '../../plugin/options.ts';
 import { report } from '../../plugin/problem.ts';
+import type { ProgramPlan } from '../../plugin/programs.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import { clusterView } from '../../plugin/registry.ts';
 import type { MapNode, Span } from '../../plugin/source.ts';
@@ -39,6 +40,7 @@ export interface ClusterSource extends ConfContext {
   readonly claims: Map<string, Span>;
   /** Resolved specifiers. */
   readonly plugins: readonly string[];
+  readonly programs: readonly ProgramPlan[];
 }
 
 /** Returns the model, or undefined if there are no hosts. */
@@ -62,6 +64,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
     file: source.file,
     hosts: planned,
     plugins: source.plugins,
+    ...(source.programs.length > 0 && { programs: source.programs }),
     network: {
       latency: network.latency,
       jitter: network.jitter,

@@ -13,6 +13,8 @@ export function mergeClusters(base: MapNode, over: MapNode): MapNode {
         return mergeInner(hostsOf(below), hostsOf(above), mergeHosts);
       case 'conf':
         return mergeConf(below, above);
+      case 'programs':
+        return mergeInner(below, above, mergePrograms);
       case 'network':
       case 'disk':
       case 'systemd':
@@ -46,6 +48,12 @@ const mergeHosts: Combine = (_host, below, above) =>
   mergeInner(below, above, (key, lower, upper) =>
     key === 'conf' ? mergeConf(lower, upper) : upper,
   );
+
+/** Maps are merged by key at every depth. The lines of a state are replaced as a whole. */
+const mergePrograms: Combine = (key, below, above) => {
+  const hasLines = key === 'states' || key === 'exclusive';
+  return mergeInner(below, above, hasLines ? (_state, _lower, upper) => upper : mergePrograms);
+};
 
 /** Merges file by file. A folder is a layer for all files in it. */
 function mergeConf(below: SourceNode, above: SourceNode): SourceNode {

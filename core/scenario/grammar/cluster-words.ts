@@ -23,6 +23,11 @@ export const CLUSTER_WORDS = {
     takes: 'texts',
     example: 'plugins: [zookeeper, ./scheduler.ts]',
   },
+  programs: {
+    about: 'Scripts that run unchanged as roles, by the name of the role; needs the plugin `node`',
+    takes: 'programs',
+    example: 'programs: { Api: { script: ./server.js, env: { PORT: 8080 } } }',
+  },
   hosts: {
     about: 'The hosts by name; `all` uses this order',
     takes: 'hosts',

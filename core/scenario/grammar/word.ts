@@ -22,6 +22,7 @@ export type Shape =
   | 'trigger'
   | 'fault'
   | 'cluster'
+  | 'programs'
   | 'hosts'
   | 'conf'
   | 'roles'

@@ -12,7 +12,7 @@ import { confReader } from '../../plugin/conf-reader.ts';
 import type { HostPlan, PluginDefinition } from '../../plugin/define.ts';
 import { freshPiece } from '../../plugin/fresh-plugin.ts';
 import { loadPluginsFrom, type PluginSource } from '../../plugin/plugin-source.ts';
-import { makeRegistry, type Registry } from '../../plugin/registry.ts';
+import { makeRegistry, type Registry, withPrograms } from '../../plugin/registry.ts';
 import { areBuiltIn } from '../../plugin/reserved.ts';
 import type { RunSpecification } from './specification.ts';
 import { workloadProgram } from './workloads/operations.ts';
@@ -65,10 +65,14 @@ export async function buildMachines(
 const registries = new WeakMap<PluginSource, Map<string, Promise<Registry>>>();
 
 /** @throws QuorateError errors of loading plugins */
-export function registryOf(
-  { cluster: { plugins } }: Pick<RunSpecification, 'cluster'>,
+export async function registryOf(
+  { cluster }: Pick<RunSpecification, 'cluster'>,
   source: PluginSource,
 ): Promise<Registry> {
+  return withPrograms(await registryOfPlugins(cluster.plugins, source), cluster.programs);
+}
+
+function registryOfPlugins(plugins: readonly string[], source: PluginSource): Promise<Registry> {
   const load = async () => makeRegistry(await loadPluginsFrom(source, plugins, '/'));
   if (!areBuiltIn(plugins)) return load();
   const known = registries.get(source) ?? new Map<string, Promise<Registry>>();

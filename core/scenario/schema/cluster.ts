@@ -13,6 +13,7 @@ import {
   when,
 } from '../../plugin/json-schema.ts';
 import type { Registry } from '../../plugin/registry.ts';
+import { PROGRAM } from '../check/programs.ts';
 import { DISK, LIMITS, NETWORK, SYSTEMD } from '../check/sections.ts';
 import { CLUSTER_WORDS, HOST_WORDS } from '../grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS } from '../grammar/index.ts';
@@ -46,6 +47,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
       errorMessage: 'A path to a cluster file, or a map with `extends:` or `hosts:`.',
       allOf: [when({ type: 'object' }, ref('cluster-map'))],
     },
+    programs: { type: 'object', additionalProperties: sectionSchema('programs.NAME', PROGRAM) },
     hosts: hostsSchema(),
     host: {
       ...closed(wordsSchema(HOST_WORDS, HOST_KEYS), `A host has ${named(HOST_KEYS)}.`),

@@ -1,0 +1,154 @@
+/** Reads `programs:` of a cluster: scripts that run as roles. */
+
+import { resolve } from 'node:path';
+import { listOrOne, ref } from '../../plugin/json-schema.ts';
+import { type Matcher, readMatcher } from '../../plugin/matcher.ts';
+import { didYouMean } from '../../plugin/names.ts';
+import { readOptions } from '../../plugin/options.ts';
+import { listOf, report } from '../../plugin/problem.ts';
+import type { ProgramPlan } from '../../plugin/programs.ts';
+import { type Registry, roleIndex } from '../../plugin/registry.ts';
+import { SELECTOR_WORDS } from '../../plugin/selector.ts';
+import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
+import { declares, type Options, plainContext, type Values } from '../../plugin/type.ts';
+import { t } from '../../plugin/types.ts';
+import type { Sources } from '../load/sources.ts';
+import { optionsSchema } from '../schema/words.ts';
+import { hostsOf } from './merge.ts';
+import { entryOf, listedIn, mapOf, type Reporter } from './shape.ts';
+
+/** A plain text may stand anywhere in a line, since most lines begin with a time. */
+const lines = declares<readonly Matcher[]>({
+  kind: 'matcher',
+  schema: () => listOrOne(ref('matcher')),
+  read(node, context) {
+    const matchers = listedIn(node).map((item): Matcher | undefined => {
+      const matcher = readMatcher(item, context, undefined, 'captures nothing');
+      return matcher?.kind === 'text' ? { kind: 'contains', parts: [matcher.text] } : matcher;
+    });
+    return matchers.every((matcher) => matcher !== undefined) ? matchers : undefined;
+  },
+});
+
+const START = {
+  args: t.list(t.text(), { about: 'the arguments of the script', optional: true }),
+  env: t.map(t.text(), { about: 'its environment variables', optional: true }),
+};
+
+const start = declares<Values<typeof START>>({
+  kind: 'map',
+  schema: () => ({ type: 'object', properties: optionsSchema(START), additionalProperties: false }),
+  read: (node, context) => readMap(START, node, 'a host of a program', context),
+});
+
+export const PROGRAM = {
+  script: t.text({ about: 'the path of a JavaScript or TypeScript file, relative to this file' }),
+  ...START,
+  hosts: t.map(start(), { about: '`args` and `env` for single hosts', optional: true }),
+  states: t.map(lines(), {
+    about: 'its states, each with the lines of output that begin it',
+    optional: true,
+  }),
+  exclusive: t.map(lines(), {
+    about: 'states in which only one process may act, each with the lines that show an action',
+    optional: true,
+  }),
+  http: t.int({ about: 'the port of its HTTP server', min: 1, max: 65_535, optional: true }),
+};
+
+interface Context extends Reporter {
+  readonly cluster: MapNode;
+  /** Without the roles of the programs. */
+  readonly registry: Registry;
+  readonly sources: Sources;
+}
+
+/** Returns undefined after reporting all problems. */
+export function readPrograms(context: Context): readonly ProgramPlan[] | undefined {
+  const entry = entryOf(context.cluster, 'programs');
+  if (!entry) return [];
+  if (!context.registry.plugins.some((plugin) => plugin.roleOf)) {
+    return report(context, 'cluster/no-runtime', {}, entry.keyAt);
+  }
+  let isRight = true;
+  const problem: Reporter['problem'] = (one) => {
+    isRight = false;
+    context.problem(one);
+  };
+  const checking = { ...context, problem };
+  const wanted = 'a map of names, as `{ Api: { script: ./server.js } }`';
+  const entries = mapOf(entry.value, '`programs`', checking, wanted)?.entries ?? [];
+  const programs = entries.flatMap((one, at) => {
+    checkName(one, entries.slice(0, at), checking);
+    return readProgram(one, checking) ?? [];
+  });
+  return isRight ? programs : undefined;
+}
+
+function readMap<O extends Options>(options: O, node: SourceNode, owner: string, to: Reporter) {
+  const map = mapOf(node, owner, to);
+  const values = map && readOptions(options, { owner, ...map }, plainContext(to));
+  return values as Values<O> | undefined;
+}
+
+function readProgram({ key: name, value }: MapEntry, context: Context): ProgramPlan | undefined {
+  const values = readMap(PROGRAM, value, `program \`${name}\``, context);
+  if (value.kind !== 'map') return undefined;
+  const states = keysOf(value, 'states');
+  for (const state of states) checkWord(state, context);
+  checkAmong(keysOf(value, 'exclusive'), states, `a state of \`${name}\``, context);
+  const hosts = entryOf(context.cluster, 'hosts');
+  const known = hosts && hostsOf(hosts.value);
+  if (known?.kind === 'map') checkAmong(keysOf(value, 'hosts'), known.entries, 'a host', context);
+  const written = entryOf(value, 'script')?.value;
+  const script = written && findScript(written, context);
+  return values && script !== undefined ? { ...values, name, script } : undefined;
+}
+
+function keysOf(map: MapNode, key: string): readonly MapEntry[] {
+  const value = entryOf(map, key)?.value;
+  return value?.kind === 'map' ? value.entries : [];
+}
+
+function findScript(node: SourceNode, context: Context): string | undefined {
+  if (node.kind !== 'scalar') return undefined;
+  const { sources } = context;
+  const folder = sources.folderOf(node.at.file);
+  const path = resolve(folder, node.text);
+  if (sources.files.kindOf(path) === 'file') return path;
+  return report(context, 'cluster/no-script', { path: node.text }, node.at);
+}
+
+/** Selectors consist of the names of roles and states. */
+function checkWord({ key: name, keyAt }: MapEntry, reporter: Reporter): void {
+  if (!/^[A-Za-z][\w-]*$/.test(name)) report(reporter, 'language/bad-name', { name }, keyAt);
+  if (SELECTOR_WORDS.includes(name.toLowerCase())) {
+    report(reporter, 'language/name-taken', { name, what: 'a word of selectors' }, keyAt);
+  }
+}
+
+function checkName(entry: MapEntry, earlier: readonly MapEntry[], context: Context): void {
+  const { key: name, keyAt } = entry;
+  const { roles, commands } = context.registry;
+  const word = name.toLowerCase();
+  checkWord(entry, context);
+  const isRole =
+    roleIndex(roles).has(word) || earlier.some(({ key }) => key.toLowerCase() === word);
+  if (isRole || commands.has(name)) {
+    report(context, 'language/name-taken', { name, what: isRole ? 'a role' : 'a command' }, keyAt);
+  }
+}
+
+function checkAmong(
+  used: readonly MapEntry[],
+  known: readonly MapEntry[],
+  what: string,
+  reporter: Reporter,
+): void {
+  const names = known.map(({ key }) => key);
+  for (const { key: name, keyAt } of used) {
+    if (names.includes(name)) continue;
+    const all = names.length > 0 ? `there are ${listOf(names)}` : undefined;
+    report(reporter, 'cluster/undeclared', { name, what }, keyAt, didYouMean(name, names) ?? all);
+  }
+}

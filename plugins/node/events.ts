@@ -1,0 +1,24 @@
+/** What a scenario can see of a Node program. */
+
+import { t } from '../../core/plugin/index.ts';
+
+const role = t.text({ about: 'the name of the program' });
+const text = t.text({ about: 'the line' });
+
+export const events = {
+  printed: t.event({ role, text }, ({ text }) => `prints "${text}"`, { teaches: 'little' }),
+  acted: t.event(
+    { role, state: t.text({ about: 'the state under `exclusive`' }), text },
+    ({ state, text }) => `acts as ${state}: "${text}"`,
+    { teaches: 'much' },
+  ),
+  crashed: t.event(
+    {
+      role,
+      error: t.text({ about: 'the name and the message of the error' }),
+      place: t.text({ about: 'file and line; empty if the error has no stack' }),
+    },
+    ({ error, place }) => `does not catch ${error}${place && ` (${place})`}`,
+    { teaches: 'much' },
+  ),
+};

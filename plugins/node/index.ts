@@ -1,0 +1,15 @@
+/** `node`: runs the scripts under `programs:` of a cluster, unchanged, as simulated processes. */
+
+import { definePlugin } from '../../core/plugin/index.ts';
+import { events } from './events.ts';
+import { exclusive } from './exclusive.ts';
+import { roleOf } from './role.ts';
+
+export default definePlugin({
+  name: 'node',
+  summary: 'Your own Node programs as roles, unchanged and with their npm packages',
+  version: '1.0.0',
+  events,
+  roleOf,
+  invariants: { exclusive },
+});

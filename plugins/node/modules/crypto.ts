@@ -1,0 +1,90 @@
+/** `node:crypto`: real hashes and ciphers, with random bytes from the seed of the run. */
+
+import crypto from 'node:crypto';
+import { coded } from '../runtime/errors.ts';
+import type { Loop } from '../runtime/loop.ts';
+import { pick } from '../runtime/real.ts';
+import { refused } from '../runtime/refusal.ts';
+import type { Callback, Runtime } from '../runtime/runtime.ts';
+
+const PURE = `Hash Hmac KeyObject X509Certificate constants createCipheriv createDecipheriv
+  createHash createHmac createPrivateKey createPublicKey createSecretKey createSign createVerify
+  getCiphers getHashes hash hkdfSync pbkdf2Sync privateDecrypt scryptSync timingSafeEqual`;
+
+/** These draw from the real random source. */
+const RANDOM = `createDiffieHellman createECDH generateKey generateKeyPair generateKeyPairSync
+  generateKeySync generatePrime generatePrimeSync publicEncrypt`;
+
+const SUBTLE = 'decrypt deriveBits deriveKey encrypt exportKey generateKey importKey sign verify';
+
+/** A call that is synchronous, or takes a callback as its last argument. */
+export function withCallback(loop: Loop, work: (...values: never[]) => unknown): Callback {
+  return (...values) => {
+    if (typeof values.at(-1) !== 'function') return work(...(values as never[]));
+    const done = values.pop() as Callback;
+    return loop.later(() => {
+      let result: unknown;
+      try {
+        result = work(...(values as never[]));
+      } catch (error) {
+        return done(error);
+      }
+      return done(null, result);
+    });
+  };
+}
+
+export function createCrypto(runtime: Runtime): object {
+  const { loop } = runtime;
+  const random = runtime.sys.random('crypto');
+  const randomBytes = (size: number) => Buffer.from(random.bytes(size));
+  const randomFillSync = <T extends ArrayBufferView | ArrayBuffer>(
+    target: T,
+    at = 0,
+    size?: number,
+  ) => {
+    const bytes = ArrayBuffer.isView(target)
+      ? new Uint8Array(target.buffer, target.byteOffset, target.byteLength)
+      : new Uint8Array(target);
+    bytes.set(random.bytes(size ?? bytes.length - at), at);
+    return target;
+  };
+  const randomInt = (first: number, second?: number) => {
+    const [min, max] = second === undefined ? [0, first] : [first, second];
+    if (!(max > min))
+      throw coded('ERR_OUT_OF_RANGE', 'The value of "max" is out of range', RangeError);
+    return min + Number(randomBytes(8).readBigUInt64BE() % BigInt(max - min));
+  };
+  const randomUUID = () => {
+    const bytes = randomBytes(16);
+    bytes[6] = (bytes[6]! & 0x0f) | 0x40;
+    bytes[8] = (bytes[8]! & 0x3f) | 0x80;
+    return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  };
+  const digest = async (algorithm: string | { name: string }, data: Uint8Array | ArrayBuffer) => {
+    const hash = crypto.createHash(typeof algorithm === 'string' ? algorithm : algorithm.name);
+    hash.update(ArrayBuffer.isView(data) ? data : new Uint8Array(data));
+    return new Uint8Array(hash.digest()).buffer;
+  };
+  const subtle = { ...refused(runtime, 'crypto.subtle', SUBTLE), digest };
+  const webcrypto = { getRandomValues: randomFillSync, randomUUID, subtle };
+  const { hkdfSync: hkdf, pbkdf2Sync: pbkdf2, scryptSync: scrypt, sign, verify } = crypto;
+  const calls = {
+    hkdf,
+    pbkdf2,
+    scrypt,
+    sign,
+    verify,
+    randomBytes,
+    randomInt,
+    randomFill: randomFillSync,
+  };
+  return {
+    ...pick(crypto, PURE),
+    ...refused(runtime, 'crypto', RANDOM),
+    ...Object.fromEntries(
+      Object.entries(calls).map(([name, work]) => [name, withCallback(loop, work)]),
+    ),
+    ...{ ...webcrypto, webcrypto, randomFillSync, getFips: () => 0 },
+  };
+}

@@ -1,0 +1,117 @@
+/**
+ * The disk as a Node program sees it: that of the host, with the files of its project below it.
+ * A file of the project is copied to the host when it is changed. The real one never changes.
+ */
+
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { posix } from 'node:path';
+import { untrapped } from '../../../core/plugin/guest.ts';
+import { type Disk, type FileStat, SystemError } from '../../../core/plugin/index.ts';
+import type { Code } from '../runtime/errors.ts';
+import type { Runtime } from '../runtime/runtime.ts';
+
+/** Fails a call. The caller knows its name and its paths. */
+export function fail(code: Code): never {
+  throw new SystemError(code as SystemError['code'], '');
+}
+
+export type Done = (error?: SystemError) => void;
+
+export class ProgramDisk {
+  private readonly host: Disk;
+
+  constructor(private readonly runtime: Runtime) {
+    this.host = runtime.sys.disk;
+  }
+
+  exists(path: string): boolean {
+    return this.host.exists(path) || this.shipped(path) !== undefined;
+  }
+
+  stat(path: string): FileStat {
+    return (!this.host.exists(path) && this.shipped(path)) || this.host.stat(path);
+  }
+
+  read(path: string): Uint8Array {
+    const file = this.host.exists(path) ? undefined : this.shipped(path);
+    if (!file) return this.host.read(path);
+    return file.kind === 'file' ? untrapped(() => readFileSync(file.real)) : fail('EISDIR');
+  }
+
+  list(path: string): string[] {
+    const folder = this.shipped(path);
+    if (!folder) return this.host.list(path);
+    if (folder.kind === 'file') fail('ENOTDIR');
+    const own = this.host.exists(path) ? this.host.list(path) : [];
+    return [...new Set([...own, ...untrapped(() => readdirSync(folder.real))])].sort();
+  }
+
+  /** The host's disk, ready for a change of these paths. What was sent before has left by then. */
+  change(...paths: string[]): Disk {
+    const { guest, loop } = this.runtime;
+    loop.flush();
+    for (const path of paths.filter((one) => !this.host.exists(one))) {
+      const kind = this.shipped(path)?.kind;
+      if (kind === 'file') guest.place(path, new Uint8Array(this.read(path)));
+      else if (kind === 'directory') guest.placeDirectory(path);
+      else if (this.shipped(posix.dirname(path))) guest.placeDirectory(posix.dirname(path));
+    }
+    return this.host;
+  }
+
+  /** As {@link change}, for a path that is to disappear. */
+  removal(path: string): Disk {
+    return this.shipped(path) ? fail('EROFS') : this.change();
+  }
+
+  write(path: string, offset: number, bytes: Uint8Array): void {
+    const disk = this.change(path);
+    const { size } = disk.stat(path);
+    if (offset > size) disk.truncate(path, offset);
+    const inside = bytes.subarray(0, Math.max(size - offset, 0));
+    if (inside.length > 0) this.runtime.guest.overwrite(path, offset, inside);
+    if (inside.length < bytes.length)
+      disk.append(path, new Uint8Array(bytes.subarray(inside.length)));
+  }
+
+  /** Without `done`, it is durable at once, and the process then waits for the disk. */
+  fsync(path: string, done?: Done): void {
+    const disk = this.change(path);
+    const { guest } = this.runtime;
+    // The names in a directory are always durable.
+    const isFile = disk.stat(path).kind === 'file';
+    if (!done) this.blocking(() => isFile && guest.fsyncNow(path));
+    else if (isFile) disk.fsync(path, done);
+    else guest.afterDisk(done);
+  }
+
+  rename(from: string, to: string, done?: Done): void {
+    this.removal(from);
+    const disk = this.change(to);
+    if (done) disk.rename(from, to, done);
+    else this.blocking(() => this.runtime.guest.renameNow(from, to));
+  }
+
+  private blocking(call: () => void): void {
+    call();
+    this.runtime.loop.block((done) => this.runtime.guest.afterDisk(done));
+  }
+
+  private shipped(path: string): (FileStat & { readonly real: string }) | undefined {
+    const real = this.runtime.project.realOf(path);
+    const stat = real === undefined ? undefined : statOf(real);
+    if (real === undefined || !stat) return undefined;
+    const fixed = { real, modifiedMs: 0, owner: 'root', group: 'root' };
+    return stat.isDirectory()
+      ? { ...fixed, kind: 'directory', size: 4096, executable: true, mode: 0o755 }
+      : { ...fixed, kind: 'file', size: stat.size, executable: false, mode: 0o644 };
+  }
+}
+
+function statOf(real: string) {
+  try {
+    return untrapped(() => statSync(real, { throwIfNoEntry: false }));
+  } catch {
+    return undefined;
+  }
+}

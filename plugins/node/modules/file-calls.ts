@@ -1,0 +1,367 @@
+/** The everyday calls of `node:fs`, in their synchronous form. `fs.ts` derives the other forms. */
+
+import { posix } from 'node:path';
+import { type FileStat, SystemError } from '../../../core/plugin/index.ts';
+import { coded, fileError, wrongType } from '../runtime/errors.ts';
+import type { Runtime } from '../runtime/runtime.ts';
+import { type Done, fail, ProgramDisk } from './disk.ts';
+
+/** Those of Linux. */
+export const CONSTANTS = {
+  ...{ F_OK: 0, X_OK: 1, W_OK: 2, R_OK: 4, COPYFILE_EXCL: 1 },
+  ...{ O_RDONLY: 0, O_WRONLY: 1, O_RDWR: 2, O_CREAT: 0o100, O_EXCL: 0o200, O_TRUNC: 0o1000 },
+  ...{ O_APPEND: 0o2000, O_DSYNC: 0o10000, O_SYNC: 0o4010000 },
+  ...{ S_IFMT: 0o170000, S_IFREG: 0o100000, S_IFDIR: 0o040000, S_IFLNK: 0o120000 },
+};
+
+const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DSYNC } = CONSTANTS;
+const { S_IFMT, S_IFREG, S_IFDIR, S_IFLNK } = CONSTANTS;
+const NULL_DEVICE = '/dev/null';
+
+type Path = string | Buffer | URL;
+type Data = string | NodeJS.ArrayBufferView;
+type Flags = string | number;
+
+interface Options {
+  readonly encoding?: BufferEncoding | null;
+  readonly flag?: Flags;
+  readonly flush?: boolean;
+  readonly recursive?: boolean;
+  readonly force?: boolean;
+  readonly withFileTypes?: boolean;
+  readonly throwIfNoEntry?: boolean;
+}
+
+interface Range {
+  readonly offset?: number;
+  readonly length?: number;
+  readonly position?: number | bigint | null;
+}
+
+interface OpenFile {
+  path: string;
+  readonly flags: number;
+  position: number;
+  /** The content of a file that has no name any more. Writes to it are lost. */
+  orphan?: Uint8Array;
+}
+
+class Entry {
+  constructor(readonly mode: number) {}
+
+  isFile(): boolean {
+    return (this.mode & S_IFMT) === S_IFREG;
+  }
+
+  isDirectory(): boolean {
+    return (this.mode & S_IFMT) === S_IFDIR;
+  }
+
+  isSymbolicLink(): boolean {
+    return (this.mode & S_IFMT) === S_IFLNK;
+  }
+}
+
+for (const kind of ['BlockDevice', 'CharacterDevice', 'FIFO', 'Socket']) {
+  Reflect.set(Entry.prototype, `is${kind}`, () => false);
+}
+
+export class Dirent extends Entry {}
+
+export class Stats extends Entry {
+  constructor({ kind, mode, size, modifiedMs, owner }: FileStat, type?: number) {
+    super((type ?? (kind === 'file' ? S_IFREG : S_IFDIR)) | mode);
+    const uid = owner === 'root' ? 0 : 1_000;
+    Object.assign(this, { dev: 1, ino: 0, nlink: 1, uid, gid: uid, size, blksize: 4096 });
+    for (const time of ['atime', 'mtime', 'ctime', 'birthtime']) {
+      Object.assign(this, { [time]: new Date(modifiedMs), [`${time}Ms`]: modifiedMs });
+    }
+  }
+}
+
+function optionsOf(options: Options | BufferEncoding | null | undefined): Options {
+  return typeof options === 'string' ? { encoding: options } : (options ?? {});
+}
+
+function bytesOf(data: Data, encoding?: BufferEncoding | null): Buffer {
+  if (typeof data === 'string') return Buffer.from(data, encoding ?? 'utf8');
+  if (ArrayBuffer.isView(data)) return Buffer.from(data.buffer, data.byteOffset, data.byteLength);
+  throw wrongType('data', 'string or an instance of Buffer, TypedArray, or DataView');
+}
+
+function flagsOf(flags: Flags): number {
+  if (typeof flags === 'number') return flags;
+  if (!/^[xs]?[rwa][xs]?\+?$/.test(flags)) {
+    const message = `The argument 'flags' is invalid. Received '${flags}'`;
+    throw coded('ERR_INVALID_ARG_VALUE', message, TypeError);
+  }
+  const bits = { w: O_CREAT | O_TRUNC, a: O_CREAT | O_APPEND, x: O_EXCL, s: O_DSYNC };
+  const access = flags.includes('+') ? O_RDWR : flags.includes('r') ? O_RDONLY : O_WRONLY;
+  return Object.entries(bits).reduce(
+    (all, [key, bit]) => (flags.includes(key) ? all | bit : all),
+    access,
+  );
+}
+
+/** `(offset, length, position)`, or these in an object. */
+function rangeOf(buffer: Data, [first, length, position]: unknown[]) {
+  const range = (
+    typeof first === 'object' && first ? first : { offset: first, length, position }
+  ) as Range;
+  const offset = range.offset ?? 0;
+  const end = typeof range.length === 'number' ? offset + range.length : undefined;
+  return { bytes: bytesOf(buffer).subarray(offset, end), position: range.position };
+}
+
+/** Waits for the disk: at once in a synchronous call, else by passing `done`. */
+export type Slow = (start: (done?: Done) => void) => void;
+
+export function fileCalls(runtime: Runtime, slow: Slow) {
+  const { sys } = runtime;
+  const disk = new ProgramDisk(runtime);
+  const files = new Map<number, OpenFile>();
+  const pathOf = (path: Path): string => {
+    if (path instanceof URL) return decodeURIComponent(path.pathname);
+    if (typeof path !== 'string' && !Buffer.isBuffer(path)) {
+      throw wrongType('path', 'string or an instance of Buffer or URL');
+    }
+    return path.length === 0 ? fail('ENOENT') : posix.resolve(sys.cwd, path.toString());
+  };
+  const fileOf = (fd: number, denied?: number): OpenFile => {
+    const file = files.get(fd);
+    return file && (file.flags & 3) !== denied ? file : fail('EBADF');
+  };
+  const contentOf = (file: OpenFile) => file.orphan ?? disk.read(file.path);
+  const openAt = (path: string) =>
+    [...files.values()].filter((file) => !file.orphan && `${file.path}/`.startsWith(`${path}/`));
+  const orphan = (path: string) => {
+    for (const file of openAt(path)) {
+      file.orphan = disk.stat(file.path).kind === 'file' ? disk.read(file.path) : new Uint8Array();
+    }
+  };
+  const sync = ({ path, orphan }: OpenFile) => orphan ?? slow((done) => disk.fsync(path, done));
+  const withFile = <T>(file: Path | number, flags: Flags, use: (fd: number) => T): T => {
+    const fd = typeof file === 'number' ? file : calls.open(file, flags);
+    try {
+      return use(fd);
+    } finally {
+      if (fd !== file) files.delete(fd);
+    }
+  };
+  const write = (fd: number, bytes: Uint8Array, position?: unknown): number => {
+    if (fd === 1 || fd === 2) {
+      runtime.builtin<NodeJS.Process>('process')[fd === 1 ? 'stdout' : 'stderr'].write(bytes);
+      return bytes.length;
+    }
+    const file = fileOf(fd, O_RDONLY);
+    if (file.orphan) return bytes.length;
+    const isPlaced = typeof position === 'number' && position >= 0;
+    const wanted = isPlaced ? position : file.position;
+    const offset = file.flags & O_APPEND ? disk.stat(file.path).size : wanted;
+    disk.write(file.path, offset, bytes);
+    if (!isPlaced) file.position = offset + bytes.length;
+    if (file.flags & O_DSYNC) sync(file);
+    return bytes.length;
+  };
+  const remove = (path: string, recursive: boolean) => {
+    const host = disk.removal(path);
+    orphan(path);
+    host.remove(path, { recursive });
+  };
+  const isDirectory = (path: string) =>
+    !sys.disk.readLink(path) && disk.stat(path).kind === 'directory';
+  const namesIn = (folder: string, recursive = false): string[] =>
+    disk.list(folder).flatMap((name) => {
+      const path = posix.join(folder, name);
+      const below = recursive && isDirectory(path) ? namesIn(path, true) : [];
+      return [name, ...below.map((one) => `${name}/${one}`)];
+    });
+
+  const calls = {
+    open(name: Path, written?: Flags): number {
+      const path = pathOf(name);
+      const flags = flagsOf(written ?? 'r');
+      const file: OpenFile = { path, flags, position: 0 };
+      if (path === NULL_DEVICE) file.orphan = new Uint8Array();
+      else if (!disk.exists(path) && flags & O_CREAT) disk.change(path).append(path, '');
+      else if (disk.stat(path).kind === 'directory' && flags & 3) fail('EISDIR');
+      else if (flags & O_EXCL) fail('EEXIST');
+      else if (flags & O_TRUNC) disk.change(path).truncate(path, 0);
+      let fd = 3;
+      while (files.has(fd)) fd++;
+      files.set(fd, file);
+      return fd;
+    },
+    close: (fd: number) => void (files.delete(fd) || fd < 3 || fail('EBADF')),
+    read(fd: number, buffer: Data, ...range: unknown[]): number {
+      const file = fileOf(fd, O_WRONLY);
+      const { bytes, position } = rangeOf(buffer, range);
+      const isPlaced = Number(position ?? -1) >= 0;
+      const from = isPlaced ? Number(position) : file.position;
+      const found = contentOf(file).subarray(from, from + bytes.length);
+      bytes.set(found);
+      if (!isPlaced) file.position += found.length;
+      return found.length;
+    },
+    write(fd: number, data: Data, ...rest: unknown[]): number {
+      if (typeof data === 'string')
+        return write(fd, bytesOf(data, rest[1] as BufferEncoding), rest[0]);
+      const { bytes, position } = rangeOf(data, rest);
+      return write(fd, bytes, position);
+    },
+    writev: (fd: number, parts: Data[], position?: number) =>
+      write(fd, Buffer.concat(parts.map((part) => bytesOf(part))), position),
+    fsync: (fd: number) => void (fd < 3 || sync(fileOf(fd))),
+    fdatasync: (fd: number): void => calls.fsync(fd),
+    fstat(fd: number): Stats {
+      const { path, orphan } = fileOf(fd);
+      return new Stats(
+        orphan ? { ...disk.stat('/'), kind: 'file', size: orphan.length } : disk.stat(path),
+      );
+    },
+    ftruncate(fd: number, size = 0): void {
+      const { path, orphan } = fileOf(fd, O_RDONLY);
+      if (!orphan) disk.change(path).truncate(path, size);
+    },
+    truncate: (path: Path, size = 0): void =>
+      withFile(path, 'r+', (fd) => calls.ftruncate(fd, size)),
+    readFile(path: Path | number, options?: Options): Buffer | string {
+      const { encoding, flag = 'r' } = optionsOf(options);
+      const bytes = withFile(path, flag, (fd) => {
+        const file = fileOf(fd, O_WRONLY);
+        const rest = Buffer.from(contentOf(file).subarray(file.position));
+        file.position += rest.length;
+        return rest;
+      });
+      return encoding ? bytes.toString(encoding) : bytes;
+    },
+    writeFile(path: Path | number, data: Data, options?: Options): void {
+      const { encoding, flag = 'w', flush } = optionsOf(options);
+      const bytes = bytesOf(data, encoding);
+      withFile(path, flag, (fd) => {
+        write(fd, bytes);
+        if (flush) calls.fsync(fd);
+      });
+    },
+    appendFile: (path: Path | number, data: Data, options?: Options): void =>
+      calls.writeFile(path, data, { flag: 'a', ...optionsOf(options) }),
+    copyFile: (from: Path, to: Path, mode = 0): void =>
+      calls.writeFile(to, calls.readFile(from), {
+        flag: mode & CONSTANTS.COPYFILE_EXCL ? 'wx' : 'w',
+      }),
+    rename(source: Path, target: Path): void {
+      const [from, to] = [pathOf(source), pathOf(target)];
+      const moved = openAt(from);
+      const follow = () => {
+        for (const file of moved) file.path = to + file.path.slice(from.length);
+      };
+      disk.stat(from);
+      if (from !== to) orphan(to);
+      slow((done) => {
+        const finish: Done = (error) => {
+          if (!error) follow();
+          done?.(error);
+        };
+        disk.rename(from, to, done && finish);
+        if (!done) follow();
+      });
+    },
+    unlink: (path: Path) =>
+      isDirectory(pathOf(path)) ? fail('EISDIR') : remove(pathOf(path), false),
+    rmdir(name: Path, options?: Options): void {
+      const path = pathOf(name);
+      if (disk.list(path).length > 0 && !options?.recursive) fail('ENOTEMPTY');
+      remove(path, true);
+    },
+    rm(name: Path, { recursive = false, force = false }: Options = {}): void {
+      const path = pathOf(name);
+      if (force && !disk.exists(path) && !sys.disk.readLink(path)) return;
+      if (isDirectory(path) && !recursive) {
+        throw coded(
+          'ERR_FS_EISDIR',
+          `Path is a directory: rm returned EISDIR (is a directory) ${name}`,
+        );
+      }
+      remove(path, recursive);
+    },
+    mkdir(name: Path, options?: Options): string | undefined {
+      const path = pathOf(name);
+      const parents = options?.recursive === true;
+      if (disk.exists(path))
+        return parents && disk.stat(path).kind === 'directory' ? undefined : fail('EEXIST');
+      let first = path;
+      while (!disk.exists(posix.dirname(first))) first = posix.dirname(first);
+      disk.change(first).mkdir(path, { parents });
+      return parents ? first : undefined;
+    },
+    mkdtemp(prefix: string): string {
+      const path = prefix + Buffer.from(sys.random('mkdtemp').bytes(3)).toString('hex');
+      calls.mkdir(path);
+      return path;
+    },
+    readdir(folder: Path, options?: Options): (string | Dirent)[] {
+      const { recursive, withFileTypes } = optionsOf(options);
+      const names = namesIn(pathOf(folder), recursive);
+      const entryOf = (name: string) => {
+        const path = posix.join(folder instanceof URL ? pathOf(folder) : `${folder}`, name);
+        const place = { name: posix.basename(path), parentPath: posix.dirname(path) };
+        return Object.assign(new Dirent(calls.lstat(path)!.mode), place);
+      };
+      return runtime.global.Array.from(names, (name) => (withFileTypes ? entryOf(name) : name));
+    },
+    stat(name: Path, options?: Options): Stats | undefined {
+      const path = pathOf(name);
+      return options?.throwIfNoEntry === false && !disk.exists(path)
+        ? undefined
+        : new Stats(disk.stat(path));
+    },
+    lstat(path: Path, options?: Options): Stats | undefined {
+      const link = sys.disk.readLink(pathOf(path));
+      if (!link) return calls.stat(path, options);
+      return new Stats({ ...disk.stat('/'), ...link, size: link.target.length }, S_IFLNK);
+    },
+    access: (path: Path) => void disk.stat(pathOf(path)),
+    chmod: (path: Path, mode: number | string) =>
+      disk
+        .change(pathOf(path))
+        .chmod(pathOf(path), typeof mode === 'string' ? Number.parseInt(mode, 8) : mode),
+    symlink: (target: Path, path: Path) =>
+      disk.change(pathOf(path)).symlink(`${target}`, pathOf(path)),
+    readlink: (path: Path): string =>
+      sys.disk.readLink(pathOf(path))?.target ??
+      fail(disk.exists(pathOf(path)) ? 'EINVAL' : 'ENOENT'),
+    realpath(name: Path): string {
+      const path = pathOf(name);
+      disk.stat(path);
+      if (path === '/') return path;
+      const folder = calls.realpath(posix.dirname(path));
+      const link = sys.disk.readLink(path);
+      return link
+        ? calls.realpath(posix.resolve(folder, link.target))
+        : posix.join(folder, posix.basename(path));
+    },
+  };
+  return calls;
+}
+
+const SYSTEM_CALLS: Readonly<Record<string, string>> = {
+  readdir: 'scandir',
+  copyFile: 'copyfile',
+  truncate: 'open',
+  rm: 'lstat',
+};
+
+/** Gives a failure of the disk the text and the fields that it has in Node. */
+export function asNodeError(error: unknown, call: string, [first, second]: unknown[]): unknown {
+  if (!(error instanceof SystemError)) return error;
+  const { code } = error;
+  if (/^(read|write|append)File$/.test(call)) {
+    if (code === 'EISDIR' && call === 'readFile') return fileError(code, 'read');
+    if (code === 'ENOSPC') return fileError(code, 'write');
+    if (code === 'EIO') return fileError(code, 'fsync');
+    return fileError(code, 'open', `${first}`);
+  }
+  const path = typeof first === 'number' ? undefined : `${first}`;
+  const dest = /^(rename|copyFile|symlink)$/.test(call) ? `${second}` : undefined;
+  return fileError(code, SYSTEM_CALLS[call] ?? call, path, dest);
+}

@@ -1,0 +1,174 @@
+/** `node:fs`: each call as a synchronous function, with a callback, and as a promise. */
+
+import fs from 'node:fs';
+import { createInterface } from 'node:readline';
+import { promisify } from 'node:util';
+import { checkCallback } from '../runtime/errors.ts';
+import { derived } from '../runtime/real.ts';
+import { refused } from '../runtime/refusal.ts';
+import type { Callback, Runtime } from '../runtime/runtime.ts';
+import type { Done } from './disk.ts';
+import { asNodeError, CONSTANTS, Dirent, fileCalls, Stats } from './file-calls.ts';
+
+const OTHERS = 'chown cp fchmod fchown futimes lchown link lutimes opendir readv statfs utimes';
+const WATCHES = 'unwatchFile watch watchFile';
+/** Their callbacks also get the buffer. */
+const COUNTS = { read: 'bytesRead', write: 'bytesWritten', writev: 'bytesWritten' };
+const OF_HANDLES = `appendFile datasync:fdatasync read readFile stat:fstat sync:fsync
+  truncate:ftruncate write writeFile writev`.split(/\s+/);
+
+type Calls = Record<string, Callback>;
+
+export function createFs(runtime: Runtime): object {
+  const { loop } = runtime;
+  /** In an asynchronous call: takes the last step, which waits for the disk. */
+  let defer: ((start: (done: Done) => void) => void) | undefined;
+  const calls = fileCalls(runtime, (start) => (defer ? defer(start) : start())) as unknown as Calls;
+
+  const atOnce = (name: string, values: unknown[]) => {
+    try {
+      return calls[name]!(...values);
+    } catch (error) {
+      throw asNodeError(error, name, values);
+    }
+  };
+  const later = (name: string, values: unknown[], done: Callback) => {
+    let result: unknown;
+    let isWaiting = false;
+    const finish = (error?: unknown) => {
+      if (error) done(asNodeError(error, name, values));
+      else done(null, result, ...(name in COUNTS ? [values[1]] : []));
+    };
+    defer = (start) => {
+      if (!isWaiting) loop.request(start, finish);
+      isWaiting = true;
+    };
+    let failure: unknown;
+    try {
+      result = calls[name]!(...values);
+    } catch (error) {
+      failure = error;
+    }
+    defer = undefined;
+    if (!isWaiting && runtime.guest.isAlive) finish(failure);
+  };
+
+  const module: Calls = {};
+  const promised: Calls = {};
+  for (const name of Object.keys(calls)) {
+    const call = (...values: unknown[]) => {
+      const done = name === 'close' && values.length === 1 ? () => {} : values.pop();
+      checkCallback(done, 'cb');
+      loop.later(() => later(name, withBuffer(name, values), done as Callback));
+    };
+    const count = COUNTS[name as keyof typeof COUNTS];
+    promised[name] = (...values) =>
+      new Promise((resolve, reject) =>
+        call(...values, (error: unknown, result: unknown, buffer: unknown) =>
+          error ? reject(error) : resolve(count ? { [count]: result, buffer } : result),
+        ),
+      );
+    module[name] = Object.assign(call, count && { [promisify.custom]: promised[name] });
+    module[`${name}Sync`] = (...values) => atOnce(name, values);
+  }
+  for (const name of ['realpath', 'realpathSync'])
+    Reflect.set(module[name]!, 'native', module[name]);
+
+  const existsSync = (path: unknown) => {
+    try {
+      return atOnce('access', [path]) === undefined;
+    } catch {
+      return false;
+    }
+  };
+  const streams = streamsOf(module);
+  return Object.assign(module, CONSTANTS, streams, {
+    ...refused(runtime, 'fs', `${OTHERS} ${OTHERS.replace(/\w+/g, '$&Sync')} ${WATCHES}`),
+    ...{ constants: CONSTANTS, Dirent, Stats, existsSync },
+    exists: (path: unknown, done: Callback) => loop.later(() => done(existsSync(path))),
+    promises: {
+      ...refused(runtime, 'fs.promises', `${OTHERS} watch`),
+      ...promisesOf(promised, streams),
+      constants: CONSTANTS,
+    },
+  });
+}
+
+/** `read` can get its buffer among its options, or none. */
+function withBuffer(name: string, values: unknown[]): unknown[] {
+  const [fd, options] = values;
+  if (name !== 'read' || ArrayBuffer.isView(options)) return values;
+  return [
+    fd,
+    (options as { buffer?: Buffer } | undefined)?.buffer ?? Buffer.alloc(16_384),
+    options,
+  ];
+}
+
+/** Node's own streams, which take the functions that they call as an option. */
+function streamsOf(module: Calls) {
+  const over = <T extends object>(Real: abstract new (...values: never[]) => T) =>
+    derived(Real, {}, (stream, [path, given]) => {
+      const options = typeof given === 'string' ? { encoding: given } : (given as object);
+      (Real as unknown as Callback).call(stream, path, { fs: module, ...options });
+    });
+  const ReadStream = over(fs.ReadStream);
+  const WriteStream = over(fs.WriteStream);
+  return {
+    ReadStream,
+    WriteStream,
+    createReadStream: (...values: unknown[]) => new ReadStream(...values),
+    createWriteStream: (...values: unknown[]) => new WriteStream(...values),
+  };
+}
+
+function promisesOf(promised: Calls, streams: ReturnType<typeof streamsOf>): object {
+  class FileHandle {
+    constructor(public fd: number) {
+      for (const [name, call = name] of OF_HANDLES.map((one) => one.split(':'))) {
+        Reflect.set(this, name!, (...values: unknown[]) => promised[call!]!(this.fd, ...values));
+      }
+    }
+
+    async close(): Promise<void> {
+      const { fd } = this;
+      this.fd = -1;
+      if (fd >= 0) await promised.close!(fd);
+    }
+
+    [Symbol.asyncDispose](): Promise<void> {
+      return this.close();
+    }
+
+    createReadStream(options?: object) {
+      return this.#closedBy(streams.createReadStream(null, { ...options, fd: this.fd }));
+    }
+
+    createWriteStream(options?: object) {
+      return this.#closedBy(streams.createWriteStream(null, { ...options, fd: this.fd }));
+    }
+
+    readLines(options?: object) {
+      return createInterface({
+        input: this.createReadStream(options),
+        crlfDelay: Number.POSITIVE_INFINITY,
+      });
+    }
+
+    #closedBy<T extends NodeJS.EventEmitter>(stream: T): T {
+      return stream.once('close', () => {
+        this.fd = -1;
+      });
+    }
+  }
+  const ofPaths = Object.entries(promised)
+    .filter(([name]) => !/^(close|read|writev?|f\w+)$/.test(name))
+    .map(([name, call]) => [
+      name,
+      (file: unknown, ...rest: unknown[]) =>
+        call(file instanceof FileHandle ? file.fd : file, ...rest),
+    ]);
+  const open = async (...values: unknown[]) =>
+    new FileHandle((await promised.open!(...values)) as number);
+  return { ...Object.fromEntries(ofPaths), open };
+}

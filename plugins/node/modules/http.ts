@@ -1,0 +1,99 @@
+/** `node:http`: Node's own classes and parser, over simulated sockets and with the host's date. */
+
+import http from 'node:http';
+import { derived, pick } from '../runtime/real.ts';
+import { refusal, refused } from '../runtime/refusal.ts';
+import type { Callback, Runtime } from '../runtime/runtime.ts';
+import { serverMembers } from './server.ts';
+import type { Socket } from './socket.ts';
+
+const PURE = `METHODS STATUS_CODES OutgoingMessage maxHeaderSize validateHeaderName
+  validateHeaderValue`;
+
+export function createHttp(runtime: Runtime): object {
+  const net = runtime.builtin<{ connect: Callback }>('net');
+  const Agent = derived(http.Agent, {
+    createConnection: (...values: unknown[]) => net.connect(...values),
+  });
+  const ClientRequest = derived(http.ClientRequest, {}, (request, values) => {
+    const withAgent = withOptions(values, { _defaultAgent: module.globalAgent });
+    (http.ClientRequest as unknown as Callback).apply(request, withAgent);
+  });
+  const request = (...values: unknown[]) => new ClientRequest(...values);
+  const IncomingMessage = derived(http.IncomingMessage, {});
+  const ServerResponse = datedResponse(runtime);
+  const Server = serverOf(runtime, { IncomingMessage, ServerResponse });
+  const module = {
+    ...pick(http, PURE),
+    ...{ Agent, ClientRequest, IncomingMessage, Server, ServerResponse, request },
+    globalAgent: new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5_000 }),
+    get: (...values: unknown[]) => request(...values).end(),
+    createServer: (...values: unknown[]) => new Server(...values),
+  };
+  return module;
+}
+
+/** Many clients make an agent for HTTPS before they know that they need none. */
+export function createHttps(runtime: Runtime): object {
+  const createConnection = () => {
+    throw refusal(runtime, 'https.Agent');
+  };
+  const Agent = derived(http.Agent, { createConnection });
+  const others = refused(runtime, 'https', 'Server createServer get request');
+  return { ...others, Agent, globalAgent: new Agent() };
+}
+
+/** Adds defaults to the options in `([url], [options], [listener])`. */
+function withOptions(values: readonly unknown[], defaults: object): unknown[] {
+  const hasUrl = typeof values[0] === 'string' || values[0] instanceof URL;
+  const rest = values.slice(hasUrl ? 1 : 0);
+  const options = { ...defaults, ...(rest.find((value) => typeof value === 'object') as object) };
+  const listener = rest.find((value) => typeof value === 'function');
+  return hasUrl ? [values[0], options, listener] : [options, listener];
+}
+
+function serverOf(runtime: Runtime, classes: object) {
+  const closeIdle = (sockets: readonly Socket[]) => {
+    for (const socket of sockets.filter(isIdle)) socket.destroy();
+  };
+  const { members, socketsOf } = serverMembers(runtime, closeIdle);
+  Object.assign(members, {
+    closeIdleConnections() {
+      closeIdle(socketsOf(this));
+    },
+    closeAllConnections() {
+      for (const socket of socketsOf(this)) if (socket.parser) socket.destroy();
+    },
+  });
+  return derived(http.Server, members, (server, values) => {
+    (http.Server as unknown as Callback).apply(server, withOptions(values, classes));
+    // It would start a real timer, for `headersTimeout` and `requestTimeout`.
+    server.removeAllListeners('listening');
+  });
+}
+
+/** An upgraded socket has no parser, and one that is being answered has a message. */
+function isIdle(socket: Socket): boolean {
+  const response: http.ServerResponse | null = Reflect.get(socket, '_httpMessage');
+  return Boolean(socket.parser) && (!response || response.writableEnded);
+}
+
+interface Header {
+  sendDate: boolean;
+  _header: string;
+}
+
+function datedResponse({ loop }: Runtime) {
+  const store: Callback = Reflect.get(http.ServerResponse.prototype, '_storeHeader');
+  return derived(http.ServerResponse, {
+    _storeHeader(this: Header, ...values: unknown[]) {
+      const { sendDate } = this;
+      this.sendDate = false;
+      store.apply(this, values);
+      this.sendDate = sendDate;
+      if (!sendDate || /\r\ndate:/i.test(this._header)) return;
+      const date = `\r\nDate: ${new Date(loop.wall()).toUTCString()}`;
+      this._header = this._header.replace(/(?=\r\nConnection: |\r\n\r\n)/, date);
+    },
+  });
+}

@@ -1,0 +1,114 @@
+/** Node's built-in modules, by name. A process gets its own of each, when it first asks for it. */
+
+import { builtinModules, isBuiltin } from 'node:module';
+import { pick, real } from '../runtime/real.ts';
+import { refused } from '../runtime/refusal.ts';
+import type { Runtime } from '../runtime/runtime.ts';
+import { createConsole } from './console.ts';
+import { createCrypto } from './crypto.ts';
+import { createDns } from './dns.ts';
+import { createFs } from './fs.ts';
+import { createHttp, createHttps } from './http.ts';
+import { createAsyncHooks, createChannels, createPath, createUrl, createUtil } from './local.ts';
+import { createNet } from './net.ts';
+import { createOs } from './os.ts';
+import { createProcess } from './process.ts';
+import { createTimers } from './timers.ts';
+import { createZlib } from './zlib.ts';
+
+type Make = (runtime: Runtime) => unknown;
+
+/** They neither wait nor look at the machine, and all processes share them. */
+const PURE = `assert assert/strict buffer constants events punycode querystring readline
+  readline/promises stream stream/consumers stream/promises stream/web string_decoder
+  util/types`.split(/\s+/);
+
+function promisesOf(name: string): Make {
+  return (runtime) => runtime.builtin<{ promises: unknown }>(name).promises;
+}
+
+/** Packages load many modules that they never use. */
+function unusable(name: string, functions: string, values?: () => object): Record<string, Make> {
+  return { [name]: (runtime) => ({ ...refused(runtime, name, functions), ...values?.() }) };
+}
+
+export const MODULES: Readonly<Record<string, Make>> = {
+  ...Object.fromEntries(PURE.map((name) => [name, () => real(`node:${name}`)])),
+  async_hooks: createAsyncHooks,
+  console: createConsole,
+  crypto: createCrypto,
+  diagnostics_channel: createChannels,
+  dns: createDns,
+  'dns/promises': promisesOf('dns'),
+  fs: createFs,
+  'fs/promises': promisesOf('fs'),
+  http: createHttp,
+  https: createHttps,
+  module: createModule,
+  net: createNet,
+  os: createOs,
+  path: createPath,
+  'path/posix': (runtime) => runtime.builtin('path'),
+  perf_hooks: createPerformance,
+  process: createProcess,
+  timers: createTimers,
+  'timers/promises': promisesOf('timers'),
+  url: createUrl,
+  util: createUtil,
+  zlib: createZlib,
+  ...unusable('child_process', 'exec execFile execFileSync execSync fork spawn spawnSync'),
+  ...unusable('cluster', 'fork on setupPrimary', () => ({
+    isPrimary: true,
+    isMaster: true,
+    isWorker: false,
+  })),
+  ...unusable('dgram', 'Socket createSocket'),
+  ...unusable(
+    'http2',
+    'Http2ServerRequest Http2ServerResponse connect createSecureServer createServer',
+    () => pick(real('node:http2'), 'constants'),
+  ),
+  ...unusable('inspector', 'Session open', () => ({ url: () => undefined })),
+  ...unusable(
+    'tls',
+    'Server TLSSocket checkServerIdentity connect createSecureContext createServer',
+  ),
+  ...unusable('tty', 'ReadStream WriteStream', () => ({ isatty: () => false })),
+  ...unusable('v8', 'getHeapSpaceStatistics getHeapStatistics setFlagsFromString', () =>
+    pick(real('node:v8'), 'serialize deserialize'),
+  ),
+  ...unusable(
+    'vm',
+    'Script compileFunction createContext runInContext runInNewContext runInThisContext',
+  ),
+  ...unusable('worker_threads', 'MessageChannel MessagePort Worker receiveMessageOnPort', () => ({
+    isMainThread: true,
+    parentPort: null,
+    threadId: 0,
+    workerData: null,
+  })),
+};
+
+function createModule(runtime: Runtime): object {
+  const createRequire = (from: string | URL) => {
+    const name = String(from);
+    return runtime.requireFrom(name.startsWith('file:') ? decodeURI(new URL(name).pathname) : name);
+  };
+  return {
+    ...refused(runtime, 'module', 'Module register'),
+    builtinModules,
+    isBuiltin,
+    createRequire,
+  };
+}
+
+function createPerformance(runtime: Runtime): object {
+  const process = runtime.builtin<{ uptime(): number }>('process');
+  const now = () => Math.round(process.uptime() * 1e6) / 1_000;
+  const others = 'clearMarks clearMeasures eventLoopUtilization getEntries mark measure timerify';
+  const timeOrigin = runtime.loop.wall() - now();
+  return {
+    ...refused(runtime, 'perf_hooks', 'PerformanceObserver createHistogram monitorEventLoopDelay'),
+    performance: { ...refused(runtime, 'performance', others), now, timeOrigin },
+  };
+}

@@ -1,0 +1,77 @@
+/** Modules of the real Node that need only small changes, since they look at the real process. */
+
+import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
+import { posix, win32 } from 'node:path';
+import url from 'node:url';
+import util from 'node:util';
+import { untrapped } from '../../../core/plugin/guest.ts';
+import { real } from '../runtime/real.ts';
+import { refused } from '../runtime/refusal.ts';
+import type { Runtime } from '../runtime/runtime.ts';
+
+export function createPath({ sys }: Runtime): object {
+  const resolve = (...parts: string[]) => posix.resolve(sys.cwd, ...parts);
+  const relative = (from: string, to: string) => posix.relative(resolve(from), resolve(to));
+  const path = { ...posix, resolve, relative, win32 };
+  return Object.assign(path, { posix: path });
+}
+
+export function createUrl({ sys }: Runtime): object {
+  return {
+    ...url,
+    fileURLToPath: (file: string | URL) => url.fileURLToPath(file, { windows: false }),
+    pathToFileURL(path: string) {
+      const whole = path.startsWith('/') ? path : `${sys.cwd}/${path}`;
+      return url.pathToFileURL(whole, { windows: false });
+    },
+  };
+}
+
+export function createUtil(runtime: Runtime): object {
+  const args = () => runtime.builtin<{ argv: string[] }>('process').argv.slice(2);
+  const debuglog = () => Object.assign(() => {}, { enabled: false });
+  return {
+    ...untrapped(() => ({ ...util })),
+    debuglog,
+    debug: debuglog,
+    parseArgs: (config?: util.ParseArgsConfig) => util.parseArgs({ args: args(), ...config }),
+  };
+}
+
+export function createAsyncHooks(runtime: Runtime): object {
+  // Each one slows all promises of the thread, until it is disabled.
+  class Storage<T> extends AsyncLocalStorage<T> {
+    constructor() {
+      super();
+      runtime.guest.onGone(() => this.disable());
+    }
+  }
+  const others = refused(runtime, 'async_hooks', 'createHook executionAsyncId triggerAsyncId');
+  return { ...others, AsyncLocalStorage: Storage, AsyncResource };
+}
+
+/** The names of channels are private to a process. */
+export function createChannels(): object {
+  const channels = real<typeof import('node:diagnostics_channel')>('node:diagnostics_channel');
+  type Channel = ReturnType<typeof channels.channel>;
+  type Listener = Parameters<Channel['subscribe']>[0];
+  const named = new Map<string, Channel>();
+  const channel = (name: string) => {
+    if (!named.has(name)) named.set(name, channels.channel(Symbol(name)));
+    return named.get(name)!;
+  };
+  const stagesOf = (name: string) =>
+    ['start', 'end', 'asyncStart', 'asyncEnd', 'error'].map((stage) => [
+      stage,
+      channel(`tracing:${name}:${stage}`),
+    ]);
+  return {
+    Channel: channels.Channel,
+    channel,
+    hasSubscribers: (name: string) => channel(name).hasSubscribers,
+    subscribe: (name: string, listener: Listener) => channel(name).subscribe(listener),
+    unsubscribe: (name: string, listener: Listener) => channel(name).unsubscribe(listener),
+    tracingChannel: (name: string) =>
+      channels.tracingChannel(typeof name === 'string' ? Object.fromEntries(stagesOf(name)) : name),
+  };
+}

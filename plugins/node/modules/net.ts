@@ -1,0 +1,35 @@
+/** `node:net`: TCP clients and servers. */
+
+import { EventEmitter } from 'node:events';
+import net from 'node:net';
+import type { DuplexOptions } from 'node:stream';
+import { derived, pick } from '../runtime/real.ts';
+import type { Callback, Runtime } from '../runtime/runtime.ts';
+import { type Server, serverMembers } from './server.ts';
+import { endpointOf, Socket as SimulatedSocket } from './socket.ts';
+
+export function createNet(runtime: Runtime): object {
+  class Socket extends SimulatedSocket {
+    constructor(options?: DuplexOptions) {
+      super(runtime, options);
+    }
+  }
+  const connect = (...values: unknown[]) => {
+    const options = endpointOf(runtime, values);
+    return new Socket(options).setTimeout(options.timeout ?? 0).connect(...values);
+  };
+  const Server = derived<Server>(EventEmitter, serverMembers(runtime).members, (server, values) => {
+    (EventEmitter as unknown as Callback).call(server);
+    server.allowHalfOpen = (values[0] as DuplexOptions | undefined)?.allowHalfOpen ?? false;
+    const listener = values.at(-1);
+    if (typeof listener === 'function') server.on('connection', listener as Callback);
+  });
+  return {
+    ...pick(net, 'BlockList SocketAddress isIP isIPv4 isIPv6'),
+    ...{ Socket, Stream: Socket, connect, createConnection: connect, Server },
+    createServer: (...values: unknown[]) => new Server(...values),
+    getDefaultAutoSelectFamily: () => false,
+    setDefaultAutoSelectFamily: () => {},
+    setDefaultAutoSelectFamilyAttemptTimeout: () => {},
+  };
+}

@@ -1,0 +1,186 @@
+/** `process`: arguments, environment, signals, and the ways in which a program ends. */
+
+import { EventEmitter } from 'node:events';
+import { posix } from 'node:path';
+import { inspect, types } from 'node:util';
+import { type Signal, SystemError } from '../../../core/plugin/index.ts';
+import { callError, checkCallback, fileError, placeOf } from '../runtime/errors.ts';
+import { lazily } from '../runtime/real.ts';
+import { refusal, refused } from '../runtime/refusal.ts';
+import type { Callback, Runtime } from '../runtime/runtime.ts';
+import { inputOf, outputOf } from './console.ts';
+
+/** The oldest that Quorate runs on, so that packages choose the same code everywhere. */
+const VERSION = '20.19.0';
+const CAUGHT = ['SIGHUP', 'SIGINT', 'SIGTERM'];
+const SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15, SIGCONT: 18, SIGSTOP: 19 };
+const EXIT = { uncaught: 1, handlerThrew: 7, unsettledAwait: 13, aborted: 134 };
+const MEMORY = {
+  rss: 2 ** 26,
+  heapTotal: 2 ** 25,
+  heapUsed: 2 ** 24,
+  external: 0,
+  arrayBuffers: 0,
+};
+
+/** Takes the promise of a main script that is an ES module. */
+export const AWAIT_MAIN = Symbol('await main');
+
+export type NodeProcess = ReturnType<typeof createProcess>;
+
+export function createProcess(runtime: Runtime) {
+  const { sys, loop, launch, project, global } = runtime;
+  const startedMs = loop.monotonic();
+  const id = () => (sys.user === 'root' ? 0 : 1_000);
+  const own = Object.assign(new EventEmitter(), refused(runtime, 'process', 'binding dlopen'), {
+    [Symbol.toStringTag]: 'process',
+    title: 'node',
+    version: `v${VERSION}`,
+    versions: { node: VERSION, v8: '11.3.244.8-node.26', modules: '115' },
+    release: { name: 'node' },
+    features: {},
+    config: { variables: {} },
+    platform: 'linux',
+    arch: 'x64',
+    pid: sys.pid,
+    ppid: sys.ppid,
+    execPath: '/usr/bin/node',
+    execArgv: [],
+    argv0: 'node',
+    argv: global.Array.of('/usr/bin/node', project.show(project.script), ...launch.args),
+    env: new Proxy(launch.env, { set: (env, name, value) => Reflect.set(env, name, `${value}`) }),
+    exitCode: undefined as number | string | undefined,
+    stdout: outputOf(runtime, sys.stdout, 1),
+    stderr: outputOf(runtime, sys.stderr, 2),
+    ...{ getuid: id, geteuid: id, getgid: id, getegid: id },
+    umask: () => 0o022,
+    cwd: () => sys.cwd,
+    chdir(path: string) {
+      const { statSync } = runtime.builtin<typeof import('node:fs')>('fs');
+      if (!statSync(path).isDirectory()) throw fileError('ENOTDIR', 'chdir', path);
+      sys.cwd = posix.resolve(sys.cwd, path);
+    },
+    uptime: () => (loop.monotonic() - startedMs) / 1_000,
+    hrtime: hrtimeOf(runtime),
+    memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
+    cpuUsage: () => ({ user: 0, system: 0 }),
+    nextTick(task: Callback, ...values: unknown[]) {
+      checkCallback(task);
+      process.nextTick(task, ...values);
+    },
+    getBuiltinModule: (name: string) => runtime.builtin(name.replace(/^node:/, '')),
+    emitWarning(text: string | Error, kind?: string | { type?: string }) {
+      const name = (typeof kind === 'string' ? kind : kind?.type) ?? 'Warning';
+      const warning = typeof text === 'string' ? Object.assign(new Error(text), { name }) : text;
+      process.nextTick(() => own.emit('warning', warning));
+    },
+    kill: (pid: number, signal?: string | number) => kill(runtime, pid, signal),
+    abort: () => sys.exit(EXIT.aborted),
+  });
+  own.on('warning', (warning) => own.stderr.write(`(node:${sys.pid}) ${warning}\n`));
+  lazily(own, 'stdin', () => inputOf(runtime));
+  catchSignals(runtime, own);
+  if (!/^((Etc\/)?(UTC|GMT))?$/.test(launch.env.TZ ?? '')) {
+    sys.caveat({ notModelled: `TZ=${launch.env.TZ}`, what: 'the local time of Node is UTC' });
+  }
+  return Object.assign(own, endings(runtime, own));
+}
+
+interface Ending extends EventEmitter {
+  exitCode: number | string | undefined;
+  readonly stderr: NodeJS.WritableStream;
+}
+
+function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
+  let isExiting = false;
+  let isMainPending = false;
+  const end = (code: number): never => {
+    loop.flush(true);
+    return sys.exit(code & 0xff);
+  };
+  const exit = (code = own.exitCode): never => {
+    own.exitCode = code;
+    if (!isExiting) {
+      isExiting = true;
+      own.emit('exit', Number(code ?? 0));
+    }
+    return end(Number(own.exitCode ?? 0));
+  };
+  const complain = (error: unknown) => {
+    own.stderr.write(`${types.isNativeError(error) ? '' : 'Uncaught '}${inspect(error)}\n`);
+    loop.flush(true);
+    const [text = ''] = (types.isNativeError(error) ? `${error}` : inspect(error)).split('\n');
+    sys.observe('crashed', { role: launch.name, error: text, place: placeOf(error) });
+  };
+  const uncaught = (error: unknown, origin: unknown) => {
+    try {
+      own.emit('uncaughtExceptionMonitor', error, origin);
+      if (own.emit('uncaughtException', error, origin) && !isExiting) return;
+    } catch (second) {
+      if (!guest.isAlive) return;
+      complain(second);
+      end(EXIT.handlerThrew);
+    }
+    complain(error);
+    exit(EXIT.uncaught);
+  };
+  loop.onEvent = (event, value, detail) => {
+    if (event === 'uncaughtException') uncaught(value, detail);
+    if (event === 'unhandledRejection' && !own.emit(event, value, detail)) uncaught(value, event);
+    // Other warnings depend on the version of Node, and come once in each thread.
+    const isLeak = event === 'warning' && (value as Error).name === 'MaxListenersExceededWarning';
+    if (isLeak) own.emit(event, value);
+  };
+  loop.onIdle = () => {
+    own.emit('beforeExit', Number(own.exitCode ?? 0));
+    loop.run(() => {
+      if (loop.isIdle) exit(own.exitCode ?? (isMainPending ? EXIT.unsettledAwait : undefined));
+    });
+  };
+  const awaitMain = (main: Promise<unknown> | undefined) => {
+    isMainPending = main !== undefined;
+    const failed = (error: unknown) => loop.guarded(() => uncaught(error, 'uncaughtException'));
+    void main?.catch(failed).then(() => {
+      isMainPending = false;
+    });
+  };
+  return { exit, [AWAIT_MAIN]: awaitMain };
+}
+
+/** A signal ends the process unless it has a listener. */
+function catchSignals({ sys, loop, guest }: Runtime, own: EventEmitter): void {
+  const deliver = (name: keyof typeof SIGNALS) => () =>
+    loop.run(() => own.emit(name, name, SIGNALS[name]));
+  own.on('newListener', (name) => {
+    if (CAUGHT.includes(name)) sys.onSignal(name.slice('SIG'.length), deliver(name));
+  });
+  own.on('removeListener', (name) => {
+    const isLast = CAUGHT.includes(name) && own.listenerCount(name) === 0;
+    if (isLast) guest.offSignal(name.slice('SIG'.length));
+  });
+  sys.onPause(deliver('SIGCONT'));
+}
+
+function kill(runtime: Runtime, pid: number, signal: string | number = 'SIGTERM'): true {
+  const { sys, loop } = runtime;
+  if (!sys.processes().some((one) => one.pid === pid)) throw callError('ESRCH', 'kill');
+  if (signal === 0) return true;
+  const [name] = Object.entries(SIGNALS).find((entry) => entry.includes(signal)) ?? [];
+  if (name === undefined) throw refusal(runtime, `the signal ${signal}`);
+  loop.flush(true);
+  try {
+    sys.kill(pid, name.slice('SIG'.length) as Signal);
+  } catch (error) {
+    throw error instanceof SystemError ? callError(error.code, 'kill') : error;
+  }
+  return true;
+}
+
+function hrtimeOf({ loop }: Runtime) {
+  const bigint = () => BigInt(Math.round(loop.monotonic() * 1_000)) * 1_000n;
+  const hrtime = ([seconds, nanos] = [0, 0]) => {
+    const since = bigint() - BigInt(seconds) * 1_000_000_000n - BigInt(nanos);
+    return [Number(since / 1_000_000_000n), Number(since % 1_000_000_000n)];
+  };
+  return Object.assign(hrtime, { bigint });
+}

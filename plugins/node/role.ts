@@ -1,0 +1,65 @@
+/** Turns a program of the cluster file into a role, whose states follow from its output. */
+
+import {
+  type LinesOfStates,
+  loginEnvironment,
+  type ProgramPlan,
+  testMatcher,
+} from '../../core/plugin/guest.ts';
+import type { RoleDefinition, System } from '../../core/plugin/index.ts';
+import { startNode } from './runtime/start.ts';
+
+/** The only state of a program that declares none. */
+const STARTED = 'started';
+
+export function roleOf(program: ProgramPlan): RoleDefinition {
+  const { name, script, exclusive = {}, http } = program;
+  const states = Object.keys(program.states ?? {});
+  return {
+    summary: 'A Node program',
+    states: states.length > 0 ? states : [STARTED],
+    standing: Object.fromEntries(Object.keys(exclusive).map((state) => [state, 'leads'])),
+    jvm: false,
+    startup: { minMs: 40, maxMs: 120 },
+    ...(http !== undefined && { webPort: () => http }),
+    main(sys, typed) {
+      const here = program.hosts?.[sys.host.name];
+      startNode(sys, {
+        name,
+        script,
+        args: [...(here?.args ?? program.args ?? []), ...typed],
+        env: environmentOf(sys, { ...program.env, ...here?.env }),
+        onLine: lineReader(sys, program),
+        onLoaded: () => {
+          if (states.length === 0) sys.state(STARTED);
+        },
+      });
+      return sys.forever();
+    },
+  };
+}
+
+/** The cluster file overrides the variables of a login, and a command line overrides both. */
+function environmentOf(sys: System, declared: Record<string, string>): Record<string, string> {
+  const login = loginEnvironment(sys.host.name);
+  const typed = [...sys.env].filter(([name, value]) => login.get(name) !== value);
+  return { ...Object.fromEntries(sys.env), ...declared, ...Object.fromEntries(typed) };
+}
+
+function lineReader(sys: System, program: ProgramPlan): (text: string) => void {
+  const { name: role, states = {}, exclusive = {} } = program;
+  let current: string | undefined;
+  return (text) => {
+    const state = stateOf(text, states);
+    const action = stateOf(text, exclusive);
+    sys.observe('printed', { role, text });
+    // An action alone must not renew the claim to a state.
+    if (state !== undefined && (state !== current || state !== action)) sys.state(state);
+    current = state ?? current;
+    if (action !== undefined) sys.observe('acted', { role, state: action, text });
+  };
+}
+
+function stateOf(text: string, lines: LinesOfStates): string | undefined {
+  return Object.keys(lines).find((state) => lines[state]!.some((one) => testMatcher(one, text)));
+}

@@ -1,0 +1,152 @@
+/**
+ * Finds and compiles the files of a program. A thread keeps the compiled code, which has no state,
+ * so that the next start is cheap. ES modules and TypeScript become functions, line for line.
+ */
+
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, extname, join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { Script } from 'node:vm';
+import type { Jiti } from 'jiti';
+import { untrapped } from '../../../core/plugin/guest.ts';
+import { packageOf } from './project.ts';
+import { real } from './real.ts';
+
+export interface Compiled {
+  /** Its value is a function of {@link PARAMETERS}, and then those of CommonJS. */
+  readonly script: Script;
+  readonly isModule: boolean;
+  /** It has `await` at its top level. */
+  readonly isAsync: boolean;
+  /** The specifiers of its `import` and `export … from` statements. */
+  readonly imports: readonly string[];
+  /** TypeScript for CommonJS: a default import is `exports.default` of compiled modules. */
+  readonly hasInterop: boolean;
+}
+
+const PARAMETERS = 'exports, jitiImport, $importNow, import$meta';
+const COMMON_JS = `${PARAMETERS}, require, module, __filename, __dirname`;
+const STATIC_IMPORT = /await jitiImport\(("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')\)/g;
+/** Where an expression can begin, and not a method of that name. */
+const DYNAMIC_IMPORT =
+  /(?:import)(?<=(?:^|[=(,:;{[?>|&]|await|return)\s*import)\((?![^()]*\)\s*\{)/gm;
+const MODULE_SYNTAX = /import statement|'export'|import\.meta|await is only valid/;
+
+const compiled = new Map<string, { readonly stamp: string; readonly code: Compiled }>();
+const resolved = new Map<string, string>();
+let loadedJiti: Jiti | undefined;
+
+function jiti(): Jiti {
+  loadedJiti ??= real<typeof import('jiti')>('jiti').createJiti(import.meta.url, {
+    interopDefault: false,
+  });
+  return loadedJiti;
+}
+
+export function isTypeScript(file: string): boolean {
+  return /\.[cm]?ts$/.test(file);
+}
+
+/** The real file that a specifier names, or undefined. */
+export function resolveFile(specifier: string, from: string, how: 'import' | 'require') {
+  const key = `${how} ${extname(from)} ${dirname(from)} ${specifier}`;
+  return untrapped(() => {
+    const known = resolved.get(key);
+    if (known !== undefined && existsSync(known)) return known;
+    const file = search(specifier, from, how);
+    if (file !== undefined) resolved.set(key, file);
+    return file;
+  });
+}
+
+function search(specifier: string, from: string, how: 'import' | 'require'): string | undefined {
+  if (how === 'require') {
+    try {
+      return createRequire(from).resolve(specifier);
+    } catch {
+      if (!isTypeScript(from)) return undefined;
+    }
+  }
+  const options = { parentURL: pathToFileURL(from), conditions: ['node', how], try: true };
+  const url: string | undefined = jiti().esmResolve(specifier, options);
+  return url?.startsWith('file:') ? fileURLToPath(url) : undefined;
+}
+
+export function readSource(file: string): string {
+  return untrapped(() => readFileSync(file, 'utf8')).replace(/^\uFEFF/, '');
+}
+
+/** `shown`: its name in stacks. @throws SyntaxError */
+export function compile(file: string, shown: string): Compiled {
+  return untrapped(() => {
+    const { mtimeMs, size } = statSync(file);
+    const stamp = `${mtimeMs} ${size} ${shown}`;
+    const known = compiled.get(file);
+    if (known?.stamp === stamp) return known.code;
+    const code = compileText(readSource(file).replace(/^#!/, '//'), file, shown);
+    compiled.set(file, { stamp, code });
+    return code;
+  });
+}
+
+function compileText(source: string, file: string, shown: string): Compiled {
+  const type = typeOf(file);
+  if (type === 'module' || isTypeScript(file)) return translate(source, file, shown, type);
+  try {
+    const body = source.replace(DYNAMIC_IMPORT, 'jitiImport(');
+    const script = wrap(`function (${COMMON_JS})`, body, shown);
+    return { script, isModule: false, isAsync: false, imports: [], hasInterop: false };
+  } catch (error) {
+    if (type === 'commonjs' || !MODULE_SYNTAX.test((error as Error).message)) throw error;
+    return translate(source, file, shown, 'module');
+  }
+}
+
+/** Undefined if only the syntax can tell. */
+function typeOf(file: string): string | undefined {
+  if (/\.m[jt]s$/.test(file)) return 'module';
+  if (/\.c[jt]s$/.test(file)) return 'commonjs';
+  const folder = packageOf(file);
+  return folder && JSON.parse(readSource(join(folder, 'package.json'))).type;
+}
+
+function translate(text: string, file: string, shown: string, type: string | undefined): Compiled {
+  // jiti would write the real path in its place.
+  const source = text.replace(/(?<!['"`])\bimport\.meta\b/g, 'import$$meta');
+  const code = jiti().transform({ source, filename: file, ts: isTypeScript(file), async: true });
+  const failure = /^exports\.__JITI_ERROR__ = (.*)/.exec(code)?.[1];
+  if (failure !== undefined) throw syntaxError(JSON.parse(failure), shown);
+  const imports: string[] = [];
+  const body = code.replace(STATIC_IMPORT, (_, specifier: string) => {
+    imports.push(specifier.slice(1, -1));
+    return `$importNow(${specifier})`;
+  });
+  const hasInterop = type !== 'module';
+  const isModule = !hasInterop || code.includes('exports, "__esModule"');
+  const isAsync = awaitsAtTop(body);
+  const head = `${isAsync ? 'async ' : ''}function (${hasInterop ? COMMON_JS : PARAMETERS})`;
+  // The block lets the file declare names such as `__dirname`.
+  const script = wrap(head, `'use strict'; {${body}\n}`, shown);
+  return { script, isModule, isAsync, imports, hasInterop };
+}
+
+/** A static block forbids `await`, which in a plain function could be the name of another one. */
+function awaitsAtTop(body: string): boolean {
+  try {
+    if (body.includes('await')) new Script(`(class { static {${body}\n} })`);
+    return false;
+  } catch {
+    return true;
+  }
+}
+
+function wrap(head: string, body: string, filename: string): Script {
+  return new Script(`(${head} {\n${body}\n})`, { filename, lineOffset: -1 });
+}
+
+function syntaxError(at: { line: number; column: number; message: string }, shown: string): Error {
+  const error = new SyntaxError(at.message.trim());
+  error.stack = `${error}\n    at ${shown}:${at.line}:${at.column + 1}`;
+  return error;
+}

@@ -1,0 +1,95 @@
+/** Errors as Node on Linux has them, with stacks that are the same on every machine. */
+
+import type { Errno } from '../../../core/plugin/index.ts';
+
+export type Code = Errno | 'EBADF' | 'EROFS';
+
+/** The numbers and texts of libuv. */
+const ERRNO: Readonly<Record<Code, readonly [number, string]>> = {
+  EACCES: [13, 'permission denied'],
+  EADDRINUSE: [98, 'address already in use'],
+  EADDRNOTAVAIL: [99, 'address not available'],
+  EBADF: [9, 'bad file descriptor'],
+  ECHILD: [10, 'no child processes'],
+  ECONNREFUSED: [111, 'connection refused'],
+  ECONNRESET: [104, 'connection reset by peer'],
+  EEXIST: [17, 'file already exists'],
+  EHOSTUNREACH: [113, 'host is unreachable'],
+  EINVAL: [22, 'invalid argument'],
+  EIO: [5, 'i/o error'],
+  EISDIR: [21, 'illegal operation on a directory'],
+  ENOENT: [2, 'no such file or directory'],
+  ENOEXEC: [8, 'exec format error'],
+  ENOSPC: [28, 'no space left on device'],
+  ENOTDIR: [20, 'not a directory'],
+  ENOTEMPTY: [39, 'directory not empty'],
+  ENOTFOUND: [3008, 'unknown node or service'],
+  EPERM: [1, 'operation not permitted'],
+  EPIPE: [32, 'broken pipe'],
+  EROFS: [30, 'read-only file system'],
+  ESRCH: [3, 'no such process'],
+  ETIMEDOUT: [110, 'connection timed out'],
+};
+
+export function coded(code: string, message: string, kind: ErrorConstructor = Error): Error {
+  return Object.assign(new kind(message), { code });
+}
+
+export function wrongType(name: string, wanted: string): Error {
+  const message = `The "${name}" argument must be of type ${wanted}`;
+  return coded('ERR_INVALID_ARG_TYPE', message, TypeError);
+}
+
+export function checkCallback(value: unknown, name = 'callback'): void {
+  if (typeof value !== 'function') throw wrongType(name, 'function');
+}
+
+function failed(message: string, code: Code, syscall: string, more?: object): Error {
+  return Object.assign(new Error(message), { errno: -ERRNO[code][0], code, syscall, ...more });
+}
+
+/** `read ECONNRESET`, or `connect ECONNREFUSED 192.168.0.2:80`. */
+export function callError(code: Code, syscall: string, to?: { address: string; port: number }) {
+  const text = syscall === 'listen' ? `${code}: ${ERRNO[code][1]}` : code;
+  return failed(`${syscall} ${text}${to ? ` ${to.address}:${to.port}` : ''}`, code, syscall, to);
+}
+
+export function lookupError(hostname: string): Error {
+  return failed(`getaddrinfo ENOTFOUND ${hostname}`, 'ENOTFOUND', 'getaddrinfo', { hostname });
+}
+
+/** `ENOENT: no such file or directory, open '/a'` */
+export function fileError(code: Code, syscall: string, path?: string, dest?: string): Error {
+  const paths = [path, dest].filter((one) => one !== undefined).map((one) => ` '${one}'`);
+  const message = `${code}: ${ERRNO[code][1]}, ${syscall}${paths.join(' ->')}`;
+  return failed(message, code, syscall, { ...(path && { path }), ...(dest && { dest }) });
+}
+
+export function abortError(signal: AbortSignal): Error {
+  const error = new Error('The operation was aborted', { cause: signal.reason });
+  return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
+}
+
+const MOST_CALLS = 10;
+
+/** Only the program's own calls: the others differ between machines and versions of Node. */
+export function formatStack(
+  error: Error,
+  calls: readonly NodeJS.CallSite[],
+  owns: (file: string) => boolean,
+): string {
+  const own = calls.filter((call) => owns(call.getFileName() ?? '')).slice(0, MOST_CALLS);
+  const lines = own.map((call) => {
+    const place = `${call.getFileName()}:${call.getLineNumber()}:${call.getColumnNumber()}`;
+    const name = call.getFunctionName();
+    return `\n    at ${name ? `${name} (${place})` : place}`;
+  });
+  return Error.prototype.toString.call(error) + lines.join('');
+}
+
+/** `/opt/Api/server.js:12`; empty if the stack has no call of the program. */
+export function placeOf(error: unknown): string {
+  const stack = (error as Error | undefined)?.stack;
+  if (typeof stack !== 'string') return '';
+  return /^(?: {4}at (?:.* \()?)?(\/.*?:\d+)(?::\d+\)?)?$/m.exec(stack)?.[1] ?? '';
+}

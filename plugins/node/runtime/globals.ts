@@ -1,0 +1,54 @@
+/** The globals that Node adds to JavaScript. */
+
+import { untrapped } from '../../../core/plugin/guest.ts';
+import { createFetch } from '../modules/fetch.ts';
+import { checkCallback } from './errors.ts';
+import { lazily, pick } from './real.ts';
+import { refused } from './refusal.ts';
+import type { Runtime } from './runtime.ts';
+
+const PURE = `Buffer URL URLSearchParams TextEncoder TextDecoder atob btoa structuredClone
+  AbortController Event EventTarget CustomEvent DOMException Blob File FormData Headers Request
+  Response ReadableStream WritableStream TransformStream TextEncoderStream TextDecoderStream
+  ByteLengthQueuingStrategy CountQueuingStrategy`.split(/\s+/);
+
+const TIMERS = 'setTimeout clearTimeout setInterval clearInterval setImmediate clearImmediate';
+const REFUSED = 'MessageChannel MessagePort BroadcastChannel CompressionStream DecompressionStream';
+
+export function addGlobals(sandbox: object, runtime: Runtime): void {
+  const { loop, global } = runtime;
+  const part = (module: string, name: string) => () =>
+    Reflect.get(runtime.builtin<object>(module), name);
+  for (const name of PURE)
+    lazily(sandbox, name, () => untrapped(() => Reflect.get(globalThis, name)));
+  lazily(sandbox, 'console', () => runtime.builtin('console'));
+  lazily(sandbox, 'performance', part('perf_hooks', 'performance'));
+  lazily(sandbox, 'crypto', part('crypto', 'webcrypto'));
+  Object.assign(sandbox, pick(runtime.builtin('timers'), TIMERS), refused(runtime, '', REFUSED), {
+    global,
+    process: runtime.builtin('process'),
+    fetch: createFetch(runtime),
+    AbortSignal: simulatedSignal(runtime),
+    queueMicrotask(task: () => void) {
+      checkCallback(task);
+      void Promise.resolve().then(() => loop.guarded(task));
+    },
+  });
+  Object.assign(global.Atomics, refused(runtime, 'Atomics', 'wait waitAsync'));
+  // Node 20 adds these to its own context only.
+  for (const name of ['dispose', 'asyncDispose']) {
+    if (!(name in global.Symbol)) Reflect.set(global.Symbol, name, Reflect.get(Symbol, name));
+  }
+}
+
+function simulatedSignal({ loop }: Runtime): typeof AbortSignal {
+  const timeout = (ms: number) => {
+    const controller = new AbortController();
+    const text = 'The operation was aborted due to timeout';
+    loop.timer(Math.max(ms, 1), () => controller.abort(new DOMException(text, 'TimeoutError')));
+    return controller.signal;
+  };
+  return new Proxy(AbortSignal, {
+    get: (real, key) => (key === 'timeout' ? timeout : Reflect.get(real, key)),
+  });
+}

@@ -1,0 +1,210 @@
+/** `require` and `import` of one process. Each process evaluates its modules anew. */
+
+import { isBuiltin } from 'node:module';
+import { posix } from 'node:path';
+import type { Context } from 'node:vm';
+import { type Compiled, compile, readSource, resolveFile } from './compile.ts';
+import { coded } from './errors.ts';
+import { refusal } from './refusal.ts';
+import type { Callback, Runtime } from './runtime.ts';
+
+interface Module {
+  readonly id: string;
+  readonly filename: string;
+  readonly path: string;
+  readonly parent: Module | null;
+  readonly children: Module[];
+  readonly paths: string[];
+  exports: unknown;
+  loaded: boolean;
+  require?: unknown;
+}
+
+type How = 'import' | 'require';
+
+export class Loader {
+  /** By the path that the program knows. */
+  private readonly cache: Record<string, Module> = Object.create(null);
+  private readonly code = new Map<string, Compiled>();
+  /** Files that wait for an `await` at the top level, their own or that of an import. */
+  private readonly waiting = new Map<string, Promise<unknown>>();
+  private readonly namespaces = new Map<unknown, object>();
+  private main: Module | undefined;
+
+  constructor(
+    private readonly runtime: Runtime,
+    private readonly context: Context,
+  ) {}
+
+  /** An ES module runs as a promise job, as in Node. @returns its promise */
+  runMain(): Promise<unknown> | undefined {
+    const { script } = this.runtime.project;
+    if (this.compiled(script)?.isModule || this.awaits(script)) {
+      return Promise.resolve().then(() => this.loadAsync(script, []));
+    }
+    this.load(script, null);
+    return undefined;
+  }
+
+  requireFrom(path: string, parent: Module | null = null) {
+    const from = this.runtime.project.realOf(path) ?? this.runtime.project.script;
+    const require = (specifier: string): unknown => {
+      const file = this.resolve(specifier, from, 'require');
+      if (file.startsWith('node:')) return this.runtime.builtin(file.slice('node:'.length));
+      if (this.awaits(file)) {
+        const message = 'require() cannot be used on an ESM graph with top-level await';
+        throw coded('ERR_REQUIRE_ASYNC_MODULE', message);
+      }
+      return this.load(file, parent).exports;
+    };
+    const resolve = (specifier: string) =>
+      isBuiltin(specifier) ? specifier : this.show(this.resolve(specifier, from, 'require'));
+    return Object.assign(require, { resolve, cache: this.cache, main: this.main, extensions: {} });
+  }
+
+  private show(file: string): string {
+    return this.runtime.project.show(file);
+  }
+
+  /** A real path, or `node:` and a name. */
+  private resolve(specifier: string, from: string, how: How): string {
+    if (isBuiltin(specifier)) return specifier.replace(/^(node:)?/, 'node:');
+    const path = specifier.startsWith('file:')
+      ? decodeURIComponent(new URL(specifier).pathname)
+      : specifier;
+    const wanted = path.startsWith('/') ? this.runtime.project.realOf(posix.normalize(path)) : path;
+    const file = wanted && resolveFile(wanted, from, how);
+    if (file) return file;
+    const missing = `Cannot find module '${specifier}'`;
+    throw how === 'import'
+      ? coded('ERR_MODULE_NOT_FOUND', `${missing} imported from ${this.show(from)}`)
+      : coded('MODULE_NOT_FOUND', `${missing}\nRequire stack:\n- ${this.show(from)}`);
+  }
+
+  /** Undefined for what is not JavaScript or TypeScript. */
+  private compiled(file: string): Compiled | undefined {
+    if (/^node:|\.(json|node)$/.test(file)) return undefined;
+    const code = this.code.get(file) ?? compile(file, this.show(file));
+    this.code.set(file, code);
+    return code;
+  }
+
+  private importsOf(file: string): string[] {
+    const code = this.compiled(file);
+    return code?.imports.map((one) => this.resolve(one, file, howOf(code))) ?? [];
+  }
+
+  private awaits(file: string, seen = new Set<string>()): boolean {
+    const code = this.compiled(file);
+    if (!code || seen.has(file) || this.cache[this.show(file)]) return false;
+    seen.add(file);
+    return code.isAsync || this.importsOf(file).some((one) => this.awaits(one, seen));
+  }
+
+  private load(file: string, parent: Module | null): Module {
+    const known = this.cache[this.show(file)];
+    if (known) return known;
+    const module = this.add(file, parent);
+    try {
+      this.evaluate(file, module);
+    } catch (error) {
+      delete this.cache[module.filename];
+      throw error;
+    }
+    module.loaded = true;
+    return module;
+  }
+
+  /** `chain`: the files that wait for this one. */
+  private loadAsync(file: string, chain: readonly string[]): unknown {
+    if (file.startsWith('node:') || chain.includes(file)) return undefined;
+    const known = this.waiting.get(file);
+    if (known) return known;
+    const waits = this.awaits(file) || this.importsOf(file).some((one) => this.waiting.has(one));
+    if (!waits) return void this.load(file, null);
+    const module = this.add(file, null);
+    const imports = this.importsOf(file).map((one) => this.loadAsync(one, [...chain, file]));
+    const done = Promise.all(imports).then(() => this.evaluate(file, module));
+    this.waiting.set(file, done);
+    return done;
+  }
+
+  private add(file: string, parent: Module | null): Module {
+    const filename = this.show(file);
+    const isMain = file === this.runtime.project.script;
+    const module: Module = {
+      ...{ id: isMain ? '.' : filename, filename, path: posix.dirname(filename), parent },
+      ...{ children: [], paths: [], exports: new this.runtime.global.Object(), loaded: false },
+    };
+    if (isMain) this.main = module;
+    module.require = this.requireFrom(filename, module);
+    parent?.children.push(module);
+    this.cache[filename] = module;
+    return module;
+  }
+
+  /** @returns the promise of a file with `await` */
+  private evaluate(file: string, module: Module): unknown {
+    const { filename, path, exports } = module;
+    const code = this.compiled(file);
+    if (!code) {
+      if (file.endsWith('.node')) throw refusal(this.runtime, `the native add-on ${filename}`);
+      module.exports = this.runtime.global.JSON.parse(readSource(file));
+      return undefined;
+    }
+    const importNow = (specifier: string) =>
+      this.namespaceOf(this.resolve(specifier, file, howOf(code)), module, code);
+    const importLater = async (specifier: unknown) => {
+      const target = this.resolve(String(specifier), file, 'import');
+      await new Promise<void>((resolve) => this.runtime.loop.later(resolve));
+      await this.loadAsync(target, []);
+      return this.namespaceOf(target, module, code);
+    };
+    const resolve = (specifier: string) => {
+      const target = this.resolve(specifier, file, 'import');
+      return target.startsWith('node:') ? target : urlOf(this.show(target));
+    };
+    const meta = {
+      url: urlOf(filename),
+      filename,
+      dirname: path,
+      main: module === this.main,
+      resolve,
+    };
+    const run = code.script.runInContext(this.context) as Callback;
+    const values = [exports, importLater, importNow, meta, module.require, module, filename, path];
+    return run.apply(code.isModule ? undefined : exports, values);
+  }
+
+  private namespaceOf(file: string, parent: Module, importer: Compiled): unknown {
+    const exports = file.startsWith('node:')
+      ? this.runtime.builtin(file.slice('node:'.length))
+      : this.load(file, parent).exports;
+    const isCompiled = (exports as { __esModule?: boolean } | undefined)?.__esModule === true;
+    if (this.compiled(file)?.isModule || (importer.hasInterop && isCompiled)) return exports;
+    const namespace = this.namespaces.get(exports) ?? withDefault(exports);
+    this.namespaces.set(exports, namespace);
+    return namespace;
+  }
+}
+
+/** TypeScript for CommonJS is compiled to calls of `require`. */
+function howOf({ hasInterop }: Compiled): How {
+  return hasInterop ? 'require' : 'import';
+}
+
+function urlOf(path: string): string {
+  return `file://${encodeURI(path)}`;
+}
+
+/** What an ES module sees of a CommonJS one. */
+function withDefault(exports: unknown): object {
+  const namespace = { default: exports };
+  const holder: object = Object(exports);
+  for (const key of Object.getOwnPropertyNames(holder)) {
+    if (key in namespace) continue;
+    const enumerable = Object.prototype.propertyIsEnumerable.call(holder, key);
+    Object.defineProperty(namespace, key, { enumerable, get: () => Reflect.get(holder, key) });
+  }
+  return namespace;
+}

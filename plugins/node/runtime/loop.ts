@@ -1,0 +1,182 @@
+/** The event loop of a Node process, in virtual time. It also knows when nothing is left to do. */
+
+import { AsyncResource } from 'node:async_hooks';
+import type { Guest } from '../../../core/plugin/guest.ts';
+import type { System, Timer } from '../../../core/plugin/index.ts';
+import { Lease, type Tenant } from './thread.ts';
+
+type Task = () => void;
+
+/** Time stands still while code runs. After so many rounds, a program is taken to wait for it. */
+const BUSY_ROUNDS = 1_000;
+const BUSY_READ_MS = 0.01;
+const BUSY_ROUND_MS = 0.1;
+/** What a call takes that Node gives to its thread pool. */
+const POOL_MS = 0.1;
+
+export class Loop {
+  /** Runs as a task when nothing keeps the process alive. */
+  onIdle: Task = () => {};
+  /** Gets what Node tells a process. `uncaughtException` is among it. */
+  onEvent: Tenant['told'] = () => {};
+
+  private readonly sys: System;
+  private readonly lease: Lease;
+  private readonly tasks: Task[] = [];
+  private readonly outputs: Task[] = [];
+  private readonly keepers = new Set<object>();
+  private immediates: Task[] = [];
+  private isDraining = false;
+  /** Synchronous calls that have returned, but whose time has not passed yet. */
+  private blocks = 0;
+  private clockReads = 0;
+  private aheadMs = 0;
+  private rounds = 0;
+  private lastRoundMs = -1;
+
+  constructor(
+    private readonly guest: Guest,
+    owns: Tenant['owns'],
+  ) {
+    this.sys = guest.sys;
+    const told: Tenant['told'] = (...parts) => this.guarded(() => this.onEvent(...parts));
+    this.lease = new Lease({ guarded: (task) => this.guarded(task), told, owns });
+  }
+
+  get isIdle(): boolean {
+    return this.keepers.size === 0 && this.tasks.length === 0 && this.blocks === 0;
+  }
+
+  /** Milliseconds. */
+  monotonic(): number {
+    return this.sys.clock.monotonic() + this.readAhead();
+  }
+
+  wall(): number {
+    return this.sys.clock.wall() + Math.floor(this.readAhead());
+  }
+
+  /** Says whether something keeps the process alive. */
+  keep(keeper: object, keeps: boolean): void {
+    if (keeps) this.keepers.add(keeper);
+    else this.keepers.delete(keeper);
+  }
+
+  /** For handlers of the system: runs code of the program in the current event. */
+  run(task: Task): void {
+    this.tasks.push(task);
+    this.wake();
+  }
+
+  /** It does not keep the process alive. */
+  timer(ms: number, task: Task): Timer {
+    let isDue = true;
+    // A paused or blocked process can cancel a timer that has fired.
+    const fire = () => this.run(() => isDue && task());
+    const timer = this.guest.isAlive ? this.sys.timer(ms + this.aheadMs, fire) : undefined;
+    return {
+      cancel() {
+        isDue = false;
+        timer?.cancel();
+      },
+    };
+  }
+
+  /** Runs `task` after the events that are due. It does not keep the process alive. */
+  immediate(task: Task): void {
+    if (this.immediates.push(task) > 1 || !this.guest.isAlive) return;
+    this.rounds = this.sys.clock.monotonic() === this.lastRoundMs ? this.rounds + 1 : 0;
+    this.sys.timer(this.rounds > BUSY_ROUNDS ? BUSY_ROUND_MS : 0, () => {
+      const { immediates } = this;
+      this.immediates = [];
+      this.lastRoundMs = this.sys.clock.monotonic();
+      for (const one of immediates) this.run(one);
+    });
+  }
+
+  /** Keeps the process alive until `start` calls back. `task` then runs in the caller's context. */
+  request<A extends unknown[]>(
+    start: (done: (...values: A) => void) => void,
+    task: (...values: A) => void,
+  ): void {
+    if (!this.guest.isAlive) return;
+    const bound = inContext(task);
+    start((...values) =>
+      this.run(() => {
+        this.keep(bound, false);
+        bound(...values);
+      }),
+    );
+    this.keep(bound, true);
+  }
+
+  /** As {@link immediate}, for a request. */
+  soon(task: Task): void {
+    this.request((done) => this.immediate(done), task);
+  }
+
+  /** For work that Node does in its thread pool. */
+  later(task: Task): void {
+    this.request((done) => this.sys.timer(POOL_MS + this.aheadMs, done), task);
+  }
+
+  /** After a synchronous call: no task runs, and no output leaves, until `start` calls back. */
+  block(start: (done: Task) => void): void {
+    this.blocks++;
+    start(() => {
+      this.blocks--;
+      this.wake();
+    });
+  }
+
+  /** Queues a call that others can see. The writes of one task thus leave together. */
+  output(call: Task): void {
+    this.outputs.push(call);
+  }
+
+  flush(isLast = false): void {
+    if (!isLast && (this.blocks > 0 || this.aheadMs > 0)) return;
+    for (const call of this.outputs.splice(0)) if (this.guest.isAlive) call();
+  }
+
+  guarded(task: Task): void {
+    try {
+      if (this.guest.isAlive) task();
+    } catch (error) {
+      // A process that ends unwinds with an error.
+      this.guarded(() => this.onEvent('uncaughtException', error, 'uncaughtException'));
+    }
+  }
+
+  private readAhead(): number {
+    if (++this.clockReads > BUSY_ROUNDS) this.aheadMs += BUSY_READ_MS;
+    return this.aheadMs;
+  }
+
+  private wake(): void {
+    if (this.isDraining) return;
+    this.isDraining = true;
+    this.guest.hold(this.drain());
+  }
+
+  private async drain(): Promise<void> {
+    this.flush();
+    while (this.guest.isAlive && this.blocks === 0) {
+      const task = this.isIdle ? this.onIdle : this.tasks.shift();
+      if (!task) break;
+      await this.lease.run(task);
+      const { aheadMs } = this;
+      this.clockReads = 0;
+      this.aheadMs = 0;
+      if (aheadMs > 0) this.block((done) => this.sys.timer(aheadMs, done));
+      this.flush();
+    }
+    this.isDraining = false;
+  }
+}
+
+/** Binds a callback to the current stores of `AsyncLocalStorage`. */
+export function inContext<A extends unknown[]>(task: (...values: A) => void): typeof task {
+  const resource = new AsyncResource('Quorate');
+  return (...values) => resource.runInAsyncScope(task, undefined, ...values);
+}

@@ -1,0 +1,68 @@
+/**
+ * The user's files as a process sees them: the folder with the script's package.json is at
+ * /opt/NAME. Real paths stay hidden, so that a run does not depend on where the project is.
+ */
+
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname, join, posix, relative, sep } from 'node:path';
+import { untrapped } from '../../../core/plugin/guest.ts';
+
+export class Project {
+  /** On the simulated host. */
+  readonly home: string;
+  /** On the real machine, without links. */
+  readonly script: string;
+  private readonly root: string;
+  /** Folder on the host -> real folder. Packages outside the project join as they are loaded. */
+  private readonly mounts = new Map<string, string>();
+  private readonly shown = new Set<string>();
+
+  constructor(name: string, script: string) {
+    this.home = `/opt/${name}`;
+    this.script = untrapped(() => (existsSync(script) ? realpathSync(script) : script));
+    this.root = packageOf(this.script) ?? dirname(this.script);
+    this.mounts.set(this.home, this.root);
+  }
+
+  /** The path that the program gets for a real file. */
+  show(file: string): string {
+    const [folder, real] = [...this.mounts].find(([, one]) => isIn(file, one)) ?? this.mount(file);
+    const path = folder + file.slice(real.length).replaceAll(sep, '/');
+    this.shown.add(path);
+    return path;
+  }
+
+  hasShown(path: string): boolean {
+    return this.shown.has(path);
+  }
+
+  /** Undefined for a path outside the project and its packages. */
+  realOf(path: string): string | undefined {
+    const mount = [...this.mounts].find(([one]) => path === one || path.startsWith(`${one}/`));
+    return mount && join(mount[1], path.slice(mount[0].length));
+  }
+
+  private mount(file: string): [string, string] {
+    const found = packageOf(file);
+    // A folder above the project would show more than the program has asked for.
+    const real = found === undefined || isIn(this.root, found) ? file : found;
+    let folder = posix.join(
+      this.home,
+      untrapped(() => relative(this.root, real)).replaceAll(sep, '/'),
+    );
+    while (this.mounts.has(folder)) folder += '~';
+    this.mounts.set(folder, real);
+    return [folder, real];
+  }
+}
+
+function isIn(path: string, folder: string): boolean {
+  return path.startsWith(folder) && (path.length === folder.length || path[folder.length] === sep);
+}
+
+/** The nearest folder with a package.json. */
+export function packageOf(path: string): string | undefined {
+  const folder = dirname(path);
+  if (folder === path) return undefined;
+  return untrapped(() => existsSync(join(folder, 'package.json'))) ? folder : packageOf(folder);
+}

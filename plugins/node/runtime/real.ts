@@ -1,0 +1,46 @@
+/** Takes parts of the real Node that have no time, chance or machine in them. */
+
+import { createRequire } from 'node:module';
+import { untrapped } from '../../../core/plugin/guest.ts';
+import type { Callback } from './runtime.ts';
+
+const requireReal = createRequire(import.meta.url);
+
+/** Loads a module only when a program needs it. */
+export function real<T>(name: string): T {
+  return untrapped(() => requireReal(name));
+}
+
+/** Modules list their members, so that a program sees the same ones in every version of Node. */
+export function pick(module: object, names: string): Record<string, unknown> {
+  return Object.fromEntries(names.split(/\s+/).map((name) => [name, Reflect.get(module, name)]));
+}
+
+/** A property that is computed at its first use, and that a program may replace. */
+export function lazily(holder: object, key: string, make: () => unknown): void {
+  const set = (value: unknown) => {
+    Object.defineProperty(holder, key, { value, writable: true, configurable: true });
+    return value;
+  };
+  Object.defineProperty(holder, key, { configurable: true, get: () => set(make()), set });
+}
+
+/** A subclass that also works without `new` and with `Base.call(this)`, as those of Node do. */
+export function derived<T extends object>(
+  base: abstract new (...values: never[]) => T,
+  members: object,
+  construct?: (self: T, values: unknown[]) => void,
+): new (
+  ...values: unknown[]
+) => T {
+  function Derived(this: T, ...values: unknown[]): T {
+    const self: T = this instanceof Derived ? this : Object.create(Derived.prototype);
+    if (construct) construct(self, values);
+    else (base as unknown as Callback).apply(self, values);
+    return self;
+  }
+  Object.setPrototypeOf(Derived, base);
+  Object.setPrototypeOf(Derived.prototype, base.prototype);
+  Object.defineProperties(Derived.prototype, Object.getOwnPropertyDescriptors(members));
+  return Object.defineProperty(Derived, 'name', { value: base.name }) as never;
+}

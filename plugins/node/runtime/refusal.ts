@@ -1,0 +1,23 @@
+/** Refuses what is not simulated, by name and with the file that asked. */
+
+import { coded, placeOf } from './errors.ts';
+import type { Runtime } from './runtime.ts';
+
+/** A program can catch the error, so the result of the run names it too. */
+export function refusal({ sys }: Pick<Runtime, 'sys'>, what: string): Error {
+  const place = placeOf(new Error());
+  const asked = place === '' ? 'the program' : place;
+  sys.caveat({ notModelled: what, what: `${asked} asked for it, and got an error` });
+  return coded('ERR_NOT_SIMULATED', `Quorate does not simulate ${what}, which ${asked} asked for`);
+}
+
+/** Functions and classes that exist, so that packages load, but that fail when they are used. */
+export function refused(runtime: Runtime, owner: string, names: string): object {
+  const entries = names.split(/\s+/).map((name) => {
+    function refuse(): never {
+      throw refusal(runtime, owner === '' ? name : `${owner}.${name}`);
+    }
+    return [name, refuse];
+  });
+  return Object.fromEntries(entries);
+}

@@ -1,0 +1,34 @@
+/** The parts of one Node process, from which its built-in modules are made. */
+
+import type { Guest } from '../../../core/plugin/guest.ts';
+import type { System } from '../../../core/plugin/index.ts';
+import type { Loop } from './loop.ts';
+import type { Project } from './project.ts';
+
+export interface Launch {
+  readonly name: string;
+  /** On the real machine. */
+  readonly script: string;
+  readonly args: readonly string[];
+  readonly env: Record<string, string>;
+  /** Gets each line of stdout and stderr. */
+  onLine(text: string): void;
+  /** Called when the script has run to its end, or to its first `await`. */
+  onLoaded(): void;
+}
+
+export interface Runtime {
+  readonly sys: System;
+  readonly guest: Guest;
+  readonly launch: Launch;
+  readonly loop: Loop;
+  readonly project: Project;
+  /** The global object that the program sees. */
+  readonly global: typeof globalThis;
+  /** A built-in module of this process, by its name without `node:`. */
+  builtin<T>(name: string): T;
+  /** The `require` of a file, by the path that the program knows. */
+  requireFrom(file: string): unknown;
+}
+
+export type Callback = (...values: unknown[]) => unknown;

@@ -1,0 +1,79 @@
+/**
+ * Lends the real thread to a simulated process for one task. Node itself then runs the ticks and
+ * promise jobs that follow, in its own order, also those of its streams and of its `http`.
+ */
+
+import { EventEmitter } from 'node:events';
+import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
+import { untrapped } from '../../../core/plugin/guest.ts';
+import { formatStack } from './errors.ts';
+import type { Callback } from './runtime.ts';
+
+export interface Tenant {
+  /** Runs code of the program, and handles what it throws. */
+  guarded(task: () => void): void;
+  /** Gets what Node would tell the real process, such as `unhandledRejection`. */
+  told(event: string, value: unknown, detail: unknown): void;
+  /** Whether the program has loaded a file of this name. */
+  owns(file: string): boolean;
+}
+
+const streams = {
+  get highWaterMark() {
+    return getDefaultHighWaterMark(false);
+  },
+  set highWaterMark(bytes) {
+    setDefaultHighWaterMark(false, bytes);
+  },
+};
+
+export class Lease {
+  /** Settings that the whole thread shares, each with the value that is not in force. */
+  private readonly settings: [holder: object, key: string, other: unknown][];
+
+  constructor(private readonly tenant: Tenant) {
+    const { nextTick } = process;
+    const ownTick = (task: Callback, ...values: unknown[]) =>
+      nextTick(() => tenant.guarded(() => task(...values)));
+    const ownEmit = (event: string, value: unknown, detail: unknown) => {
+      tenant.told(event, value, detail);
+      return true;
+    };
+    const ownStack = (error: Error, calls: NodeJS.CallSite[]) =>
+      formatStack(error, calls, (file) => tenant.owns(file));
+    this.settings = [
+      [process, 'nextTick', ownTick],
+      [process, 'emit', ownEmit],
+      [Error, 'prepareStackTrace', ownStack],
+      // Most of these are Node's and Quorate's, and are left out.
+      [Error, 'stackTraceLimit', 50],
+      [EventEmitter, 'defaultMaxListeners', 10],
+      // That of Node 20; later ones have more.
+      [streams, 'highWaterMark', 16_384],
+    ];
+  }
+
+  /** Between two immediates, Node drains its queues and runs nothing else. */
+  run(task: () => void): Promise<void> {
+    return new Promise((resolve) => {
+      untrapped(() => {
+        setImmediate(() => {
+          this.swap();
+          this.tenant.guarded(task);
+        });
+        setImmediate(() => {
+          this.swap();
+          resolve();
+        });
+      });
+    });
+  }
+
+  private swap(): void {
+    for (const setting of this.settings) {
+      const [holder, key, other] = setting;
+      setting[2] = Reflect.get(holder, key);
+      Reflect.set(holder, key, other);
+    }
+  }
+}
