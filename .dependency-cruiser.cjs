@@ -13,6 +13,7 @@ const LAYERS = [
   'report',
   'pool|serve',
   'assess',
+  'explore',
   'cli|play',
 ];
 

@@ -54,6 +54,7 @@ const SHAPES: Readonly<Record<string, string>> = {
   network: '[map](#network-disk-and-limits)',
   disk: '[map](#network-disk-and-limits)',
   limits: '[map](#network-disk-and-limits)',
+  nemesis: '[map](explore.md#set-the-rules)',
   healed: '[handle](#names-and-handles), `all`, `daemons` or [`everything`](#notes-on-heal)',
   systemd: '[map](#network-disk-and-limits)',
   'seed limits': '[limits](seeds.md#limits-over-all-seeds) of a measure, or list of these',

@@ -7,6 +7,7 @@ import { ASSESS_ERRORS } from './assess-errors.ts';
 import { COMMAND_LINE_ERRORS } from './command-line-errors.ts';
 import { CONFIG_ERRORS } from './config-errors.ts';
 import type { ErrorEntry } from './entry.ts';
+import { EXPLORE_ERRORS } from './explore-errors.ts';
 import { FILE_ERRORS } from './file-errors.ts';
 import { IMPORT_ERRORS } from './import-errors.ts';
 import { LANGUAGE_ERRORS } from './language-errors.ts';
@@ -83,6 +84,7 @@ export const ERRORS = {
   ...PLUGIN_ERRORS,
   ...REPORTER_ERRORS,
   ...ASSESS_ERRORS,
+  ...EXPLORE_ERRORS,
   ...SERVE_ERRORS,
   ...REAL_ERRORS,
   ...SHELL_ERRORS,

@@ -14,6 +14,7 @@ import type { ImportHints, ImportSource, MissingConf, NamedHost } from './import
 import type { ProgramPlan } from './programs.ts';
 import type { CommandDefinition, RoleDefinition } from './role.ts';
 import type { ServiceDefinition } from './service.ts';
+import type { Dice, StormsDefinition } from './storms.ts';
 import type { Options, Type, Values } from './type.ts';
 import type { MeasureDefinition, WorkloadDefinition } from './workload.ts';
 import type {
@@ -32,6 +33,7 @@ export type * from './configuration-file.ts';
 export type * from './importing.ts';
 export type * from './role.ts';
 export type { Cure, HandOver, ServiceDefinition } from './service.ts';
+export type * from './storms.ts';
 export type { Options } from './type.ts';
 export type * from './world.ts';
 
@@ -76,6 +78,8 @@ export interface PluginDefinition {
   readonly measures?: Readonly<Record<string, MeasureDefinition>>;
   /** What `quorate assess` needs to know: the clients, the masters, and cures. */
   readonly service?: ServiceDefinition;
+  /** What `quorate explore` adds to its storms: clients, commands of operators, keys, known causes. */
+  readonly storms?: StormsDefinition;
   /** Warnings about valid but probably wrong clusters, named `plugin/rule`. */
   readonly advice?: Readonly<Record<string, AdviceDefinition>>;
   /** Roles that every host runs from boot (`sshd`). */
@@ -128,6 +132,11 @@ export interface FaultDefinition<O extends Options = Options> {
    * cut), or undefined. Must not depend on chance.
    */
   noEffect?(world: FaultWorld, options: BoundValues<O>): string | undefined;
+  /**
+   * Draws the options for a storm of `quorate explore`, or returns undefined to stay out of storms.
+   * Default: those of the example, with other hosts, processes and choices.
+   */
+  draw?(dice: Dice): Readonly<Record<string, unknown>> | undefined;
   /** Injects the fault. */
   begin(world: FaultWorld, options: BoundValues<O>): void;
   /** Heals the fault. Only lasting faults have this method. */

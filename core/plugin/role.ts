@@ -15,6 +15,8 @@ export interface RoleDefinition {
   readonly states: readonly string[];
   /** State -> what it means for the cluster, for the colours of charts. Default: `follows`. */
   readonly standing?: Readonly<Record<string, Standing>>;
+  /** State -> the states that can follow it, for the coverage of `quorate explore`. Default: all. */
+  readonly next?: Readonly<Record<string, readonly string[]>>;
   /** The meaning of a state's rank, for reports: `epoch`. */
   readonly rankIs?: string;
   /** Hooks for faults: name -> what the role does while it is open. Queried with `sys.hook`. */

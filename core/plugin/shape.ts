@@ -28,6 +28,7 @@ const PIECES: Readonly<Record<string, { readonly one: string; readonly shape: Sh
       aliases: 'texts',
       states: 'texts!',
       standing: 'texts by name',
+      next: 'map',
       rankIs: 'text',
       hooks: 'texts by name',
       jvm: 'bool',
@@ -65,6 +66,7 @@ const PIECES: Readonly<Record<string, { readonly one: string; readonly shape: Sh
       example: 'map!',
       kinds: 'texts',
       noEffect: 'function',
+      draw: 'function',
       begin: 'function!',
       end: 'function',
       tookEffect: 'function',
@@ -101,6 +103,7 @@ const PIECES: Readonly<Record<string, { readonly one: string; readonly shape: Sh
     shape: {
       about: 'text!',
       unit: 'text!',
+      isHarm: 'bool',
       start: 'function!',
       on: 'map!',
       value: 'function!',
@@ -122,12 +125,21 @@ const PLUGIN: Shape = {
   ...Object.fromEntries(Object.keys(PIECES).map((kind) => [kind, 'map' as const])),
   roleOf: 'function',
   service: 'map',
+  storms: 'map',
   services: 'texts',
   archives: 'map',
   image: 'map',
   conf: 'function',
   formatted: 'function',
   running: 'function',
+};
+
+const STORMS: Shape = {
+  workloads: 'function',
+  prepare: 'function',
+  commands: 'function',
+  keys: 'function',
+  causes: 'function',
 };
 
 const SERVICE: Shape = {
@@ -154,7 +166,8 @@ const WORDS: Readonly<Record<Kind, string>> = {
 /** Returns all errors in the structure of a plugin. `plugin` is its name. */
 export function shapeErrors(value: object, plugin: string): readonly QuorateError[] {
   const errors = compare(value, PLUGIN, { plugin, where: '' });
-  const { service } = value as { service?: unknown };
+  const { service, storms } = value as { service?: unknown; storms?: unknown };
+  if (isObject(storms)) errors.push(...compare(storms, STORMS, { plugin, where: '`storms`' }));
   if (isObject(service)) errors.push(...compare(service, SERVICE, { plugin, where: '`service`' }));
   for (const [key, { one, shape }] of Object.entries(PIECES)) {
     const pieces = (value as Record<string, unknown>)[key];

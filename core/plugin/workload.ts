@@ -15,7 +15,7 @@ export interface MeasureSpec {
   readonly about: string;
   /** The unit for checks and reports. */
   readonly unit: MeasureUnit;
-  /** It counts wrong results, so `quorate assess` demands 0. */
+  /** It counts wrong results, so `quorate assess` and `quorate explore` demand 0. */
   readonly isHarm?: boolean;
 }
 

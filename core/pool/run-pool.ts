@@ -15,6 +15,7 @@ import type { RunChart } from '../scenario/chart.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
 import type { Place, Visitor } from '../scenario/run/live/visitor.ts';
+import type { Reach } from '../scenario/run/reach.ts';
 import { Deadline } from './deadline.ts';
 import type { PlainRunOptions, RunAnswer, RunMessage, RunTask, WarmUp } from './run-worker.ts';
 
@@ -47,6 +48,8 @@ export interface RunEnd {
   readonly lines: readonly string[];
   /** Only with `keepChart`, and if the run did not break off. */
   readonly chart?: RunChart | undefined;
+  /** Likewise, with `keepReach`. */
+  readonly reach?: Reach | undefined;
 }
 
 export class RunPool {
@@ -119,9 +122,9 @@ export class RunPool {
     try {
       const answer = await this.start(request, board, { abort: abort.signal, flag }, heard);
       if ('result' in answer) {
-        const { result, lines, chart, traceLost } = answer;
+        const { result, lines, chart, reach, traceLost } = answer;
         if (traceLost !== undefined) warnLost(request.traceFile!, traceLost);
-        return { result: deadline.judge(scenario, result), lines, chart };
+        return { result: deadline.judge(scenario, result), lines, chart, reach };
       }
       error = errorOf(answer.error);
     } catch (reason) {

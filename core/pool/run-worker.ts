@@ -11,6 +11,7 @@ import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
 import type { News, Place, Request, Stops, Visitor } from '../scenario/run/live/visitor.ts';
 import type { RunOptions } from '../scenario/run/options.ts';
+import type { Reach } from '../scenario/run/reach.ts';
 import { runScenario } from '../scenario/run/run.ts';
 
 export type PlainRunOptions = Omit<
@@ -44,6 +45,7 @@ export type RunAnswer =
       readonly result: ScenarioResult;
       readonly lines: readonly string[];
       readonly chart: RunChart | undefined;
+      readonly reach?: Reach | undefined;
       /** The error, if the trace could not be written. */
       readonly traceLost?: unknown;
     }
@@ -67,7 +69,7 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<RunAnsw
   const post = (message: RunMessage) => port.postMessage(message);
   let windows = 0;
   try {
-    const { result, trace, chart } = await (await playerOf(task.options))(scenario, {
+    const { result, trace, chart, reach } = await (await playerOf(task.options))(scenario, {
       ...task.options,
       visitor: task.stops && visitorAt(port, task.stops),
       fenced: true,
@@ -80,7 +82,7 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<RunAnsw
     });
     const { keepTrace } = task.options;
     const lines = keepTrace ? traceLines(scenario, trace) : [];
-    if (traceFile === undefined) return { result, lines, chart };
+    if (traceFile === undefined) return { result, lines, chart, reach };
     return { result, lines: [], chart, traceLost: await append(traceFile, lines) };
   } catch (error) {
     return { error: plainError(error) };

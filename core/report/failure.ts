@@ -7,7 +7,7 @@ import { excerpt } from './excerpt.ts';
 import { lineDiff } from './line-diff.ts';
 import { drawOutage } from './outage.ts';
 import type { ReporterOptions, ScenarioReport } from './reporter.ts';
-import type { Style } from './style.ts';
+import { type Style, styleFor } from './style.ts';
 import { moment } from './units.ts';
 import { padEnd, widthOf } from './width.ts';
 
@@ -25,6 +25,24 @@ export function drawFailure(scenario: ScenarioReport, options: FailureOptions): 
     title(scenario, failure, options),
     '',
     ...place(failure, options),
+    ...drawReasons(failure, options),
+    ...lastEvents(failure, options),
+    ...labelled('state', joined(failure.state, options), options),
+    ...labelled('cure', failure.cure === undefined ? [] : [failure.cure], options),
+    ...detail(failure, options.style),
+    ...labelled('replay', replayOf(scenario, failure, options), options),
+  ];
+}
+
+/** What failed and why, as plain lines without a margin. */
+export function reasonsOf(failure: Failure): string[] {
+  const options = { style: styleFor(false), columns: undefined, readFile: () => undefined };
+  const lines = [...drawReasons(failure, options), ...detail(failure, options.style)];
+  return lines.filter((line) => line !== '').map((line) => line.slice(INDENT.length));
+}
+
+function drawReasons(failure: Failure, options: FailureOptions): string[] {
+  return [
     ...labelled('', [options.style.bold(failure.message)], options),
     ...comparison(failure, options),
     ...together(failure, options),
@@ -39,11 +57,6 @@ export function drawFailure(scenario: ScenarioReport, options: FailureOptions): 
       ? labelled('why', ['no event is known to be the cause'], options)
       : []),
     ...logOf(failure, options),
-    ...lastEvents(failure, options),
-    ...labelled('state', joined(failure.state, options), options),
-    ...labelled('cure', failure.cure === undefined ? [] : [failure.cure], options),
-    ...detail(failure, options.style),
-    ...labelled('replay', replayOf(scenario, failure, options), options),
   ];
 }
 

@@ -29,6 +29,8 @@ export interface LoadFoundOptions {
   readonly plugins: PluginSource;
   /** Parameters from `--param`. Each applies to the files that declare it. */
   readonly params?: Readonly<Record<string, string>>;
+  /** Clusters that earlier calls have checked, and that have not changed since. */
+  readonly known?: KnownClusters;
   /** Also check files of steps that no scenario uses. */
   readonly checkSteps?: boolean;
   /** Called before each file. If it returns true, the remaining files are not read. */
@@ -68,7 +70,7 @@ export async function loadFound(
   const problems = [...unfound];
   const given = new Map(Object.entries(options.params ?? {}));
   const { use } = new StepsFiles(sources);
-  const known = new KnownClusters();
+  const { known = new KnownClusters() } = options;
   const loading: ScenarioLoading = {
     clusters: (problems) => new ClusterLoader(sources, plugins, problems, use, known),
     use,

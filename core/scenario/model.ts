@@ -5,6 +5,7 @@ import type { Span } from '../plugin/source.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { Exercise } from './exercise.ts';
 import type { Fails } from './fails.ts';
+import type { Nemesis } from './nemesis.ts';
 import type { SeedLimit } from './over-seeds.ts';
 import type { Binding, Check, StepBase } from './step-parts.ts';
 import type { VERBS, Verb } from './verbs/index.ts';
@@ -60,6 +61,7 @@ export interface ScenarioModel {
   /** Limits of measures over all seeds of a sweep. */
   readonly seedLimits: readonly SeedLimit[];
   readonly without: readonly { readonly invariant: string; readonly because: string }[];
+  readonly nemesis?: Nemesis | undefined;
   readonly exercise: Exercise | undefined;
   /** The required failure; undefined if all checks must hold. */
   readonly fails: Fails | undefined;

@@ -13,6 +13,8 @@ import type { ScenarioModel } from './model.ts';
 
 export interface LoadedScenario {
   readonly model: ScenarioModel;
+  /** As written, with parameters and matrix filled in. */
+  readonly root: MapNode;
   readonly cluster: LoadedCluster;
   readonly params: readonly Param[];
   readonly values: SourceNode | undefined;
@@ -145,7 +147,7 @@ class CellLoader {
       problems,
     );
     const params = this.params;
-    const own = { model, cluster, params, values: values.get('params'), written };
+    const own = { model, root, cluster, params, values: values.get('params'), written };
     return { cell, scenario: own, problems };
   }
 

@@ -38,6 +38,7 @@ export function behaviourFault<N extends string>(plugin: string, bugs: Bugs<N>, 
       is: t.oneOf(['old', 'fixed'], { about: 'as before, or as since' }),
     },
     example: { fault: `${plugin}/behaviour`, of: example, is: 'old' },
+    draw: () => undefined,
     begin(world, { of, is }) {
       const bug = String(of) as N;
       const { role, usual = 'fixed' } = bugs[bug];

@@ -20,6 +20,7 @@ import { masterCommand } from './scripts/master-command.ts';
 import { gracefulStop, rollingRestart } from './scripts/rolling-restart.ts';
 import { hbaseDaemons, startHBase, stopHBase } from './scripts/start-stop.ts';
 import { service } from './service.ts';
+import { storms } from './storms.ts';
 import { tools } from './tools/index.ts';
 import { rows } from './workloads/rows.ts';
 
@@ -51,6 +52,7 @@ export default definePlugin({
   measures: { 'region-closed': regionClosed },
   invariants,
   service,
+  storms,
   workloads: { rows },
   archives,
   image: { configured: (_host, cluster) => configured(cluster) },

@@ -39,8 +39,10 @@ import { startAll, stopAll } from './scripts/start-stop-all.ts';
 import { startDfs, stopDfs } from './scripts/start-stop-dfs.ts';
 import { secondaryNameNode } from './secondary/role.ts';
 import { service } from './service.ts';
+import { storms } from './storms.ts';
 import { append } from './workloads/append.ts';
 import { names } from './workloads/names.ts';
+import { reads } from './workloads/reads.ts';
 import { haAdmin } from './zkfc/dfs-ha-admin.ts';
 import { zkfc } from './zkfc/zkfc.ts';
 
@@ -91,7 +93,8 @@ export default definePlugin({
   faults: { 'hdfs-ha/behaviour': behaviour },
   invariants,
   service,
-  workloads: { append, names },
+  storms,
+  workloads: { append, names, reads },
   expectations: { hdfs: hdfsPath },
   measures: { 'without-active': withoutActive, 'stale-reads': staleReads },
   archives: archived(FILES),

@@ -27,6 +27,7 @@ import { formerScripts } from './scripts/former-scripts.ts';
 import { startYarn, stopYarn } from './scripts/start-stop-yarn.ts';
 import { yarn } from './scripts/yarn.ts';
 import { service } from './service.ts';
+import { storms } from './storms.ts';
 
 export default definePlugin({
   name: 'yarn-ha',
@@ -66,6 +67,7 @@ export default definePlugin({
   faults: { 'yarn-ha/behaviour': behaviour },
   invariants,
   service,
+  storms,
   measures: {
     'job-duration': jobDuration,
     'without-active': withoutActive,

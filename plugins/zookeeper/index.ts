@@ -15,6 +15,7 @@ import { withoutLeader } from './measures/without-leader.ts';
 import { ZOOKEEPER_COMMANDS } from './programs.ts';
 import { quorumPeerMain } from './quorum-peer-main.ts';
 import { service } from './service.ts';
+import { storms } from './storms.ts';
 import { counters } from './workloads/counters.ts';
 import { sessions } from './workloads/sessions.ts';
 import {
@@ -42,6 +43,13 @@ export default definePlugin({
       aliases: ['zookeeper'],
       startedWith: 'zkServer.sh start',
       states: ['looking', 'read-only', 'leader', 'follower', 'observer', 'standalone'],
+      next: {
+        looking: ['read-only', 'leader', 'follower', 'observer'],
+        'read-only': ['leader', 'follower', 'observer'],
+        leader: ['looking'],
+        follower: ['looking'],
+        observer: ['looking'],
+      },
       standing: { looking: 'seeks', 'read-only': 'seeks', leader: 'leads', standalone: 'leads' },
       rankIs: 'epoch',
       jvm: true,
@@ -62,6 +70,7 @@ export default definePlugin({
   invariants,
   advice,
   service,
+  storms,
   workloads: { counters, sessions },
   measures: { 'without-leader': withoutLeader },
   archives: { [ARCHIVE_NAME]: archiveTree() },

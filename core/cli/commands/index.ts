@@ -5,6 +5,7 @@ import type { AddCommand } from './command.ts';
 import { addCompare } from './compare/command.ts';
 import { addConf } from './conf/command.ts';
 import { addExplain } from './explain/command.ts';
+import { addExplore } from './explore/command.ts';
 import { addGrade } from './grade/command.ts';
 import { addInit } from './init.ts';
 import { addList } from './list/command.ts';
@@ -23,6 +24,7 @@ export const COMMANDS: readonly AddCommand[] = [
   addRun,
   addCompare,
   addAssess,
+  addExplore,
   addMergeReports,
   addShell,
   addPractise,

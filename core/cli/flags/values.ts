@@ -91,6 +91,12 @@ export function readShard(text: string): Shard {
   return shard.index <= shard.count ? shard : refuse('command-line/bad-shard', { text });
 }
 
+export function readRuns(text: string): number {
+  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
+  const choices = 'a whole number of at least 1';
+  return refuse('command-line/bad-choice', { text, what: 'number of storms', choices });
+}
+
 export function readJobs(text: string): number {
   const jobs = Number(text);
   if (!/^\d+$/.test(text) || jobs < 1 || jobs > SIZE_LIMITS.jobs.most) {

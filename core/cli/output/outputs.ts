@@ -4,7 +4,24 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { dirname } from 'node:path';
 import { fileReason } from '../../errors/file-reason.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
+import { didYouMean } from '../../plugin/names.ts';
+import { listOf } from '../../plugin/problem.ts';
 import { untilLost } from '../../report/lost-output.ts';
+import type { ReporterChoice } from '../flags/values.ts';
+
+/** Finds the reporters of a command that has its own. @throws QuorateError command-line/bad-choice */
+export function chosen<T>(
+  choices: readonly ReporterChoice[] | undefined,
+  known: ReadonlyMap<string, T>,
+): { readonly make: T; readonly file: string | undefined }[] {
+  return (choices ?? [{ name: 'pretty', file: undefined }]).map(({ name, file }) => {
+    const make = known.get(name);
+    if (make) return { make, file };
+    const names = [...known.keys()];
+    const parameters = { text: name, what: 'reporter', choices: listOf(names, 'or') };
+    throw new QuorateError('command-line/bad-choice', parameters, didYouMean(name, names));
+  });
+}
 
 /** Truncates a file and creates its folder. @throws QuorateError command-line/unwritable */
 export function emptyFile(path: string): void {

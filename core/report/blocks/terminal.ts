@@ -48,7 +48,7 @@ function linesOf(block: Exclude<Block, { heading: string }>, style: Style, room:
 }
 
 /** Breaks lines between words. */
-function filled(text: string, room: number): string[] {
+export function filled(text: string, room: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(/\s+/).map(printable)) {
     const last = lines.at(-1);

@@ -11,6 +11,7 @@ import { readWord } from '../grammar/word.ts';
 import type { ClusterModel, ScenarioModel } from '../model.ts';
 import { checkExercise } from './exercise.ts';
 import { type FailsSource, readFails } from './fails.ts';
+import { readNemesis } from './nemesis.ts';
 import { Scope } from './scope.ts';
 import { checkKeys, entryOf, readWithout } from './shape.ts';
 import { begin, type Stages, unknownStage, wayTo } from './stages.ts';
@@ -89,6 +90,7 @@ export function readScenario(source: ScenarioSource, problems: Problem[]): Scena
     sometimes,
     seedLimits: read('over-seeds') ?? [],
     without,
+    nemesis: readNemesis(root, scope),
     exercise: read('exercise'),
     fails: readFails(
       { root, steps: timeline, without, cell: source.cell, axes: source.axes },

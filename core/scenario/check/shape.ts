@@ -43,10 +43,11 @@ export function readWithout(
   name: string,
   example: string,
   reporter: Reporter,
+  word = 'without',
 ): { readonly name: ScalarNode; readonly because: string }[] {
-  const node = entryOf(root, 'without')?.value;
+  const node = entryOf(root, word)?.value;
   return (node ? listedIn(node) : []).flatMap((item) => {
-    const where = '`without`';
+    const where = `\`${word}\``;
     const map = mapOf(item, where, reporter, `a map, as \`{ ${name}: ${example}, because: … }\``);
     if (!map) return [];
     checkKeys(map, [name, 'because'], where, reporter);

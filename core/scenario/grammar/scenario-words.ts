@@ -104,6 +104,11 @@ export const SCENARIO_WORDS = {
     takes: 'exceptions',
     example: 'without: { invariant: zookeeper/agreement, because: the test breaks it }',
   },
+  nemesis: {
+    about: 'The rules for the storms that `quorate explore` plays after the timeline',
+    takes: 'nemesis',
+    example: 'nemesis: { except: clock, spare: majority of QuorumPeerMain }',
+  },
   exercise: {
     about: 'What a learner has to repair, from the step `as: cure` on, until `eventually` holds',
     takes: exercise,

@@ -38,6 +38,7 @@ export type Shape =
   | 'workloads'
   | 'exceptions'
   | 'unwarned'
+  | 'nemesis'
   | 'fails';
 
 /** Parses a value: a type of `t.*`, or one that needs the scope of the step. */

@@ -51,7 +51,10 @@ export function chartOf(trace: readonly TraceRecord[], sources: ChartSources): R
     endMs: sources.endMs,
     hosts: sources.cluster.hosts.map(({ index, name }) => hosts.get(index)!.chart(name)),
     faults: [...faults].flatMap(([id, { event, fromMs, toMs = sources.endMs }]): FaultBar[] => {
-      const { title, hosts } = sources.alterations.struck.get(id) ?? { title: id, hosts: [] };
+      const struck = sources.alterations.struck.get(id);
+      // It found no target.
+      if (!struck) return [];
+      const { title, hosts } = struck;
       const isAll = hosts.length === sources.cluster.hosts.length;
       const links = sources.alterations.linksOf
         .get(id)

@@ -22,6 +22,8 @@ export interface RunOptions {
   readonly keepTrace: boolean;
   /** The report has the chart of the run. */
   readonly keepChart?: boolean;
+  /** The report has what the run has reached. */
+  readonly keepReach?: boolean;
   /** Each step's result has the states of the daemons. */
   readonly keepStates?: boolean;
   /** Shared memory of the watchdog, one slot per lane (see `WatchBoard`). */

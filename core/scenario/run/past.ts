@@ -4,6 +4,7 @@ import type { TraceRecord } from '../../kernel/trace.ts';
 import type { RunChart } from '../chart.ts';
 import { type ChartSources, chartOf, isCharted } from './chart.ts';
 import { Explainer, type ExplainerSources } from './failure/why.ts';
+import { isReached, type Reach, reachOf } from './reach.ts';
 
 export interface PastSources extends ChartSources, Omit<ExplainerSources, 'trace' | 'cluster'> {
   /** The events so far, in merged order. */
@@ -30,6 +31,10 @@ export class Past {
   release(): void {
     this.records = undefined;
     this.known = undefined;
+  }
+
+  reach(): Reach {
+    return reachOf(this.records ?? this.sources.read(isReached), this.sources);
   }
 
   chart(): RunChart {

@@ -14,6 +14,7 @@ import type { ScenarioModel } from '../model.ts';
 import type { ScenarioResult } from '../result.ts';
 import { inlineHosts } from './machines.ts';
 import type { RunOptions } from './options.ts';
+import type { Reach } from './reach.ts';
 import { simulate } from './simulate.ts';
 import type { RunSpecification } from './specification.ts';
 
@@ -23,6 +24,8 @@ export interface RunReport {
   readonly trace: readonly TraceRecord[];
   /** Only with `keepChart`. */
   readonly chart: RunChart | undefined;
+  /** Only with `keepReach`. */
+  readonly reach?: Reach | undefined;
 }
 
 /** With a thread for each host, those of a larger cluster mostly wait for each other. */
@@ -47,6 +50,7 @@ export async function runScenario(
     result,
     trace: options.keepTrace ? past.trace : [],
     chart: options.keepChart ? past.chart() : undefined,
+    reach: options.keepReach ? past.reach() : undefined,
   };
 }
 

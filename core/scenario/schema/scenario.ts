@@ -3,6 +3,7 @@
 import {
   choiceSchema,
   type JsonSchema,
+  listOrOne,
   PLACEHOLDER,
   ref,
   TEXT,
@@ -15,7 +16,8 @@ import { FAILS_WORDS } from '../fails.ts';
 import { SCENARIO_KEYS } from '../grammar/index.ts';
 import { SCENARIO_WORDS } from '../grammar/scenario-words.ts';
 import { STEPS_FILE_WORDS } from '../grammar/steps-file-words.ts';
-import { asSentence, closed, explained, named, wordsSchema } from './words.ts';
+import { NEMESIS } from '../nemesis.ts';
+import { asSentence, closed, explained, named, optionsSchema, wordsSchema } from './words.ts';
 
 const NAME_PATTERN = '^[A-Za-z][\\w-]*$';
 
@@ -44,6 +46,7 @@ export function scenarioDefinitions(registry: Registry): Record<string, JsonSche
       allOf: [when({ type: 'object' }, ref('exception'))],
     },
     exception: exceptionSchema(registry),
+    nemesis: nemesisSchema(),
     fails: failsSchema(registry),
   };
 }
@@ -93,6 +96,20 @@ function axesSchema(example: string): JsonSchema {
     },
     errorMessage: `A map of lists: \`${example}\`.`,
   };
+}
+
+function nemesisSchema(): JsonSchema {
+  const properties = {
+    cause: { ...TEXT, ...explained('The name of the cause, as the report prints it') },
+    because: { ...TEXT, ...explained('The reason') },
+  };
+  const one = closed(properties, 'A map with `cause` and `because`.', {
+    cause: 'Name the cause: `cause: hdfs-ha/stale-read`.',
+    because: 'Give the reason: `because: …`.',
+  });
+  const accept = { ...listOrOne(one), ...explained('Known causes, which are no failure') };
+  const all = { ...optionsSchema(NEMESIS), accept };
+  return closed(all, `\`nemesis\` has ${named(Object.keys(all))}.`);
 }
 
 function invariantNames({ invariants }: Registry): JsonSchema {

@@ -9,6 +9,7 @@ export const slowListener = defineFault({
     host: t.selector({ about: 'the host of the process', default: 'active HMaster' }),
   },
   example: { fault: 'hbase/slow-listener', host: 'm1', for: '30s' },
+  draw: () => undefined,
   begin: (world, { process, host }) => world.process(process, host).hook('slow-listener', true),
   end: (world, { process, host }) => world.process(process, host).hook('slow-listener', false),
   kinds: ['hbase/listener-called'],

@@ -26,6 +26,7 @@ export const master = daemon({
   logsPauses: true,
   summary: 'Assigns regions to RegionServers, changes tables, and recovers servers that died',
   states: ['backup', 'initializing', 'active'],
+  next: { backup: ['initializing'], initializing: ['active'] },
   standing: { initializing: 'seeks', active: 'leads' },
   hooks: {
     ...Object.fromEntries(

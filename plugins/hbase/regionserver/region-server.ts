@@ -262,6 +262,7 @@ export const regionServer = daemon({
   logsPauses: true,
   summary: 'Serves regions of tables, with logs and store files in HDFS',
   states: ['starting', 'online', 'stopping'],
+  next: { starting: ['online'], online: ['stopping'] },
   standing: { starting: 'seeks', stopping: 'seeks' },
   hooks: {
     'slow-listener': 'Each listener of the ZooKeeper watcher takes five seconds',

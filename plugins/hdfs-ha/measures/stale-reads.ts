@@ -16,6 +16,7 @@ interface StaleReads {
 export const staleReads = defineMeasure<StaleReads>({
   about: 'reads answered by a NameNode that was not active',
   unit: 'count',
+  isHarm: true,
   start: () => ({
     namespaces: new Namespaces(() => ({ newest: 0, epochs: new Map() })),
     times: [],

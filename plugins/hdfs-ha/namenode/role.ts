@@ -27,6 +27,12 @@ export const nameNode = daemon({
   logsPauses: true,
   summary: 'stores the namespace of HDFS; one NameNode is active, others are standbys or observers',
   states: ['initializing', 'standby', 'active', 'observer'],
+  next: {
+    initializing: ['standby', 'active'],
+    standby: ['active', 'observer'],
+    active: ['standby'],
+    observer: ['standby'],
+  },
   standing: { initializing: 'seeks', active: 'leads' },
   rankIs: 'epoch',
   startup: { minMs: 900, maxMs: 1_400 },

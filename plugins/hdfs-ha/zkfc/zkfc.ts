@@ -19,6 +19,12 @@ export const zkfc = daemon({
   site: HDFS_SITE,
   summary: 'Monitors the NameNode of its host, and makes it active if it wins the election',
   states: ['initializing', 'active', 'standby', 'withdrawn'],
+  next: {
+    initializing: ['active', 'standby', 'withdrawn'],
+    active: ['standby', 'withdrawn'],
+    standby: ['active', 'withdrawn'],
+    withdrawn: ['active', 'standby'],
+  },
   standing: { initializing: 'seeks', active: 'leads', withdrawn: 'seeks' },
   hooks: Object.fromEntries(
     Object.entries(HA_MUTANTS).map(([name, about]) => [`mutant:${name}`, about]),

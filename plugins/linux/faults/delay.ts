@@ -1,7 +1,7 @@
 /** Slows links down. It never makes them faster, because the look-ahead depends on that. */
 
 import { defineFault, t } from '../../../core/plugin/index.ts';
-import { beginLinks, endLinks, LINK_OPTIONS, namesNoLink } from './links.ts';
+import { beginLinks, drawLinks, endLinks, LINK_OPTIONS, namesNoLink } from './links.ts';
 
 export const delay = defineFault({
   summary: 'Adds latency to links',
@@ -14,6 +14,7 @@ export const delay = defineFault({
     }),
   },
   example: { fault: 'delay', between: ['m1', 'rest'], by: '200ms', for: '10s' },
+  draw: (dice) => ({ ...drawLinks(dice), by: dice.pick(['20ms', '200ms', '1s', '4s']) }),
   noEffect(world, options) {
     if (options.by === 0 && options.jitter === 0) return '`by: 0` changes nothing';
     return namesNoLink(world, options);

@@ -14,6 +14,16 @@ export const disk = defineFault({
     factor: t.int({ about: 'for `slow`: how many times slower', default: '100' }),
   },
   example: { fault: 'disk', host: 'm1', is: 'hung', for: '20s' },
+  draw: (dice) => ({
+    host: dice.host(),
+    ...dice.pick([
+      { is: 'full' },
+      { is: 'full', free: dice.pick(['10KiB', '50MB']) },
+      { is: 'slow', factor: dice.pick([100, 2_000]) },
+      { is: 'hung' },
+      { is: 'failing' },
+    ]),
+  }),
   noEffect(world, { host, is, factor }) {
     if (is === 'slow' && factor <= 1) return '`factor: 1` changes nothing';
     const same = world.hosts(host).find((name) => world.diskFault(name)?.kind === is);

@@ -2,6 +2,7 @@
 
 import {
   type CheckWorld,
+  type Dice,
   type FaultWorld,
   type LinkRule,
   t,
@@ -19,6 +20,17 @@ export const LINK_OPTIONS = {
 } as const;
 
 export type LinkValues = Values<typeof LINK_OPTIONS>;
+
+/** A victim against the rest or against some, in both directions or in one, on all ports or on one. */
+export function drawLinks(dice: Dice): Readonly<Record<string, unknown>> {
+  const side = dice.host();
+  const some = dice.hosts.filter((host) => ![side].flat().includes(host) && dice.int(0, 2) > 0);
+  const other = some.length > 0 ? dice.pick([some, 'rest']) : 'rest';
+  const both = { between: [side, other] };
+  const way = dice.pick([both, both, both, { from: side, to: other }, { from: other, to: side }]);
+  const hasPort = dice.ports.length > 0 && dice.int(0, 2) === 0;
+  return hasPort ? { ...way, ports: [dice.pick(dice.ports)] } : way;
+}
 
 interface Direction {
   readonly from: readonly string[];

@@ -4,12 +4,13 @@
  */
 
 import { defineFault } from '../../../core/plugin/index.ts';
-import { beginLinks, directions, endLinks, LINK_OPTIONS, namesNoLink } from './links.ts';
+import { beginLinks, directions, drawLinks, endLinks, LINK_OPTIONS, namesNoLink } from './links.ts';
 
 export const partition = defineFault({
   summary: 'Cuts the network between groups of hosts, in both directions or in one',
   options: LINK_OPTIONS,
   example: { fault: 'partition', between: ['m1', 'rest'], for: '30s' },
+  draw: drawLinks,
   noEffect(world, options) {
     const none = namesNoLink(world, options);
     if (none) return none;

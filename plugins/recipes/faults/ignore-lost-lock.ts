@@ -14,6 +14,7 @@ export const ignoreLostLock = defineFault({
     host: t.selector({ about: 'on this host only', optional: true }),
   },
   example: { fault: 'recipes/ignore-lost-lock', process: 'master of master-candidate', for: '15s' },
+  draw: () => undefined,
   begin(world, { process, host }) {
     for (const one of world.targets(process, host)) world.hook(one, HOOK, true);
   },

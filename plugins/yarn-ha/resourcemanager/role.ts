@@ -30,6 +30,7 @@ export const resourceManager = daemon({
   logsPauses: true,
   summary: 'shares out the nodes of the cluster among applications; one ResourceManager is active',
   states: ['initializing', 'standby', 'active'],
+  next: { initializing: ['standby'], standby: ['active'], active: ['standby'] },
   standing: { initializing: 'seeks', active: 'leads' },
   rankIs: 'epoch',
   hooks: Object.fromEntries([

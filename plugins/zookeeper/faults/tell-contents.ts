@@ -12,6 +12,7 @@ export const tellContents = defineFault({
     'Records the contents of transactions, so that invariants can check every answer to clients',
   options: {},
   example: { fault: 'tell-contents' },
+  draw: () => undefined,
   begin(world) {
     world.hookRole('QuorumPeerMain', CONTENTS_HOOK, true);
   },

@@ -10,14 +10,12 @@ import { ASSESS_REPORTERS } from '../../../assess/report/index.ts';
 import { readTarget, type Target } from '../../../assess/target.ts';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { CLUSTER } from '../../../import/index.ts';
-import { didYouMean } from '../../../plugin/names.ts';
-import { listOf } from '../../../plugin/problem.ts';
 import { openPool } from '../../../pool/open-pool.ts';
 import { wantsColour } from '../../../report/style.ts';
 import { SIGNAL_EXIT } from '../../exit-code.ts';
 import type { ReporterChoice } from '../../flags/values.ts';
 import { Interruption } from '../../interruption.ts';
-import { fileReader, makeFolder, writerTo } from '../../output/outputs.ts';
+import { chosen, fileReader, makeFolder, writerTo } from '../../output/outputs.ts';
 import { Page } from '../../output/page.ts';
 import type { NameFilter } from '../../selection/filters.ts';
 import type { SharedFlags } from '../command.ts';
@@ -48,7 +46,7 @@ export async function assessCommand(
   flags: AssessFlags,
   version: string,
 ): Promise<number> {
-  const choices = (flags.reporter ?? [{ name: 'pretty', file: undefined }]).map(knownReporter);
+  const choices = chosen(flags.reporter, ASSESS_REPORTERS);
   const target = await readTarget(path);
   if ('problems' in target) {
     await new Page(flags.color).problems(target.problems, fileReader(target.sources));
@@ -94,15 +92,6 @@ export async function assessCommand(
   writePatch?.(patchText(target, assessed));
   if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
   return assessed.assessment.passed ? 0 : 1;
-}
-
-/** @throws QuorateError command-line/bad-choice */
-function knownReporter({ name, file }: ReporterChoice) {
-  const make = ASSESS_REPORTERS.get(name);
-  if (make) return { make, file };
-  const names = [...ASSESS_REPORTERS.keys()];
-  const parameters = { text: name, what: 'reporter', choices: listOf(names, 'or') };
-  throw new QuorateError('command-line/bad-choice', parameters, didYouMean(name, names));
 }
 
 /** The folder gets a `cluster.yaml` and a `conf/`, which must not replace the user's. */

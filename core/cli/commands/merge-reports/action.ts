@@ -1,7 +1,5 @@
 /** Implements `quorate merge-reports`: judges the plays of all shards as if one machine ran them. */
 
-import { QuorateError } from '../../../errors/quorate-error.ts';
-import { listOf } from '../../../plugin/problem.ts';
 import { SweepJudge } from '../../../pool/sweep-judge.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
@@ -9,8 +7,9 @@ import { plainFault } from '../../output/faults.ts';
 import { fileReader } from '../../output/outputs.ts';
 import { finish, openReporters } from '../../output/reporters.ts';
 import { summarize } from '../run/session.ts';
-import { type ReadReport, readReports } from './read-reports.ts';
-import { sweepsOf } from './sweeps.ts';
+import { mergeExplorations } from './explorations.ts';
+import { readReports } from './read-reports.ts';
+import { missingShards, sweepsOf } from './sweeps.ts';
 
 export type MergeFlags = Pick<RunFlags, 'color' | 'reporter' | 'verbose'>;
 
@@ -20,7 +19,9 @@ export async function mergeCommand(
   flags: MergeFlags,
   version: string,
 ): Promise<number> {
-  const reports = readReports(paths);
+  const all = readReports(paths);
+  const reports = all.filter((one) => 'scenarios' in one);
+  if (reports.length < all.length) return mergeExplorations(all, flags, version);
   const sweeps = sweepsOf(reports);
   const plays = sweeps.flat();
   const seeds = [...new Set(plays.map(({ seed }) => seed))].sort((a, b) => a - b);
@@ -64,17 +65,6 @@ export async function mergeCommand(
     ],
   });
   return finish(reporter, summary);
-}
-
-function missingShards(reports: readonly ReadReport[]): readonly QuorateError[] {
-  const present = new Set(reports.flatMap(({ shard }) => shard?.index ?? []));
-  const count = Math.max(0, ...reports.map(({ shard }) => shard?.count ?? 0));
-  const missing = Array.from({ length: count }, (_, at) => at + 1).filter(
-    (one) => !present.has(one),
-  );
-  if (missing.length === 0) return [];
-  const shards = listOf(missing.map((one) => `${one}/${count}`));
-  return [new QuorateError('command-line/missing-shards', { shards })];
 }
 
 /** Each shard reports the same problems of the files. */

@@ -5,7 +5,8 @@ import type { AddCommand } from '../command.ts';
 import type { MergeFlags } from './action.ts';
 
 const EXAMPLES = `
-Checks \`over-seeds\` and \`sometimes\`, which need the results of all seeds.
+Checks \`over-seeds\` and \`sometimes\`, which need the results of all seeds. Of explorations, it
+joins the findings by their cause, and saves their scenarios.
 
 Examples:
   $ quorate run clusters --seeds 1..800 --shard 1/2 --reporter json=reports/1.json
@@ -19,7 +20,7 @@ Exit codes: those of \`quorate run\`, and 2 if a shard is missing or belongs to 
 export const addMergeReports: AddCommand = (program, context) => {
   return program
     .command('merge-reports')
-    .description('join the JSON reports of `run --shard`, and check limits over all seeds')
+    .description('join the JSON reports of `run --shard` or `explore --shard`')
     .argument('<reports...>', 'files of `--reporter json=FILE`, or folders with them')
     .addOption(reporterOption())
     .option('-v, --verbose', 'show every command and its full output')

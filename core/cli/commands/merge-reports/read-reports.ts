@@ -4,13 +4,15 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileReason } from '../../../errors/file-reason.ts';
 import { QuorateError, throwAll } from '../../../errors/quorate-error.ts';
+import { type Exploration, SCHEMA } from '../../../explore/exploration.ts';
 import { JSON_SCHEMA_VERSION, type JsonReport } from '../../../report/json.ts';
 
 export type ReadReport = JsonReport & { readonly file: string };
+export type ReadExploration = Exploration & { readonly file: string; readonly quorate: string };
 
 /** @throws QuorateError command-line/bad-report, for all invalid files at once */
-export function readReports(paths: readonly string[]): readonly ReadReport[] {
-  const reports: ReadReport[] = [];
+export function readReports(paths: readonly string[]): readonly (ReadReport | ReadExploration)[] {
+  const reports: (ReadReport | ReadExploration)[] = [];
   const errors: QuorateError[] = [];
   const attempt = (file: string, read: () => void) => {
     try {
@@ -40,7 +42,7 @@ function filesOf(path: string): readonly string[] {
   return files.map((name) => join(path, name));
 }
 
-function readReport(file: string): ReadReport {
+function readReport(file: string): ReadReport | ReadExploration {
   const text = readFileSync(file, 'utf8');
   let report: Partial<ReadReport> | null;
   try {
@@ -48,9 +50,12 @@ function readReport(file: string): ReadReport {
   } catch {
     throw new NoReport(text.trim() === '' ? 'it is empty' : 'it is not JSON, or not complete');
   }
+  const explored = report as Partial<ReadExploration & { schema: string }> | null;
+  if (explored?.schema === SCHEMA && Array.isArray(explored.findings) && explored.coverage)
+    return { ...(explored as ReadExploration), file };
   const { schemaVersion, mode, scenarios } = report ?? {};
   if (mode !== 'run' || !Array.isArray(scenarios))
-    throw new NoReport('it is not a report of a run');
+    throw new NoReport('it is not a report of a run or an exploration');
   if (schemaVersion !== JSON_SCHEMA_VERSION) {
     throw new NoReport(
       `it has version ${schemaVersion}, but this is version ${JSON_SCHEMA_VERSION}`,

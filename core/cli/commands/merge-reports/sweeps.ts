@@ -1,7 +1,8 @@
 /** Puts the plays of several reports in order, and refuses reports that do not belong together. */
 
 import { QuorateError, throwAll } from '../../../errors/quorate-error.ts';
-import type { ScenarioRef, ScenarioReport } from '../../../report/reporter.ts';
+import { listOf } from '../../../plugin/problem.ts';
+import type { ScenarioRef, ScenarioReport, Shard } from '../../../report/reporter.ts';
 import type { ReadReport } from './read-reports.ts';
 
 interface Dealt {
@@ -39,6 +40,19 @@ export function sweepsOf(reports: readonly ReadReport[]): readonly (readonly Sce
   return [...sweeps.values()].map((sweep) =>
     [...sweep.values()].map(({ play }) => play).sort((a, b) => a.seed - b.seed),
   );
+}
+
+export function missingShards(
+  reports: readonly { readonly shard?: Shard | null | undefined }[],
+): readonly QuorateError[] {
+  const present = new Set(reports.flatMap(({ shard }) => shard?.index ?? []));
+  const count = Math.max(0, ...reports.map(({ shard }) => shard?.count ?? 0));
+  const missing = Array.from({ length: count }, (_, at) => at + 1).filter(
+    (one) => !present.has(one),
+  );
+  if (missing.length === 0) return [];
+  const shards = listOf(missing.map((one) => `${one}/${count}`));
+  return [new QuorateError('command-line/missing-shards', { shards })];
 }
 
 function difference(one: ReadReport, other: ReadReport): string | undefined {

@@ -52,7 +52,8 @@ export class Disturbances {
     for (const record of sources.trace) {
       const { kind, lane, pid, data } = record;
       if (kind === 'timeline/fault') {
-        if (data.lasts === true) begin(`fault/${data.id}`, record);
+        if (data.lasts === true && sources.alterations.struck.has(String(data.id)))
+          begin(`fault/${data.id}`, record);
       } else if (kind === 'timeline/healed') end(`fault/${data.id}`, record);
       else if (kind === KIND.poweredOff) begin(`power/${lane}`, record);
       else if (kind === KIND.booted) end(`power/${lane}`, record);

@@ -42,18 +42,26 @@ async function strike(playing: Playing<'fault'>): Promise<readonly string[]> {
     });
   }
   const handle = makeHandle(context, step, definition, hand, options);
-  if (step.as !== undefined) scope.names.setHandle(step.as, handle);
-  else if (faultLasts(definition)) scope.names.setHandle(`\0${id}`, handle);
-  if (step.armed) return arm(playing, definition, id, handle);
+  // Only once it has found its targets is there something to heal.
+  const keepHandle = () => {
+    if (step.as !== undefined) scope.names.setHandle(step.as, handle);
+    else if (faultLasts(definition)) scope.names.setHandle(`\0${id}`, handle);
+  };
+  if (step.armed) {
+    const hosts = arm(playing, definition, id, handle);
+    keepHandle();
+    return hosts;
+  }
   const { lane } = timeline;
   handle.beganAt = timeline.now;
   const lasts = faultLasts(definition);
   lane.emit('timeline/fault', { id: hand.id, fault: step.fault, lasts });
-  if (lasts) inForce(context, hand.id, step);
   definition.begin(hand, options);
+  keepHandle();
+  if (lasts) inForce(context, hand.id, step);
   endLater(playing, definition, handle);
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
-  context.alterations.struck.set(id, { title: saidIn(step), hosts: hand.meant() });
+  noteStruck(playing, hand);
   await untilSeen(context);
   return hand.meant();
 }
@@ -78,6 +86,15 @@ function endLater(
   else if (step.lasts !== undefined) {
     timeline.lane.at(timeline.now + step.lasts, () => handle.heal?.());
   }
+}
+
+function noteStruck({ context, step, scope }: Playing<'fault'>, hand: FaultInjector): void {
+  const struck = { name: step.fault, title: saidIn(step), path: scope.path };
+  context.alterations.struck.set(hand.id, {
+    ...struck,
+    hosts: hand.meant(),
+    programs: hand.meantPrograms(),
+  });
 }
 
 function inForce({ alterations, timeline }: StepContext, id: string, step: Step<'fault'>): void {
@@ -138,7 +155,7 @@ function arm(
     if (context.armed.delete(id)) timeline.send(place, { verb: 'disarm', id });
   };
   context.armed.set(id, { step, path: scope.path, disarm });
-  context.alterations.struck.set(id, { title: saidIn(step), hosts: planner.meant() });
+  noteStruck(playing, planner);
   const { heal } = handle;
   if (heal) {
     handle.heal = () => {

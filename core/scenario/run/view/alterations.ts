@@ -3,13 +3,20 @@
 import type { DiskFault } from '../../../machine/disk/device.ts';
 import type { LinkRule } from '../../../machine/network/links.ts';
 
+export interface Struck {
+  /** The name of the fault, the step with its options, and the path of the step. */
+  readonly name: string;
+  readonly title: string;
+  readonly path: string;
+  readonly hosts: readonly string[];
+  /** Empty if it strikes whole hosts. */
+  readonly programs: readonly string[];
+}
+
 export class Alterations {
   readonly inForce = new Map<string, { readonly title: string; readonly beganAt: number }>();
   /** All faults so far, by id, with the hosts that they were meant for. */
-  readonly struck = new Map<
-    string,
-    { readonly title: string; readonly hosts: readonly string[] }
-  >();
+  readonly struck = new Map<string, Struck>();
   rules: readonly LinkRule[] = [];
   /** By fault id, including healed faults: changes to links, and affected hosts. */
   readonly linksOf = new Map<string, LinkRule[]>();

@@ -190,6 +190,10 @@ export class StepWorld implements CheckWorld, Selectable {
     return unique(ofProcesses.length > 0 ? ofProcesses : [...this.resolved.values()].flat());
   }
 
+  meantPrograms(): readonly string[] {
+    return unique([...this.targeted.values()].flat().map(({ program }) => program));
+  }
+
   protected findTargets(process: Selector, host?: Selector): readonly ProcessView[] {
     const hosts = host && this.hosts(host);
     if (process.kind === 'role') {

@@ -1,0 +1,134 @@
+/** Implements `quorate explore`: reads the file, explores it, and writes findings and reports. */
+
+import { createHash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { QuorateError } from '../../../errors/quorate-error.ts';
+import { AHEAD, explore } from '../../../explore/explore.ts';
+import { Player } from '../../../explore/player.ts';
+import { pathFrom } from '../../../explore/written.ts';
+import { shownFrom } from '../../../plugin/paths.ts';
+import { openPool } from '../../../pool/open-pool.ts';
+import type { Shard } from '../../../report/reporter.ts';
+import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
+import type { LoadedScenario } from '../../../scenario/scenario-loader.ts';
+import { SIGNAL_EXIT } from '../../exit-code.ts';
+import type { ReporterChoice } from '../../flags/values.ts';
+import { Interruption } from '../../interruption.ts';
+import { fileReader } from '../../output/outputs.ts';
+import { Page } from '../../output/page.ts';
+import type { SharedFlags } from '../command.ts';
+import { openReports, saveFinding } from './output.ts';
+import { Progress } from './progress.ts';
+
+export interface ExploreFlags extends SharedFlags {
+  readonly runs?: number;
+  /** Microseconds. */
+  readonly for?: number;
+  readonly out?: string;
+  readonly bail?: boolean;
+  readonly verbose?: boolean;
+  readonly vary?: boolean;
+  readonly unguided?: boolean;
+  readonly verifyDeterminism?: boolean;
+  readonly reporter?: readonly ReporterChoice[] | undefined;
+  readonly param?: Readonly<Record<string, string>>;
+  readonly seed?: number;
+  readonly shard?: Shard;
+  readonly jobs?: number;
+}
+
+const RUNS = 100;
+
+/** Returns the exit code. */
+export async function exploreCommand(
+  path: string,
+  flags: ExploreFlags,
+  version: string,
+): Promise<number> {
+  const begun = performance.now();
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
+    throw new QuorateError('explore/not-one-file', { path });
+  const loaded = await loadScenarios([path], { params: flags.param ?? {} });
+  if (loaded.problems.length > 0) {
+    await new Page(flags.color).problems(loaded.problems, fileReader(loaded.sources));
+    return 2;
+  }
+  const folder = shownFrom(process.cwd(), flags.out ?? 'findings');
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
+    throw new QuorateError('command-line/unwritable', { path: folder, why: 'it is not a folder' });
+  const report = openReports(flags, version);
+  const { seed = 1, shard, runs = flags.for === undefined ? RUNS : Infinity } = flags;
+  const jobs = Math.min(AHEAD, flags.jobs ?? availableParallelism());
+  const pool = openPool(jobs, 'inline');
+  const interruption = new Interruption();
+  interruption.onSignal = () => pool.stopAll();
+  const options = {
+    ...{ runs, seed, shard, jobs },
+    isGuided: !flags.unguided,
+    vary: flags.vary ?? false,
+    bail: flags.bail ?? false,
+    verifiesDeterminism: flags.verifyDeterminism ?? false,
+    isOver: () =>
+      interruption.signal !== undefined ||
+      performance.now() - begun > (flags.for ?? Infinity) / 1_000,
+  };
+  const progress = new Progress(shard || runs === Infinity ? undefined : runs);
+  const player = new Player(pool, folder);
+  try {
+    const explored = await explore(await scenariosOf(path, loaded, player), player, options, {
+      onStorm: (sums, number, trial) => {
+        if (flags.verbose) progress.list(number, trial);
+        progress.onStorm(sums);
+      },
+      onFailure: (number, title) => progress.onFailure(number, title),
+      onFile: saveFinding,
+    }).finally(() => progress.wipe());
+    const { signal } = interruption;
+    const hasFound = explored.findings.some(({ accepted }) => accepted === undefined);
+    const id = idOf(loaded, [seed, runs, options.isGuided, options.vary, flags.param]);
+    await report({
+      ...{
+        path,
+        folder,
+        seed,
+        shard,
+        id,
+        passed: !hasFound && !signal,
+        interrupted: Boolean(signal),
+      },
+      wallTimeMs: performance.now() - begun,
+      ...explored,
+    });
+    return hasFound ? 1 : signal ? SIGNAL_EXIT[signal] : 0;
+  } finally {
+    pool.stopAll();
+    await pool.close();
+  }
+}
+
+/** A cluster file counts as a scenario without steps. */
+async function scenariosOf(
+  path: string,
+  loaded: LoadedFiles,
+  player: Player,
+): Promise<LoadedScenario[]> {
+  const [cluster] = loaded.clusters;
+  if (loaded.clusters.length + new Set(loaded.scenarios.map(({ file }) => file)).size !== 1)
+    throw new QuorateError('explore/not-one-file', { path });
+  const text =
+    cluster && JSON.stringify({ cluster: pathFrom(player.folder, cluster.file), timeline: [] });
+  const all = text ? await player.read({ '(cluster).yaml': text }) : loaded;
+  return all.loaded.flatMap((one) =>
+    'cluster' in one ? [{ ...one, model: { ...one.model, file: path } }] : [],
+  );
+}
+
+function idOf({ sources }: LoadedFiles, settings: readonly unknown[]): string {
+  // A checkout on Windows may have other line ends.
+  const texts = [...sources.values()].map((text) => text.replaceAll('\r\n', '\n'));
+  return createHash('sha256')
+    .update(JSON.stringify([settings, texts.sort()]))
+    .digest('hex')
+    .slice(0, 16);
+}

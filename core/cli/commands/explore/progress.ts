@@ -1,0 +1,57 @@
+/** The progress of an exploration on stderr: one line that changes on a terminal, else a line now and then. */
+
+import type { ExploreListener } from '../../../explore/explore.ts';
+import { lineOf } from '../../../explore/storm/storm.ts';
+import type { Trial } from '../../../explore/trial.ts';
+import { printable } from '../../../report/clean.ts';
+import { count, duration } from '../../../report/units.ts';
+
+const WIPE = '\r\u001b[2K';
+const LOGGED_EVERY_MS = 10_000;
+
+export class Progress {
+  private readonly begun = performance.now();
+  private loggedAt = this.begun;
+
+  /** `runs`: how many storms are to come, if that is known. */
+  constructor(private readonly runs: number | undefined) {}
+
+  onStorm({ storms, failed, coverage }: Parameters<ExploreListener['onStorm']>[0]): void {
+    const now = performance.now();
+    const done =
+      this.runs === undefined ? count(storms, 'storm') : `${storms} of ${this.runs} storms`;
+    const pairs = count(Object.keys(coverage.pairs).length, 'pair');
+    const line = ` ${done}, ${failed} failed, ${pairs} of fault and state, ${duration(now - this.begun)}`;
+    if (process.stderr.isTTY)
+      process.stderr.write(WIPE + line.slice(0, (process.stderr.columns || 80) - 1));
+    else if (now - this.loggedAt >= LOGGED_EVERY_MS) {
+      this.loggedAt = now;
+      process.stderr.write(`${line}\n`);
+    }
+  }
+
+  /** A step that was not possible has a `-`. */
+  list(number: number, { storm, result, symptom }: Trial): void {
+    const { moves, lasting } = storm;
+    const isSkipped = (at: number) =>
+      result.steps.some((one) => one.path === `${at + 1}` && one.skipped);
+    const steps = [...moves, ...(lasting ? [lasting] : [])].flatMap((move, at) =>
+      move.isOwn
+        ? []
+        : `${isSkipped(at) ? '-' : ' '} ${lineOf(move)}${move === lasting ? ', lasting' : ''}`,
+    );
+    const times = `${duration(result.virtualTimeMs)} in ${duration(result.wallTimeMs)}`;
+    const head = ` ${symptom ? '✗' : '✓'} storm ${number}, ${times}${symptom ? `: ${symptom.title}` : ''}`;
+    this.wipe();
+    process.stderr.write(`${[head, ...steps].map(printable).join('\n   ')}\n`);
+  }
+
+  onFailure(number: number, title: string): void {
+    this.wipe();
+    process.stderr.write(` storm ${number} fails, and is shrunk: ${printable(title)}\n`);
+  }
+
+  wipe(): void {
+    if (process.stderr.isTTY) process.stderr.write(WIPE);
+  }
+}

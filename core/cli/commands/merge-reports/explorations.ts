@@ -1,0 +1,49 @@
+/** `quorate merge-reports` for the reports of `explore --shard`. */
+
+import { basename, isAbsolute, join } from 'node:path';
+import { QuorateError, throwAll } from '../../../errors/quorate-error.ts';
+import { merged } from '../../../explore/merge.ts';
+import { openReports, saveFinding } from '../explore/output.ts';
+import type { ReadExploration, ReadReport } from './read-reports.ts';
+import { missingShards } from './sweeps.ts';
+
+/** Returns the exit code. @throws QuorateError command-line/other-sweep, command-line/missing-shards */
+export async function mergeExplorations(
+  reports: readonly (ReadReport | ReadExploration)[],
+  flags: Parameters<typeof openReports>[0],
+  version: string,
+): Promise<number> {
+  const explorations = reports.filter((one) => 'findings' in one);
+  const first = explorations[0]!;
+  throwAll(
+    reports.flatMap((other) => {
+      const why = difference(first, other);
+      const parameters = { first: first.file, second: other.file, why: why ?? '' };
+      return why ? [new QuorateError('command-line/other-sweep', parameters)] : [];
+    }),
+  );
+  // A shard that was tried again has two reports. The longer one counts.
+  const longestLast = explorations.toSorted((a, b) => a.storms - b.storms);
+  const shards = [...new Map(longestLast.map((one) => [one.shard?.index, one])).values()];
+  const inOrder = shards.toSorted((a, b) => (a.shard?.index ?? 0) - (b.shard?.index ?? 0));
+  const { file: _file, quorate: _version, ...whole } = merged(inOrder) as ReadExploration;
+  const missing = missingShards(explorations);
+  // A report may come from anywhere, so it writes only below the current folder.
+  const isBelow = !isAbsolute(whole.folder) && !whole.folder.split(/[\\/]/).includes('..');
+  for (const { scenario } of isBelow ? whole.findings : []) {
+    const name = scenario && `${basename(scenario.file, '.yaml')}.yaml`;
+    if (name) saveFinding(join(whole.folder, name), scenario.text);
+  }
+  await openReports(flags, version)({ ...whole, passed: whole.passed && missing.length === 0 });
+  throwAll(missing);
+  return whole.passed ? 0 : 1;
+}
+
+function difference(one: ReadExploration, other: ReadReport | ReadExploration): string | undefined {
+  if (!('findings' in other)) return 'one is from `explore`, the other from `run`';
+  const [count, otherCount] = [one.shard?.count ?? 1, other.shard?.count ?? 1];
+  if (count !== otherCount) return `one is from ${count} shards, the other from ${otherCount}`;
+  if (one.quorate !== other.quorate)
+    return `Quorate ${one.quorate} and ${other.quorate} wrote them`;
+  return one.id === other.id ? undefined : 'their seeds, files or flags differ';
+}

@@ -1,0 +1,65 @@
+/** Counts what the storms have reached, of all that the roles and faults declare. */
+
+import { ENDED, type Reach, STARTING } from '../scenario/run/reach.ts';
+import type { Counts, Coverage } from './exploration.ts';
+import type { Storm } from './storm/storm.ts';
+import type { Subject } from './subject.ts';
+
+type Tree = { readonly [key: string]: number | Tree };
+
+/** All counts are 0. */
+export function blankCoverage({ cluster, registry, deck }: Subject): Coverage {
+  const zeros = (names: readonly string[]): Counts =>
+    Object.fromEntries(names.map((one) => [one, 0]));
+  const roles = [...registry.roles].filter(([role]) =>
+    cluster.hosts.some(({ roles }) => roles.includes(role)),
+  );
+  const transitions = roles.map(([role, { definition }]) => {
+    const { states, next } = definition;
+    const from = (state: string) =>
+      [...(next ? (next[state] ?? []) : states), ENDED].flatMap((to) =>
+        to === state ? [] : `${state} → ${to}`,
+      );
+    return [role, zeros([`${STARTING} → ${ENDED}`, ...states.flatMap(from)])];
+  });
+  return {
+    states: Object.fromEntries(
+      roles.map(([role, { definition }]) => [role, zeros(definition.states)]),
+    ),
+    transitions: Object.fromEntries(transitions),
+    kinds: zeros(deck.kinds),
+    pairs: {},
+  };
+}
+
+export function coverageOf({ moves }: Storm, reach: Reach): Coverage {
+  const ones = (names: readonly string[]): Counts =>
+    Object.fromEntries(names.map((one) => [one, 1]));
+  const byRole = (rows: readonly (readonly string[])[]) =>
+    rows.reduce<Record<string, Counts>>(
+      (all, [role = '', ...states]) =>
+        Object.assign(all, { [role]: { ...all[role], [states.join(' → ')]: 1 } }),
+      {},
+    );
+  const struck = moves.filter(({ step }, at) => !step.fault || reach.struck.includes(`${at + 1}`));
+  return {
+    states: byRole(reach.states.filter(([, state]) => state !== ENDED)),
+    transitions: byRole(reach.transitions),
+    kinds: ones(struck.flatMap(({ kind }) => kind ?? [])),
+    pairs: ones(reach.pairs),
+  };
+}
+
+export function sumOf(one: Coverage, other: Coverage): Coverage {
+  return added(one as unknown as Tree, other as unknown as Tree) as unknown as Coverage;
+}
+
+function added(one: Tree, other: Tree): Tree {
+  const sum = { ...one };
+  for (const [key, value] of Object.entries(other)) {
+    const known = sum[key];
+    sum[key] =
+      typeof value === 'number' ? value + Number(known ?? 0) : added((known ?? {}) as Tree, value);
+  }
+  return sum;
+}

@@ -1,0 +1,63 @@
+/** The result of `quorate explore`, as plain data. `--reporter json` writes it, and `merge-reports` joins it. */
+
+import type { Shard } from '../report/reporter.ts';
+
+export const SCHEMA = 'quorate-exploration/1';
+
+export interface Exploration {
+  /** The file that was explored. */
+  readonly path: string;
+  /** The folder of the findings. */
+  readonly folder: string;
+  readonly seed: number;
+  readonly shard?: Shard | undefined;
+  /** Equal for the shards of one exploration. */
+  readonly id: string;
+  readonly passed: boolean;
+  readonly interrupted: boolean;
+  readonly storms: number;
+  readonly failed: number;
+  readonly wallTimeMs: number;
+  /** In the order in which they were found. */
+  readonly findings: readonly Finding[];
+  readonly coverage: Coverage;
+  /** What was not tried or checked, and where the real software may differ. */
+  readonly notes: readonly string[];
+}
+
+export interface Finding {
+  /** Its name for `nemesis.accept`: `hdfs-ha/stale-read`, or `append-lost-after-power-off`. */
+  readonly cause: string;
+  /** What broke. */
+  readonly title: string;
+  /** How many storms failed so, and the number of the first. 0 is the run without a storm. */
+  readonly storms: number;
+  readonly first: number;
+  /** The steps without which the run does not fail so. */
+  readonly faults: readonly string[];
+  /** The lines of the failure report that say why. */
+  readonly reasons: readonly string[];
+  /** Of a cause that a plugin knows. */
+  readonly why?: string | undefined;
+  readonly cure?: string | undefined;
+  /** Whether the scenario passes with the keys of the cure. */
+  readonly isCured?: boolean | undefined;
+  /** The reason from `nemesis.accept`. */
+  readonly accepted?: string | undefined;
+  /** The scenario that shows it. An accepted finding has none. */
+  readonly scenario?: { readonly file: string; readonly text: string; readonly steps: number };
+}
+
+/** Each number counts the storms that reached it. */
+export interface Coverage {
+  /** Role -> state. */
+  readonly states: Readonly<Record<string, Counts>>;
+  /** Role -> `standby → active`. */
+  readonly transitions: Readonly<Record<string, Counts>>;
+  /** Faults and commands. */
+  readonly kinds: Counts;
+  /** Pairs of a fault and a state that it met. Only those that were reached. */
+  readonly pairs: Counts;
+}
+
+export type Counts = Readonly<Record<string, number>>;

@@ -1,0 +1,196 @@
+/**
+ * `quorate explore`: plays storms, learns from each, and shrinks those that fail. docs/explore.md
+ * describes the result.
+ */
+
+import { RandomStream } from '../kernel/random.ts';
+import { didYouMean } from '../plugin/names.ts';
+import type { Shard } from '../report/reporter.ts';
+import type { LoadedScenario } from '../scenario/scenario-loader.ts';
+import { blankCoverage, coverageOf, sumOf } from './coverage.ts';
+import type { Coverage, Exploration } from './exploration.ts';
+import { type Diagnosis, diagnose, layerOf } from './finding/causes.ts';
+import { Findings, type FindingsListener } from './finding/findings.ts';
+import type { Player } from './player.ts';
+import { Guide } from './storm/guide.ts';
+import { SURVIVES } from './storm/script.ts';
+import type { Storm } from './storm/storm.ts';
+import { openSubject, type Subject } from './subject.ts';
+import { type Trial, Trials } from './trial.ts';
+
+export interface ExploreOptions {
+  /** Of all shards together. */
+  readonly runs: number;
+  readonly seed: number;
+  readonly shard: Shard | undefined;
+  readonly jobs: number;
+  readonly isGuided: boolean;
+  readonly vary: boolean;
+  /** Stop at the first finding that is not accepted. */
+  readonly bail: boolean;
+  readonly verifiesDeterminism: boolean;
+  /** Once it is true, no more storms begin. */
+  readonly isOver: () => boolean;
+}
+
+export interface ExploreListener extends FindingsListener {
+  onStorm(
+    sums: Pick<Exploration, 'storms' | 'failed' | 'coverage'>,
+    number: number,
+    trial: Trial,
+  ): void;
+}
+
+export type Explored = Pick<Exploration, 'storms' | 'failed' | 'findings' | 'coverage' | 'notes'>;
+
+/**
+ * A storm is drawn when the one so many before it has been judged, and storms are judged in order. So the
+ * result does not depend on the number of threads, and as many as this have work.
+ */
+export const AHEAD = 32;
+const VERIFIED_EVERY = 20;
+
+interface Outcome {
+  readonly trial: Trial;
+  readonly diagnoses: readonly Diagnosis[];
+}
+
+interface Drawn {
+  readonly number: number;
+  readonly storm: Storm;
+  outcome?: Promise<Outcome>;
+}
+
+/** @throws QuorateError explore/… */
+export async function explore(
+  scenarios: readonly LoadedScenario[],
+  player: Player,
+  options: ExploreOptions,
+  listener: ExploreListener,
+): Promise<Explored> {
+  const subjects: Subject[] = [];
+  for (const [index, scenario] of scenarios.entries())
+    subjects.push(await openSubject(scenario, index, player, options.vary));
+  return new Explorer(new Trials(player, subjects), options, listener).run();
+}
+
+class Explorer {
+  private readonly guides: readonly Guide[];
+  private readonly findings: Findings;
+  private readonly notes: Set<string>;
+  /** Drawn and not yet judged, in order. */
+  private readonly queue: Drawn[] = [];
+  private coverage: Coverage;
+  private drawn = 0;
+  private running = 0;
+  private storms = 0;
+  private failed = 0;
+
+  constructor(
+    private readonly trials: Trials,
+    private readonly options: ExploreOptions,
+    private readonly listener: ExploreListener,
+  ) {
+    const { subjects } = trials;
+    this.guides = subjects.map((subject) => new Guide(subject));
+    this.findings = new Findings(trials, listener);
+    this.notes = new Set(subjects.flatMap(({ notes }) => notes));
+    this.coverage = subjects.map(blankCoverage).reduce(sumOf);
+  }
+
+  async run(): Promise<Explored> {
+    // Storms say nothing about a cluster that fails without them.
+    for (const subject of this.trials.subjects) {
+      const calm = subject.calm(new RandomStream(0, 'calm'));
+      await this.judge(0, await this.play({ ...calm, seed: subject.seed }, false));
+    }
+    if (this.failed === 0) {
+      while (this.drawn < AHEAD) this.draw();
+      for (this.fill(); this.queue[0]?.outcome && !this.hasBailed; this.fill()) {
+        const { number, outcome } = this.queue[0];
+        await this.judge(number, await outcome);
+        this.queue.shift();
+        this.draw();
+      }
+    } else this.notes.add('No storms were played, since the run without one fails.');
+    const { storms, failed, coverage } = this;
+    const notes = [...this.notes, ...this.unmetCauses()];
+    return { storms, failed, findings: this.findings.all, coverage, notes };
+  }
+
+  private get hasBailed(): boolean {
+    return this.options.bail && this.findings.all.some(({ accepted }) => accepted === undefined);
+  }
+
+  private draw(): void {
+    const { runs, seed, isGuided, shard = { index: 1, count: 1 } } = this.options;
+    const guide = this.guides[this.drawn % this.guides.length]!;
+    const number = this.drawn++ * shard.count + shard.index;
+    if (number > runs) return;
+    this.queue.push({
+      number,
+      storm: guide.next(new RandomStream(seed, `storm/${number}`), isGuided),
+    });
+  }
+
+  /** Gives each thread a storm. While a finding is shrunk, they go on until the queue has run out. */
+  private fill(): void {
+    const { jobs, isOver, verifiesDeterminism } = this.options;
+    for (const next of this.queue) {
+      if (this.running >= jobs || isOver() || this.hasBailed) return;
+      if (next.outcome) continue;
+      this.running++;
+      next.outcome = this.play(
+        next.storm,
+        verifiesDeterminism && next.number % VERIFIED_EVERY === 1,
+      );
+      const ended = () => {
+        this.running--;
+        this.fill();
+      };
+      next.outcome.then(ended, ended);
+    }
+  }
+
+  private async play(storm: Storm, verifies: boolean): Promise<Outcome> {
+    const trial = await this.trials.play(storm, verifies);
+    return { trial, diagnoses: await diagnose(trial, this.trials) };
+  }
+
+  private async judge(number: number, { trial, diagnoses }: Outcome): Promise<void> {
+    const { storm, result, reach } = trial;
+    if (result.interrupted) return;
+    const guide = this.guides[storm.subject]!;
+    if (number > 0) this.storms++;
+    if (!result.passed) this.failed++;
+    if (reach) this.coverage = sumOf(this.coverage, coverageOf(storm, reach));
+    if (reach && result.passed && number > 0) guide.learn(storm, reach);
+    for (const caveat of result.caveats ?? []) {
+      if (this.caveats.has(caveat.name)) continue;
+      this.caveats.add(caveat.name);
+      this.notes.add(`${caveat.text} (first in storm ${number}).`);
+    }
+    for (const diagnosis of diagnoses) {
+      const group = await this.findings.add(diagnosis, number);
+      // An accepted cause is not cured: the user has decided to run the cluster as it is.
+      if (group?.cause?.set && group.finding.isCured) guide.cure(layerOf(group.cause));
+      const { lasting } = diagnosis.trial.storm;
+      if (lasting && diagnosis.trial.symptom!.detail === SURVIVES) guide.avoid(lasting);
+    }
+    const { storms, failed, coverage } = this;
+    this.listener.onStorm({ storms, failed, coverage }, number, trial);
+  }
+
+  /** The names of the caveats that have a note. */
+  private readonly caveats = new Set<string>();
+
+  /** A misspelt cause accepts nothing. */
+  private unmetCauses(): string[] {
+    const names = this.findings.all.flatMap(({ cause, accepted }) => (accepted ? [] : cause));
+    const wanted = new Set(this.trials.subjects.flatMap(({ nemesis }) => nemesis.accept));
+    return [...wanted].flatMap(({ cause }) => {
+      const hint = didYouMean(cause, names);
+      return hint ? `\`accept\` has \`${cause}\`: ${hint}` : [];
+    });
+  }
+}

@@ -1,0 +1,141 @@
+/** Groups failed storms by their cause. The first one of each group is shrunk and saved. */
+
+import { join } from 'node:path';
+import { slashed } from '../../plugin/paths.ts';
+import type { KnownCause } from '../../plugin/storms.ts';
+import { reasonsOf } from '../../report/failure.ts';
+import type { Finding } from '../exploration.ts';
+import { faultsOf, lineOf, natureOf } from '../storm/storm.ts';
+import type { Trial, Trials } from '../trial.ts';
+import { type Diagnosis, layerOf, withCure } from './causes.ts';
+import { findingText } from './file.ts';
+import { shrink } from './shrink.ts';
+import { isSame, slugOf } from './symptom.ts';
+
+export interface Group extends Diagnosis {
+  finding: Finding;
+}
+
+export interface FindingsListener {
+  /** A storm has failed in a new way. */
+  onFailure(number: number, title: string): void;
+  /** Saves a scenario, or removes the draft that was kept while it was shrunk. */
+  onFile(path: string, text: string | undefined): void;
+}
+
+/** More ways to one symptom are seldom more causes, and each one costs the runs of shrinking. */
+const MOST_PER_SYMPTOM = 3;
+
+export class Findings {
+  private readonly groups: Group[] = [];
+
+  constructor(
+    private readonly trials: Trials,
+    private readonly listener: FindingsListener,
+  ) {}
+
+  get all(): Finding[] {
+    return this.groups.map(({ finding }) => finding);
+  }
+
+  /** Returns the group if it is new. */
+  async add(diagnosis: Diagnosis, number: number): Promise<Group | undefined> {
+    const known = this.groupOf(diagnosis);
+    if (known) return void count(known);
+    const { cause } = diagnosis;
+    const { accepted, title } = this.findingOf(diagnosis, number);
+    // Other causes have their name from the faults that are left after shrinking.
+    const isNamed = cause !== undefined || diagnosis.trial.symptom!.isExact;
+    if (accepted === undefined) this.listener.onFailure(number, title);
+    const draft = this.fileOf(`storm-${number}`);
+    const keep = (trial: Trial) => {
+      const { scenario } = this.findingOf({ trial, cause }, number);
+      if (scenario) this.listener.onFile(draft, scenario.text);
+    };
+    keep(diagnosis.trial);
+    const trial =
+      accepted !== undefined && isNamed
+        ? diagnosis.trial
+        : await shrink(diagnosis.trial, this.trials, keep);
+    const finding = this.findingOf({ trial, cause }, number);
+    const same = this.groups.find((group) => group.finding.cause === finding.cause);
+    if (!same && finding.scenario)
+      this.listener.onFile(finding.scenario.file, finding.scenario.text);
+    this.listener.onFile(draft, undefined);
+    if (same) return void count(same);
+    this.groups.push({ trial, cause, finding: await this.replayed(finding, trial, cause) });
+    return this.groups.at(-1);
+  }
+
+  private fileOf(name: string): string {
+    return slashed(join(this.trials.player.folder, `${name.replaceAll('/', '-')}.yaml`));
+  }
+
+  private groupOf({ trial, cause }: Diagnosis): Group | undefined {
+    if (cause) return this.groups.find((group) => group.cause?.name === cause.name);
+    const { symptom, storm } = trial;
+    const alike = this.groups.filter((one) => !one.cause && isSame(symptom, one.trial.symptom!));
+    const natures = faultsOf(storm).map(natureOf);
+    const open = alike.filter(({ finding }) => finding.accepted === undefined);
+    const explains = ({ trial }: Group) =>
+      symptom!.isExact || faultsOf(trial.storm).every((move) => natures.includes(natureOf(move)));
+    return alike.find(explains) ?? (open.length >= MOST_PER_SYMPTOM ? open[0] : undefined);
+  }
+
+  private findingOf({ trial, cause }: Diagnosis, first: number): Finding {
+    const { storm, result } = trial;
+    const { name: symptom, title, isExact, detail } = trial.symptom!;
+    const subject = this.trials.subjects[storm.subject]!;
+    const faults = faultsOf(storm);
+    const natures = [...new Set(faults.map(natureOf))].sort();
+    const after = isExact || faults.length === 0 ? '' : `-after-${slugOf(natures.join(' and '))}`;
+    const others = this.groups.filter(
+      (one) =>
+        isExact && one.trial.symptom!.name === symptom && one.trial.symptom!.detail !== detail,
+    );
+    const name =
+      cause?.name ?? `${symptom}${after}${others.length > 0 ? `-${others.length + 1}` : ''}`;
+    const accepted = subject.nemesis.accept.find(
+      (one) => one.cause === name || (!cause && one.cause === symptom),
+    )?.because;
+    const cure = cause?.cure ?? result.failure!.cure;
+    const story = { title, first, why: cause?.why, cure };
+    const keys = cause?.set && layerOf(cause);
+    return {
+      ...{ cause: name, storms: 1, ...story, accepted },
+      faults: faults.map(lineOf),
+      reasons: reasonsOf(result.failure!),
+      ...(accepted === undefined && {
+        scenario: { file: this.fileOf(name), ...findingText(trial, subject, { ...story, keys }) },
+      }),
+    };
+  }
+
+  /** The saved file gives the explanation its lines, and shows whether the cure holds. */
+  private async replayed(
+    finding: Finding,
+    { storm }: Trial,
+    cause: KnownCause | undefined,
+  ): Promise<Finding> {
+    const { scenario } = finding;
+    if (!scenario) return finding;
+    const { player } = this.trials;
+    const name = scenario.file.slice(scenario.file.lastIndexOf('/') + 1);
+    const [model] = (await player.read({ [name]: scenario.text })).scenarios;
+    const cured = cause?.set && withCure(storm, cause);
+    const [again, after] = await Promise.all([
+      model && player.play(model),
+      cured && this.trials.attempt(cured),
+    ]);
+    const failure = again?.result.interrupted ? undefined : again?.result.failure;
+    return {
+      ...finding,
+      ...(failure && { reasons: reasonsOf(failure) }),
+      ...(after && !after.result.interrupted && { isCured: after.result.passed }),
+    };
+  }
+}
+
+function count(group: Group): void {
+  group.finding = { ...group.finding, storms: group.finding.storms + 1 };
+}

@@ -1,0 +1,29 @@
+/** Joins the explorations of several shards, as `merge-reports` does. */
+
+import { sumOf } from './coverage.ts';
+import type { Exploration, Finding } from './exploration.ts';
+
+export function merged(shards: readonly Exploration[]): Exploration {
+  const sum = (value: (one: Exploration) => number) =>
+    shards.reduce((all, one) => all + value(one), 0);
+  const byCause = new Map<string, Finding>();
+  const found = shards.flatMap(({ findings }) => findings);
+  for (const finding of found.toSorted((a, b) => a.first - b.first)) {
+    const known = byCause.get(finding.cause);
+    const isSmaller = (finding.scenario?.steps ?? 0) < (known?.scenario?.steps ?? 0);
+    const storms = finding.storms + (known?.storms ?? 0);
+    byCause.set(finding.cause, { ...(known && !isSmaller ? known : finding), storms });
+  }
+  return {
+    ...shards[0]!,
+    shard: undefined,
+    passed: shards.every(({ passed }) => passed),
+    interrupted: shards.some(({ interrupted }) => interrupted),
+    storms: sum(({ storms }) => storms),
+    failed: sum(({ failed }) => failed),
+    wallTimeMs: Math.max(...shards.map(({ wallTimeMs }) => wallTimeMs)),
+    findings: [...byCause.values()],
+    coverage: shards.map(({ coverage }) => coverage).reduce(sumOf),
+    notes: [...new Set(shards.flatMap(({ notes }) => notes))],
+  };
+}

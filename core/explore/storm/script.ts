@@ -1,0 +1,54 @@
+/** Turns a storm into an ordinary scenario: its moves, then healing, then the checks. */
+
+import { formatDuration } from '../../plugin/duration.ts';
+import type { Subject } from '../subject.ts';
+import type { Plain, Storm } from './storm.ts';
+
+/** The names of the steps that check. A failure is told by them. */
+export const WORKS = 'clients work';
+export const RETURNS = 'service returns';
+export const SURVIVES = 'service returns while the fault lasts';
+
+/** What the checks of a scenario are made of. */
+export type Frame = Pick<Subject, 'head' | 'workloads' | 'harms' | 'eventually' | 'nemesis'> &
+  Pick<Subject, 'isWhole'>;
+
+/** The scenario without `cluster`. The first steps of its timeline are the moves. */
+export function scriptOf(storm: Storm, frame: Frame): Plain & { timeline: readonly Plain[] } {
+  const { seed, moves, lasting, idle = [] } = storm;
+  const isBusy = (name: string) => !idle.includes(name.split('.')[0]!);
+  const workloads = Object.entries(frame.workloads).filter(([name]) => isBusy(name));
+  const within = formatDuration(frame.nemesis.within);
+  const served = (since?: string) =>
+    workloads.map(([name]) => ({ measure: `${name}.unserved`, since, is: 0 }));
+  const check = (name: string, since: string, cluster: string) => {
+    const expect = [...served(since), ...(frame.isWhole ? [{ cluster }] : [])];
+    return expect.length > 0 ? [{ name, expect, within }] : [];
+  };
+  const healing = (as: string) => [{ heal: 'everything', as }, ...check(RETURNS, as, 'whole')];
+  const undone = moves.flatMap(({ undo }) => (undo ? [undo] : []));
+  const isHealthy = lasting && moves.every(({ kind }) => kind === undefined);
+  const timeline: Plain[] = [
+    ...moves.map(({ step }) =>
+      step.name === WORKS ? { ...step, expect: served(), within } : step,
+    ),
+    ...(undone.length > 0 ? [{ heal: 'everything' }, ...undone] : []),
+    ...(isHealthy ? [] : healing('healed')),
+    ...(lasting
+      ? [
+          { ...lasting.step, as: 'lasting' },
+          ...check(SURVIVES, 'lasting', 'led'),
+          ...healing('healed-again'),
+        ]
+      : []),
+  ];
+  const harms = frame.harms.filter(isBusy).map((measure) => ({ measure, is: 0 }));
+  const eventually = [...harms, ...frame.eventually];
+  return {
+    ...frame.head,
+    seed,
+    ...(workloads.length > 0 && { workloads: Object.fromEntries(workloads) }),
+    timeline,
+    ...(eventually.length > 0 && { eventually }),
+  };
+}

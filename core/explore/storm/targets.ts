@@ -1,0 +1,95 @@
+/** Finds what storms may strike in a cluster, and the faults that it should survive while they last. */
+
+import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
+import type { Registry } from '../../plugin/registry.ts';
+import { leadingStates } from '../../plugin/service.ts';
+import type { Nemesis } from '../../scenario/nemesis.ts';
+import { ENDED, type Reach } from '../../scenario/run/reach.ts';
+import { singlePoints } from '../../scenario/single-points.ts';
+import type { Targets } from './dice.ts';
+import type { Move, Victim } from './storm.ts';
+
+/**
+ * `clients`: the hosts of the workloads, which must stay up to tell what they saw. `reached`: the states
+ * that occur without a fault.
+ */
+export function targetsOf(
+  { hosts }: ClusterPlan,
+  registry: Registry,
+  { targets }: Nemesis,
+  clients: readonly string[],
+  reached: Reach['states'],
+): Targets {
+  const isTarget = (host: string, role: string) =>
+    targets?.some(
+      (one) =>
+        (one.kind === 'host' && one.name === host) || (one.kind === 'role' && one.role === role),
+    ) ?? true;
+  const roles = [...registry.roles].flatMap(([role, { definition }]) => {
+    const all = hosts.filter(({ roles }) => roles.includes(role)).map(({ name }) => name);
+    const allowed = all.filter((host) => isTarget(host, role));
+    const usual = reached.flatMap(([one, state]) => (one === role && state !== ENDED ? state : []));
+    const states = allowed.length === all.length ? usual : [];
+    const leads = leadingStates(definition).find((state) => usual.includes(state));
+    return allowed.length > 0 ? [{ role, hosts: allowed, states, leads }] : [];
+  });
+  const ports = hosts.flatMap((host) =>
+    host.roles.flatMap((role) => {
+      const { definition } = registry.roles.get(role)!;
+      return definition.ports?.(host) ?? definition.port?.(host);
+    }),
+  );
+  return {
+    everyHost: hosts.map(({ name }) => name),
+    ports: [...new Set(ports)].filter((port): port is number => Boolean(port)),
+    hosts: hosts
+      .map(({ name }) => name)
+      .filter((name) => !clients.includes(name) && roles.some((one) => one.hosts.includes(name))),
+    roles,
+  };
+}
+
+/** The loss of one daemon or host, unless it is the only one of its kind or a majority needs it. */
+export function survivable(cluster: ClusterPlan, registry: Registry, targets: Targets): Move[] {
+  const isSurvivable = (host: string, role: string | undefined) => {
+    const { roles } = cluster.hosts.find(({ name }) => name === host)!;
+    const lost = roles.filter((one) => (role ?? one) === one);
+    const isLost = (where: string, one: string) => where === host && lost.includes(one);
+    const hasOther = (one: string) =>
+      cluster.hosts.some(({ name, roles }) => name !== host && roles.includes(one));
+    return lost.every(hasOther) && singlePoints(cluster, registry, isLost).length === 0;
+  };
+  const isRepeated = (host: string, role: string) =>
+    cluster.hosts.find(({ name }) => name === host)!.roles.filter((one) => one === role).length > 1;
+  const moveOf = (fault: string, options: object, victim: Victim): Move => ({
+    kind: fault,
+    step: { fault, ...options },
+    victims: [victim],
+  });
+  const ofHosts = targets.hosts
+    .filter((host) => isSurvivable(host, undefined))
+    .flatMap((host) => {
+      const victim = { hosts: [host], isOne: false };
+      return [
+        moveOf('power-off', { host }, victim),
+        moveOf('partition', { between: [host, 'rest'] }, victim),
+      ];
+    });
+  const ofDaemons = targets.roles.flatMap(({ role, hosts, states, leads = '' }) => {
+    const safe = hosts.filter((host) => isSurvivable(host, role));
+    const places =
+      states.includes(leads) && safe.length === hosts.length
+        ? [[{ process: `${leads} ${role}` }, { hosts, isOne: true, role }] as const]
+        : safe.map(
+            (host) =>
+              [
+                { process: `${isRepeated(host, role) ? 'any ' : ''}${role}`, host },
+                { hosts: [host], isOne: false, role },
+              ] as const,
+          );
+    return places.flatMap(([options, victim]) =>
+      ['kill', 'pause'].map((fault) => moveOf(fault, options, victim)),
+    );
+  });
+  return [...ofHosts, ...ofDaemons];
+}

@@ -1,0 +1,67 @@
+/** Plays one storm, and says how it failed. */
+
+import { QuorateError } from '../errors/quorate-error.ts';
+import { blankFailure } from '../scenario/blank.ts';
+import type { ScenarioModel } from '../scenario/model.ts';
+import type { ScenarioResult } from '../scenario/result.ts';
+import type { Reach } from '../scenario/run/reach.ts';
+import { type Symptom, symptomOf } from './finding/symptom.ts';
+import { layered, type Player, scenarioIn } from './player.ts';
+import { scriptOf } from './storm/script.ts';
+import type { Storm } from './storm/storm.ts';
+import type { Subject } from './subject.ts';
+
+export interface Trial {
+  readonly storm: Storm;
+  readonly result: ScenarioResult;
+  /** Undefined if its thread had to be ended. */
+  readonly reach: Reach | undefined;
+  /** Undefined if it passed, or was interrupted. */
+  readonly symptom: Symptom | undefined;
+}
+
+/** The value of `cluster:` for a storm. `isLimited`: with the limit that ends a run that spins. */
+export function clusterOf({ keys, moves }: Storm, subject: Subject, isLimited: boolean): unknown {
+  const needed = new Set(moves.flatMap(({ conf }) => (conf ? JSON.stringify(conf) : [])));
+  const layers = [...[...needed].map((text) => JSON.parse(text)), ...keys];
+  const limits = isLimited ? [{ limits: { events: subject.mostEvents } }] : [];
+  return layered(subject.written, [...layers.map((conf) => ({ conf })), ...limits]);
+}
+
+export class Trials {
+  constructor(
+    readonly player: Player,
+    readonly subjects: readonly Subject[],
+  ) {}
+
+  /** `verifies`: it is played in threads too. @throws QuorateError explore/invalid-storm */
+  async play(storm: Storm, verifies = false): Promise<Trial> {
+    const scenario = scenarioIn(await this.load(storm));
+    const trial = await this.run(storm, scenario);
+    const { result } = trial;
+    if (!verifies || !result.passed) return trial;
+    const { result: other } = await this.player.play(scenario, { executor: 'threads' });
+    if (other.interrupted || other.traceHash === result.traceHash) return trial;
+    const parameters = { seed: storm.seed, first: '`inline`', second: '`threads`' };
+    const { code, message, cure } = new QuorateError('executor/not-deterministic', parameters);
+    const failure = { ...blankFailure({ kind: code, by: code, message, at: scenario.at }), cure };
+    const failed = { ...result, passed: false, failure: { ...failure, exit: 3 as const } };
+    return { ...trial, result: failed, symptom: symptomOf(failed) };
+  }
+
+  /** Undefined if the storm is no valid scenario, as when a step is gone that another one names. */
+  async attempt(storm: Storm): Promise<Trial | undefined> {
+    const { scenarios, problems } = await this.load(storm);
+    return problems.length === 0 ? this.run(storm, scenarios[0]!) : undefined;
+  }
+
+  private load(storm: Storm): ReturnType<Player['load']> {
+    const subject = this.subjects[storm.subject]!;
+    return this.player.load(clusterOf(storm, subject, true), scriptOf(storm, subject));
+  }
+
+  private async run(storm: Storm, scenario: ScenarioModel): Promise<Trial> {
+    const { result, reach } = await this.player.play(scenario);
+    return { storm, result, reach, symptom: symptomOf(result) };
+  }
+}

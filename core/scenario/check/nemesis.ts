@@ -1,0 +1,54 @@
+/** Reads `nemesis: { kinds, targets, spare, accept, … }` of a scenario. */
+
+import { didYouMean, reportChoice } from '../../plugin/names.ts';
+import { readOptions } from '../../plugin/options.ts';
+import type { MapNode, SourceNode } from '../../plugin/source.ts';
+import type { Values } from '../../plugin/types.ts';
+import { isFixed, NEMESIS, type Nemesis } from '../nemesis.ts';
+import type { Scope } from './scope.ts';
+import { entryOf, inOneLine, listedIn, mapOf, readWithout } from './shape.ts';
+
+export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
+  const node = entryOf(root, 'nemesis')?.value;
+  const map =
+    node && mapOf(node, '`nemesis`', scope, 'a map, as `{ spare: majority of JournalNode }`');
+  if (!map) return undefined;
+  const entries = map.entries.filter(({ key }) => key !== 'accept');
+  const source = { owner: '`nemesis`', entries, at: map.at, beside: ['accept'] };
+  const values = readOptions(NEMESIS, source, scope) as Values<typeof NEMESIS> | undefined;
+  const itemsOf = (key: string): readonly SourceNode[] => {
+    const value = entryOf(map, key)?.value;
+    return value ? listedIn(value) : [];
+  };
+  for (const item of [...itemsOf('kinds'), ...itemsOf('except')]) checkKind(item, scope);
+  for (const key of ['targets', 'spare'] as const) {
+    for (const [at, selector] of values?.[key]?.entries() ?? []) {
+      const item = itemsOf(key)[at]!;
+      const text = `\`${inOneLine(item)}\` in \`${key}\``;
+      const hint = 'name a host, or a role without a state';
+      if (!isFixed(selector)) scope.report('language/bad-selector', { text }, item.at, hint);
+    }
+  }
+  for (const files of itemsOf('keys')) checkFiles(files, scope);
+  const accept = readWithout(map, 'cause', 'hdfs-ha/stale-read', scope, 'accept').map(
+    ({ name, because }) => ({ cause: name.text, because }),
+  );
+  return values && { ...values, accept };
+}
+
+function checkKind(node: SourceNode, scope: Scope): void {
+  const { registry, cluster } = scope;
+  const commands = registry.plugins.flatMap(
+    ({ storms }) => storms?.commands?.(cluster, cluster.hosts[0]!.name, []) ?? [],
+  );
+  const kinds = [...new Set([...registry.faults.keys(), ...commands.map(({ kind }) => kind)])];
+  if (node.kind === 'scalar' && !kinds.includes(node.text)) reportChoice(scope, node, kinds);
+}
+
+function checkFiles(node: SourceNode, scope: Scope): void {
+  const names = [...scope.registry.configurationFiles.keys()];
+  for (const { key, keyAt } of node.kind === 'map' ? node.entries : []) {
+    if (names.includes(key)) continue;
+    scope.report('cluster/unknown-conf', { name: key }, keyAt, didYouMean(key, names));
+  }
+}

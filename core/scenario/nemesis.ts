@@ -1,0 +1,59 @@
+/** `nemesis:` of a scenario: the rules for the storms of `quorate explore`. Other commands ignore it. */
+
+import type { Selector } from '../plugin/selector.ts';
+import { t, type Values } from '../plugin/types.ts';
+
+const MOST_FAULTS = 8;
+const WITHIN_MINUTES = 5;
+
+export const NEMESIS = {
+  kinds: t.list(t.text(), {
+    about: "the faults and operators' commands that storms use; default: all",
+    optional: true,
+  }),
+  except: t.list(t.text(), { about: 'the kinds that they do not use', optional: true }),
+  targets: t.list(t.selector(), {
+    about: 'the roles and hosts that they strike; default: all',
+    optional: true,
+  }),
+  spare: t.list(t.selector(), {
+    about:
+      'what is never struck at any one time: a host, `majority of JournalNode`, `2 of DataNode`, `any NameNode`, `each KDC`',
+    optional: true,
+  }),
+  faults: t.int({
+    about: 'the most faults and commands in a storm',
+    default: `${MOST_FAULTS}`,
+    min: 1,
+    max: 50,
+  }),
+  within: t.duration({
+    about: 'the time in which service must return',
+    default: `${WITHIN_MINUTES}m`,
+    positive: true,
+  }),
+  vary: t.bool({ about: 'storms also vary the keys that plugins name', default: 'false' }),
+  keys: t.map(t.map(t.list(t.text())), {
+    about: 'your own keys to vary: file, key, and a list of values',
+    optional: true,
+  }),
+};
+
+export interface Nemesis extends Partial<Values<typeof NEMESIS>> {
+  readonly faults: number;
+  /** Microseconds. */
+  readonly within: number;
+  /** Causes that are known, and no failure of the exploration. */
+  readonly accept: readonly { readonly cause: string; readonly because: string }[];
+}
+
+export const USUAL_NEMESIS: Nemesis = {
+  faults: MOST_FAULTS,
+  within: WITHIN_MINUTES * 60_000_000,
+  accept: [],
+};
+
+/** Whether `targets` and `spare` can use a selector: states change, and are not known in advance. */
+export function isFixed(selector: Selector): boolean {
+  return selector.kind === 'host' || (selector.kind === 'role' && selector.state === undefined);
+}

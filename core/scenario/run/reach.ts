@@ -1,0 +1,154 @@
+/** Reads from a trace what a run has reached: states, transitions, and the states that faults met. */
+
+import type { TraceRecord } from '../../kernel/trace.ts';
+import { KIND } from '../../machine/kinds.ts';
+import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
+import { faultLasts } from '../../plugin/define.ts';
+import type { Registry } from '../../plugin/registry.ts';
+import type { Alterations, Struck } from './view/alterations.ts';
+
+/** The states before the first report of a process, and after its end. */
+export const STARTING = 'starting';
+export const ENDED = 'ended';
+
+export interface Reach {
+  /** Of the timeline, without the stage: `NameNode standby active`. */
+  readonly transitions: readonly (readonly [role: string, from: string, to: string])[];
+  /** Of the whole run. */
+  readonly states: readonly (readonly [role: string, state: string])[];
+  /** `kill: active NameNode`, `kill: beside a looking QuorumPeerMain`, `kill: active NameNode, in a pause`. */
+  readonly pairs: readonly string[];
+  /** The paths of the steps whose faults have struck. */
+  readonly struck: readonly string[];
+  /** The first event of each kind and role after each step. */
+  readonly moments: readonly Moment[];
+  /** What the selectors of the steps have found. */
+  readonly choices: readonly { step: string; selector: string; hosts: readonly string[] }[];
+}
+
+export interface Moment {
+  /** The path of the last step before it, other than a `wait`. */
+  readonly step: string;
+  readonly delayMs: number;
+  readonly host: string;
+  readonly role: string;
+  readonly event: string;
+  /** For a change of state. */
+  readonly state: string | undefined;
+}
+
+interface Daemon {
+  readonly host: string;
+  readonly role: string;
+  state: string;
+}
+
+interface Sources {
+  readonly cluster: ClusterPlan;
+  readonly registry: Registry;
+  readonly alterations: Alterations;
+}
+
+/** Whether {@link reachOf} needs events of this kind. */
+export function isReached(kind: string): boolean {
+  return !/^(terminal|workload|probe)\/|^process\/timed-out/.test(kind);
+}
+
+export function reachOf(trace: readonly TraceRecord[], sources: Sources): Reach {
+  const reader = new ReachReader(sources);
+  for (const record of trace) reader.hear(record);
+  return reader.reach;
+}
+
+class ReachReader {
+  private readonly daemons = new Map<string, Daemon>();
+  private readonly transitions = new Map<string, Reach['transitions'][number]>();
+  private readonly states = new Map<string, Reach['states'][number]>();
+  private readonly pairs = new Set<string>();
+  private readonly struck: string[] = [];
+  private readonly moments = new Map<string, Moment>();
+  private readonly choices: Reach['choices'][number][] = [];
+  private readonly inForce = new Map<string, Struck>();
+  /** Undefined during the stage. */
+  private step: { readonly path: string; readonly time: number } | undefined;
+
+  constructor(private readonly sources: Sources) {}
+
+  get reach(): Reach {
+    return {
+      transitions: [...this.transitions.values()],
+      states: [...this.states.values()],
+      pairs: [...this.pairs],
+      struck: this.struck,
+      moments: [...this.moments.values()],
+      choices: this.choices,
+    };
+  }
+
+  hear(record: TraceRecord): void {
+    const { kind, data, lane, pid, time } = record;
+    if (kind === 'timeline/step') {
+      const path = String(data.path);
+      if (!path.startsWith('0') && !String(data.title).startsWith('wait:'))
+        this.step = { path, time };
+    } else if (kind === 'timeline/resolved' && this.step) {
+      const hosts = data.hosts as readonly string[];
+      this.choices.push({ step: this.step.path, selector: String(data.selector), hosts });
+    } else if (kind === 'timeline/fault' || kind === KIND.fired) this.strikes(record);
+    else if (kind === 'timeline/healed') this.inForce.delete(String(data.id));
+    else if (kind === KIND.started) this.starts(record);
+    else {
+      const daemon = this.daemons.get(`${lane}/${pid}`);
+      if (daemon) this.tells(daemon, record);
+    }
+  }
+
+  private starts({ lane, pid, data }: TraceRecord): void {
+    const { registry, cluster } = this.sources;
+    const role = String(data.program);
+    const isService = registry.plugins.some(({ services }) => services?.includes(role));
+    if (!registry.roles.has(role) || isService) return;
+    const host = cluster.hosts[lane - 1]!.name;
+    this.daemons.set(`${lane}/${pid}`, { host, role, state: STARTING });
+  }
+
+  private tells(daemon: Daemon, { kind, data, lane, pid, time }: TraceRecord): void {
+    const { host, role, state: before } = daemon;
+    const state = kind === KIND.state ? String(data.state) : undefined;
+    const next = kind === KIND.exited ? ENDED : state;
+    if (next === before) return;
+    if (next === ENDED) this.daemons.delete(`${lane}/${pid}`);
+    if (next !== undefined) {
+      daemon.state = next;
+      this.states.set(`${role} ${next}`, [role, next]);
+      if (this.step) this.transitions.set(`${role} ${before} ${next}`, [role, before, next]);
+    }
+    if (!this.step || kind.startsWith('process/')) return;
+    const { path: step } = this.step;
+    const key = `${step} ${role} ${state ?? kind}`;
+    if (this.moments.has(key)) return;
+    const delayMs = (time - this.step.time) / 1_000;
+    this.moments.set(key, { step, delayMs, host, role, event: kind, state });
+  }
+
+  private strikes({ data }: TraceRecord): void {
+    const id = String(data.id);
+    const { alterations, registry } = this.sources;
+    const fault = alterations.struck.get(id);
+    if (!fault) return;
+    this.struck.push(fault.path);
+    for (const { host, role, state } of this.daemons.values()) {
+      const strikes = ({ hosts, programs }: Struck) =>
+        hosts.includes(host) && (programs.length === 0 || programs.includes(role));
+      const seeks = registry.roles.get(role)!.definition.standing?.[state] === 'seeks';
+      if (strikes(fault)) {
+        const others = [...this.inForce.values()]
+          .filter(strikes)
+          .map(({ name }) => `, in a ${name}`);
+        for (const other of ['', ...others])
+          this.pairs.add(`${fault.name}: ${state} ${role}${other}`);
+      } else if (seeks) this.pairs.add(`${fault.name}: beside a ${state} ${role}`);
+    }
+    if (faultLasts(registry.faults.get(fault.name)!.definition)) this.inForce.set(id, fault);
+  }
+}

@@ -1,0 +1,50 @@
+/** Why the real HDFS fails in some storms. clusters/explored has a scenario for each cause. */
+
+import type { ClusterPlan, KnownCause } from '../../core/plugin/index.ts';
+import { Changes } from '../hadoop-common/door.ts';
+import { hdfsKeys } from './keys/index.ts';
+
+export function causes(cluster: ClusterPlan): readonly KnownCause[] {
+  const changes = new Changes(cluster);
+  const fencing = changes.valueOf(hdfsKeys['dfs.ha.fencing.methods']) ?? '';
+  const alwaysFences = /shell\(\S*true\)/.test(fencing);
+  return [
+    {
+      name: 'no-spare-datanode',
+      when: /Failed to replace a bad datanode/,
+      fault: /./,
+      why: 'A client that appends replaces a lost DataNode of its pipeline, and fails if no other one is left.',
+      cure: 'Run more DataNodes than replicas, or let writers go on with fewer replicas.',
+      set: changes.to(
+        hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.best-effort'],
+        'true',
+      ),
+    },
+    {
+      name: 'fencing-needs-the-host',
+      when: /no NameNode is active|Unable to fence/,
+      fault: /power-off|partition/,
+      why: 'The standby takes over only after it has fenced the old NameNode, and `sshfence` cannot log in to a host that is off or cut off.',
+      cure: 'Add a fencing method that works without the host, such as a switch for its power. With `shell(/bin/true)`, the old NameNode may answer reads with old data.',
+      set: alwaysFences
+        ? []
+        : changes.to(hdfsKeys['dfs.ha.fencing.methods'], `${fencing}\nshell(/bin/true)`),
+    },
+    {
+      name: 'unsynced-replicas',
+      when: /\.lost|cannot check its data|is not served|stays/,
+      fault: /power-off/,
+      why: 'A DataNode acknowledges the end of a block before it is on disk. If all its replicas lose power within half a minute, the block is cut short.',
+      cure: 'Sync blocks when they are closed. Closing a file then waits for the disks.',
+      set: changes.to(hdfsKeys['dfs.datanode.synconclose'], 'true'),
+    },
+    {
+      name: 'stale-read',
+      when: /hdfs-ha\.stale-reads/,
+      fault: /./,
+      why: 'Fencing that always succeeds stops nothing. The JournalNodes reject the writes of the old NameNode, but until it writes, it answers reads with old data.',
+      cure: 'Use a fencing method that really ends the old NameNode, such as a switch for its power. With `sshfence` alone, there is no failover while its host cannot be reached.',
+      set: alwaysFences ? changes.to(hdfsKeys['dfs.ha.fencing.methods'], 'sshfence') : [],
+    },
+  ];
+}

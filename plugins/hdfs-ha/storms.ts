@@ -1,0 +1,66 @@
+/** HDFS in the storms of `quorate explore`. */
+
+import type { StormsDefinition } from '../../core/plugin/index.ts';
+import { Changes, decommissions, hostsOf } from '../hadoop-common/door.ts';
+import { causes } from './causes.ts';
+import { hdfsKeys } from './keys/index.ts';
+import { plannedNameservices } from './placement.ts';
+import { service } from './service.ts';
+
+const EXCLUDED = '/root/hdfs.exclude';
+
+export const storms: StormsDefinition = {
+  workloads(cluster) {
+    const append = { ...service.workload!(cluster), path: '/appended.log' };
+    const isBelow = ['ResourceManager', 'HMaster'].some(
+      (role) => hostsOf(cluster, role).length > 0,
+    );
+    if (isBelow) return { append: { ...append, files: 1, every: '4s' } };
+    return {
+      append: { ...append, files: 2, every: '2s' },
+      names: { workload: 'hdfs-ha/names', every: '2s' },
+      reads: { workload: 'hdfs-ha/reads', every: '1s' },
+    };
+  },
+  commands(cluster, client) {
+    const typed = (kind: string, line: string) => ({
+      kind,
+      step: { host: client, run: `${line} &` },
+    });
+    const failovers = plannedNameservices(cluster).flatMap(({ id, nameNodes }) =>
+      nameNodes.flatMap((from) =>
+        nameNodes
+          .filter((to) => to !== from)
+          .map((to) =>
+            typed('hdfs-failover', `hdfs haadmin -ns ${id} -failover ${from.id} ${to.id}`),
+          ),
+      ),
+    );
+    const masters = hostsOf(cluster, 'NameNode');
+    const own = new Changes(cluster).valueOf(hdfsKeys['dfs.hosts.exclude']);
+    const excluding = decommissions({
+      ...{ kind: 'hdfs-decommission', masters, refresh: 'hdfs dfsadmin -refreshNodes' },
+      // The operator's own list may have hosts that must stay on it.
+      workers: own || masters.length === 0 ? [] : hostsOf(cluster, 'DataNode'),
+      path: EXCLUDED,
+      conf: { 'hdfs-site.xml': { 'dfs.hosts.exclude': EXCLUDED } },
+    });
+    const roll = masters.length > 0 ? [typed('hdfs-roll-edits', 'hdfs dfsadmin -rollEdits')] : [];
+    return [...failovers, ...excluding, ...roll];
+  },
+  keys: () => [
+    {
+      'hdfs-site.xml': { 'dfs.ha.tail-edits.in-progress': true, 'dfs.ha.tail-edits.period': '1s' },
+    },
+    { 'hdfs-site.xml': { 'dfs.ha.log-roll.period': '20s', 'dfs.ha.tail-edits.period': '5s' } },
+    {
+      'hdfs-site.xml': {
+        'dfs.namenode.checkpoint.txns': 50,
+        'dfs.namenode.checkpoint.check.period': '5s',
+      },
+    },
+    { 'hdfs-site.xml': { 'dfs.namenode.heartbeat.recheck-interval': 10_000 } },
+    { 'core-site.xml': { 'ha.health-monitor.check-interval.ms': 10_000 } },
+  ],
+  causes,
+};

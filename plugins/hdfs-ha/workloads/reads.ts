@@ -1,0 +1,30 @@
+/** `hdfs-ha/reads`: a client that only reads, and so stays with a NameNode for as long as it answers. */
+
+import { defineWorkload, t } from '../../../core/plugin/index.ts';
+import { JavaException } from '../../hadoop-common/door.ts';
+import { DistributedFileSystem } from '../client/distributed-file-system.ts';
+import { logInWorkload } from './workload-login.ts';
+
+export const reads = defineWorkload({
+  summary: 'A client asks for the status of a path; `hdfs-ha.stale-reads` counts old answers',
+  options: {
+    path: t.path({ about: 'the file or directory', default: '/' }),
+    every: t.duration({ about: 'average time between two reads', positive: true, default: '1s' }),
+  },
+  example: { workload: 'hdfs-ha/reads', host: 'm3', every: '1s' },
+  async main(sys, { path, every }, operations) {
+    await logInWorkload(sys);
+    const fs = DistributedFileSystem.of(sys);
+    while (await operations.pause(every)) {
+      const operation = operations.begin(`stat ${path}`);
+      try {
+        await fs.status(path);
+        operation.acknowledged();
+      } catch (error) {
+        if (!(error instanceof JavaException)) throw error;
+        operation.failed(error.message);
+      }
+    }
+    operations.verified(0);
+  },
+});

@@ -1,0 +1,36 @@
+/** YARN in the storms of `quorate explore`. */
+
+import type { StormsDefinition } from '../../core/plugin/index.ts';
+import { Changes, decommissions, hostsOf } from '../hadoop-common/door.ts';
+import { yarnKeys } from './keys/index.ts';
+import { resourceManager } from './resourcemanager/role.ts';
+
+const EXCLUDED = '/root/yarn.exclude';
+const EXCLUDE_PATH = yarnKeys['yarn.resourcemanager.nodes.exclude-path'];
+
+export const storms: StormsDefinition = {
+  commands(cluster, client) {
+    const masters = cluster.hosts.filter(({ roles }) => roles.includes('ResourceManager'));
+    const failovers = (masters.length > 1 ? masters : []).map((host) => ({
+      kind: 'yarn-failover',
+      step: {
+        host: client,
+        run: `echo Y | yarn rmadmin -transitionToStandby --forcemanual ${resourceManager.id?.(host)} &`,
+      },
+    }));
+    const hasOwnList = Boolean(new Changes(cluster).valueOf(EXCLUDE_PATH));
+    const excluding = decommissions({
+      kind: 'yarn-decommission',
+      masters: masters.map(({ name }) => name),
+      workers: hasOwnList || masters.length === 0 ? [] : hostsOf(cluster, 'NodeManager'),
+      path: EXCLUDED,
+      conf: { 'yarn-site.xml': { [EXCLUDE_PATH.name]: EXCLUDED } },
+      refresh: 'yarn rmadmin -refreshNodes',
+    });
+    return [...failovers, ...excluding];
+  },
+  keys: () => [
+    { 'yarn-site.xml': { 'hadoop.zk.retry-interval-ms': 30_000 } },
+    { 'yarn-site.xml': { 'yarn.resourcemanager.connect.retry-interval.ms': 2_000 } },
+  ],
+};

@@ -1,0 +1,24 @@
+/** ZooKeeper in the storms of `quorate explore`. */
+
+import type { ClusterPlan, StormsDefinition } from '../../core/plugin/index.ts';
+
+/** Beside other systems, their daemons are the clients that matter. */
+function isAlone({ hosts }: ClusterPlan): boolean {
+  return hosts.every(({ roles }) => roles.every((role) => role === 'QuorumPeerMain'));
+}
+
+export const storms: StormsDefinition = {
+  workloads: (cluster) =>
+    isAlone(cluster)
+      ? {
+          counters: { workload: 'zookeeper/counters', clients: 3, every: '1s' },
+          sessions: { workload: 'zookeeper/sessions', every: '500ms' },
+        }
+      : {},
+  prepare: (cluster) => (isAlone(cluster) ? [{ fault: 'tell-contents' }] : []),
+  keys: () => [
+    { 'zoo.cfg': { snapCount: 50 } },
+    { 'zoo.cfg': { syncLimit: 2, initLimit: 5 } },
+    { 'zoo.cfg': { extendedTypesEnabled: true, enforceQuota: true } },
+  ],
+};
