@@ -47,6 +47,15 @@ export const events = {
     (event) => `gave ${event.container} to ${event.node}`,
     { teaches: 'little' },
   ),
+  'container-recovered': t.event(
+    {
+      container,
+      node: t.text({ about: 'the node id' }),
+      memory: t.long({ about: 'its memory, in MB' }),
+    },
+    (event) => `hears that ${event.container} runs on ${event.node}`,
+    { teaches: 'little' },
+  ),
   'container-completed': t.event(
     { container, exitStatus: t.int({ about: 'its exit code, or a negative reason' }) },
     (event) => `${event.container} ended with ${event.exitStatus}`,

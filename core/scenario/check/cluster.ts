@@ -190,12 +190,13 @@ function derivedFiles(
   return new Map(files);
 }
 
-/** The files that a host needs: those of plugins whose commands or roles it has. */
+/** The files that a host needs: those of plugins whose roles it has, or whose commands or workloads can run on any host. */
 function onHost(files: LayeredFiles, host: HostPlan, registry: Registry): LayeredFiles {
+  const anywhere = [...registry.commands.values(), ...registry.workloads.values()];
   const needed = [...files].filter(([name]) => {
     const plugin = registry.configurationFiles.get(name)?.plugin;
-    const hasCommands = [...registry.commands.values()].some((one) => one.plugin === plugin);
-    return hasCommands || host.roles.some((role) => registry.roles.get(role)?.plugin === plugin);
+    const isEverywhere = anywhere.some((one) => one.plugin === plugin);
+    return isEverywhere || host.roles.some((role) => registry.roles.get(role)?.plugin === plugin);
   });
   return new Map(needed);
 }

@@ -1,16 +1,20 @@
 /** Y8: the containers of a node fit on it, also after a failover. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
+import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
+
+/** Node -> container -> its memory. */
+type Nodes = Map<unknown, Map<unknown, number>>;
 
 export const withinCapacity = defineInvariant({
   summary: 'the containers of a node need no more memory than it has',
-  start: () => new Map<unknown, Map<unknown, number>>(),
+  start: (): Nodes => new Map(),
   on: {
-    'container-allocated'(nodes, { data }, fail) {
-      const { container, node, memory, capacity } = data;
-      const own = nodes.get(node) ?? new Map<unknown, number>();
-      nodes.set(node, own.set(container, Number(memory)));
-      const used = [...own.values()].reduce((sum, one) => sum + one, 0);
+    // What the last ResourceManager gave out may never have started. Nodes report what runs.
+    activated: (nodes) => nodes.clear(),
+    'container-recovered': add,
+    'container-allocated'(nodes, event, fail) {
+      const { node, capacity } = event.data;
+      const used = [...add(nodes, event).values()].reduce((sum, one) => sum + one, 0);
       if (used > Number(capacity))
         fail(`${node} has ${capacity} MB, and containers for ${used} MB`);
     },
@@ -19,3 +23,9 @@ export const withinCapacity = defineInvariant({
     },
   },
 });
+
+function add(nodes: Nodes, { data: { container, node, memory } }: TraceEvent) {
+  const own = nodes.get(node) ?? new Map<unknown, number>();
+  nodes.set(node, own.set(container, Number(memory)));
+  return own;
+}

@@ -15,6 +15,8 @@ type Protocol = Served<ContainerManagementProtocol>;
 
 export class ContainerManager implements Protocol {
   private readonly containers = new Map<string, NodeContainer>();
+  /** Ended ones that the ResourceManager knows of, but maybe not yet their ApplicationMaster. */
+  private readonly reported = new Map<string, NodeContainer>();
   /** Their users, by id. */
   private readonly applications = new Map<string, string>();
   private readonly localizer: Localizer;
@@ -104,12 +106,25 @@ export class ContainerManager implements Protocol {
     return [...this.applications.keys()];
   }
 
+  /** For a new ResourceManager, which tells their ApplicationMasters. */
+  get reportedStatuses(): readonly RegisteredContainer[] {
+    return [...this.reported.values()].map(({ status }) => status);
+  }
+
   /** The ResourceManager has heard of the end of these containers. */
-  forget(containerIds: readonly string[]): void {
+  markReported(containerIds: readonly string[]): void {
     for (const id of containerIds) {
+      const container = this.containers.get(id);
+      if (container && this.applications.has(container.applicationId))
+        this.reported.set(id, container);
       this.containers.delete(id);
       this.places.store?.remove(id);
     }
+  }
+
+  /** Their ApplicationMasters have heard of it too. */
+  forget(containerIds: readonly string[]): void {
+    for (const id of containerIds) this.reported.delete(id);
   }
 
   /** What a heartbeat asks for. */
@@ -121,6 +136,8 @@ export class ContainerManager implements Protocol {
     for (const applicationId of applicationIds) {
       const user = this.applications.get(applicationId);
       this.applications.delete(applicationId);
+      for (const [id, one] of this.reported)
+        if (one.applicationId === applicationId) this.reported.delete(id);
       const own = [...this.containers.values()].filter(
         (one) => one.applicationId === applicationId,
       );

@@ -42,7 +42,7 @@ export class NodeStatusUpdater {
   async register(): Promise<void> {
     const { log } = this.process;
     const { nodeId, resource } = this.node;
-    const containers = this.containers.statuses;
+    const containers = [...this.containers.statuses, ...this.containers.reportedStatuses];
     const known = containers.map(describe).join(', ');
     log.info(LOGGER, `Registering with RM using containers :[${known}]`);
     const { action, diagnostics } = await this.tracker.registerNodeManager({
@@ -84,7 +84,8 @@ export class NodeStatusUpdater {
       else {
         this.enter('registered');
         const ended = containers.filter(({ state }) => state === 'COMPLETE');
-        this.containers.forget(ended.map(({ containerId }) => containerId));
+        this.containers.markReported(ended.map(({ containerId }) => containerId));
+        this.containers.forget(answer.containersToForget ?? []);
         this.containers.clean(answer.containersToClean, answer.applicationsToClean);
         await this.loop.sleep(answer.nextIntervalMs);
       }

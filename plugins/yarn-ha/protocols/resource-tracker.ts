@@ -9,6 +9,8 @@ export interface Heartbeat {
   readonly diagnostics: string;
   readonly containersToClean: readonly string[];
   readonly applicationsToClean: readonly string[];
+  /** `containersToBeRemovedFromNM`: ended ones that their ApplicationMasters know of. */
+  readonly containersToForget?: readonly string[];
   readonly nextIntervalMs: number;
 }
 

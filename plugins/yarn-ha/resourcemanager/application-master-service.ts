@@ -44,6 +44,10 @@ export class ApplicationMasterService implements Served<ApplicationMasterProtoco
       throw new JavaException(YARN.notRegistered, message);
     }
     this.context.masters.heard(attemptId);
+    const { sent } = attempt.scheduled;
+    if (sent?.answer.responseId === responseId + 1) return sent.answer;
+    for (const { nodeId, status } of sent?.ended ?? [])
+      this.context.nodes.forget(nodeId, status.containerId);
     attempt.progress = progress;
     const { containerEnded, scheduler } = this.context;
     attempt.scheduled.ask(asks.map((ask) => ({ ...ask, resource: this.normalized(ask) })));
@@ -55,7 +59,7 @@ export class ApplicationMasterService implements Served<ApplicationMasterProtoco
       const status = { containerId, state: 'COMPLETE', exitStatus: EXIT.aborted } as const;
       containerEnded(live, { ...status, diagnostics });
     }
-    const { allocated, completed } = attempt.scheduled;
+    const { allocated, completed: ended } = attempt.scheduled;
     attempt.scheduled.allocated = [];
     attempt.scheduled.completed = [];
     for (const { containerId, nodeId } of allocated) {
@@ -63,7 +67,15 @@ export class ApplicationMasterService implements Served<ApplicationMasterProtoco
       if (live) scheduler.acquire(live);
       application.ranOn.add(nodeId);
     }
-    return { responseId: responseId + 1, allocated, completed, headroom: scheduler.headroom };
+    const completed = ended.map(({ status }) => status);
+    const answer = {
+      responseId: responseId + 1,
+      allocated,
+      completed,
+      headroom: scheduler.headroom,
+    };
+    attempt.scheduled.sent = { answer, ended };
+    return answer;
   };
 
   finishApplicationMaster: Served<ApplicationMasterProtocol>['finishApplicationMaster'] = (

@@ -149,7 +149,7 @@ export class Application implements AttemptOwner {
 
   attemptUnregistered(attempt: Attempt): void {
     this.life.on('ATTEMPT_UNREGISTERED', {
-      store: () => this.end('FINISHING', 'ATTEMPT_UNREGISTERED', complaintOf(attempt)),
+      store: () => this.end('FINISHING', 'ATTEMPT_UNREGISTERED', lastWordsOf(attempt)),
     });
   }
 
@@ -162,7 +162,7 @@ export class Application implements AttemptOwner {
       this.life.on('ATTEMPT_FAILED', { killed, retry: () => this.attemptFailed(attempt) });
     else {
       this.life.on('ATTEMPT_FINISHED', {
-        store: () => this.end('FINISHED', event, complaintOf(attempt)),
+        store: () => this.end('FINISHED', event, lastWordsOf(attempt)),
         finish: () => {
           this.move('FINISHED', event);
           this.cleanUp();
@@ -373,9 +373,9 @@ export class Application implements AttemptOwner {
   }
 }
 
-/** What an ApplicationMaster has said about a job that did not succeed. */
-function complaintOf({ final }: Attempt): string | undefined {
+/** What an ApplicationMaster has said at its end. Most say nothing of a success. */
+function lastWordsOf({ final }: Attempt): string | undefined {
   return final?.status === 'SUCCEEDED' || final?.status === 'UNDEFINED'
-    ? undefined
+    ? final.diagnostics || undefined
     : final?.diagnostics;
 }

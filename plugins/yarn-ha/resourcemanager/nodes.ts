@@ -16,6 +16,7 @@ export class RMNode {
   responseId = 0;
   containersToClean: string[] = [];
   applicationsToClean: string[] = [];
+  containersToForget: string[] = [];
 
   constructor(
     readonly nodeId: string,
@@ -78,6 +79,11 @@ export class Nodes {
   /** Has a container stopped by its node. */
   clean(nodeId: string, containerId: string): void {
     this.active(nodeId)?.containersToClean.push(containerId);
+  }
+
+  /** Tells a node that the ApplicationMaster has heard of the end of a container. */
+  forget(nodeId: string, containerId: string): void {
+    this.active(nodeId)?.containersToForget.push(containerId);
   }
 
   cleanApplication(nodeId: string, applicationId: string): void {

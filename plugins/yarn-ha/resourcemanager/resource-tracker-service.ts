@@ -121,6 +121,10 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
     const { attemptId } = attempt;
     const live = { container, attemptId, startTime: creationTime, state: 'RUNNING' } as const;
     application.ranOn.add(node.nodeId);
+    if (status.state === 'RUNNING') {
+      const found = { container: containerId, node: node.nodeId, memory: resource.memoryMb };
+      process.sys.observe('yarn-ha/container-recovered', found);
+    }
     if (mutant(process.sys, 'ignore-recovered')) return;
     scheduler.recover(scheduled, attempt.scheduled, { ...live });
     if (status.state === 'COMPLETE') this.ended(status);
@@ -162,6 +166,7 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
     const scheduled = node.state === 'RUNNING' ? scheduler.nodes.get(nodeId) : undefined;
     if (scheduled && this.settings.isReady()) scheduler.allocateOn(scheduled);
     const { containersToClean, applicationsToClean } = node;
+    const containersToForget = node.containersToForget.splice(0);
     node.containersToClean = [];
     node.applicationsToClean = [];
     return {
@@ -170,6 +175,7 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
       diagnostics: '',
       containersToClean,
       applicationsToClean,
+      ...(containersToForget.length > 0 && { containersToForget }),
       nextIntervalMs,
     };
   };

@@ -1,6 +1,6 @@
 /** `FiCaSchedulerApp`: the requests and containers of one application attempt. */
 
-import type { ResourceRequest } from '../../protocols/application-master-protocol.ts';
+import type { Allocation, ResourceRequest } from '../../protocols/application-master-protocol.ts';
 import type { Container, ContainerStatus } from '../../records/container.ts';
 import { containerIdText, parseAttemptId } from '../../records/ids.ts';
 import type { Resource } from '../../records/resource.ts';
@@ -13,11 +13,18 @@ export interface Wanted {
   readonly resource: Resource;
 }
 
+interface Ended {
+  readonly nodeId: string;
+  readonly status: ContainerStatus;
+}
+
 export class SchedulerAttempt {
   readonly containers = new Map<string, LiveContainer>();
   /** For the next answer to the ApplicationMaster. */
   allocated: Container[] = [];
-  completed: ContainerStatus[] = [];
+  completed: Ended[] = [];
+  /** The last answer, which may have been lost. */
+  sent: { readonly answer: Allocation; readonly ended: readonly Ended[] } | undefined;
   /** Whether its queue lets it run; until then it gets no container. */
   isActive = false;
   /** Whether the next container is the one of its ApplicationMaster. */

@@ -280,7 +280,7 @@ export class Scheduler {
 
   /** Hands the end of a container to its ApplicationMaster. */
   report(live: LiveContainer, status: ContainerStatus): void {
-    this.attempts.get(live.attemptId)?.completed.push(status);
+    this.attempts.get(live.attemptId)?.completed.push({ nodeId: live.container.nodeId, status });
   }
 
   containerOf(containerId: string): LiveContainer | undefined {
