@@ -33,6 +33,10 @@ export class Complaints {
     this.byFile.set(file, [...known, [time, text.trimEnd()] as const].slice(-MOST_KEPT));
   }
 
+  get all(): readonly Complaint[] {
+    return [...this.byFile.values()].flat();
+  }
+
   in(file: string | undefined): readonly Complaint[] {
     return this.byFile.get(file ?? '') ?? [];
   }

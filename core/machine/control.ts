@@ -83,7 +83,8 @@ export type HostProbe =
   /** The names in a directory; those of directories end with `/`. */
   | { readonly kind: 'names'; readonly path: string }
   | { readonly kind: 'log'; readonly program: string }
-  | { readonly kind: 'complaints'; readonly program: string };
+  | { readonly kind: 'complaints'; readonly program: string }
+  | { readonly kind: 'all-complaints' };
 
 /** Runs `actions` before or after the nth matching call or event on this host. */
 export interface Trap {

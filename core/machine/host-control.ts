@@ -104,6 +104,7 @@ export class HostControl {
   /** Reads the state of the host between events, without an event. */
   answer(probe: HostProbe): PlainValue {
     const { powered, table } = this.machine;
+    if (probe.kind === 'all-complaints') return this.machine.complaints.all;
     if (!powered && probe.kind !== 'complaints') return null;
     if (probe.kind === 'file') return this.fileAnswer(probe.path);
     if (probe.kind === 'names') return this.namesIn(probe.path);

@@ -34,14 +34,16 @@ export interface OperatorCommand {
 }
 
 /**
- * A failed storm has this cause if `when` and `fault` match, and if it no longer fails so with the keys of
- * `set`, or, without any, without the faults that match.
+ * A failed storm has this cause if `when`, `logged` and `fault` match, and if it no longer fails so with the
+ * keys of `set`, or, without any, without the faults that match.
  */
 export interface KnownCause {
   /** Findings have it after the name of the plugin: `hdfs-ha/stale-read`. */
   readonly name: string;
   /** Matches the title and the explanation of the failure. */
   readonly when: RegExp;
+  /** Matches one of the last 20 warnings and errors in the log of any daemon or client. */
+  readonly logged?: RegExp;
   /** Matches a step of the storm, written on one line. */
   readonly fault: RegExp;
   /** What happens, in one or two sentences. */

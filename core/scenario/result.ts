@@ -34,6 +34,8 @@ export interface ScenarioResult {
   readonly vacuous: readonly VacuousCheck[];
   /** Where the real software may not do as this run did, earliest first. Absent if nowhere. */
   readonly caveats?: readonly CaveatResult[];
+  /** Only of a storm that failed: the last warnings and errors of all logs. */
+  readonly warnings?: readonly string[];
   readonly workloads: readonly WorkloadResult[];
   /** Measures of plugins: `zookeeper.without-leader`. */
   readonly measures: Readonly<Record<string, MeasureResult>>;

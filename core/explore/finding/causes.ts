@@ -17,7 +17,9 @@ export async function diagnose(trial: Trial, trials: Trials): Promise<Diagnosis[
   if (!symptom) return [];
   const text = [symptom.title, ...reasonsOf(result.failure!)].join('\n');
   for (const cause of trials.subjects[storm.subject]!.causes) {
-    const cured = cause.when.test(text) && withCure(storm, cause);
+    const { when, logged } = cause;
+    const isLogged = !logged || result.warnings?.some((warning) => logged.test(warning));
+    const cured = isLogged && when.test(text) && withCure(storm, cause);
     const after = cured && (await trials.attempt(cured));
     if (after && !isSame(after.symptom, symptom))
       return after.result.interrupted ? [] : [{ trial, cause }, ...(await diagnose(after, trials))];

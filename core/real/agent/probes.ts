@@ -54,7 +54,7 @@ export class Probes {
   private answer(id: number, watch: Watch): PlainValue | undefined {
     const { probe } = watch;
     if (probe.kind === 'file') return fileAnswer(probe.path);
-    if (probe.kind === 'names') return null;
+    if (probe.kind === 'names' || probe.kind === 'all-complaints') return null;
     const { pid, log } = this.find(probe.program);
     if (probe.kind !== 'view') return log === undefined ? null : fileAnswer(log);
     if (pid === undefined) return null;

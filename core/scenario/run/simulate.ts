@@ -20,6 +20,7 @@ import { unseen } from './checks/last-demands.ts';
 import { type Judgement, judge } from './checks/must-fail.ts';
 import { Director } from './director.ts';
 import { explain } from './failure/failure.ts';
+import { lastWarnings } from './failure/log-quote.ts';
 import { RunInspector } from './live/run-inspector.ts';
 import { clientPorts, type Outside, Serving, webPorts } from './live/serving.ts';
 import { Visit } from './live/visit.ts';
@@ -123,6 +124,10 @@ export async function simulate(
       interrupted,
       vacuous: broke ? [] : [...director.monitors.vacuous, ...silent()],
       ...caveatsOf(outcome.log.asides(outcome.end), names),
+      ...(broke &&
+        options.keepReach && {
+          warnings: await lastWarnings(coordinator, scenario.cluster.hosts, outcome.end),
+        }),
       wallTimeMs: performance.now() - startedAt,
     });
     return { result, past };
@@ -241,7 +246,7 @@ function summarize(
   director: Director,
   outcome: RunOutcome,
   { failure, brokeAsTold }: Judgement,
-  more: Pick<ScenarioResult, 'interrupted' | 'vacuous' | 'caveats' | 'wallTimeMs'>,
+  more: Pick<ScenarioResult, 'interrupted' | 'vacuous' | 'caveats' | 'warnings' | 'wallTimeMs'>,
 ): ScenarioResult {
   return {
     ...blankResult(scenario, options),

@@ -1,8 +1,8 @@
-/** Quotes the log of a process if no event explains a failure. */
+/** Quotes logs: that of a process if no event explains a failure, and all of them for known causes. */
 
 import type { Coordinator } from '../../../kernel/coordinator.ts';
 import type { Complaint } from '../../../machine/complaints.ts';
-import { encodeControl } from '../../../machine/control.ts';
+import { encodeControl, type HostProbe } from '../../../machine/control.ts';
 import { KIND } from '../../../machine/kinds.ts';
 import type { LogQuote } from '../../result.ts';
 
@@ -24,11 +24,7 @@ export async function quoteLog(
   let last: { readonly witness: Witness; readonly complaints: readonly Complaint[] } | undefined;
   for (const witness of witnesses) {
     const { lane, program, since } = witness;
-    const probe = { kind: 'complaints', program } as const;
-    const question = encodeControl({ verb: 'probe', id: 0, probe, watch: false });
-    const records = await coordinator.ask(lane, question);
-    const answer = records.findLast(({ kind, data }) => kind === KIND.answered && data.id === 0);
-    const complaints = ((answer?.data.answer ?? []) as unknown as readonly Complaint[]).filter(
+    const complaints = (await ask(coordinator, lane, { kind: 'complaints', program })).filter(
       ([time]) => time >= since && time < end,
     );
     const [time = -1] = complaints.at(-1) ?? [];
@@ -37,4 +33,23 @@ export async function quoteLog(
   if (!last) return undefined;
   const lines = last.complaints.flatMap(([, text]) => text.split('\n')).slice(-MOST_LINES);
   return { host: names[last.witness.lane]!, process: last.witness.program, lines };
+}
+
+/** The last warnings and errors of each log on these hosts. */
+export async function lastWarnings(
+  coordinator: Coordinator,
+  hosts: readonly { readonly index: number }[],
+  end: number,
+): Promise<string[]> {
+  const all: Complaint[] = [];
+  for (const { index } of hosts)
+    all.push(...(await ask(coordinator, index, { kind: 'all-complaints' })));
+  return all.flatMap(([time, text]) => (time < end ? text : []));
+}
+
+async function ask(coordinator: Coordinator, lane: number, probe: HostProbe) {
+  const question = encodeControl({ verb: 'probe', id: 0, probe, watch: false });
+  const records = await coordinator.ask(lane, question);
+  const answer = records.findLast(({ kind, data }) => kind === KIND.answered && data.id === 0);
+  return (answer?.data.answer ?? []) as unknown as readonly Complaint[];
 }
