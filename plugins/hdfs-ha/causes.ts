@@ -1,7 +1,7 @@
 /** Why the real HDFS fails in some storms. clusters/explored has a scenario for each cause. */
 
 import type { ClusterPlan, KnownCause } from '../../core/plugin/index.ts';
-import { Changes } from '../hadoop-common/door.ts';
+import { Changes, commonKeys } from '../hadoop-common/door.ts';
 import { hdfsKeys } from './keys/index.ts';
 
 export function causes(cluster: ClusterPlan): readonly KnownCause[] {
@@ -21,6 +21,14 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
       ),
     },
     {
+      name: 'calls-without-limit',
+      when: /ipc\.client\.rpc-timeout\.ms/,
+      fault: /pause|partition|power-off|is: hung/,
+      why: 'A call has no time limit by default. A client whose NameNode hangs waits for its answer, although the other NameNode has taken over.',
+      cure: 'Limit the time of a call. A slower one is given up and sent again.',
+      set: changes.atMost(commonKeys['ipc.client.rpc-timeout.ms'], 60_000),
+    },
+    {
       name: 'fencing-needs-the-host',
       when: /no NameNode is active|Unable to fence/,
       fault: /power-off|partition/,
@@ -37,6 +45,14 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
       why: 'A DataNode acknowledges the end of a block before it is on disk. If all its replicas lose power within half a minute, the block is cut short.',
       cure: 'Sync blocks when they are closed. Closing a file then waits for the disks.',
       set: changes.to(hdfsKeys['dfs.datanode.synconclose'], 'true'),
+    },
+    {
+      name: 'safe-mode-after-full-disk',
+      when: /./,
+      logged: /Resources are low on NN/,
+      fault: /is: full/,
+      why: 'A NameNode enters safe mode when its disk is nearly full, and stays there when space is free again.',
+      cure: 'Free the space, then run `hdfs dfsadmin -safemode leave`. Give the NameNode a disk of its own.',
     },
     {
       name: 'stale-read',

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+# For `quorate explore`: the cluster of the book, with the cures that cost little. The other known
+# causes are accepted. This folder has a scenario for each of them.
+name: HDFS for storms
+cluster:
+  extends: ../ha-hdfs/cluster.yaml
+  conf:
+    core-site.xml: { ipc.client.rpc-timeout.ms: 60000 }
+    hdfs-site.xml:
+      dfs.client.block.write.replace-datanode-on-failure.best-effort: true
+      dfs.datanode.synconclose: true
+timeline: []
+nemesis:
+  accept:
+    - { cause: hdfs-ha/stale-read, because: no fencing method works without the host }
+    - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
