@@ -33,10 +33,11 @@ test('a node whose clock is ahead by more than the life of a token starts no con
 
 describe('the virtual memory of a container', () => {
   const LARGE = '-Dmapreduce.map.java.opts=-Xmx5g';
+  const CHECKED = { 'yarn.nodemanager.resource.memory.enforced': false };
   const SMALL = '-Dmapreduce.map.memory.mb=1024';
 
   test('limits the heap of tasks and of the ApplicationMaster', () =>
-    check('one-host', {}, [
+    check('one-host', { 'yarn-site.xml': CHECKED }, [
       failing(
         `${PI} ${LARGE} ${SMALL} 1 1`,
         "beyond the 'VIRTUAL' memory limit",
@@ -47,12 +48,16 @@ describe('the virtual memory of a container', () => {
     ]));
 
   test('grows with the heap if the memory is not set', () =>
-    check('one-host', {}, [{ host: 'm1', run: `${PI} -Dmapreduce.map.java.opts=-Xmx4g 1 1` }]));
+    check('one-host', { 'yarn-site.xml': CHECKED }, [
+      { host: 'm1', run: `${PI} -Dmapreduce.map.java.opts=-Xmx4g 1 1` },
+    ]));
 
   test('is not checked if the NodeManager says so', () =>
-    check('one-host', { 'yarn-site.xml': { 'yarn.nodemanager.vmem-check-enabled': false } }, [
-      { host: 'm1', run: `${PI} ${LARGE} ${SMALL} 1 1` },
-    ]));
+    check(
+      'one-host',
+      { 'yarn-site.xml': { ...CHECKED, 'yarn.nodemanager.vmem-check-enabled': false } },
+      [{ host: 'm1', run: `${PI} ${LARGE} ${SMALL} 1 1` }],
+    ));
 });
 
 test('a job keeps its tags through a failover, and counts for the queues above its own', () =>

@@ -76,6 +76,10 @@ export const nodeManagerKeys = hadoopKeys('yarn-site.xml', {
     0,
     'how much space must be free',
   ),
+  'yarn.nodemanager.resource.memory.enforced': bool(
+    true,
+    'whether limits of memory are left to cgroups, which are not modelled; only with `false` does the NodeManager check them',
+  ),
   'yarn.nodemanager.vmem-check-enabled': bool(
     true,
     'whether a container is killed whose JVM reserves more virtual memory than it may',

@@ -3,6 +3,7 @@
 import { type Child, SystemError } from '../../../core/plugin/index.ts';
 import { type HadoopProcess, ioException } from '../../hadoop-common/door.ts';
 import { yarnKeys } from '../keys/index.ts';
+import { Lifecycle, type StateOf, table } from '../lifecycle.ts';
 import type { LaunchContext } from '../records/application.ts';
 import { type Container, EXIT, type RegisteredContainer } from '../records/container.ts';
 import { applicationIdText, parseContainerId } from '../records/ids.ts';
@@ -20,17 +21,20 @@ const MOST_LINES_BYTES = 4_096;
 const LOST = 154;
 const LOOK_AGAIN_MS = 1_000;
 
-type State =
-  | 'NEW'
-  | 'LOCALIZING'
-  | 'SCHEDULED'
-  | 'RUNNING'
-  | 'EXITED_WITH_SUCCESS'
-  | 'EXITED_WITH_FAILURE'
-  | 'LOCALIZATION_FAILED'
-  | 'KILLING'
-  | 'CONTAINER_CLEANEDUP_AFTER_KILL'
-  | 'DONE';
+// biome-ignore format: a table
+const TABLE = table(
+  [['NEW', 'LOCALIZING'], ['SCHEDULED', 'RUNNING'], ['KILLING'], ['EXITED_WITH_SUCCESS', 'EXITED_WITH_FAILURE', 'LOCALIZATION_FAILED', 'CONTAINER_CLEANEDUP_AFTER_KILL', 'DONE']],
+  {
+    //                no process  running   KILLING    over
+    LOCALIZED:       ['launch',   '-',      '-',       '-'],
+    RESOURCE_FAILED: ['fail',     '-',      '-',       '-'],
+    KILL:            ['abandon',  'signal', '-',       '-'],
+    OVER_LIMIT:      ['-',        'kill',   '-',       '-'],
+    EXITED:          ['-',        'end',    'cleanUp', '-'],
+  },
+);
+
+type State = StateOf<typeof TABLE>;
 
 /** How it ended, by its last state. */
 const ENDS: Partial<Record<State, 'completed' | 'failed'>> = {
@@ -53,10 +57,12 @@ export class NodeContainer {
   readonly applicationId: string;
   end: 'completed' | 'failed' | 'killed' = 'killed';
   private createdAt: number;
-  private state: State = 'NEW';
+  private readonly life = new Lifecycle(TABLE, 'NEW');
   private child: Pick<Child, 'pid'> | undefined;
   /** Resolves when the process has ended. */
   private gone: Promise<unknown> = Promise.resolve();
+  /** Resolves when a kill has run its course. */
+  private killed: Promise<void> = Promise.resolve();
   private exitStatus: number = EXIT.invalid;
   private diagnostics = '';
 
@@ -72,7 +78,7 @@ export class NodeContainer {
   }
 
   get isDone(): boolean {
-    return this.state === 'DONE';
+    return this.life.state === 'DONE';
   }
 
   get isRunning(): boolean {
@@ -98,12 +104,20 @@ export class NodeContainer {
     try {
       await localizer.localize(this.folder, this.launch.localResources, this.user);
     } catch (error) {
-      this.say(ioException(error).text);
-      this.exitStatus = EXIT.invalid;
-      this.move('LOCALIZATION_FAILED');
-      return this.move('DONE');
+      const why = ioException(error).text;
+      return this.life.on('RESOURCE_FAILED', {
+        fail: () => {
+          this.say(why);
+          this.finish('LOCALIZATION_FAILED');
+        },
+      });
     }
-    if (this.state !== 'LOCALIZING') return this.move('DONE');
+    let running: Promise<void> | undefined;
+    this.life.on('LOCALIZED', { launch: () => (running = this.runProcess()) });
+    await running;
+  }
+
+  private async runProcess(): Promise<void> {
     this.move('SCHEDULED');
     const child = this.start();
     this.child = child;
@@ -124,12 +138,15 @@ export class NodeContainer {
     const overrun = overrunOf(conf, this.launch.command, this.container.resource);
     if (!overrun) return;
     await sys.sleep(overrun.afterMs);
-    if (this.state !== 'RUNNING') return;
     const text = `Container [pid=${pid},containerID=${this.container.containerId}] ${overrun.text}`;
-    log.warn('monitor.ContainersMonitorImpl', text);
-    this.say(text);
-    this.exitStatus = EXIT.beyondVirtualMemory;
-    await this.stop();
+    this.life.on('OVER_LIMIT', {
+      kill: () => {
+        log.warn('monitor.ContainersMonitorImpl', text);
+        this.say(text);
+        this.exitStatus = EXIT.beyondVirtualMemory;
+        return this.stop();
+      },
+    });
   }
 
   /** `RecoveredContainerLaunch`: an earlier NodeManager has started the process. */
@@ -158,29 +175,45 @@ export class NodeContainer {
   private ended(code: number): void {
     const { log } = this.process;
     const { containerId } = this.container;
-    if (this.state === 'KILLING') {
-      log.warn(
-        'nodemanager.DefaultContainerExecutor',
-        `Exit code from container ${containerId} is : ${code}`,
-      );
-      this.explain(code);
-      this.move('CONTAINER_CLEANEDUP_AFTER_KILL');
-    } else if (code === 0) {
-      log.info('launcher.ContainerLaunch', `Container ${containerId} succeeded `);
-      this.move('EXITED_WITH_SUCCESS');
-    } else {
-      this.explain(code);
-      this.move('EXITED_WITH_FAILURE');
-    }
-    this.move('DONE');
+    this.life.on('EXITED', {
+      cleanUp: () => {
+        const text = `Exit code from container ${containerId} is : ${code}`;
+        log.warn('nodemanager.DefaultContainerExecutor', text);
+        this.explain(code);
+        this.finish('CONTAINER_CLEANEDUP_AFTER_KILL');
+      },
+      end: () => {
+        if (code === 0) log.info('launcher.ContainerLaunch', `Container ${containerId} succeeded `);
+        else this.explain(code);
+        this.finish(code === 0 ? 'EXITED_WITH_SUCCESS' : 'EXITED_WITH_FAILURE');
+      },
+    });
+  }
+
+  /** Resolves when the process has got its last signal, also if an earlier call sends it. */
+  stop(why: 'asked' | 'resync' | 'shutdown' = 'asked'): Promise<void> {
+    const begin = () => {
+      this.move('KILLING');
+      const container = this.container.containerId;
+      this.process.sys.observe('yarn-ha/container-stopped', { container, why });
+    };
+    this.life.on('KILL', {
+      // Its files may never arrive.
+      abandon: () => {
+        begin();
+        this.finish('CONTAINER_CLEANEDUP_AFTER_KILL');
+      },
+      signal: () => {
+        begin();
+        this.killed = this.signal();
+      },
+    });
+    return this.killed;
   }
 
   /** SIGTERM, and SIGKILL a little later. */
-  async stop(why: 'asked' | 'resync' | 'shutdown' = 'asked'): Promise<void> {
-    if (this.isDone || this.state === 'KILLING') return;
+  private async signal(): Promise<void> {
     const { conf, sys } = this.process;
-    this.move('KILLING');
-    sys.observe('yarn-ha/container-stopped', { container: this.container.containerId, why });
     const { child } = this;
     if (!child) return;
     const alive = () => sys.processes().filter(({ pid, ppid }) => [pid, ppid].includes(child.pid));
@@ -291,12 +324,17 @@ export class NodeContainer {
     this.diagnostics += `[${time}]${text}\n`;
   }
 
+  private finish(last: State): void {
+    this.end = ENDS[last] ?? 'killed';
+    this.move(last);
+    this.move('DONE');
+  }
+
   private move(to: State): void {
     const { containerId } = this.container;
-    const text = `Container ${containerId} transitioned from ${this.state} to ${to}`;
+    const text = `Container ${containerId} transitioned from ${this.life.state} to ${to}`;
     this.process.log.info(LOGGER, text);
-    if (to === 'DONE') this.end = ENDS[this.state] ?? 'killed';
-    this.state = to;
+    this.life.state = to;
   }
 }
 

@@ -32,8 +32,7 @@ export function overrunOf(
   { memoryMb }: Resource,
 ): { readonly afterMs: number; readonly text: string } | undefined {
   const heapMb = heapMbIn(command);
-  if (heapMb === undefined || !conf.read(yarnKeys['yarn.nodemanager.vmem-check-enabled']))
-    return undefined;
+  if (heapMb === undefined || !isChecked(conf)) return undefined;
   const usedMb = RESERVED.reduce(
     (sum, [mb, option]) => (option.test(command) ? sum : sum + mb),
     heapMb,
@@ -45,4 +44,10 @@ export function overrunOf(
     afterMs: usedMb > 2 * limitMb ? FIRST_LOOK_MS : SECOND_LOOK_MS,
     text: `is running ${Math.round((usedMb - limitMb) * MEGABYTE)}B beyond the 'VIRTUAL' memory limit. Current usage: 0B of ${size(memoryMb)} physical memory used; ${size(usedMb)} of ${size(limitMb)} virtual memory used. Killing container.`,
   };
+}
+
+/** 3.3.6 leaves memory to cgroups by default, also on a node that has none. */
+function isChecked(conf: Configuration): boolean {
+  const isLeftToCgroups = conf.read(yarnKeys['yarn.nodemanager.resource.memory.enforced']);
+  return !isLeftToCgroups && conf.read(yarnKeys['yarn.nodemanager.vmem-check-enabled']);
 }

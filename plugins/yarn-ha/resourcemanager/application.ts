@@ -2,13 +2,13 @@
 
 import { JavaException } from '../../hadoop-common/door.ts';
 import { yarnKeys } from '../keys/index.ts';
+import type { StateOf } from '../lifecycle.ts';
+import { Lifecycle, table } from '../lifecycle.ts';
 import { mutant } from '../mutants.ts';
 import type { ApplicationReport, ApplicationState, Submission } from '../records/application.ts';
 import { parseAttemptId } from '../records/ids.ts';
 import { timeText } from '../web/times.ts';
 import { Attempt, type AttemptOwner } from './attempt.ts';
-import type { StateOf } from './lifecycle.ts';
-import { Lifecycle, table } from './lifecycle.ts';
 import type { Recovered } from './recovery/state-store.ts';
 import type { StoredApplication } from './recovery/stored-records.ts';
 import type { RMContext } from './rm-context.ts';

@@ -1,11 +1,11 @@
 /** One try to run an application, from its container to its final state. */
 
 import { JavaException } from '../../hadoop-common/door.ts';
+import type { StateOf } from '../lifecycle.ts';
+import { Lifecycle, table } from '../lifecycle.ts';
 import type { AttemptReport, FinalStatus, Submission } from '../records/application.ts';
 import { type Container, type ContainerStatus, EXIT } from '../records/container.ts';
 import { attemptIdText, parseApplicationId } from '../records/ids.ts';
-import type { StateOf } from './lifecycle.ts';
-import { Lifecycle, table } from './lifecycle.ts';
 import { launchMaster } from './master-launcher.ts';
 import type { StoredAttempt } from './recovery/stored-records.ts';
 import type { RMContext } from './rm-context.ts';
