@@ -29,7 +29,10 @@ test('a new block is on the writer, in two racks, and in no rack with all its re
     const request = { replicas: each.replicas, writer: '10.0.0.0', blockSize: 1 };
     const random = new RandomStream(each.seed, 'placement');
     const more = { excluded: new Set<string>(), chosen: [] };
-    const targets = chooseTargets(nodes, random, { ...request, ...more }).map(({ node }) => node);
+    const targets = chooseTargets({ writable: nodes, preferred: nodes }, random, {
+      ...request,
+      ...more,
+    }).map(({ node }) => node);
     expect(new Set(targets).size).toBe(targets.length);
     expect(targets[0]).toBe(nodes[0]);
     const used = new Set(targets.map(({ rack }) => rack)).size;
@@ -57,7 +60,9 @@ test('internal blocks of a group are spread evenly over the racks that have room
     const request = { writer: '10.0.0.0', blockSize: 1, excluded: new Set<string>(), chosen: [] };
     const random = new RandomStream(seed, 'placement');
     const group = { ...request, replicas: 5, siblings: [] };
-    const targets = chooseTargets(nodes, random, group).map(({ node }) => node);
+    const targets = chooseTargets({ writable: nodes, preferred: nodes }, random, group).map(
+      ({ node }) => node,
+    );
     expect(new Set(targets).size).toBe(5);
     const isIn = (rack: string) => (node: DatanodeDescriptor) => node.rack === rack;
     const counts = targets.map(({ rack }) => targets.filter(isIn(rack)).length);

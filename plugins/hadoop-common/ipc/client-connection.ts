@@ -205,7 +205,8 @@ export class ClientConnection {
   private timedOut(readTimeout: number): void {
     const channel = channelText(this.sys, this.id.address, this.socket?.local.port ?? 0);
     const waited = `${readTimeout} millis timeout while waiting for channel to be ready for read`;
-    this.fail({ javaClass: JAVA.socketTimeout, message: `${waited}. ch : ${channel}` });
+    const cause = { javaClass: JAVA.socketTimeout, message: `${waited}. ch : ${channel}` };
+    this.fail(cause, this.isOpen && this.id.outlivesTimeouts);
   }
 
   private received(bytes: Uint8Array): void {
@@ -269,15 +270,16 @@ export class ClientConnection {
     this.saslReply = undefined;
   }
 
-  private fail(cause: Cause): void {
-    this.failWith(wrapException(this.sys, this.id.address, cause));
+  private fail(cause: Cause, staysOpen = false): void {
+    this.failWith(wrapException(this.sys, this.id.address, cause), staysOpen);
   }
 
-  private failWith(error: JavaException): void {
+  private failWith(error: JavaException, staysOpen = false): void {
     if (this.isGone) return;
     const calls = [...this.calls.values()];
     this.calls.clear();
-    this.forget();
+    if (staysOpen) this.rest();
+    else this.forget();
     for (const { reject } of calls) reject(error);
   }
 

@@ -14,6 +14,8 @@ export interface ProxyOptions {
   readonly connectRetries?: number;
   readonly connectRetriesOnTimeouts?: number;
   readonly retryIntervalMs?: number;
+  /** A time-out ends only the calls, so that the next one waits on the same connection. */
+  readonly outlivesTimeouts?: boolean;
   /** With Kerberos: whom the client expects, as `rm/_HOST@LAB`. Undefined: anybody. */
   readonly serverPrincipal?: string;
 }
@@ -41,6 +43,7 @@ export function connectionId(
     protocol,
     rpcTimeoutMs: options.rpcTimeoutMs ?? conf.read(commonKeys['ipc.client.rpc-timeout.ms']),
     rpcTimeoutKey: options.rpcTimeoutKey ?? 'ipc.client.rpc-timeout.ms',
+    outlivesTimeouts: options.outlivesTimeouts ?? false,
     connectTimeoutMs:
       options.connectTimeoutMs ?? conf.read(commonKeys['ipc.client.connect.timeout']),
     connectTimeoutKey: options.connectTimeoutKey ?? 'ipc.client.connect.timeout',

@@ -30,7 +30,7 @@ const UNREACHABLE: readonly string[] = [
   JAVA.unknownHost,
 ];
 
-/** HBase has its own RPC: it tries to connect once, whatever Hadoop's keys say. */
+/** HBase has its own RPC: it tries to connect once, and keeps a connection on which a call timed out. */
 export function proxyOptions(conf: Configuration): ProxyOptions {
   const connect = hbaseKeys['hbase.ipc.client.socket.timeout.connect'];
   return {
@@ -38,6 +38,7 @@ export function proxyOptions(conf: Configuration): ProxyOptions {
     rpcTimeoutKey: 'hbase.rpc.timeout',
     connectTimeoutMs: conf.read(connect),
     connectTimeoutKey: connect.name,
+    outlivesTimeouts: true,
     connectRetries: 0,
     connectRetriesOnTimeouts: 0,
   };

@@ -53,15 +53,29 @@ export class EditLog {
   private async open(): Promise<void> {
     const old = this.file;
     this.path = this.nextPath();
-    this.file = await this.fs.create(this.path);
+    const file = await this.fs.create(this.path);
+    // The real roller replaces a log that has lost a replica, and does not wait for the next edit.
+    file.onBroken?.(({ message }) => {
+      if (
+        this.file === file &&
+        !this.isWriting &&
+        message.includes('Failed to replace a bad datanode')
+      )
+        void this.enqueue('\n');
+    });
+    this.file = file;
     this.bytes = 0;
     await old?.close().catch(ignoreJava);
   }
 
   /** Resolves when the entry is on the DataNodes. Never resolves after {@link failed}. */
   append(entry: unknown): Promise<void> {
+    return this.enqueue(`${JSON.stringify(entry)}\n`);
+  }
+
+  private enqueue(line: string): Promise<void> {
     return this.sys.promise((resolve) => {
-      this.queue.push({ line: `${JSON.stringify(entry)}\n`, done: () => resolve() });
+      this.queue.push({ line, done: () => resolve() });
       if (!this.isWriting) void this.write();
     });
   }

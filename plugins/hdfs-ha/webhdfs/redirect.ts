@@ -104,7 +104,7 @@ async function holderOf({
 }
 
 function anyNode({ call }: Asked, { sys, datanodes }: Redirects): DatanodeId {
-  const [target] = chooseTargets(datanodes.writable, sys.random('NamenodeWebHdfsMethods'), {
+  const [target] = chooseTargets(datanodes, sys.random('NamenodeWebHdfsMethods'), {
     replicas: 1,
     writer: call.address,
     excluded: new Set(),

@@ -38,6 +38,8 @@ export class DataStreamer {
   isClosed = false;
   /** The reason for closing, or the last error that was repaired. */
   error: JavaException | undefined;
+  /** Hears of the error that has ended the stream, also while nobody writes. */
+  onBroken: ((why: JavaException) => void) | undefined;
   private readonly window: DFSPacket[] = [];
   /** How many packets of the window the current pipeline has got. */
   private sent = 0;
@@ -99,6 +101,7 @@ export class DataStreamer {
       if (this.pipeline.suspect === undefined) this.close();
     }
     this.pipeline.disconnect();
+    if (this.error) this.onBroken?.(this.error);
   }
 
   /** Takes the one step that the window and the pipeline allow now, or waits for a change. */

@@ -125,6 +125,10 @@ export class DFSOutputStream implements FileOutput {
     }
   }
 
+  onBroken(handler: (why: JavaException) => void): void {
+    this.streamer.onBroken = handler;
+  }
+
   /** Does not flush. Unacknowledged data may be lost, and the file stays open at the NameNode. */
   abort(): void {
     this.isOpen = false;

@@ -37,6 +37,8 @@ export interface FileOutput extends OpenStream {
   hsync(): Promise<void>;
   /** @throws JavaException if the stream has failed or the file cannot be completed */
   close(): Promise<void>;
+  /** Hears of the error that ends the stream, also while nobody writes. Not for erasure-coded files. */
+  onBroken?(handler: (why: Error) => void): void;
 }
 
 /** `HdfsConstants.READ_TIMEOUT_EXTENSION`, `WRITE_TIMEOUT_EXTENSION`, per DataNode. */

@@ -81,8 +81,17 @@ export class DatanodeManager {
   }
 
   get writable(): readonly DatanodeDescriptor[] {
-    const good = this.live.filter(({ inService }) => inService);
-    return this.settings.avoidWriteStale ? good.filter((node) => !this.stale(node)) : good;
+    return this.live.filter(({ inService }) => inService);
+  }
+
+  /** Writable ones that are not stale, if those are avoided and at most half of all. */
+  get preferred(): readonly DatanodeDescriptor[] {
+    const { live, writable } = this;
+    if (!this.settings.avoidWriteStale) return writable;
+    const stale = live.filter((node) => this.stale(node));
+    return 2 * stale.length > live.length
+      ? writable
+      : writable.filter((node) => !stale.includes(node));
   }
 
   stale(node: DatanodeDescriptor): boolean {

@@ -31,8 +31,26 @@ export interface PlacementRequest {
   readonly siblings?: readonly DatanodeDescriptor[];
 }
 
+interface Candidates {
+  readonly writable: readonly DatanodeDescriptor[];
+  readonly preferred: readonly DatanodeDescriptor[];
+}
+
 /** Chooses storages for new replicas; returns fewer if not enough are available. */
 export function chooseTargets(
+  { writable, preferred }: Candidates,
+  random: Random,
+  request: PlacementRequest,
+): StorageInfo[] {
+  const first = chooseAmong(preferred, random, request);
+  const replicas = request.replicas - first.length;
+  if (replicas <= 0 || preferred.length === writable.length) return first;
+  // A stale DataNode is better than too few replicas, although the writer then waits for it.
+  const chosen = [...request.chosen, ...first];
+  return [...first, ...chooseAmong(writable, random, { ...request, replicas, chosen })];
+}
+
+function chooseAmong(
   nodes: readonly DatanodeDescriptor[],
   random: Random,
   request: PlacementRequest,

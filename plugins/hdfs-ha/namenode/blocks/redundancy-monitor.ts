@@ -50,7 +50,7 @@ export class RedundancyMonitor {
     const holders = [...block.storages];
     const siblings = nodesOfSiblings(block, pending);
     const taken = [...holders.map(({ node }) => node), ...siblings];
-    const targets = chooseTargets(datanodes.writable, this.random, {
+    const targets = chooseTargets(datanodes, this.random, {
       replicas: Math.max(1, missing),
       writer: source?.registration.address ?? '',
       excluded: new Set(taken.map(({ uuid }) => uuid)),

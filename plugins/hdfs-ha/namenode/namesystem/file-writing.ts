@@ -106,7 +106,7 @@ function targetsFor(
 ): StorageInfo[] {
   const { datanodes } = ns.blocks;
   const policy = ecPolicyById(file.ecPolicy ?? 0);
-  const targets = chooseTargets(datanodes.writable, ns.sys.random('BlockPlacementPolicyDefault'), {
+  const targets = chooseTargets(datanodes, ns.sys.random('BlockPlacementPolicyDefault'), {
     replicas: policy ? policy.dataUnits + policy.parityUnits : file.replication,
     writer: call.address,
     excluded: new Set(excluded),
@@ -141,18 +141,14 @@ export function additionalDatanode(
     const node = ns.blocks.datanodes.get(uuid);
     return node ? [node.storage(storageIds[0]!)] : [];
   });
-  const more = chooseTargets(
-    ns.blocks.datanodes.writable,
-    ns.sys.random('BlockPlacementPolicyDefault'),
-    {
-      replicas: number,
-      writer: known[0]?.node.registration.address ?? '',
-      excluded: new Set([...existing, ...excluded].map(({ uuid }) => uuid)),
-      chosen: known,
-      blockSize: file.blockSize,
-      policy: storagePolicyOf(file),
-    },
-  );
+  const more = chooseTargets(ns.blocks.datanodes, ns.sys.random('BlockPlacementPolicyDefault'), {
+    replicas: number,
+    writer: known[0]?.node.registration.address ?? '',
+    excluded: new Set([...existing, ...excluded].map(({ uuid }) => uuid)),
+    chosen: known,
+    blockSize: file.blockSize,
+    policy: storagePolicyOf(file),
+  });
   return {
     block,
     offset: -1,
