@@ -3,6 +3,7 @@
  * not modelled. The messages are those of 3.8.4.
  */
 
+import { javaInt, notANumber } from '../java/index.ts';
 import type { System } from '../machine/system.ts';
 import { JaasError } from './sasl/jaas.ts';
 import { JAAS_KEY, readJaas } from './sasl/login.ts';
@@ -26,6 +27,9 @@ const THROTTLES = [
   'throttled_op_wait_time',
 ];
 
+/** A member of an ensemble parses these strictly. For other properties, a bad value means the default. */
+const STRICT_NUMBERS = ['cnxTimeout', 'multiAddress.reachabilityCheckTimeoutMs'];
+
 /** Whether the key names a class that does not exist. A user's own class may exist, and is noted. */
 export function isMissingClass(
   sys: System,
@@ -41,6 +45,13 @@ export function isMissingClass(
   return false;
 }
 
+/** @returns the exception with which the server ends as it does for bad arguments */
+export function argumentProblem({ standalone, jvmProperties }: QuorumConfig): string | undefined {
+  const texts = STRICT_NUMBERS.flatMap((name) => jvmProperties.get(`zookeeper.${name}`) ?? []);
+  const bad = standalone ? undefined : texts.find((text) => javaInt(text) === undefined);
+  return bad === undefined ? undefined : `java.lang.NumberFormatException: ${notANumber(bad)}`;
+}
+
 /** @returns the exception that ends the server at its start */
 export function startProblem(sys: System, config: QuorumConfig): string | undefined {
   const property = (name: string) => config.jvmProperties.get(`zookeeper.${name}`);
@@ -49,6 +60,11 @@ export function startProblem(sys: System, config: QuorumConfig): string | undefi
   }
   if (config.hasOracle)
     sys.caveat({ notModelled: 'oraclePath', what: 'one of two servers never goes on alone' });
+  if (!property('serverCnxnFactory')?.includes('Netty')) {
+    if (config.sessionlessTimeoutMs === 0) return 'java.lang.ArithmeticException: / by zero';
+    if (Number(property('nio.numSelectorThreads')) < 1)
+      return 'java.io.IOException: numSelectorThreads must be at least 1';
+  }
   const manager = property('watchManagerName');
   if (isMissingClass(sys, 'watchManagerName', manager)) {
     return `java.io.IOException: Couldn't instantiate ${manager}\nCaused by: java.lang.ClassNotFoundException: ${manager}`;
@@ -101,6 +117,8 @@ export function servingProblem(
     logger.error('AuthenticationHelper', text);
     return `java.lang.IllegalArgumentException: ${text}`;
   }
+  if (isPrimary && config.containerCheckIntervalMs <= 0)
+    return `java.lang.IllegalArgumentException: ${config.containerCheckIntervalMs < 0 ? 'Negative delay' : 'Non-positive period'}.`;
   if (!isPrimary || standalone || !extendedTypesEnabled || myid < 255) return undefined;
   return 'java.lang.RuntimeException: extendedTypesEnabled is true but Server ID is too large. Cannot be larger than 254';
 }

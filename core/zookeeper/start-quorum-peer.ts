@@ -12,7 +12,7 @@ import { factoryProblem } from './server/connection-factory.ts';
 import { Logger } from './server/logger.ts';
 import { StandaloneServer } from './server/standalone-server.ts';
 import { exposeViews } from './server/views.ts';
-import { servingProblem, startProblem } from './start-checks.ts';
+import { argumentProblem, servingProblem, startProblem } from './start-checks.ts';
 import { Database } from './storage/database.ts';
 import { StorageError } from './storage/files.ts';
 import { schedulePurges } from './storage/purge-task.ts';
@@ -26,6 +26,12 @@ const EXIT_ADMIN_SERVER = 4;
 
 /** Starts the configured server. @returns a promise that never settles, for a role's `main` */
 export function startQuorumPeer(sys: System, config: QuorumConfig): Promise<never> {
+  const invalid = argumentProblem(config);
+  if (invalid !== undefined) {
+    const text = 'Invalid arguments, exiting abnormally';
+    new Logger(sys, config.myid).error('QuorumPeerMain', text, invalid);
+    sys.exit(EXIT_INVALID_INVOCATION);
+  }
   const problem = factoryProblem(config) ?? startProblem(sys, config);
   if (problem !== undefined) refuse(sys, new Logger(sys, config.myid), problem);
   logPauses(sys, config);

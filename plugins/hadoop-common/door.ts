@@ -3,6 +3,7 @@
 export { isJava, JAVA, JavaException } from '../../core/java/index.ts';
 export * from './archive.ts';
 export * from './bytes-text.ts';
+export * from './conf/check-numbers.ts';
 export * from './conf/configuration.ts';
 export * from './conf/hadoop-key.ts';
 export { type HadoopSite, hadoopSite } from './conf/hadoop-site.ts';

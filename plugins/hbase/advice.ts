@@ -46,7 +46,26 @@ const rootOnNameNode: AdviceDefinition = {
   },
 };
 
+const notDistributed: AdviceDefinition = {
+  summary: '`hbase.cluster.distributed` is not `true`, so no server of HBase starts',
+  *check({ hosts }): Iterable<Advice> {
+    const key = 'hbase.cluster.distributed';
+    const host = hosts.find(
+      (one) =>
+        one.roles.some((role) => role === 'HMaster' || role === 'HRegionServer') &&
+        plannedKeys(one).get(key)?.trim().toLowerCase() !== 'true',
+    );
+    if (host === undefined) return;
+    yield {
+      reason: `\`${key}\` is not true on \`${host.name}\`, so no server of HBase starts there`,
+      cure: 'Set it to `true`. HBase in one process is not modelled.',
+      at: { host: host.name, file: 'hbase-site.xml', key },
+    };
+  },
+};
+
 export const advice = {
+  'not-distributed': notDistributed,
   'root-on-namenode': rootOnNameNode,
   'no-master': noMaster,
   'no-region-server': noRegionServer,

@@ -105,6 +105,8 @@ test('a RegionServer logs a pause, and a write that waits for a DataNode', async
   await passes(resolve('clusters/hbase/cluster.yaml'), [
     { fault: 'pause', process: 'HRegionServer', host: 'm3', for: '3s' },
     logged('HRegionServer', 'm3', 'Detected pause in JVM or host machine'),
+    { fault: 'pause', process: 'HMaster', host: 'm2', for: '12s' },
+    logged('HMaster', 'm2', 'We slept 13500ms instead of 3000ms'),
     { fault: 'delay', between: [['m1'], ['m2'], ['m3']], by: '150ms' },
     { host: 'm1', run: `echo "create 't', 'f'" | hbase shell -n` },
     {

@@ -311,3 +311,15 @@ test.each([
   const { result } = await play(file, { name: `${title} [behaviour: fixed]` });
   expect(result.caveats).toMatchObject([{ kind: 'known-bug', name: bug }]);
 });
+
+test('a number that no parser takes ends a daemon, and a doubtful one gets a note', async () => {
+  const set = (key: string, value: string) =>
+    `hdfs --daemon stop datanode; sed -i 's#</configuration>#<property><name>${key}</name><value>${value}</value></property>&#' $HADOOP_HOME/etc/hadoop/hdfs-site.xml`;
+  const key = 'dfs.datanode.directoryscan.threads';
+  const { result } = await passesOnSingle([
+    fails('m1', `{ ${set(key, '2 threads')}; hdfs datanode; }`, 'For input string: "2 threads"'),
+    on('m2', `${set(key, '0')}; hdfs --daemon start datanode`),
+    { expect: { role: 'DataNode', host: 'm2', is: 'serving' }, within: '20s' },
+  ]);
+  expect(result.caveats).toMatchObject([{ name: `${key}=0`, hosts: ['m2'] }]);
+});

@@ -164,7 +164,7 @@ describe('zkCli.sh with a command on its line', () => {
         code: 0,
       });
       expect(await cli('get', '/missing')).toMatchObject({
-        stdout: CONNECTED,
+        stdout: expect.stringMatching(/path:null\n.* - ERROR .* - Exiting JVM with code 1\n$/),
         stderr: 'Node does not exist: /missing\n',
         code: 1,
       });
@@ -188,7 +188,7 @@ describe('zkCli.sh with a command on its line', () => {
     await lab(async (stage) => {
       const ran = await run(stage, 'm2', ['zkCli.sh', '-server', 'm1:2181', 'ls', '/']);
       expect(ran).toMatchObject({
-        stdout: 'Connecting to m1:2181\n',
+        stdout: expect.stringMatching(/^Connecting to m1:2181\n.* Exiting JVM with code 1\n$/),
         stderr: 'KeeperErrorCode = ConnectionLoss for /\n',
         code: 1,
       });

@@ -56,6 +56,8 @@ describe('a server', () => {
       `echo 'QuorumServer { x.Y required; };' > /jaas; ${flags('-Djava.security.auth.login.config=/jaas')}; ${setting('quorum.auth.enableSasl=true')}`,
       "section 'QuorumLearner' could not be found",
     ],
+    [setting('cnxTimeout=5s'), 'NumberFormatException: For input string: "5s"'],
+    [setting('nio.numSelectorThreads=0'), 'numSelectorThreads must be at least 1'],
     [flags('-Xms4g'), 'Initial heap size set to a larger value'],
     [`echo ZK_SERVER_HEAP=2g > ${CONF}/java.env`, 'Invalid maximum heap size: -Xmx2gm'],
   ])('ends at its start after `%s`', async (change, message) => {

@@ -129,6 +129,13 @@ export class Configuration {
     for (const [name, value] of this.values) if (value !== undefined) yield [name, value];
   }
 
+  /** The declaration of a key, if Quorate models it, and its default. */
+  about(name: string): { readonly declared?: HadoopKey<unknown>; readonly usual?: string } {
+    const declared = this.sites.findLast(({ keys }) => Object.hasOwn(keys, name))?.keys[name];
+    const site = this.sites.findLast(({ defaults }) => defaults.has(name));
+    return { declared, usual: declared?.default ?? site?.defaults.get(name) };
+  }
+
   /** Looks up the current name, not a deprecated one. */
   private getRaw(name: string): string | undefined {
     const value = this.values.get(name);

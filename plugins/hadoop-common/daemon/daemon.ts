@@ -3,6 +3,7 @@
 import { JavaException, watchPauses } from '../../../core/java/index.ts';
 import type { RoleDefinition, System } from '../../../core/plugin/index.ts';
 import { hasKdc } from '../../../core/plugin/kerberos.ts';
+import { checkNumbers, type Numbers } from '../conf/check-numbers.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
 import type { HadoopSite } from '../conf/hadoop-site.ts';
 import { ioException } from '../ipc/io-exception.ts';
@@ -27,6 +28,8 @@ export interface DaemonSpec extends Omit<RoleDefinition, 'main' | 'jvm' | 'alias
   readonly site: HadoopSite;
   /** Address key -> the protocols that the service serves at that address. */
   readonly rpc?: Readonly<Record<string, readonly string[]>>;
+  /** Checked before it starts. */
+  readonly numbers?: Numbers;
   /** The key table and the principal with which it logs in to Kerberos. */
   login?(
     daemon: DaemonProcess,
@@ -58,6 +61,7 @@ export function daemon(spec: DaemonSpec): DaemonRole {
     logger,
     site,
     rpc,
+    numbers,
     login,
     loginFailed,
     ids,
@@ -86,6 +90,7 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
   else process.begin();
   if (spec.logsPauses) logPauses(process);
   try {
+    if (spec.numbers) checkNumbers(process, spec.numbers);
     if (spec.login && hasKdc(sys.disk)) await logIn(spec, process, spec.login(process));
     const started = await spec.start(process);
     if (typeof started === 'number') {

@@ -22,25 +22,31 @@ const fromUtf8 = new TextDecoder();
 export class HBaseFileSystem {
   readonly layout: Layout;
 
+  /** @param hdfs undefined if the folder is elsewhere, which a backup master does not notice */
   private constructor(
     private readonly sys: System,
     private readonly log: Logger,
-    private readonly fs: DistributedFileSystem,
+    private readonly hdfs: DistributedFileSystem | undefined,
     readonly root: string,
   ) {
     this.layout = new Layout(root);
   }
 
-  /** @throws JavaException if `hbase.rootdir` is not a folder of HDFS */
+  /** A path without an authority is in `fs.defaultFS`. @throws JavaException for an unknown host */
   static open(sys: System, conf: Configuration, log: Logger): HBaseFileSystem {
-    const uri = conf.read(hbaseKeys['hbase.rootdir']);
-    const [, authority, path] = /^(hdfs:\/\/[^/]+)(\/.*)$/.exec(uri ?? '') ?? [];
-    if (authority === undefined || path === undefined) {
-      const text = `hbase.rootdir is ${uri ?? 'not set'}; only folders of HDFS are modelled: hdfs://mycluster/hbase`;
-      throw new JavaException(JAVA.illegalArgument, text);
-    }
-    const fs = DistributedFileSystem.of(sys, undefined, authority);
-    return new HBaseFileSystem(sys, log, fs, path.replace(/\/+$/, ''));
+    const uri = conf.read(hbaseKeys['hbase.rootdir']) ?? '';
+    const [, scheme = 'hdfs:', authority, path = ''] = /^(\w+:)?(?:\/\/([^/]*))?(.*)/.exec(uri)!;
+    const base = authority ? `hdfs://${authority}` : (conf.get('fs.defaultFS') ?? '');
+    if (scheme !== 'hdfs:' || !base.startsWith('hdfs://') || !path.startsWith('/'))
+      return new HBaseFileSystem(sys, log, undefined, uri);
+    const hdfs = DistributedFileSystem.of(sys, undefined, base);
+    return new HBaseFileSystem(sys, log, hdfs, path.replace(/\/+$/, ''));
+  }
+
+  private get fs(): DistributedFileSystem {
+    if (this.hdfs) return this.hdfs;
+    const text = `hbase.rootdir is ${this.root}; only folders of HDFS are modelled: hdfs://mycluster/hbase`;
+    throw new JavaException(JAVA.illegalArgument, text);
   }
 
   qualify(path: string): string {
@@ -105,10 +111,13 @@ export class HBaseFileSystem {
     return (await this.fs.open(path)).read();
   }
 
-  /** The complete lines of a file. */
+  /** The complete lines of a file, without the empty one with which a log may begin. */
   async lines(path: string): Promise<readonly string[]> {
     const text = fromUtf8.decode(await this.readBytes(path));
-    return text.split('\n').slice(0, -1);
+    return text
+      .split('\n')
+      .slice(0, -1)
+      .filter((line) => line !== '');
   }
 
   /** Whether HDFS can be reached, and takes changes. */

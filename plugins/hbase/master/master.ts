@@ -1,12 +1,12 @@
 /** `HMaster`: waits to become active, then takes the cluster over in the order of HBase 2.5. */
 
 import type { Timer } from '../../../core/plugin/index.ts';
-import { type DaemonProcess, JAVA, JavaException } from '../../hadoop-common/door.ts';
+import { checkNumbers, type DaemonProcess, JAVA, JavaException } from '../../hadoop-common/door.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { isOld } from '../history/bugs.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import { readMetaLocation } from '../protocols/messages.ts';
-import { META_TABLE, SYSTEM_NAMESPACE } from '../protocols/names.ts';
+import { META_REGION, META_TABLE, SYSTEM_NAMESPACE } from '../protocols/names.ts';
 import type { ServerName, TableName } from '../protocols/regions.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 import { HBaseServer } from '../server/hbase-server.ts';
@@ -134,10 +134,12 @@ export class HMaster {
     const startedMs = sys.clock.monotonic();
     sys.observe('master-elected', { master: serverName });
     this.times = { active: sys.clock.wall(), initialized: 0 };
+    checkNumbers(server, { keys: /^hbase\.(master|balancer|assignment|procedure|snapshot)\./ });
     this.clusterId = await createLayout(server);
     await this.snapshots.checkAtStart();
     await store.open();
-    if (!store.meta) await this.adoptMetaLocation();
+    const isNewStore = !store.meta;
+    if (isNewStore) await this.adoptMetaLocation();
     for (const name of store.draining) servers.draining.add(name);
     await executor.recover();
     this.restoreMetaLocation();
@@ -156,7 +158,8 @@ export class HMaster {
     await createProcedureNodes(server);
 
     executor.resume(false);
-    if (store.meta === undefined) {
+    const isMetaKnown = store.meta !== undefined;
+    if (!isMetaKnown) {
       const begun = [...store.procedures.values()].find(({ type }) => type === 'InitMetaProcedure');
       await executor.result(
         begun?.id ?? (await executor.submit({ type: 'InitMetaProcedure', data: {} })),
@@ -165,6 +168,7 @@ export class HMaster {
     log.info(MASTER_LOG, 'Wait for region servers to report in');
     await servers.waitForServers();
     await this.needing(assignment.metaRegion, assignment.load(this.tables));
+    if (isNewStore && isMetaKnown) await this.checkMetaFolder();
     this.tellMetaLoaded();
     await this.tables.setState(META_TABLE, 'ENABLED');
     for (const [table, state] of this.tables.states) await this.tables.mirror(table, state);
@@ -188,6 +192,15 @@ export class HMaster {
     const { zk } = this.server;
     const server = readMetaLocation((await zk.read(zk.paths.metaServer)) ?? '');
     if (server !== undefined) await this.store.saveMeta({ state: 'OPEN', server, openSeqNum: -1 });
+  }
+
+  /** The servers have `hbase:meta`, but this master may look into another folder than they do. */
+  private async checkMetaFolder(): Promise<void> {
+    const { fs } = this.server;
+    if (await fs.exists(fs.layout.region(META_REGION))) return;
+    const text =
+      'Cannot invoke "org.apache.hadoop.hbase.client.TableDescriptor.getColumnFamily(byte[])" because "metaDescriptor" is null';
+    throw new JavaException('java.lang.NullPointerException', text);
   }
 
   /** Says from time to time why the start does not go on. */

@@ -1,7 +1,16 @@
 /** `hbase master`: the role, its RPC server, and the subcommands that only need ZooKeeper. */
 
 import { isNamed } from '../../../core/plugin/index.ts';
-import { daemon, hookOf, hostsIn, plannedPort, RpcServer } from '../../hadoop-common/door.ts';
+import {
+  type Configuration,
+  daemon,
+  hookOf,
+  hostsIn,
+  JAVA,
+  JavaException,
+  plannedPort,
+  RpcServer,
+} from '../../hadoop-common/door.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { HBASE_SITE } from '../conf/places.ts';
 import { BUGS } from '../history/bugs.ts';
@@ -23,6 +32,9 @@ export const master = daemon({
   command: 'hbase master',
   logger: MASTER_LOG,
   site: HBASE_SITE,
+  numbers: {
+    keys: /^(zookeeper\.|hbase\.(master\.(info\.)?port|regionserver\.(handler|msginterval)))/,
+  },
   logsPauses: true,
   summary: 'Assigns regions to RegionServers, changes tables, and recovers servers that died',
   states: ['backup', 'initializing', 'active'],
@@ -53,7 +65,9 @@ export const master = daemon({
     conf.read(hbaseKeys['hbase.master.keytab.file']),
     conf.read(hbaseKeys['hbase.master.kerberos.principal']),
   ],
+  failed: ({ log }, why) => log.error('master.HMasterCommandLine', 'Master exiting', why),
   async start(process) {
+    refuseLocalMode(process.conf);
     const host = new HMaster(process);
     const { sys, port } = host.server;
     const rpc = new RpcServer(sys, { name: sys.host.name, port, handlers: HANDLERS });
@@ -65,3 +79,14 @@ export const master = daemon({
     return 0;
   },
 });
+
+/** Unless it is distributed, a master starts a ZooKeeper and a RegionServer in its own process. */
+function refuseLocalMode(conf: Configuration): void {
+  if (conf.read(hbaseKeys['hbase.cluster.distributed'])) return;
+  const { length } = conf.read(hbaseKeys['hbase.zookeeper.quorum']).split(',');
+  const text =
+    length > 1
+      ? `Could not start ZK with ${length} ZK servers in local mode deployment. Aborting as clients (e.g. shell) will not be able to find this ZK quorum.`
+      : 'not modelled: all of HBase in one process; set hbase.cluster.distributed to true';
+  throw new JavaException(JAVA.io, text);
+}

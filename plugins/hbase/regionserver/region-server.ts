@@ -254,11 +254,14 @@ export class HRegionServer {
   }
 }
 
+const COMMAND_LINE = 'regionserver.HRegionServerCommandLine';
+
 export const regionServer = daemon({
   name: 'HRegionServer',
   command: 'hbase regionserver',
   logger: LOGGER,
   site: HBASE_SITE,
+  numbers: { keys: /^(zookeeper\.|hfile\.|hbase\.(regionserver|hregion|hstore|server)\.)/ },
   logsPauses: true,
   summary: 'Serves regions of tables, with logs and store files in HDFS',
   states: ['starting', 'online', 'stopping'],
@@ -280,7 +283,14 @@ export const regionServer = daemon({
     conf.read(hbaseKeys['hbase.regionserver.kerberos.principal']),
   ],
   answer: refuseArguments,
+  failed: ({ log }, why) => log.error(COMMAND_LINE, 'Region server exiting', why),
   start: (process) => {
+    if (!process.conf.read(hbaseKeys['hbase.cluster.distributed'])) {
+      const text =
+        'Not starting a distinct region server because hbase.cluster.distributed is false';
+      process.log.warn(COMMAND_LINE, text);
+      return 0;
+    }
     process.sys.state('starting');
     const host = new HRegionServer(process);
     for (const signal of ['TERM', 'INT'] as const) {

@@ -21,6 +21,8 @@ import { checkHeapShares } from './heap-shares.ts';
 type HBaseKeys = typeof hbaseKeys;
 type ValueOf<K> = K extends HadoopKey<infer T> ? T : never;
 
+const UNLOGGED_SLEEP_MS = 10_000;
+
 interface Kind {
   readonly name: 'master' | 'regionserver';
   readonly logger: string;
@@ -63,6 +65,16 @@ export class HBaseServer {
       identifier: `${kind.name}:${this.port}`,
       expired: (why) => this.abort(why),
     });
+    sys.onPause((pausedMs) => this.warnOfSleep(pausedMs));
+  }
+
+  /** The main loop sleeps between two reports. On average, a pause begins in the middle of that. */
+  private warnOfSleep(pausedMs: number): void {
+    const periodMs = this.read('hbase.regionserver.msginterval');
+    const sleptMs = Math.round(pausedMs + periodMs / 2);
+    if (sleptMs - periodMs <= UNLOGGED_SLEEP_MS) return;
+    const text = `We slept ${sleptMs}ms instead of ${periodMs}ms, this is likely due to a long garbage collecting pause and it's usually bad, see http://hbase.apache.org/book.html#trouble.rs.runtime.zkexpired`;
+    this.log.warn('util.Sleeper', text);
   }
 
   read<K extends keyof HBaseKeys>(name: K): ValueOf<HBaseKeys[K]> {

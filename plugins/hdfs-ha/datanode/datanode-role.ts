@@ -15,6 +15,7 @@ import { DataNode } from './datanode.ts';
 import { startDataNode } from './datanode-servers.ts';
 import { DATANODE_LOG } from './log.ts';
 import { checkSecureDataNode } from './secure-config.ts';
+import { NUMBERS } from './settings.ts';
 import { locationText } from './storage-location.ts';
 import { checkTolerance, checkVolumeCount } from './volume-failures.ts';
 
@@ -27,6 +28,7 @@ export const dataNode = daemon({
   command: 'hdfs datanode',
   logger: DATANODE_LOG,
   site: HDFS_SITE,
+  numbers: NUMBERS,
   logsPauses: true,
   summary: 'Stores replicas of blocks, and executes the commands of the active NameNode',
   states: ['registered', 'serving'],

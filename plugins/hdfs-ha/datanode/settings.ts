@@ -1,7 +1,29 @@
 /** `DNConf`: the settings of a DataNode, read once. */
 
-import { type Configuration, parseAddress } from '../../hadoop-common/door.ts';
+import {
+  type Configuration,
+  HANDLER_COUNT,
+  isPositive,
+  type Numbers,
+  parseAddress,
+} from '../../hadoop-common/door.ts';
 import { hdfsKeys } from '../keys/index.ts';
+
+export const NUMBERS: Numbers = {
+  keys: /^dfs\.(datanode|heartbeat|blockreport|blocksize)/,
+  ranges: {
+    'dfs.datanode.handler.count': HANDLER_COUNT,
+    'dfs.datanode.max.transfer.threads': [
+      isPositive,
+      (name) => `${name} should not be less than 1.`,
+    ],
+    'dfs.datanode.disk.check.timeout': [
+      isPositive,
+      (name, value) => `Invalid value configured for ${name} - ${value} (should be > 0)`,
+      'org.apache.hadoop.HadoopIllegalArgumentException',
+    ],
+  },
+};
 
 export type DataNodeSettings = ReturnType<typeof readSettings>;
 

@@ -17,6 +17,7 @@ export const zkfc = daemon({
   command: 'hdfs zkfc',
   logger: ZKFC_LOGGER,
   site: HDFS_SITE,
+  numbers: { keys: /^(ha\.(zookeeper|health-monitor)|dfs\.ha\.zkfc\.port)/ },
   summary: 'Monitors the NameNode of its host, and makes it active if it wins the election',
   states: ['initializing', 'active', 'standby', 'withdrawn'],
   next: {

@@ -51,6 +51,7 @@ export const journalNode = daemon({
   command: 'hdfs journalnode',
   logger: LOGGER.node,
   site: JOURNAL_SITE,
+  numbers: { keys: /^dfs\.journalnode/ },
   summary: 'stores the edits of NameNodes, as part of a quorum',
   states: ['idle', 'writing'],
   rankIs: 'epoch',

@@ -32,6 +32,11 @@ export const jps = command({
   },
 });
 
+/** Scripts that are one process with their JVM here. */
+const CLASS_OF_SCRIPT: Readonly<Record<string, string>> = {
+  'zkCli.sh': 'org.apache.zookeeper.ZooKeeperMain',
+};
+
 interface JavaCall {
   /** The class name without its package. */
   readonly name: string;
@@ -45,6 +50,11 @@ function readCall({ program, argv }: ProcessInfo, isSelf: boolean): JavaCall {
   if (isSelf) {
     const className = 'jdk.jcmd/sun.tools.jps.Jps';
     return { name: 'Jps', className, arguments: argv.slice(1), javaOptions: [] };
+  }
+  const started = CLASS_OF_SCRIPT[program];
+  if (started) {
+    const name = started.slice(started.lastIndexOf('.') + 1);
+    return { name, className: started, arguments: argv.slice(1), javaOptions: [] };
   }
   const named = argv.findIndex((word) => word.endsWith(`.${program}`));
   const main = named < 0 ? argv.indexOf(program) : named;

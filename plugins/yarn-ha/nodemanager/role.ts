@@ -4,9 +4,11 @@ import {
   type DaemonProcess,
   daemon,
   HADOOP_HOME,
+  HANDLER_COUNT,
   isWorker,
   JAVA,
   JavaException,
+  type Numbers,
   parseAddress,
   plannedPort,
   RpcServer,
@@ -31,11 +33,29 @@ const LOGGER = 'nodemanager.NodeManager';
 const USUAL = { memoryMb: 8_192, vcores: 8 };
 const SERVICES = ['mapreduce_shuffle'];
 
+const NUMBERS: Numbers = {
+  keys: /^yarn\.nodemanager/,
+  ranges: {
+    'yarn.nodemanager.vmem-pmem-ratio': [
+      (ratio) => ratio > 0.99,
+      (name) => `${name} should be at least 1.0`,
+    ],
+    'yarn.nodemanager.container-manager.thread-count': HANDLER_COUNT,
+    'yarn.nodemanager.localizer.client.thread-count': HANDLER_COUNT,
+    'yarn.nodemanager.local-cache.max-files-per-directory': [
+      (files) => files >= 37,
+      (name) => `${name} parameter is configured with a value less than 37.`,
+      'org.apache.hadoop.yarn.exceptions.YarnRuntimeException',
+    ],
+  },
+};
+
 export const nodeManager = daemon({
   name: 'NodeManager',
   command: 'yarn nodemanager',
   logger: LOGGER,
   site: YARN_SITE,
+  numbers: NUMBERS,
   logsPauses: true,
   summary: 'starts and watches the containers of its host, and reports them to the ResourceManager',
   states: ['connecting', 'registered'],
@@ -59,9 +79,6 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
   const { conf, sys } = process;
   sys.state('connecting');
   const services = servicesOf(process);
-  const ratio = yarnKeys['yarn.nodemanager.vmem-pmem-ratio'];
-  if (conf.read(ratio) <= 0.99)
-    throw new JavaException(JAVA.illegalArgument, `${ratio.name} should be at least 1.0`);
   const { host, port } = parseAddress(conf.read(yarnKeys['yarn.nodemanager.address']));
   const server = new RpcServer(sys, { name: host, port, bind: host, handlers: 20 });
   const web = parseAddress(conf.read(yarnKeys['yarn.nodemanager.webapp.address']));

@@ -21,12 +21,19 @@ const LOGGER = 'resourcemanager.ResourceManager';
 const HOSTNAME = 'yarn.resourcemanager.hostname';
 const WEB = 'yarn.resourcemanager.webapp.address';
 const ILLEGAL = 'org.apache.hadoop.HadoopIllegalArgumentException';
+/** The keys of tokens, and whose expiry the time between two such keys must exceed. */
+const SECRETS = [
+  ['container-tokens', 'nm'],
+  ['nm-tokens', 'nm'],
+  ['am-rm-tokens', 'am'],
+] as const;
 
 export const resourceManager = daemon({
   name: 'ResourceManager',
   command: 'yarn resourcemanager',
   logger: LOGGER,
   site: YARN_SITE,
+  numbers: { keys: /^(yarn\.(resourcemanager\.(?!connect)|scheduler|[an]m\.)|hadoop\.zk)/ },
   logsPauses: true,
   summary: 'shares out the nodes of the cluster among applications; one ResourceManager is active',
   states: ['initializing', 'standby', 'active'],
@@ -106,6 +113,14 @@ function checkLimits(conf: Configuration): void {
       throw yarnRuntimeException(
         `Invalid ${what} max attempts configuration, ${key.name}=${count}, it should be a positive integer.`,
       );
+  }
+  for (const [secret, who] of SECRETS) {
+    const rolling = `yarn.resourcemanager.${secret}.master-key-rolling-interval-secs`;
+    const expiry = yarnKeys[`yarn.${who}.liveness-monitor.expiry-interval-ms`];
+    if (Number(conf.get(rolling)) * 1_000 <= 3 * conf.read(expiry)) {
+      const text = `${rolling} should be more than 3 X ${expiry.name}`;
+      throw new JavaException('java.lang.IllegalArgumentException', text);
+    }
   }
   const expiry = yarnKeys['yarn.nm.liveness-monitor.expiry-interval-ms'];
   const heartbeat = yarnKeys['yarn.resourcemanager.nodemanagers.heartbeat-interval-ms'];

@@ -55,14 +55,14 @@ async function run(sys: System, invocation: Invocation): Promise<number> {
   const options = { timeoutMs, readOnly, properties: jvm, logger: new Logger(sys), ...properties };
   const session = new CliSession(sys, server, options);
   if (invocation.waitForConnection) await connected(sys, session, timeoutMs);
-  if (command.length > 0) {
-    await session.command(command);
-    return session.exitCode;
+  if (command.length > 0) await session.command(command);
+  else {
+    sys.stdout.write('Welcome to ZooKeeper!\n');
+    await (sys.stdin.interactive ? atTerminal : fromInput)(sys, session);
   }
-  sys.stdout.write('Welcome to ZooKeeper!\n');
-  if (sys.stdin.interactive) await atTerminal(sys, session);
-  else await fromInput(sys, session);
-  return session.exitCode;
+  const { exitCode } = session;
+  if (exitCode !== 0) options.logger.error('ServiceUtils', `Exiting JVM with code ${exitCode}`);
+  return exitCode;
 }
 
 /** `MyCommandOptions.parseOptions`: skips unknown options. A missing value ends the options. */

@@ -1,26 +1,50 @@
 /** The values with which a NameNode refuses to start or to format, and what it says of them. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
-import { hdfsKeys } from '../../keys/index.ts';
+import {
+  checkNumbers,
+  HANDLER_COUNT,
+  type HadoopProcess,
+  isNotNegative,
+  isPositive,
+  JAVA,
+  JavaException,
+  type Range,
+} from '../../../hadoop-common/door.ts';
 import type { NodeConf } from './node-conf.ts';
 
-type Name = keyof typeof hdfsKeys;
-type Range = readonly [
-  isGood: (value: number) => boolean,
-  say: (name: Name, value: string) => string,
-];
+const KEYS =
+  /^(fs\.trash|dfs\.(namenode|ha\.(log|tail)|qjournal|replication|block(size|\.)|heartbeat|ls|bytes-per|client-write))/;
 
-const isPositive = (value: number) => value > 0;
-const invalid = (right: string) => (name: Name, value: string) =>
+const POSITIVE: Range = [isPositive, (name) => `${name} must be a positive integer.`];
+const NOT_NEGATIVE: Range = [isNotNegative, (name) => `Cannot set a negative value for ${name}`];
+const invalid = (right: string) => (name: string, value: string) =>
   `${name} = '${value}' is invalid. It should be a ${right}.`;
 
-const RANGES: Readonly<Partial<Record<Name, Range>>> = {
+const RANGES: Readonly<Record<string, Range>> = {
+  'dfs.namenode.handler.count': HANDLER_COUNT,
+  'dfs.namenode.list.openfiles.num.responses': POSITIVE,
+  'dfs.namenode.block.deletion.increment': POSITIVE,
+  'dfs.namenode.decommission.interval': NOT_NEGATIVE,
+  'dfs.namenode.decommission.max.concurrent.tracked.nodes': NOT_NEGATIVE,
+  'dfs.namenode.max.full.block.report.leases': [
+    isPositive,
+    () => 'Cannot set the maximum number of block report leases to a value less than 1.',
+  ],
+  'dfs.namenode.write.stale.datanode.ratio': [
+    (value) => value > 0 && value <= 1,
+    invalid('positive non-zero float value, not greater than 1.0f'),
+  ],
+  'dfs.ha.tail-edits.qjm.rpc.max-txns': [
+    isPositive,
+    (name) => `Must specify ${name} greater than 0!`,
+  ],
+
   'dfs.namenode.num.checkpoints.retained': [
     isPositive,
     () => 'Must retain at least one checkpoint',
   ],
   'dfs.namenode.num.extra.edits.retained': [
-    (value) => value >= 0,
+    isNotNegative,
     (name) => `${name} must not be negative`,
   ],
   'dfs.namenode.stale.datanode.interval': [isPositive, invalid('positive non-zero value')],
@@ -42,7 +66,7 @@ const RANGES: Readonly<Partial<Record<Name, Range>>> = {
       `The maximum size of an xattr should be ${Number(value) > 0 ? '<= maximum size hard limit 32768' : '> 0'}: (${name}).`,
   ],
   'dfs.namenode.fs-limits.max-xattrs-per-inode': [
-    (value) => value >= 0,
+    isNotNegative,
     (name) => `Cannot set a negative limit on the number of xattrs per inode (${name}).`,
   ],
   'dfs.namenode.fs-limits.max-directory-items': [
@@ -63,13 +87,10 @@ const ORDERS = [
 ] as const;
 
 /** @throws JavaException for the first bad value */
-export function checkValues(node: NodeConf): void {
+export function checkValues(process: HadoopProcess, node: NodeConf): void {
   const { conf } = node;
   checkEditsDirs(node);
-  for (const [name, [isGood, say]] of Object.entries(RANGES) as [Name, Range][]) {
-    if (isGood(Number(conf.read<unknown>(hdfsKeys[name])))) continue;
-    throw new JavaException(JAVA.illegalArgument, say(name, conf.get(name)?.trim() ?? ''));
-  }
+  checkNumbers(process, { keys: KEYS, ranges: RANGES });
   const number = (term: string | number) =>
     Number(typeof term === 'number' ? term : conf.get(term));
   const text = (term: string | number) =>

@@ -44,7 +44,7 @@ async function run(daemon: DaemonProcess, option: StartupOption): Promise<number
     return sys.fail(1, `hdfs namenode ${option.option} is not modelled`);
   }
   const node = nodeConfOf(sys, daemon.conf);
-  if (option.name !== 'bootstrapStandby') checkValues(node);
+  if (option.name !== 'bootstrapStandby') checkValues(daemon, node);
   switch (option.name) {
     case 'metadataVersion':
       sys.print(`HDFS Image Version: ${LAYOUT_VERSION}`);
