@@ -1,213 +1,197 @@
 /**
- * Looks for false greens by machine. `npm run damages -- ROUND` draws 30 small damages to working
- * clusters, and writes a scenario for each, which claims that a failover still works. It compares them with
- * the real software, and prints the score. Outcomes that are saved already are not played again.
+ * Looks for false greens by machine. `npm run damages -- ROUND` draws 30 small damages to working clusters,
+ * and writes one scenario for each system: it does a damage, tries a failover, repairs the cluster, and goes
+ * on to the next. It compares them with the real software, and prints the score. Outcomes that are saved
+ * already are not played again.
  */
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
 import type { Comparison } from '../core/cli/commands/compare/comparison.ts';
 import { RandomStream } from '../core/kernel/random.ts';
 import { IMPORTED } from '../core/plugin/loader.ts';
+import type { Registry } from '../core/plugin/registry.ts';
 import { savedFileOf } from '../core/real/compare/saved.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
+import type { ScenarioModel } from '../core/scenario/model.ts';
 import { registryOf } from '../core/scenario/run/machines.ts';
-
-interface System {
-  readonly name: string;
-  /** How many damages of a round it gets. */
-  readonly share: number;
-  /** A scenario on its working cluster. */
-  readonly sample: string;
-  readonly role: string;
-  readonly states: { readonly leads: string; readonly waits: string };
-  /** With `%` for `start` or `stop`. */
-  readonly script: string;
-  readonly refresh?: string;
-  /** Long enough for a failover. */
-  readonly within: string;
-  readonly conf: string;
-  /** The keys that this role reads. */
-  readonly keys: RegExp;
-  readonly files: readonly string[];
-  readonly znodes: readonly string[];
-}
-
-const inFolder = (folder: string, ...names: string[]) => names.map((name) => join(folder, name));
-
-const SYSTEMS: readonly System[] = [
-  {
-    ...{ name: 'zookeeper', share: 9, sample: 'clusters/zk-ensemble/leader-killed.yaml' },
-    ...{ role: 'QuorumPeerMain', states: { leads: 'leader', waits: 'follower' } },
-    ...{ script: 'zkServer.sh %', within: '15s', conf: 'zoo.cfg', keys: /./, znodes: [] },
-    files: inFolder(
-      '/root/zookeeper-3.8.4/data',
-      'myid',
-      'version-2',
-      'version-2/*Epoch',
-      'version-2/currentEpoch',
-      'version-2/acceptedEpoch',
-      'version-2/snapshot.*',
-    ),
-  },
-  {
-    ...{ name: 'hdfs', share: 7, sample: 'clusters/ha-hdfs/failover.yaml' },
-    ...{ role: 'NameNode', states: { leads: 'active', waits: 'standby' } },
-    ...{
-      script: 'hdfs --daemon % namenode',
-      refresh: 'hdfs dfsadmin -refreshNodes',
-      within: '30s',
-    },
-    ...{ conf: 'hdfs-site.xml', keys: /^dfs\.(namenode|ha|qjournal|nameservices|replication)/ },
-    files: inFolder(
-      '/root/hdfs/namenode/current',
-      '',
-      'VERSION',
-      'seen_txid',
-      'fsimage_*[0-9]',
-      '*.md5',
-    ),
-    znodes: inFolder('/hadoop-ha', '', 'hdfs-cluster', 'hdfs-cluster/ActiveBreadCrumb'),
-  },
-  {
-    ...{ name: 'yarn', share: 8, sample: 'clusters/yarn-ha/resourcemanager-killed.yaml' },
-    ...{ role: 'ResourceManager', states: { leads: 'active', waits: 'standby' } },
-    ...{ script: 'yarn --daemon % resourcemanager', refresh: 'yarn rmadmin -refreshQueues' },
-    ...{
-      within: '30s',
-      conf: 'yarn-site.xml',
-      keys: /^(yarn\.(resourcemanager|scheduler)|hadoop\.zk)/,
-    },
-    files: inFolder(
-      '/root/hadoop-3.3.6/etc/hadoop',
-      'capacity-scheduler.xml',
-      'core-site.xml',
-      'yarn-site.xml',
-    ),
-    znodes: [
-      '/yarn-leader-election',
-      ...inFolder('/rmstore/ZKRMStateRoot', '', 'RMAppRoot', 'RMVersionNode', 'EpochNode'),
-    ],
-  },
-  {
-    ...{ name: 'hbase', share: 6, sample: 'clusters/hbase/master-killed.yaml' },
-    ...{ role: 'HMaster', states: { leads: 'active', waits: 'backup' } },
-    ...{ script: 'hbase-daemon.sh % master', within: '70s' },
-    ...{ conf: 'hbase-site.xml', keys: /^(hbase\.(master|rootdir|cluster|zookeeper)|zookeeper)/ },
-    files: inFolder('/root/hbase-2.5.13/conf', 'hbase-site.xml', 'hbase-env.sh'),
-    znodes: inFolder(
-      '/hbase',
-      'rs',
-      'running',
-      'hbaseid',
-      'meta-region-server',
-      'backup-masters',
-      'table',
-    ),
-  },
-];
+import { scoresOf } from '../test/real/damages/score.ts';
+import { type Daemon, SYSTEMS, type System } from './damage-targets.ts';
 
 interface Damage {
   readonly what: string;
+  readonly daemon: Daemon;
   readonly run: string;
-  /** A znode is one for all hosts. */
-  readonly isShared?: boolean;
+  /** The files that it changes, or else the znode. */
+  readonly path: string;
+  readonly isZnode?: boolean;
 }
 
+const CLUSTERS = 'test/real/damages/clusters';
+const ZK_CLI = 'zkCli.sh -server third';
+/** Below and above what most keys allow, and no number at all. */
+const BAD_VALUES = ['0', '-1', '99999999999', 'ten'];
+
 const round = Number(process.argv[2]);
-if (!Number.isInteger(round) || round < 1) throw new Error('Usage: npm run damages -- ROUND');
+if (!Number.isInteger(round) || round < 2) throw new Error('Usage: npm run damages -- ROUND');
 const folder = `test/real/damages/round-${round}`;
 const random = new RandomStream(round, 'damages');
 const pick = <T>(some: readonly T[]): T => some[random.int(0, some.length - 1)]!;
 
 /** A round that exists stays as it is, although the keys to draw from change. */
-if (!existsSync(folder)) for (const system of SYSTEMS) await writeScenarios(system);
+if (!existsSync(folder)) for (const system of SYSTEMS) await writeScenario(system);
 if (!process.argv.includes('--write-only')) await printScore();
 
-async function writeScenarios(system: System): Promise<void> {
-  const [sample] = (await loadScenarios([system.sample])).scenarios;
-  const kinds = (await damagesOf(system, sample!)).filter((some) => some.length > 0);
-  const cluster = relative(folder, sample!.cluster.file);
+async function writeScenario(system: System): Promise<void> {
+  const file = join(folder, `${system.name}.yaml`);
+  const functions = ['common', system.name].map((name) => readFileSync(`${CLUSTERS}/${name}.sh`));
+  const write = (damages: readonly unknown[], invariants: readonly string[]) => {
+    const timeline = [
+      { write: '/root/damages.sh', host: 'all', content: functions.join('') },
+      { host: 'all', run: '. /root/damages.sh' },
+      { host: 'all', run: `${stopOf(system, system.daemons.slice(0, 1))}; true` },
+      ...damages,
+    ];
+    const cluster = `../clusters/${system.name}.yaml`;
+    const without = invariants.map((invariant) => ({ invariant, because: 'repairs forget data' }));
+    const scenario = { name: `${system.name}, round ${round}`, cluster, without, timeline };
+    writeFileSync(file, `# Written by tools/damages.ts.\n${stringify(scenario, { lineWidth: 0 })}`);
+  };
+  mkdirSync(folder, { recursive: true });
+  write([], []);
+  const scenario = (await loadScenarios([file])).scenarios[0]!;
+  const registry = await registryOf(scenario, IMPORTED);
+  const kinds = damagesOf(system, scenario, registry);
   const drawn = new Set<Damage>();
   while (drawn.size < system.share) drawn.add(pick(pick(kinds)));
-  mkdirSync(folder, { recursive: true });
-  for (const [at, damage] of [...drawn].entries()) {
-    const text = stringify(scenarioOf(system, damage, cluster), { lineWidth: 0 });
-    writeFileSync(
-      join(folder, `${system.name}-${at + 1}.yaml`),
-      `# Written by tools/damages.ts.\n${text}`,
-    );
-  }
+  const groups = [...drawn].map((damage) => groupOf(system, damage));
+  write(groups, [...registry.invariants.keys()]);
 }
 
 /** By kind, so that the many keys do not crowd out the few files. */
-async function damagesOf(
-  system: System,
-  sample: Parameters<typeof registryOf>[0],
-): Promise<Damage[][]> {
-  const { path, keys, text } = sample.cluster.hosts[0]!.conf[system.conf]!;
-  const declared = (await registryOf(sample, IMPORTED)).configurationFiles.get(
-    system.conf,
-  )!.definition;
-  const isXml = declared.format === 'hadoop-xml';
-  const numbers = Object.entries(declared.keys).filter(
-    ([key, type]) => system.keys.test(key) && !key.includes('*') && /^\d/.test(type.default ?? ''),
-  );
-  const written = Object.keys(keys).filter((key) => system.keys.test(key) && text.includes(key));
-  const removed = written.map((key) => ({
-    what: `${key} is removed`,
-    run: `sed -i '${isXml ? `s/<name>${key}</<name>removed</` : `/^${key}=/d`}' ${path}`,
-  }));
-  const outOfRange = numbers.flatMap(([key]) =>
-    ['0', '-1'].map((value) => {
-      const property = `<property><name>${key}</name><value>${value}</value></property>`;
-      const run = isXml
-        ? `sed -i 's#</configuration>#${property}&#' ${path}`
-        : `echo ${key}=${value} >> ${path}`;
-      return { what: `${key} is ${value}`, run };
-    }),
-  );
-  const files = system.files.flatMap((file) => [
-    { what: `${file} is removed`, run: `rm -r ${file}` },
-    { what: `${file} is emptied`, run: `for file in $(find ${file} -type f); do : > $file; done` },
-  ]);
-  const znodes = system.znodes.map((znode) => ({
-    ...{ what: `the znode ${znode} is removed`, isShared: true },
-    run: `zkCli.sh deleteall ${znode} >/dev/null 2>&1`,
-  }));
-  return [removed, outOfRange, files, znodes];
+function damagesOf(system: System, scenario: ScenarioModel, registry: Registry): Damage[][] {
+  const [removed, outOfRange]: [Damage[], Damage[]] = [[], []];
+  for (const name of system.conf) {
+    const { path, keys, text } = scenario.cluster.hosts[0]!.conf[name]!;
+    const declared = registry.configurationFiles.get(name)!.definition;
+    const isXml = declared.format === 'hadoop-xml';
+    for (const daemon of system.daemons) {
+      for (const key of Object.keys(keys)) {
+        if (!daemon.keys.test(key) || !text.includes(key)) continue;
+        const run = `sed -i '${isXml ? `s/<name>${key}</<name>removed</` : `/^${key}=/d`}' ${path}`;
+        removed.push({ what: `${key} is removed`, daemon, path, run });
+      }
+      for (const [key, type] of Object.entries(declared.keys)) {
+        if (!daemon.keys.test(key) || key.includes('*') || !/^\d/.test(type.default ?? ''))
+          continue;
+        for (const value of BAD_VALUES) {
+          const property = `<property><name>${key}</name><value>${value}</value></property>`;
+          const run = isXml
+            ? `sed -i 's#</configuration>#${property}&#' ${path}`
+            : `echo ${key}=${value} >> ${path}`;
+          outOfRange.push({ what: `${key} is ${value}`, daemon, path, run });
+        }
+      }
+    }
+  }
+  const kinds = [removed, outOfRange, outOfRange, ofFiles(system), ofZnodes(system)];
+  return kinds.filter((some) => some.length > 0);
 }
 
-function scenarioOf(system: System, { what, run, isShared }: Damage, cluster: string): unknown {
-  const { role, states, script, refresh, within } = system;
-  const moment = pick(['start', 'start', 'failover', ...(refresh ? ['refresh'] : [])]);
-  const isEverywhere = !isShared && random.chance(300_000);
-  const damage = { host: isEverywhere ? 'all' : 'heir', run: `${run}; true` };
+/** Root may read whatever the mode says, so an unreadable file has text that its reader cannot parse. */
+function ofFiles({ daemons }: System): Damage[] {
+  return daemons.flatMap((daemon) =>
+    daemon.files.flatMap((path) => {
+      const each = (run: string) => `for file in $(find ${path} -type f); do ${run} > $file; done`;
+      return [
+        { what: `${path} is removed`, daemon, path, run: `rm -r ${path}` },
+        { what: `${path} is emptied`, daemon, path, run: each(':') },
+        { what: `${path} is unreadable`, daemon, path, run: each('echo some other text here') },
+      ];
+    }),
+  );
+}
+
+function ofZnodes({ daemons, znodes }: System): Damage[] {
+  return znodes.flatMap((path) =>
+    Object.entries({
+      removed: `deleteall ${path}`,
+      'filled with other text': `set ${path} other`,
+      unreadable: `setAcl ${path} world:anyone:a`,
+    }).map(([what, command]) => ({
+      ...{ what: `the znode ${path} is ${what}`, daemon: daemons[0]!, path, isZnode: true },
+      run: `${ZK_CLI} ${command}`,
+    })),
+  );
+}
+
+function groupOf(system: System, damage: Damage): unknown {
+  const { daemons, seconds, refresh, forgets } = system;
+  const { what, daemon, path, isZnode } = damage;
+  const master = daemons[0]!.name;
+  // Only masters that have a refresh read their settings again.
+  const isSetting = /\.(xml|cfg|sh)$/.test(path);
+  const moments = isSetting
+    ? ['start', 'start', 'start', ...(refresh ? ['refresh', 'failover'] : [])]
+    : ['start', 'failover'];
+  const moment = daemon.name === master ? pick(moments) : 'start';
+  const isEverywhere = !isZnode && daemon.host === 'heir' && random.chance(300_000);
+  const all = forgets ? ['first', 'heir', 'third'] : ['first', 'heir'];
+  const host = isZnode ? 'third' : isEverywhere ? all : daemon.host;
+  const on = (where: string) =>
+    daemons.flatMap((one) => (forgets || one.host === where ? one.name : [])).join(' ');
+  const isUp = (name: string) => `${seconds} ${name} ${name}_is_up`;
+  const needsHeir = moment !== 'start' || daemon.name !== master || forgets;
+  const harm = { host, run: quiet(isZnode ? damage.run : `keep ${path}; ${damage.run}`) };
   const before = {
     start: [
-      { host: 'heir', run: script.replace('%', 'stop') },
-      damage,
-      // How soon a daemon gives up decides this exit code, and the next step judges that.
-      { host: 'heir', run: `${script.replace('%', 'start')} >/dev/null 2>&1; true` },
-      { expect: { role, host: 'heir', is: states.waits }, within: '20s' },
+      { host: daemon.host, run: `crash ${daemon.name}` },
+      harm,
+      { host: daemon.host, run: `up ${on(daemon.host)}; judge ${isUp(daemon.name)}` },
     ],
-    refresh: [damage, { host: 'heir', run: refresh }],
-    failover: [damage, { wait: '3s' }],
+    refresh: [
+      harm,
+      { host: 'heir', run: `timeout 30 ${refresh} >/dev/null 2>&1 && echo yes || echo no` },
+    ],
+    failover: [harm, { wait: '3s' }],
   }[moment]!;
-  const where = isShared ? '' : isEverywhere ? ' on all hosts' : ` on a ${states.waits}`;
+  const where = isZnode ? '' : isEverywhere ? ' on all hosts' : ` on one ${daemon.name}`;
   return {
     name: `${system.name}: ${what}${where}, before a ${moment}`,
-    cluster,
-    let: { old: `${states.leads} ${role}`, heir: `any ${states.waits} ${role}` },
-    timeline: [
+    steps: [
+      { host: 'third', run: `up ${on('third')}` },
+      { host: 'first', run: `up ${on('heir')}; judge ${2 * seconds} ${master} serves` },
+      ...(needsHeir ? [{ host: 'heir', run: `up ${on('heir')}; judge ${isUp(master)}` }] : []),
       ...before,
-      { fault: 'kill', process: role, host: 'old' },
-      { expect: { count: `${states.leads} ${role}`, is: 1 }, within },
-      { expect: { count: `${states.leads} ${role}`, is: 1 }, for: '10s' },
+      { host: 'first', run: `crash ${master}` },
+      { host: 'heir', run: `sleep 1; judge ${seconds} ${master} lasts` },
+      { host: 'all', run: quiet(stopOf(system, isZnode ? daemons : [daemons[0]!, daemon])) },
+      ...(isZnode ? repairOfZnode(system, path) : []),
+      ...(isZnode ? [] : [{ host, run: quiet(`restore ${dirname(path)}; ${forgetOf(system)}`) }]),
     ],
   };
+}
+
+function repairOfZnode({ znodes, format }: System, path: string): unknown[] {
+  const lines = `setAcl ${path} world:anyone:cdrwa\\ndeleteall ${znodes[0]}\\n`;
+  return [
+    { host: 'third', run: quiet(`printf '${lines}' | ${ZK_CLI}`) },
+    ...(format ? [{ host: 'first', run: quiet(format) }] : []),
+  ];
+}
+
+function stopOf(system: System, daemons: readonly Daemon[]): string {
+  return `crash ${[...new Set(daemons)].map(({ name }) => name).join(' ')}; ${forgetOf(system)}`;
+}
+
+function forgetOf({ forgets }: System): string {
+  return forgets ? `rm -rf ${forgets}` : ':';
+}
+
+function quiet(run: string): string {
+  return `{ ${run}; } >/dev/null 2>&1; true`;
 }
 
 async function printScore(): Promise<void> {
@@ -217,19 +201,15 @@ async function printScore(): Promise<void> {
       stdio: ['ignore', 'pipe', 'inherit'],
     }).stdout;
   for (const scenario of (await loadScenarios([folder])).scenarios) {
-    if (!existsSync(savedFileOf(scenario))) process.stdout.write(compare(scenario.file, '--save'));
+    if (!existsSync(savedFileOf(scenario))) compare(scenario.file, '--save');
+    const [{ simulated, real, why }] = JSON.parse(compare(scenario.file, '--saved', '--json')) as [
+      Comparison,
+    ];
+    const scores = simulated && real ? scoresOf(scenario, simulated, real.outcome) : [];
+    if (why) process.stdout.write(`${scenario.name}: ${why}\n`);
+    for (const { score, damage, ...sides } of scores) {
+      const lines = Object.entries(sides).map(([side, said]) => `  ${side}: ${said.join(' ')}\n`);
+      process.stdout.write(`${score}: ${damage}\n${score === 'both pass' ? '' : lines.join('')}`);
+    }
   }
-  const all = JSON.parse(compare(folder, '--saved', '--json')) as Comparison[];
-  for (const score of new Set(all.map(scoreOf).sort())) {
-    const some = all.filter((one) => scoreOf(one) === score);
-    const lines = some.map(({ name, file }) => `  ${name}   ${file}\n`);
-    process.stdout.write(`${score}: ${some.length}\n${lines.join('')}`);
-  }
-}
-
-function scoreOf({ verdict, simulated, real }: Comparison): string {
-  if (!simulated || !real) return 'not compared';
-  if (simulated.passed !== real.outcome.passed)
-    return simulated.passed ? 'false green' : 'false red';
-  return `both ${simulated.passed ? 'pass' : 'fail'}${verdict === 'same' ? '' : ', with differences'}`;
 }

@@ -1,14 +1,27 @@
 /** The small damages that `npm run damages` drew: the simulation does in each what the real software did. */
 
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
+import { outcomeOf } from '../../core/real/compare/outcome.ts';
+import { type Saved, savedOf } from '../../core/real/compare/saved.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { play } from '../support/ways.ts';
+import { scoresOf } from './damages/score.ts';
+import { LATE_DAMAGES, NOTED_DAMAGES } from './known-differences.ts';
 import { holdToSaved } from './saved.ts';
 
-const { scenarios } = await loadScenarios(['test/real/damages']);
+const { scenarios } = await loadScenarios(['test/real/damages', 'test/real/refusals']);
 
 for (const scenario of scenarios) {
   test(scenario.name, async () => {
-    await holdToSaved(scenario, (await play(scenario, scenario.seed)).result);
+    const { result } = await play(scenario, scenario.seed);
+    if (!/, round \d+$/.test(scenario.name)) return holdToSaved(scenario, result);
+    const scores = scoresOf(scenario, outcomeOf(result), (savedOf(scenario) as Saved).outcome);
+    expect(scores.length).toBeGreaterThan(0);
+    for (const { damage, score } of scores) {
+      if (LATE_DAMAGES.includes(damage)) continue;
+      const name = NOTED_DAMAGES[damage];
+      expect.soft(score, damage).toMatch(name ? 'false green' : /^both /);
+      if (name) expect(result.caveats).toContainEqual(expect.objectContaining({ name }));
+    }
   });
 }

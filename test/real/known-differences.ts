@@ -13,24 +13,33 @@ interface KnownDifference {
 
 /** By the name of the scenario. */
 export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
-  'hbase: hbase.cluster.distributed is removed on all hosts, before a start': {
-    at: ['4 result'],
-    why: 'false green: the real master tries to start a ZooKeeper of its own, and ends',
+  'YARN refuses jobs and refreshes': {
+    at: ['8 output'],
+    why: "the real client did not print why the job's only task attempt failed; refusals/one-host.yaml asks the NodeManager",
   },
-  'hbase: hbase.rootdir is removed on a backup, before a start': {
-    at: ['4 result'],
-    why: 'the real master starts, and ends only when it becomes active',
-  },
-  'the machine of a RegionServer loses power': {
-    at: ['3 time'],
-    why: 'real HBase recovers after 75 s, the simulation after 36 to 42 s: real servers wait several times for the dead DataNode',
+  'HDFS refuses numbers, and a name that does not resolve': {
+    at: ['2 output'],
+    why: 'the real NameNode did not end within the 30 s of the step, on a busy machine; refusals/one-host.yaml tries a DataNode',
   },
   'a follower that was down for a while gets what it missed': {
     at: ['3 output'],
-    why: 'the real `zkCli.sh` prints prompts and echoes commands also when they come from a pipe',
-  },
-  'without a quorum nothing is served': {
-    at: ['6 output'],
-    why: 'the real `zkCli.sh` logs `Exiting JVM with code 1` after a command that failed',
+    why: 'the real `zkCli.sh` prints prompts and echoes commands also when they come from a pipe. Quorate prints only the answers, as a client without JLine does, because scenarios read the last line of them',
   },
 };
+
+/**
+ * Damages of `npm run damages` that the real cluster does not survive and the simulated one does, with the
+ * note by which the run says so.
+ */
+export const NOTED_DAMAGES: Readonly<Record<string, string>> = {
+  'yarn: the znode /rmstore/ZKRMStateRoot is unreadable, before a failover': 'ZOOKEEPER-2590',
+  'hdfs: the znode /hadoop-ha/ns/ActiveStandbyElectorLock is unreadable, before a start':
+    'ZOOKEEPER-2590',
+  'hdfs: dfs.datanode.socket.write.timeout is -1 on one datanode, before a start':
+    'dfs.datanode.socket.write.timeout=-1',
+};
+
+/** Here a busy machine made the real failover late. refusals/hbase.yaml has the same with more time. */
+export const LATE_DAMAGES: readonly string[] = [
+  'hbase: hbase.zookeeper.quorum is removed on one regionserver, before a start',
+];
