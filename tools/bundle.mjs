@@ -12,6 +12,7 @@ import { basename, dirname, join, posix } from 'node:path';
 import { rolldown } from 'rolldown';
 import { globSync } from 'tinyglobby';
 import { licencesIn } from './licences.mjs';
+import { sharedShapes, withPlainExports } from './quick-code.mjs';
 
 const folder = process.argv[2] ?? 'dist';
 
@@ -53,6 +54,7 @@ const APART = ['ajv', 'chokidar', 'cosmiconfig', 'jiti', 'piscina', 'string-widt
 const bundle = await rolldown({
   input: Object.fromEntries(ENTRIES.map((file) => [file.replace(/\.ts$/, ''), file])),
   platform: 'node',
+  plugins: [sharedShapes],
   external: new RegExp(`^(node:|(${APART.join('|')})(/|$))`),
 });
 const { output } = await bundle.write({
@@ -70,7 +72,7 @@ const { output } = await bundle.write({
 });
 
 for (const { fileName, code, isEntry, name, exports } of output) {
-  if (code?.match(IMPORTS)) writeFileSync(join(folder, fileName), importing(code));
+  if (code) writeFileSync(join(folder, fileName), importing(withPlainExports(code)));
   if (isEntry) writeEntry(name, basename(fileName), exports);
 }
 
@@ -95,6 +97,7 @@ for (const file of globSync(['plugins/*/real/**', '!**/*.ts'])) cpSync(file, joi
 
 /** Functions from bytecode cannot import modules themselves: the loader does it for them. */
 function importing(code) {
+  if (!code.match(IMPORTS)) return code;
   const own = 'const $import = require.importModule ?? ((url) => import(url)); ';
   return own + code.replace(IMPORTS, '$import(');
 }

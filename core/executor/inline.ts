@@ -62,7 +62,8 @@ export class InlineExecutor implements Executor {
     results.push(resultOf(this.byLane.get(requests[from]!.lane)!.lane));
     for (let at = from + 1; at < requests.length; at++) {
       const machine = this.take(requests[at]!);
-      await machine.lane.run(requests[at]!.end);
+      const more = machine.lane.run(requests[at]!.end);
+      if (more) await more;
       results.push(resultOf(machine.lane));
     }
     return results;

@@ -69,6 +69,8 @@ const TIMELINE = 0;
 /** Limits the window of a lane that no other can reach, so that runs can be interrupted. */
 const LONGEST_WINDOW = 1_000_000;
 
+const nothing = (): boolean => false;
+
 export class Coordinator {
   private readonly log: TraceLog;
   private readonly agenda: Agenda;
@@ -211,7 +213,7 @@ export class Coordinator {
 
   private absorbTimeline(): void {
     const { lane } = this.timeline;
-    this.log.push(TIMELINE, lane.takeTrace(), () => false);
+    this.log.push(TIMELINE, lane.takeTrace(), nothing);
     this.agenda.set(TIMELINE, Math.min(lane.next, this.earliest(TIMELINE)));
     for (const message of lane.takeOutbox()) this.route(message);
   }

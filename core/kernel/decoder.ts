@@ -1,8 +1,8 @@
 /** Reads what the encoder of codec.ts has written. */
 
 import { type PlainValue, TAG } from './plain-value.ts';
+import { textOf } from './text-of.ts';
 
-const fromUtf8 = new TextDecoder();
 const NOTHING = new Uint8Array(0);
 
 export class Decoder {
@@ -29,9 +29,8 @@ export class Decoder {
   }
 
   length(): number {
-    const value = this.view(4).getUint32(0, true);
-    this.at += 4;
-    return value;
+    const low = this.byte() | (this.byte() << 8);
+    return (low | (this.byte() << 16) | (this.byte() << 24)) >>> 0;
   }
 
   /** Of the next bytes. Few values need one. */
@@ -115,7 +114,9 @@ export class Decoder {
   }
 
   protected string(): string {
-    return fromUtf8.decode(this.raw());
+    const length = this.varint();
+    this.at += length;
+    return textOf(this.bytes, this.at - length, this.at);
   }
 
   protected raw(): Uint8Array {

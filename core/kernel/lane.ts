@@ -114,7 +114,7 @@ export class Lane {
     // It stays in the queue for a while, and what it would have woken need not.
     event.run = nothing;
     this.cancelled++;
-    if (this.cancelled > 1024 && this.cancelled * 2 > this.queue.length) this.sweep();
+    if (this.cancelled > 32 && this.cancelled * 2 > this.queue.length) this.sweep();
   }
 
   /** Recomputes the time of all pending events with a `deadline`, after a clock fault. */
@@ -211,9 +211,9 @@ export class Lane {
   }
 
   step(): void | Promise<void> {
-    this.limit = Number.POSITIVE_INFINITY;
+    this.limit = Number.NEGATIVE_INFINITY;
     this.fire();
-    return this.resolved ? this.settle() : this.finish();
+    return this.resolved ? this.runAsync() : this.finish();
   }
 
   takeOutbox(): Message[] {
@@ -226,12 +226,17 @@ export class Lane {
     return this.trace.take();
   }
 
+  /** Lets the woken code finish, and goes on to the limit. */
   private async runAsync(): Promise<void> {
-    await this.settle();
-    while (this.next < this.limit) {
+    for (;;) {
+      while (this.resolved) {
+        this.resolved = false;
+        if (this.outside.length > 0) await Promise.all(this.outside.splice(0));
+        await turn();
+      }
+      this.finish();
+      if (this.next >= this.limit) return;
       this.fire();
-      if (this.resolved) await this.settle();
-      else this.finish();
     }
   }
 
@@ -245,15 +250,6 @@ export class Lane {
       this.onThrow(error);
     }
     this.checkLimits();
-  }
-
-  private async settle(): Promise<void> {
-    while (this.resolved) {
-      this.resolved = false;
-      if (this.outside.length > 0) await Promise.all(this.outside.splice(0));
-      await turn();
-    }
-    this.finish();
   }
 
   private finish(): void {

@@ -268,11 +268,9 @@ export class DiskDevice {
     this.waiting = [];
     this.busyUntil = 0;
     this.used = this.systemBytes;
+    const draw = (most: number) => this.losses.int(0, most);
     for (const file of this.tree.files()) {
-      file.crash(
-        (writes) => this.losses.int(0, writes),
-        (bytes) => this.losses.int(0, bytes),
-      );
+      if (file instanceof File) file.crash(draw, draw);
       this.used += weightOf(file);
     }
   }
@@ -301,6 +299,6 @@ export class DiskDevice {
   }
 }
 
-function weightOf(file: File): number {
+function weightOf(file: File | ImageFile): number {
   return file.isSystem ? 0 : file.size;
 }

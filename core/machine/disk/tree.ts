@@ -17,6 +17,10 @@ export class ImageFile {
     readonly executable: boolean,
     readonly isSystem: boolean,
   ) {}
+
+  get size(): number {
+    return this.bytes.length;
+  }
 }
 
 type Entry = Directory | File | Link | ImageFile;
@@ -32,6 +36,8 @@ export class Directory {
 export class DirectoryTree {
   private readonly root: Directory;
   private readonly imageMs: number;
+  /** What {@link find} has found since an entry was last removed or replaced. */
+  private readonly found = new Map<string, Directory | File>();
 
   /** @param wallMs the date of changes; now, that of the disk image */
   constructor(private readonly wallMs: () => number) {
@@ -41,8 +47,12 @@ export class DirectoryTree {
 
   /** Follows symbolic links. */
   find(path: string): Directory | File | undefined {
+    const known = this.found.get(path);
+    if (known) return known;
     const { names } = readPath(path);
-    return this.walk(names, names.length);
+    const node = this.walk(names, names.length);
+    if (node && this.found.size < MOST_KNOWN) this.found.set(path, node);
+    return node;
   }
 
   /** The link itself, if there is one at this path. */
@@ -128,14 +138,12 @@ export class DirectoryTree {
   }
 
   /** All files, once, also of directories that are in two places. */
-  *files(directory: Directory = this.root, seen = new Set<Directory>()): Generator<File> {
-    if (seen.has(directory)) return;
+  files(directory = this.root, seen = new Set<Directory>()): (File | ImageFile)[] {
+    if (seen.has(directory)) return [];
     seen.add(directory);
-    for (const [name, entry] of directory.entries) {
-      if (entry instanceof ImageFile) yield this.unpack(directory, name, entry);
-      else if (entry instanceof File) yield entry;
-      else if (entry instanceof Directory) yield* this.files(entry, seen);
-    }
+    return [...directory.entries.values()].flatMap((entry) =>
+      entry instanceof Directory ? this.files(entry, seen) : entry instanceof Link ? [] : entry,
+    );
   }
 
   private newDirectory(): Directory {
@@ -154,11 +162,13 @@ export class DirectoryTree {
   }
 
   private set(parent: Directory, name: string, node: Entry): void {
+    if (parent.entries.has(name)) this.found.clear();
     parent.entries.set(name, node);
     parent.modifiedMs = this.wallMs();
   }
 
   private delete(parent: Directory, name: string): void {
+    this.found.clear();
     parent.entries.delete(name);
     parent.modifiedMs = this.wallMs();
   }
@@ -167,8 +177,7 @@ export class DirectoryTree {
     const { names, parent: above } = readPath(path);
     const name = names.at(-1);
     if (name === undefined) return refuse('EEXIST', path);
-    const parent = this.walk(names, names.length - 1);
-    return { parent: parent instanceof Directory ? parent : this.directory(above), name };
+    return { parent: this.directory(above), name };
   }
 
   /** Follows the first `count` names from the root. */

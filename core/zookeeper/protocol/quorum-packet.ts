@@ -56,16 +56,20 @@ export function encodePacket(
   return output.finish();
 }
 
+/** A view of each small packet would take longer than all else. */
+const HEAD = new Uint8Array(16);
+const HEAD_VIEW = new DataView(HEAD.buffer);
+
 /** Fast path for packets without ids, which nearly all are: the length is known in advance. */
 function encodePlain(type: number, zxid: bigint, data: Uint8Array | null): Uint8Array {
   const length = data?.length ?? 0;
   const bytes = new Uint8Array(20 + length);
-  const view = new DataView(bytes.buffer);
-  view.setInt32(0, type);
-  view.setBigInt64(4, zxid);
-  view.setInt32(12, data === null ? -1 : length);
+  HEAD_VIEW.setInt32(0, type);
+  HEAD_VIEW.setBigInt64(4, zxid);
+  HEAD_VIEW.setInt32(12, data === null ? -1 : length);
+  bytes.set(HEAD);
   if (data !== null) bytes.set(data, 16);
-  view.setInt32(16 + length, -1);
+  bytes.fill(0xff, 16 + length);
   return bytes;
 }
 

@@ -9,16 +9,16 @@ type Fields = Readonly<Record<string, Codec<unknown>>>;
 export function record<const F extends Fields>(
   fields: F,
 ): Codec<{ readonly [K in keyof F]: ValueOf<F[K]> }> & { readonly fields: F } {
-  const codecs = Object.entries(fields);
+  const codecs = Object.entries(fields).map(([name, codec]) => ({ name, codec }));
   return {
     fields,
     read(input) {
       const value: Record<string, unknown> = {};
-      for (const [name, codec] of codecs) value[name] = codec.read(input);
+      for (const { name, codec } of codecs) value[name] = codec.read(input);
       return value as { readonly [K in keyof F]: ValueOf<F[K]> };
     },
     write(output, value) {
-      for (const [name, codec] of codecs) codec.write(output, value[name]);
+      for (const { name, codec } of codecs) codec.write(output, value[name]);
     },
   };
 }

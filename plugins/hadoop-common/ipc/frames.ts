@@ -11,10 +11,6 @@ import { Decoder, Encoder, type PlainValue } from '../../../core/plugin/index.ts
 import { joinBytes } from '../bytes-text.ts';
 
 const LENGTH_BYTES = 4;
-/** Longer texts differ nearly always. */
-const SHORT_TEXT = 24;
-
-const fromUtf8 = new TextDecoder();
 
 /** Tag of a signed integer, which the codec of core does not have. */
 const SIGNED = 11;
@@ -65,36 +61,6 @@ class MessageDecoder extends Decoder {
     const number = this.varint();
     return number % 2 === 0 ? number / 2 : -(number + 1) / 2;
   }
-
-  protected override string(): string {
-    const length = this.varint();
-    const start = this.at;
-    this.at += length;
-    if (length <= SHORT_TEXT) return shortText(this.bytes, start, this.at);
-    return fromUtf8.decode(this.bytes.subarray(start, this.at));
-  }
-}
-
-/** Names of fields, states, users: the last short text of each hash, which is cheaper to compare. */
-const texts: string[] = Array.from({ length: 4_096 }, () => '');
-
-function shortText(bytes: Uint8Array, start: number, end: number): string {
-  let hash = end - start;
-  for (let at = start; at < end; at++) hash = (hash * 31 + bytes[at]!) | 0;
-  const place = hash & (texts.length - 1);
-  const known = texts[place]!;
-  if (isText(known, bytes, start, end)) return known;
-  const text = fromUtf8.decode(bytes.subarray(start, end));
-  texts[place] = text;
-  return text;
-}
-
-function isText(text: string, bytes: Uint8Array, start: number, end: number): boolean {
-  if (text.length !== end - start) return false;
-  for (let at = 0; at < text.length; at++) {
-    if (bytes[start + at] !== text.charCodeAt(at)) return false;
-  }
-  return true;
 }
 
 export function pingFrame(): Uint8Array {

@@ -175,8 +175,18 @@ export class RpcServer {
     const retryCount = frame.value() as number;
     const method = frame.value() as string;
     const params = frame.value();
-    const who = { user, address, clientId, callId, retryCount, ...(principal && { principal }) };
-    const call = { connection, protocol, method, params, ...who };
+    const plain = {
+      connection,
+      protocol,
+      method,
+      params,
+      user,
+      address,
+      clientId,
+      callId,
+      retryCount,
+    };
+    const call = principal ? { principal, ...plain } : plain;
     this.calls.received += 1;
     if (this.busy < this.handlers) this.handle(call);
     else this.queue.push(call);

@@ -46,11 +46,13 @@ export class DataChannel {
   private waiting: Waiting | undefined;
   private failure: JavaException | undefined;
   private drained: (() => void) | undefined;
+  readonly remote: string;
 
   constructor(
     private readonly sys: System,
     private readonly connection: Connection,
   ) {
+    this.remote = `/${connection.remote.address}:${connection.remote.port}`;
     connection.onData = (bytes) => this.take(bytes);
     connection.onEnd = () => this.fail(new JavaException(JAVA.eof, UNEXPECTED_EOF));
     connection.onError = (error) => this.fail(exceptionOf(error));
@@ -76,11 +78,6 @@ export class DataChannel {
 
   get local(): string {
     const { address, port } = this.connection.local;
-    return `/${address}:${port}`;
-  }
-
-  get remote(): string {
-    const { address, port } = this.connection.remote;
     return `/${address}:${port}`;
   }
 
