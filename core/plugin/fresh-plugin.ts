@@ -20,8 +20,9 @@ export function freshPiece<D>(
 ): () => D {
   for (const plugin of plugins) {
     const evaluate = evaluators.get(plugin);
+    if (!evaluate) continue;
     const [key] = Object.entries(plugin[kind] ?? {}).find(([, one]) => one === definition) ?? [];
-    if (evaluate && key !== undefined) {
+    if (key !== undefined) {
       return () => (evaluate().default as PluginDefinition)[kind]![key] as D;
     }
   }
