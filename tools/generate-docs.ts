@@ -8,6 +8,7 @@ import { dirname } from 'node:path';
 import { claimsPage } from './claims-page.ts';
 import { commandLinePage } from './command-line-page.ts';
 import { errorsPage } from './errors-page.ts';
+import { explorePage } from './explore-page.ts';
 import { historicalBugsPage } from './historical-bugs-page.ts';
 import { languagePage } from './language-page.ts';
 import { limitsPage } from './limits-page.ts';
@@ -25,6 +26,7 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'docs/claims.md': claimsPage,
   'docs/command-line.md': commandLinePage,
   'docs/errors.md': errorsPage,
+  'docs/explore.md': explorePage,
   'docs/historical-bugs.md': historicalBugsPage,
   'docs/language.md': languagePage,
   'docs/limits.md': limitsPage,

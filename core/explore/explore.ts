@@ -8,7 +8,7 @@ import { didYouMean } from '../plugin/names.ts';
 import type { Shard } from '../report/reporter.ts';
 import type { LoadedScenario } from '../scenario/scenario-loader.ts';
 import { blankCoverage, coverageOf, sumOf } from './coverage.ts';
-import type { Coverage, Exploration } from './exploration.ts';
+import type { Coverage, Exploration, Finding } from './exploration.ts';
 import { type Diagnosis, diagnose, layerOf } from './finding/causes.ts';
 import { Findings, type FindingsListener } from './finding/findings.ts';
 import type { Player } from './player.ts';
@@ -26,8 +26,8 @@ export interface ExploreOptions {
   readonly jobs: number;
   readonly isGuided: boolean;
   readonly vary: boolean;
-  /** Stop at the first finding that is not accepted. */
-  readonly bail: boolean;
+  /** Whether this finding ends the exploration. */
+  readonly isEnough: (finding: Finding) => boolean;
   readonly verifiesDeterminism: boolean;
   /** Once it is true, no more storms begin. */
   readonly isOver: () => boolean;
@@ -78,6 +78,8 @@ class Explorer {
   private readonly guides: readonly Guide[];
   private readonly findings: Findings;
   private readonly notes: Set<string>;
+  /** The names of the caveats that have a note. */
+  private readonly caveats = new Set<string>();
   /** Drawn and not yet judged, in order. */
   private readonly queue: Drawn[] = [];
   private coverage: Coverage;
@@ -119,7 +121,7 @@ class Explorer {
   }
 
   private get hasBailed(): boolean {
-    return this.options.bail && this.findings.all.some(({ accepted }) => accepted === undefined);
+    return this.findings.all.some(this.options.isEnough);
   }
 
   private draw(): void {
@@ -180,9 +182,6 @@ class Explorer {
     const { storms, failed, coverage } = this;
     this.listener.onStorm({ storms, failed, coverage }, number, trial);
   }
-
-  /** The names of the caveats that have a note. */
-  private readonly caveats = new Set<string>();
 
   /** A misspelt cause accepts nothing. */
   private unmetCauses(): string[] {

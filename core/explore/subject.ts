@@ -36,6 +36,7 @@ export interface Subject {
   readonly addsWorkloads: boolean;
   /** The measures that must be 0 at the end. */
   readonly harms: readonly string[];
+  readonly audits: readonly Plain[];
   readonly eventually: readonly unknown[];
   /** Whether `cluster: whole` holds without a fault. */
   readonly isWhole: boolean;
@@ -176,6 +177,7 @@ async function draft(
     seed: model.seed,
     head: Object.fromEntries(HEAD.map((key) => [key, plain(key)])),
     eventually: [plain('eventually') ?? []].flat(),
+    audits: plugins.flatMap((one) => (prepares && one.audits?.(cluster, client)) || []),
     harms: [],
     isWhole: false,
     mostEvents: isUsual ? SPINS_AT : cluster.limits.events,

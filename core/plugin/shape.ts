@@ -138,6 +138,7 @@ const STORMS: Shape = {
   workloads: 'function',
   prepare: 'function',
   commands: 'function',
+  audits: 'function',
   keys: 'function',
   causes: 'function',
 };

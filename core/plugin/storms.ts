@@ -16,6 +16,8 @@ export interface StormsDefinition {
     client: string,
     workloads: readonly Plain[],
   ): readonly OperatorCommand[];
+  /** `run` or `expect` steps with a `name`, which must pass some time after a storm is healed. */
+  audits?(cluster: ClusterPlan, client: string): readonly Plain[];
   /** Settings that are as good as the usual ones, each as the `conf:` of a cluster. For `--vary`. */
   keys?(cluster: ClusterPlan): readonly Plain[];
   /** Why the real software fails in some storms. */

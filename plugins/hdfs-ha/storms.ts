@@ -5,6 +5,7 @@ import { Changes, decommissions, hostsOf } from '../hadoop-common/door.ts';
 import { causes } from './causes.ts';
 import { hdfsKeys } from './keys/index.ts';
 import { plannedNameservices } from './placement.ts';
+import { isSecured } from './planned-superuser.ts';
 import { service } from './service.ts';
 
 const EXCLUDED = '/root/hdfs.exclude';
@@ -48,6 +49,10 @@ export const storms: StormsDefinition = {
     const roll = masters.length > 0 ? [typed('hdfs-roll-edits', 'hdfs dfsadmin -rollEdits')] : [];
     return [...failovers, ...excluding, ...roll];
   },
+  audits: (cluster, client) =>
+    hostsOf(cluster, 'NameNode').length > 0 && !isSecured(cluster)
+      ? [{ name: 'all files are healthy', host: client, run: 'hdfs fsck /', every: '30s' }]
+      : [],
   keys: () => [
     {
       'hdfs-site.xml': { 'dfs.ha.tail-edits.in-progress': true, 'dfs.ha.tail-edits.period': '1s' },

@@ -1,13 +1,23 @@
 /** Makes a failed storm as small as it can be while it fails in the same way. */
 
 import { isWithinBudget, microsOf } from '../storm/budget.ts';
-import { IF_POSSIBLE, type Move, type Plain, type Storm, waitOf, without } from '../storm/storm.ts';
+import {
+  IF_POSSIBLE,
+  isOwn,
+  type Move,
+  type Plain,
+  type Storm,
+  waitOf,
+  without,
+} from '../storm/storm.ts';
 import type { Trial, Trials } from '../trial.ts';
 import { frozen } from './freeze.ts';
 import { isSame, type Symptom } from './symptom.ts';
 
-/** Runs for one finding. Faults are removed first, so only the polish can be cut short. */
-const MOST_RUNS = 80;
+/** After so many runs, only faults are removed. */
+const MOST_RUNS = 60;
+/** Longer times are halved. Shorter ones save little, and are often what the failure needs. */
+const SHORTEST_SECONDS = 5;
 /** Options that a fault can do without. */
 const EXTRAS = ['before', 'after', 'ports', 'jitter'];
 
@@ -43,24 +53,50 @@ class Shrinker {
   async run(): Promise<void> {
     if (this.best.reach) await this.take(frozen(this.storm, this.best.reach));
     await this.dropUnplayed();
-    await this.take(
-      without(this.storm, ({ isOwn }) => !isOwn && Boolean(this.storm.lasting)),
-      this.storm.lasting,
-    );
+    if (this.storm.lasting)
+      await this.take({ ...this.storm, moves: this.storm.moves.filter(isOwn) });
+    await this.dropStretches();
+    const isFault = ({ kind }: Move) => kind !== undefined;
     // A step may only be needed because of another one, so the removals are repeated.
     for (let before: Storm | undefined; before !== this.storm; ) {
       before = this.storm;
-      await this.dropEach(({ kind }) => kind !== undefined);
+      await this.dropEach(isFault);
+      if (this.known.size > MOST_RUNS) break;
       for (const layer of this.storm.keys)
         await this.take({ ...this.storm, keys: this.storm.keys.filter((one) => one !== layer) });
-      await this.dropEach(({ kind, step }) => kind === undefined && microsOf(step.wait) === 0);
       await this.take({ ...this.storm, moves: withJoinedWaits(this.storm.moves) });
-      await this.dropEach(({ step }) => microsOf(step.wait) > 0);
+      await this.dropEach((move) => !isFault(move));
+      for (const at of this.storm.moves.keys()) await this.simplify(at);
+      await this.dropClients();
     }
-    for (const at of this.storm.moves.keys()) await this.simplify(at);
-    await this.dropWorkloads();
-    const certain = this.storm.moves.map((move) => withoutKey(move, IF_POSSIBLE));
-    await this.take({ ...this.storm, moves: certain });
+    const { moves, lasting } = this.storm;
+    const certain = (move: Move) => withoutKey(move, IF_POSSIBLE);
+    await this.take({
+      ...this.storm,
+      moves: moves.map(certain),
+      lasting: lasting && certain(lasting),
+    });
+  }
+
+  /** Removes halves, quarters and single faults with the pauses before them, which takes the fewest runs. */
+  private async dropStretches(): Promise<void> {
+    const stretches: Move[][] = [[]];
+    for (const move of this.storm.moves.filter((one) => !one.isOwn)) {
+      stretches.at(-1)!.push(move);
+      if (move.kind !== undefined) stretches.push([]);
+    }
+    stretches.pop();
+    const drop = async (some: readonly Move[][]): Promise<void> => {
+      const gone = new Set(some.flat());
+      const before = this.storm;
+      await this.take(without(before, (move) => gone.has(move)));
+      if (this.storm === before) await dropHalves(some);
+    };
+    const dropHalves = async (some: readonly Move[][]): Promise<void> => {
+      const half = Math.floor(some.length / 2);
+      for (const part of half > 0 ? [some.slice(0, half), some.slice(half)] : []) await drop(part);
+    };
+    await dropHalves(stretches);
   }
 
   /** Steps that were skipped, or come after the failure. A wait that ran out becomes a plain one. */
@@ -91,7 +127,14 @@ class Shrinker {
     const replace = (move: Move) =>
       this.take({ ...this.storm, moves: this.storm.moves.with(at, move) });
     const change = (step: Plain) => replace({ ...current(), step: { ...current().step, ...step } });
-    if (current().isOwn || current().kind === undefined) return;
+    if (current().isOwn) return;
+    for (const key of ['for', 'wait']) {
+      for (let before: Storm | undefined; before !== this.storm; ) {
+        before = this.storm;
+        const seconds = Math.ceil(microsOf(current().step[key]) / 2e6);
+        if (seconds >= SHORTEST_SECONDS) await change({ [key]: `${seconds}s` });
+      }
+    }
     for (const key of EXTRAS) await replace(withoutKey(current(), key));
     for (const host of [current().step.host].flat()) {
       const others = [current().step.host].flat().filter((one) => one !== host);
@@ -101,19 +144,20 @@ class Shrinker {
     if (typeof process === 'string') await change({ process: process.replace(/^each /, '') });
   }
 
-  /** Clients that have no part in the failure only make the story longer. */
-  private async dropWorkloads(): Promise<void> {
-    const { addsWorkloads, workloads } = this.trials.subjects[this.storm.subject]!;
+  /** Clients and audits that have no part in the failure only make the story longer. */
+  private async dropClients(): Promise<void> {
+    const { addsWorkloads, workloads, audits } = this.trials.subjects[this.storm.subject]!;
+    if (audits.length > 0) await this.take({ ...this.storm, lacksAudits: true });
     const names = addsWorkloads ? Object.keys(workloads) : [];
     for (const name of names) {
       const { idle = [] } = this.storm;
-      if (idle.length + 1 < names.length) await this.take({ ...this.storm, idle: [...idle, name] });
+      if (idle.length + 1 < names.length && !idle.includes(name))
+        await this.take({ ...this.storm, idle: [...idle, name] });
     }
   }
 
   /** Keeps the storm if it fails in the same way. */
-  private async take(candidate: Storm, lasting = candidate.lasting): Promise<void> {
-    const storm = { ...candidate, lasting };
+  private async take(storm: Storm): Promise<void> {
     const { nemesis, cluster } = this.trials.subjects[storm.subject]!;
     if (keyOf(storm) === keyOf(this.storm) || !isWithinBudget(storm, nemesis.spare ?? [], cluster))
       return;
@@ -133,7 +177,7 @@ class Shrinker {
 
   private async attempt(storm: Storm): Promise<Trial | undefined> {
     const key = keyOf(storm);
-    if (!this.known.has(key) && this.known.size < MOST_RUNS && !this.isInterrupted) {
+    if (!this.known.has(key) && !this.isInterrupted) {
       const trial = await this.trials.attempt(storm);
       this.isInterrupted = trial?.result.interrupted ?? false;
       this.known.set(key, trial);
@@ -142,8 +186,8 @@ class Shrinker {
   }
 }
 
-function keyOf({ keys, moves, lasting, idle }: Storm): string {
-  return JSON.stringify([keys, moves.map(({ step }) => step), lasting?.step, idle]);
+function keyOf({ moves, lasting, ...others }: Storm): string {
+  return JSON.stringify([moves.map(({ step }) => step), lasting?.step, others]);
 }
 
 function withoutKey(move: Move, key: string): Move {

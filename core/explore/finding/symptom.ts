@@ -23,7 +23,7 @@ export function symptomOf({ failure, steps, interrupted }: ScenarioResult): Symp
   if (!failure || interrupted) return undefined;
   const { kind, by, message, expected = '', actual = '' } = failure;
   if (kind === 'invariant')
-    return { name: by, title: `it no longer holds that ${expected}`, detail: '', isExact: true };
+    return { name: by, title: `the rule "${expected}" is broken`, detail: '', isExact: true };
   if (failure.exit !== 1) {
     const detail = kind === 'machine/program-threw' ? likeness(message.replace(/ on \S+/, '')) : '';
     return { name: slugOf(kind), title: message, detail, isExact: true };
@@ -37,7 +37,7 @@ export function symptomOf({ failure, steps, interrupted }: ScenarioResult): Symp
   if (measure) return inexact(slugOf(measure), `\`${measure}\` is ${count} in the end`);
   const [, stuck] = /^the workload `(\S+)`/.exec(message) ?? [];
   if (stuck) return inexact(`${stuck}-not-verified`, `\`${stuck}\` cannot check its data`);
-  const title = step?.title ?? message;
+  const title = step?.name ?? step?.title ?? message;
   return inexact(slugOf(title), `\`${title}\` fails`, likeness(actual).replace(/\b[a-z]+#/g, '#'));
 }
 

@@ -12,6 +12,7 @@ import {
   durationOf,
   faultsOf,
   IF_POSSIBLE,
+  isOwn,
   type Move,
   type Plain,
   RESTART,
@@ -156,8 +157,4 @@ export class Guide {
 /** The number of the move that came before it, from 1. */
 function stepOf({ step }: Moment): number {
   return Number.parseInt(step, 10);
-}
-
-function isOwn(move: Move): boolean {
-  return move.isOwn === true;
 }

@@ -9,20 +9,16 @@ export const WORKS = 'clients work';
 export const RETURNS = 'service returns';
 export const SURVIVES = 'service returns while the fault lasts';
 
-/** What the checks of a scenario are made of. */
-export type Frame = Pick<Subject, 'head' | 'workloads' | 'harms' | 'eventually' | 'nemesis'> &
-  Pick<Subject, 'isWhole'>;
-
 /** The scenario without `cluster`. The first steps of its timeline are the moves. */
-export function scriptOf(storm: Storm, frame: Frame): Plain & { timeline: readonly Plain[] } {
+export function scriptOf(storm: Storm, subject: Subject): Plain & { timeline: readonly Plain[] } {
   const { seed, moves, lasting, idle = [] } = storm;
   const isBusy = (name: string) => !idle.includes(name.split('.')[0]!);
-  const workloads = Object.entries(frame.workloads).filter(([name]) => isBusy(name));
-  const within = formatDuration(frame.nemesis.within);
+  const workloads = Object.entries(subject.workloads).filter(([name]) => isBusy(name));
+  const within = formatDuration(subject.nemesis.within);
   const served = (since?: string) =>
     workloads.map(([name]) => ({ measure: `${name}.unserved`, since, is: 0 }));
   const check = (name: string, since: string, cluster: string) => {
-    const expect = [...served(since), ...(frame.isWhole ? [{ cluster }] : [])];
+    const expect = [...served(since), ...(subject.isWhole ? [{ cluster }] : [])];
     return expect.length > 0 ? [{ name, expect, within }] : [];
   };
   const healing = (as: string) => [{ heal: 'everything', as }, ...check(RETURNS, as, 'whole')];
@@ -41,11 +37,12 @@ export function scriptOf(storm: Storm, frame: Frame): Plain & { timeline: readon
           ...healing('healed-again'),
         ]
       : []),
+    ...(storm.lacksAudits ? [] : subject.audits.map((step) => ({ ...step, within }))),
   ];
-  const harms = frame.harms.filter(isBusy).map((measure) => ({ measure, is: 0 }));
-  const eventually = [...harms, ...frame.eventually];
+  const harms = subject.harms.filter(isBusy).map((measure) => ({ measure, is: 0 }));
+  const eventually = [...harms, ...subject.eventually];
   return {
-    ...frame.head,
+    ...subject.head,
     seed,
     ...(workloads.length > 0 && { workloads: Object.fromEntries(workloads) }),
     timeline,

@@ -16,6 +16,7 @@ export interface Storm {
   readonly lasting?: Move | undefined;
   /** Workloads that the failure does not need. */
   readonly idle?: readonly string[];
+  readonly lacksAudits?: boolean;
 }
 
 /** One step of the timeline. */
@@ -49,6 +50,10 @@ export function waitOf(ms: number): Move {
 /** Seconds with a fraction are easier to read than minutes, and to add up. */
 export function durationOf(ms: number): string {
   return ms < 1_000 ? `${ms}ms` : `${ms / 1_000}s`;
+}
+
+export function isOwn(move: Move): boolean {
+  return move.isOwn === true;
 }
 
 /** The faults and commands, the lasting one last. */

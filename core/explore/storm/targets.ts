@@ -7,7 +7,7 @@ import type { Nemesis } from '../../scenario/nemesis.ts';
 import { ENDED, type Reach } from '../../scenario/run/reach.ts';
 import { singlePoints } from '../../scenario/single-points.ts';
 import type { Targets } from './dice.ts';
-import type { Move, Victim } from './storm.ts';
+import { IF_POSSIBLE, type Move, type Victim } from './storm.ts';
 
 /**
  * `clients`: the hosts of the workloads, which must stay up to tell what they saw. `reached`: the states
@@ -63,7 +63,7 @@ export function survivable(cluster: ClusterPlan, registry: Registry, targets: Ta
     cluster.hosts.find(({ name }) => name === host)!.roles.filter((one) => one === role).length > 1;
   const moveOf = (fault: string, options: object, victim: Victim): Move => ({
     kind: fault,
-    step: { fault, ...options },
+    step: { fault, ...options, [IF_POSSIBLE]: true },
     victims: [victim],
   });
   const ofHosts = targets.hosts

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { QuorateError } from '../../../errors/quorate-error.ts';
+import type { Finding } from '../../../explore/exploration.ts';
 import { AHEAD, explore } from '../../../explore/explore.ts';
 import { Player } from '../../../explore/player.ts';
 import { pathFrom } from '../../../explore/written.ts';
@@ -67,7 +68,7 @@ export async function exploreCommand(
     ...{ runs, seed, shard, jobs },
     isGuided: !flags.unguided,
     vary: flags.vary ?? false,
-    bail: flags.bail ?? false,
+    isEnough: ({ accepted }: Finding) => flags.bail === true && accepted === undefined,
     verifiesDeterminism: flags.verifyDeterminism ?? false,
     isOver: () =>
       interruption.signal !== undefined ||

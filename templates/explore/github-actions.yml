@@ -1,0 +1,38 @@
+# Explores a cluster on eight machines, with other storms each night, and joins the findings.
+# Copy it to .github/workflows/explore.yml.
+name: explore
+on:
+  schedule: [{ cron: "0 3 * * *" }]
+  workflow_dispatch:
+
+jobs:
+  run:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix: { shard: [1, 2, 3, 4, 5, 6, 7, 8] }
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 22, cache: npm }
+      - run: npm ci
+      - run: npx quorate explore storms.yaml --for 20m --seed ${{ github.run_number }} --shard ${{ matrix.shard }}/8 --reporter json=reports/${{ matrix.shard }}.json
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with: { name: "report-${{ matrix.shard }}", path: reports }
+
+  report:
+    needs: run
+    if: always()
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 22, cache: npm }
+      - run: npm ci
+      - uses: actions/download-artifact@v4
+        with: { path: reports, pattern: "report-*", merge-multiple: true }
+      - run: npx quorate merge-reports reports --reporter pretty --reporter html=findings/report.html
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with: { name: findings, path: findings }

@@ -1,0 +1,32 @@
+# Explores a cluster in eight pods. Each pod writes its report to the volume `reports`.
+# The image has Node, your project and its packages; its working directory is the project.
+#   kubectl delete --ignore-not-found job/quorate-explore job/quorate-findings
+#   kubectl apply -f kubernetes-job.yaml
+#   kubectl wait --for=condition=complete --timeout=1h job/quorate-explore
+#   kubectl apply -f kubernetes-merge.yaml && kubectl logs -f job/quorate-findings
+apiVersion: batch/v1
+kind: Job
+metadata: { name: quorate-explore }
+spec:
+  completionMode: Indexed
+  completions: 8
+  parallelism: 8
+  backoffLimitPerIndex: 1
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+        - name: quorate
+          image: my-clusters:latest
+          # A finding is judged with the others, so that only a missing report fails the pod.
+          command:
+            - sh
+            - -c
+            - >-
+              npx quorate explore storms.yaml --runs 8000 --jobs 1 --shard $((JOB_COMPLETION_INDEX + 1))/8
+              --reporter json=/reports/new/$JOB_COMPLETION_INDEX.json; test $? -lt 2
+          resources: { requests: { cpu: "1", memory: 2Gi } }
+          volumeMounts: [{ name: reports, mountPath: /reports }]
+      volumes:
+        - name: reports
+          persistentVolumeClaim: { claimName: reports }

@@ -1,0 +1,24 @@
+# Joins the findings of kubernetes-job.yaml. The job fails if there are any; findings.html replays them.
+apiVersion: batch/v1
+kind: Job
+metadata: { name: quorate-findings }
+spec:
+  backoffLimit: 0
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+        - name: quorate
+          image: my-clusters:latest
+          # The reports are moved away first, so that the next exploration starts with an empty folder.
+          command:
+            - sh
+            - -c
+            - >-
+              rm -rf /reports/judged && mv /reports/new /reports/judged
+              && npx quorate merge-reports /reports/judged
+              --reporter pretty --reporter html=/reports/findings.html
+          volumeMounts: [{ name: reports, mountPath: /reports }]
+      volumes:
+        - name: reports
+          persistentVolumeClaim: { claimName: reports }
