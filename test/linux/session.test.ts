@@ -68,12 +68,12 @@ describe('a terminal', () => {
   });
 
   it('refuses an option of a command and of a builtin by name', async () => {
-    const typed = await type('ls -Z', 'tar -rf x y', 'tail -s 5 x', 'cd -P /', 'kill -USR1 1');
+    const typed = await type('ls -Z', 'tar -rf x y', 'tail -s 5 x', 'cd -e /', 'kill -USR1 1');
     expect(typed.map(({ stderr, code }) => [stderr, code])).toEqual([
       ['ls: not modelled: option -Z\n', 2],
       ['tar: not modelled: option -r\n', 2],
       ['tail: not modelled: option -s\n', 2],
-      ['bash: cd: not modelled: option -P\n', 2],
+      ['bash: cd: not modelled: option -e\n', 2],
       ['bash: kill: not modelled: signal USR1\n', 2],
     ]);
   });

@@ -31,7 +31,7 @@ test('rsync copies what differs, and a slash at the end means the contents', asy
       'rsync -a nope m2:',
       'rsync -a a m2:x/y/z',
       'rsync -a a m9:',
-      'rsync -a --delete a m2:',
+      'rsync -a --backup a m2:',
     ),
   ).toEqual([
     list('created directory t\na/\na/f\na/b/\na/b/g\n'),
@@ -42,7 +42,30 @@ test('rsync copies what differs, and a slash at the end means the contents', asy
     expect.stringMatching(/link_stat "nope" failed.*\n23$/s),
     expect.stringMatching(/mkdir "x\/y\/z" failed: No such file.*\n11$/s),
     expect.stringMatching(/^ssh: Could not resolve hostname m9.*\n255$/s),
-    expect.stringMatching(/not modelled: option --delete\n2$/),
+    expect.stringMatching(/not modelled: option --backup\n2$/),
+  ]);
+});
+
+test('rsync deletes, excludes, and keeps links and modes', async () => {
+  const there = "ssh m2 'find t | sort | xargs'";
+  expect(
+    await transcript(
+      `ln -s nowhere a/l; rsync -az -e 'ssh -p 22' --exclude=b/ a/ m2:t; ${there}; ssh m2 readlink t/l`,
+      `ssh m2 'mkdir t/d t/e; touch t/d/x t/e/x.log'; rsync -av --delete --exclude '*.log' --exclude /b a/ m2:t | grep deleting`,
+      there,
+      'rsync -r a/ v',
+      'ln -s a/b c; (cd -P c; pwd)',
+      'chmod 600 a/b/g; rsync -a a/b/g key; stat -c %a key',
+      "tar --exclude=b --exclude '*/l' -cvpf a.tar a",
+    ),
+  ).toEqual([
+    't t/f t/l\nnowhere\n',
+    'deleting d/x\ndeleting d/\n',
+    't t/e t/e/x.log t/f t/l\n',
+    'skipping non-regular file "l"\n',
+    '/root/a/b\n',
+    '600\n',
+    'a/\na/f\n',
   ]);
 });
 

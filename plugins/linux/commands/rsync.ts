@@ -4,6 +4,7 @@
  */
 
 import { command } from '../lib/command.ts';
+import { excluding } from '../lib/exclude.ts';
 import { reasonOf } from '../lib/failure.ts';
 import { statOf } from '../lib/files.ts';
 import { NotModelled } from '../lib/not-modelled.ts';
@@ -16,19 +17,46 @@ import { loggedIn } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
 import { parsePlace } from './scp.ts';
 
-type Files = Pick<RemoteFiles, 'stat' | 'list' | 'read' | 'mkdir' | 'write'>;
+type Files = Pick<
+  RemoteFiles,
+  'stat' | 'list' | 'read' | 'mkdir' | 'write' | 'remove' | 'readLink' | 'symlink'
+>;
 
-const LONG = { archive: 'a', recursive: 'r', verbose: 'v', compress: 'z', progress: 'P' };
+interface How {
+  readonly isRecursive: boolean;
+  readonly isVerbose: boolean;
+  readonly keepsLinks: boolean;
+  readonly deletes: boolean;
+  /** By the path below the top of the transfer. That of a directory ends with `/`. */
+  readonly isExcluded: (name: string) => boolean;
+}
+
+const LONG = {
+  ...{ archive: 'a', recursive: 'r', links: 'l', verbose: 'v', compress: 'z', progress: 'P' },
+  ...{ rsh: 'e', delete: '-', exclude: '!' },
+};
 const PARTIAL = 23;
 const FILE_IO = 11;
 
 export const rsync = command({
   name: 'rsync',
   summary: 'Copies the files that differ, also between hosts',
-  usage: 'rsync [-arvz] SOURCE... TARGET',
+  usage: 'rsync [-arlvz] [--delete] [--exclude PATTERN] SOURCE... TARGET',
   startup: { minMs: 50, maxMs: 100 },
   async main(sys, args) {
-    const options = parseOptions(args, { flags: 'arvzlptgochqP', long: LONG });
+    const options = parseOptions(args, {
+      flags: 'arvzlptgochqP',
+      values: 'e',
+      longValues: '!',
+      long: LONG,
+    });
+    const [shell, ...forShell] = (options.value('e') ?? 'ssh').trim().split(/\s+/);
+    if (shell !== 'ssh') throw new NotModelled(`the remote shell ${shell}`);
+    const settings = readSshSettings(parseOptions(forShell, { values: 'opi' }), 'p');
+    const isRecursive = options.has('a') || options.has('r');
+    if (options.has('-') && !isRecursive) {
+      return sys.fail(1, 'rsync: --delete does not work without --recursive (-r) or --dirs (-d).');
+    }
     const sources = options.operands.map(parsePlace);
     const target = sources.pop();
     if (!target || sources.length === 0) throw new NotModelled('listing files');
@@ -43,7 +71,7 @@ export const rsync = command({
     const filesOf = async (place: string | undefined): Promise<Files> => {
       if (place === undefined) return localFiles(sys);
       const { user, host } = parseDestination(sys, place);
-      const to = { user, host, ...readSshSettings(options, 'Q') };
+      const to = { user, host, ...settings };
       const opened = await SshChannel.open(sys, to);
       channel = opened;
       await loggedIn(sys, opened, to, async (login) => (await opened.logIn(login)) || undefined);
@@ -51,8 +79,11 @@ export const rsync = command({
     };
     try {
       const copy = new Copy(sys, await filesOf(from), await filesOf(target.host), {
-        isRecursive: options.has('a') || options.has('r'),
+        isRecursive,
         isVerbose: options.has('v'),
+        keepsLinks: options.has('a') || options.has('l'),
+        deletes: options.has('-'),
+        isExcluded: excluding(options, '!'),
       });
       copy.say(`${from === undefined ? 'sending' : 'receiving'} incremental file list`);
       return await copy.all(
@@ -76,7 +107,7 @@ class Copy {
     private readonly sys: System,
     private readonly from: Files,
     private readonly to: Files,
-    private readonly how: { readonly isRecursive: boolean; readonly isVerbose: boolean },
+    private readonly how: How,
   ) {}
 
   say(line: string): void {
@@ -112,26 +143,66 @@ class Copy {
     return this.sys.fail(PARTIAL, `rsync error: ${why} (code ${PARTIAL})`);
   }
 
-  private async entry(source: string, stat: FileStat, target: string, name: string): Promise<void> {
+  /** `name` is empty for the top of the transfer. `stat` is that of what a link points to. */
+  private async entry(
+    source: string,
+    stat: FileStat | undefined,
+    target: string,
+    name: string,
+  ): Promise<void> {
+    const link = name === '' ? undefined : await this.from.readLink(source);
+    const isDirectory = link === undefined && stat?.kind === 'directory';
+    if (name !== '' && this.how.isExcluded(isDirectory ? `${name}/` : name)) return;
+    if (link !== undefined) return this.link(link, target, name);
     const known = await this.to.stat(target);
-    if (stat.kind === 'file') return this.file(source, stat, target, known, name);
+    if (!isDirectory) return stat && this.file(source, stat, target, known, name);
     if (known?.kind !== 'directory') {
       const failed = await this.to.mkdir(target);
       if (failed !== undefined)
         return this.complain(`[generator] mkdir "${target}" failed: ${failed}`);
       this.say(`${name}/`);
     }
-    const children: (readonly [string, FileStat])[] = [];
-    for (const child of await this.from.list(source)) {
-      const own = await this.from.stat(joinPath(source, child));
-      if (own) children.push([child, own]);
+    const names = await this.from.list(source);
+    if (this.how.deletes) await this.prune(target, name, names);
+    const children: (readonly [string, FileStat | undefined])[] = [];
+    for (const child of names)
+      children.push([child, await this.from.stat(joinPath(source, child))]);
+    // Files come before directories.
+    const rank = (own: FileStat | undefined) => Number(own?.kind === 'directory');
+    for (const [child, own] of children.sort(([, a], [, b]) => rank(a) - rank(b))) {
+      await this.entry(joinPath(source, child), own, joinPath(target, child), below(name, child));
     }
-    for (const kind of ['file', 'directory']) {
-      for (const [child, own] of children.filter(([, one]) => one.kind === kind)) {
-        const shown = name === '' ? child : `${name}/${child}`;
-        await this.entry(joinPath(source, child), own, joinPath(target, child), shown);
-      }
+  }
+
+  /** Deletes what the source does not have, but nothing that is excluded. Returns whether all has gone. */
+  private async prune(target: string, name: string, kept: readonly string[]): Promise<boolean> {
+    let isEmpty = true;
+    for (const child of (await this.to.list(target)).filter((one) => !kept.includes(one))) {
+      const path = joinPath(target, child);
+      const isLink = (await this.to.readLink(path)) !== undefined;
+      const isDirectory = !isLink && (await this.to.stat(path))?.kind === 'directory';
+      const shown = below(name, child) + (isDirectory ? '/' : '');
+      const stays =
+        this.how.isExcluded(shown) ||
+        (isDirectory && !(await this.prune(path, below(name, child), [])));
+      const failed = stays ? undefined : await this.to.remove(path);
+      if (failed !== undefined)
+        this.complain(`[generator] delete_file: unlink(${shown}) failed: ${failed}`);
+      else if (!stays) this.say(`deleting ${shown}`);
+      isEmpty &&= !stays;
     }
+    return isEmpty;
+  }
+
+  private async link(to: string, target: string, name: string): Promise<void> {
+    if (!this.how.keepsLinks) return void this.sys.print(`skipping non-regular file "${name}"`);
+    const old = await this.to.readLink(target);
+    if (old === to) return;
+    if (old !== undefined || (await this.to.stat(target))?.kind === 'file')
+      await this.to.remove(target);
+    const failed = await this.to.symlink(to, target);
+    if (failed === undefined) this.say(`${name} -> ${to}`);
+    else this.complain(`[generator] symlink "${target}" -> "${to}" failed: ${failed}`);
   }
 
   private async file(
@@ -156,6 +227,8 @@ class Copy {
     this.sys.stderr.write(`rsync: ${text}\n`);
   }
 }
+
+const below = (name: string, child: string) => (name === '' ? child : `${name}/${child}`);
 
 /** This host's disk, with the answers of a remote one. */
 function localFiles(sys: System): Files {
@@ -186,7 +259,17 @@ function localFiles(sys: System): Files {
         () => undefined,
       ),
     mkdir: (path) => changed(() => disk.mkdir(at(path))),
-    write: (path, content, { executable }) =>
-      changed(() => disk.write(at(path), content, { executable })),
+    remove: (path) => changed(() => disk.remove(at(path), { recursive: true })),
+    readLink: (path) =>
+      tried(
+        () => disk.readLink(at(path))?.target,
+        () => undefined,
+      ),
+    symlink: (target, path) => changed(() => disk.symlink(target, at(path))),
+    write: (path, content, { mode }) =>
+      changed(() => {
+        disk.write(at(path), content);
+        disk.chmod(at(path), mode);
+      }),
   };
 }

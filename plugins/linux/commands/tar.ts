@@ -3,6 +3,7 @@
 import { ARCHIVE_ROOT, archiveOf } from '../lib/archives.ts';
 import { command } from '../lib/command.ts';
 import { copyTree } from '../lib/copy.ts';
+import { excluding } from '../lib/exclude.ts';
 import { reasonOf } from '../lib/failure.ts';
 import { isDirectory } from '../lib/files.ts';
 import { NotModelled } from '../lib/not-modelled.ts';
@@ -22,16 +23,17 @@ const LONG = {
   directory: 'C',
   gzip: 'z',
   gunzip: 'z',
+  exclude: '!',
 };
 
 export const tar = command({
   name: 'tar',
   summary: 'Creates, lists and extracts archives',
-  usage: 'tar -c | -x | -t [-vz] -f ARCHIVE [-C DIRECTORY] [FILE]...',
+  usage: 'tar -c | -x | -t [-vz] -f ARCHIVE [-C DIRECTORY] [--exclude PATTERN] [FILE]...',
   main(sys, args) {
     const options = parseOptions(
       modernStyle(args),
-      { flags: 'cxtvzjJ', values: 'fC', long: LONG },
+      { flags: 'cxtvzjJp', values: 'fC', longValues: '!', long: LONG },
       2,
     );
     if (options.has('c')) return create(sys, options);
@@ -43,9 +45,11 @@ export const tar = command({
         hint: false,
       });
     }
-    if (options.operands.length > 0) throw new NotModelled('extracting single members');
+    if (options.operands.length > 0 || options.value('!') !== undefined) {
+      throw new NotModelled('extracting single members');
+    }
     const file = options.value('f');
-    if (file === undefined) throw new NotModelled('an archive from standard input');
+    if (file === undefined || file === '-') throw new NotModelled('an archive from standard input');
     const isCompressed = ['z', 'j', 'J'].some((letter) => options.has(letter));
     const archive = openArchive(sys, file, isCompressed);
     const directory = options.value('C') ?? '.';
@@ -87,10 +91,11 @@ function create(sys: System, options: Options): number {
   if (file === undefined || file === '-') throw new NotModelled('an archive on standard output');
   const own = resolvePath(sys.cwd, file);
   const members: Member[] = [];
+  const isExcluded = excluding(options, '!');
   let hasFailed = false;
   const add = (shown: string): void => {
     const path = resolvePath(resolvePath(sys.cwd, options.value('C') ?? '.'), shown);
-    if (path === own) return;
+    if (path === own || isExcluded(shown)) return;
     try {
       const target = disk.readLink(path)?.target;
       const { kind, mode } = target === undefined ? disk.stat(path) : { kind: 'link', mode: 0o777 };

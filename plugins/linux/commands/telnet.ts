@@ -1,9 +1,14 @@
-/** telnet: talks to a TCP port line by line. It negotiates nothing, and has no command mode. */
+/** telnet: talks to a TCP port line by line. It negotiates nothing; of its command mode it has only `quit`. */
 
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/not-modelled.ts';
 import { parseOptions } from '../lib/options.ts';
 import { type Connection, ERRNO_TEXT, type System, SystemError } from '../lib/system.ts';
+
+/** Time stands still while somebody types, so an answer has to come before the next line is read. */
+const ANSWER_MS = 200;
+/** Ctrl-], or how tutorials print it. */
+const ESCAPES = ['\x1d', '^]'];
 
 export const telnet = command({
   name: 'telnet',
@@ -35,18 +40,33 @@ export const telnet = command({
         connection.onData = (bytes) => sys.stdout.write(bytes);
         connection.onEnd = end;
         connection.onError = end;
-        void typeLines(sys, connection, end);
+        void typeLines(sys, connection).then((how) => {
+          if (how === 'input ended') end();
+          else if (how === 'quit') {
+            connection.close();
+            sys.print('Connection closed.');
+            resolve(0);
+          }
+        });
       };
     });
   },
 });
 
 /** Unlike `nc`, telnet ends with its input: `echo ruok | telnet …` shows no answer. */
-async function typeLines(sys: System, connection: Connection, end: () => void): Promise<void> {
-  for (;;) {
-    const line = await sys.stdin.readLine();
-    if (connection.state !== 'open') return;
-    if (line === undefined) return end();
-    connection.write(new TextEncoder().encode(`${line}\r\n`));
+async function typeLines(sys: System, connection: Connection) {
+  const read = async () => {
+    if (sys.stdin.interactive) await sys.sleep(ANSWER_MS);
+    return connection.state === 'open' ? sys.stdin.readLine() : undefined;
+  };
+  for (let line = await read(); connection.state === 'open'; line = await read()) {
+    if (line === undefined) return 'input ended';
+    if (ESCAPES.includes(line.trim())) {
+      sys.stdout.write('\ntelnet> ');
+      const word = (await sys.stdin.readLine())?.trim() ?? 'quit';
+      if (/^(q|quit|c|close)$/.test(word)) return 'quit';
+      if (word !== '') sys.print('?Invalid command');
+    } else connection.write(new TextEncoder().encode(`${line}\r\n`));
   }
+  return 'closed';
 }

@@ -29,6 +29,19 @@ export class RemoteFiles {
     return (await this.ask({ op: 'mkdir', path })).error;
   }
 
+  async remove(path: string): Promise<string | undefined> {
+    return (await this.ask({ op: 'remove', path })).error;
+  }
+
+  /** Undefined if it is no symbolic link. */
+  async readLink(path: string): Promise<string | undefined> {
+    return (await this.ask({ op: 'readlink', path })).target;
+  }
+
+  async symlink(target: string, path: string): Promise<string | undefined> {
+    return (await this.ask({ op: 'symlink', path, target })).error;
+  }
+
   async write(
     path: string,
     content: Uint8Array,

@@ -47,7 +47,11 @@ export interface ExitReply extends Refusal {
 
 export type FileRequest =
   | ({ readonly op: 'login' } & Login)
-  | { readonly op: 'stat' | 'list' | 'read' | 'mkdir'; readonly path: string }
+  | {
+      readonly op: 'stat' | 'list' | 'read' | 'mkdir' | 'remove' | 'readlink';
+      readonly path: string;
+    }
+  | { readonly op: 'symlink'; readonly path: string; readonly target: string }
   | {
       readonly op: 'write';
       readonly path: string;
@@ -61,6 +65,8 @@ export interface FileReply extends Refusal {
   readonly error?: string;
   readonly stat?: FileStat;
   readonly names?: readonly string[];
+  /** Of a symbolic link. */
+  readonly target?: string;
 }
 
 const HEADER = 5;

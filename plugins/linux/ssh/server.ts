@@ -121,6 +121,16 @@ export class SshServerSession {
         case 'mkdir':
           if (!disk.exists(path)) this.create(path, () => disk.mkdir(path));
           return this.reply({});
+        case 'remove':
+          disk.remove(path, { recursive: true });
+          return this.reply({});
+        case 'readlink': {
+          const link = disk.readLink(path);
+          return this.reply(link ? { target: link.target } : {});
+        }
+        case 'symlink':
+          disk.symlink(request.target, path);
+          return this.reply({});
         case 'write':
           this.create(path, () => disk.append(path, ''), request.mode);
           this.writing = { path, executable: request.executable };

@@ -1,6 +1,7 @@
 /** Builtins that change the shell: cd, export, unset, shift, source, eval. */
 
 import { reasonOf } from '../../lib/failure.ts';
+import { realPath } from '../../lib/files.ts';
 import { wholeNumber } from '../../lib/numbers.ts';
 import { resolvePath } from '../../lib/paths.ts';
 import { ExitShell, ReturnFromSource } from '../jumps.ts';
@@ -11,7 +12,7 @@ import { type Builtin, type BuiltinCall, doubleQuote, NAME } from './builtin.ts'
 
 export const cd: Builtin = ({ shell, args, print, complain }) => {
   const { sys, variables } = shell;
-  const operands = args[0] === '--' ? args.slice(1) : args;
+  const operands = ['--', '-L', '-P'].includes(args[0] ?? '') ? args.slice(1) : args;
   const [operand] = operands;
   if (operand !== '-' && operand?.startsWith('-')) throw new NotModelled(`option ${operand}`);
   if (operands.length > 1) {
@@ -24,7 +25,8 @@ export const cd: Builtin = ({ shell, args, print, complain }) => {
     complain(`${named} not set`);
     return 1;
   }
-  const path = resolvePath(sys.cwd, target);
+  const written = resolvePath(sys.cwd, target);
+  const path = (args[0] === '-P' ? realPath(sys, written) : undefined) ?? written;
   try {
     if (sys.disk.stat(path).kind !== 'directory') {
       complain(`${target}: Not a directory`);

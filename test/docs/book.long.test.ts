@@ -28,3 +28,9 @@ test('on the machines that the chapter before leaves, the book ends with its fai
   ).toEqual([1, 2, 1, 1]);
   expect(code).toBe(0);
 });
+
+test('telnet shows an answer before the next line, and ends as tutorials end it', async () => {
+  const typed = 'telnet m2 2181\nsrvr\ntelnet m2 2181\n^]\nquit\nhostname\n';
+  const { stdout } = await quorate(['shell', 'clusters/zk-ensemble/cluster.yaml'], {}, '.', typed);
+  expect(stdout).toMatch(/Mode: \w+\n.*by foreign host.\n.*telnet> .*Connection closed.\nm1\n/s);
+});
