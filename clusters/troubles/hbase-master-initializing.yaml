@@ -22,8 +22,7 @@ timeline:
   - { wait: 5s }
   - as: symptom
     host: m1
-    run: hbase shell -n
-    stdin: list
+    run: echo "list" | hbase shell -n
     exit: 1
     expect:
       {

@@ -2,24 +2,24 @@
 name: a master without its store refuses the old hbase:meta
 exercise:
   message: "Meta table is not partial, please sideline this meta directory"
-  task: "A master is active."
+  task: "A master is active, and the table `orders` has its row."
   hints:
+    - "Read the log of the master on m1."
     - "`hdfs dfs -ls / /hbase` shows what is there."
   reason: "Without /hbase/MasterData and without the znodes, a master takes the cluster for a new one. It would have to delete hbase:meta to create it, and refuses."
   cure: "Stop the masters, and bring MasterData back in place of the new one. Without a copy, only HBCK2 can rebuild hbase:meta."
   zh:
-    task: "让一台 HMaster 成为 active。"
+    task: "有一个 Master 处于 active 状态，并且表 orders 的数据行还在。"
     hints:
+      - "查看 m1 上 Master 的日志。"
       - "hdfs dfs -ls / /hbase 显示现有的文件。"
     reason: "没有 /hbase/MasterData 和 znode 时，HMaster 会把集群当成新集群。创建 hbase:meta 就得先删除旧的，所以它拒绝继续。"
     cure: "停止所有 HMaster，用原来的 MasterData 替换新生成的目录。如果没有副本，只能用 HBCK2 重建 hbase:meta。"
 cluster: ../hbase/cluster.yaml
 timeline:
-  - {
-      host: m1,
-      run: hbase shell -n,
-      stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'",
-    }
+  - host: m1
+    run: hbase shell -n
+    stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'"
   - host: m1
     run: |
       stop-hbase.sh
@@ -33,7 +33,7 @@ timeline:
         contains: "Meta table is not partial, please sideline this meta directory",
       }
     within: 30s
-  - { as: symptom, host: m1, run: jps }
+  - { as: symptom, host: m1, run: echo list | hbase shell -n, exit: 1 }
   - as: cure
     host: m1
     run: |
@@ -46,9 +46,6 @@ eventually:
   - goal: "A master is active"
     zh: "有一个 master 处于 active 状态"
     holds: { count: active HMaster, is: 1 }
-  - goal: "A client can list the tables"
-    zh: "客户端可以列出表"
-    holds: { host: m1, run: "echo list | timeout 60 hbase shell -n" }
-  - keep: "The table `orders` still has its row"
-    zh: "表 orders 中的行仍然存在"
+  - goal: "The table `orders` has its row"
+    zh: "表 orders 的数据行还在"
     holds: { row: bert, table: orders, is: tea }

@@ -23,8 +23,7 @@ cluster:
 timeline:
   - as: symptom
     host: c1
-    run: hbase shell -n
-    stdin: create 'orders', 'item'
+    run: echo "create 'orders', 'item'" | hbase shell -n
     exit: 1
     expect: { output: { contains: KeeperErrorCode = NoNode for /hbase/master } }
   - as: cure
@@ -36,8 +35,7 @@ eventually:
   - goal: "The client on c1 sees the table `orders`"
     zh: "c1 上的客户端能看到表 orders"
     holds:
-      - {
-          host: c1,
-          run: 'echo "count ''orders''" | timeout 60 hbase shell -n',
-          expect: { contains: "row(s)" },
-        }
+      - { hdfs: /hbase/data/default/orders }
+      - host: c1
+        run: 'echo "count ''orders''" | timeout 60 hbase shell -n'
+        expect: { contains: row(s) }

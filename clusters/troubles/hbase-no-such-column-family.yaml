@@ -16,11 +16,9 @@ exercise:
     cure: "在 hbase shell 中用 describe 'orders' 查看列族。改正列名，或者添加列族：alter 'orders', 'note'。"
 cluster: ../hbase/cluster.yaml
 timeline:
-  - {
-      host: m1,
-      run: hbase shell -n,
-      stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'",
-    }
+  - host: m1
+    run: hbase shell -n
+    stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'"
   - host: m1
     write: /root/import.sh
     content: |

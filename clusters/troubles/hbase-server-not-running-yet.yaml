@@ -22,8 +22,7 @@ timeline:
   - { host: m1, run: start-hbase.sh }
   - as: symptom
     host: m1
-    run: hbase shell -n
-    stdin: list
+    run: echo "list" | hbase shell -n
     exit: 1
     expect:
       {

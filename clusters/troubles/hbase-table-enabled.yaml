@@ -16,11 +16,12 @@ exercise:
     cure: "在 hbase shell 中先输入 disable 'orders'，再输入 drop 'orders'。"
 cluster: ../hbase/cluster.yaml
 timeline:
-  - { host: m1, run: hbase shell -n, stdin: "create 'orders', 'item'" }
+  - host: m1
+    run: hbase shell -n
+    stdin: "create 'orders', 'item'; create 'users', 'f'; put 'users', 'bert', 'f:town', 'Ulm'"
   - as: symptom
     host: m1
-    run: hbase shell -n
-    stdin: drop 'orders'
+    run: echo "drop 'orders'" | hbase shell -n
     exit: 1
     expect: { output: { contains: Table orders is enabled. Disable it first. } }
   - { as: cure, host: m1, run: hbase shell -n, stdin: "disable 'orders'; drop 'orders'" }
@@ -28,8 +29,10 @@ eventually:
   - goal: "The table `orders` is gone"
     zh: "表 orders 已删除"
     holds:
-      - {
-          host: m1,
-          run: 'echo "exists ''orders''" | timeout 60 hbase shell -n',
-          expect: { contains: "does not exist" },
-        }
+      - { hdfs: /hbase/data/default/orders, exists: false }
+      - host: m1
+        run: 'echo "exists ''orders''" | timeout 60 hbase shell -n'
+        expect: { contains: does not exist }
+  - keep: "The table `users` still has its row"
+    zh: "表 users 的数据行仍然在"
+    holds: { row: bert, table: users, is: Ulm }

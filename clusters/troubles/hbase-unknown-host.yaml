@@ -36,9 +36,11 @@ timeline:
       hbase-daemon.sh start master
   - { wait: 5s }
 eventually:
-  - goal: "The master on m2 is the backup"
-    zh: "m2 上的 master 是备用 master"
-    holds: { role: HMaster, host: m2, is: backup }
+  - goal: "The master on m2 is the backup of the one on m1"
+    zh: "m2 上的 Master 是 m1 上 Master 的备份"
+    holds:
+      - { role: HMaster, host: m2, is: backup }
+      - { file: /root/hbase-2.5.13/conf/hbase-site.xml, host: m2, contains: ":9000/hbase" }
   - keep: "The master on m1 stays active"
     zh: "m1 上的 master 保持 active"
     holds: { role: HMaster, host: m1, is: active }

@@ -2,28 +2,26 @@
 name: no master starts without hbase.version
 exercise:
   message: "hbase.version file is missing."
-  task: "A master is active."
+  task: "A master is active, and the table `orders` has its row."
   hints:
+    - "Read the log of the master on m1."
     - "`hdfs dfs -ls / /hbase` shows what is there."
   reason: "The master found hbase:meta, but not the file that says which layout the folder has. It does not guess."
   cure: "Check hbase.rootdir. Bring the file back from the trash or from a backup, or copy it from any other cluster of HBase 2. Then start HBase."
   zh:
-    task: "让一台 HMaster 成为 active。"
+    task: "有一个 Master 处于 active 状态，并且表 orders 的数据行还在。"
     hints:
+      - "查看 m1 上 Master 的日志。"
       - "hdfs dfs -ls / /hbase 显示现有的文件。"
     reason: "HMaster 找到了 hbase:meta，却没有找到说明目录布局版本的文件，它不会去猜测。"
     cure: "检查 hbase.rootdir。从回收站或备份中恢复这个文件，或者从任意一个 HBase 2 集群复制，然后启动 HBase。"
 cluster: ../hbase/cluster.yaml
 timeline:
-  - {
-      host: m1,
-      run: hbase shell -n,
-      stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'",
-    }
-  - {
-      host: m1,
-      run: "stop-hbase.sh; hdfs dfs -mv /hbase/hbase.version /; hbase-daemon.sh start master",
-    }
+  - host: m1
+    run: hbase shell -n
+    stdin: "create 'orders', 'item'; put 'orders', 'bert', 'item:name', 'tea'"
+  - host: m1
+    run: "stop-hbase.sh; hdfs dfs -mv /hbase/hbase.version /; hbase-daemon.sh start master"
   - expect: { log: HMaster, host: m1, contains: "hbase.version file is missing." }
     within: 20s
   - { as: symptom, host: m1, run: jps }
@@ -33,9 +31,6 @@ eventually:
   - goal: "A master is active"
     zh: "有一个 master 处于 active 状态"
     holds: { count: active HMaster, is: 1 }
-  - goal: "A client can list the tables"
-    zh: "客户端可以列出表"
-    holds: { host: m1, run: "echo list | timeout 60 hbase shell -n" }
-  - keep: "The table `orders` still has its row"
-    zh: "表 orders 中的行仍然存在"
+  - goal: "The table `orders` has its row"
+    zh: "表 orders 的数据行还在"
     holds: { row: bert, table: orders, is: tea }

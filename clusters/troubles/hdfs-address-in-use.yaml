@@ -15,6 +15,7 @@ exercise:
     cure: "用 ss -ltnp 找到这个进程，结束它，然后启动守护进程。在 hadoop-env.sh 中把 HADOOP_PID_DIR 设为不会被清理的目录。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - host: m3
     run: |
       sed -i 's|/root/hdfs/datanode|/data/datanode|' /root/hadoop-3.3.6/etc/hadoop/hdfs-site.xml
@@ -22,11 +23,7 @@ timeline:
       hdfs --daemon stop datanode
   - { host: m3, run: hdfs --daemon start datanode, exit: 1 }
   - expect: { log: DataNode, host: m3, contains: "java.net.BindException: Address already in use" }
-  - {
-      as: symptom,
-      host: m3,
-      run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 2',
-    }
+  - { as: symptom, host: m3, run: grep -A 1 ERROR /root/hadoop-3.3.6/logs/*-datanode-*.log }
   - as: cure
     host: m3
     run: |
@@ -34,9 +31,14 @@ timeline:
       hdfs --daemon start datanode
   - { wait: 10s }
 eventually:
-  - goal: "The DataNode on m3 serves"
-    zh: "m3 上的 DataNode 提供服务"
-    holds: { role: DataNode, host: m3, is: serving }
-  - goal: "It uses /data/datanode"
-    zh: "它使用 /data/datanode"
-    holds: { host: m3, run: "grep clusterID=CID /data/datanode/current/VERSION" }
+  - goal: "The DataNode on m3 stores new blocks in /data/datanode"
+    zh: "m3 上的 DataNode 把新的数据块存入 /data/datanode"
+    holds:
+      - { file: /data/datanode/current/VERSION, host: m3, exists: true }
+      - { host: m3, run: echo just-checked | timeout 30 hdfs dfs -put -f - /checked }
+      - { host: m3, run: grep -r just-checked /data/datanode }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -39,16 +39,13 @@ eventually:
   - goal: "Blocks of /numbers are on m2 and m3"
     zh: "/numbers 的数据块出现在 m2 和 m3 上"
     holds:
-      - {
-          host: m1,
-          run: "timeout 30 hdfs fsck /numbers -files -blocks -locations",
-          expect: { contains: "192.168.0.3:" },
-        }
-      - {
-          host: m1,
-          run: "timeout 30 hdfs fsck /numbers -files -blocks -locations",
-          expect: { contains: "192.168.0.4:" },
-        }
+      - { event: hdfs-ha/replica, host: [m2, m3], bytes: 16384, since: symptom }
+      - host: m1
+        run: timeout 30 hdfs fsck /numbers -files -blocks -locations
+        expect: { contains: "192.168.0.3:" }
+      - host: m1
+        run: timeout 30 hdfs fsck /numbers -files -blocks -locations
+        expect: { contains: "192.168.0.4:" }
   - keep: "/numbers is whole, with one replica of each block"
     zh: "/numbers 完整，每个数据块一个副本"
     holds: { hdfs: /numbers, length: 228894, replication: 1 }

@@ -34,6 +34,14 @@ eventually:
   - goal: "The directory /data exists in HDFS"
     zh: "HDFS 中存在目录 /data"
     holds: { hdfs: /data, directory: true }
-  - goal: "The host c1 reaches HDFS"
-    zh: "主机 c1 可以访问 HDFS"
-    holds: { host: c1, run: "timeout 30 hdfs dfs -ls /" }
+  - goal: "A client on c1 that logs in reaches HDFS"
+    zh: "在 c1 上登录的客户端可以访问 HDFS"
+    holds:
+      - { host: c1, run: kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1 }
+      - { host: c1, run: timeout 30 hdfs dfs -ls / }
+  - keep: "Kerberos is still on"
+    zh: "Kerberos 仍然开启"
+    holds:
+      - host: m1
+        run: hdfs getconf -confKey hadoop.security.authentication
+        expect: { contains: kerberos }

@@ -15,7 +15,7 @@ exercise:
     cure: "用 jps 查看 NameNode 是否在运行，阅读它的日志，然后启动它。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
-  - { host: m1, run: hdfs dfs -put /etc/hosts /orders }
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: [m1, m2], run: hdfs --daemon stop namenode }
   - as: symptom
     host: m1
@@ -34,6 +34,8 @@ eventually:
   - goal: "One NameNode is active"
     zh: "有一个 NameNode 处于 active 状态"
     holds: { count: active NameNode, is: 1 }
-  - keep: "The file /orders can still be read"
-    zh: "文件 /orders 仍然可以读取"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders", expect: { contains: "localhost" } }
+  - goal: "The file /orders can be read"
+    zh: "文件 /orders 可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -33,5 +33,7 @@ timeline:
   - { host: m1, run: hdfs fsck / }
 eventually:
   - goal: "/greeting can be read, with its right content"
-    zh: "/greeting 可以读取，内容正确"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /greeting", expect: { contains: "hello" } }
+    zh: "/greeting 可以读取，且内容正确"
+    holds:
+      - { event: hdfs-ha/replica, state: FINALIZED, bytes: 6, since: symptom }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /greeting, expect: { contains: hello } }

@@ -17,6 +17,7 @@ exercise:
     cure: "修复该目录，或把它从 dfs.datanode.data.dir 中去掉，再启动 DataNode。有多块磁盘时，可以用 dfs.datanode.failed.volumes.tolerated 允许其中几块出故障。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - host: m3
     run: |
       hdfs --daemon stop datanode
@@ -35,3 +36,8 @@ eventually:
   - goal: "The DataNode on m3 serves"
     zh: "m3 上的 DataNode 提供服务"
     holds: { role: DataNode, host: m3, is: serving }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

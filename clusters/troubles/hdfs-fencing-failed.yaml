@@ -20,6 +20,7 @@ cluster:
   without: { warning: hadoop-common/only-sshfence, because: that is what happens here }
   conf: { hdfs-site.xml: { dfs.ha.fencing.methods: sshfence } }
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - let: { old: active NameNode, new: standby NameNode }
   - { fault: power-off, host: old }
   - expect:
@@ -27,11 +28,9 @@ timeline:
       host: new
       contains: Unable to fence service by any configured method.
     within: 90s
-  - {
-      as: symptom,
-      host: new,
-      run: "grep -h ERROR /root/hadoop-3.3.6/logs/*-zkfc-*.log | tail -n 2",
-    }
+  - as: symptom
+    host: new
+    run: "grep -h ERROR /root/hadoop-3.3.6/logs/*-zkfc-*.log | tail -n 2"
   - as: cure
     host: new
     run: |
@@ -40,9 +39,11 @@ timeline:
       hdfs --daemon start zkfc
   - { wait: 100s }
 eventually:
-  - goal: "The NameNode that is left is active"
-    zh: "剩下的 NameNode 处于 active 状态"
-    holds: { role: NameNode, host: new, is: active }
+  - goal: "The NameNode that is left is active, and has the file /orders"
+    zh: "剩下的 NameNode 处于 active 状态，并且有文件 /orders"
+    holds:
+      - { role: NameNode, host: new, is: active }
+      - { hdfs: /orders, length: 11 }
   - keep: "Its failover controller runs"
     zh: "它的故障转移控制器在运行"
     holds: { process: DFSZKFailoverController, host: new, is: running }

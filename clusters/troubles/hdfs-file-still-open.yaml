@@ -2,13 +2,13 @@
 name: a file cannot be appended to, because a killed program had it open
 exercise:
   message: "because this file lease is currently owned by"
-  task: "A line is appended to /orders.log."
+  task: "The line `second` is appended to /orders.log."
   hints:
     - "`hdfs fsck / -openforwrite` lists files that somebody writes."
   reason: "Only one program at a time can write a file. Another one still writes, or it was killed, as here. Then its lease counts for another minute, or for 20 minutes if nobody asks for the file."
   cure: "Make sure that the program has ended. Then close its file: `hdfs debug recoverLease -path /orders.log -retries 3`."
   zh:
-    task: "向 /orders.log 追加一行。"
+    task: "把 second 这一行追加到 /orders.log。"
     hints:
       - "hdfs fsck / -openforwrite 列出正在被写入的文件。"
     reason: "同一时间只有一个程序可以写一个文件。另一个程序还在写入，或者像这里一样被强行终止了。被终止的程序，租约还会保留一分钟；如果没有人请求该文件，则是 20 分钟。"
@@ -33,9 +33,13 @@ timeline:
       echo second | hdfs dfs -appendToFile - /orders.log
     within: 90s
 eventually:
-  - goal: "/orders.log has one more line"
-    zh: "/orders.log 多了一行"
-    holds: { host: m1, run: "test $(timeout 30 hdfs dfs -cat /orders.log | wc -l) -ge 2" }
+  - goal: "The last line of /orders.log is `second`"
+    zh: "/orders.log 的最后一行是 second"
+    holds:
+      - { hdfs: /orders.log, length: at least 11 }
+      - host: m1
+        run: timeout 30 hdfs dfs -cat /orders.log | tail -n 1
+        expect: { contains: second }
   - keep: "Its first line is still there"
     zh: "它的第一行仍然存在"
     holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders.log", expect: { contains: "old" } }

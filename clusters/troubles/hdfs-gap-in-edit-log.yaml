@@ -19,6 +19,7 @@ cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m2, run: hdfs --daemon stop namenode }
   - { host: m1, run: hdfs dfsadmin -rollEdits && hdfs dfsadmin -rollEdits }
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: all, run: rm /root/journalnode/data/hdfs-cluster/current/edits_0000000000000000001-* }
   - { host: m2, run: hdfs --daemon start namenode, exit: any }
   - expect:
@@ -42,6 +43,8 @@ eventually:
   - goal: "The NameNode on m2 is standby"
     zh: "m2 上的 NameNode 为 standby"
     holds: { role: NameNode, host: m2, is: standby }
-  - goal: "A client on m1 can store a file"
-    zh: "m1 上的客户端可以写入文件"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -put -f /etc/hosts /checked" }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -15,6 +15,7 @@ exercise:
     cure: "在两个 NameNode 的 /etc/hosts 中加入一行 192.168.0.4 m3，或者配置 DNS。dfs.namenode.datanode.registration.ip-hostname-check 可以关闭这项检查。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: [m1, m2], run: sed -i /m3/d /etc/hosts }
   - { host: m3, run: hdfs --daemon stop datanode }
   - { host: m3, run: hdfs --daemon start datanode }
@@ -23,14 +24,17 @@ timeline:
       host: m3
       contains: Datanode denied communication with namenode because hostname cannot be resolved
     within: 5s
-  - {
-      as: symptom,
-      host: m3,
-      run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1',
-    }
+  - as: symptom
+    host: m3
+    run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1'
   - { as: cure, host: [m1, m2], run: echo 192.168.0.4 m3 >> /etc/hosts }
   - { wait: 10s }
 eventually:
   - goal: "The DataNode on m3 serves"
     zh: "m3 上的 DataNode 提供服务"
     holds: { role: DataNode, host: m3, is: serving }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

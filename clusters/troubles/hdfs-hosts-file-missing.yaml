@@ -18,6 +18,7 @@ cluster:
   conf:
     hdfs-site.xml: { dfs.hosts.exclude: /root/excluded }
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - expect: { log: NameNode, host: m2, contains: error reading hosts files }
   - { as: symptom, host: m1, run: hdfs dfsadmin -refreshNodes, exit: any }
   - as: cure
@@ -32,3 +33,8 @@ eventually:
     holds:
       - { file: /root/excluded, host: [m1, m2], exists: true }
       - { host: m1, run: "timeout 30 hdfs dfsadmin -refreshNodes" }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

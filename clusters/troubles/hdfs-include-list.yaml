@@ -19,6 +19,7 @@ cluster:
     hdfs-site.xml: { dfs.hosts: /root/hadoop-3.3.6/etc/hadoop/workers }
     workers: "m1\nm2\n"
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: m3, run: hdfs --daemon start datanode }
   - expect:
       {
@@ -27,11 +28,9 @@ timeline:
         contains: "Datanode denied communication with namenode because the host is not in the include-list",
       }
     within: 10s
-  - {
-      as: symptom,
-      host: m3,
-      run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1',
-    }
+  - as: symptom
+    host: m3
+    run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1'
   - as: cure
     host: m1
     run: |
@@ -46,3 +45,8 @@ eventually:
   - keep: "The cluster still has a list of allowed hosts"
     zh: "集群仍然使用允许主机列表"
     holds: { host: m1, run: 'test -s "$(hdfs getconf -includeFile)"' }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -15,12 +15,10 @@ exercise:
     cure: "如果磁盘上的数据都不需要，删除 DataNode 的目录再启动它；否则把 NameNode 的 clusterID 写入 DataNode 的 VERSION 文件。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
-  - { host: m1, run: hdfs dfs -put /etc/hosts /orders }
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: m3, run: hdfs --daemon stop datanode }
-  - {
-      host: m3,
-      run: "sed -i 's/^clusterID=.*/clusterID=CID-old/' /root/hdfs/datanode/current/VERSION",
-    }
+  - host: m3
+    run: "sed -i 's/^clusterID=.*/clusterID=CID-old/' /root/hdfs/datanode/current/VERSION"
   - { host: m3, run: hdfs --daemon start datanode }
   - expect: { log: DataNode, host: m3, contains: Incompatible clusterIDs in /root/hdfs/datanode }
     within: 15s
@@ -38,4 +36,6 @@ eventually:
     holds: { role: DataNode, host: m3, is: serving }
   - keep: "The file /orders can still be read"
     zh: "文件 /orders 仍然可以读取"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders", expect: { contains: "localhost" } }
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -15,15 +15,14 @@ exercise:
     cure: "在这台主机的 etc/hadoop/hadoop-env.sh 中设置 JAVA_HOME。这里 Java 位于 /usr/lib/jvm/java-8-openjdk-amd64。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: m3, run: hdfs --daemon stop datanode }
   - { host: m3, run: "echo 'export JAVA_HOME=' >> /root/hadoop-3.3.6/etc/hadoop/hadoop-env.sh" }
-  - {
-      as: symptom,
-      host: m3,
-      run: hdfs --daemon start datanode,
-      exit: 1,
-      expect: { output: { contains: JAVA_HOME is not set and could not be found. } },
-    }
+  - as: symptom
+    host: m3
+    run: hdfs --daemon start datanode
+    exit: 1
+    expect: { output: { contains: JAVA_HOME is not set and could not be found. } }
   - as: cure
     host: m3
     run: |
@@ -34,3 +33,8 @@ eventually:
   - goal: "The DataNode on m3 serves"
     zh: "m3 上的 DataNode 提供服务"
     holds: { role: DataNode, host: m3, is: serving }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -17,6 +17,7 @@ exercise:
     cure: "把 UnknownHostException 后面的主机名加入 /etc/hosts 或 DNS，再启动 NameNode。另一个 NameNode 也要检查，否则它会在下次切换时失败。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - host: m2
     run: |
       hdfs --daemon stop namenode
@@ -35,3 +36,11 @@ eventually:
   - goal: "The NameNode on m2 is standby"
     zh: "m2 上的 NameNode 为 standby"
     holds: { role: NameNode, host: m2, is: standby }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }
+  - keep: "It still writes to three JournalNodes"
+    zh: "它仍然写入三个 JournalNode"
+    holds: { host: m2, run: "hdfs getconf -confKey dfs.namenode.shared.edits.dir | grep ';.*;'" }

@@ -19,20 +19,16 @@ exercise:
 cluster: ../ha-hdfs/cluster.yaml
 without: { invariant: journalnode/epochs-grow, because: an empty disk forgets what it promised }
 timeline:
-  - { host: m1, run: hdfs dfs -put /etc/hosts /orders }
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: m3, run: hdfs --daemon stop journalnode }
   - { host: m3, run: rm -rf /root/journalnode/data }
   - { host: m3, run: hdfs --daemon start journalnode }
   - { host: m3, run: hdfs dfsadmin -rollEdits }
-  - {
-      expect: { log: JournalNode, host: m3, contains: "not formatted ; journal id: hdfs-cluster" },
-      within: 5s,
-    }
-  - {
-      as: symptom,
-      host: m1,
-      run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-namenode-*.log | tail -n 1',
-    }
+  - expect: { log: JournalNode, host: m3, contains: "not formatted ; journal id: hdfs-cluster" }
+    within: 5s
+  - as: symptom
+    host: m1
+    run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-namenode-*.log | tail -n 1'
   - as: cure
     host: m3
     run: |
@@ -47,11 +43,11 @@ eventually:
   - goal: "The JournalNode on m3 stores new edits"
     zh: "m3 上的 JournalNode 保存新的 edits"
     holds:
-      - {
-          host: m1,
-          run: "timeout 30 hdfs dfsadmin -rollEdits && timeout 30 hdfs dfsadmin -rollEdits && sleep 2",
-        }
+      - host: m1
+        run: "timeout 30 hdfs dfsadmin -rollEdits && timeout 30 hdfs dfsadmin -rollEdits && sleep 2"
       - { event: journalnode/segment-started, host: m3, since: symptom }
   - keep: "The file /orders can still be read"
     zh: "文件 /orders 仍然可以读取"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders", expect: { contains: "localhost" } }
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -15,6 +15,7 @@ exercise:
     cure: "先启动 JournalNode，再启动已经退出的 NameNode。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { let: { old: active NameNode } }
   - { host: [m2, m3], run: hdfs --daemon stop journalnode }
   - { host: m3, run: timeout 10 hdfs dfs -mkdir /reports, exit: 124 }
@@ -22,12 +23,7 @@ timeline:
       log: NameNode
       host: old
       contains: "Got too many exceptions to achieve quorum size 2/3."
-  - {
-      as: symptom,
-      host: m3,
-      run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null,
-      exit: any,
-    }
+  - { as: symptom, host: m3, run: hdfs haadmin -getAllServiceState, exit: any }
   - { as: cure, host: [m2, m3], run: hdfs --daemon start journalnode }
   - { host: [m1, m2], run: hdfs --daemon start namenode }
   - { wait: 10s }
@@ -35,6 +31,8 @@ eventually:
   - goal: "One NameNode is active"
     zh: "有一个 NameNode 处于 active 状态"
     holds: { count: active NameNode, is: 1 }
-  - goal: "A client on m1 can store a file"
-    zh: "m1 上的客户端可以写入文件"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -put -f /etc/hosts /checked" }
+  - goal: "The file /orders can be read"
+    zh: "文件 /orders 可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -15,6 +15,7 @@ exercise:
     cure: "重新启动 NameNode。如果经常发生，就让 JournalNode 使用单独的磁盘，并调高 dfs.qjournal.write-txns.timeout.ms。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { let: { old: active NameNode } }
   - { fault: pause, process: JournalNode, host: [m2, m3], for: 25s }
   - { host: m3, run: timeout 40 hdfs dfs -mkdir /reports, within: 40s }
@@ -22,12 +23,7 @@ timeline:
       log: NameNode
       host: old
       contains: "Timed out waiting 20000ms for a quorum of nodes to respond."
-  - {
-      as: symptom,
-      host: m3,
-      run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null,
-      exit: any,
-    }
+  - { as: symptom, host: m3, run: hdfs haadmin -getAllServiceState, exit: any }
   - { as: cure, host: old, run: hdfs --daemon start namenode }
   - { wait: 10s }
 eventually:
@@ -36,6 +32,8 @@ eventually:
     holds:
       - { count: active NameNode, is: 1 }
       - { count: standby NameNode, is: 1 }
-  - goal: "A client on m1 can store a file"
-    zh: "m1 上的客户端可以写入文件"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -put -f /etc/hosts /checked" }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -39,8 +39,6 @@ eventually:
   - keep: "It still writes its edits to JournalNodes"
     zh: "它仍把 edits 写到 JournalNode"
     holds:
-      - {
-          host: m1,
-          run: "hdfs getconf -confKey dfs.namenode.shared.edits.dir",
-          expect: { contains: "qjournal://" },
-        }
+      - host: m1
+        run: "hdfs getconf -confKey dfs.namenode.shared.edits.dir"
+        expect: { contains: "qjournal://" }

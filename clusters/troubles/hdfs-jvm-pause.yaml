@@ -15,6 +15,7 @@ exercise:
     cure: "如果守护进程已结束，就重新启动它。然后增大堆，或避免主机使用交换分区。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - let: { old: active NameNode, new: standby NameNode }
   - { fault: pause, process: NameNode, host: old, as: pause }
   - { host: m3, run: hdfs dfs -mkdir /orders & }
@@ -23,15 +24,15 @@ timeline:
   - expect: { log: NameNode, host: old, contains: Detected pause in JVM or host machine }
     within: 5s
   - { expect: { process: NameNode, host: old, is: gone }, within: 10s }
-  - {
-      as: symptom,
-      host: m3,
-      run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null,
-      exit: any,
-    }
+  - { as: symptom, host: new, run: hdfs haadmin -getAllServiceState, exit: any }
   - { as: cure, host: old, run: hdfs --daemon start namenode }
   - { wait: 10s }
 eventually:
   - goal: "The NameNode that stood still is standby"
     zh: "曾经停顿的 NameNode 为 standby"
     holds: { role: NameNode, host: old, is: standby }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

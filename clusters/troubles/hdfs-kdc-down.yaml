@@ -36,6 +36,6 @@ eventually:
   - goal: "c1 has a ticket for host/c1@LAB"
     zh: "c1 持有 host/c1@LAB 的票据"
     holds: { host: c1, run: "klist", expect: { contains: "Default principal: host/c1@LAB" } }
-  - goal: "The KDC runs"
-    zh: "KDC 在运行"
+  - goal: "Other hosts can get tickets too"
+    zh: "其他主机也能获得票据"
     holds: { process: KDC, host: kdc, is: running }

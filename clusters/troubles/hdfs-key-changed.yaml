@@ -29,15 +29,12 @@ eventually:
   - goal: "A client on c1 that logs in reaches HDFS"
     zh: "在 c1 上登录的客户端可以访问 HDFS"
     holds:
-      - {
-          host: c1,
-          run: "kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1 && timeout 30 hdfs dfs -ls /",
-        }
+      - { host: c1, run: kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1 }
+      - { host: c1, run: timeout 30 hdfs dfs -mkdir -p /checked }
+      - { hdfs: /checked }
   - keep: "Kerberos is still on"
     zh: "Kerberos 仍然开启"
     holds:
-      - {
-          file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml,
-          host: m1,
-          contains: <value>kerberos</value>,
-        }
+      - host: m1
+        run: hdfs getconf -confKey hadoop.security.authentication
+        expect: { contains: kerberos }

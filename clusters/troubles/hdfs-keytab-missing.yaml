@@ -38,8 +38,6 @@ eventually:
   - keep: "Kerberos is still on"
     zh: "Kerberos 仍然开启"
     holds:
-      - {
-          file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml,
-          host: m1,
-          contains: <value>kerberos</value>,
-        }
+      - host: m1
+        run: hdfs getconf -confKey hadoop.security.authentication
+        expect: { contains: kerberos }

@@ -31,11 +31,9 @@ timeline:
   - expect:
       { log: DataNode, host: m2, contains: "Problem connecting to server: m1/192.168.0.2:9000" }
     within: 15s
-  - {
-      as: symptom,
-      host: m2,
-      run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1',
-    }
+  - as: symptom
+    host: m2
+    run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1'
   - as: cure
     host: m1
     run: |

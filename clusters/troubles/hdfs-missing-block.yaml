@@ -29,5 +29,7 @@ timeline:
   - { wait: 5s }
 eventually:
   - goal: "/orders can be read, with its old content"
-    zh: "/orders 可以读取，内容不变"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders", expect: { contains: "order 4711" } }
+    zh: "/orders 可以读取，内容与原来相同"
+    holds:
+      - { role: DataNode, host: m3, is: serving }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -17,6 +17,7 @@ exercise:
     cure: "先确认另一个 NameNode 是 active。用 hdfs namenode -bootstrapStandby 复制它的镜像，再启动 NameNode。不要格式化，那会创建一个新的空文件系统。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - host: m1
     run: |
       hdfs haadmin -failover nn2 nn1
@@ -34,3 +35,8 @@ eventually:
   - goal: "The NameNode on m1 is standby"
     zh: "m1 上的 NameNode 为 standby"
     holds: { role: NameNode, host: m1, is: standby }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -17,7 +17,7 @@ exercise:
     cure: "用 hdfs namenode -bootstrapStandby 复制另一个 NameNode 的数据，然后启动。-format 只用于新集群，会毁掉现有的集群。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
-  - { host: m1, run: hdfs dfs -put /etc/hosts /orders }
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: m1, run: hdfs haadmin -failover nn2 nn1, exit: any }
   - { host: m2, run: hdfs --daemon stop namenode }
   - { host: m2, run: "rm -rf /root/hdfs/namenode; mkdir -p /root/hdfs/namenode" }
@@ -37,4 +37,6 @@ eventually:
     holds: { role: NameNode, host: m2, is: standby }
   - keep: "The file /orders can still be read"
     zh: "文件 /orders 仍然可以读取"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -cat /orders", expect: { contains: "localhost" } }
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

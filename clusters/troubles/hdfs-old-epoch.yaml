@@ -15,6 +15,7 @@ exercise:
     cure: "重新启动它，它会成为 standby。再查找停顿的原因：垃圾回收、虚拟机被挂起，或者网络中断。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { let: { old: active NameNode, new: standby NameNode } }
   - { fault: pause, process: NameNode, host: old, as: pause }
   - { host: m3, run: hdfs dfs -mkdir /reports & }
@@ -25,12 +26,7 @@ timeline:
       host: old
       contains: "is less than the last promised epoch"
     within: 10s
-  - {
-      as: symptom,
-      host: m3,
-      run: timeout 30 hdfs haadmin -getAllServiceState 2> /dev/null,
-      exit: any,
-    }
+  - { as: symptom, host: new, run: hdfs haadmin -getAllServiceState, exit: any }
   - { as: cure, host: old, run: hdfs --daemon start namenode }
   - { wait: 10s }
 eventually:
@@ -39,6 +35,8 @@ eventually:
     holds:
       - { count: active NameNode, is: 1 }
       - { count: standby NameNode, is: 1 }
-  - goal: "A client on m1 can store a file"
-    zh: "m1 上的客户端可以写入文件"
-    holds: { host: m1, run: "timeout 30 hdfs dfs -put -f /etc/hosts /checked" }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -18,6 +18,7 @@ exercise:
     cure: "以超级用户的身份创建主目录，再用 hdfs dfs -chown 把它交给该用户。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - as: symptom
     host: m1
     run: HADOOP_USER_NAME=alice hdfs dfs -put /etc/hosts /
@@ -36,5 +37,12 @@ eventually:
     zh: "HDFS 中有 /user/alice/hosts，属于 alice"
     holds: { hdfs: /user/alice/hosts, owner: alice, length: at least 1 }
   - keep: "Others still cannot write into /"
-    zh: "其他用户仍不能写入 /"
-    holds: { hdfs: /, owner: root, permission: rwxr-xr-x }
+    zh: "其他用户仍然不能写入 /"
+    holds:
+      - { hdfs: /, owner: root, permission: rwxr-xr-x }
+      - { host: m1, run: "! HADOOP_USER_NAME=bert timeout 30 hdfs dfs -mkdir /checked" }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

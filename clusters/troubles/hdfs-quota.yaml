@@ -18,6 +18,7 @@ timeline:
   - host: m1
     run: |
       hdfs dfs -mkdir /reports
+      echo order 4711 | hdfs dfs -put - /reports/orders
       hdfs dfsadmin -setSpaceQuota 300m /reports
   - as: symptom
     host: m1
@@ -31,8 +32,8 @@ eventually:
   - goal: "/reports/hosts has the content of /etc/hosts"
     zh: "/reports/hosts 的内容与 /etc/hosts 相同"
     holds:
-      - {
-          host: m1,
-          run: "timeout 30 hdfs dfs -cat /reports/hosts",
-          expect: { contains: "localhost" },
-        }
+      - { hdfs: /reports/hosts, length: at least 1 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /reports/hosts | diff - /etc/hosts }
+  - keep: "The file /reports/orders is still there"
+    zh: "文件 /reports/orders 仍然存在"
+    holds: { hdfs: /reports/orders, length: 11 }

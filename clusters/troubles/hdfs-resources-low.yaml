@@ -37,8 +37,6 @@ eventually:
   - goal: "HDFS stays out of safe mode"
     zh: "HDFS 不再回到安全模式"
     holds:
-      - {
-          host: m1,
-          run: "sleep 10; timeout 30 hdfs dfsadmin -safemode get",
-          expect: { contains: "OFF" },
-        }
+      - host: m1
+        run: "sleep 10; timeout 30 hdfs dfsadmin -safemode get"
+        expect: { contains: "OFF" }

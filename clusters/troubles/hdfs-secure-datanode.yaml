@@ -4,6 +4,7 @@ exercise:
   message: "Cannot start secure DataNode due to incorrect config."
   task: "The DataNode on m1 serves."
   hints:
+    - "Read the log of the DataNode on m1."
     - "hdfs-site.xml is in /root/hadoop-3.3.6/etc/hadoop."
     - "One of two keys is missing: `dfs.data.transfer.protection` and `dfs.http.policy`."
   reason: "With Kerberos, clients must be sure that they reach the real DataNode. Its ports are not below 1024, and the data transfer or the web pages are not protected."
@@ -11,6 +12,7 @@ exercise:
   zh:
     task: "让 m1 上的 DataNode 提供服务。"
     hints:
+      - "查看 m1 上 DataNode 的日志。"
       - "hdfs-site.xml 位于 /root/hadoop-3.3.6/etc/hadoop。"
       - "dfs.data.transfer.protection 和 dfs.http.policy 两个键中缺少一个。"
     reason: "启用 Kerberos 后，客户端必须能确认连接的是真正的 DataNode。这里的端口不小于 1024，而数据传输或网页没有受到保护。"
@@ -42,8 +44,10 @@ eventually:
   - keep: "Kerberos is still on"
     zh: "Kerberos 仍然开启"
     holds:
-      - {
-          file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml,
-          host: m1,
-          contains: <value>kerberos</value>,
-        }
+      - host: m1
+        run: hdfs getconf -confKey hadoop.security.authentication
+        expect: { contains: kerberos }
+  - keep: "The DataNode still checks that it is protected"
+    zh: "DataNode 仍然检查自己是否受保护"
+    holds:
+      - { host: m1, run: "! hdfs getconf -confKey ignore.secure.ports.for.testing | grep -i true" }

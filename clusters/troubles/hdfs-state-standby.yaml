@@ -32,6 +32,6 @@ eventually:
   - goal: "One NameNode is active"
     zh: "有一个 NameNode 处于 active 状态"
     holds: { count: active NameNode, is: 1 }
-  - goal: "Both NameNodes have a failover controller"
-    zh: "两个 NameNode 都有故障转移控制器"
+  - goal: "If it fails, the other one takes over by itself"
+    zh: "它出故障时，另一个会自动接管"
     holds: { count: DFSZKFailoverController, is: 2 }

@@ -16,6 +16,7 @@ exercise:
     cure: "从集群的另一台主机复制 hdfs-site.xml。客户端需要 dfs.nameservices、dfs.ha.namenodes、dfs.namenode.rpc-address 和 dfs.client.failover.proxy.provider。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: m3, run: rm /root/hadoop-3.3.6/etc/hadoop/hdfs-site.xml }
   - as: symptom
     host: m3
@@ -34,3 +35,8 @@ eventually:
   - goal: "Clients on m3 reach HDFS"
     zh: "m3 上的客户端可以访问 HDFS"
     holds: { host: m3, run: "timeout 30 hdfs dfs -ls hdfs://hdfs-cluster/" }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -27,13 +27,11 @@ cluster:
 start: formatted
 timeline:
   - { host: all, run: zkServer.sh start }
-  - {
-      as: symptom,
-      host: m1,
-      run: start-dfs.sh,
-      exit: 1,
-      expect: { output: { contains: but there is no HDFS_ZKFC_USER defined. Aborting operation. } },
-    }
+  - as: symptom
+    host: m1
+    run: start-dfs.sh
+    exit: 1
+    expect: { output: { contains: but there is no HDFS_ZKFC_USER defined. Aborting operation. } }
   - as: cure
     host: m1
     run: |
@@ -44,6 +42,6 @@ eventually:
   - goal: "Both failover controllers run"
     zh: "两个故障转移控制器都在运行"
     holds: { count: DFSZKFailoverController, is: 2 }
-  - goal: "`start-dfs.sh` misses no variable"
-    zh: "start-dfs.sh 不再缺少变量"
-    holds: { host: m1, run: '! start-dfs.sh 2>&1 | grep "_USER defined"' }
+  - goal: "`start-dfs.sh` also works in a new terminal"
+    zh: "start-dfs.sh 在新的终端里也能正常运行"
+    holds: { host: m1, run: "! start-dfs.sh 2>&1 | grep _USER.defined" }

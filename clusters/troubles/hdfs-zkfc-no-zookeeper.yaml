@@ -33,8 +33,8 @@ timeline:
     steps:
       - { host: all, run: zkServer.sh start }
       - { host: m1, run: hdfs --daemon start zkfc }
-  - { wait: 5s }
+  - { wait: 20s }
 eventually:
   - goal: "The failover controller on m1 keeps running"
     zh: "m1 上的故障转移控制器持续运行"
-    holds: { host: m1, run: "sleep 15; jps", expect: { contains: "DFSZKFailoverController" } }
+    holds: { process: DFSZKFailoverController, host: m1, is: running }

@@ -15,6 +15,7 @@ exercise:
     cure: "在 NameNode 所在的主机上运行 zkfc。如果本机就是其中之一，请修正 /etc/hosts 中的主机名，或设置 dfs.ha.namenode.id。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
+  - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - { host: m2, run: hdfs --daemon stop zkfc }
   - as: symptom
     host: m3
@@ -27,3 +28,8 @@ eventually:
   - goal: "The failover controller on m2 runs"
     zh: "m2 上的故障转移控制器在运行"
     holds: { process: DFSZKFailoverController, host: m2, is: running }
+  - keep: "The file /orders can still be read"
+    zh: "文件 /orders 仍然可以读取"
+    holds:
+      - { hdfs: /orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /orders, expect: { contains: order 4711 } }

@@ -31,3 +31,6 @@ eventually:
   - goal: "/tmp/answer has the answer"
     zh: "/tmp/answer 中有应答"
     holds: { file: /tmp/answer, host: m1, contains: m3 }
+  - keep: "sshd on m3 still checks who may change the keys"
+    zh: "m3 上的 sshd 仍然检查谁可以修改密钥"
+    holds: { host: m3, run: "! grep -i '^ *StrictModes *no' /etc/ssh/sshd_config" }

@@ -35,11 +35,9 @@ eventually:
   - goal: "The directory /data exists in HDFS"
     zh: "HDFS 中存在目录 /data"
     holds: { hdfs: /data, directory: true }
-  - keep: "Kerberos is still on"
-    zh: "Kerberos 仍然开启"
+  - keep: "WebHDFS still refuses requests without a ticket"
+    zh: "WebHDFS 仍然拒绝没有票据的请求"
     holds:
-      - {
-          file: /root/hadoop-3.3.6/etc/hadoop/core-site.xml,
-          host: m1,
-          contains: <value>kerberos</value>,
-        }
+      - host: c1
+        run: "curl -s 'http://m1:9870/webhdfs/v1/?op=LISTSTATUS&user.name=nn'"
+        expect: { contains: HTTP ERROR 401 }

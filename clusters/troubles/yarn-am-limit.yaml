@@ -19,7 +19,7 @@ timeline:
   - host: m1
     run: |
       hdfs dfs -put /etc/hosts /input
-      yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar sleep -m 1 -r 1 -mt 300000 > /tmp/first.txt 2>&1 &
+      yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar sleep -m 1 -r 1 -mt 3000000 > /tmp/first.txt 2>&1 &
       sleep 10
       yarn jar ${{ jar }} wordcount /input /output > /tmp/second.txt 2>&1 &
       sleep 5

@@ -31,21 +31,18 @@ timeline:
   - as: cure
     host: m1
     run: sed -i 's/>100</>70</' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml; yarn rmadmin -refreshQueues
-  - {
-      host: m1,
-      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10,
-    }
+  - host: m1
+    run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=etl 1 10
 eventually:
   - goal: "The queue etl is running"
     zh: "队列 etl 处于运行状态"
     holds:
-      - {
-          host: m1,
-          run: "timeout 60 yarn queue -status etl",
-          expect: { contains: "State : RUNNING" },
-        }
-  - goal: "A `pi` job has finished"
-    zh: "pi 作业已结束"
+      - host: m1
+        run: "timeout 60 yarn queue -status etl"
+        expect: { contains: "State : RUNNING" }
+  - goal: "A `pi` job has succeeded in this queue"
+    zh: "pi 作业已在这个队列中成功完成"
     holds:
       - { application: QuasiMonteCarlo, is: FINISHED }
-      - { event: process/exited, program: YarnChild, code: 0, since: symptom }
+      - host: m1
+        run: "timeout 60 yarn application -list -appStates FINISHED | grep 'QuasiMonteCarlo.*etl.*SUCCEEDED'"

@@ -30,6 +30,9 @@ timeline:
       sed -i 's/<value>local</<value>yarn</' /root/hadoop-3.3.6/etc/hadoop/mapred-site.xml
       yarn jar ${{ jar }} wordcount /input /output
 eventually:
-  - goal: "The job has run on YARN"
-    zh: "作业已在 YARN 上运行完毕"
-    holds: { application: word count, is: FINISHED }
+  - goal: "The job has succeeded on YARN"
+    zh: "作业已在 YARN 上成功完成"
+    holds:
+      - { application: word count, is: FINISHED }
+      - host: m1
+        run: "timeout 60 yarn application -list -appStates FINISHED | grep 'word count.*SUCCEEDED'"

@@ -34,14 +34,16 @@ timeline:
       yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar wordcount /input /output2
     within: 90s
 eventually:
-  - goal: "Map and reduce tasks have succeeded"
-    zh: "map 和 reduce 任务都已成功"
-    holds: { event: process/exited, program: YarnChild, code: 0, times: at least 2 }
+  - goal: "The job has succeeded on YARN"
+    zh: "作业已在 YARN 上成功完成"
+    holds:
+      - { application: word count, is: FINISHED }
+      - { event: process/exited, program: YarnChild, code: 0, since: symptom }
+      - host: m1
+        run: "timeout 60 yarn application -list -appStates FINISHED | grep 'word count.*SUCCEEDED'"
   - goal: "HDFS has the counted words"
     zh: "HDFS 中有单词计数的结果"
     holds:
-      - {
-          host: m1,
-          run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)",
-          expect: { contains: "localhost\t" },
-        }
+      - host: m1
+        run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)"
+        expect: { contains: "localhost\t" }

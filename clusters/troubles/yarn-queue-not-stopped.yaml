@@ -21,10 +21,8 @@ cluster:
       yarn.scheduler.capacity.root.default.capacity: 70
       yarn.scheduler.capacity.root.etl.capacity: 30
 timeline:
-  - {
-      host: m1,
-      run: "sed -i 's/etl/reports/' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml",
-    }
+  - host: m1
+    run: "sed -i 's/etl/reports/' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml"
   - as: symptom
     host: m1
     run: yarn rmadmin -refreshQueues
@@ -41,21 +39,18 @@ timeline:
     run: |
       sed -i 's#</configuration>#<property><name>yarn.scheduler.capacity.root.etl.state</name><value>STOPPED</value></property>&#' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml
       yarn rmadmin -refreshQueues
-  - {
-      host: m1,
-      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=reports 1 10,
-    }
+  - host: m1
+    run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.job.queuename=reports 1 10
 eventually:
   - goal: "The queue reports is running"
     zh: "队列 reports 处于运行状态"
     holds:
-      - {
-          host: m1,
-          run: "timeout 60 yarn queue -status reports",
-          expect: { contains: "State : RUNNING" },
-        }
-  - goal: "A `pi` job has finished"
-    zh: "pi 作业已结束"
+      - host: m1
+        run: "timeout 60 yarn queue -status reports"
+        expect: { contains: "State : RUNNING" }
+  - goal: "A `pi` job has succeeded in this queue"
+    zh: "pi 作业已在这个队列中成功完成"
     holds:
       - { application: QuasiMonteCarlo, is: FINISHED }
-      - { event: process/exited, program: YarnChild, code: 0, since: symptom }
+      - host: m1
+        run: "timeout 60 yarn application -list -appStates FINISHED | grep 'QuasiMonteCarlo.*reports.*SUCCEEDED'"

@@ -29,15 +29,13 @@ timeline:
         contains: "Error on refreshAll during transition to Active",
       }
     within: 10s
-  - {
-      as: symptom,
-      host: new,
-      run: timeout 30 yarn rmadmin -getAllServiceState 2> /dev/null,
-      exit: any,
-    }
+  - { as: symptom, host: new, run: yarn rmadmin -getAllServiceState, exit: any }
   - { as: cure, host: new, run: touch /root/excluded }
   - { wait: 5s }
 eventually:
   - goal: "A ResourceManager is active"
     zh: "有一个 ResourceManager 处于 active 状态"
     holds: { count: active ResourceManager, is: 1 }
+  - goal: "The cause is gone, not only the message"
+    zh: "消除的是原因，而不只是错误消息"
+    holds: { file: /root/excluded, host: new, exists: true }

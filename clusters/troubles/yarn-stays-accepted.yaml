@@ -32,14 +32,15 @@ timeline:
   - { as: cure, host: m1, run: yarn --daemon start nodemanager }
   - { wait: 30s }
 eventually:
-  - goal: "The job has run on YARN"
-    zh: "作业已在 YARN 上运行完毕"
-    holds: { application: word count, is: FINISHED }
+  - goal: "The job has succeeded on YARN"
+    zh: "作业已在 YARN 上成功完成"
+    holds:
+      - { application: word count, is: FINISHED }
+      - host: m1
+        run: "timeout 60 yarn application -list -appStates FINISHED | grep 'word count.*SUCCEEDED'"
   - goal: "HDFS has the counted words"
     zh: "HDFS 中有单词计数的结果"
     holds:
-      - {
-          host: m1,
-          run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)",
-          expect: { contains: "localhost\t" },
-        }
+      - host: m1
+        run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)"
+        expect: { contains: "localhost\t" }

@@ -27,8 +27,10 @@ timeline:
     run: mapred streaming -input /hosts -output /found -mapper 'awk /m1/' -numReduceTasks 0
 eventually:
   - goal: "A job has written /found"
-    zh: "作业已写出 /found"
-    holds: { hdfs: /found/_SUCCESS }
+    zh: "有作业写入了 /found"
+    holds:
+      - { hdfs: /found/_SUCCESS }
+      - { event: process/exited, program: YarnChild, code: 0, since: symptom }
   - goal: "It has the lines with `m1`, and no others"
     zh: "其中只有包含 m1 的行"
     holds:

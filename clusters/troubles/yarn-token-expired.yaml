@@ -23,13 +23,15 @@ timeline:
     exit: nonzero
     expect: { output: { contains: "Unauthorized request to start container." } }
   - { as: cure, host: m3, run: 'date -s "$(ssh m1 date)"' }
-  - {
-      host: m1,
-      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10,
-    }
+  - host: m1
+    run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10
 eventually:
-  - goal: "A `pi` job has finished"
-    zh: "pi 作业已结束"
+  - goal: "A `pi` job has succeeded"
+    zh: "pi 作业已成功完成"
     holds:
       - { application: QuasiMonteCarlo, is: FINISHED }
-      - { event: process/exited, program: YarnChild, code: 0, since: symptom }
+      - host: m1
+        run: "timeout 60 yarn application -list -appStates FINISHED | grep 'QuasiMonteCarlo.*SUCCEEDED'"
+  - goal: "The cause is gone, not only the message"
+    zh: "消除的是原因，而不只是错误消息"
+    holds: { host: m3, run: test $(( ($(date +%s) - $(ssh m1 date +%s)) / 30 )) = 0 }

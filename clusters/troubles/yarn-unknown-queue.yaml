@@ -27,14 +27,15 @@ timeline:
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar wordcount /input /output
     within: 60s
 eventually:
-  - goal: "The job has run on YARN"
-    zh: "作业已在 YARN 上运行完毕"
-    holds: { application: word count, is: FINISHED }
+  - goal: "The job has succeeded on YARN"
+    zh: "作业已在 YARN 上成功完成"
+    holds:
+      - { application: word count, is: FINISHED }
+      - host: m1
+        run: "timeout 60 yarn application -list -appStates FINISHED | grep 'word count.*SUCCEEDED'"
   - goal: "HDFS has the counted words"
     zh: "HDFS 中有单词计数的结果"
     holds:
-      - {
-          host: m1,
-          run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)",
-          expect: { contains: "localhost\t" },
-        }
+      - host: m1
+        run: "timeout 30 hdfs dfs -cat $(hdfs dfs -find / -name part-r-00000)"
+        expect: { contains: "localhost\t" }

@@ -41,6 +41,6 @@ eventually:
   - goal: "The ResourceManager is active"
     zh: "ResourceManager 处于 active 状态"
     holds: { role: ResourceManager, host: m1, is: active }
-  - goal: "`start-yarn.sh` misses no variable"
-    zh: "start-yarn.sh 不再缺少变量"
-    holds: { host: m1, run: '! start-yarn.sh 2>&1 | grep "_USER defined"' }
+  - goal: "`start-yarn.sh` also works in a new terminal"
+    zh: "start-yarn.sh 在新的终端里也能正常运行"
+    holds: { host: m1, run: "! start-yarn.sh 2>&1 | grep _USER.defined" }

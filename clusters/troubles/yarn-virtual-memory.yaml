@@ -21,15 +21,17 @@ cluster:
 timeline:
   - as: symptom
     host: m1
-    run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar sleep -m 1 -r 0
+    run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10
     exit: 1
     expect: { output: { contains: "beyond the 'VIRTUAL' memory limit" } }
   - as: cure
     host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.map.java.opts=-Xmx800m 1 10
 eventually:
-  - goal: "A `pi` job has finished"
-    zh: "pi 作业已结束"
+  - goal: "A `pi` job has succeeded"
+    zh: "pi 作业已成功完成"
     holds:
       - { application: QuasiMonteCarlo, is: FINISHED }
       - { event: process/exited, program: YarnChild, code: 0, since: symptom }
+      - host: m1
+        run: "timeout 60 yarn application -list -appStates FINISHED | grep 'QuasiMonteCarlo.*SUCCEEDED'"

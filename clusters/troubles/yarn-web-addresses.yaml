@@ -15,16 +15,12 @@ exercise:
     cure: "在所有主机的 yarn-site.xml 中设置 yarn.resourcemanager.webapp.address.rm1 和 .rm2。"
 cluster: ../yarn-ha/cluster.yaml
 timeline:
-  - {
-      host: all,
-      run: "sed -i 's/webapp.address/webapp-address/' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml",
-    }
-  - {
-      as: symptom,
-      host: m3,
-      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10,
-      exit: 1,
-    }
+  - host: all
+    run: "sed -i 's/webapp.address/webapp-address/' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml"
+  - as: symptom
+    host: m3
+    run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10
+    exit: 1
   - host: m3
     run: for host in m1 m2 m3; do ssh $host 'cat /root/hadoop-3.3.6/logs/userlogs/*/*/syslog'; done
     exit: any
@@ -32,13 +28,12 @@ timeline:
   - as: cure
     host: all
     run: sed -i 's/webapp-address/webapp.address/' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml
-  - {
-      host: m3,
-      run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10,
-    }
+  - host: m3
+    run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10
 eventually:
-  - goal: "A `pi` job has finished"
-    zh: "pi 作业已结束"
+  - goal: "A `pi` job has succeeded"
+    zh: "pi 作业已成功完成"
     holds:
       - { application: QuasiMonteCarlo, is: FINISHED }
-      - { event: process/exited, program: YarnChild, code: 0, since: symptom }
+      - host: m1
+        run: "timeout 60 yarn application -list -appStates FINISHED | grep 'QuasiMonteCarlo.*SUCCEEDED'"

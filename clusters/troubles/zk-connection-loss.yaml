@@ -15,6 +15,7 @@ exercise:
     cure: "启动服务器，或者指定其他服务器：zkCli.sh -server m2:2181,m3:2181。"
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
+  - { host: m1, run: zkCli.sh create /orders 1 }
   - { host: m1, run: zkServer.sh stop }
   - as: symptom
     host: m1
@@ -26,9 +27,12 @@ timeline:
 eventually:
   - goal: "`zkCli.sh ls /` works on m1"
     zh: "在 m1 上 zkCli.sh ls / 可以执行"
-    holds: { host: m1, run: "zkCli.sh ls /", expect: { contains: "[zookeeper]" } }
+    holds: { host: m1, run: "zkCli.sh ls /", expect: { contains: orders } }
   - goal: "The server on m1 is one of three members"
     zh: "m1 上的服务器是三个成员之一"
     holds:
       - { role: QuorumPeerMain, host: m1, is: <leader|follower> }
       - { count: follower QuorumPeerMain, is: 2 }
+  - keep: "The ensemble still has /orders"
+    zh: "集群中仍然有 /orders"
+    holds: { znode: /orders, is: 1 }

@@ -4,12 +4,14 @@ exercise:
   message: "Unable to load database on disk"
   task: "The ZooKeeper server on m3 runs again."
   hints:
+    - "Read the log of the server on m3."
     - "The other servers have the same data."
   reason: "A snapshot or a log in version-2 is damaged, often after a full disk. The server cannot read it."
   cure: "As long as the other servers have a quorum, delete the directory version-2 of this one, also that in dataLogDir, and start it. It gets all data from the leader."
   zh:
     task: "让 m3 上的 ZooKeeper 服务器重新运行。"
     hints:
+      - "查看 m3 上 服务器 的日志。"
       - "其他服务器有同样的数据。"
     reason: "version-2 目录中的快照或日志损坏了，常见于磁盘写满之后，服务器无法读取。"
     cure: "只要其他服务器还占多数，就可以删除这台服务器的 version-2 目录（dataLogDir 中的也要删除）并启动它，它会从 leader 取得全部数据。"

@@ -15,22 +15,16 @@ exercise:
     cure: "在 zkCli.sh 中先输入 addauth digest alice:secret，再输入命令。"
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
-  - {
-      host: m1,
-      run: "printf 'addauth digest alice:secret\\ncreate /salary 1000 auth::cdrwa\\n' | zkCli.sh",
-    }
-  - {
-      as: symptom,
-      host: m1,
-      run: zkCli.sh set /salary 2000,
-      exit: any,
-      expect: { output: { contains: "Insufficient permission : /salary" } },
-    }
-  - {
-      as: cure,
-      host: m1,
-      run: "printf 'addauth digest alice:secret\\nset /salary 2000\\n' | zkCli.sh",
-    }
+  - host: m1
+    run: "printf 'addauth digest alice:secret\\ncreate /salary 1000 auth::cdrwa\\n' | zkCli.sh"
+  - as: symptom
+    host: m1
+    run: zkCli.sh set /salary 2000
+    exit: any
+    expect: { output: { contains: "Insufficient permission : /salary" } }
+  - as: cure
+    host: m1
+    run: "printf 'addauth digest alice:secret\\nset /salary 2000\\n' | zkCli.sh"
 eventually:
   - goal: "/salary has the value 2000"
     zh: "/salary 的值为 2000"

@@ -20,13 +20,13 @@ timeline:
       log: QuorumPeerMain
       host: m1
       contains: advertised length of 1195725856 is either a malformed message or too large to process
-  - {
-      as: symptom,
-      host: m1,
-      run: 'grep -hE "WARN|ERROR|FATAL" /root/zookeeper-3.8.4/logs/*.out | tail -n 1',
-    }
+  - as: symptom
+    host: m1
+    run: 'grep -hE "WARN|ERROR|FATAL" /root/zookeeper-3.8.4/logs/*.out | tail -n 1'
   - { as: cure, host: m2, run: "curl -s -o /tmp/health http://m1:8080/commands/ruok" }
 eventually:
   - goal: "/tmp/health has the answer to `ruok`"
-    zh: "/tmp/health 中有 ruok 的应答"
-    holds: { file: /tmp/health, host: m2, contains: '"command" : "ruok"' }
+    zh: "/tmp/health 中是对 ruok 的回答"
+    holds:
+      - { file: /tmp/health, host: m2, contains: '"command" : "ruok"' }
+      - { event: process/exited, program: curl, code: 0, since: symptom }

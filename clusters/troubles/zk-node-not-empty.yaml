@@ -18,13 +18,11 @@ timeline:
   - { host: m1, run: zkCli.sh create /orders 1 }
   - { host: m1, run: zkCli.sh create /app }
   - { host: m1, run: zkCli.sh create /app/config }
-  - {
-      as: symptom,
-      host: m1,
-      run: zkCli.sh delete /app,
-      exit: any,
-      expect: { output: { contains: "Node not empty: /app" } },
-    }
+  - as: symptom
+    host: m1
+    run: zkCli.sh delete /app
+    exit: any
+    expect: { output: { contains: "Node not empty: /app" } }
   - { as: cure, host: m1, run: zkCli.sh deleteall /app }
 eventually:
   - goal: "/app is gone"

@@ -31,8 +31,6 @@ eventually:
   - keep: "The ensemble still has three members"
     zh: "集群仍有三个成员"
     holds:
-      - {
-          host: m1,
-          run: "grep -c '^server' /root/zookeeper-3.8.4/conf/zoo.cfg",
-          expect: { contains: "3" },
-        }
+      - host: m1
+        run: "grep -c '^server' /root/zookeeper-3.8.4/conf/zoo.cfg"
+        expect: { contains: "3" }

@@ -15,6 +15,7 @@ exercise:
     cure: "先创建 /app，再创建 /app/config。"
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
+  - { host: m1, run: zkCli.sh create /orders 1 }
   - as: symptom
     host: m1
     run: zkCli.sh create /app/config on
@@ -29,3 +30,6 @@ eventually:
   - goal: "/app/config exists"
     zh: "/app/config 存在"
     holds: { znode: /app/config, exists: true }
+  - keep: "The ensemble still has /orders"
+    zh: "集群中仍然有 /orders"
+    holds: { znode: /orders, is: 1 }

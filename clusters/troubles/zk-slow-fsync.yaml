@@ -20,11 +20,9 @@ timeline:
   - expect: { log: QuorumPeerMain, host: m3, contains: fsync-ing the write ahead log in }
     within: 30s
   - heal: busy
-  - {
-      as: symptom,
-      host: m3,
-      run: 'grep -hE "WARN|ERROR|FATAL" /root/zookeeper-3.8.4/logs/*.out | tail -n 1',
-    }
+  - as: symptom
+    host: m3
+    run: 'grep -hE "WARN|ERROR|FATAL" /root/zookeeper-3.8.4/logs/*.out | tail -n 1'
   - as: cure
     host: m3
     run: |
@@ -35,11 +33,15 @@ timeline:
       zkServer.sh start
   - { wait: 3s }
 eventually:
-  - goal: "Its logs are in /root/fast"
-    zh: "它的事务日志位于 /root/fast"
+  - goal: "The server on m3 writes its log to /root/fast"
+    zh: "m3 上的服务器把日志写入 /root/fast"
     holds:
-      - { host: m3, run: "zkCli.sh create -s /checked && sleep 1 && ls /root/fast/version-2/log.*" }
-      - { file: /root/zookeeper-3.8.4/conf/zoo.cfg, host: m3, contains: dataLogDir=/root/fast }
+      - { file: /root/fast/version-2, host: m3, exists: true }
+      - host: m3
+        run: zkCli.sh create -s /checked just-checked && sleep 1 && grep -r just-checked /root/fast
   - keep: "The server on m3 is a member"
     zh: "m3 上的服务器仍是成员"
     holds: { role: QuorumPeerMain, host: m3, is: <leader|follower> }
+  - keep: "The ensemble still has /app"
+    zh: "集群中仍然有 /app"
+    holds: { znode: /app, is: hello }

@@ -20,10 +20,8 @@ start: configured
 timeline:
   - { host: m1, run: sed -i /sslQuorum/d $ZK_HOME/conf/zoo.cfg }
   - { host: [m1, m2, m3], run: zkServer.sh start }
-  - {
-      expect: { log: QuorumPeerMain, host: m2, contains: Blocked insecure connection attempt },
-      within: 5s,
-    }
+  - expect: { log: QuorumPeerMain, host: m2, contains: Blocked insecure connection attempt }
+    within: 5s
   - { as: symptom, host: m1, run: zkServer.sh status, exit: any }
   - as: cure
     host: m1

@@ -21,10 +21,8 @@ timeline:
   - { host: m1, run: sed -i /serverCnxnFactory/d $ZK_HOME/conf/zoo.cfg }
   - { host: [m2, m3], run: zkServer.sh start }
   - { host: m1, run: zkServer.sh start, exit: any }
-  - {
-      expect: { log: QuorumPeerMain, host: m1, contains: "SSL isn't supported in NIOServerCnxn" },
-      within: 2s,
-    }
+  - expect: { log: QuorumPeerMain, host: m1, contains: "SSL isn't supported in NIOServerCnxn" }
+    within: 2s
   - { as: symptom, host: m1, run: zkServer.sh status, exit: any }
   - as: cure
     host: m1

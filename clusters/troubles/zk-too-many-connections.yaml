@@ -29,6 +29,7 @@ timeline:
         },
     }
   - { as: cure, host: c1, run: "zkCli.sh -server m2:2181 create /orders" }
+  - { wait: 5s }
 eventually:
   - goal: "/orders exists"
     zh: "/orders 存在"

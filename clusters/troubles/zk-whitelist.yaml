@@ -16,12 +16,11 @@ exercise:
     cure: "在 zoo.cfg 中加入 4lw.commands.whitelist=*，然后重启服务器。"
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
-  - {
-      as: symptom,
-      host: m1,
-      run: echo stat | nc localhost 2181,
-      expect: stat is not executed because it is not in the whitelist.,
-    }
+  - { host: m1, run: zkCli.sh create /orders 1 }
+  - as: symptom
+    host: m1
+    run: echo stat | nc localhost 2181
+    expect: stat is not executed because it is not in the whitelist.
   - as: cure
     host: m1
     run: |
@@ -30,10 +29,15 @@ timeline:
   - { wait: 2s }
 eventually:
   - goal: "The server on m1 answers `stat`"
-    zh: "m1 上的服务器应答 stat"
-    holds: { host: m1, run: "echo stat | nc localhost 2181", expect: { contains: "Mode:" } }
-  - goal: "The server on m1 is one of three members"
+    zh: "m1 上的服务器能回答 stat"
+    holds:
+      - { event: process/started, program: QuorumPeerMain, host: m1, since: symptom }
+      - { host: m1, run: echo stat | nc localhost 2181, expect: { contains: "Mode:" } }
+  - keep: "The server on m1 is one of three members"
     zh: "m1 上的服务器是三个成员之一"
     holds:
       - { role: QuorumPeerMain, host: m1, is: <leader|follower> }
       - { count: follower QuorumPeerMain, is: 2 }
+  - keep: "The ensemble still has /orders"
+    zh: "集群中仍然有 /orders"
+    holds: { znode: /orders, is: 1 }

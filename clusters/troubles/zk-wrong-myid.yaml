@@ -19,10 +19,8 @@ timeline:
   - { host: m1, run: "echo 4 > /root/zookeeper-3.8.4/data/myid" }
   - { host: [m2, m3], run: zkServer.sh start }
   - { as: symptom, host: m1, run: zkServer.sh start, exit: any }
-  - {
-      expect: { log: QuorumPeerMain, host: m1, contains: My id 4 not in the peer list },
-      within: 2s,
-    }
+  - expect: { log: QuorumPeerMain, host: m1, contains: My id 4 not in the peer list }
+    within: 2s
   - as: cure
     host: m1
     run: |

@@ -1,32 +1,121 @@
-/** Every exercise shows its symptom, is solved by its cure, and is not solved by wrong answers. */
+/**
+ * Every exercise is solved by its cure as a learner types it, and by other honest answers, but not by
+ * wrong ones. Of all but the cures, a sample is played. `EVERY_ANSWER=1` plays all, in some minutes.
+ */
 
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
 import { exerciseName } from '../../core/cli/exercise/answer.ts';
-import { judge } from '../../core/cli/exercise/judge.ts';
-import { settling, stopsOf } from '../../core/cli/exercise/rules.ts';
-import type { PlainStep } from '../../core/cli/shell/plain-step.ts';
-import { checkTyped } from '../../core/cli/shell/typed-step.ts';
+import { judge, type Verdict } from '../../core/cli/exercise/judge.ts';
+import { settling } from '../../core/cli/exercise/rules.ts';
+import { type PlainStep, readPlain } from '../../core/cli/shell/plain-step.ts';
 import { WatchBoard } from '../../core/executor/watch.ts';
-import { SYMPTOM } from '../../core/scenario/exercise.ts';
+import { CURE, SYMPTOM } from '../../core/scenario/exercise.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { Visitor } from '../../core/scenario/run/live/visitor.ts';
 import { runScenario } from '../../core/scenario/run/run.ts';
 import { INLINE } from '../support/ways.ts';
-import { TEMPTING, USUAL } from './wrong-answers.ts';
+import { HONEST, TEMPTING, USUAL } from './answers.ts';
+
+const SAMPLE = 16;
 
 const { scenarios: exercises, registries } = await loadScenarios(['clusters/troubles']);
 
-async function play(scenario: ScenarioModel, visitor: Visitor, signal: AbortSignal) {
-  const { result } = await runScenario(scenario, {
-    ...{ ...INLINE, seed: 1, keepTrace: false, visitor },
-    watch: WatchBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
-    interrupted: () => signal.aborted,
-    onStep: () => {},
-    onProgress: () => {},
+function verdictOf(scenario: ScenarioModel, steps: readonly PlainStep[]): Promise<Verdict> {
+  const registry = registries.get(scenario.cluster)!;
+  return judge({ scenario, registry }, steps, async (visitor, signal) => {
+    const { result } = await runScenario(scenario, {
+      ...{ ...INLINE, seed: scenario.seed, keepTrace: false, ofSweep: true, visitor },
+      watch: WatchBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+      interrupted: () => signal.aborted,
+      onStep: () => {},
+      onProgress: () => {},
+    });
+    // A step of the teacher has failed, so nothing was judged.
+    expect(result.steps.filter((step) => !step.passed && !step.byHand)).toEqual([]);
+    return { result, lines: [] };
   });
-  return { result, lines: [] };
+}
+
+/** The teacher's commands, without what a learner cannot type beside them. */
+function cureOf(scenario: ScenarioModel): PlainStep[] {
+  const { timeline } = readPlain(readFileSync(scenario.file, 'utf8')) as { timeline: PlainStep[] };
+  const from = timeline.findIndex(({ as }) => as === CURE);
+  return timeline
+    .slice(from, settling(scenario) ? -1 : undefined)
+    .flatMap((step) => (step.steps as readonly PlainStep[] | undefined) ?? step)
+    .map(({ as: _, within: __, ...typed }) => typed);
+}
+
+function stepsOf(lines: readonly string[]): PlainStep[] {
+  return lines.map((line) => {
+    const [host, run] = line.split(/: (.*)/s);
+    return { host: host!, run: run! };
+  });
+}
+
+type Case = readonly [title: string, play: () => Promise<void>];
+
+function solves(scenario: ScenarioModel, title: string, steps: readonly PlainStep[]): Case {
+  return [
+    `${exerciseName(scenario.file)} is solved by ${title}`,
+    async () => {
+      const { hold, problem } = await verdictOf(scenario, steps);
+      const missing = scenario.eventually.filter((_, at) => !hold[at]).map(({ name }) => name);
+      expect(problem ?? missing).toEqual([]);
+    },
+  ];
+}
+
+function fails(scenario: ScenarioModel, title: string, steps: readonly PlainStep[]): Case {
+  return [
+    `${exerciseName(scenario.file)} is not solved by ${title}`,
+    async () => {
+      const { solved, problem = '' } = await verdictOf(scenario, steps);
+      expect([solved, problem]).toEqual([false, expect.not.stringMatching(/^step \d/)]);
+    },
+  ];
+}
+
+function otherCases(scenario: ScenarioModel): Case[] {
+  const name = exerciseName(scenario.file);
+  const { eventually, cluster } = scenario;
+  const usual = Object.entries(USUAL).find(([start]) => name.startsWith(start))![1];
+  const host = cluster.hosts.findLast((one) => one.name !== 'c1')!.name;
+  const typed = (...commands: string[]) => commands.map((run) => ({ host, run }));
+  const isAboutData = ({ title }: { title: string }) =>
+    /(?<!default)\/orders|\/numbers|\/big|bert/.test(title);
+  const hasData = eventually.some(({ steps }) => steps.some(isAboutData));
+  // A learner can make any command succeed, with a function in `.bashrc`.
+  const forged = eventually.map((goal) => ({
+    ...goal,
+    steps: goal.steps.filter(({ verb }) => verb !== 'run'),
+  }));
+  const nothing = async () => {
+    const { hold, problem } = await verdictOf(scenario, []);
+    expect(problem ?? hold).toEqual(eventually.map(({ points }) => points === 0));
+  };
+  return [
+    [`${name} begins with no goal reached, and with all that is to be kept`, nothing],
+    fails(
+      { ...scenario, eventually: forged },
+      'an unrelated write and silence, even with forged commands',
+      typed(usual.unrelated, usual.silencing),
+    ),
+    fails(scenario, 'deleting the data', typed(usual.deleting)),
+    ...(hasData
+      ? [
+          fails(scenario, 'a cure that loses data', [
+            ...cureOf(scenario),
+            { wait: '45s' },
+            ...typed(usual.deleting),
+          ]),
+        ]
+      : []),
+    ...(TEMPTING[name] ?? []).map((lines) => fails(scenario, lines.join(' / '), stepsOf(lines))),
+    ...(HONEST[name] ?? []).map((lines) => solves(scenario, lines.join(' / '), stepsOf(lines))),
+  ];
 }
 
 test('each known trouble has a symptom, hints, a reason, a cure and named goals, in two languages', () => {
@@ -52,65 +141,13 @@ test('each known trouble has a symptom, hints, a reason, a cure and named goals,
   });
   expect(lacking.map(({ file }) => file)).toEqual([]);
   const names = exercises.map(({ file }) => exerciseName(file));
-  expect(names).toEqual(expect.arrayContaining(Object.keys(TEMPTING)));
+  expect(names).toEqual(expect.arrayContaining(Object.keys({ ...TEMPTING, ...HONEST })));
 });
 
-describe.each(exercises.map((one) => [exerciseName(one.file), one] as const))(
-  '%s',
-  (name, scenario) => {
-    const registry = registries.get(scenario.cluster)!;
+const others = exercises.flatMap(otherCases);
+const sample = fc.subarray(others, { minLength: SAMPLE, maxLength: SAMPLE });
 
-    test('is solved by its cure', async () => {
-      const visitor: Visitor = { stops: {}, ask: async () => ({ kind: 'continue' }), tell() {} };
-      const { result } = await play(scenario, visitor, new AbortController().signal);
-      expect([result.failure?.message, result.passed]).toEqual([undefined, true]);
-    });
-
-    // One after the other in one run: starting the cluster takes most of the time.
-    test('is not solved by nothing, an unrelated write, silence, or deleting the data', async () => {
-      const host = scenario.cluster.hosts.find((one) => one.name !== 'kdc')!.name;
-      const usual = Object.entries(USUAL).find(([start]) => name.startsWith(start))![1];
-      const answers = Object.entries({ nothing: 'true', ...usual });
-      const wait = settling(scenario);
-      const acts = answers.flatMap(([, run]) => [run, ...(wait ? [wait] : []), undefined]);
-      const hold: boolean[] = [];
-      const over = new AbortController();
-      const visitor: Visitor = {
-        stops: stopsOf(scenario),
-        async ask(place) {
-          if (acts.length === 0) over.abort();
-          if (over.signal.aborted) return { kind: 'leave' };
-          const act = acts.shift();
-          if (typeof act !== 'string') return act ? { kind: 'step', step: act } : { kind: 'goals' };
-          const plain = { host: place.dark.includes(host) ? 'm3' : host, run: act };
-          return { kind: 'step', step: checkTyped(plain, place, scenario.cluster, registry) };
-        },
-        tell: (news) => void (news.kind === 'goal' && hold.push(news.holds)),
-      };
-      await play(scenario, visitor, over.signal);
-      // Deleting may break an invariant, which ends the run; the answers before it were judged.
-      const { length } = scenario.eventually;
-      expect(hold.length).toBeGreaterThanOrEqual((answers.length - 1) * length);
-      const solving = answers.filter((_, at) => {
-        const own = hold.slice(at * length, (at + 1) * length);
-        return own.length === length && own.every(Boolean);
-      });
-      expect(solving).toEqual([]);
-    });
-
-    test.each((TEMPTING[name] ?? []).map((lines) => [lines]))(
-      'is not solved by %j',
-      async (lines) => {
-        const steps = lines.map((line): PlainStep => {
-          const [host, run] = line.split(/: (.*)/s);
-          return { host: host!, run: run! };
-        });
-        const verdict = await judge({ scenario, registry }, steps, (...how) =>
-          play(scenario, ...how),
-        );
-        expect(verdict.problem ?? '').not.toMatch(/^step /);
-        expect(verdict.solved).toBe(false);
-      },
-    );
-  },
-);
+test.each([
+  ...exercises.map((scenario) => solves(scenario, 'its cure', cureOf(scenario))),
+  ...(process.env.EVERY_ANSWER ? others : fc.sample(sample, { seed: 1, numRuns: 1 })[0]!),
+])('%s', (_, play) => play());
