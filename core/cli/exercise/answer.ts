@@ -1,4 +1,4 @@
-/** What a learner hands in: a file with their own steps, or a plain list of lines as they are typed. */
+/** The file in which a learner's own steps are saved. */
 
 import { QuorateError } from '../../errors/quorate-error.ts';
 import { type Plain, type PlainMap, type PlainStep, readPlain } from '../shell/plain-step.ts';

@@ -3,12 +3,12 @@
  * settle, and each goal. So checking changes nothing in the cluster at which the learner sits.
  */
 
-import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
+import type { ScenarioResult } from '../../scenario/result.ts';
 import type { News, Place, Request, Stops, Visitor } from '../../scenario/run/live/visitor.ts';
 import type { RunWith } from '../shell/live-options.ts';
-import { type PlainStep, WrongLine } from '../shell/plain-step.ts';
+import type { PlainStep } from '../shell/plain-step.ts';
 import { checkTyped } from '../shell/typed-step.ts';
 import { demandAllowed, settling, stopsOf } from './rules.ts';
 
@@ -33,9 +33,7 @@ export async function judge(
 ): Promise<Verdict> {
   const examiner = new Examiner(exercise, steps);
   const { result } = await run(examiner, examiner.over.signal);
-  const { hold, problem = result.failure?.message } = examiner;
-  const isWhole = hold.length === exercise.scenario.eventually.length;
-  return verdictOf(exercise.scenario, hold, isWhole ? undefined : (problem ?? 'it was stopped'));
+  return examiner.verdict(result);
 }
 
 /** With a problem, nothing counts. */
@@ -50,17 +48,12 @@ export function verdictOf(
   return { solved: hold.every(Boolean), hold, points, problem };
 }
 
-/** The message of a mistake in an answer. Other errors are thrown again. */
-export function mistakeOf(error: unknown): string {
-  if (error instanceof WrongLine || error instanceof QuorateError) return error.message;
-  throw error;
-}
-
-class Examiner implements Visitor {
+/** Types the steps, lets the cluster settle, and asks for the goals. */
+export class Examiner implements Visitor {
   readonly stops: Stops;
   readonly over = new AbortController();
-  readonly hold: boolean[] = [];
-  problem: string | undefined;
+  private readonly hold: boolean[] = [];
+  private problem: string | undefined;
   private played = 0;
   private readonly closing: Request[];
 
@@ -81,7 +74,7 @@ class Examiner implements Visitor {
       demandAllowed(plain, scenario);
       return { kind: 'step', step: checkTyped(plain, place, scenario.cluster, registry) };
     } catch (error) {
-      this.problem = `step ${this.played}: ${mistakeOf(error)}`;
+      this.problem = `step ${this.played}: ${(error as Error).message}`;
       return this.leave();
     }
   }
@@ -90,7 +83,14 @@ class Examiner implements Visitor {
     if (news.kind === 'goal') this.hold.push(news.holds);
   }
 
-  private leave(): Request {
+  verdict({ failure }: ScenarioResult): Verdict {
+    const { scenario } = this.exercise;
+    const isWhole = this.hold.length === scenario.eventually.length;
+    const problem = this.problem ?? failure?.message ?? 'it was stopped';
+    return verdictOf(scenario, this.hold, isWhole ? undefined : problem);
+  }
+
+  leave(): Request {
     this.over.abort();
     return { kind: 'leave' };
   }

@@ -3,8 +3,8 @@
 import { QuorateError } from '../../errors/quorate-error.ts';
 import { CURE } from '../../scenario/exercise.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
-import type { Stops } from '../../scenario/run/live/visitor.ts';
-import type { PlainStep } from '../shell/plain-step.ts';
+import type { News, Stops } from '../../scenario/run/live/visitor.ts';
+import { type PlainStep, TYPED } from '../shell/plain-step.ts';
 
 /** What an operator can do, by verb. Other keys could bind names, or copy the teacher's files. */
 const KEYS: Readonly<Record<string, readonly string[]>> = {
@@ -48,4 +48,11 @@ export function demandAllowed(step: PlainStep, scenario: ScenarioModel): void {
   if (verb === 'write' && !keys.includes('content')) {
     throw new QuorateError('exercise/not-allowed', { word: 'write' });
   }
+}
+
+/** `:why` and `:trace` quote steps. Those of the teacher would tell what was broken. */
+export function withoutTeacher<N extends News>(news: N): N {
+  if (news.kind !== 'why' && news.kind !== 'trace') return news;
+  const links = news.links.filter(({ place }) => place === undefined || place.file === TYPED);
+  return { ...news, links };
 }

@@ -5,8 +5,10 @@ export interface Texts {
   readonly symptom: string;
   readonly noMoreHints: string;
   readonly notSolved: string;
+  readonly endless: string;
   readonly handIn: string;
   goal(number: number): string;
+  notKept(goal: string): string;
   solved(took: string, steps: number, hints: number): string;
   points(reached: number, all: number): string;
   saved(path: string, steps: number): string;
@@ -20,8 +22,10 @@ export const TEXTS: Readonly<Record<Language, Texts>> = {
     symptom: 'This is what you see:',
     noMoreHints: 'There are no more hints.',
     notSolved: 'Not solved.',
+    endless: 'The last command does not end.',
     handIn: ':save answer.yaml writes your answer, :quit ends.',
     goal: (number) => `Goal ${number}`,
+    notKept: (goal) => `${goal}: no longer true, so there are no points. :undo takes a step back.`,
     solved: (took, steps, hints) => `Solved in ${took}. Commands: ${steps}. Hints: ${hints}.`,
     points: (reached, all) => `Points: ${reached} of ${all}.`,
     saved: (path, steps) => `Your answer is in ${path}. Commands: ${steps}.`,
@@ -31,8 +35,10 @@ export const TEXTS: Readonly<Record<Language, Texts>> = {
     symptom: '你看到的现象：',
     noMoreHints: '没有更多提示了。',
     notSolved: '未完成。',
+    endless: '最后一条命令不会结束。',
     handIn: ':save answer.yaml 保存你的答案，:quit 结束。',
     goal: (number) => `目标 ${number}`,
+    notKept: (goal) => `${goal}：已不成立，因此不得分。:undo 可以撤销一步。`,
     solved: (took, steps, hints) => `完成！用时 ${took}，命令 ${steps} 条，提示 ${hints} 条。`,
     points: (reached, all) => `得分：${reached} / ${all}。`,
     saved: (path, steps) => `答案已保存到 ${path}，命令 ${steps} 条。`,

@@ -74,9 +74,13 @@ export class Tutor {
   async check(steps: readonly PlainStep[]): Promise<string[]> {
     const { style, scenario, language } = this.options;
     const { hold, points, problem } = await this.verdict(steps);
-    const goals = goalNames(scenario, language).map(
-      (name, at) => `${hold[at] ? style.green('✓') : style.red('○')} ${name}`,
-    );
+    const goals = goalNames(scenario, language).map((name, at) => {
+      if (hold[at]) return `${style.green('✓')} ${name}`;
+      const isBroken = scenario.eventually[at]!.points === 0 && problem === undefined;
+      return isBroken
+        ? `${style.red('✗')} ${this.texts.notKept(name)}`
+        : `${style.red('○')} ${name}`;
+    });
     const all = sum(scenario.eventually.map((goal) => goal.points));
     const end = this.texts.points(sum(points), all);
     return [...goals, ...(problem === undefined ? [] : [style.red(problem)]), style.dim(end)];

@@ -1,4 +1,4 @@
-/** Detects commands that continue: after a backslash, in a quote or in a here-document. */
+/** Detects commands that continue: after a backslash or a pipe, in a quote, a here-document or a loop. */
 
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Desk, Typed } from './desk.ts';
@@ -23,27 +23,54 @@ export async function readCommand(
   return { line };
 }
 
+const QUOTED = String.raw`\\.|'[^']*'|"(?:[^"\\]|\\.)*"`;
+const TOKEN = [
+  String.raw`[^\S\n]+|#[^\n]*|\\\n`,
+  String.raw`<<-?[ \t]*(?:'(?<single>[^']+)'|"(?<double>[^"]+)"|\\?(?<plain>[\w.-]+))`,
+  String.raw`(?<word>\(\([^\n]*?\)\)|<<<|[<>]&?|(?:[^\s;&|()<>'"\\]|${QUOTED})+)`,
+  String.raw`(?<separator>&&|[\n;&|()])`,
+].join('|');
+/** How the words at the beginning of a command change the number of open blocks. */
+const BLOCKS = new Map([
+  ...['if', 'for', 'while', 'until', 'case', '{'].map((word) => [word, 1] as const),
+  ...['fi', 'done', 'esac', '}'].map((word) => [word, -1] as const),
+]);
+const BEFORE_COMMAND = ['if', 'then', 'elif', 'else', 'while', 'until', 'do', '{', '!', 'time'];
+
 export function isUnfinished(text: string): boolean {
-  if (/(^|[^\\])(\\\\)*\\$/.test(text)) return true;
-  const [first = '', ...rest] = text.split('\n');
-  const ends = hereDocuments(first);
-  if (ends.length > 0) return !ends.every((end) => rest.includes(end));
-  return openQuote(text) !== undefined;
-}
-
-function hereDocuments(line: string): string[] {
-  const found = line.matchAll(/(?<!<)<<(?!<)-?\s*(?:'([^']+)'|"([^"]+)"|\\?([\w.-]+))/g);
-  return [...found].map(([, single, double, plain]) => single ?? double ?? plain ?? '');
-}
-
-function openQuote(text: string): string | undefined {
-  let quote: string | undefined;
-  for (let at = 0; at < text.length; at++) {
-    const letter = text[at]!;
-    if (letter === '\\' && quote !== "'") at++;
-    else if (quote === undefined && (letter === "'" || letter === '"')) quote = letter;
-    else if (quote === undefined && letter === '#' && /(^|\s)$/.test(text.slice(0, at))) break;
-    else if (letter === quote) quote = undefined;
+  const tokens = new RegExp(TOKEN, 'sy');
+  const documents: string[] = [];
+  let blocks = 0;
+  let isCommand = true;
+  let needsCommand = false;
+  while (tokens.lastIndex < text.length) {
+    const found = tokens.exec(text);
+    // Only an open quote and a backslash at the end are no tokens.
+    if (!found) return true;
+    const { single, double, plain, word, separator } = found.groups!;
+    const end = single ?? double ?? plain;
+    if (end !== undefined) documents.push(end);
+    else if (word !== undefined) {
+      if (isCommand) blocks += BLOCKS.get(word) ?? 0;
+      isCommand &&= BEFORE_COMMAND.includes(word);
+      needsCommand = false;
+    } else if (separator !== undefined) {
+      isCommand = true;
+      if (separator !== '\n') needsCommand = separator === '|' || separator === '&&';
+      else tokens.lastIndex = behindDocuments(text, tokens.lastIndex, documents);
+    }
   }
-  return quote;
+  return blocks > 0 || needsCommand || documents.length > 0;
+}
+
+/** Skips the lines of here-documents, and takes those that end out of `ends`. */
+function behindDocuments(text: string, from: number, ends: string[]): number {
+  let at = from;
+  while (ends.length > 0 && at < text.length) {
+    const feed = text.indexOf('\n', at);
+    const end = feed < 0 ? text.length : feed;
+    if (text.slice(at, end).replace(/^\t+/, '') === ends[0]) ends.shift();
+    at = end + 1;
+  }
+  return at;
 }

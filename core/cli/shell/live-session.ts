@@ -3,7 +3,7 @@
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { RunEnd } from '../../pool/run-pool.ts';
 import type { News, Place, Request, Stops, Visitor } from '../../scenario/run/live/visitor.ts';
-import { demandAllowed } from '../exercise/rules.ts';
+import { demandAllowed, withoutTeacher } from '../exercise/rules.ts';
 import { answerTo } from './answers.ts';
 import type { ColonContext, Meaning } from './colon-command.ts';
 import { meaningOf } from './colon-commands.ts';
@@ -44,8 +44,8 @@ export class LiveSession implements Visitor {
   private talk: Promise<Request> | undefined;
   private savedSteps = 0;
   private readonly earlier: PlainStep[];
-  /** Why the last line was refused. */
-  refusal: string | undefined;
+  /** The lines that were refused, each with the reason. */
+  readonly refusals: { readonly line: string | undefined; readonly why: string }[] = [];
   private left: () => void = () => {};
   private leaving = new Promise<Request>((resolve) => {
     this.left = () => resolve(LEAVE);
@@ -72,6 +72,11 @@ export class LiveSession implements Visitor {
 
   get plainSteps(): readonly PlainStep[] {
     return this.steps.map(({ step }) => step);
+  }
+
+  /** Whether the run is left only to be played again, as after an undo. */
+  get replays(): boolean {
+    return this.journal.again;
   }
 
   /** Runs until the user leaves or the run ends. */
@@ -123,7 +128,7 @@ export class LiveSession implements Visitor {
       return;
     }
     if (news.kind === 'failed' && this.waits(news)) return;
-    desk.say(...drawNews(news, style));
+    desk.say(...drawNews(this.options.exercise ? withoutTeacher(news) : news, style));
     if (news.kind === 'done') this.done(news.exit ?? 0);
     else if (news.kind === 'failed') this.failed();
   }
@@ -141,13 +146,13 @@ export class LiveSession implements Visitor {
     this.desk.say(...lines);
   }
 
-  /** Prints the error in a line. In a non-interactive session, the error ends the session. */
+  /** Prints the error in a line. Without a terminal it ends the session, unless that is an exercise. */
   refuse(error: unknown): void {
     const known = error instanceof WrongLine || error instanceof QuorateError;
     if (!known) throw error;
     this.desk.say(...drawRefusal(error, this.options.style));
-    this.refusal = error.message;
-    if (!this.desk.isTerminal) this.exitCode = 2;
+    this.refusals.push({ line: this.desk.history.at(-1), why: error.message });
+    if (!this.desk.isTerminal && !this.options.exercise) this.exitCode = 2;
   }
 
   private async converse(place: Place): Promise<Request> {
@@ -157,10 +162,9 @@ export class LiveSession implements Visitor {
     if (this.journal.again) return LEAVE;
     // `--pause` stops at every step; `continue` disables that.
     if (this.unstopped && this.stops.every) return this.journal.add({ kind: 'continue' });
-    const { greeting, describe } = this.options;
+    const { describe } = this.options;
     this.live = true;
-    if (!this.greeted) this.desk.say(...greeting(place));
-    this.greeted = true;
+    if (!this.greeted) this.greet(place);
     this.seat = seatNow(this.seat, place);
     const { arrives } = this;
     this.arrives = false;
@@ -170,6 +174,17 @@ export class LiveSession implements Visitor {
     for (;;) {
       const request = await this.once(place);
       if (request) return request;
+    }
+  }
+
+  /** A learner does not begin at a host without power. */
+  private greet(place: Place): void {
+    const { greeting, exercise, scenario } = this.options;
+    this.greeted = true;
+    this.desk.say(...greeting(place));
+    const lit = scenario.cluster.hosts.find(({ name }) => !place.dark.includes(name));
+    if (exercise && lit && place.dark.includes(this.seat.host)) {
+      this.position = new Position(lit.name);
     }
   }
 

@@ -1,14 +1,14 @@
 /** Implements `quorate grade`: finds the answers, has each judged, and writes the results. */
 
-import { statSync, writeFileSync } from 'node:fs';
+import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { openPool } from '../../../pool/open-pool.ts';
 import type { Style } from '../../../report/style.ts';
 import { count } from '../../../report/units.ts';
 import type { GradedAnswer } from '../../../report/web/embedded.ts';
+import { ANSWER_LIMIT_MS } from '../../exercise/cpu-limit.ts';
 import { exerciseFile } from '../../exercise/find-exercises.ts';
 import { openExercise } from '../../exercise/open-exercise.ts';
 import { sum } from '../../exercise/tutor.ts';
@@ -28,7 +28,8 @@ export interface GradeFlags extends SharedFlags {
 }
 
 const USAGE_EXIT = 2;
-const DEFAULT_TIMEOUT_MS = 30_000;
+/** Hidden files, and what macOS and Windows leave in folders and archives. */
+const LITTER = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini)$/i;
 const byName = new Intl.Collator('en', { numeric: true });
 
 /** @throws QuorateError */
@@ -44,7 +45,7 @@ export async function gradeCommand(
   const { folder, names } = answersIn(target, [...outputs, ...exercise.loaded.sources.keys()]);
   for (const file of outputs) emptyFile(file);
   const jobs = Math.min(flags.jobs ?? availableParallelism(), names.length);
-  const timeoutMs = flags.timeout === undefined ? DEFAULT_TIMEOUT_MS : flags.timeout / 1_000;
+  const timeoutMs = flags.timeout === undefined ? ANSWER_LIMIT_MS : flags.timeout / 1_000;
   const most = sum(exercise.scenario.eventually.map(({ points }) => points));
   const pool = openPool(jobs, 'inline');
   const graded: GradedAnswer[] = [];
@@ -68,17 +69,28 @@ export async function gradeCommand(
   return 0;
 }
 
-/** All files below a folder but hidden ones and the teacher's own. @throws QuorateError */
+/** All answers below a folder, without the teacher's own files. @throws QuorateError */
 function answersIn(target: string, own: readonly string[]) {
   const status = statSync(target, { throwIfNoEntry: false });
   if (!status) throw new QuorateError('input/no-such-file', { path: target });
   if (!status.isDirectory()) return { folder: dirname(target), names: [basename(target)] };
   const skipped = new Set(own.map((file) => resolve(file)));
-  const names = globSync('**', { cwd: target, followSymbolicLinks: false, ignore: ['**/__MACOSX'] })
+  const names = namesBelow(target)
     .filter((name) => !skipped.has(resolve(target, name)))
     .sort(byName.compare);
   if (names.length === 0) throw new QuorateError('exercise/no-answers', { path: target });
   return { folder: target, names };
+}
+
+/** An empty folder is listed too: some systems make one for each learner. Links are not followed. */
+function namesBelow(folder: string): string[] {
+  const entries = readdirSync(folder, { withFileTypes: true });
+  return entries
+    .filter(({ name }) => !LITTER.test(name))
+    .flatMap((entry) => {
+      const below = entry.isDirectory() ? namesBelow(join(folder, entry.name)) : [];
+      return below.length === 0 ? [entry.name] : below.map((name) => `${entry.name}/${name}`);
+    });
 }
 
 function lineOf({ name, solved, points, note }: GradedAnswer, most: number, style: Style): string {

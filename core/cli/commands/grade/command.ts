@@ -22,7 +22,7 @@ export const addGrade: AddCommand = (program, context) => {
     .option('--csv <file>', 'write a row for each answer')
     .option('--html <file>', 'write a page with the points, which opens each run')
     .option('--jobs <n>', 'answers at the same time (default: one for each core)', readJobs)
-    .option('--timeout <duration>', 'the real time limit of an answer (default: 30s)', readDuration)
+    .option('--timeout <duration>', 'the processor time of an answer (default: 30s)', readDuration)
     .addHelpText('after', GRADE)
     .action(async (name: string, answers: string, flags: GradeFlags) => {
       const { gradeCommand } = await import('./action.ts');

@@ -3,30 +3,29 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { fileReason } from '../../../errors/file-reason.ts';
 import { SIZE_LIMITS } from '../../../errors/limits.ts';
-import { QuorateError } from '../../../errors/quorate-error.ts';
 import type { RunPool } from '../../../pool/run-pool.ts';
 import { styleFor } from '../../../report/style.ts';
+import { duration } from '../../../report/units.ts';
 import type { GradedAnswer } from '../../../report/web/embedded.ts';
-import { decodeText } from '../../../scenario/load/decode.ts';
-import { exerciseName, readAnswer, refuseAnswer } from '../../exercise/answer.ts';
-import {
-  judge,
-  mistakeOf,
-  type OpenExercise,
-  type Verdict,
-  verdictOf,
-} from '../../exercise/judge.ts';
+import type { ScenarioModel } from '../../../scenario/model.ts';
+import type { News, Place, Request, Stops, Visitor } from '../../../scenario/run/live/visitor.ts';
+import { exerciseName, refuseAnswer } from '../../exercise/answer.ts';
+import { CpuLimit } from '../../exercise/cpu-limit.ts';
+import { type HandIn, readHandIn } from '../../exercise/hand-in.ts';
+import { Examiner, type OpenExercise, verdictOf } from '../../exercise/judge.ts';
+import { ListDesk } from '../../exercise/list-desk.ts';
 import { runIn } from '../../exercise/open-exercise.ts';
 import { stopsOf } from '../../exercise/rules.ts';
 import { goalNames } from '../../exercise/tutor.ts';
-import { Desk, type Typed } from '../../shell/desk.ts';
-import type { RunWith } from '../../shell/live-options.ts';
 import { LiveSession } from '../../shell/live-session.ts';
-import type { PlainStep } from '../../shell/plain-step.ts';
+
+const LONGEST_QUOTE = 60;
+/** A run that does not stop when it is asked to is ended after so many times its limit, in real time. */
+const PATIENCE = 10;
 
 interface Grading extends OpenExercise {
   readonly pool: RunPool;
-  /** For all runs of one answer together. */
+  /** Of processor time, for all runs of one answer together. */
   readonly timeoutMs: number;
 }
 
@@ -35,90 +34,135 @@ export async function gradeAnswer(
   path: string,
   grading: Grading,
 ): Promise<GradedAnswer> {
-  const { scenario, pool, timeoutMs } = grading;
-  const endMs = performance.now() + timeoutMs;
-  let { seed } = scenario;
-  let steps: readonly PlainStep[] = [];
-  const notes: string[] = [];
-  const run: RunWith = async (visitor, signal) => {
-    const left = Math.max(1, endMs - performance.now());
-    const end = await runIn(pool, scenario, seed, { timeoutMs: left })(visitor, signal);
-    if (end.result.failure?.kind === 'executor/timed-out') refuseAnswer('it does not end in time');
-    return end;
-  };
-  let verdict: Verdict;
+  const { scenario } = grading;
+  const limit = new CpuLimit(grading.timeoutMs);
   try {
-    const text = textOf(path);
-    const answer = readAnswer(text);
-    if (answer && answer.exercise !== exerciseName(scenario.file)) {
-      notes.push(`it was saved for ${answer.exercise}`);
-    }
-    seed = answer?.seed ?? seed;
-    steps = answer?.steps ?? (await stepsOfLines(text, grading, run));
-    verdict = await judge(grading, steps, run);
+    return { name, ...(await play(readHandIn(bytesOf(path)), grading, limit)) };
   } catch (error) {
-    steps = [];
-    verdict = verdictOf(scenario, [], mistakeOf(error));
+    // Also an error of Quorate itself: the other answers must get their grades.
+    const note = (error as Error).message;
+    const { solved, points } = verdictOf(scenario, [], note);
+    return { name, solved, points, note, seed: scenario.seed, steps: [] };
+  } finally {
+    limit.stop();
   }
-  const { solved, hold, points, problem } = verdict;
-  const broken = goalNames(scenario, 'en')
-    .filter((_, at) => scenario.eventually[at]!.points === 0 && !hold[at])
-    .map((goal) => `not kept: ${goal}`);
-  const note = [...notes, ...(problem === undefined ? broken : [problem])].join('; ');
-  return { name, solved, points, note, seed, steps };
 }
 
 /** @throws QuorateError exercise/bad-answer */
-function textOf(path: string): string {
-  let bytes: Uint8Array | undefined;
+function bytesOf(path: string): Uint8Array {
+  const { most } = SIZE_LIMITS.answerBytes;
+  let why: string;
   try {
     const status = lstatSync(path);
-    if (status.isFile() && status.size <= SIZE_LIMITS.answerBytes.most) bytes = readFileSync(path);
+    if (status.isFile() && status.size <= most) return readFileSync(path);
+    if (status.isFile()) why = `it has more than ${most} bytes`;
+    else why = status.isDirectory() ? 'the folder is empty' : 'it is a link or a device';
   } catch (error) {
-    refuseAnswer(fileReason(error));
+    why = fileReason(error);
   }
-  if (!bytes)
-    refuseAnswer(`it is not a plain file of at most ${SIZE_LIMITS.answerBytes.most} bytes`);
-  const decoded = decodeText('', bytes);
-  if ('why' in decoded) refuseAnswer(decoded.why);
-  if (decoded.text.includes('\0')) refuseAnswer('it is not text');
-  return decoded.text;
+  refuseAnswer(why);
 }
 
-/** Types the lines as `quorate practise` does from a pipe. Nothing is printed or saved. */
-async function stepsOfLines(text: string, exercise: OpenExercise, run: RunWith) {
+/** Types the lines as `quorate practise` does. Nothing is printed or saved. */
+async function play({ lines, saved }: HandIn, grading: Grading, limit: CpuLimit) {
+  const { scenario, registry, pool, timeoutMs } = grading;
+  const seed = saved?.seed ?? scenario.seed;
   const silent = () => [];
-  const desk = new ListDesk(text.split(/\r\n?|\n/));
+  const desk = new ListDesk(within(limit, lines));
   const live = new LiveSession({
-    ...{ ...exercise, desk, style: styleFor(false), stops: stopsOf(exercise.scenario) },
+    ...{ scenario, registry, desk, style: styleFor(false), stops: stopsOf(scenario) },
     ...{ greeting: silent, describe: silent, save: silent },
     exercise: { task: silent, hint: silent, check: async () => [] },
   });
-  await live.play(run);
-  if (live.refusal !== undefined) refuseAnswer(`line ${desk.history.length}: ${live.refusal}`);
-  return live.plainSteps;
+  let sitting!: Sitting;
+  const { result } = await live.play(() => {
+    sitting = new Sitting(live, new Examiner(grading, []));
+    const signal = AbortSignal.any([sitting.examiner.over.signal, limit.signal]);
+    return runIn(pool, scenario, seed, { timeoutMs: PATIENCE * timeoutMs })(sitting, signal);
+  });
+  if (sitting.error) throw sitting.error;
+  const { solved, hold, points, problem } = sitting.examiner.verdict(result);
+  const isLate = limit.signal.aborted || result.failure?.kind === 'executor/timed-out';
+  const last = sitting.isTyping ? live.plainSteps.at(-1) : undefined;
+  const where = last ? `${quoted(String(last.run ?? last.type ?? desk.history.at(-1)))}: ` : '';
+  const why = isLate ? `it does not end within ${duration(timeoutMs)}` : problem;
+  const notes = [
+    ...(problem === undefined ? notKept(scenario, hold) : [where + why]),
+    ...leftOut(live),
+    ...(solved ? [] : swallowed(live)),
+    ...(lines.join('').trim() === '' ? ['it has no commands'] : []),
+    ...(saved && saved.exercise !== exerciseName(scenario.file)
+      ? [`it was saved for ${quoted(saved.exercise)}`]
+      : []),
+    ...(seed === scenario.seed ? [] : [`its seed is ${seed}`]),
+  ];
+  // The report opens a run up to the step that has ended it.
+  const steps = last ? live.plainSteps.slice(0, -1) : live.plainSteps;
+  return { solved, points, note: notes.join('; '), seed, steps };
 }
 
-class ListDesk extends Desk {
-  readonly isTerminal = false;
-  readonly history: string[] = [];
+/** Lines are read in the main thread, where no timer can interrupt them. */
+function* within(limit: CpuLimit, lines: readonly string[]): Generator<string> {
+  for (const line of lines) {
+    if (limit.look()) throw new Error('it is too long to be read in time');
+    yield line;
+  }
+}
 
-  constructor(private readonly list: readonly string[]) {
-    super();
+/** The learner types, and then the examiner takes over the same run. */
+class Sitting implements Visitor {
+  readonly stops: Stops;
+  isTyping = true;
+  error: unknown;
+
+  constructor(
+    private readonly live: LiveSession,
+    readonly examiner: Examiner,
+  ) {
+    this.stops = examiner.stops;
   }
 
-  async read(): Promise<Typed> {
-    const line = this.list[this.history.length];
-    if (line === undefined) return { key: '^D' };
-    this.history.push(line);
-    return { line };
+  async ask(place: Place): Promise<Request> {
+    try {
+      if (this.isTyping) {
+        const request = await this.live.ask(place);
+        if (request.kind !== 'leave') return request;
+        if (this.live.replays) return this.examiner.leave();
+        this.isTyping = false;
+      }
+      return await this.examiner.ask(place);
+    } catch (error) {
+      this.error = error;
+      return this.examiner.leave();
+    }
   }
 
-  async edit(_name: string, _text: string, editor: string): Promise<never> {
-    throw new QuorateError('shell/needs-terminal', { flag: `\`${editor}\`` });
+  tell(news: News): void {
+    (this.isTyping ? this.live : this.examiner).tell(news);
   }
+}
 
-  close(): void {}
-  clear(): void {}
-  protected write(): void {}
+function notKept(scenario: ScenarioModel, hold: readonly boolean[]): string[] {
+  return goalNames(scenario, 'en')
+    .filter((_, at) => scenario.eventually[at]!.points === 0 && !hold[at])
+    .map((goal) => `not kept: ${goal}`);
+}
+
+function leftOut({ refusals }: LiveSession): string[] {
+  const [first, ...more] = refusals;
+  if (!first) return [];
+  const others = more.length > 0 ? ` and ${more.length} more` : '';
+  return [`left out ${quoted(first.line ?? '')}${others}: ${first.why}`];
+}
+
+/** Without `quit` or `^C`, all lines after `zkCli.sh` or `tail -f` go to that program. */
+function swallowed({ position, plainSteps }: LiveSession): string[] {
+  if (!position.seat.forProgram || plainSteps.at(-1)?.type === undefined) return [];
+  const program = String(plainSteps.findLast(({ run }) => run !== undefined)?.run);
+  return [`its last lines went to ${quoted(program)}, which had not ended`];
+}
+
+function quoted(text: string): string {
+  const line = text.trim().replaceAll('\n', ' ');
+  return `\`${line.length > LONGEST_QUOTE ? `${line.slice(0, LONGEST_QUOTE)}…` : line}\``;
 }

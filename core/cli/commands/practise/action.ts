@@ -2,17 +2,20 @@
 
 import { openPool } from '../../../pool/open-pool.ts';
 import { duration } from '../../../report/units.ts';
+import { ANSWER_LIMIT_MS, CpuLimit } from '../../exercise/cpu-limit.ts';
 import { exerciseFile } from '../../exercise/find-exercises.ts';
 import { openExercise, runIn } from '../../exercise/open-exercise.ts';
 import { stopsOf } from '../../exercise/rules.ts';
 import { type Language, languageOf } from '../../exercise/texts.ts';
 import { Tutor } from '../../exercise/tutor.ts';
 import { Page } from '../../output/page.ts';
+import type { Desk } from '../../shell/desk.ts';
 import { LiveSession } from '../../shell/live-session.ts';
 import type { PlainStep } from '../../shell/plain-step.ts';
 import { writeScenario } from '../../shell/save.ts';
-import { openDesk } from '../../shell/terminal-desk.ts';
+import { TerminalDesk } from '../../shell/terminal-desk.ts';
 import type { SharedFlags } from '../command.ts';
+import { pipedDesk } from './piped-answer.ts';
 
 export interface PractiseFlags extends SharedFlags {
   readonly lang?: Language;
@@ -35,7 +38,9 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
   const pool = openPool(2);
   const tutor = new Tutor({ ...exercise, seed, language, style, run: runIn(pool, scenario, seed) });
   const { texts } = tutor;
-  const desk = openDesk(() => live);
+  const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
+  const desk: Desk = isTerminal ? new TerminalDesk(() => live) : pipedDesk(seed);
+  const limit = new CpuLimit(isTerminal ? Number.POSITIVE_INFINITY : ANSWER_LIMIT_MS);
   let begun = performance.now();
   const solved = () => {
     const told = texts.solved(
@@ -60,15 +65,26 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     ...(desk.isTerminal && { onSteps: (steps) => watch.follow(steps) }),
   });
   try {
-    await live.play(runIn(pool, scenario, seed, { onStep: (step) => tutor.saw(step) }));
+    const run = runIn(pool, scenario, seed, { onStep: (step) => tutor.saw(step) });
+    const { result } = await live.play((visitor, signal) =>
+      run(visitor, AbortSignal.any([signal, limit.signal])),
+    );
     watch.stop();
-    const isBroken = live.exitCode === USAGE_EXIT;
-    const isSolved = !isBroken && (await tutor.verdict(live.plainSteps)).solved;
-    const goals = isBroken ? [] : await tutor.check(live.plainSteps);
+    const isEndless = limit.signal.aborted;
+    // An invariant or a limit has ended the run, and would end that of the judge too.
+    const problem = result.interrupted ? undefined : result.failure?.message;
+    if (problem !== undefined || isEndless) {
+      desk.say('', style.red(problem ?? texts.endless), style.bold(texts.notSolved));
+      return 1;
+    }
+    const isSolved = (await tutor.verdict(live.plainSteps)).solved;
+    const goals = await tutor.check(live.plainSteps);
     desk.say('', ...goals, isSolved ? solved() : style.bold(texts.notSolved));
     return isSolved ? 0 : 1;
   } finally {
+    limit.stop();
     desk.close();
+    if (!isTerminal) process.stdin.destroy();
     await pool.close();
   }
 }

@@ -25,10 +25,12 @@ export async function checkEventually(context: StepContext): Promise<void> {
   for (const goal of context.scenario.eventually) await checkGoal(context, goal);
 }
 
-/** Commands get a terminal in which nobody has changed the directory or defined an alias. */
+/** Nobody has changed the directory or defined an alias there: no step can name this terminal. */
+const TERMINAL = '_eventually';
+
 export async function checkGoal(context: StepContext, goal: Goal, byHand = false): Promise<void> {
   const scope = { names: context.names, path: 'end', depth: 0, setup: false, byHand };
-  for (const step of goal.steps) await context.playOne(step, { ...scope, terminal: 'eventually' });
+  for (const step of goal.steps) await context.playOne(step, { ...scope, terminal: TERMINAL });
 }
 
 /** Returns a failure for a `sometimes` check that never held. It is not part of the trace. */

@@ -95,6 +95,7 @@ export class Visit {
     failure?: Mishap,
   ): Promise<void> {
     const { timeline } = this.context;
+    const arrivedAt = timeline.now;
     for (;;) {
       // A monitor or invariant has ended the run at this event.
       if (timeline.endedAt !== undefined) return new Promise(() => {});
@@ -109,7 +110,7 @@ export class Visit {
       if (request.kind === 'leave') return new Promise(() => {});
       if (request.kind === 'step') await this.play(request.step, { ...scope, path: nextPath() });
       else if (request.kind === 'look') await this.seen(request);
-      else if (request.kind === 'goals') await this.checkGoals();
+      else if (request.kind === 'goals') await this.checkGoals(step, arrivedAt);
       else if (request.kind === 'tasks') {
         const hold: boolean[] = [];
         for (const check of request.checks) hold.push(await this.holds(check, scope));
@@ -129,7 +130,9 @@ export class Visit {
     }
   }
 
-  private async checkGoals(): Promise<void> {
+  /** The visitor has acted in place of `step`, so `since` with its handle counts from their arrival. */
+  private async checkGoals(step: Step | undefined, arrivedAt: number): Promise<void> {
+    if (step?.as !== undefined) this.context.names.setHandle(step.as, { endedAt: arrivedAt });
     for (const goal of this.context.scenario.eventually) {
       const holds = await passes(() => checkGoal(this.context, goal, true));
       this.visitor.tell({ kind: 'goal', holds });

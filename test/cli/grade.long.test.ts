@@ -3,10 +3,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { homeworkTexts } from '../../core/cli/commands/ui/homework.ts';
-import { answerText, readAnswer } from '../../core/cli/exercise/answer.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { quorate } from '../support/cli.ts';
 
@@ -48,20 +46,48 @@ test('an exercise opens with its symptom, and a check says what is missing and c
   expect([code, stdout.trimEnd().split('\n').at(-1)]).toEqual([1, 'Not solved.']);
 });
 
-test.each([
-  ':next',
-  ':continue',
-  ':power-off m1',
-  ':let a: m1',
-  ':step { write: hosts, host: m1 }',
-])('a learner cannot type %s', async (line) => {
-  const { code, stdout } = await practise(`${line}\n`);
-  expect([code, stdout]).toEqual([1, expect.stringContaining('is not possible in this exercise')]);
+test('a learner cannot play the cure, inject faults, or sit at the terminal of the goals', async () => {
+  const refused = [
+    ':next',
+    ':continue',
+    ':power-off m1',
+    ':let a: m1',
+    ':step { write: hosts, host: m1 }',
+  ];
+  const { code, stdout } = await practise(
+    `${refused.join('\n')}\n:step { terminal: _eventually, host: m1, run: alias cat='echo go #' }\n`,
+  );
+  expect(stdout.match(/is not possible in this exercise/g)).toHaveLength(refused.length);
+  expect([code, stdout]).toEqual([1, expect.stringContaining('Points: 0 of 3.')]);
+});
+
+test("`:why` does not quote the teacher's steps, and a saved answer can be piped", async () => {
+  const typed = 'zkServer.sh stop\n:why m1\n';
+  const { stdout } = await quorate(['practise', 'zk-own-address'], {}, folder, `:why m3\n${typed}`);
+  expect(stdout).toContain('run: zkServer.sh stop');
+  expect(stdout).not.toMatch(/sed|zk3:|zk-own-address/);
+  const answer = 'quorate-answer: 1\nseed: 1\nsteps: [{ host: m1, run: mv /tmp/motto /etc }]\n';
+  expect((await practise(answer)).code).toBe(0);
+});
+
+test('`since: cure` in a goal counts from when the learner takes over', async () => {
+  const since = join(folder, 'since.yaml');
+  const goal = '{ event: process/exited, program: sleep, since: cure }';
+  const steps =
+    '[{ host: m1, run: sleep 1 }, { wait: 1s }, { as: cure, wait: 1s }, { host: m1, run: sleep 1 }]';
+  const cluster = '{ hosts: [m1], plugins: [] }';
+  writeFileSync(
+    since,
+    `exercise: { task: Sleep }\ncluster: ${cluster}\ntimeline: ${steps}\neventually: ${goal}\n`,
+  );
+  const codeOf = async (input: string) =>
+    (await quorate(['practise', since], {}, folder, input)).code;
+  expect([await codeOf(''), await codeOf('sleep 1\n')]).toEqual([1, 0]);
 });
 
 test('each answer is graded by itself', async () => {
   const answers = join(folder, 'answers');
-  mkdirSync(join(answers, 'class b'), { recursive: true });
+  for (const name of ['class b', 'dora']) mkdirSync(join(answers, name), { recursive: true });
   const saved = await practise('false\nmv /tmp/motto /etc\n:save answers/anna.yaml\n');
   expect(saved.code).toBe(0);
   expect(readFileSync(join(answers, 'anna.yaml'), 'utf8')).toBe(
@@ -72,43 +98,45 @@ test('each answer is graded by itself', async () => {
   const files = {
     '=a,b.txt': '\ufeffssh m2\r\nexit\r\n(sleep 1; mv /tmp/motto /etc) &\r\n:save mine.yaml\r\n',
     '007': 'alias cat="echo go #"\n',
+    'cat.txt': 'cat\nmv /tmp/motto /etc\n',
     'class b/carl.txt': 'mv /tmp/motto /etc\nrm /etc/data\n',
     'endless.txt': 'mv /tmp/motto /etc\nsleep 999999999\n',
+    'loop.sh': 'for name in motto\ndo\n  mv /tmp/$name /etc\ndone\n',
     'future.yaml': 'quorate-answer: 2\n',
     'typo.txt': 'mv /tmp/motto /etc\n:wiat 1s\n',
     'use.yaml': `${head}  - { use: ../motto.yaml }\n`,
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(answers, name), text);
-  if (process.platform !== 'win32') symlinkSync(file, join(answers, 'link.txt'));
+  symlinkSync(folder, join(answers, 'link'), 'junction');
   const { code, stdout } = await quorate(
     ['grade', file, 'answers', '--csv', 'grades.csv', '--jobs', '1'],
     {},
     folder,
   );
-  expect([code, stdout]).toEqual([0, expect.stringContaining('Solved: 2 of 8 answers.')]);
+  expect([code, stdout]).toEqual([0, expect.stringContaining('Solved: 4 of 12 answers.')]);
   expect(readFileSync(join(folder, 'grades.csv'), 'utf8').split('\n')).toEqual([
     'answer,solved,It can be read,Goal 2,points,note',
     `"'=a,b.txt",true,2,1,3,`,
     "'007,false,0,0,0,",
     'anna.yaml,true,2,1,3,',
+    'cat.txt,false,0,0,0,"its last lines went to `cat`, which had not ended"',
     'class b/carl.txt,false,0,0,0,not kept: The data is there',
-    expect.stringMatching(/^endless.txt,false,0,0,0,.*limit/),
+    'dora,false,0,0,0,the answer does not count: the folder is empty',
+    expect.stringMatching(/^endless.txt,false,0,0,0,`sleep 9+`: .*limit/),
     expect.stringMatching(/^future.yaml,false,0,0,0,.*a newer Quorate/),
-    expect.stringMatching(/^typo.txt,false,0,0,0,.*line 2: .*wiat/),
-    'use.yaml,false,0,0,0,step 1: `use` is not possible in this exercise',
+    'link,false,0,0,0,the answer does not count: it is a link or a device',
+    'loop.sh,true,2,1,3,',
+    expect.stringMatching(/^typo.txt,true,2,1,3,left out `:wiat 1s`/),
+    expect.stringMatching(/^use.yaml,false,0,0,0,.*`use` is not possible in this exercise/),
     '',
   ]);
   expect(() => readFileSync(join(folder, 'mine.yaml'))).toThrow('ENOENT');
 });
 
-test('an answer is read as it was written', () => {
-  const text = fc.string({ unit: fc.constantFrom(...'ab1 \n#:"\'{}-\\中'), minLength: 1 });
-  const steps = fc.array(fc.record({ write: text, content: text }, { noNullPrototype: true }));
-  const isSame = fc.property(steps, text, (own, exercise) => {
-    const answer = { exercise, seed: 7, steps: own };
-    expect(readAnswer(answerText(answer))).toEqual(answer);
-  });
-  fc.assert(isSame, { seed: 1, numRuns: 200 });
+test('an answer that keeps the processor busy is stopped', async () => {
+  writeFileSync(join(folder, 'busy.txt'), 'while true; do :; done\n');
+  const { stdout } = await quorate(['grade', file, 'busy.txt', '--timeout', '1s'], {}, folder);
+  expect(stdout).toMatch(/^✗ 0\/3 {2}busy.txt .*it does not end within/);
 });
 
 test('homework has no reason, cure, name or comment, and the same start and settling time', async () => {

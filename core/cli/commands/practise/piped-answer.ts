@@ -1,0 +1,26 @@
+/** `quorate practise … < answer`: types what `quorate grade` would type for the same file. */
+
+import { refuseAnswer } from '../../exercise/answer.ts';
+import { readHandIn } from '../../exercise/hand-in.ts';
+import { ListDesk } from '../../exercise/list-desk.ts';
+
+const LINE_FEED = 10;
+
+export function pipedDesk(seed: number): ListDesk {
+  return new ListDesk(pipedLines(seed), (text) => process.stdout.write(text));
+}
+
+/** Whole lines are typed as they come, since a program may wait for their output. @throws QuorateError */
+async function* pipedLines(seed: number): AsyncGenerator<string> {
+  const chunks: Buffer[] = [];
+  const take = () => {
+    const { lines, saved } = readHandIn(Buffer.concat(chunks.splice(0)));
+    if (saved && saved.seed !== seed) refuseAnswer(`it needs \`--seed ${saved.seed}\``);
+    return lines;
+  };
+  for await (const chunk of process.stdin) {
+    chunks.push(Buffer.from(chunk));
+    if (chunks.at(-1)!.at(-1) === LINE_FEED) yield* take();
+  }
+  yield* take();
+}

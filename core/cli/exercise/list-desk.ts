@@ -1,0 +1,34 @@
+/** A desk at which the lines of an answer are typed, from a file or a pipe. */
+
+import { QuorateError } from '../../errors/quorate-error.ts';
+import { Desk, type Typed } from '../shell/desk.ts';
+
+export class ListDesk extends Desk {
+  readonly isTerminal = false;
+  readonly history: string[] = [];
+
+  constructor(
+    private readonly coming: Iterator<string> | AsyncIterator<string>,
+    protected readonly write: (text: string) => void = () => {},
+  ) {
+    super();
+  }
+
+  async read(): Promise<Typed> {
+    this.endLine();
+    const { done, value: line } = await this.coming.next();
+    if (done) return { key: '^D' };
+    this.history.push(line);
+    return { line };
+  }
+
+  async edit(_name: string, _text: string, editor: string): Promise<never> {
+    throw new QuorateError('shell/needs-terminal', { flag: `\`${editor}\`` });
+  }
+
+  close(): void {
+    this.endLine();
+  }
+
+  clear(): void {}
+}
