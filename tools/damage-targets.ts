@@ -36,7 +36,7 @@ const HBASE_CONF = within('/root/hbase-2.5.13/conf', 'hbase-site.xml', 'hbase-en
 
 export const SYSTEMS: readonly System[] = [
   {
-    ...{ name: 'zookeeper', share: 9, seconds: 15, conf: ['zoo.cfg'], znodes: [] },
+    ...{ name: 'zookeeper', share: 9, seconds: 30, conf: ['zoo.cfg'], znodes: [] },
     forgets: '/root/zookeeper/version-2',
     daemons: [
       {
@@ -50,7 +50,7 @@ export const SYSTEMS: readonly System[] = [
     ],
   },
   {
-    ...{ name: 'hdfs', share: 8, seconds: 30, conf: ['hdfs-site.xml', 'core-site.xml'] },
+    ...{ name: 'hdfs', share: 8, seconds: 60, conf: ['hdfs-site.xml', 'core-site.xml'] },
     refresh: 'hdfs dfsadmin -refreshNodes',
     format: 'hdfs zkfc -formatZK -force',
     znodes: within('/hadoop-ha', '', 'ns', 'ns/ActiveBreadCrumb', 'ns/ActiveStandbyElectorLock'),
@@ -79,7 +79,7 @@ export const SYSTEMS: readonly System[] = [
     ],
   },
   {
-    ...{ name: 'yarn', share: 7, seconds: 30, conf: ['yarn-site.xml'] },
+    ...{ name: 'yarn', share: 7, seconds: 60, conf: ['yarn-site.xml'] },
     refresh: 'yarn rmadmin -refreshQueues',
     znodes: [
       ...within('/rmstore', '', 'ZKRMStateRoot'),
@@ -96,7 +96,7 @@ export const SYSTEMS: readonly System[] = [
     ],
   },
   {
-    ...{ name: 'hbase', share: 6, seconds: 80, conf: ['hbase-site.xml'] },
+    ...{ name: 'hbase', share: 6, seconds: 100, conf: ['hbase-site.xml'] },
     znodes: within(
       '/hbase',
       ...['', 'rs', 'running', 'hbaseid', 'meta-region-server', 'backup-masters', 'table'],

@@ -7,6 +7,7 @@ export * from './command-line.ts';
 export * from './dates.ts';
 export * from './exception.ts';
 export * from './hash-order.ts';
+export * from './heap.ts';
 export * from './json.ts';
 export * from './numbers.ts';
 export * from './pauses.ts';

@@ -3,10 +3,10 @@
  * rejected as in the real server, with the same message on stderr and exit code 2.
  */
 
+import { heapRefusal } from '../../core/java/index.ts';
 import { hasRight, resolvePath } from '../linux/door.ts';
 import type { Command } from './commands/java-tool.ts';
 import { jvmFlags } from './commands/zk-env.ts';
-import { heapRefusal } from './heap.ts';
 import {
   type ConfigFailure,
   isMissingClass,
@@ -40,7 +40,8 @@ export const quorumPeerMain: Command = {
   summary: 'A ZooKeeper server',
   usage: 'QuorumPeerMain configfile',
   main(sys) {
-    const refusal = heapRefusal(sys);
+    const flags = ['SERVER_JVMFLAGS', 'JVMFLAGS'].map((name) => sys.env.get(name) ?? '');
+    const refusal = heapRefusal(`-Xmx${sys.env.get('ZK_SERVER_HEAP') || 1000}m ${flags.join(' ')}`);
     if (refusal !== undefined) return sys.fail(EXIT_UNCAUGHT, refusal);
     const args = sys.argv.slice(1);
     const config = args.length === 1 ? fromFile(sys, args[0] as string) : fromArguments(sys, args);

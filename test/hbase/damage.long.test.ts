@@ -128,6 +128,15 @@ describe('a cluster that runs', () => {
     ]),
   );
 
+  test('loses a master that restarts with a name that does not resolve', () =>
+    check([
+      on('m2', `hbase-daemon.sh stop master; ${setKey('hbase.master.hostname', 'gone')}`),
+      on('m2', 'hbase master start', {
+        exit: 1,
+        expect: { output: { contains: 'Failed resolve of gone:16000' } },
+      }),
+    ]));
+
   test('loses no edit when two logs of a dead server end with the same one', () =>
     check([
       table,

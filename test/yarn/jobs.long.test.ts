@@ -147,3 +147,28 @@ describe('an attempt comes to an end, and leaves its place to the next job,', ()
     ]),
   );
 });
+
+test('a task or a daemon does not start with a heap that the JVM refuses', () =>
+  check('one-host', {}, [
+    failing(`${PI} -Dmapreduce.map.java.opts=-Xmx1gb 1 1`, 'Invalid maximum heap size: -Xmx1gb'),
+    { host: 'm1', run: 'yarn --daemon stop nodemanager' },
+    failing(
+      'HADOOP_HEAPSIZE_MAX=512 YARN_NODEMANAGER_OPTS=-Xms1g yarn nodemanager',
+      'Initial heap size set to a larger value',
+    ),
+  ]));
+
+test('a container that waits for its files ends when it is killed', () =>
+  check('one-host', {}, [
+    { fault: 'pause', process: 'NodeManager', host: 'm1', as: 'node' },
+    { host: 'm1', run: `${PI} 1 1 >/dev/null 2>&1 &` },
+    { expect: { application: 'QuasiMonteCarlo', is: 'ACCEPTED' }, within: '30s' },
+    { fault: 'pause', process: 'DataNode', host: 'm1' },
+    { heal: 'node' },
+    { expect: { log: 'NodeManager', host: 'm1', contains: 'NEW to LOCALIZING' }, within: '10s' },
+    {
+      host: 'm1',
+      run: "yarn application -kill $(yarn application -list | grep -o 'application_[0-9_]*' | head -n 1)",
+    },
+    { expect: { log: 'NodeManager', host: 'm1', contains: 'AFTER_KILL to DONE' }, within: '5s' },
+  ]));

@@ -1,6 +1,6 @@
 /** Declares a Hadoop daemon as a role, with the startup and error handling common to all. */
 
-import { JavaException, watchPauses } from '../../../core/java/index.ts';
+import { heapRefusal, JavaException, watchPauses } from '../../../core/java/index.ts';
 import type { RoleDefinition, System } from '../../../core/plugin/index.ts';
 import { hasKdc } from '../../../core/plugin/kerberos.ts';
 import { checkNumbers, type Numbers } from '../conf/check-numbers.ts';
@@ -85,6 +85,8 @@ export function daemon(spec: DaemonSpec): DaemonRole {
 }
 
 async function run(spec: DaemonSpec, sys: System): Promise<number> {
+  const refusal = heapRefusal(heapOptionsOf(sys, spec.command));
+  if (refusal !== undefined) return sys.fail(1, refusal);
   const process = new DaemonProcess(sys, spec.name, spec.logger, [spec.site]);
   if (spec.begin) spec.begin(process);
   else process.begin();
@@ -105,6 +107,18 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
     process.terminate(spec.failedCode ?? 1, why);
   }
   return sys.forever();
+}
+
+/** Sizes that begin with no digit are left out: on the user's hosts, a template or a variable fills them in. */
+function heapOptionsOf({ env }: System, command: string): string {
+  const family = command.startsWith('hbase') ? 'HBASE' : 'HADOOP';
+  const size = env.get(`${family}_HEAPSIZE_MAX`) || env.get(`${family}_HEAPSIZE`) || '';
+  const options = [family, command.toUpperCase().replace(' ', '_')].flatMap((name) =>
+    (env.get(`${name}_OPTS`) ?? '').split(/\s+/),
+  );
+  const given = options.filter((word) => /^-Xm[sx]\d/.test(word));
+  const isSized = /^\d/.test(size) && !options.some((word) => word.startsWith('-Xmx'));
+  return [...given, isSized ? `-Xmx${size.replace(/^\d+$/, '$&m')}` : ''].join(' ');
 }
 
 function logPauses(process: DaemonProcess): void {

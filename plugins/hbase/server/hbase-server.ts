@@ -1,13 +1,14 @@
 /** What masters and RegionServers have in common: a name, a ZooKeeper session, HDFS, and an end. */
 
-import type { System } from '../../../core/plugin/index.ts';
-import type {
-  Configuration,
-  DaemonProcess,
-  HadoopKey,
+import { type System, SystemError } from '../../../core/plugin/index.ts';
+import {
+  type Configuration,
+  type DaemonProcess,
+  type HadoopKey,
+  JAVA,
   JavaException,
-  Logger,
-  Remote,
+  type Logger,
+  type Remote,
 } from '../../hadoop-common/door.ts';
 import { proxyOptions } from '../client/servers.ts';
 import { hbaseKeys } from '../conf/keys.ts';
@@ -53,6 +54,7 @@ export class HBaseServer {
     this.conf = conf;
     this.log = log;
     this.port = conf.read(kind.portKey);
+    checkHostName(sys, conf, kind, this.port);
     this.serverName = `${sys.host.name},${this.port},${sys.clock.wall()}`;
     this.fs = HBaseFileSystem.open(sys, conf, log);
     this.stopped = sys.promise((resolve) => {
@@ -128,6 +130,20 @@ export class HBaseServer {
       this.log.warn('hbase.ZNodeClearer', warning);
     }
   }
+}
+
+/** A server that is given another name than its host's must at least resolve it. */
+function checkHostName(sys: System, conf: Configuration, { name }: Kind, port: number): void {
+  const key = name === 'master' ? 'hbase.master.hostname' : 'hbase.unsafe.regionserver.hostname';
+  const host = conf.get(key)?.trim();
+  if (!host || host === sys.host.name) return;
+  try {
+    sys.net.resolve(host);
+  } catch (error) {
+    if (!(error instanceof SystemError)) throw error;
+    throw new JavaException(JAVA.illegalArgument, `Failed resolve of ${host}:${port}`);
+  }
+  sys.caveat({ notModelled: key, what: 'the server registers with the name of its host' });
 }
 
 /** The first lines of a server's log, in place of Hadoop's. */

@@ -1,5 +1,6 @@
 /** `ContainerImpl`: one container on its node, from its files to the exit code of its process. */
 
+import { heapRefusal } from '../../../core/java/index.ts';
 import { type Child, SystemError } from '../../../core/plugin/index.ts';
 import { type HadoopProcess, ioException } from '../../hadoop-common/door.ts';
 import { yarnKeys } from '../keys/index.ts';
@@ -239,7 +240,7 @@ export class NodeContainer {
     return `${this.places.logs}/${this.applicationId}/${this.container.containerId}`;
   }
 
-  /** Undefined if there is no such program; its error is in `stderr` then. */
+  /** Undefined if its JVM does not start; its error is in `stderr` then. */
   private start(): Child | undefined {
     const { sys } = this.process;
     const { program, argv } = this.program();
@@ -247,6 +248,11 @@ export class NodeContainer {
     const stderr = `${this.logFolder}/stderr`;
     const { tokens } = this.launch;
     if (tokens !== undefined) sys.disk.write(this.tokenFile, tokens);
+    const refusal = argv.includes('bash') ? undefined : heapRefusal(this.launch.command);
+    if (refusal !== undefined) {
+      sys.disk.write(stderr, `${refusal}\n`);
+      return undefined;
+    }
     try {
       return sys.spawnProgram(program, argv, {
         cwd: this.folder,

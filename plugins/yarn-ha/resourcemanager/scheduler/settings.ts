@@ -10,6 +10,37 @@ import type { Queue } from './queues.ts';
 import { readQueues } from './queues.ts';
 import type { SchedulerLimits } from './scheduler.ts';
 
+type Unenforced = readonly [
+  keys: RegExp,
+  matters: (value: string, conf: Configuration) => boolean,
+  what: string,
+];
+
+/** Keys by which the real scheduler refuses, holds back or kills a job that runs here. */
+const UNENFORCED: readonly Unenforced[] = [
+  [
+    /\.queue-mappings$/,
+    () => true,
+    'each job goes to the queue that it names, and the mappings are not checked',
+  ],
+  [
+    /\.(maximum-applications|max-parallel-apps)$/,
+    (value) => Number(value) >= 0 && Number(value) < 100,
+    'a queue takes any number of jobs',
+  ],
+  [/-application-lifetime$/, (value) => Number(value) > 0, 'no job is killed for its age'],
+  [
+    /\.root\..*(maximum-allocation(-mb|-vcores)?|maximum-am-resource-percent)$/,
+    (value) => value !== '-1',
+    'only the limit for the whole cluster counts',
+  ],
+  [
+    /\.acl_submit_applications$/,
+    (value, conf) => value !== '*' && conf.get('yarn.acl.enable')?.trim() === 'true',
+    'everybody may submit jobs',
+  ],
+];
+
 export interface SchedulerSettings {
   readonly queues: Queue;
   readonly limits: SchedulerLimits;
@@ -44,15 +75,21 @@ export function readSchedulerSettings(sys: System, before?: SchedulerSettings): 
     localityDelay: conf.read(capacityKeys['yarn.scheduler.capacity.node-locality-delay']),
     failsFast: conf.read(capacityKeys['yarn.scheduler.capacity.application.fail-fast']),
   };
-  if (conf.get('yarn.scheduler.capacity.queue-mappings')?.trim()) {
-    const what = 'each job goes to the queue that it names, and the mappings are not checked';
-    sys.caveat({ notModelled: 'yarn.scheduler.capacity.queue-mappings', what });
-  }
+  noteUnenforced(sys, conf);
   try {
     return { limits, queues: readQueues(conf, before?.queues) };
   } catch (error) {
     if (!before || !(error instanceof JavaException)) throw error;
     throw new JavaException(JAVA.io, `Failed to re-init queues : ${error.message}`);
+  }
+}
+
+function noteUnenforced(sys: System, conf: Configuration): void {
+  for (const [name] of conf.written()) {
+    const value = conf.get(name)?.trim() ?? '';
+    if (!name.startsWith('yarn.scheduler.capacity.') || value === '') continue;
+    const what = UNENFORCED.find(([keys, matters]) => keys.test(name) && matters(value, conf))?.[2];
+    if (what !== undefined) sys.caveat({ notModelled: name, what });
   }
 }
 

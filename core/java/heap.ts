@@ -1,14 +1,11 @@
-/** The sizes of the heap in `ZK_SERVER_HEAP` and the flags, with which a JVM may refuse to start. */
-
-import type { System } from './platform.ts';
+/** The sizes of the heap with which a JVM refuses to start. */
 
 const UNITS = ['', 'k', 'm', 'g', 't'];
 
-/** @returns the message of the JVM */
-export function heapRefusal({ env }: System): string | undefined {
-  const text = `-Xmx${env.get('ZK_SERVER_HEAP') || 1000}m ${env.get('SERVER_JVMFLAGS') ?? ''} ${env.get('JVMFLAGS') ?? ''}`;
-  const bytes = { maximum: 0, initial: 0 };
-  for (const flag of text.split(/\s+/).filter((word) => /^-Xm[sx]/.test(word))) {
+/** @param options of the JVM, separated by blanks. @returns its message */
+export function heapRefusal(options: string): string | undefined {
+  const bytes = { maximum: Infinity, initial: 0 };
+  for (const flag of options.split(/\s+/).filter((word) => /^-Xm[sx]/.test(word))) {
     const which = flag[3] === 'x' ? 'maximum' : 'initial';
     const [, digits, unit = ''] = /^-Xm.(\d+)([kmgt]?)$/i.exec(flag) ?? [];
     if (digits === undefined) {
