@@ -4,12 +4,11 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { BUILD } from './places.ts';
-import { CLUSTERS } from './play.ts';
-import { ensembleOf, failover, idleHour, withDataNodes } from './scenarios.ts';
+import { CLUSTERS, fileOf } from './play.ts';
+import { ensembleOf, failover, idleHour, largeFile, storm, withDataNodes } from './scenarios.ts';
 
 export interface Measured {
   readonly cpuMs: number;
@@ -18,7 +17,8 @@ export interface Measured {
 
 export interface BesideBuild {
   readonly name: string;
-  readonly before: Measured;
+  /** Undefined if the other build cannot play it. */
+  readonly before: Measured | undefined;
   readonly after: Measured;
 }
 
@@ -26,11 +26,29 @@ const REPEATS = 3;
 const THREADS = ['--executor', 'threads'] as const;
 const INLINE = ['--executor', 'inline'] as const;
 
-interface Command {
+export interface Command {
   readonly name: string;
+  /** The text of a scenario, or its path below `clusters`. */
   readonly yaml: string;
   readonly flags: readonly string[];
+  readonly repeats?: number;
 }
+
+const sweep = (name: string, yaml: string, seeds: number): Command => ({
+  ...{ name: `sweep: ${name}, ${seeds} seeds`, yaml },
+  ...{ flags: ['--seeds', `1..${seeds}`], repeats: 1 },
+});
+
+/** Those that docs/performance.md shows too. */
+export const SHOWN_COMMANDS: readonly Command[] = [
+  sweep('failover.yaml', 'ha-hdfs/failover.yaml', 200),
+  sweep('random-faults.yaml', 'full-stack/random-faults.yaml', 10),
+  sweep('a storm of HDFS', storm(), 100),
+  ...[INLINE, THREADS].map((flags) => ({
+    ...{ name: `large file: 300 MiB are put, ${flags[1]}`, yaml: largeFile() },
+    flags,
+  })),
+];
 
 const COMMANDS: readonly Command[] = [
   ...[INLINE, THREADS].flatMap((flags) => [
@@ -45,23 +63,40 @@ const COMMANDS: readonly Command[] = [
   { name: 'an ensemble of 50 starts and elects', yaml: ensembleOf(50), flags: INLINE },
   { name: '100 DataNodes start', yaml: withDataNodes(100), flags: INLINE },
   { name: '300 DataNodes start', yaml: withDataNodes(300), flags: INLINE },
+  ...SHOWN_COMMANDS,
 ];
 
-/** @param dist the folder `dist` of the other build, which must know the same scenarios */
-export function besideBuild(dist: string, tell: (row: BesideBuild) => void): void {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
-  for (const [at, { name, yaml, flags }] of COMMANDS.entries()) {
-    const file = join(folder, `${at}.yaml`);
-    writeFileSync(file, yaml.replaceAll('$CLUSTERS', CLUSTERS));
-    const runs = Array.from({ length: REPEATS }, () =>
-      [resolve(dist), BUILD].map((build) => measure(build, ['run', file, ...flags])),
-    );
-    const side = (which: number): Measured => ({
-      cpuMs: median(runs.map((run) => run[which]!.cpuMs)),
-      memoryMb: median(runs.map((run) => run[which]!.memoryMb)),
-    });
-    tell({ name, before: side(0), after: side(1) });
+/** The arguments of `quorate` for a command. */
+export function wordsOf({ yaml, flags }: Command, clusters = CLUSTERS): string[] {
+  const isPath = !yaml.includes('\n');
+  const file = isPath ? join(clusters, yaml) : fileOf(yaml.replaceAll('$CLUSTERS', clusters));
+  return ['run', file, ...flags];
+}
+
+/** @param dist the folder `dist` of the other build. Both play the `clusters` beside it, if any. */
+export function besideBuild(dist: string, only: RegExp, tell: (row: BesideBuild) => void): void {
+  const theirs = resolve(dist, '../clusters');
+  for (const command of COMMANDS.filter(({ name }) => only.test(name))) {
+    const words = wordsOf(command, existsSync(theirs) ? theirs : CLUSTERS);
+    const before: Measured[] = [];
+    const after: Measured[] = [];
+    for (let left = command.repeats ?? REPEATS; left > 0; left--) {
+      try {
+        before.push(measure(resolve(dist), words));
+      } catch {
+        // An older build may refuse what this one can do.
+      }
+      after.push(measure(BUILD, words));
+    }
+    tell({ name: command.name, before: before[0] && medians(before), after: medians(after) });
   }
+}
+
+function medians(runs: readonly Measured[]): Measured {
+  return {
+    cpuMs: median(runs.map(({ cpuMs }) => cpuMs)),
+    memoryMb: median(runs.map(({ memoryMb }) => memoryMb)),
+  };
 }
 
 const REPORT = `process.on('exit', () => {

@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { performance } from 'node:perf_hooks';
 import { type AssessFigures, timeAssess } from './assess.ts';
-import { type Measured, measure } from './beside-build.ts';
+import { type Measured, measure, SHOWN_COMMANDS, wordsOf } from './beside-build.ts';
 import { BUILD, CLI } from './places.ts';
 import { CLUSTERS, type ExecutorName, fileOf, load, play } from './play.ts';
 import {
@@ -81,9 +81,6 @@ export const FIGURES: readonly Figure[] = [
   figure('the lab of the whole platform, prompt to last line, inline', 'ms', false, () =>
     cli('run', `${FULL_STACK}/lab.yaml`, '--executor', 'inline'),
   ),
-  figure('the whole platform under random faults, a run of ten', 'ms', false, async () => {
-    return (await cli('run', `${FULL_STACK}/random-faults.yaml`, '--seeds', '1..10')) / 10;
-  }),
   figure('the whole platform under random faults, peak memory', 'MB', false, () =>
     memoryOf('run', `${FULL_STACK}/random-faults.yaml`, '--executor', 'inline'),
   ),
@@ -124,6 +121,7 @@ export const FIGURES: readonly Figure[] = [
     repeats: 1,
     isLong: true,
   })),
+  ...SHOWN_COMMANDS.flatMap((command) => used(command.name, () => wordsOf(command))),
   ...assessed('assess the whole platform', 0),
   ...assessed('assess the whole platform with 200 workers', 195),
 ];
@@ -132,13 +130,17 @@ function figure(name: string, unit: string, more: boolean, measure: () => Promis
   return { name, unit, more, measure };
 }
 
-/** CPU time and peak memory of a large scenario, as a command. */
 function large(name: string, yaml: string): readonly Figure[] {
+  return used(name, () => ['run', fileOf(yaml), '--executor', 'inline']);
+}
+
+/** CPU time and peak memory of one run of a command. */
+function used(name: string, words: () => readonly string[]): readonly Figure[] {
   const once = { repeats: 1, isLong: true };
-  let used: Measured | undefined;
+  let run: Measured | undefined;
   const measured = () => {
-    used ??= measure(BUILD, ['run', fileOf(yaml), '--executor', 'inline']);
-    return used;
+    run ??= measure(BUILD, words());
+    return run;
   };
   return [
     { ...figure(`${name}, CPU time`, 'ms', false, async () => measured().cpuMs), ...once },

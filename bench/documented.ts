@@ -40,6 +40,15 @@ export const DOCUMENTED = {
       'an ensemble of 50 starts and elects, inline',
     ],
   ],
+  sweeps: [
+    large('`ha-hdfs/failover.yaml`, 200 seeds', 'sweep: failover.yaml, 200 seeds'),
+    large('A storm of HDFS, 100 seeds', 'sweep: a storm of HDFS, 100 seeds'),
+    large('`full-stack/random-faults.yaml`, 10 seeds', 'sweep: random-faults.yaml, 10 seeds'),
+  ],
+  files: [
+    large('One thread', 'large file: 300 MiB are put, inline'),
+    large('A thread per host', 'large file: 300 MiB are put, threads'),
+  ],
   large: [
     large('HDFS with 100 DataNodes starts'),
     large('HDFS with 300 DataNodes starts'),

@@ -2,7 +2,7 @@
  * `npm run bench`: measures the cases, then programs of others where these are installed, and keeps the
  * figures in `bench/figures.json`; a later run prints its ratio to them. `--save` replaces what was
  * measured. `--beside-others` measures only turmoil and Hadoop's test cluster, `--beside-real` only
- * `quorate serve` beside Apache's server, and `--only <text>` the cases whose names contain the text,
+ * `quorate serve` beside Apache's server, and `--only <pattern>` the cases whose names match it,
  * also those that take minutes. `--documented` measures the cases of docs/performance.md.
  * `--beside-build <dist>` only compares CPU time and memory with another build. Nothing here is a test:
  * figures of two machines cannot be compared, ratios on one can.
@@ -35,16 +35,19 @@ const before: Kept | undefined = existsSync(FILE)
 const figures: Record<string, number> = {};
 
 const build = optionOf('--beside-build');
-if (build === undefined) void compareWithFile(optionOf('--only'));
+const only = optionOf('--only');
+if (build === undefined) void compareWithFile();
 else compareWithBuild(build);
 
 function compareWithBuild(dist: string): void {
   process.stdout.write('   before      after   ratio      before       after\n');
-  besideBuild(dist, ({ name, before, after }) => {
-    const cpu = [before, after].map(({ cpuMs }) => `${format(cpuMs).padStart(7)} ms `).join('');
-    const memory = [before, after].map(({ memoryMb }) => `${format(memoryMb).padStart(7)} MB `);
-    const ratio = (after.cpuMs / before.cpuMs).toFixed(2);
-    process.stdout.write(`${cpu} ${ratio.padStart(5)}x ${memory.join('')} ${name}\n`);
+  const cell = (value: number | undefined, unit: string) =>
+    `${value === undefined ? 'fails' : `${format(value)} ${unit}`} `.padStart(11);
+  besideBuild(dist, new RegExp(only ?? ''), ({ name, before, after }) => {
+    const cpu = cell(before?.cpuMs, 'ms') + cell(after.cpuMs, 'ms');
+    const memory = cell(before?.memoryMb, 'MB') + cell(after.memoryMb, 'MB');
+    const ratio = before ? `${(after.cpuMs / before.cpuMs).toFixed(2)}x` : '';
+    process.stdout.write(`${cpu} ${ratio.padStart(6)} ${memory} ${name}\n`);
   });
 }
 
@@ -65,7 +68,7 @@ function compareWithOthers(): void {
   }
 }
 
-async function compareWithFile(only: string | undefined): Promise<void> {
+async function compareWithFile(): Promise<void> {
   const asked = ['--beside-real', '--beside-others', '--documented'].filter((one) =>
     process.argv.includes(one),
   );
@@ -73,7 +76,7 @@ async function compareWithFile(only: string | undefined): Promise<void> {
   if (isAsked('--documented')) {
     const wanted = FIGURES.filter(({ name, isLong = false }) => {
       if (asked.length > 0) return DOCUMENTED_NAMES.includes(name);
-      return only === undefined ? !isLong : name.includes(only);
+      return only === undefined ? !isLong : new RegExp(only).test(name);
     });
     for (const { name, unit, more, measure, repeats = REPEATS } of wanted) {
       const measured: number[] = [];

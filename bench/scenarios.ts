@@ -40,6 +40,42 @@ timeline:
 `;
 }
 
+/** Three faults that overlap under two workloads, then healing and checks: three virtual minutes. */
+export function storm(): string {
+  return `name: a storm
+cluster:
+  extends: $CLUSTERS/ha-hdfs/cluster.yaml
+  conf:
+    hdfs-site.xml: { dfs.client.block.write.replace-datanode-on-failure.policy: NEVER }
+start: running
+workloads:
+  writer: { workload: hdfs-ha/append, host: m3, every: 1s }
+  names: { workload: hdfs-ha/names, host: m3, every: 1s }
+timeline:
+  - parallel:
+      - { at: 10s, fault: power-off, host: m1, for: 40s }
+      - { at: 20s, fault: delay, between: [m2, m3], by: 50ms, for: 30s }
+      - { at: 35s, fault: pause, process: NameNode, host: m2, for: 15s }
+  - { at: 55s, use: $CLUSTERS/ha-hdfs/steps/daemons-of-a-namenode-host.yaml, with: { host: m1 } }
+  - expect: [{ count: active NameNode, is: 1 }, { count: standby NameNode, is: 1 }]
+    within: 2m
+  - wait: 60s
+eventually:
+  - { measure: writer.lost, is: 0 }
+  - { measure: names.lost, is: 0 }
+`;
+}
+
+export function largeFile(): string {
+  return `name: a file of three blocks
+cluster: $CLUSTERS/ha-hdfs/cluster.yaml
+start: running
+timeline:
+  - { host: m1, run: dd if=/dev/zero of=/tmp/large bs=1M count=300 }
+  - { host: m1, run: hdfs dfs -put /tmp/large /large }
+`;
+}
+
 /** What Hadoop's own test cluster does in `MiniCluster.java`. */
 export function miniCluster(): string {
   const files = Array.from({ length: 100 }, (_, at) => `/f${at + 1}`);

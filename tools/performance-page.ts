@@ -26,6 +26,8 @@ export function performancePage(): string {
     labs: tableOf(['Lab', 'One thread', 'A thread per host'], DOCUMENTED.labs),
     assess: tableOf(['Cluster', 'First row', 'Last row', 'End', 'Peak memory'], DOCUMENTED.assess),
     engine: tableOf(['Scenario', 'Time'], DOCUMENTED.engine),
+    sweeps: tableOf(['Scenario', 'CPU time', 'Peak memory'], DOCUMENTED.sweeps),
+    files: tableOf(['Executor', 'CPU time', 'Peak memory'], DOCUMENTED.files),
     large: tableOf(['Scenario', 'CPU time', 'Peak memory'], DOCUMENTED.large),
     served: tableOf(['', 'Quorate', 'Apache'], served),
   });
