@@ -3,7 +3,7 @@
  * other streams. For the same reason, draws for packets are hashes of their identity.
  */
 
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 
@@ -22,7 +22,7 @@ export class RandomStream {
 
   private get generator(): Generator {
     if (this.made) return this.made;
-    const digest = createHash('sha256').update(`${this.seed}/${this.label}`).digest();
+    const digest = hash('sha256', `${this.seed}/${this.label}`, 'buffer');
     this.made = xoroshiro128plus(digest.readInt32LE(0));
     return this.made;
   }
@@ -61,12 +61,12 @@ export class RandomStream {
 
 /** Hashes `identity` (integers below 2^31) with MurmurHash3's finalizer to 0 … `bound - 1`. */
 export function draw(bound: number, ...identity: number[]): number {
-  let hash = 0x9747b28c;
+  let mixed = 0x9747b28c;
   for (const part of identity) {
-    hash ^= part;
-    hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-    hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-    hash ^= hash >>> 16;
+    mixed ^= part;
+    mixed = Math.imul(mixed ^ (mixed >>> 16), 0x85ebca6b);
+    mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
+    mixed ^= mixed >>> 16;
   }
-  return (hash >>> 0) % bound;
+  return (mixed >>> 0) % bound;
 }

@@ -33,6 +33,9 @@ const NOTHING = new Uint8Array(0);
 const utf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder();
 const PREFIX_BYTES = 6;
+/** One for all messages: a view of each would take longer than all else. */
+const PREFIX = new Uint8Array(PREFIX_BYTES);
+const LENGTHS = new DataView(PREFIX.buffer);
 /** Unsent data allowed before a sender waits, similar to a socket's send buffer. */
 const SEND_BUFFER_BYTES = 128 * 1024;
 
@@ -84,9 +87,9 @@ export class DataChannel {
   send(header: object, data: Uint8Array = NOTHING): void {
     const head = utf8.encode(JSON.stringify(header));
     const frame = new Uint8Array(PREFIX_BYTES + head.length + data.length);
-    const view = new DataView(frame.buffer);
-    view.setUint32(0, head.length + data.length);
-    view.setUint16(4, head.length);
+    LENGTHS.setUint32(0, head.length + data.length);
+    LENGTHS.setUint16(4, head.length);
+    frame.set(PREFIX);
     frame.set(head, PREFIX_BYTES);
     if (!isZeros(data)) frame.set(data, PREFIX_BYTES + head.length);
     this.connection.write(frame);
@@ -164,13 +167,13 @@ export class DataChannel {
     let rest = bytes;
     this.wantedBytes = PREFIX_BYTES;
     while (rest.length >= PREFIX_BYTES) {
-      const view = new DataView(rest.buffer, rest.byteOffset, rest.length);
-      const end = PREFIX_BYTES + view.getUint32(0);
+      for (let at = 0; at < PREFIX_BYTES; at++) PREFIX[at] = rest[at]!;
+      const end = PREFIX_BYTES + LENGTHS.getUint32(0);
       if (rest.length < end) {
         this.wantedBytes = end;
         break;
       }
-      const body = PREFIX_BYTES + view.getUint16(4);
+      const body = PREFIX_BYTES + LENGTHS.getUint16(4);
       const text = fromUtf8.decode(rest.subarray(PREFIX_BYTES, body));
       const frame = rest.length === end ? rest : rest.subarray(0, end);
       const message = { header: JSON.parse(text), data: frame.subarray(body), frame };

@@ -43,14 +43,19 @@ export class PersistentLongFile {
   }
 }
 
+/** It is written with each batch of edits. */
 export class BestEffortLongFile {
   private value: number;
+  private readonly folder: string;
+  private readonly bytes = new Uint8Array(8);
+  private readonly view = viewOf(this.bytes);
 
   constructor(
     private readonly sys: System,
     private readonly path: string,
     missing: number,
   ) {
+    this.folder = dirname(path);
     const bytes = sys.disk.exists(path) ? sys.disk.read(path) : new Uint8Array(0);
     this.value = bytes.length === 8 ? Number(viewOf(bytes).getBigInt64(0)) : missing;
   }
@@ -61,10 +66,9 @@ export class BestEffortLongFile {
 
   /** @throws SystemError */
   set(value: number): void {
-    const bytes = new Uint8Array(8);
-    viewOf(bytes).setBigInt64(0, BigInt(value));
+    this.view.setBigInt64(0, BigInt(value));
     // The real one keeps the file open, and does not notice if its directory is deleted.
-    if (this.sys.disk.exists(dirname(this.path))) this.sys.disk.write(this.path, bytes);
+    if (this.sys.disk.exists(this.folder)) this.sys.disk.write(this.path, this.bytes);
     this.value = value;
   }
 }

@@ -1,4 +1,4 @@
-/** `createHash` of Node's `crypto`, for the algorithms that the simulated software uses. */
+/** `createHash` and `hash` of Node's `crypto`, for the algorithms that the simulated software uses. */
 
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
@@ -12,6 +12,15 @@ export function createHash(algorithm: string): Hash {
   const known = ALGORITHMS[algorithm.replace('-', '').toLowerCase() as keyof typeof ALGORITHMS];
   if (!known) throw new Error(`the hash ${algorithm} is not available in a browser`);
   return new Hash(known.create() as unknown as Sum);
+}
+
+export function hash(
+  algorithm: string,
+  data: string | Uint8Array,
+  encoding = 'hex',
+): Bytes | string {
+  const sum = createHash(algorithm).update(data);
+  return encoding === 'buffer' ? sum.digest() : sum.digest(encoding);
 }
 
 class Hash {

@@ -1,6 +1,6 @@
 /** `FSEditLogOp`: a table of all operations with their codes from `FSEditLogOpCodes` and fields. */
 
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { EditRecord } from '../../../journalnode/door.ts';
 import { ACL_TYPES, type AclEntry, type AclParts } from '../../protocols/acl.ts';
 import { DataInput, DataOutput } from './data-stream.ts';
@@ -187,6 +187,9 @@ export function decodeOp(record: EditRecord): EditOp | undefined {
 
 /** A short digest that identifies an operation in the trace. */
 export function recordDigest({ opcode, txid, body }: EditRecord): string {
-  const hash = createHash('sha1').update(`${opcode} ${txid} `).update(body);
-  return hash.digest('hex').slice(0, 8);
+  const head = `${opcode} ${txid} `;
+  const bytes = new Uint8Array(head.length + body.length);
+  for (let at = 0; at < head.length; at++) bytes[at] = head.charCodeAt(at);
+  bytes.set(body, head.length);
+  return hash('sha1', bytes).slice(0, 8);
 }
