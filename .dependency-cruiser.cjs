@@ -45,7 +45,7 @@ const rules = [
     to: {
       path: '^(core|plugins)/',
       pathNot: [
-        '^core/plugin/(index|zookeeper|kerberos|real)\\.ts$',
+        '^core/plugin/(index|internal|zookeeper|kerberos|real)\\.ts$',
         // Shared with the built-in plugins only.
         '^core/(java|http)/index\\.ts$',
         '^plugins/[^/]+/(door|public/index)\\.ts$',

@@ -1,9 +1,17 @@
 /** docs/plugin-api.md: the interfaces and types with which a plugin is written, from the sources. */
 
+import { globSync } from 'tinyglobby';
+import { PUBLIC_MODULES } from '../core/plugin/public-modules.ts';
 import { t } from '../core/plugin/types.ts';
 import { asSentence } from '../core/scenario/schema/words.ts';
 import { code, filledIn } from './markdown.ts';
-import { functionsNamed, interfaceOf } from './plugin-api.ts';
+import {
+  type Described,
+  type DescribedInterface,
+  exportsOf,
+  functionsNamed,
+  interfaceOf,
+} from './plugin-api.ts';
 
 /** What an author meets, in the order in which they meet it. */
 const INTERFACES: readonly string[] = [
@@ -33,12 +41,32 @@ const INTERFACES: readonly string[] = [
   'ClusterView',
 ];
 
+/** What a program gets, from the whole to its parts. */
+const SYSTEM: readonly string[] = [
+  ...['System', 'HostIdentity', 'Clock', 'Timer', 'TimerOrigin', 'Random', 'Thread', 'Lock'],
+  ...['InputStream', 'OutputStream', 'SpawnOptions', 'Child', 'ExitStatus', 'ProcessInfo'],
+];
+const DISK: readonly string[] = ['Disk', 'FileStat'];
+const NETWORK: readonly string[] = [
+  'Network',
+  'Connection',
+  'Listener',
+  'ListenOptions',
+  'ConnectOptions',
+  'SocketAddress',
+];
+const CLIENTS: readonly string[] = ['http', 'rpc', 'elector', 'hdfs', 'hbase', 'yarn'];
+
 /** The page as it should be. */
 export function pluginApiPage(): string {
   return filledIn('docs/plugin-api.md', {
     types: types(),
-    'every type': members('TypeSpec'),
-    api: INTERFACES.map((name) => `### \`${name}\`\n\n${members(name)}`).join('\n\n'),
+    'every type': members(interfaceOf('TypeSpec')),
+    api: sections(INTERFACES.map(interfaceOf)),
+    system: sections(SYSTEM.map(interfaceOf)),
+    disk: sections(DISK.map(interfaceOf)),
+    network: sections(NETWORK.map(interfaceOf)),
+    ...Object.fromEntries(CLIENTS.map((name) => [name, client(name)])),
   });
 }
 
@@ -49,11 +77,23 @@ function types(): string {
   return lines.join('\n');
 }
 
-function members(name: string): string {
-  const { about, members } = interfaceOf(name);
-  const lines = members.map(({ name, optional, type, about }) => {
-    const said = about === '' ? '.' : `: ${asSentence(about)}`;
-    return `- **\`${name}${optional ? '?' : ''}\`** ${code(type)}${said}`;
-  });
-  return [...(about === '' ? [] : [asSentence(about)]), lines.join('\n')].join('\n\n');
+function client(name: string): string {
+  const file = PUBLIC_MODULES[`quorate/plugin/${name}`]!;
+  const { lines, interfaces } = exportsOf(globSync(`${file.replace(/\/index$/, '/*')}.ts`).sort());
+  return `${lines.map(line).join('\n')}\n\n${sections(interfaces)}`;
+}
+
+function sections(all: readonly DescribedInterface[]): string {
+  return all.map((one) => `### \`${one.name}\`\n\n${members(one)}`).join('\n\n');
+}
+
+function members({ about, members }: DescribedInterface): string {
+  return [about && asSentence(about), members.map(line).join('\n')].filter(Boolean).join('\n\n');
+}
+
+function line({ name, optional, type, about }: Described): string {
+  const said = about === '' ? '.' : `: ${asSentence(about)}`;
+  // The text of a mapped type says less than its sentence.
+  const shown = type.includes(' in keyof ') ? '' : ` ${code(type)}`;
+  return `- **\`${name}${optional ? '?' : ''}\`**${shown}${said}`;
 }

@@ -24,32 +24,80 @@ export interface DescribedInterface {
 
 const FILES = globSync(['core/plugin/*.ts', 'core/machine/system.ts']).sort();
 
-const SOURCES = FILES.map((file) =>
-  ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true),
-);
+const sourceOf = (file: string) =>
+  ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true);
+
+const SOURCES = FILES.map(sourceOf);
 
 /** The interface of this name, wherever in the API it stands. @throws Error when it is gone. */
 export function interfaceOf(name: string): DescribedInterface {
   for (const source of SOURCES) {
     for (const node of source.statements) {
       if (!ts.isInterfaceDeclaration(node) || node.name.text !== name) continue;
-      const members = node.members.flatMap((member) => describe(member, source));
-      return { name, about: docOf(node), members };
+      return described(node, source);
     }
   }
   throw new Error(`no interface ${name} in ${FILES.join(', ')}`);
 }
 
-function describe(member: ts.TypeElement, source: ts.SourceFile): Described[] {
+/** All that these files export: functions and types in one line, interfaces and classes with members. */
+export function exportsOf(files: readonly string[]) {
+  const lines: Described[] = [];
+  const interfaces: DescribedInterface[] = [];
+  for (const source of files.map(sourceOf)) {
+    for (const node of source.statements.filter((one) =>
+      one.getText(source).startsWith('export '),
+    )) {
+      if (ts.isInterfaceDeclaration(node) || ts.isClassDeclaration(node))
+        interfaces.push(described(node, source));
+      else if (ts.isFunctionDeclaration(node) || ts.isTypeAliasDeclaration(node))
+        lines.push(...describe(node, source));
+    }
+  }
+  return { lines, interfaces };
+}
+
+function described(
+  node: ts.InterfaceDeclaration | ts.ClassDeclaration,
+  source: ts.SourceFile,
+): DescribedInterface {
+  const fields = ts.isClassDeclaration(node)
+    ? node.members
+        .filter(ts.isConstructorDeclaration)
+        .flatMap(({ parameters }) => parameters.filter(({ modifiers }) => modifiers))
+    : node.members;
+  const bases = node.heritageClauses?.flatMap(({ types }) =>
+    types.filter(({ expression }) => expression.getText(source) !== 'Omit'),
+  );
+  const more = bases?.length
+    ? ` Extends ${bases.map((one) => `\`${one.getText(source)}\``).join(' and ')}.`
+    : '';
+  const members = fields.flatMap((member) => describe(member, source));
+  return { name: node.name!.text, about: `${docOf(node)}${more}`.trim(), members };
+}
+
+type Member =
+  | ts.TypeElement
+  | ts.ParameterDeclaration
+  | ts.FunctionDeclaration
+  | ts.TypeAliasDeclaration;
+
+function describe(member: Member, source: ts.SourceFile): Described[] {
   if (!member.name) return [];
   const name = member.name.getText(source).replace(/^'|'$/g, '');
-  const optional = member.questionToken !== undefined;
-  const type = ts.isMethodSignature(member)
-    ? `(${member.parameters.map((one) => one.getText(source)).join(', ')}) => ${member.type?.getText(source) ?? 'void'}`
-    : ts.isPropertySignature(member)
-      ? (member.type?.getText(source) ?? '')
-      : '';
+  const optional = 'questionToken' in member && member.questionToken !== undefined;
+  const result = (member as { type?: ts.TypeNode }).type?.getText(source);
+  const type =
+    ts.isMethodSignature(member) || ts.isFunctionDeclaration(member)
+      ? `${member.typeParameters ? `<${member.typeParameters.map(({ name }) => name.text).join(', ')}>` : ''}(${member.parameters.map((one) => parameterOf(one, source)).join(', ')}) => ${result ?? 'void'}`
+      : (result ?? '');
   return [{ name, optional, type: type.replace(/\s+/g, ' '), about: docOf(member) }];
+}
+
+function parameterOf(parameter: ts.ParameterDeclaration, source: ts.SourceFile): string {
+  if (!parameter.initializer || !parameter.type) return parameter.getText(source);
+  const name = ts.isIdentifier(parameter.name) ? parameter.name.text : 'options';
+  return `${name}?: ${parameter.type.getText(source)}`;
 }
 
 /** Functions, declared or assigned, by name with their docstrings: what `t.*` is made of. */
@@ -72,7 +120,13 @@ export function functionsNamed(names: readonly string[]): readonly Described[] {
 /** What may be said about any option: the members of an interface in one file, with their words. */
 function docOf(node: ts.Node): string {
   const docs = ts.getJSDocCommentsAndTags(node).filter(ts.isJSDoc);
-  const text = docs.map((doc) => ts.getTextOfJSDocComment(doc.comment) ?? '').join(' ');
+  const thrown = ({ tags }: ts.JSDoc) =>
+    (tags ?? [])
+      .filter(ts.isJSDocThrowsTag)
+      .map((tag) => `Throws ${ts.getTextOfJSDocComment(tag.comment)?.replace(/^\w+/, '`$&`')}.`);
+  const text = docs
+    .flatMap((doc) => [ts.getTextOfJSDocComment(doc.comment) ?? '', ...thrown(doc)])
+    .join(' ');
   return text
     .replace(/\{@link ([\w.]+)\}/g, '`$1`')
     .replace(/\s+/g, ' ')

@@ -12,23 +12,15 @@ import type {
 import type { Configuration, Events, Hooks, None, Plugin, PluginSpec, States } from './typed.ts';
 import type { MeasureDefinition, WorkloadDefinition } from './workload.ts';
 
-export { pastLimit, SIZE_LIMITS, type SizeLimit } from '../errors/limits.ts';
-export {
-  type IncludeReader,
-  readHadoopXml,
-  writeHadoopXml,
-  type XmlProperty,
-} from '../formats/hadoop-xml.ts';
-export { remembered } from '../formats/remembered.ts';
-export { encodeMessage, type HttpMessage, MessageReader, writeMessage } from '../http/message.ts';
+export type { SizeLimit } from '../errors/limits.ts';
+export type { IncludeReader, XmlProperty } from '../formats/hadoop-xml.ts';
+export { type HttpMessage, MessageReader, writeMessage } from '../http/message.ts';
 export { JavaException } from '../java/exception.ts';
-export { Decoder, Encoder, type PlainValue } from '../kernel/codec.ts';
-export { fixedCopy, isZeros } from '../kernel/zeros.ts';
+export type { PlainValue } from '../kernel/codec.ts';
 export { formatTime } from '../machine/calendar.ts';
 export type { Caveat } from '../machine/caveat.ts';
 export type { DiskFault } from '../machine/disk/device.ts';
 export { type FileContent, type FileTree, programHeader } from '../machine/image.ts';
-export { javaProperties, ownProperties } from '../machine/java-properties.ts';
 export type { LinkRule } from '../machine/network/links.ts';
 export type { Shown } from '../machine/shown.ts';
 export type {
@@ -63,15 +55,12 @@ export type {
 } from '../machine/system.ts';
 export { ERRNO_TEXT, ProgramError, SystemError } from '../machine/system.ts';
 export { readTicket, type Ticket, ticketPath } from '../machine/ticket-cache.ts';
-export { Absence } from './absence.ts';
-export { isNamed, namesOf } from './cluster-plan.ts';
 export type * from './define.ts';
 export type { EventHints } from './event-hints.ts';
 export type { Holder } from './holder.ts';
 export { describeMatcher, textOf } from './match.ts';
 export type { Matcher } from './matcher.ts';
 export { describeMeasure, type MeasureUnit, type MeasureValue } from './measurement.ts';
-export { nearest as nearestName } from './names.ts';
 // Types that the declaration files of a plugin package refer to.
 export type * from './scalars.ts';
 export { describeSelector, type Selector } from './selector.ts';
@@ -86,6 +75,41 @@ export type {
   Period,
   WorkloadDefinition,
 } from './workload.ts';
+
+// Parts of the built-in plugins that earlier releases exported. They keep working.
+
+export {
+  /** @deprecated */ pastLimit,
+  /** @deprecated */ SIZE_LIMITS,
+} from '../errors/limits.ts';
+export {
+  /** @deprecated */ readHadoopXml,
+  /** @deprecated */ writeHadoopXml,
+} from '../formats/hadoop-xml.ts';
+export {
+  /** @deprecated */ remembered,
+} from '../formats/remembered.ts';
+export {
+  /** @deprecated */ encodeMessage,
+} from '../http/message.ts';
+export {
+  /** @deprecated */ Decoder,
+  /** @deprecated */ Encoder,
+} from '../kernel/codec.ts';
+export {
+  /** @deprecated */ javaProperties,
+  /** @deprecated */ ownProperties,
+} from '../machine/java-properties.ts';
+export {
+  /** @deprecated */ Absence,
+} from './absence.ts';
+export {
+  /** @deprecated */ isNamed,
+  /** @deprecated */ namesOf,
+} from './cluster-plan.ts';
+export {
+  /** @deprecated */ nearest as nearestName,
+} from './names.ts';
 
 /** Keys of Hadoop or HBase that a client uses in place of those in the files of its host. */
 export type SiteKeys = Readonly<Record<string, string | number | boolean>>;

@@ -1,106 +1,192 @@
 /**
  * `quorate/plugin/zookeeper`: core's ZooKeeper support for plugins. The client is for roles that
  * store data in ZooKeeper; the engine and the parser of `zoo.cfg` are for the plugin that runs
- * servers.
+ * servers, and deprecated for all others.
  */
 
-export { lastOfEach, readProperties } from '../formats/properties.ts';
-export {
-  hashMapOrder,
-  hex,
-  hexId,
-  javaDate,
-  javaInt,
-  logDate,
-  mediumDate,
-  notANumber,
-  shortDate,
-} from '../java/index.ts';
 export * from '../zookeeper/client/index.ts';
-export { type FieldType, ZOOKEEPER_EVENT_FIELDS, ZOOKEEPER_EVENTS } from '../zookeeper/events.ts';
-export { FrameAssembler } from '../zookeeper/protocol/frame.ts';
+export type { FieldType } from '../zookeeper/events.ts';
+export type { MultiOperation } from '../zookeeper/protocol/multi.ts';
+export { Stat, type StatPersisted } from '../zookeeper/protocol/records.ts';
+export type { Txn } from '../zookeeper/protocol/txn.ts';
+export type { Change } from '../zookeeper/server/contents.ts';
+export type { LogHeader } from '../zookeeper/storage/log-records.ts';
+export type { Snapshot } from '../zookeeper/storage/snapshot.ts';
+export type { Certificate } from '../zookeeper/tls/certificate.ts';
+export type { Entry } from '../zookeeper/tls/key-store.ts';
+export type { DataTree } from '../zookeeper/tree/data-tree.ts';
+export type { ZooKey } from '../zookeeper/zoo-cfg/keys.ts';
+export type { ConfigFailure } from '../zookeeper/zoo-cfg/parse.ts';
+export type { QuorumConfig } from '../zookeeper/zoo-cfg/quorum-config.ts';
+
+// Parts of the built-in plugins that earlier releases exported. They keep working.
+
 export {
-  decodeUtf8,
-  JuteError,
-  JuteReader,
-  JuteUnderflow,
-  JuteWriter,
+  /** @deprecated */ lastOfEach,
+  /** @deprecated */ readProperties,
+} from '../formats/properties.ts';
+export {
+  /** @deprecated */ hashMapOrder,
+  /** @deprecated */ hex,
+  /** @deprecated */ hexId,
+  /** @deprecated */ javaDate,
+  /** @deprecated */ javaInt,
+  /** @deprecated */ logDate,
+  /** @deprecated */ mediumDate,
+  /** @deprecated */ notANumber,
+  /** @deprecated */ shortDate,
+} from '../java/index.ts';
+export {
+  /** @deprecated */ ZOOKEEPER_EVENT_FIELDS,
+  /** @deprecated */ ZOOKEEPER_EVENTS,
+} from '../zookeeper/events.ts';
+export {
+  /** @deprecated */ FrameAssembler,
+} from '../zookeeper/protocol/frame.ts';
+export {
+  /** @deprecated */ decodeUtf8,
+  /** @deprecated */ JuteError,
+  /** @deprecated */ JuteReader,
+  /** @deprecated */ JuteUnderflow,
+  /** @deprecated */ JuteWriter,
 } from '../zookeeper/protocol/jute.ts';
-export { fieldLimit } from '../zookeeper/protocol/jute-limits.ts';
-export { type MultiOperation, MultiRequest, MultiResponse } from '../zookeeper/protocol/multi.ts';
-export { CreateMode, OP_NAMES, Op, Xid } from '../zookeeper/protocol/opcodes.ts';
 export {
-  ConnectRequest,
-  ConnectResponse,
-  ReplyHeader,
-  Stat,
-  type StatPersisted,
+  /** @deprecated */ fieldLimit,
+} from '../zookeeper/protocol/jute-limits.ts';
+export {
+  /** @deprecated */ MultiRequest,
+  /** @deprecated */ MultiResponse,
+} from '../zookeeper/protocol/multi.ts';
+export {
+  /** @deprecated */ CreateMode,
+  /** @deprecated */ OP_NAMES,
+  /** @deprecated */ Op,
+  /** @deprecated */ Xid,
+} from '../zookeeper/protocol/opcodes.ts';
+export {
+  /** @deprecated */ ConnectRequest,
+  /** @deprecated */ ConnectResponse,
+  /** @deprecated */ ReplyHeader,
 } from '../zookeeper/protocol/records.ts';
 export {
-  AuthPacket,
-  Create2Response,
-  CreateRequest,
-  CreateTtlRequest,
-  GetAclResponse,
-  GetChildren2Response,
-  GetDataResponse,
-  PathRecord,
-  PathTypeRequest,
-  PathVersionRequest,
-  PathWatchRequest,
-  SetAclRequest,
-  SetDataRequest,
-  SetWatches,
-  SetWatches2,
+  /** @deprecated */ AuthPacket,
+  /** @deprecated */ Create2Response,
+  /** @deprecated */ CreateRequest,
+  /** @deprecated */ CreateTtlRequest,
+  /** @deprecated */ GetAclResponse,
+  /** @deprecated */ GetChildren2Response,
+  /** @deprecated */ GetDataResponse,
+  /** @deprecated */ PathRecord,
+  /** @deprecated */ PathTypeRequest,
+  /** @deprecated */ PathVersionRequest,
+  /** @deprecated */ PathWatchRequest,
+  /** @deprecated */ SetAclRequest,
+  /** @deprecated */ SetDataRequest,
+  /** @deprecated */ SetWatches,
+  /** @deprecated */ SetWatches2,
 } from '../zookeeper/protocol/requests.ts';
-export { readInnerRecords, readTxn, type Txn, TxnHeader } from '../zookeeper/protocol/txn.ts';
-export { verifierFromText } from '../zookeeper/quorum-verifier.ts';
-export { factoryProblem, NETTY_FACTORY } from '../zookeeper/server/connection-factory.ts';
 export {
-  aclTexts,
-  type Change,
-  CONTENTS_HOOK,
-  dataDigest,
-  limitsText,
+  /** @deprecated */ readInnerRecords,
+  /** @deprecated */ readTxn,
+  /** @deprecated */ TxnHeader,
+} from '../zookeeper/protocol/txn.ts';
+export {
+  /** @deprecated */ verifierFromText,
+} from '../zookeeper/quorum-verifier.ts';
+export {
+  /** @deprecated */ factoryProblem,
+  /** @deprecated */ NETTY_FACTORY,
+} from '../zookeeper/server/connection-factory.ts';
+export {
+  /** @deprecated */ aclTexts,
+  /** @deprecated */ CONTENTS_HOOK,
+  /** @deprecated */ dataDigest,
+  /** @deprecated */ limitsText,
 } from '../zookeeper/server/contents.ts';
-export { Logger } from '../zookeeper/server/logger.ts';
-export { isMissingClass } from '../zookeeper/start-checks.ts';
-export { startQuorumPeer } from '../zookeeper/start-quorum-peer.ts';
-export { SNAPSHOT_PREFIX } from '../zookeeper/storage/files.ts';
 export {
-  isSound,
-  LOG_MAGIC,
-  type LogHeader,
-  readEndOfRecord,
-  readLogHeader,
-  readRecord,
-  writeLogHeader,
-  writeRecord,
+  /** @deprecated */ Logger,
+} from '../zookeeper/server/logger.ts';
+export {
+  /** @deprecated */ isMissingClass,
+} from '../zookeeper/start-checks.ts';
+export {
+  /** @deprecated */ startQuorumPeer,
+} from '../zookeeper/start-quorum-peer.ts';
+export {
+  /** @deprecated */ SNAPSHOT_PREFIX,
+} from '../zookeeper/storage/files.ts';
+export {
+  /** @deprecated */ isSound,
+  /** @deprecated */ LOG_MAGIC,
+  /** @deprecated */ readEndOfRecord,
+  /** @deprecated */ readLogHeader,
+  /** @deprecated */ readRecord,
+  /** @deprecated */ writeLogHeader,
+  /** @deprecated */ writeRecord,
 } from '../zookeeper/storage/log-records.ts';
-export { purgeTxnLog } from '../zookeeper/storage/purge-task.ts';
-export { readUnsealed, type Snapshot } from '../zookeeper/storage/snapshot.ts';
-export { type Certificate, hexOf } from '../zookeeper/tls/certificate.ts';
-export { connectSecurely, fetchChain } from '../zookeeper/tls/connect.ts';
-export { DerError, partsOf as derParts } from '../zookeeper/tls/der.ts';
-export { commonName, encodeName } from '../zookeeper/tls/distinguished-name.ts';
 export {
-  type Entry,
-  isKeyStore,
-  pemOf,
-  readKeyStore,
-  readPem,
-  StoreError,
-  writeKeyStore,
+  /** @deprecated */ purgeTxnLog,
+} from '../zookeeper/storage/purge-task.ts';
+export {
+  /** @deprecated */ readUnsealed,
+} from '../zookeeper/storage/snapshot.ts';
+export {
+  /** @deprecated */ hexOf,
+} from '../zookeeper/tls/certificate.ts';
+export {
+  /** @deprecated */ connectSecurely,
+  /** @deprecated */ fetchChain,
+} from '../zookeeper/tls/connect.ts';
+export {
+  /** @deprecated */ DerError,
+  /** @deprecated */ partsOf as derParts,
+} from '../zookeeper/tls/der.ts';
+export {
+  /** @deprecated */ commonName,
+  /** @deprecated */ encodeName,
+} from '../zookeeper/tls/distinguished-name.ts';
+export {
+  /** @deprecated */ isKeyStore,
+  /** @deprecated */ pemOf,
+  /** @deprecated */ readKeyStore,
+  /** @deprecated */ readPem,
+  /** @deprecated */ StoreError,
+  /** @deprecated */ writeKeyStore,
 } from '../zookeeper/tls/key-store.ts';
-export { simulatedCertificate, simulatedKeys } from '../zookeeper/tls/simulated-keys.ts';
-export { TlsSettings } from '../zookeeper/tls/tls-settings.ts';
-export { refusalOf } from '../zookeeper/tls/trust.ts';
-export { digestId } from '../zookeeper/tree/acl.ts';
-export { adler32, crc32 } from '../zookeeper/tree/checksum.ts';
-export type { DataTree } from '../zookeeper/tree/data-tree.ts';
-export { limitsPath, QUOTA_LIMITS, QUOTA_ROOT, statsPath } from '../zookeeper/tree/quota.ts';
-export { BUILD_DATE, FULL_VERSION, VERSION } from '../zookeeper/version.ts';
-export { ZOO_KEYS, type ZooKey } from '../zookeeper/zoo-cfg/keys.ts';
-export { type ConfigFailure, parseZooCfg } from '../zookeeper/zoo-cfg/parse.ts';
-export type { QuorumConfig } from '../zookeeper/zoo-cfg/quorum-config.ts';
-export { ZOO_SAMPLE_CFG } from '../zookeeper/zoo-cfg/sample.ts';
+export {
+  /** @deprecated */ simulatedCertificate,
+  /** @deprecated */ simulatedKeys,
+} from '../zookeeper/tls/simulated-keys.ts';
+export {
+  /** @deprecated */ TlsSettings,
+} from '../zookeeper/tls/tls-settings.ts';
+export {
+  /** @deprecated */ refusalOf,
+} from '../zookeeper/tls/trust.ts';
+export {
+  /** @deprecated */ digestId,
+} from '../zookeeper/tree/acl.ts';
+export {
+  /** @deprecated */ adler32,
+  /** @deprecated */ crc32,
+} from '../zookeeper/tree/checksum.ts';
+export {
+  /** @deprecated */ limitsPath,
+  /** @deprecated */ QUOTA_LIMITS,
+  /** @deprecated */ QUOTA_ROOT,
+  /** @deprecated */ statsPath,
+} from '../zookeeper/tree/quota.ts';
+export {
+  /** @deprecated */ BUILD_DATE,
+  /** @deprecated */ FULL_VERSION,
+  /** @deprecated */ VERSION,
+} from '../zookeeper/version.ts';
+export {
+  /** @deprecated */ ZOO_KEYS,
+} from '../zookeeper/zoo-cfg/keys.ts';
+export {
+  /** @deprecated */ parseZooCfg,
+} from '../zookeeper/zoo-cfg/parse.ts';
+export {
+  /** @deprecated */ ZOO_SAMPLE_CFG,
+} from '../zookeeper/zoo-cfg/sample.ts';

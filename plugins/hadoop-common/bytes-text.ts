@@ -1,6 +1,7 @@
 /** Bytes: joined, and as text (hexadecimal, and random UUIDs). */
 
-import { isZeros, type System } from '../../core/plugin/index.ts';
+import type { System } from '../../core/plugin/index.ts';
+import { isZeros } from '../../core/plugin/internal.ts';
 
 /** `StringUtils.byteToHexString` */
 export function hex(bytes: Uint8Array): string {

@@ -43,7 +43,7 @@ test('it is small, and holds what is used and nothing else', () => {
   const paths = packed.files.map(({ path }) => path);
   expect(
     paths.filter((path) => /^(test|tools|bench|dist\/bench)\/|\.map$|\.ts$/.test(path)),
-  ).toEqual(paths.filter((path) => /\.d\.ts$|^(clusters|templates)\/.*\.ts$/.test(path)));
+  ).toEqual(paths.filter((path) => /\.d\.ts$|^(clusters|examples|templates)\/.*\.ts$/.test(path)));
   const needed = [
     'schemas/scenario.json',
     'schemas/cluster.json',
@@ -75,6 +75,39 @@ test('installed, it initializes a project, plays it, and knows where a failure i
   writeFileSync(scenario, text.replace('some: [hello]', 'some: [good bye]'));
   await expect(type(project, 'npx', 'quorate', 'run', 'labs')).rejects.toThrow('labs/first.yaml:');
   writeFileSync(scenario, text);
+});
+
+test('the examples of the clients compile with `--strict` and pass, in a folder of the user', {
+  timeout: PATIENCE_MS,
+}, async () => {
+  for (const name of ['examples/clients', 'clusters/yarn-ha/cluster.yaml']) {
+    cpSync(join(project, 'node_modules/quorate', name), join(project, 'own', name), {
+      recursive: true,
+    });
+  }
+  const folder = join(project, 'own/examples/clients');
+  expect(
+    readFileSync(join(folder, 'tickets.ts'), 'utf8').trimEnd().split('\n').length,
+  ).toBeLessThanOrEqual(120);
+  writeFileSync(join(folder, 'more.ts'), "export * from 'quorate/plugin/hbase';");
+  const flags = [
+    '--strict',
+    '--noEmit',
+    '--module',
+    'nodenext',
+    '--target',
+    'es2023',
+    '--lib',
+    'es2023',
+    '--types',
+    'node',
+    '--typeRoots',
+    TYPES,
+  ];
+  const files = ['tickets.ts', 'shards.ts', 'more.ts'];
+  expect(await type(folder, process.execPath, TSC, ...flags, ...files)).toBe('');
+  expect(await type(folder, 'npx', 'quorate', 'run', '.')).toContain(' scenarios  3 passed');
+  rmSync(join(project, 'own'), { recursive: true });
 });
 
 describe('its types', () => {

@@ -1,10 +1,11 @@
 /**
  * What the package exports may grow and never shrink: `test/golden/package/public-names.json` holds
- * the names of its first release. Code of other people imports them.
+ * the names that have been released. Code of other people imports them.
  */
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { globSync } from 'tinyglobby';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
 
@@ -42,12 +43,30 @@ function typesOf(source: string): string[] {
   });
 }
 
+const valuesOf = async (source: string) =>
+  Object.keys(await import(resolve('dist', source.replace(/ts$/, 'js'))));
+
 test.each(sources)('%s still exports every name', async (name, source) => {
-  const values = Object.keys(await import(resolve(source)));
+  const values = await valuesOf(source);
   const types = typesOf(source);
   const missing = {
     values: promised[name]?.values.filter((one) => !values.includes(one)),
     types: promised[name]?.types.filter((one) => !types.includes(one)),
   };
   expect(missing).toEqual({ values: [], types: [] });
+});
+
+test.each(sources)('each value of %s is in the docs, or deprecated', async (_, source) => {
+  const docs = globSync('docs/*.md')
+    .map((page) => readFileSync(page, 'utf8'))
+    .join('');
+  const checker = program.getTypeChecker();
+  const module = checker.getSymbolAtLocation(program.getSourceFile(source) as ts.SourceFile);
+  const values = await valuesOf(source);
+  const unexplained = checker
+    .getExportsOfModule(module as ts.Symbol)
+    .filter(({ declarations = [] }) => !declarations.some(ts.getJSDocDeprecatedTag))
+    .map(({ name }) => name)
+    .filter((name) => values.includes(name) && !new RegExp(`\\b${name}\\b`).test(docs));
+  expect(unexplained).toEqual([]);
 });

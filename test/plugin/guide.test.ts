@@ -47,6 +47,24 @@ describe('the plugins of the guide', () => {
     (await play({ cluster: { hosts, plugins }, timeline }, { folder })).expectPassed();
   });
 
+  test('speak HTTP and RPC, and a workload notices what a server forgets', async () => {
+    const hosts = { m1: { roles: 'NoteServer' }, m2: { roles: 'NoteServer' }, m3: {} };
+    const run = await play(
+      {
+        cluster: { hosts, plugins: ['./notes.ts', './writers.ts'] },
+        workloads: { writer: { workload: 'writers/add', host: 'm3' } },
+        timeline: [
+          { wait: '1s' },
+          { host: 'm1', run: 'touch /etc/standby; note hi', expect: 'hi' },
+          { wait: '1s' },
+        ],
+        eventually: [{ measure: 'writer.lost', is: 'at least 1' }],
+      },
+      { folder },
+    );
+    run.expectPassed();
+  });
+
   test('and the broken counter is caught', async () => {
     const cluster = { hosts: { m1: { roles: 'Counter' } }, plugins: ['./counter.ts'] };
     const timeline = [{ fault: 'counter/skip', for: '5s' }, { wait: '6s' }];

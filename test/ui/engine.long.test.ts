@@ -13,9 +13,12 @@ import type { Engine, LabNews } from '../../ui/engine/protocol.ts';
 import { play } from '../support/ways.ts';
 import { type Browser, NO_BROWSER, openWithEngine, startBrowser } from './browser.ts';
 
+/** Plugins of a user that import the public clients. */
+const CLIENTS = 'examples/clients/*-failover.yaml';
+
 /** Patterns of files, with how many there are for each that is played. */
 const EVERY: Readonly<Record<string, number>> = process.env.EVERY_SCENARIO
-  ? { '*': 1 }
+  ? { '*': 1, [CLIENTS]: 1 }
   : {
       'custom-role': 2,
       'zk-*': 11,
@@ -24,6 +27,7 @@ const EVERY: Readonly<Record<string, number>> = process.env.EVERY_SCENARIO
       'ha-hdfs': 40,
       hbase: 20,
       'yarn-ha': 16,
+      [CLIENTS]: 1,
     };
 
 /** For all scenarios in one test, on a slow machine. */
@@ -37,7 +41,7 @@ let page: Page;
 beforeAll(async () => {
   if (NO_BROWSER) return;
   browser = await startBrowser();
-  const { registries } = await loadScenarios(['clusters/custom-role']);
+  const { registries } = await loadScenarios(['clusters/custom-role', 'examples/clients']);
   page = await openWithEngine(browser, ownPluginsOf(registries.keys(), '.'));
 });
 afterAll(() => browser?.close());
@@ -46,7 +50,7 @@ describe.skipIf(NO_BROWSER)(`the engine${NO_BROWSER}`, () => {
   test.each(Object.entries(EVERY))(
     '%s: traces (1 in %i) are those of Node',
     async (folder, nth) => {
-      const files = globSync(`clusters/${folder}/**/*.yaml`).sort();
+      const files = globSync(folder === CLIENTS ? folder : `clusters/${folder}/**/*.yaml`).sort();
       const all = files.filter((file) => /^timeline:/m.test(readFileSync(file, 'utf8')));
       const { scenarios, sources } = await loadScenarios(
         all.filter((_, at) => at % nth === nth - 1),

@@ -3,12 +3,8 @@
  * header as JSON, and packet contents. Errors are those of Java streams.
  */
 
-import {
-  type Connection,
-  isZeros,
-  type System,
-  type SystemError,
-} from '../../../core/plugin/index.ts';
+import type { Connection, System, SystemError } from '../../../core/plugin/index.ts';
+import { isZeros } from '../../../core/plugin/internal.ts';
 import { JAVA, JavaException, joinBytes } from '../../hadoop-common/door.ts';
 
 /** A timeout and the configuration key that sets it. */

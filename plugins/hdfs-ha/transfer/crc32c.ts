@@ -1,6 +1,6 @@
 /** CRC32C (`DataChecksum.Type.CRC32C`) of packets and of replica chunks in `.meta` files. */
 
-import { isZeros } from '../../../core/plugin/index.ts';
+import { isZeros } from '../../../core/plugin/internal.ts';
 
 const POLYNOMIAL = 0x82f63b78;
 

@@ -1,6 +1,6 @@
 /** `BlockReaderRemote`: reads a range of one block from one DataNode. */
 
-import { isZeros } from '../../../../core/plugin/index.ts';
+import { isZeros } from '../../../../core/plugin/internal.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/door.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
 import type {

@@ -3,7 +3,7 @@
  * pipeline have acknowledged them. Closing completes the file at the NameNode.
  */
 
-import { fixedCopy } from '../../../../core/plugin/index.ts';
+import { fixedCopy } from '../../../../core/plugin/internal.ts';
 import { JAVA, JavaException, joinBytes } from '../../../hadoop-common/door.ts';
 import { ecPolicyById } from '../../erasure/policies.ts';
 import { hdfsKeys } from '../../keys/index.ts';

@@ -1,0 +1,3 @@
+/** What core shares with the built-in plugins only. All that `index.ts` exports is public for good. */
+
+export { fixedCopy, isZeros } from '../kernel/zeros.ts';
