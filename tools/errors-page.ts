@@ -18,6 +18,7 @@ const AREAS: Readonly<Record<string, string>> = {
   serve: 'Served clusters',
   shell: 'The shell',
   exercise: 'Exercises',
+  course: 'Courses',
 };
 
 const EXITS = {

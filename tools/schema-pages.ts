@@ -9,6 +9,7 @@ import { loadPlugins } from '../core/plugin/loader.ts';
 import { BUILT_IN_PLUGINS, makeRegistry, type Registry } from '../core/plugin/registry.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
 import { SCHEMA_KINDS, type SchemaKind, schemaOf } from '../core/scenario/schema/index.ts';
+import { COURSE_SCHEMA } from './course-schema.ts';
 
 /** Where a published package's files can be read. */
 const HOME = 'https://unpkg.com/quorate/';
@@ -24,6 +25,9 @@ export async function builtInRegistry(): Promise<Registry> {
 export async function schemaPages(): Promise<Pages> {
   const builtIn = await builtInRegistry();
   const pages = pagesIn('schemas', SCHEMA_KINDS, builtIn);
+  const course = 'schemas/course.json';
+  pages[course] = async () =>
+    `${JSON.stringify({ $id: `${HOME}${course}`, ...COURSE_SCHEMA }, null, 1)}\n`;
   for (const file of globSync('clusters/*/cluster.yaml').sort()) {
     const { registries } = await loadScenarios([dirname(file)], { cwd: process.cwd() });
     const plugins = [...registries.values()].flatMap((one) => one.plugins);

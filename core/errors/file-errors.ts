@@ -8,6 +8,14 @@ export const FILE_ERRORS = {
     message: 'there is no file or folder `{path}`',
     cure: 'Pass a scenario file, a folder with scenarios, or a glob such as `clusters/**/*.yaml`.',
   },
+  'course/no-such-lesson': {
+    message: 'the course has a lesson `{path}`, but there is no such file',
+    cure: 'Write the path of a scenario, a cluster or an exercise, relative to the course file.',
+  },
+  'course/no-such-step': {
+    message: '`{file}` has no step with the name `{name}`',
+    cure: 'Write the `name` of a step as it is in that file.',
+  },
   'input/nothing-matched': {
     message: 'no scenarios found in {paths}',
     cure: 'A scenario is a YAML file with a `timeline:`.',

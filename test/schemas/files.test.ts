@@ -104,7 +104,8 @@ test('every file below clusters/ begins with the line by which an editor finds i
   const wrong = globSync('clusters/**/*.yaml', { ignore: roles }).filter((file) => {
     const own = join(dirname(file), 'schemas');
     const folder = existsSync(own) ? own : 'schemas';
-    const to = relative(dirname(file), `${folder}/${kindOf(readValue(file))}.json`);
+    const kind = file.endsWith('/course.yaml') ? 'course' : kindOf(readValue(file));
+    const to = relative(dirname(file), `${folder}/${kind}.json`);
     const here = to.startsWith('.') ? to : `./${to}`;
     return !textOf(file).startsWith(`# yaml-language-server: $schema=${here}\n`);
   });

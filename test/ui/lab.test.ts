@@ -26,6 +26,17 @@ timeline:
 eventually:
   - { znode: /a, is: three }
 `,
+  'clusters/zk-ensemble/x.yaml': `
+name: the leader was stopped
+exercise: { task: All three run. }
+cluster: ./cluster.yaml
+timeline:
+  - { fault: pause, process: QuorumPeerMain, host: m1, for: 10ms }
+  - { host: m2, run: zkServer.sh stop }
+  - { wait: 1s }
+  - { as: cure, host: m2, run: zkServer.sh start }
+eventually: { count: QuorumPeerMain, is: 3 }
+`,
 };
 
 const engine = openEngine();
@@ -158,11 +169,44 @@ test('a run stops before a step or at a moment, and tasks tick themselves off', 
   // Between two microseconds, and at the very end of a run.
   const { result } = await engine.play({ scenario: 0 });
   for (const timeMs of [endMs / 3, result.virtualTimeMs]) {
-    const moment = await Reader.at('worked on', { at: { timeMs } });
-    expect(moment.last('ready').timeMs).toBeCloseTo(timeMs, 3);
-    expect((await moment.lab.inspect({ what: 'znode', host: 'm1', path: '/' })).names).not.toEqual(
-      [],
-    );
-    await moment.lab.leave();
+    const replay = await engine.replay({ scenario: 0, timeMs });
+    expect((await replay.inspect({ what: 'znode', host: 'm1', path: '/' })).names).not.toEqual([]);
+    await replay.leave();
   }
+});
+
+test('a copy of a lab has its steps up to a moment, and answers with web pages', async () => {
+  const reader = await Reader.at('zk-ensemble');
+  const startMs = reader.last('ready').timeMs;
+  await reader.lab.type('m1', ':wait 1s');
+  await reader.lab.type('m1', ':power-off m3');
+  await reader.lab.leave();
+  const { index: scenario, sites } = scenarios.find(({ isCluster }) => isCluster)!;
+  const lab = { scenario, earlier: reader.last('typed').steps };
+
+  const before = await engine.replay({ ...lab, timeMs: startMs + 500 });
+  const page = await before.browse(sites[2]!.url);
+  expect(page).toMatchObject({ status: 200, isHtml: true, url: 'http://m3:8080/commands' });
+  expect(page.timeMs).toBeCloseTo(startMs + 500, 2);
+  expect((await before.browse("m3:8080/commands/ruok?'; $(halt) ${{ x }}")).body).toContain('ruok');
+  await expect(before.browse('m3:1')).rejects.toThrow(/Failed to connect to m3 port 1/);
+  await expect(before.browse('file:///etc/passwd')).rejects.toThrow(/an address looks like/);
+  await before.leave();
+
+  const after = await engine.replay(lab);
+  await expect(after.browse(sites[2]!.url)).rejects.toThrow('m3 has no power');
+  await after.leave();
+});
+
+test('an exercise hides what broke it, and is judged apart', async () => {
+  const reader = await Reader.at('All three run.');
+  const chart = await reader.lab.chart();
+  const looking = chart.hosts.flatMap(({ bands }) => bands[0]!.spans.at(-1)!);
+  const causes = await Promise.all(looking.map(({ event }) => reader.lab.causes(event)));
+  expect(JSON.stringify([chart, causes])).not.toMatch(/zkServer.sh stop|pause,/);
+  await reader.lab.leave();
+  const { index: scenario } = scenarios.find(({ exercise }) => exercise)!;
+  const earlier = [{ host: 'm2', run: 'zkServer.sh start' }];
+  expect(await engine.judge({ scenario })).toMatchObject({ solved: false, points: [0] });
+  expect(await engine.judge({ scenario, earlier })).toMatchObject({ solved: true, points: [1] });
 });

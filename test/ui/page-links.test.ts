@@ -15,6 +15,8 @@ test('each address can be read back from its fragment', () => {
   const seed = fc.nat(1_000);
   const address: fc.Arbitrary<Address> = fc.oneof(
     fc.constant({ screen: 'overview' } as const),
+    fc.constant({ screen: 'all' } as const),
+    fc.record({ screen: fc.constant('lesson' as const), chapter: seed, number: seed }),
     fc.record({ screen: fc.constant('run' as const), ...place, seed }),
     fc.record({ screen: fc.constant('lab' as const), ...place, before: fc.constant('2.1') }),
   );

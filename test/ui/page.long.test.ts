@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { ScenarioPlace } from '../../core/report/web/embedded.ts';
 import { webPage } from '../../core/report/web/page.ts';
 import { pack, withNamedFiles } from '../../ui/page/scenario-link.ts';
@@ -41,6 +41,15 @@ let browser: Browser;
 beforeAll(async () => {
   if (!NO_BROWSER) browser = await startBrowser();
 });
+// Each page has its workers, which would take time from the next test.
+afterEach(() =>
+  Promise.all(
+    browser?.context
+      .pages()
+      .slice(1)
+      .map((page) => page.close()) ?? [],
+  ),
+);
 afterAll(() => browser?.close());
 
 function open(place?: ScenarioPlace): Promise<Page> {
@@ -64,15 +73,24 @@ function shown(page: Page, host: string, text: string | RegExp): Promise<void> {
 }
 
 async function type(page: Page, host: string, line: string): Promise<void> {
+  const hosts = page.getByRole('toolbar', { name: 'Terminals' });
+  await hosts.getByRole('button', { name: host }).click();
   await terminal(page, host).getByRole('textbox').focus();
   await page.keyboard.type(line);
   await page.keyboard.press('Enter');
+}
+
+/** Of the first terminal that is visible: its width, by that of the letter under the cursor. */
+function columnsOf(page: Page): Promise<number> {
+  return page.evaluate(`document.querySelector('.xterm-screen').clientWidth /
+    document.querySelector('.xterm-cursor').getBoundingClientRect().width`);
 }
 
 /** Nothing is cut off on a phone. */
 async function fitsPhone(page: Page): Promise<void> {
   const before = page.viewportSize()!;
   await page.setViewportSize({ width: 390, height: 800 });
+  await page.evaluate('new Promise((done) => requestAnimationFrame(() => setTimeout(done)))');
   const width = await page.evaluate('document.documentElement.scrollWidth');
   expect(width).toBeLessThanOrEqual(390);
   expect(await page.evaluate('scrollY')).toBe(0);
@@ -94,10 +112,15 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
       .first()
       .waitFor();
     await fitsPhone(page);
+    // This moment is after the end of the run that failed.
+    await page.getByRole('tab', { name: 'Inspect' }).click();
+    await page.getByRole('button', { name: 'motd', exact: true }).waitFor();
     await page.getByRole('button', { name: 'Back to the run' }).click();
+    await page.getByRole('tab', { name: 'Source' }).click();
+    await page.locator('.source [aria-current]').getByText('count: leader').waitFor();
 
     // The chart with keys: the second row is the ZooKeeper server of m1.
-    await page.getByRole('slider').focus();
+    await page.getByRole('slider', { name: /^Moment/ }).focus();
     for (const key of ['ArrowDown', 'ArrowDown', 'Home', 'ArrowRight', 'ArrowRight', 'Enter']) {
       await page.keyboard.press(key);
     }
@@ -117,17 +140,21 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     await shown(page, 'm1', 'root@m1:~#');
     await type(page, 'm2', 'zkCli.sh create /motd hello');
     await shown(page, 'm2', 'Created /motd');
+    expect(await columnsOf(page)).toBeGreaterThanOrEqual(80);
     await page.keyboard.press('Tab');
-    await terminal(page, 'm3').locator(':focus').waitFor({ state: 'attached' });
+    await terminal(page, 'm2').locator(':focus').waitFor({ state: 'detached' });
 
-    await page.getByRole('combobox').selectOption('m3 QuorumPeerMain');
+    await page
+      .getByRole('combobox', { name: 'What the buttons' })
+      .selectOption('m3 QuorumPeerMain');
     await page.getByRole('button', { name: 'Kill' }).click();
     await type(page, 'm3', 'jps');
     await shown(page, 'm3', /^\d+ Jps/);
-    const done = page.getByRole('complementary').getByRole('listitem');
+    const done = page.getByRole('navigation', { name: 'Steps' }).getByRole('listitem');
     // The screen shows the output before the step has ended.
     await done.nth(2).waitFor();
     expect(await done.count()).toBe(3);
+    await page.getByRole('button', { name: 'm3 QuorumPeerMain: not running' }).waitFor();
     await page.getByRole('button', { name: 'Undo' }).click();
     await done.nth(2).waitFor({ state: 'detached' });
 
@@ -145,6 +172,33 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     await page.getByRole('dialog').getByText('run: zkCli.sh create /motd hello').waitFor();
   });
 
+  test('an election is played, a divider is dragged, and a phone keeps the prompt in view', async () => {
+    const page = await open({ file: 'zk/cluster.yaml', index: 0 });
+    await page.getByRole('button', { name: 'm2 QuorumPeerMain: leader' }).waitFor();
+    await type(page, 'm1', ':cut m2 from rest\r:wait 15s');
+    await page.getByRole('img', { name: 'm1 – m2: cut' }).waitFor();
+    await page.getByRole('button', { name: 'm3 QuorumPeerMain: leader' }).waitFor();
+    await page.getByRole('button', { name: 'Play' }).click();
+    await page.locator('.message').getByText('vote for m3').first().waitFor();
+    await page.getByRole('button', { name: 'Pause' }).click();
+
+    const before = await columnsOf(page);
+    const grip = (await page.getByRole('separator').first().boundingBox())!;
+    await page.mouse.move(grip.x + 4, grip.y + 100);
+    await page.mouse.down();
+    await page.mouse.move(grip.x - 100, grip.y + 100);
+    await page.mouse.up();
+    await expect.poll(() => columnsOf(page), { timeout: 60_000 }).toBeGreaterThan(before + 10);
+
+    await page.setViewportSize({ width: 390, height: 420 });
+    await page.getByRole('tab', { name: 'Help' }).waitFor();
+    await type(page, 'm1', 'cat /etc/passwd /etc/hosts /etc/profile /etc/hosts; echo "e"nd');
+    await shown(page, 'm1', /^end/);
+    const cursor = (await page.locator('.xterm-cursor').boundingBox())!;
+    expect(cursor.y + cursor.height).toBeLessThanOrEqual(420);
+    expect(await page.evaluate('document.documentElement.scrollHeight')).toBeLessThanOrEqual(420);
+  });
+
   test('a link carries a scenario to a page that does not have it', async () => {
     const page = await open();
     const [, , text] = Object.values(FILES);
@@ -152,7 +206,8 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     const carried = withNamedFiles('sent/new.yaml', files);
     const packed = await pack({ files: carried, open: { file: 'sent/new.yaml', index: 0 } });
     await page.goto(`${page.url()}#/carried/${packed}`);
-    await page.getByText('sent/new.yaml').waitFor();
+    await page.getByText('Three ZooKeeper servers run.').first().waitFor();
+    expect(page.url()).toContain('#/lab/sent/new.yaml');
     await shown(page, 'm1', 'root@m1:~#');
   });
 
@@ -170,14 +225,14 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
 
   test('an exercise ticks itself off, and scenarios are played with many seeds', async () => {
     const page = await open();
-    await page.getByRole('link', { name: 'the third server is missing' }).click();
-    await page.getByRole('button', { name: 'Hint' }).click();
+    await page.getByRole('link', { name: 'Three ZooKeeper servers run.' }).click();
+    await page.getByRole('button', { name: 'Show a hint' }).click();
     await page.getByText('Which of the hosts').waitFor();
-    await shown(page, 'm3', 'root@m3:~#');
+    await page.getByRole('button', { name: 'Show the reason' }).waitFor();
     await type(page, 'm3', 'zkServer.sh start');
     await page.getByRole('img', { name: 'done' }).waitFor();
 
-    await page.getByRole('link', { name: 'ZooKeeper' }).click();
+    await page.getByRole('link', { name: 'All scenarios' }).click();
     const seeds = page.getByRole('spinbutton', { name: 'Number of seeds' });
     await seeds.fill('2');
     await seeds.press('Backspace');

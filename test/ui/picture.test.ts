@@ -1,8 +1,11 @@
-/** What the picture of the hosts gets from a run: votes, locks and cut links, also of a user's role. */
+/** What the picture of the hosts gets from a run: votes and cut links, and the pace of playing. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openEngine } from '../../ui/engine/engine.ts';
+import { interpolate } from '../../ui/page/chart/folding.ts';
+import { flightsAt, hostsAt, linksAt } from '../../ui/page/picture/scene.ts';
+import { paceOf, storyOf } from '../../ui/page/picture/story.ts';
 
 const CUT_OFF = `
 name: cut off
@@ -28,4 +31,18 @@ test('an election has its votes, and a partition its links', async () => {
   const leads = chart.hosts.find(({ bands }) => bands[0]!.spans.at(-1)!.state === 'leader')!.name;
   expect(during.at(-1)!.text).toBe(`vote for ${leads}`);
   expect(chart.flights!.findLast(({ to }) => to === old)!.text).toBe(`${leads} leads`);
+
+  const vote = during.at(-1)!;
+  const halfWay = (vote.fromMs + vote.toMs) / 2;
+  expect(flightsAt(chart, halfWay).at(-1)).toMatchObject({ ...vote, isLost: false });
+  const links = linksAt(chart, halfWay);
+  expect(links.map(({ one, other }) => [one, other].includes(old!))).toEqual([true, true]);
+  expect(linksAt(chart, chart.endMs)).toEqual([]);
+  expect(hostsAt(chart, chart.endMs).map(({ roles }) => roles[0]!.span?.state)).toContain('leader');
+
+  // A vote takes less than a millisecond, and can be seen for about a second.
+  const { times, shown } = paceOf(chart, storyOf(chart));
+  const realMs = interpolate(times, shown, vote.toMs) - interpolate(times, shown, vote.fromMs);
+  expect(realMs).toBeCloseTo(1_200, 0);
+  expect(shown.at(-1)).toBeLessThan(60_000);
 });

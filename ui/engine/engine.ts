@@ -3,9 +3,11 @@
 import type { EventRef } from '../../core/kernel/trace.ts';
 import type { Explainer } from '../../core/scenario/run/failure/why.ts';
 import type { Past } from '../../core/scenario/run/past.ts';
+import { grade } from './grade.ts';
 import { baseOf } from './lab/base.ts';
 import { OpenLab } from './lab/open-lab.ts';
-import { type OpenFiles, openFiles } from './open-files.ts';
+import { HOME } from './memory-files.ts';
+import { type Chosen, infoOf, openFiles, type Texts } from './open-files.ts';
 import { type FinishedRun, play } from './play.ts';
 import type {
   ChainLink,
@@ -16,11 +18,14 @@ import type {
   LabNews,
   Opened,
   Played,
+  PlayProgress,
   PlayRequest,
+  Replay,
+  ReplayRequest,
   SitRequest,
+  Verdict,
 } from './protocol.ts';
-
-const CLOSED = 'no files are open';
+import { type InTurn, OpenReplay } from './replay.ts';
 
 /** Several times what ZooKeeper does in ten busy minutes. They take 0.5 GB of memory. */
 const MOST_EVENTS = 1_000_000;
@@ -30,7 +35,10 @@ export function openEngine(): Engine {
 }
 
 class OpenEngine implements Engine {
-  private files: OpenFiles | undefined;
+  private texts: Texts = { texts: {}, folder: HOME, params: {} };
+  /** By their numbers. */
+  private listed: Chosen[] = [];
+  private verdicts = 0;
   private readonly runs = new Map<number, FinishedRun>();
   private lastRun = 0;
   private explained: Past | undefined;
@@ -38,28 +46,50 @@ class OpenEngine implements Engine {
   private current: { stopped: boolean } | undefined;
   private last: Promise<unknown> = Promise.resolve();
 
-  async open(...opening: Parameters<Engine['open']>): Promise<Opened> {
-    this.files = await openFiles(...opening);
-    return this.files.opened;
+  /** Only one run at a time may use this thread. */
+  private readonly inTurn: InTurn = (task) => {
+    const done = this.last.then(task);
+    this.last = done.catch(() => {});
+    return done;
+  };
+
+  open(...[texts, folder = HOME, params = {}, names]: Parameters<Engine['open']>): Promise<Opened> {
+    this.texts = { texts, folder, params };
+    this.listed = [];
+    return this.read(names);
   }
 
-  play(
+  async read(names?: readonly string[]): Promise<Opened> {
+    const { listed } = this;
+    const files = await openFiles(this.texts, names);
+    const { problems, warnings } = files.loaded;
+    const scenarios = files.models.map((model) => {
+      const chosen = { files, model };
+      return infoOf(chosen, listed.push(chosen) - 1);
+    });
+    return { scenarios, problems, warnings };
+  }
+
+  private chosen({ scenario }: { readonly scenario: number }): Chosen {
+    const chosen = this.listed[scenario];
+    if (!chosen) throw new RangeError(`there is no scenario ${scenario}`);
+    return chosen;
+  }
+
+  async play(
     request: PlayRequest,
-    progress: (timeMs: number, title: string) => void = () => {},
+    progress: (progress: PlayProgress) => void = () => {},
   ): Promise<Played> {
-    const played = this.last.then(async () => {
+    const chosen = this.chosen(request);
+    return this.inTurn(async () => {
       const current = { stopped: false };
       this.current = current;
-      const { files } = this;
-      if (!files) throw new Error(CLOSED);
-      const finished = await play(files, request, { current, progress });
+      const finished = await play(chosen, request, { current, progress });
       const run = ++this.lastRun;
       this.runs.set(run, finished);
       const { result, chart, text } = finished;
       return { run, result, chart, text };
     });
-    this.last = played.catch(() => {});
-    return played;
   }
 
   async stop(): Promise<void> {
@@ -95,9 +125,18 @@ class OpenEngine implements Engine {
   }
 
   async sit(request: SitRequest, tell: (news: LabNews) => void): Promise<Lab> {
-    if (!this.files) throw new Error(CLOSED);
-    const lab = new OpenLab(await baseOf(this.files, request), request, tell);
+    const lab = new OpenLab(await baseOf(this.chosen(request), request), request, tell);
     lab.run().catch((error: unknown) => tell({ kind: 'broken', message: String(error) }));
     return lab;
+  }
+
+  async replay(request: ReplayRequest): Promise<Replay> {
+    return new OpenReplay(await baseOf(this.chosen(request), request), request, this.inTurn);
+  }
+
+  async judge(request: SitRequest): Promise<Verdict> {
+    const own = ++this.verdicts;
+    const base = await baseOf(this.chosen(request), request);
+    return this.inTurn(() => grade(base, request.earlier ?? [], () => own !== this.verdicts));
   }
 }

@@ -1,22 +1,20 @@
 /** Reads the files of a page, and lists what can be played or sat at. */
 
 import { allowsFaults } from '../../core/cli/exercise/rules.ts';
+import { goalNames } from '../../core/cli/exercise/tutor.ts';
 import type { Registry } from '../../core/plugin/registry.ts';
-import { helpOf, type Lesson } from '../../core/scenario/exercise.ts';
 import { Sources } from '../../core/scenario/load/sources.ts';
 import { type LoadedFiles, loadFound } from '../../core/scenario/load-found.ts';
 import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
-import { HOME, MemoryFiles } from './memory-files.ts';
+import { MemoryFiles } from './memory-files.ts';
 import { pluginsIn } from './plugins.ts';
-import type { LessonTexts, Opened, ScenarioInfo } from './protocol.ts';
+import type { ScenarioInfo, Site } from './protocol.ts';
 
 export interface OpenFiles {
-  readonly opened: Opened;
   readonly texts: Readonly<Record<string, string>>;
   readonly folder: string;
   readonly params: Readonly<Record<string, string>>;
   readonly loaded: LoadedFiles;
-  /** In the order of `opened.scenarios`. */
   readonly models: readonly (ScenarioModel | ClusterModel)[];
   registryOf(cluster: ClusterModel): Registry;
 }
@@ -40,45 +38,64 @@ function load(
   return loadFound(found, sources, { plugins: pluginsIn(folder), params });
 }
 
+export type Texts = Pick<OpenFiles, 'texts' | 'folder' | 'params'>;
+
 export async function openFiles(
-  texts: Readonly<Record<string, string>>,
-  folder = HOME,
-  params: Readonly<Record<string, string>> = {},
+  { texts, folder, params }: Texts,
+  names: readonly string[] = Object.keys(texts).filter((name) => /\.ya?ml$/i.test(name)),
 ): Promise<OpenFiles> {
-  const names = Object.keys(texts).filter((name) => /\.ya?ml$/i.test(name));
   const loaded = await load(texts, { folder, params }, names);
-  const { scenarios, clusters, problems, warnings, registries } = loaded;
-  const models = [...scenarios, ...clusters];
   return {
-    opened: { scenarios: models.map(infoOf), problems, warnings },
-    ...{ texts, folder, params },
-    loaded,
-    models,
-    registryOf: (cluster) => registries.get(cluster)!,
+    ...{ texts, folder, params, loaded },
+    models: [...loaded.scenarios, ...loaded.clusters],
+    registryOf: (cluster) => loaded.registries.get(cluster)!,
   };
+}
+
+/** A scenario or a cluster, with the files that it was read from. */
+export interface Chosen {
+  readonly files: OpenFiles;
+  readonly model: ScenarioModel | ClusterModel;
 }
 
 export function isScenario(model: ScenarioModel | ClusterModel): model is ScenarioModel {
   return 'timeline' in model;
 }
 
-function infoOf(model: ScenarioModel | ClusterModel, index: number): ScenarioInfo {
+export function infoOf({ files, model }: Chosen, index: number): ScenarioInfo {
   const { name, file } = model;
   const cluster = isScenario(model) ? model.cluster : model;
   const hosts = cluster.hosts.map((host) => host.name);
-  const both = { index, name, file, hosts };
+  const both = { index, name, file, hosts, sites: sitesOf(cluster, files.registryOf(cluster)) };
   if (!isScenario(model)) {
     return { ...both, line: 1, seed: 1, cell: {}, isCluster: true, exercise: undefined };
   }
-  const { at, seed, cell, exercise } = model;
+  const { at, seed, cell, exercise, eventually } = model;
   const scenario = { ...both, line: at.line, seed, cell, isCluster: false };
   if (!exercise) return { ...scenario, exercise: undefined };
-  const { message = name, zh } = exercise;
-  const lesson = { ...textsOf(exercise), zh: zh && textsOf(zh), allowsFaults: allowsFaults(model) };
-  // The name of the scenario says what is broken.
-  return { ...scenario, name: message, exercise: lesson };
+  const { message, zh, ...en } = exercise;
+  return {
+    ...scenario,
+    // The name of the scenario says what is broken.
+    name: message?.split('\n')[0] ?? en.task,
+    exercise: {
+      en: { ...en, goals: goalNames(model, 'en') },
+      zh: { ...(zh ?? en), goals: goalNames(model, 'zh') },
+      points: eventually.map(({ points }) => points),
+      allowsFaults: allowsFaults(model),
+    },
+  };
 }
 
-function textsOf(lesson: Lesson): LessonTexts {
-  return { task: lesson.task, hints: helpOf(lesson) };
+function sitesOf({ hosts }: ClusterModel, { roles }: Registry): Site[] {
+  return [...roles].flatMap(([role, { definition }]) =>
+    hosts.flatMap((host) => {
+      const port = host.roles.includes(role) ? definition.webPort?.(host) : undefined;
+      if (port === undefined) return [];
+      // The admin server of ZooKeeper has nothing at its root.
+      const url = `http://${host.name}:${port}/${role === 'QuorumPeerMain' ? 'commands' : ''}`;
+      const isMaster = Object.values(definition.standing ?? {}).includes('leads');
+      return [{ host: host.name, role, url, isMaster }];
+    }),
+  );
 }

@@ -4,8 +4,8 @@ import type { RunChart } from '../../core/scenario/chart.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { Past } from '../../core/scenario/run/past.ts';
-import { isScenario, type OpenFiles } from './open-files.ts';
-import type { PlayRequest } from './protocol.ts';
+import { type Chosen, isScenario } from './open-files.ts';
+import type { PlayProgress, PlayRequest } from './protocol.ts';
 import { reportText } from './report-text.ts';
 import { runHere } from './run-here.ts';
 
@@ -20,28 +20,32 @@ export interface FinishedRun {
 const PROGRESS_EVERY_MS = 50;
 
 export async function play(
-  files: OpenFiles,
+  { files, model: scenario }: Chosen,
   request: PlayRequest,
   watch: {
     readonly current: { readonly stopped: boolean };
-    readonly progress: (timeMs: number, title: string) => void;
+    readonly progress: (progress: PlayProgress) => void;
   },
 ): Promise<FinishedRun> {
-  const scenario = files.models[request.scenario];
-  if (!scenario || !isScenario(scenario)) {
+  if (!isScenario(scenario)) {
     throw new RangeError(`there is no scenario ${request.scenario} to play`);
   }
   const { seed = scenario.seed, longerMs = 0 } = request;
+  const all = scenario.setup.length + scenario.timeline.length;
+  let done = 0;
   let toldAt = performance.now();
   const { result, past } = await runHere(patient(scenario, longerMs), {
     seed,
     interrupted: () => watch.current.stopped,
-    onStep: () => {},
+    onStep: ({ path, setup }) => {
+      // The steps of a stage are numbered below 0.
+      if (path.split('.').length === (setup ? 2 : 1)) done++;
+    },
     onProgress: (time, title) => {
       const now = performance.now();
       if (now - toldAt < PROGRESS_EVERY_MS) return;
       toldAt = now;
-      watch.progress(time / 1_000, title);
+      watch.progress({ timeMs: time / 1_000, step: title, share: Math.min(1, done / (all + 1)) });
     },
   });
   const told = await reportText(files.loaded, scenario, result);
@@ -52,7 +56,7 @@ export async function play(
  * The scenario with longer limits. What holds within the old ones ends as before, so that only the
  * step that failed waits longer.
  */
-function patient(scenario: ScenarioModel, longerMs: number): ScenarioModel {
+export function patient(scenario: ScenarioModel, longerMs: number): ScenarioModel {
   if (longerMs === 0) return scenario;
   const longer = (steps: readonly Step[]): readonly Step[] =>
     steps.map((step) => ({

@@ -3,25 +3,32 @@
  * and promises, so that it crosses to the worker; the engine runs under Node as well, for tests.
  */
 
+import type { Language } from '../../core/cli/exercise/texts.ts';
 import type { EventRef } from '../../core/kernel/trace.ts';
 import type { Problem } from '../../core/plugin/source.ts';
 import type { ChainLink, ChartEvent, EventQuery, RunChart } from '../../core/scenario/chart.ts';
+import type { Lesson } from '../../core/scenario/exercise.ts';
 import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
 
+export type { Language } from '../../core/cli/exercise/texts.ts';
 export type { ChainLink, ChartEvent, EventQuery } from '../../core/scenario/chart.ts';
 
 export interface Engine {
   /**
    * Reads files that are kept in memory, by path. Later calls replace them. `folder`: where relative
-   * paths begin, for files that name each other by absolute ones. `params`: as \`--param\` sets them.
+   * paths begin, for files that name each other by absolute ones. `params`: as `--param` sets them.
+   * `names`: the files that are checked and listed now. Default: all, which can take seconds.
    */
   open(
     files: Readonly<Record<string, string>>,
     folder?: string,
     params?: Readonly<Record<string, string>>,
+    names?: readonly string[],
   ): Promise<Opened>;
+  /** Checks and lists more of the open files. Default: all. */
+  read(names?: readonly string[]): Promise<Opened>;
   /** Plays a scenario to its end. The engine keeps the trace of each run until `forget`. */
-  play(request: PlayRequest, progress?: (timeMs: number, title: string) => void): Promise<Played>;
+  play(request: PlayRequest, progress?: (progress: PlayProgress) => void): Promise<Played>;
   /** Ends the run that is being played. */
   stop(): Promise<void>;
   /**
@@ -33,10 +40,14 @@ export interface Engine {
   causes(run: number, event: EventRef): Promise<readonly ChainLink[]>;
   forget(run: number): Promise<void>;
   /**
-   * A run that stops for the reader: at the end of `start` or of the scenario, before a step, or at
-   * a moment. Lines typed then are what `quorate shell` takes.
+   * A run that stops for the reader: at the end of `start` or of the scenario, or before a step.
+   * Lines typed then are what `quorate shell` takes.
    */
   sit(request: SitRequest, tell: (news: LabNews) => void): Promise<Lab>;
+  /** A copy of a run or a lab at one moment. It is played when it is first asked. */
+  replay(request: ReplayRequest): Promise<Replay>;
+  /** The verdict on `earlier`, in an exercise. A later call stops this one. */
+  judge(request: SitRequest): Promise<Verdict>;
 }
 
 export interface Opened {
@@ -46,7 +57,7 @@ export interface Opened {
 }
 
 export interface ScenarioInfo {
-  /** Which of `scenarios` it is. */
+  /** Its number in requests. */
   readonly index: number;
   readonly name: string;
   readonly file: string;
@@ -55,20 +66,30 @@ export interface ScenarioInfo {
   /** Values of its matrix; empty without one. */
   readonly cell: Readonly<Record<string, string>>;
   readonly hosts: readonly string[];
+  /** The daemons with web pages. */
+  readonly sites: readonly Site[];
   /** Only a cluster: it can be sat at, not played. */
   readonly isCluster: boolean;
   readonly exercise: ExerciseInfo | undefined;
 }
 
-export interface LessonTexts {
-  readonly task: string;
-  /** Shown one by one; the last ones are the reason and the cure. */
-  readonly hints: readonly string[];
+export interface Site {
+  readonly host: string;
+  readonly role: string;
+  /** Its first page. */
+  readonly url: string;
+  /** One process of this role leads the others. */
+  readonly isMaster: boolean;
 }
 
-export interface ExerciseInfo extends LessonTexts {
-  /** The same in Chinese. */
-  readonly zh: LessonTexts | undefined;
+export interface LessonTexts extends Lesson {
+  /** The names of the goals, which give nothing away. */
+  readonly goals: readonly string[];
+}
+
+export interface ExerciseInfo extends Readonly<Record<Language, LessonTexts>> {
+  /** For each goal. One without points is something to keep. */
+  readonly points: readonly number[];
   readonly allowsFaults: boolean;
 }
 
@@ -77,6 +98,14 @@ export interface PlayRequest {
   readonly seed?: number;
   /** Waits of the failed step last this much longer: "it would have held 48.5 s after the deadline". */
   readonly longerMs?: number;
+}
+
+export interface PlayProgress {
+  readonly timeMs: number;
+  /** The title of the step that is being played. */
+  readonly step: string;
+  /** Of the steps of the stage and the timeline, from 0 to 1. */
+  readonly share: number;
 }
 
 export interface Played {
@@ -91,11 +120,40 @@ export interface SitRequest {
   readonly scenario: number;
   readonly seed?: number;
   /** Default: the end of the file. A cluster: when it has started. */
-  readonly at?: { readonly stepPath: string } | { readonly timeMs: number };
+  readonly at?: { readonly stepPath: string };
   /** Steps that were typed before, as `typed` told them. They are played first. */
   readonly earlier?: readonly object[] | undefined;
   /** Such as `zh-CN`, for an exercise. */
   readonly locale?: string;
+}
+
+export interface Verdict {
+  readonly solved: boolean;
+  /** For each goal. */
+  readonly hold: readonly boolean[];
+  readonly points: readonly number[];
+  /** Why the steps could not be judged to their end. */
+  readonly problem: string | undefined;
+}
+
+export interface ReplayRequest extends SitRequest, Pick<PlayRequest, 'longerMs'> {
+  /** Default: after the last of `earlier`. */
+  readonly timeMs?: number | undefined;
+}
+
+export interface Replay extends Pick<Lab, 'inspect' | 'leave'> {
+  /** Rejects with the reason if nothing answers. */
+  browse(url: string): Promise<WebAnswer>;
+}
+
+export interface WebAnswer {
+  /** After all redirects. */
+  readonly url: string;
+  readonly status: number;
+  readonly isHtml: boolean;
+  readonly body: string;
+  /** When it was asked for. */
+  readonly timeMs: number;
 }
 
 export type LabNews =
@@ -114,7 +172,7 @@ export type LabNews =
   | { readonly kind: 'typed'; readonly steps: readonly object[] }
   /** Somebody opened a file with `vi` or `nano`. The engine waits for `edited`. */
   | { readonly kind: 'edit'; readonly file: EditedFile }
-  /** The tasks of the scenario, and whether each holds now. */
+  /** The tasks of a scenario that is no exercise, and whether each holds now. */
   | { readonly kind: 'tasks'; readonly tasks: readonly Task[] }
   | { readonly kind: 'ended'; readonly result: ScenarioResult }
   /** A defect. Nothing more can be done here. */

@@ -7,6 +7,7 @@ import type { Engine } from './protocol.ts';
 const engine = openEngine();
 const remote: Engine = {
   open: (...opening) => engine.open(...opening),
+  read: (names) => engine.read(names),
   play: (request, progress) => engine.play(request, progress),
   stop: () => engine.stop(),
   events: (run, query) => engine.events(run, query),
@@ -14,6 +15,13 @@ const remote: Engine = {
   forget: (run) => engine.forget(run),
   // The lab stays here; the page gets a message port to it.
   sit: async (request, tell) => proxy(await engine.sit(request, tell)),
+  replay: async (request) => proxy(await engine.replay(request)),
+  judge: (request) => engine.judge(request),
 };
 
 expose(remote);
+
+// The calls of a process that has ended throw, to unwind it. That is no error for the console.
+(globalThis as unknown as EventTarget).addEventListener('unhandledrejection', (event) => {
+  if ((event as { reason?: Error }).reason?.name === 'Gone') event.preventDefault();
+});

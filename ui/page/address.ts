@@ -4,6 +4,9 @@ import type { ScenarioPlace } from '../../core/report/web/embedded.ts';
 
 export type Address =
   | { readonly screen: 'overview' }
+  /** All scenarios, also where the page begins with a course. */
+  | { readonly screen: 'all' }
+  | { readonly screen: 'lesson'; readonly chapter: number; readonly number: number }
   | ({ readonly screen: 'run'; readonly seed?: number } & ScenarioPlace)
   | ({
       readonly screen: 'lab';
@@ -18,6 +21,8 @@ export type Address =
 
 export function toFragment(address: Address): string {
   if (address.screen === 'overview') return '#/';
+  if (address.screen === 'all') return '#/all';
+  if (address.screen === 'lesson') return `#/lesson/${address.chapter}.${address.number}`;
   if (address.screen === 'carried') return `#/carried/${address.packed}`;
   const { screen, file, index, seed } = address;
   const query = new URLSearchParams();
@@ -31,6 +36,9 @@ export function toFragment(address: Address): string {
 
 /** Undefined for a fragment that is not one of ours. */
 export function fromFragment(fragment: string): Address | undefined {
+  if (fragment === '#/all') return { screen: 'all' };
+  const [, chapter, number] = /^#\/lesson\/(\d+)\.(\d+)$/.exec(fragment) ?? [];
+  if (chapter) return { screen: 'lesson', chapter: Number(chapter), number: Number(number) };
   const match = /^#\/(?:(run|lab|carried)\/([^?]+)(?:\?(.*))?)?$/.exec(fragment);
   if (!match) return undefined;
   const [, screen, path = '', search] = match;

@@ -4,28 +4,45 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { ELEMENTS } from '../../core/report/web/embedded.ts';
 import { type Address, fromFragment, toFragment } from './address.ts';
 import { CarriedScreen } from './carried-screen.tsx';
+import { CourseScreen } from './course/course-screen.tsx';
+import { addressOf, lessonsOf } from './course/lessons.ts';
 import { LabScreen } from './lab/lab-screen.tsx';
+import { language } from './language/language.ts';
 import { GradesScreen } from './overview/grades-screen.tsx';
 import { OverviewScreen } from './overview/overview-screen.tsx';
+import { useStore } from './parts/hooks.ts';
 import { RunScreen } from './run/run-screen.tsx';
 import type { Workspace } from './workspace.ts';
 
 export function App({ workspace }: { workspace: Workspace }) {
   const address = useAddress(first(workspace));
-  const key = toFragment(address);
   const isFront = workspace.embedded.hasFrontPage === true && address.screen === 'overview';
   useLayoutEffect(() => {
     document.getElementById(ELEMENTS.still)?.toggleAttribute('hidden', !isFront);
     document.getElementById(ELEMENTS.app)?.toggleAttribute('hidden', isFront);
   }, [isFront]);
-  if (isFront) return null;
+  // Texts are looked up while a screen is drawn, so all of it is drawn again.
+  useStore(language);
+  return isFront ? null : <Screen workspace={workspace} address={address} />;
+}
+
+function Screen({ workspace, address: asked }: { workspace: Workspace; address: Address }) {
+  const course = useStore(workspace.course);
+  const lesson = lessonsOf(course).find(
+    ({ chapter, number }) =>
+      asked.screen === 'lesson' && asked.chapter === chapter && asked.number === number,
+  );
+  const address = lesson ? addressOf(lesson) : asked;
+  const key = toFragment(address);
   if (address.screen === 'lab')
     return <LabScreen key={key} workspace={workspace} address={address} />;
   if (address.screen === 'carried')
     return <CarriedScreen workspace={workspace} packed={address.packed} />;
   if (address.screen === 'run') return <RunScreen workspace={workspace} address={address} />;
-  const { grades, title } = workspace.embedded;
-  if (grades) return <GradesScreen title={title} grades={grades} />;
+  const { grades } = workspace.embedded;
+  if (grades) return <GradesScreen workspace={workspace} grades={grades} />;
+  if (course && address.screen !== 'all')
+    return <CourseScreen workspace={workspace} course={course} />;
   return <OverviewScreen workspace={workspace} />;
 }
 

@@ -1,25 +1,62 @@
-/** Starts the engine in a worker: from the page itself, or from the file beside it. */
+/** An engine in a worker. It starts at its first use, and checks a file when it is first needed. */
 
 import { proxy, wrap } from 'comlink';
-import { ELEMENTS } from '../../core/report/web/embedded.ts';
-import type { Engine } from '../engine/protocol.ts';
+import { ELEMENTS, type Embedded } from '../../core/report/web/embedded.ts';
+import type { Engine, Opened } from '../engine/protocol.ts';
 
-export function startEngine(onCrash: (message: string) => void): Engine {
+export class Connection {
+  private started: Engine | undefined;
+  /** By file; undefined for all files. */
+  private readonly known = new Map<string | undefined, Promise<Opened>>();
+
+  constructor(
+    private opening: Pick<Embedded, 'files' | 'folder' | 'params'>,
+    private readonly onCrash: (message: string) => void,
+  ) {}
+
+  get engine(): Engine {
+    if (!this.started) {
+      this.started = startEngine(this.onCrash);
+      this.replace(this.opening.files);
+    }
+    return this.started;
+  }
+
+  replace(files: Embedded['files']): void {
+    this.opening = { ...this.opening, files };
+    this.known.clear();
+    // Messages arrive in order, so later requests need not wait for the answer.
+    void this.started?.open(files, this.opening.folder, this.opening.params, []);
+  }
+
+  read(file?: string): Promise<Opened> {
+    const { engine } = this;
+    const opened = this.known.get(file) ?? engine.read(file === undefined ? undefined : [file]);
+    this.known.set(file, opened);
+    return opened;
+  }
+}
+
+function startEngine(onCrash: (message: string) => void): Engine {
   const worker = new Worker(addressOfEngine());
   worker.onerror = (event) => onCrash(event.message || 'the engine did not start');
   const remote = wrap<Engine>(worker) as unknown as Engine;
   // Functions stay here; the engine gets a message port that calls them.
   return {
     open: (...opening) => remote.open(...opening),
+    read: (names) => remote.read(names),
     play: (request, progress) => remote.play(request, progress && proxy(progress)),
     stop: () => remote.stop(),
     events: (run, query) => remote.events(run, query),
     causes: (run, event) => remote.causes(run, event),
     forget: (run) => remote.forget(run),
     sit: (request, tell) => remote.sit(request, proxy(tell)),
+    replay: (request) => remote.replay(request),
+    judge: (request) => remote.judge(request),
   };
 }
 
+/** The page itself has the engine, or else the file beside it. */
 function addressOfEngine(): string {
   const text = document.getElementById(ELEMENTS.engine)?.textContent;
   if (!text) return 'engine.js';

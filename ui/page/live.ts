@@ -5,7 +5,8 @@ import type { Workspace } from './workspace.ts';
 
 export function followChanges(workspace: Workspace, { changes }: Live): void {
   new EventSource(changes).onmessage = ({ data }: MessageEvent<string>) => {
-    const { files, problems } = JSON.parse(data) as LiveNews;
-    void workspace.replace(files, problems);
+    const { files, problems, course } = JSON.parse(data) as LiveNews;
+    workspace.course.set(course);
+    workspace.replace(files, problems);
   };
 }

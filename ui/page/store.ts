@@ -1,7 +1,5 @@
 /** A value that components follow. */
 
-import { useLayoutEffect, useState } from 'preact/hooks';
-
 export class Store<T> {
   private readonly followers = new Set<(value: T) => void>();
 
@@ -24,14 +22,4 @@ export class Store<T> {
     this.followers.add(follower);
     return () => this.followers.delete(follower);
   }
-}
-
-export function useStore<T>(store: Store<T>): T {
-  const [value, setValue] = useState<T>(() => store.value);
-  useLayoutEffect(() => {
-    // Values can be functions, which `setValue` would call.
-    setValue(() => store.value);
-    return store.follow((next) => setValue(() => next));
-  }, [store]);
-  return value;
 }

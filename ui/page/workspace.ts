@@ -1,21 +1,25 @@
-/** The files of the page, the engine that plays them, and the runs that there are. */
+/** The files of the page, the engines that play them, and the runs that there are. */
 
 import type { EventRef } from '../../core/kernel/trace.ts';
-import type { Embedded, ScenarioPlace } from '../../core/report/web/embedded.ts';
+import type { Problem } from '../../core/plugin/source.ts';
+import type { Course, Embedded, ScenarioPlace } from '../../core/report/web/embedded.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type {
   ChainLink,
   ChartEvent,
-  Engine,
   EventQuery,
   Lab,
   LabNews,
   Opened,
+  PlayProgress,
+  Replay,
+  ReplayRequest,
   ScenarioInfo,
   SitRequest,
+  Verdict,
 } from '../engine/protocol.ts';
-import { startEngine } from './connect.ts';
+import { Connection } from './connect.ts';
 import { Store } from './store.ts';
 
 export interface Run extends ScenarioPlace {
@@ -30,67 +34,58 @@ export interface Run extends ScenarioPlace {
 /** A run whose chart is there. */
 export type ChartedRun = Run & { readonly chart: RunChart };
 
-/** What the engine is playing now. */
-export interface Progress extends ScenarioPlace {
-  readonly seed: number;
-  readonly timeMs: number;
-  readonly step: string;
+/** A file cannot be played. */
+export class FileProblems extends Error {
+  constructor(readonly problems: readonly Problem[]) {
+    super(problems[0]!.message);
+  }
 }
 
 export class Workspace {
   readonly files: Store<Readonly<Record<string, string>>>;
+  readonly course: Store<Course | undefined>;
   readonly runs: Store<readonly Run[]>;
-  readonly opened = new Store<Opened | undefined>(undefined);
-  readonly progress = new Store<Progress | undefined>(undefined);
+  /** What the engine is playing now. */
+  readonly progress = new Store<PlayProgress | undefined>(undefined);
   /** Why files are not here: one sentence each. */
   readonly unread = new Store<readonly string[]>([]);
   /** Why the engine does not work. */
   readonly trouble = new Store<string | undefined>(undefined);
-  private engine: Promise<Engine> | undefined;
+  private readonly main: Connection;
+  /** For verdicts and for copies of a run, so that the reader's own run does not wait for them. */
+  private readonly side: Connection;
   private isStopped = false;
 
   constructor(readonly embedded: Embedded) {
     this.files = new Store(embedded.files);
+    this.course = new Store(embedded.course);
     this.runs = new Store<readonly Run[]>(embedded.runs);
-  }
-
-  /** Starts the engine at its first use: a report can be read without it. */
-  started(): Promise<Engine> {
-    this.engine ??= this.start();
-    return this.engine;
-  }
-
-  private async start(): Promise<Engine> {
-    const engine = startEngine((message) => this.trouble.set(message));
-    this.opened.set(await this.open(engine, this.files.value));
-    return engine;
-  }
-
-  private open(engine: Engine, files: Readonly<Record<string, string>>): Promise<Opened> {
-    const { folder, params } = this.embedded;
-    return engine.open(files, folder, params);
+    this.main = new Connection(embedded, (message) => this.trouble.set(message));
+    this.side = new Connection(embedded, (message) => this.trouble.set(message));
   }
 
   /** Replaces the files, after a change on disk or with those of a link. What was played is old. */
-  async replace(
-    files: Readonly<Record<string, string>>,
-    problems: readonly string[] = [],
-  ): Promise<void> {
-    const opened = this.engine && (await this.open(await this.engine, files));
-    // Screens follow the files: by then, the engine must know them.
-    if (opened) this.opened.set(opened);
+  replace(files: Readonly<Record<string, string>>, problems: readonly string[] = []): void {
+    this.main.replace(files);
+    this.side.replace(files);
     this.unread.set(problems);
     this.runs.set([]);
     this.files.set(files);
   }
 
-  async infoOf({ file, index }: ScenarioPlace): Promise<ScenarioInfo> {
-    await this.started();
-    const { scenarios = [], problems = [] } = this.opened.value ?? {};
-    const info = scenarios.filter((one) => one.file === file)[index];
+  /** Checks all files. */
+  list(): Promise<Opened> {
+    return this.main.read();
+  }
+
+  async infoOf({ file, index }: ScenarioPlace, connection = this.main): Promise<ScenarioInfo> {
+    const isKnown = Object.hasOwn(this.files.value, file);
+    const { scenarios = [], problems = [] } = isKnown ? await connection.read(file) : {};
+    const info = scenarios[index];
     if (info) return info;
-    const problem = problems.find(({ at }) => at.file === file) ?? problems[0];
-    throw new Error(problem?.message ?? `there is no scenario in ${file}`);
+    throw problems.length > 0
+      ? new FileProblems(problems)
+      : new Error(`there is no scenario in ${file}`);
   }
 
   runAt(place: ScenarioPlace, seed?: number): Run | undefined {
@@ -119,7 +114,6 @@ export class Workspace {
 
   /** Plays a scenario without keeping the result; with `longerMs`, its failed step waits longer. */
   async tryOut({ file, index }: ScenarioPlace, seed?: number, longerMs?: number): Promise<Run> {
-    const engine = await this.started();
     const info = await this.infoOf({ file, index });
     const used = seed ?? info.seed;
     const request = {
@@ -127,13 +121,15 @@ export class Workspace {
       seed: used,
       ...(longerMs !== undefined && { longerMs }),
     };
-    const tell = (timeMs: number, step: string) =>
-      this.progress.set({ file, index, seed: used, timeMs, step });
-    tell(0, 'start');
+    let isOver = false;
+    // News have a message port of their own, and can come after the result.
+    const tell = (progress: PlayProgress) => isOver || this.progress.set(progress);
+    tell({ timeMs: 0, step: '', share: 0 });
     try {
-      const { run, result, chart } = await engine.play(request, tell);
+      const { run, result, chart } = await this.main.engine.play(request, tell);
       return { file, index, seed: used, result, chart, played: run };
     } finally {
+      isOver = true;
       this.progress.set(undefined);
     }
   }
@@ -146,14 +142,14 @@ export class Workspace {
       for (let next = seed; next < seed + seeds && !this.isStopped; next++) {
         const { played, chart, ...run } = await this.tryOut(place, next);
         this.keep({ ...run, chart: undefined });
-        if (played !== undefined) await (await this.started()).forget(played);
+        if (played !== undefined) await this.main.engine.forget(played);
       }
     }
   }
 
   async stop(): Promise<void> {
     this.isStopped = true;
-    await (await this.started()).stop();
+    await this.main.engine.stop();
   }
 
   /** The causes of an event. A run that took place elsewhere is played again first. */
@@ -162,12 +158,12 @@ export class Workspace {
     if (result.traceHash !== run.result.traceHash) {
       throw new Error('Here this run takes another course than in the report.');
     }
-    return (await this.started()).causes(played!, event);
+    return this.main.engine.causes(played!, event);
   }
 
   /** Events of a run that the engine has played. */
   async events({ played }: Run, query: EventQuery): Promise<readonly ChartEvent[]> {
-    return played === undefined ? [] : (await this.started()).events(played, query);
+    return played === undefined ? [] : this.main.engine.events(played, query);
   }
 
   async sit(
@@ -175,8 +171,17 @@ export class Workspace {
     request: Omit<SitRequest, 'scenario'>,
     tell: (news: LabNews) => void,
   ): Promise<Lab> {
-    const engine = await this.started();
     const { index } = await this.infoOf(place);
-    return engine.sit({ ...request, scenario: index }, tell);
+    return this.main.engine.sit({ ...request, scenario: index }, tell);
+  }
+
+  async replay(place: ScenarioPlace, request: Omit<ReplayRequest, 'scenario'>): Promise<Replay> {
+    const { index } = await this.infoOf(place, this.side);
+    return this.side.engine.replay({ ...request, scenario: index });
+  }
+
+  async judge(place: ScenarioPlace, request: Omit<SitRequest, 'scenario'>): Promise<Verdict> {
+    const { index } = await this.infoOf(place, this.side);
+    return this.side.engine.judge({ ...request, scenario: index });
   }
 }

@@ -37,6 +37,8 @@ export interface Embedded {
   readonly hasFrontPage?: boolean;
   /** Only for `ui`. */
   readonly live?: Live | undefined;
+  /** What the page begins with, in place of the list of all scenarios. */
+  readonly course?: Course | undefined;
   /** Only for `quorate grade`. */
   readonly grades?: Grades;
   /** Other pages of a site, such as its tutorial. */
@@ -54,6 +56,39 @@ export interface EmbeddedRun extends ScenarioPlace {
   /** Without a chart, `steps` is empty: the engine can play the run again. */
   readonly result: ScenarioResult;
   readonly chart: RunChart | undefined;
+}
+
+export interface Wording {
+  readonly title: string;
+  readonly about: string | undefined;
+}
+
+/** Where Chinese texts are missing, `zh` has the others. */
+export interface Worded {
+  readonly en: Wording;
+  readonly zh: Wording;
+}
+
+export interface Course extends Worded {
+  readonly chapters: readonly Chapter[];
+}
+
+export interface Chapter extends Worded {
+  /** In the order of `LEVELS`. */
+  readonly lessons: readonly CourseLesson[];
+}
+
+/** The lists of a chapter: what to begin with, then exercises by difficulty. */
+export const LEVELS = ['lessons', 'easy', 'medium', 'hard'] as const;
+
+export interface CourseLesson extends Worded {
+  readonly file: string;
+  readonly kind: 'scenario' | 'cluster' | 'exercise';
+  readonly level: (typeof LEVELS)[number];
+  /** The error message of an exercise. */
+  readonly message: string | undefined;
+  /** The name of a step -> its name in Chinese. */
+  readonly steps: Readonly<Record<string, string>>;
 }
 
 /** The answers to one exercise. */
@@ -85,6 +120,7 @@ export interface LiveNews {
   readonly files: Readonly<Record<string, string>>;
   /** Why files could not be read: one sentence each. */
   readonly problems: readonly string[];
+  readonly course?: Course | undefined;
 }
 
 export interface PageLink {

@@ -128,7 +128,7 @@ function framed(page: {
     '<head>',
     '<meta charset="utf-8">',
     openTag('meta', policy),
-    '<meta name="viewport" content="width=device-width, initial-scale=1">',
+    '<meta name="viewport" content="width=device-width, initial-scale=1, interactive-widget=resizes-content">',
     '<meta name="color-scheme" content="light dark">',
     written(element('title', {}, title)).trimEnd(),
     '</head>',

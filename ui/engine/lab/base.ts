@@ -9,7 +9,7 @@ import type { Registry } from '../../../core/plugin/registry.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import type { Stops } from '../../../core/scenario/run/live/visitor.ts';
 import type { Check } from '../../../core/scenario/step-parts.ts';
-import { isScenario, type OpenFiles, withFile } from '../open-files.ts';
+import { type Chosen, isScenario, type OpenFiles, withFile } from '../open-files.ts';
 import type { SitRequest } from '../protocol.ts';
 
 export interface LabBase {
@@ -18,15 +18,12 @@ export interface LabBase {
   readonly seed: number;
   readonly stops: Stops;
   readonly tasks: readonly Check[];
-  /** A learner sits here. Looking at a moment of an exercise is none. */
   readonly isExercise: boolean;
   /** The typed steps as a scenario beside the file of the lab. */
   textOf(name: string, steps: readonly TypedStep[]): string;
 }
 
-export async function baseOf(files: OpenFiles, request: SitRequest): Promise<LabBase> {
-  const model = files.models[request.scenario];
-  if (!model) throw new RangeError(`there is no scenario ${request.scenario}`);
+export async function baseOf({ files, model }: Chosen, request: SitRequest): Promise<LabBase> {
   const { seed } = request;
   if (!isScenario(model)) return ofCluster(files, model, seed);
   const { exercise } = model;
@@ -37,8 +34,8 @@ export async function baseOf(files: OpenFiles, request: SitRequest): Promise<Lab
     registry: files.registryOf(model.cluster),
     seed: seed ?? model.seed,
     stops,
-    tasks: stops.timeMs === undefined ? tasksOf(model, stops.path) : [],
-    isExercise: exercise !== undefined && stops.timeMs === undefined,
+    tasks: tasksOf(model, stops.path),
+    isExercise: exercise !== undefined,
     textOf: (_, steps) => {
       const placed = steps.map(({ step, before = AT_THE_END }) => ({ step, before }));
       return new FileSteps(model, source).textWith(placed);
@@ -69,9 +66,8 @@ async function ofCluster(
   };
 }
 
-/** The reader can also look around at the end, and after a failure, unless a moment is meant. */
+/** The reader can also look around at the end, and after a failure. */
 function stopsOf(scenario: ScenarioModel, at: SitRequest['at']): Stops {
-  if (at && 'timeMs' in at) return { timeMs: at.timeMs };
   // No address leads behind the cure.
   if (scenario.exercise) return learnerStops(scenario);
   return { end: true, failure: true, ...(at && { path: at.stepPath }) };

@@ -1,22 +1,20 @@
 /** The shell of a page: `quorate shell` with a terminal for each host, in this thread. */
 
-import { type Language, languageOf } from '../../../core/cli/exercise/texts.ts';
-import { goalNames, Tutor } from '../../../core/cli/exercise/tutor.ts';
+import { languageOf } from '../../../core/cli/exercise/texts.ts';
+import { Tutor } from '../../../core/cli/exercise/tutor.ts';
 import { drawMishap } from '../../../core/cli/shell/draw.ts';
-import type { RunWith } from '../../../core/cli/shell/live-options.ts';
 import { LiveSession } from '../../../core/cli/shell/live-session.ts';
 import type { PlainStep } from '../../../core/cli/shell/plain-step.ts';
 import { Position } from '../../../core/cli/shell/position.ts';
 import { QuorateError } from '../../../core/errors/quorate-error.ts';
 import type { EventRef } from '../../../core/kernel/trace.ts';
 import { turn } from '../../../core/kernel/turn.ts';
-import type { RunEnd } from '../../../core/pool/run-pool.ts';
 import { styleFor } from '../../../core/report/style.ts';
 import { prepareWidths } from '../../../core/report/width.ts';
 import type { ChainLink, RunChart } from '../../../core/scenario/chart.ts';
 import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
-import type { Visitor } from '../../../core/scenario/run/live/visitor.ts';
 import type { Past } from '../../../core/scenario/run/past.ts';
+import { runApart } from '../grade.ts';
 import type { Inspected, InspectRequest, Lab, LabNews, SitRequest } from '../protocol.ts';
 import { runHere } from '../run-here.ts';
 import type { LabBase } from './base.ts';
@@ -36,11 +34,10 @@ export class OpenLab implements Lab {
   /** A step took the place of one that the page knows. */
   private isReplaced = false;
   private readonly tutor: Tutor | undefined;
-  private readonly language: Language;
-  /** Only one run at a time may use this thread, so the learner's waits for that of the judge. */
-  private judging: Promise<void> = Promise.resolve();
   private read: (() => Past) | undefined;
   private past: Past | undefined;
+  /** When the reader sat down. In an exercise, the steps and faults before it stay hidden. */
+  private startMs: number | undefined;
   private hasArrived = false;
   private isLeft = false;
   /** Set when the run has ended, and can begin again without the last step. */
@@ -55,8 +52,7 @@ export class OpenLab implements Lab {
     const { scenario, registry, stops, seed } = base;
     const style = styleFor(true);
     const language = languageOf(locale);
-    const run: RunWith = (visitor, signal) => this.playApart(visitor, signal);
-    this.language = language;
+    const run = runApart(base, () => this.isLeft);
     this.tutor = base.isExercise
       ? new Tutor({ scenario, registry, seed, language, style, run })
       : undefined;
@@ -107,6 +103,7 @@ export class OpenLab implements Lab {
       onTasks: (now) => this.tell({ kind: 'tasks', tasks: now }),
       onPlace: (place) => {
         this.desk.place = place;
+        this.startMs ??= place.timeMs;
       },
       onPast: (read) => {
         this.read = read;
@@ -122,31 +119,12 @@ export class OpenLab implements Lab {
     return { result, lines: [] };
   }
 
-  private async playApart(visitor: Visitor, signal: AbortSignal): Promise<RunEnd> {
-    const { result } = await runHere(this.base.scenario, {
-      ...{ seed: this.base.seed, visitor, ofSweep: true, keepTrace: false },
-      interrupted: () => signal.aborted || this.isLeft,
-      onStep: () => {},
-      onProgress: () => {},
-    });
-    return { result, lines: [] };
-  }
-
-  private async judge(tutor: Tutor): Promise<void> {
-    const { hold } = await tutor.verdict(this.live.plainSteps);
-    const names = goalNames(this.base.scenario, this.language);
-    const tasks = names.map((title, at) => ({ title, done: hold[at]! }));
-    if (!this.isLeft) this.tell({ kind: 'tasks', tasks });
-  }
-
   async type(host: string, line: string): Promise<void> {
-    await this.judging;
     this.desk.type(host, { line });
     return this.settled();
   }
 
   async interrupt(host: string): Promise<void> {
-    await this.judging;
     if (this.desk.isReading) this.desk.type(host, { key: '^C' });
     else if (!this.desk.edited(undefined)) await this.stop();
     await this.settled();
@@ -157,14 +135,12 @@ export class OpenLab implements Lab {
   }
 
   async complete(host: string, line: string): Promise<readonly string[]> {
-    await this.judging;
     if (!this.desk.isReading) return [];
     this.live.position = this.positions.get(host)!;
     return this.live.complete(line);
   }
 
   async undo(): Promise<void> {
-    await this.judging;
     if (this.goOn) {
       this.live.takeBack();
       this.goOn();
@@ -184,16 +160,21 @@ export class OpenLab implements Lab {
   }
 
   async chart(): Promise<RunChart> {
-    return (await this.seen()).chart();
+    const chart = (await this.seen()).chart();
+    if (!this.tutor) return chart;
+    const faults = chart.faults.filter(({ fromMs }) => fromMs >= this.startMs!);
+    return { ...chart, faults, screens: [] };
   }
 
   async causes(event: EventRef): Promise<readonly ChainLink[]> {
-    return (await this.seen()).explainer.chain(event);
+    const chain = (await this.seen()).explainer.chain(event);
+    if (!this.tutor) return chain;
+    const own = chain.findIndex(({ host, timeMs }) => host === '' && timeMs < this.startMs!);
+    return own < 0 ? chain : chain.slice(0, own);
   }
 
   async inspect(request: InspectRequest): Promise<Inspected> {
     await this.seen();
-    await this.judging;
     if (this.goOn) throw new Error('the run has ended; take the last step back to look around');
     return inspect(request, this.base.scenario.cluster.hosts, this.live.looks.look);
   }
@@ -222,7 +203,6 @@ export class OpenLab implements Lab {
     this.told = [...this.steps];
     this.isReplaced = false;
     this.tell({ kind: 'ready', timeMs: this.desk.place!.timeMs, prompts });
-    if (this.tutor) this.judging = this.judge(this.tutor);
     this.settle();
   }
 

@@ -1,6 +1,6 @@
-/** The line above the chart: the moment, what was there, and buttons to look closer. */
+/** The line above the chart: what was there at the moment, and buttons to look closer. */
 
-import { moment } from '../../../core/report/units.ts';
+import { t } from '../language/language.ts';
 import type { ChartView } from './view-state.ts';
 
 interface ChartToolsProps {
@@ -13,7 +13,6 @@ interface ChartToolsProps {
 export function ChartTools({ sight, momentMs, readout }: ChartToolsProps) {
   return (
     <div class="chart-tools">
-      <output class="moment">{moment(momentMs)} s</output>
       <span class="readout">{readout}</span>
       <label>
         <input
@@ -21,17 +20,17 @@ export function ChartTools({ sight, momentMs, readout }: ChartToolsProps) {
           checked={sight.isFolded}
           onChange={({ currentTarget }) => sight.fold(currentTarget.checked)}
         />
-        fold quiet time
+        {t('fold quiet time')}
       </label>
       <span class="buttons">
-        <button type="button" aria-label="Zoom out" onClick={() => sight.zoom(2, momentMs)}>
+        <button type="button" aria-label={t('Zoom out')} onClick={() => sight.zoom(2, momentMs)}>
           −
         </button>
-        <button type="button" aria-label="Zoom in" onClick={() => sight.zoom(1 / 2, momentMs)}>
+        <button type="button" aria-label={t('Zoom in')} onClick={() => sight.zoom(1 / 2, momentMs)}>
           +
         </button>
         <button type="button" onClick={sight.fit}>
-          all
+          {t('all')}
         </button>
       </span>
     </div>

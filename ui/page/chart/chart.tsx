@@ -3,6 +3,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Period, RunChart } from '../../../core/scenario/chart.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
+import { t } from '../language/language.ts';
 import { useDark, useSize } from '../parts/hooks.ts';
 import { ChartTools } from './chart-tools.tsx';
 import { type ReadEvents, useEvents } from './events.ts';
@@ -46,13 +47,15 @@ export function Chart(props: ChartProps) {
   const { width, height } = useSize(frame);
   const isDark = useDark();
   const [top, setTop] = useState(0);
-  const [currentAt, setCurrent] = useState<number>();
+  // By name: the rows of a lab move when another role starts.
+  const [currentName, setCurrentName] = useState<string>();
   const rows = useMemo(() => rowsOf(chart), [chart]);
   const sight = useChartView(chart, steps, props.start);
 
   const gutter = Math.round(Math.min(168, width * 0.27));
   const scale = new TimeScale(sight.folding, sight.view, Math.max(1, width - gutter - EDGE));
-  const current = currentAt === undefined ? undefined : rows[currentAt];
+  const current = rows.find(({ name }) => name === currentName);
+  const setCurrent = (at: number) => setCurrentName(rows[at]?.name);
   const hosts = rows.filter(({ y }) => y + ROW_HEIGHT > top && y < top + height);
   const events = useEvents(props.readEvents, [...new Set(hosts.map(({ host }) => host.name))], {
     fromMs: scale.timeAt(0),
@@ -85,7 +88,7 @@ export function Chart(props: ChartProps) {
   const choose = (x: number, y: number) => {
     const timeMs = Math.max(0, Math.min(chart.endMs, scale.timeAt(x - gutter)));
     const row = y < HEAD_HEIGHT ? undefined : rowAt(rows, y - HEAD_HEIGHT + top);
-    setCurrent(row && rows.indexOf(row));
+    setCurrentName(row?.name);
     if (row) props.onRow?.({ host: row.host.name, role: row.band?.role });
     const reachMs = scale.timeAt(x - gutter + REACH_PX) - scale.timeAt(x - gutter);
     const pick = row && pickAt(scene, row, timeMs, reachMs);
@@ -98,20 +101,25 @@ export function Chart(props: ChartProps) {
   const readout = describe(scene, current ?? rows[0]!, momentMs);
 
   return (
-    <section class="chart" aria-label="Chart">
-      <ChartTools sight={sight} momentMs={momentMs} readout={current ? readout : ''} />
+    <section class="chart" aria-label={t('Chart')}>
+      <ChartTools
+        sight={sight}
+        momentMs={momentMs}
+        readout={current ? readout : t('Click a state to see its causes.')}
+      />
       <div
         class="chart-frame"
         ref={frame}
         onScroll={({ currentTarget }) => setTop(currentTarget.scrollTop)}
-        style={{ '--rows': `${heightOf(rows) + HEAD_HEIGHT + 8}px` }}
         role="slider"
         tabIndex={0}
-        aria-label="Moment. Left and right go to the next change, up and down to another role, Enter shows the causes"
+        aria-label={t(
+          'Moment. Left and right go to the next change, up and down to another role, Enter shows the causes',
+        )}
         aria-valuemin={0}
         aria-valuemax={chart.endMs / 1_000}
         aria-valuenow={momentMs / 1_000}
-        aria-valuetext={`${(momentMs / 1_000).toFixed(3)} seconds. ${readout}`}
+        aria-valuetext={`${(momentMs / 1_000).toFixed(3)} s. ${readout}`}
         {...gestures}
         {...keys}
       >

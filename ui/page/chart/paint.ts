@@ -1,6 +1,8 @@
 /** Draws a frame of the chart. */
 
 import type { StateSpan } from '../../../core/scenario/chart.ts';
+import { t, told } from '../language/language.ts';
+import { stateOf } from '../picture/story.ts';
 import { drawChain } from './chain.ts';
 import { type Mark, marks } from './marks.ts';
 import type { Pen } from './pen.ts';
@@ -76,7 +78,7 @@ function host(pen: Pen, { host, y, height }: Row, { chart, scale }: Scene): void
     if (end < 0 || x0 > scale.width) continue;
     pen.box(x0, y + 3, x1, height - 5, theme.signalWash);
     pen.box(x0, y + 3, x0 + 2, height - 5, theme.signal);
-    pen.textIn(title, x0 + 2, end, y + height / 2 + 1, theme.signal);
+    pen.textIn(told(title), x0 + 2, end, y + height / 2 + 1, theme.signal);
   }
 }
 
@@ -86,7 +88,7 @@ function role(pen: Pen, row: Row, { scale, events }: Scene): void {
   for (const { fromMs, toMs } of host.dark) {
     const [x0, x1] = [scale.x(fromMs), scale.x(toMs)];
     pen.box(x0, y, x1, height, theme.sunken);
-    if (band === host.bands[0]) pen.textIn('no power', x0, x1, y + height / 2, theme.dim);
+    if (band === host.bands[0]) pen.textIn(t('no power'), x0, x1, y + height / 2, theme.dim);
   }
   for (const mark of marks(band?.spans ?? [], scale)) state(pen, mark, y + 1, height - 2);
   for (const { timeMs } of eventsOn(events, row))
@@ -102,7 +104,7 @@ function state(pen: Pen, { x0, x1, of }: Mark<StateSpan>, y: number, height: num
   const fill = { leads: theme.accent, follows: theme.follows, seeks: theme.seeks }[standing];
   pen.box(x0, y, end, height, paused ? theme.sunken : fill);
   if (paused) pen.outline(x0, y, end, height, theme.signal);
-  const text = paused ? `${of.state} (paused)`.trimStart() : of.state;
+  const text = paused || of.state !== '' ? stateOf(of) : '';
   pen.textIn(text, x0, end, y + height / 2 + 0.5, isSolid ? theme.onAccent : theme.text);
 }
 
@@ -119,7 +121,7 @@ function head(pen: Pen, { scale, steps, gutter }: Scene): void {
     pen.box(x0, 2, x1, AXIS_HEIGHT - 4, theme.sunken);
     pen.textIn(`${Math.round((toMs - fromMs) / 1_000)} s`, x0, x1, AXIS_HEIGHT / 2, theme.dim);
   }
-  pen.text('steps', 8 - gutter, AXIS_HEIGHT + STEPS_HEIGHT / 2, theme.dim);
+  pen.text(t('steps'), 8 - gutter, AXIS_HEIGHT + STEPS_HEIGHT / 2, theme.dim);
   inside(pen, 0, AXIS_HEIGHT, scale.width, STEPS_HEIGHT, () => {
     for (const { x0, x1, of } of marks(steps, scale)) {
       const end = x1 - x0 > 3 ? x1 - 1 : x1;
@@ -128,7 +130,7 @@ function head(pen: Pen, { scale, steps, gutter }: Scene): void {
       pen.box(x0, AXIS_HEIGHT + 1, end, STEPS_HEIGHT - 3, colour);
       if (x1 - x0 > 3) pen.box(x0, AXIS_HEIGHT + 1, x0 + 1, STEPS_HEIGHT - 3, theme.dim);
       const ink = of.passed ? theme.text : theme.surface;
-      pen.textIn(of.title, x0, end, AXIS_HEIGHT + STEPS_HEIGHT / 2, ink);
+      pen.textIn(told(of.title), x0, end, AXIS_HEIGHT + STEPS_HEIGHT / 2, ink);
     }
   });
 }

@@ -3,6 +3,9 @@
 import type { EventRef } from '../../../core/kernel/trace.ts';
 import { moment } from '../../../core/report/units.ts';
 import type { ChartEvent, Period, RunChart } from '../../../core/scenario/chart.ts';
+import { t, told } from '../language/language.ts';
+import { stateOf } from '../picture/story.ts';
+import { periodAt } from './periods.ts';
 import type { Row } from './rows.ts';
 import { faultsOf } from './scene.ts';
 import { firstWhere } from './search.ts';
@@ -49,24 +52,22 @@ export function pickAt(
 /** `m2 NameNode: active since 66.821 s`. */
 export function describe({ chart, events }: Charted, row: Row, timeMs: number): string {
   const { host, band } = row;
-  const since = (fromMs: number) => `since ${moment(fromMs)} s`;
-  const dark = host.dark.find(({ fromMs, toMs }) => fromMs <= timeMs && timeMs < toMs);
+  const since = (what: string, { fromMs }: Period) =>
+    t('{what} since {time} s', { what, time: moment(fromMs) });
+  const dark = periodAt(host.dark, timeMs, chart.endMs);
   if (!band) {
     const faults = faultsOf(chart, host.name).filter(
       ({ fromMs, toMs }) => fromMs <= timeMs && timeMs <= toMs,
     );
-    const told = faults.map(({ title, fromMs }) => `${title}, ${since(fromMs)}`);
-    if (dark && told.length === 0) told.push(`no power ${since(dark.fromMs)}`);
-    return `${host.name}: ${told.join('; ') || 'no fault'}`;
+    const all = faults.map((fault) => since(`${told(fault.title)},`, fault));
+    if (dark && all.length === 0) all.push(since(t('no power'), dark));
+    return `${host.name}: ${all.join('; ') || t('no fault')}`;
   }
   const who = `${host.name} ${band.role}`;
   const event = eventsOn(events, row).find((one) => one.timeMs === timeMs);
-  if (event) return `${who} ${event.sentence}`;
-  const at = firstWhere(band.spans.length, (one) => band.spans[one]!.fromMs > timeMs) - 1;
-  const span = band.spans[at];
-  if (!span || span.toMs <= timeMs) return `${who}: ${dark ? 'no power' : 'not running'}`;
-  const state = [span.state || 'running', span.paused ? 'paused' : ''].filter(Boolean).join(', ');
-  return `${who}: ${state} ${since(span.fromMs)}`;
+  if (event) return `${who} ${told(event.sentence)}`;
+  const span = periodAt(band.spans, timeMs, chart.endMs);
+  return `${who}: ${span ? since(stateOf(span), span) : t(dark ? 'no power' : 'not running')}`;
 }
 
 /** The next event or change on a row after this time, or the one before. */

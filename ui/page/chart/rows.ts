@@ -3,6 +3,8 @@
 import type { Band, HostChart, RunChart } from '../../../core/scenario/chart.ts';
 
 export interface Row {
+  /** Unique, and the same when the chart has grown. */
+  readonly name: string;
   readonly host: HostChart;
   /** Undefined: the row with the name of the host. */
   readonly band: Band | undefined;
@@ -17,7 +19,8 @@ export function rowsOf(chart: RunChart): Row[] {
   let y = 0;
   const row = (host: HostChart, band: Band | undefined, height: number): Row => {
     y += height;
-    return { host, band, y: y - height, height };
+    const twin = host.bands.filter(({ role }) => role === band?.role).indexOf(band!);
+    return { name: `${host.name} ${band?.role} ${twin}`, host, band, y: y - height, height };
   };
   return chart.hosts.flatMap((host) => [
     row(host, undefined, HOST_HEIGHT),

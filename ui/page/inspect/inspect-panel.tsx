@@ -2,11 +2,14 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import type { Inspected, InspectRequest, Lab } from '../../engine/protocol.ts';
+import { type Text, t, told } from '../language/language.ts';
+import { Busy } from '../parts/progress.tsx';
 import { Tree } from './tree.tsx';
 import { znodeFacts } from './znode-facts.ts';
 
 interface InspectPanelProps {
-  readonly lab: Promise<Lab>;
+  /** Undefined while the reader is on the way to another moment. */
+  readonly source: Promise<Pick<Lab, 'inspect'>> | undefined;
   readonly hosts: readonly string[];
   /** What is shown is read again when this time changes. */
   readonly at: number;
@@ -14,21 +17,20 @@ interface InspectPanelProps {
 
 type What = InspectRequest['what'];
 
-const PLACES: readonly { readonly what: What; readonly title: string; readonly ofHost: boolean }[] =
-  [
-    { what: 'znode', title: 'znodes', ofHost: false },
-    { what: 'hdfs', title: 'HDFS', ofHost: false },
-    { what: 'file', title: 'files', ofHost: true },
-    { what: 'log', title: 'logs', ofHost: true },
-  ];
+const PLACES: readonly { readonly what: What; readonly title: Text; readonly ofHost: boolean }[] = [
+  { what: 'znode', title: 'znodes', ofHost: false },
+  { what: 'hdfs', title: 'HDFS', ofHost: false },
+  { what: 'file', title: 'files', ofHost: true },
+  { what: 'log', title: 'logs', ofHost: true },
+];
 
-export function InspectPanel({ lab, hosts, at }: InspectPanelProps) {
+export function InspectPanel({ source, hosts, at }: InspectPanelProps) {
   const [what, setWhat] = useState<What>('znode');
   const [host, setHost] = useState(hosts[0]!);
   const [path, setPath] = useState('/');
   const [shown, setShown] = useState<Inspected>();
   const [problem, setProblem] = useState<string>();
-  const inspect = async (path: string) => (await lab).inspect({ what, host, path });
+  const inspect = async (path: string) => (await source!).inspect({ what, host, path });
 
   useEffect(() => {
     let isCurrent = true;
@@ -37,6 +39,8 @@ export function InspectPanel({ lab, hosts, at }: InspectPanelProps) {
       setShown(found);
       setProblem(message);
     };
+    show(undefined, undefined);
+    if (!source) return;
     inspect(path).then(
       (found) => show(found, undefined),
       (error: Error) => show(undefined, error.message),
@@ -44,7 +48,7 @@ export function InspectPanel({ lab, hosts, at }: InspectPanelProps) {
     return () => {
       isCurrent = false;
     };
-  }, [lab, what, host, path, at]);
+  }, [source, what, host, path, at]);
 
   const { ofHost } = PLACES.find((place) => place.what === what)!;
   const key = `${what} ${ofHost ? host : ''}`;
@@ -61,12 +65,12 @@ export function InspectPanel({ lab, hosts, at }: InspectPanelProps) {
               setPath('/');
             }}
           >
-            {title}
+            {t(title)}
           </button>
         ))}
         {ofHost && (
           <select
-            aria-label="Host"
+            aria-label={t('Host')}
             value={host}
             onChange={({ currentTarget }) => setHost(currentTarget.value)}
           >
@@ -76,18 +80,19 @@ export function InspectPanel({ lab, hosts, at }: InspectPanelProps) {
           </select>
         )}
       </div>
-      <Tree key={key} at={at} chosen={path} inspect={inspect} onChoose={setPath} />
+      <Tree key={key} at={source && at} chosen={path} inspect={inspect} onChoose={setPath} />
       <section class="inspected" aria-live="polite" aria-label={path}>
         <h3>{path}</h3>
-        {problem && <p class="problem">{problem}</p>}
-        {shown?.text !== undefined && <pre>{shown.text === '' ? '(empty)' : shown.text}</pre>}
+        {problem && <p class="empty">{told(problem)}</p>}
+        {!problem && !shown && <Busy title={t('Playing the run up to this moment …')} />}
+        {shown?.text !== undefined && <pre>{shown.text === '' ? t('(empty)') : shown.text}</pre>}
         {shown && (
           <dl class="facts">
             {Object.entries(what === 'znode' ? znodeFacts(shown.facts) : shown.facts).map(
               ([name, value]) => (
                 <>
-                  <dt>{name}</dt>
-                  <dd>{value}</dd>
+                  <dt>{told(name)}</dt>
+                  <dd>{what === 'file' || what === 'log' ? told(value) : value}</dd>
                 </>
               ),
             )}

@@ -2,9 +2,11 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import type { Inspected } from '../../engine/protocol.ts';
+import { t } from '../language/language.ts';
 
 interface TreeProps {
-  readonly at: number;
+  /** The names are read again when this time changes. Undefined: not now. */
+  readonly at: number | undefined;
   /** The path that is chosen. */
   readonly chosen: string;
   inspect(path: string): Promise<Inspected>;
@@ -13,7 +15,7 @@ interface TreeProps {
 
 export function Tree(props: TreeProps) {
   return (
-    <nav class="tree" aria-label="Names">
+    <nav class="tree" aria-label={t('Names')}>
       <ul>
         <Branch {...props} path="/" name="/" isOpen />
       </ul>
@@ -32,7 +34,7 @@ function Branch({ path, name, isOpen: startsOpen = false, ...tree }: BranchProps
   const [isOpen, setOpen] = useState(startsOpen);
   const [names, setNames] = useState<readonly string[]>([]);
   useEffect(() => {
-    if (!isOpen) return;
+    if (!isOpen || at === undefined) return;
     inspect(path).then(
       (found) => setNames(found.names),
       () => setNames([]),

@@ -1,6 +1,7 @@
 /** What the buttons of a lab can do to a host or a process, as the lines that they type. */
 
 import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { Text } from '../language/language.ts';
 
 export interface Target {
   readonly host: string;
@@ -9,7 +10,7 @@ export interface Target {
 }
 
 export interface Action {
-  readonly label: string;
+  readonly label: Text;
   readonly line: string;
 }
 
@@ -25,13 +26,13 @@ export function actionsOn(chart: RunChart, { host, role }: Target): Action[] {
     return [
       { label: 'Kill', line: `:kill ${process}` },
       { label: 'Stop', line: `:stop ${process}` },
-      ...(span.paused ? [] : [{ label: 'Pause', line: `:pause ${process}` }]),
+      ...(span.paused ? [] : [{ label: 'Freeze' as const, line: `:pause ${process}` }]),
     ];
   }
   const isAlone = chart.hosts.length === 1;
   return [
     { label: 'Power off', line: `:power-off ${host}` },
-    ...(isAlone ? [] : [{ label: 'Cut off', line: `:cut ${host} from rest` }]),
+    ...(isAlone ? [] : [{ label: 'Cut off' as const, line: `:cut ${host} from rest` }]),
   ];
 }
 

@@ -1,39 +1,46 @@
 /** What a reader has done in a lab, kept in the browser so that a reload loses nothing. */
 
 import { type Address, toFragment } from '../address.ts';
+import { keep, kept } from '../kept.ts';
 
 export interface Work {
   readonly steps: readonly object[];
+  /** How many have been shown. */
   readonly hints: number;
-  readonly isSolved: boolean;
+  /** An exercise is solved, or a run was watched. */
+  readonly isDone: boolean;
+  readonly draft: Draft | undefined;
 }
 
-const NO_WORK: Work = { steps: [], hints: 0, isSolved: false };
-const VERSION = 1;
+/** The text of an editor that is open. */
+export interface Draft {
+  /** The terminal, and the line that opened the editor there. */
+  readonly host: string;
+  readonly line: string;
+  /** The file as it was opened. */
+  readonly before: string;
+  readonly text: string;
+}
+
+export const NO_WORK: Work = { steps: [], hints: 0, isDone: false, draft: undefined };
 
 /** Several sites can share the storage of one origin. */
-const keyOf = (lab: Address): string => `quorate/${VERSION} ${location.pathname}${toFragment(lab)}`;
-
-/** Nothing, also if the browser forbids storage or has something else under the key. */
-export function keptWork(lab: Address): Work {
-  try {
-    const { steps, hints, isSolved } = JSON.parse(localStorage.getItem(keyOf(lab)) ?? '');
-    const isStep = (step: unknown) => typeof step === 'object' && step !== null;
-    return steps.every(isStep) ? { steps, hints: Number(hints) || 0, isSolved } : NO_WORK;
-  } catch {
-    return NO_WORK;
-  }
+function nameOf(lab: Address): string {
+  return `${location.pathname.replace(/index\.html$/, '')}${toFragment(lab)}`;
 }
 
-/** Without a change, forgets the work. Returns false if the browser does not keep it. */
-export function keepWork(lab: Address, change?: Partial<Work>): boolean {
-  try {
-    localStorage.setItem(
-      keyOf(lab),
-      JSON.stringify(change ? { ...keptWork(lab), ...change } : NO_WORK),
-    );
-    return true;
-  } catch {
-    return false;
-  }
+export function keptWork(lab: Address): Work {
+  const { steps, hints, isDone, draft } = (kept(nameOf(lab)) ?? {}) as Partial<Work>;
+  const isStep = (step: unknown) => typeof step === 'object' && step !== null;
+  if (!Array.isArray(steps) || !steps.every(isStep)) return NO_WORK;
+  const texts = [draft?.host, draft?.line, draft?.before, draft?.text];
+  return {
+    ...{ steps, hints: Number(hints) || 0, isDone: isDone === true },
+    draft: texts.every((text) => typeof text === 'string') ? draft : undefined,
+  };
+}
+
+/** Returns false if the browser does not keep it. */
+export function keepWork(lab: Address, change: Partial<Work>): boolean {
+  return keep(nameOf(lab), { ...keptWork(lab), ...change });
 }

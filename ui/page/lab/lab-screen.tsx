@@ -1,12 +1,12 @@
 /** Opens a lab: a cluster, a scenario that stops before a step, or an exercise. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { ScenarioInfo } from '../../engine/protocol.ts';
 import type { Address } from '../address.ts';
+import { language } from '../language/language.ts';
 import { DeadEnd } from '../parts/dead-end.tsx';
 import { Progress } from '../parts/progress.tsx';
 import type { Workspace } from '../workspace.ts';
-import { keepWork, keptWork } from './kept-work.ts';
+import { keepWork, keptWork, NO_WORK } from './kept-work.ts';
 import { LabView } from './lab-view.tsx';
 import { LabSession } from './session.ts';
 
@@ -15,58 +15,63 @@ interface LabScreenProps {
   readonly address: Address & { readonly screen: 'lab' };
 }
 
-interface OpenLab {
-  readonly info: ScenarioInfo;
-  readonly session: LabSession;
-}
-
 export function LabScreen({ workspace, address }: LabScreenProps) {
   const { file, index, seed, before, answer } = address;
   const graded = answer === undefined ? undefined : workspace.embedded.grades?.answers[answer];
   const [round, setRound] = useState(0);
-  const [lab, setLab] = useState<OpenLab>();
-  const [problem, setProblem] = useState<string>();
+  const [session, setSession] = useState<LabSession>();
+  const [error, setError] = useState<Error>();
+  const work = () => (graded ? { ...NO_WORK, steps: graded.steps } : keptWork(address));
+
+  // The terminals of an exercise speak the language of the page, so another one begins anew.
+  const spoken = session?.options.info.exercise && session.options.request.locale;
+  const isForeign = spoken !== undefined && spoken !== language.value;
   useEffect(() => {
-    let session: LabSession | undefined;
+    if (isForeign) setRound(round + 1);
+  }, [isForeign]);
+
+  useEffect(() => {
+    let opened: LabSession | undefined;
     let isLeft = false;
+    // A browser that keeps nothing must not lose the steps of this visit either.
+    const unkept = session && !session.isKept.value && { steps: session.typed.value };
     const open = async () => {
-      const info = await workspace.infoOf({ file, index });
+      const place = { file, index };
+      const info = await workspace.infoOf(place);
       if (isLeft) return;
-      session = new LabSession(
-        workspace,
-        { file, index },
-        info.hosts,
-        info.exercise !== undefined,
-        {
-          ...(seed !== undefined && { seed }),
-          ...(before !== undefined && { at: { stepPath: before } }),
-          earlier: graded?.steps ?? keptWork(address).steps,
-          locale: navigator.language,
-        },
-        (change) => graded !== undefined || keepWork(address, change),
-      );
-      setLab({ info, session });
+      const request = {
+        ...(seed !== undefined && { seed }),
+        ...(before !== undefined && { at: { stepPath: before } }),
+        locale: language.value,
+      };
+      opened = new LabSession({
+        ...{ workspace, place, info, request, work: { ...work(), ...unkept } },
+        keep: (change) => graded !== undefined || keepWork(address, change),
+      });
+      setSession(opened);
     };
-    setLab(undefined);
-    open().catch((error: Error) => setProblem(error.message));
+    // The reader may have gone on in another tab.
+    const catchUp = () => {
+      if (graded || !opened?.isKept.value) return;
+      if (JSON.stringify(work().steps) !== JSON.stringify(opened.typed.value)) setRound(round + 1);
+    };
+    setSession(undefined);
+    open().catch(setError);
+    addEventListener('focus', catchUp);
     return () => {
       isLeft = true;
-      session?.leave().catch(() => {});
+      removeEventListener('focus', catchUp);
+      opened?.leave().catch(() => {});
     };
-  }, [file, index, seed, before, round]);
+  }, [round]);
+
   const again = () => {
-    keepWork(address);
+    session?.leave().catch(() => {});
+    keepWork(address, NO_WORK);
+    setSession(undefined);
     setRound(round + 1);
   };
-  if (problem !== undefined) return <DeadEnd workspace={workspace} why={problem} />;
-  if (!lab) return <Progress workspace={workspace} />;
-  return (
-    <LabView
-      workspace={workspace}
-      address={address}
-      {...lab}
-      answer={graded?.name}
-      onAgain={again}
-    />
-  );
+  if (error) return <DeadEnd workspace={workspace} error={error} />;
+  if (!session) return <Progress workspace={workspace} />;
+  return <LabView session={session} answer={graded?.name} onAgain={again} />;
 }

@@ -1,69 +1,67 @@
-/** A lab: the growing chart, a terminal for each host, buttons and tasks. */
+/** A lab: the task, the cluster, and a terminal for each host. A narrow page shows one at a time. */
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Period, RunChart } from '../../../core/scenario/chart.ts';
-import type { CauseLink } from '../../../core/scenario/result.ts';
-import type { ScenarioInfo } from '../../engine/protocol.ts';
-import type { Address } from '../address.ts';
-import { Chart } from '../chart/chart.tsx';
-import type { Pick } from '../chart/picking.ts';
+import type { CauseLink, StepResult } from '../../../core/scenario/result.ts';
 import { stepBars } from '../chart/steps.ts';
+import { AtMoment } from '../inspect/at-moment.tsx';
 import { InspectPanel } from '../inspect/inspect-panel.tsx';
-import { Tabs } from '../parts/tabs.tsx';
-import { Title } from '../parts/title.tsx';
-import { CauseList } from '../run/cause-list.tsx';
+import { t } from '../language/language.ts';
+import { Divider } from '../parts/divider.tsx';
+import { useNarrow, useStore, useVisibleHeight } from '../parts/hooks.ts';
+import { Busy } from '../parts/progress.tsx';
+import { type Tab, Tabs } from '../parts/tabs.tsx';
+import { Stage, VIEWS } from '../picture/stage.tsx';
+import { storyOf } from '../picture/story.ts';
+import { StoryList } from '../picture/story-list.tsx';
+import { ChosenCauses } from '../run/cause-list.tsx';
 import { StepList } from '../run/step-list.tsx';
-import { beside } from '../scenario-link.ts';
-import { canShare, linkTo } from '../sharing.ts';
-import { useStore } from '../store.ts';
 import { Columns } from '../terminals/columns.tsx';
 import { statesAt } from '../terminals/states.ts';
-import type { Workspace } from '../workspace.ts';
+import { WebPanel } from '../web/web-panel.tsx';
 import type { Target } from './actions.ts';
 import { EditDialog } from './edit-dialog.tsx';
-import { Ended } from './ended.tsx';
-import { keptWork } from './kept-work.ts';
+import { LabHeader } from './lab-header.tsx';
 import { LiveTerminal } from './live-terminal.tsx';
-import { SaveDialog } from './save-dialog.tsx';
+import { Notices } from './notices.tsx';
 import type { LabSession } from './session.ts';
-import { Tasks } from './tasks.tsx';
+import { Tasks, useScore } from './tasks.tsx';
 import { Tools } from './tools.tsx';
 
 interface LabViewProps {
-  readonly workspace: Workspace;
-  readonly address: Address & { readonly screen: 'lab' };
-  readonly info: ScenarioInfo;
   readonly session: LabSession;
   /** The name of the graded answer that was played first. */
   readonly answer: string | undefined;
   onAgain(): void;
 }
 
-export function LabView({ workspace, address, info, session, answer, onAgain }: LabViewProps) {
+export function LabView({ session, answer, onAgain }: LabViewProps) {
+  const { workspace, place, info, request } = session.options;
   const chart = useStore(session.chart);
   const steps = useStore(session.steps);
+  const earlier = useStore(session.typed);
   const timeMs = useStore(session.timeMs);
-  const isReady = useStore(session.isReady);
-  const problem = useStore(session.problem);
   const result = useStore(session.result);
-  const isKept = useStore(session.isKept);
   const editing = useStore(session.editing);
-  const bars = useMemo(
-    () => stepBars(info.exercise ? steps.filter(({ byHand }) => byHand) : steps),
-    [steps],
-  );
+  const score = useScore(session);
+  const isNarrow = useNarrow();
+  const height = useVisibleHeight();
+  const own = useMemo(() => steps.filter(({ byHand }) => byHand), [steps]);
+  const bars = useMemo(() => stepBars(info.exercise ? own : steps), [steps]);
+  const story = useMemo(() => (chart ? storyOf(chart) : []), [chart]);
   const [target, setTarget] = useState<Target>({ host: info.hosts[0]!, role: undefined });
   const [looked, setLooked] = useState<number>();
   const [chain, setChain] = useState<readonly CauseLink[]>();
-  const [isSaving, setSaving] = useState(false);
+  const view = useState<number>(VIEWS.picture);
 
-  const momentMs = looked === undefined ? timeMs : Math.min(looked, timeMs);
+  const isPast = looked !== undefined && looked < timeMs;
+  const momentMs = isPast ? looked : timeMs;
   useEffect(() => {
     setLooked(undefined);
     setChain(undefined);
   }, [timeMs]);
-  const pick = async ({ event }: Pick) => setChain(await (await session.opened()).causes(event));
 
+  const atHost = (host: string) => host !== target.host && setTarget({ host, role: undefined });
   const terminals = info.hosts.map((host) => ({
     key: host,
     title: host,
@@ -73,122 +71,140 @@ export function LabView({ workspace, address, info, session, answer, onAgain }: 
         seat={session.seats.get(host)!}
         host={host}
         isFocused={host === target.host}
-        onFocus={() => target.host !== host && setTarget({ host, role: undefined })}
+        onFocus={() => atHost(host)}
       />
     ),
   }));
-  return (
-    <main class="run lab">
-      <Title
-        embedded={workspace.embedded}
-        badge={<strong class="badge">LAB</strong>}
-        name={answer ?? info.name}
-        place={
-          address.before === undefined ? info.file : `${info.file}, before step ${address.before}`
-        }
-      >
-        <output>{isReady || result || problem ? '' : 'running …'}</output>
-      </Title>
-      {chart ? (
-        <Chart
-          chart={chart}
-          steps={bars}
-          momentMs={momentMs}
-          chain={chain ?? []}
-          start={startOf(chart)}
-          onMoment={setLooked}
-          onPick={pick}
-          onRow={({ host, role }) => setTarget({ host, role })}
-        />
-      ) : (
-        <p class="progress" role="status">
-          Starting the cluster …
-        </p>
+  const copy = {
+    workspace,
+    place,
+    request: { ...request, earlier, timeMs: isPast ? looked : undefined },
+  };
+  const inspected = { hosts: info.hosts, at: momentMs };
+  const last = steps.at(-1);
+  const starting = (
+    <Busy
+      title={t('Starting the cluster …')}
+      timeMs={last?.endMs}
+      step={last?.setup ? last.title : undefined}
+    />
+  );
+  const stage = chart ? (
+    <Stage
+      {...{ chart, story, momentMs, view }}
+      steps={bars}
+      chain={chain ?? []}
+      start={startOf(chart)}
+      fromMs={lastDeed(own)?.startMs ?? 0}
+      onMoment={setLooked}
+      onPick={async ({ event }) => setChain(await (await session.lab).causes(event))}
+      onRow={setTarget}
+    />
+  ) : (
+    <div class="stage">{starting}</div>
+  );
+  const causes = chain && (
+    <ChosenCauses links={chain} onMoment={setLooked} onClose={() => setChain(undefined)} />
+  );
+  const side = (
+    <aside class="why" aria-label={t('Tasks')}>
+      {!isNarrow && <Notices session={session} />}
+      <Tasks session={session} />
+      {!isNarrow && causes}
+      {own.length > 0 && (
+        <section>
+          <h2>{t('What you did')}</h2>
+          <StepList steps={own} momentMs={momentMs} onStep={({ endMs }) => setLooked(endMs)} />
+        </section>
       )}
-      <div class="below">
-        {chart && (
-          <Tools
-            session={session}
-            chart={chart}
-            target={target}
-            onTarget={setTarget}
-            exercise={info.exercise}
-            onAgain={onAgain}
-            onSave={() => setSaving(true)}
-          />
-        )}
-        <Tabs
-          label="Lab"
-          tabs={[
-            {
-              title: 'Terminals',
-              content: () => (
-                <Columns
-                  columns={terminals}
-                  wanted={target.host}
-                  onWanted={(host) => setTarget({ host, role: undefined })}
-                />
-              ),
-            },
-            {
-              title: 'Inspect',
-              content: () =>
-                result ? (
-                  <p class="empty">The run has ended. Undo the last step to look around.</p>
-                ) : (
-                  <InspectPanel lab={session.opened()} hosts={info.hosts} at={timeMs} />
-                ),
-            },
-          ]}
-        />
-      </div>
-      <aside class="why" aria-label="Tasks">
-        {problem && <p class="problem">{problem}</p>}
-        {!isKept && (
-          <p class="problem">This browser does not keep your steps. Save them before you leave.</p>
-        )}
-        {result && <Ended result={result} />}
-        <Tasks session={session} exercise={info.exercise} hints={keptWork(address).hints} />
-        {steps.some(({ byHand }) => byHand) && (
-          <section>
-            <h2>What you did</h2>
-            <StepList
-              steps={steps.filter(({ byHand }) => byHand)}
-              momentMs={momentMs}
-              onStep={({ endMs }) => setLooked(endMs)}
-            />
-          </section>
-        )}
-        {chain && (
-          <section>
-            <h2>
-              Why?{' '}
-              <button type="button" aria-label="Close" onClick={() => setChain(undefined)}>
-                ×
-              </button>
-            </h2>
-            <CauseList links={chain} onMoment={setLooked} />
-          </section>
-        )}
-      </aside>
-      {editing && <EditDialog file={editing} onClose={(text) => session.edited(text)} />}
-      {isSaving && (
-        <SaveDialog
-          session={session}
-          isAnswer={info.exercise !== undefined}
-          linkTo={
-            canShare(workspace.embedded) && !info.exercise
-              ? (name, text) => {
-                  const file = beside(address.file, name);
-                  return linkTo(file, { ...workspace.files.value, [file]: text });
-                }
-              : undefined
-          }
-          onClose={() => setSaving(false)}
+      {(isPast || !info.exercise) && (
+        <StoryList story={story} momentMs={momentMs} onMoment={setLooked} />
+      )}
+    </aside>
+  );
+  const terminalTab: Tab = {
+    title: t('Terminals'),
+    content: () =>
+      isNarrow && !chart ? (
+        starting
+      ) : (
+        <Columns columns={terminals} wanted={target.host} onWanted={atHost} />
+      ),
+  };
+  const looks: Tab[] = [
+    {
+      title: t('Inspect'),
+      content: () =>
+        isPast || result ? (
+          <AtMoment {...copy}>
+            {(replay) => <InspectPanel source={replay} {...inspected} />}
+          </AtMoment>
+        ) : (
+          <InspectPanel source={session.lab} {...inspected} />
+        ),
+    },
+    {
+      title: t('Web pages'),
+      content: () =>
+        chart && (
+          <AtMoment {...copy}>
+            {(replay) => <WebPanel {...{ replay, chart, momentMs }} sites={info.sites} />}
+          </AtMoment>
+        ),
+    },
+  ];
+  const tools = chart && <Tools {...{ session, chart, target }} onTarget={setTarget} />;
+  const narrowTabs: Tab[] = [
+    terminalTab,
+    { title: score === '' ? t('Help') : `${t('Tasks')} ${score}`, content: () => side },
+    {
+      title: t('Cluster'),
+      content: () => (
+        <div class="stacked">
+          {stage}
+          {causes}
+        </div>
+      ),
+    },
+    ...looks,
+  ];
+  return (
+    <main class="run lab" style={isNarrow ? { height: `${height}px` } : undefined}>
+      <LabHeader session={session} answer={answer} onAgain={onAgain} />
+      {isNarrow ? (
+        <>
+          <Notices session={session} />
+          <Tabs label={t('Lab')} tabs={narrowTabs}>
+            {tools}
+          </Tabs>
+        </>
+      ) : (
+        <>
+          {side}
+          <Divider name="task" edge="right" area="why" />
+          {stage}
+          <Divider name="lab-stage" edge="bottom" area="stage" />
+          <div class="below">
+            <Tabs label={t('Lab')} tabs={[terminalTab, ...looks]}>
+              {tools}
+            </Tabs>
+          </div>
+        </>
+      )}
+      {editing && (
+        <EditDialog
+          file={editing}
+          onDraft={(text) => session.drafted(text)}
+          onClose={(text) => session.edited(text)}
         />
       )}
     </main>
   );
+}
+
+/** What the reader did last, before any waiting for its effect. */
+function lastDeed(steps: readonly StepResult[]): StepResult | undefined {
+  return steps.findLast(({ verb }) => verb !== 'wait') ?? steps[0];
 }
 
 /** The end of a long start: from here on, the reader acts. */

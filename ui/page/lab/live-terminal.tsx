@@ -3,6 +3,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { useEffect, useRef } from 'preact/hooks';
+import { t } from '../language/language.ts';
 import { useDark } from '../parts/hooks.ts';
 import type { Seat } from './seat.ts';
 
@@ -31,7 +32,7 @@ export function LiveTerminal({ seat, host, isFocused, onFocus }: LiveTerminalPro
     const fit = new FitAddon();
     terminal.loadAddon(fit);
     terminal.open(element);
-    terminal.textarea?.setAttribute('aria-label', `Terminal of ${host}`);
+    terminal.textarea?.setAttribute('aria-label', t('Terminal of {host}', { host }));
     fit.fit();
     const detach = seat.attach({
       get columns() {
@@ -48,6 +49,8 @@ export function LiveTerminal({ seat, host, isFocused, onFocus }: LiveTerminalPro
     const observer = new ResizeObserver(() => {
       fit.fit();
       seat.resized();
+      // A keyboard that comes up on a phone must not hide the prompt.
+      terminal.scrollToBottom();
     });
     observer.observe(element);
     return () => {

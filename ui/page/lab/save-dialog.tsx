@@ -1,40 +1,48 @@
 /** The steps of a lab as a scenario file or an answer: to copy, to download, or as a link. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { keep, kept } from '../kept.ts';
+import { t } from '../language/language.ts';
 import { copy } from '../parts/copy.ts';
+import { beside } from '../scenario-link.ts';
+import { canShare, linkTo } from '../sharing.ts';
 import type { LabSession } from './session.ts';
+import { Standing } from './tasks.tsx';
 
-interface SaveDialogProps {
-  readonly session: LabSession;
-  readonly isAnswer: boolean;
-  /** Makes a link that carries the file. Undefined where others could not open it. */
-  readonly linkTo: ((file: string, text: string) => Promise<string>) | undefined;
-  onClose(): void;
-}
-
-export function SaveDialog({ session, isAnswer, linkTo, onClose }: SaveDialogProps) {
+export function SaveDialog({ session, onClose }: { session: LabSession; onClose(): void }) {
+  const { workspace, place, info } = session.options;
+  const isAnswer = info.exercise !== undefined;
   const dialog = useRef<HTMLDialogElement>(null);
-  const [name, setName] = useState(isAnswer ? 'answer' : 'lab');
+  const [name, setName] = useState(() => (isAnswer ? String(kept('name') ?? '') : 'lab'));
   const [text, setText] = useState('');
   const [note, setNote] = useState('');
+  const stem = name.trim().replace(/[^\p{L}\p{N}_-]+/gu, '-') || (isAnswer ? 'answer' : 'lab');
+  const file = `${stem}.yaml`;
   useEffect(() => dialog.current!.showModal(), []);
   useEffect(() => {
-    session.saved(name).then(setText, (error: Error) => setNote(error.message));
+    if (isAnswer) keep('name', name);
+    session.saved(name || 'lab').then(setText, (error: Error) => setNote(error.message));
   }, [name]);
-  const copied = async (what: string | Promise<string>, told: string) => {
+  const copied = async (what: string | Promise<string>) => {
     await copy(await what);
-    setNote(told);
+    setNote(t('Copied'));
   };
-  const file = `${name.replace(/[^\p{L}\p{N}_-]+/gu, '-') || 'lab'}.yaml`;
+  const link = () => {
+    const path = beside(place.file, file);
+    return linkTo(path, { ...workspace.files.value, [path]: text });
+  };
   return (
     <dialog ref={dialog} class="save" aria-labelledby="save" onClose={onClose}>
-      <h2 id="save">{isAnswer ? 'Save your answer' : 'Save as a scenario'}</h2>
+      <h2 id="save">{t(isAnswer ? 'Hand in your answer' : 'Save as a scenario')}</h2>
+      {isAnswer && (
+        <>
+          <p>{t('Download this file, and give it to your teacher. It has only your own steps.')}</p>
+          <Standing session={session} />
+        </>
+      )}
       <label>
-        {isAnswer ? 'Your name' : 'Name'}{' '}
-        <input
-          defaultValue={name}
-          onInput={({ currentTarget }) => setName(currentTarget.value || 'lab')}
-        />
+        {t(isAnswer ? 'Your name' : 'Name')}{' '}
+        <input value={name} onInput={({ currentTarget }) => setName(currentTarget.value)} />
       </label>
       <pre>{text}</pre>
       <p class="buttons">
@@ -43,18 +51,18 @@ export function SaveDialog({ session, isAnswer, linkTo, onClose }: SaveDialogPro
           download={file}
           href={`data:application/yaml;charset=utf-8,${encodeURIComponent(text)}`}
         >
-          Download {file}
+          {t('Download {file}', { file })}
         </a>
-        <button type="button" onClick={() => copied(text, 'Copied the text.')}>
-          Copy text
+        <button type="button" onClick={() => copied(text)}>
+          {t('Copy text')}
         </button>
-        {linkTo && (
-          <button type="button" onClick={() => copied(linkTo(file, text), 'Copied the link.')}>
-            Copy link
+        {!isAnswer && canShare(workspace.embedded) && (
+          <button type="button" onClick={() => copied(link())}>
+            {t('Copy link')}
           </button>
         )}
         <button type="button" onClick={() => dialog.current!.close()}>
-          Close
+          {t('Close')}
         </button>
         <output>{note}</output>
       </p>

@@ -58,7 +58,12 @@ export class Seat {
     this.draw();
   }
 
-  /** Replaces everything: a step was taken back. */
+  /** Puts output before all that is there. */
+  precede(text: string): void {
+    this.reset(text + this.output);
+  }
+
+  /** Replaces everything. */
   reset(text: string): void {
     this.output = '';
     this.screen?.clear();

@@ -3,16 +3,41 @@
 import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
-import type { EditedFile, Lab, LabNews, SitRequest, Task } from '../../engine/protocol.ts';
+import type {
+  EditedFile,
+  Lab,
+  LabNews,
+  ScenarioInfo,
+  SitRequest,
+  Task,
+  Verdict,
+} from '../../engine/protocol.ts';
 import { Store } from '../store.ts';
 import type { Workspace } from '../workspace.ts';
-import type { Work } from './kept-work.ts';
+import type { Draft, Work } from './kept-work.ts';
 import { Seat } from './seat.ts';
+
+export interface SessionOptions {
+  readonly workspace: Workspace;
+  readonly place: ScenarioPlace;
+  readonly info: ScenarioInfo;
+  readonly request: Omit<SitRequest, 'scenario' | 'earlier'>;
+  /** Of an earlier visit. */
+  readonly work: Work;
+  /** Returns false if the work is not kept. */
+  keep(change: Partial<Work>): boolean;
+}
 
 export class LabSession {
   readonly chart = new Store<RunChart | undefined>(undefined);
   readonly steps = new Store<readonly StepResult[]>([]);
+  /** The reader's own steps, as they are kept and handed in. */
+  readonly typed: Store<readonly object[]>;
   readonly tasks = new Store<readonly Task[]>([]);
+  /** In an exercise. The last one stays while `isJudging`. */
+  readonly verdict = new Store<Verdict | undefined>(undefined);
+  readonly isJudging = new Store(true);
+  readonly hints: Store<number>;
   readonly timeMs = new Store(0);
   /** Why it does not go on. */
   readonly problem = new Store<string | undefined>(undefined);
@@ -21,30 +46,32 @@ export class LabSession {
   /** Nothing runs, and somebody can type. */
   readonly isReady = new Store(false);
   readonly isKept = new Store(true);
-  /** Open in an editor. */
-  readonly editing = new Store<EditedFile | undefined>(undefined);
+  /** Open in an editor. `draft`: with the changes so far. */
+  readonly editing = new Store<(EditedFile & { readonly draft: string }) | undefined>(undefined);
   readonly seats: ReadonlyMap<string, Seat>;
-  private readonly lab: Promise<Lab>;
-  /** When the reader sat down. */
-  private startMs: number | undefined;
-  private prompts: Readonly<Record<string, string | undefined>> = {};
+  /** For questions that change nothing. */
+  readonly lab: Promise<Lab>;
+  private prompts: Readonly<Record<string, string | undefined>> | undefined;
+  private entered: Pick<Draft, 'host' | 'line'> = { host: '', line: '' };
+  private draft: Draft | undefined;
+  /** The steps of the last verdict that was asked for. */
+  private judged: readonly object[] | undefined;
+  private isLeft = false;
 
-  constructor(
-    workspace: Workspace,
-    place: ScenarioPlace,
-    readonly hosts: readonly string[],
-    /** What broke the cluster of an exercise stays hidden. */
-    private readonly isExercise: boolean,
-    request: Omit<SitRequest, 'scenario'>,
-    /** Returns false if the work is not kept. */
-    readonly keep: (change: Partial<Work>) => boolean,
-  ) {
+  constructor(readonly options: SessionOptions) {
+    const { workspace, place, info, request, work } = options;
     const history: string[] = [];
-    this.lab = workspace.sit(place, request, (news) => this.hear(news));
+    this.typed = new Store(work.steps);
+    this.hints = new Store(work.hints);
+    this.draft = work.draft;
+    this.lab = workspace.sit(place, { ...request, earlier: work.steps }, (news) => this.hear(news));
     this.lab.catch((error: Error) => this.problem.set(error.message));
     this.seats = new Map(
-      hosts.map((host) => {
-        const enter = (line: string) => this.send((lab) => lab.type(host, line));
+      info.hosts.map((host) => {
+        const enter = (line: string) => {
+          this.entered = { host, line };
+          this.send((lab) => lab.type(host, line));
+        };
         const interrupt = () => this.send((lab) => lab.interrupt(host));
         const complete = async (line: string) => (await this.lab).complete(host, line);
         return [host, new Seat({ enter, interrupt, complete }, history)];
@@ -54,14 +81,27 @@ export class LabSession {
 
   /** Types a line at a host, or at one with power if this one has none. */
   type(host: string, line: string): void {
-    const awake = [host, ...this.hosts].find((one) => this.prompts[one] !== undefined);
+    const awake = [host, ...this.seats.keys()].find((one) => this.prompts?.[one] !== undefined);
     if (awake !== undefined) this.seats.get(awake)!.type(line);
     else this.send((lab) => lab.type(host, line));
   }
 
+  /** The text in the editor has changed. */
+  drafted(text: string): void {
+    this.draft = { ...this.entered, before: this.editing.value!.text, text };
+    this.keep({ draft: this.draft });
+  }
+
   edited(text: string | undefined): void {
     this.editing.set(undefined);
+    // The browser keeps the draft until it has the step.
+    this.draft = undefined;
     this.send((lab) => lab.edited(text));
+  }
+
+  showHint(): void {
+    this.hints.update((shown) => shown + 1);
+    this.keep({ hints: this.hints.value });
   }
 
   undo(): void {
@@ -73,12 +113,12 @@ export class LabSession {
   }
 
   async leave(): Promise<void> {
+    this.isLeft = true;
     await (await this.lab).leave();
   }
 
-  /** The lab, for questions that change nothing. */
-  opened(): Promise<Lab> {
-    return this.lab;
+  private keep(change: Partial<Work>): void {
+    if (!this.isLeft) this.isKept.set(this.options.keep(change));
   }
 
   private send(ask: (lab: Lab) => Promise<void>): void {
@@ -99,14 +139,18 @@ export class LabSession {
         break;
       case 'tasks':
         this.tasks.set(news.tasks);
-        this.keep({ isSolved: news.tasks.every(({ done }) => done) });
         break;
       case 'typed':
-        this.isKept.set(this.keep({ steps: news.steps }));
+        if (JSON.stringify(news.steps) !== JSON.stringify(this.typed.value))
+          this.typed.set(news.steps);
+        this.keep({ steps: news.steps, draft: this.draft });
         break;
-      case 'edit':
-        this.editing.set(news.file);
+      case 'edit': {
+        const { file } = news;
+        const draft = this.draft?.before === file.text ? this.draft.text : file.text;
+        this.editing.set({ ...file, draft });
         break;
+      }
       case 'undone':
         this.steps.set(news.steps);
         break;
@@ -119,30 +163,49 @@ export class LabSession {
   }
 
   private async getReady({ timeMs, prompts }: LabNews & { kind: 'ready' }): Promise<void> {
-    if (!this.chart.value && !this.isExercise) await this.showPast();
+    const isFirst = this.prompts === undefined;
     this.prompts = prompts;
+    if (this.options.info.exercise) this.judge().catch(({ message }) => this.problem.set(message));
+    const chart = await (await this.lab).chart();
+    if (isFirst) this.showPast(chart);
+    this.chart.set(chart);
     this.timeMs.set(timeMs);
-    for (const [host, seat] of this.seats) seat.ready(prompts[host]);
     this.isReady.set(true);
     this.result.set(undefined);
-    const chart = await (await this.lab).chart();
-    this.startMs ??= this.steps.value.find(({ byHand }) => byHand)?.startMs ?? timeMs;
-    this.chart.set(this.isExercise ? withoutFaultsBefore(this.startMs, chart) : chart);
+    // The editor was open when the reader left.
+    if (isFirst && this.draft) this.seats.get(this.draft.host)?.type(this.draft.line);
+    else this.draft = undefined;
+    for (const [host, seat] of this.seats) seat.ready(prompts[host]);
+  }
+
+  /** A verdict plays the whole exercise again, beside the lab. The reader goes on typing. */
+  private async judge(): Promise<void> {
+    const { workspace, place, request } = this.options;
+    const earlier = this.typed.value;
+    if (earlier === this.judged) return;
+    this.judged = earlier;
+    this.isJudging.set(true);
+    const verdict = await workspace.judge(place, { ...request, earlier });
+    if (earlier !== this.judged) return;
+    this.verdict.set(verdict);
+    this.isJudging.set(false);
+    this.keep({ isDone: verdict.solved });
   }
 
   /** Shows what was typed since the start, if the reader takes over later. */
-  private async showPast(): Promise<void> {
+  private showPast({ screens }: RunChart): void {
     const first = this.steps.value.find(({ setup }) => !setup);
     if (!first) return;
     // What was typed in an earlier visit is on the terminals already.
     const untilMs =
       this.steps.value.find(({ byHand }) => byHand)?.startMs ?? Number.POSITIVE_INFINITY;
-    const { screens } = await (await this.lab).chart();
     const typed = screens.filter(({ timeMs }) => timeMs >= first.startMs && timeMs < untilMs);
-    for (const { host, terminal, part } of typed) {
-      if (terminal !== 'main') continue;
-      const text = part.stream === 'typed' ? `${part.prompt}${part.text}\n` : part.text;
-      this.seats.get(host)?.write(asLines(text));
+    for (const [name, seat] of this.seats) {
+      const own = typed.filter(({ host, terminal }) => host === name && terminal === 'main');
+      const texts = own.map(({ part }) =>
+        part.stream === 'typed' ? `${part.prompt}${part.text}\n` : part.text,
+      );
+      if (texts.length > 0) seat.precede(asLines(texts.join('')));
     }
   }
 }
@@ -150,8 +213,4 @@ export class LabSession {
 /** A terminal goes to the start of a line only when it is told to. */
 function asLines(text: string): string {
   return text.replace(/\r?\n/g, '\r\n');
-}
-
-function withoutFaultsBefore(startMs: number, chart: RunChart): RunChart {
-  return { ...chart, faults: chart.faults.filter(({ fromMs }) => fromMs >= startMs) };
 }

@@ -1,87 +1,166 @@
 /** What there is to do, ticked off by the engine when it holds; hints one by one. */
 
-import { useState } from 'preact/hooks';
-import type { ExerciseInfo } from '../../engine/protocol.ts';
+import type { ExerciseInfo, LessonTexts, Task } from '../../engine/protocol.ts';
+import { lessonAfter, linkOf } from '../course/lessons.ts';
+import { language, t, told } from '../language/language.ts';
+import { useStore } from '../parts/hooks.ts';
 import { Marked } from '../parts/marked.tsx';
-import { useStore } from '../store.ts';
 import type { LabSession } from './session.ts';
 
-interface TasksProps {
-  readonly session: LabSession;
-  readonly exercise: ExerciseInfo | undefined;
-  /** How many were shown in an earlier visit. */
-  readonly hints: number;
-}
-
-export function Tasks({ session, exercise: both, hints }: TasksProps) {
-  const exercise = navigator.language.startsWith('zh') ? (both?.zh ?? both) : both;
+export function Tasks({ session }: { session: LabSession }) {
+  const { exercise } = session.options.info;
   const tasks = useStore(session.tasks);
   const done = tasks.filter((task) => task.done).length;
-  if (tasks.length === 0 && !exercise) {
-    return (
-      <p>
-        Type commands as on real hosts. <code>:help</code> lists those that control the simulation.
-        Time stands still while you type.
-      </p>
-    );
-  }
   return (
-    <section aria-labelledby="tasks">
-      <h2 id="tasks">
-        Tasks <small>{tasks.length > 0 && `${done} of ${tasks.length} done`}</small>
-      </h2>
-      {exercise && tasks[0]?.title !== exercise.task && (
+    <>
+      {exercise && <Goals session={session} exercise={exercise} />}
+      {tasks.length > 0 && (
+        <section>
+          <h2>
+            {t('Tasks')} <small>{t('{done} of {all} done', { done, all: tasks.length })}</small>
+          </h2>
+          <TaskList tasks={tasks} />
+        </section>
+      )}
+      <details class="help" open={!exercise && tasks.length === 0}>
+        <summary>{t('How to work here')}</summary>
         <p>
-          <Marked text={exercise.task} />
+          {t('Type commands as on real hosts. Time stands still while you type.')}{' '}
+          {t('This browser keeps your steps.')}
         </p>
-      )}
-      <ul class="tasks" aria-live="polite">
-        {tasks.map(({ title, done }) => (
-          <li key={title} class={done ? 'done' : undefined}>
-            <span role="img" aria-label={done ? 'done' : 'to do'}>
-              {done ? '✓' : '○'}
-            </span>{' '}
-            <Marked text={title} />
-          </li>
-        ))}
-      </ul>
-      {exercise && (
-        <Hints
-          hints={exercise.hints}
-          first={hints}
-          onShown={(shown) => session.keep({ hints: shown })}
-        />
-      )}
-    </section>
+        <dl class="facts">
+          {HELP.map(([line, about]) => (
+            <>
+              <dt>
+                <code>{line}</code>
+              </dt>
+              <dd>{t(about)}</dd>
+            </>
+          ))}
+        </dl>
+      </details>
+    </>
   );
 }
 
-interface HintsProps {
-  readonly hints: readonly string[];
-  readonly first: number;
-  onShown(count: number): void;
+const HELP = [
+  ['vi FILE', 'edits a file'],
+  [':wait 10s', 'lets time pass'],
+  [':undo', 'takes the last step back'],
+  [':help', 'lists all such commands'],
+] as const;
+
+/** `1/2`: the goals with points, or the tasks, that hold. Empty without any. */
+export function useScore(session: LabSession): string {
+  const tasks = useStore(session.tasks);
+  const verdict = useStore(session.verdict);
+  const points = session.options.info.exercise?.points;
+  const all = points
+    ? points.flatMap((most, at) => (most > 0 ? [(verdict?.points[at] ?? 0) > 0] : []))
+    : tasks.map(({ done }) => done);
+  return all.length === 0 ? '' : `${all.filter(Boolean).length}/${all.length}`;
 }
 
-function Hints({ hints, first, onShown }: HintsProps) {
-  const [shown, setShown] = useState(first);
-  const next = () => {
-    setShown(shown + 1);
-    onShown(shown + 1);
-  };
+/** Only their names: the checks behind them would give the answer away. */
+function Goals({ session, exercise }: { session: LabSession; exercise: ExerciseInfo }) {
+  const texts = exercise[language.value];
+  const verdict = useStore(session.verdict);
+  const goals = texts.goals.map((title, at) => ({ title, done: verdict?.hold[at] === true }));
+  const toReach = goals.filter((_, at) => exercise.points[at]! > 0);
+  const toKeep = goals.filter((_, at) => exercise.points[at] === 0);
+  const { workspace, place } = session.options;
+  const next = lessonAfter(useStore(workspace.course), place.file);
   return (
     <>
-      <ol class="hints" aria-live="polite">
-        {hints.slice(0, shown).map((hint) => (
-          <li key={hint}>
-            <Marked text={hint} />
-          </li>
+      <section class="goals">
+        <h2>{t('Your task')}</h2>
+        {toReach[0]?.title !== texts.task && (
+          <p>
+            <Marked text={texts.task} />
+          </p>
+        )}
+        <TaskList tasks={toReach} />
+        {toKeep.length > 0 && <h3>{t('This must stay true')}</h3>}
+        <TaskList tasks={toKeep} />
+        <Standing session={session} />
+        {verdict?.solved && next && (
+          <a class="button main" href={linkOf(next)}>
+            {t('Next lesson')}
+          </a>
+        )}
+      </section>
+      <Hints session={session} texts={texts} />
+    </>
+  );
+}
+
+/** The verdict in a line. */
+export function Standing({ session }: { session: LabSession }) {
+  const verdict = useStore(session.verdict);
+  const isJudging = useStore(session.isJudging);
+  const sum = (points: readonly number[]) => points.reduce((one, other) => one + other, 0);
+  if (isJudging || !verdict) {
+    return (
+      <p class="standing" role="status">
+        {t('Checking …')}
+      </p>
+    );
+  }
+  const all = sum(session.options.info.exercise!.points);
+  return (
+    <p class={verdict.solved ? 'standing solved' : 'standing'} role="status">
+      <b>{t(verdict.solved ? 'Solved.' : 'Not solved yet.')}</b>{' '}
+      {t('Points: {points} of {all}.', { points: sum(verdict.points), all })}{' '}
+      {verdict.problem && <Marked text={told(verdict.problem)} />}
+    </p>
+  );
+}
+
+function TaskList({ tasks }: { tasks: readonly Task[] }) {
+  return (
+    <ul class="tasks">
+      {tasks.map(({ title, done }, at) => (
+        <li key={at} class={done ? 'done' : undefined}>
+          <span class="mark" role="img" aria-label={t(done ? 'done' : 'to do')}>
+            {done && '✓'}
+          </span>
+          <span>
+            <Marked text={title} />
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The button says what comes next, so that nobody sees the cure by mistake. */
+function Hints({ session, texts }: { session: LabSession; texts: LessonTexts }) {
+  const shown = useStore(session.hints);
+  const { hints, reason, cure } = texts;
+  const all = [
+    ...hints.map((text, at) => ({
+      text,
+      title: t('Hint {number}', { number: at + 1 }),
+      button: t(at === 0 ? 'Show a hint' : 'Next hint'),
+    })),
+    ...(reason ? [{ text: reason, title: t('Reason'), button: t('Show the reason') }] : []),
+    ...(cure ? [{ text: cure, title: t('Solution'), button: t('Show the solution') }] : []),
+  ];
+  if (all.length === 0) return null;
+  return (
+    <section class="hints">
+      <div aria-live="polite">
+        {all.slice(0, shown).map(({ title, text }) => (
+          <p key={title} class="note">
+            <b>{title}</b> <Marked text={text} />
+          </p>
         ))}
-      </ol>
-      {shown < hints.length && (
-        <button type="button" onClick={next}>
-          {shown === 0 ? 'Hint' : 'Next hint'}
+      </div>
+      {all[shown] && (
+        <button type="button" onClick={() => session.showHint()}>
+          {all[shown].button}
         </button>
       )}
-    </>
+    </section>
   );
 }

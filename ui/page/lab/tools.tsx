@@ -2,8 +2,8 @@
 
 import { useState } from 'preact/hooks';
 import type { RunChart } from '../../../core/scenario/chart.ts';
-import type { ExerciseInfo } from '../../engine/protocol.ts';
-import { useStore } from '../store.ts';
+import { type Text, t } from '../language/language.ts';
+import { useStore } from '../parts/hooks.ts';
 import { actionsOn, hasLastingFault, type Target, targetsOf } from './actions.ts';
 import type { LabSession } from './session.ts';
 
@@ -12,12 +12,10 @@ interface ToolsProps {
   readonly chart: RunChart;
   readonly target: Target;
   onTarget(target: Target): void;
-  readonly exercise: ExerciseInfo | undefined;
-  onSave(): void;
-  onAgain(): void;
 }
 
-export function Tools({ session, chart, target, exercise, onTarget, onSave, onAgain }: ToolsProps) {
+export function Tools({ session, chart, target, onTarget }: ToolsProps) {
+  const { exercise } = session.options.info;
   const isReady = useStore(session.isReady);
   const steps = useStore(session.steps);
   const result = useStore(session.result);
@@ -27,23 +25,24 @@ export function Tools({ session, chart, target, exercise, onTarget, onSave, onAg
   const at = (role: string | undefined) =>
     targets.findIndex((one) => one.host === target.host && one.role === role);
   const chosen = at(target.role) >= 0 ? at(target.role) : at(undefined);
-  const button = (label: string, line: string) => (
+  const button = (label: Text, line: string) => (
     <button
       key={line}
       type="button"
       disabled={!isReady}
-      title={`types ${line}`}
+      title={t('types {line}', { line })}
       onClick={() => session.type(target.host, line)}
     >
-      {label}
+      {t(label)}
     </button>
   );
   return (
-    <div class="tools" role="toolbar" aria-label="Lab">
+    <div class="tools" role="toolbar" aria-label={t('Lab')}>
+      <output>{isReady || result ? '' : t('running …')}</output>
       {(exercise?.allowsFaults ?? true) && (
         <>
           <select
-            aria-label="What the buttons act on"
+            aria-label={t('What the buttons act on')}
             value={chosen}
             onChange={({ currentTarget }) => onTarget(targets[currentTarget.selectedIndex]!)}
           >
@@ -59,34 +58,24 @@ export function Tools({ session, chart, target, exercise, onTarget, onSave, onAg
       )}
       <span class="group">
         {button('Wait', `:wait ${seconds}s`)}
-        <input
-          type="number"
-          min={1}
-          value={seconds}
-          aria-label="Seconds to wait"
-          onInput={({ currentTarget }) => setSeconds(currentTarget.valueAsNumber || 1)}
-        />
-        s
+        <span class="seconds">
+          <input
+            type="number"
+            min={1}
+            value={seconds}
+            aria-label={t('Seconds to wait')}
+            onInput={({ currentTarget }) => setSeconds(currentTarget.valueAsNumber || 1)}
+          />{' '}
+          s
+        </span>
       </span>
-      <span class="group">
-        <button
-          type="button"
-          disabled={!(isReady || result) || !steps.some(({ byHand }) => byHand)}
-          onClick={() => session.undo()}
-        >
-          Undo
-        </button>
-        <button
-          type="button"
-          disabled={!steps.some(({ byHand }) => byHand)}
-          onClick={() => confirm('Forget all your steps?') && onAgain()}
-        >
-          Start again
-        </button>
-        <button type="button" disabled={!isReady} onClick={onSave}>
-          {exercise ? 'Save answer' : 'Save as YAML'}
-        </button>
-      </span>
+      <button
+        type="button"
+        disabled={!(isReady || result) || !steps.some(({ byHand }) => byHand)}
+        onClick={() => session.undo()}
+      >
+        {t('Undo')}
+      </button>
     </div>
   );
 }

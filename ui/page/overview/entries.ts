@@ -2,6 +2,7 @@
 
 import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
+import { t } from '../language/language.ts';
 import type { Run } from '../workspace.ts';
 
 export interface Entry extends ScenarioPlace {
@@ -15,6 +16,8 @@ export interface Entry extends ScenarioPlace {
 export interface Group {
   readonly title: string;
   readonly entries: readonly Entry[];
+  /** It is never folded at first. */
+  readonly isUrgent?: boolean;
 }
 
 const byName = new Intl.Collator('en', { numeric: true });
@@ -54,11 +57,11 @@ export function grouped(entries: readonly Entry[], filter: string): Group[] {
   const unplayed = found.filter(({ runs }) => runs.length === 0);
   const ofKind = (kind: Entry['kind']) => unplayed.filter((entry) => entry.kind === kind);
   const groups: Group[] = [
-    { title: 'Failed', entries: failed },
-    { title: 'Clusters to try by hand', entries: ofKind('cluster') },
-    { title: 'Exercises', entries: ofKind('exercise') },
+    { title: t('Failed'), entries: failed, isUrgent: true },
+    { title: t('Clusters to try by hand'), entries: ofKind('cluster') },
+    { title: t('Exercises'), entries: ofKind('exercise') },
     ...byFolder(ofKind('scenario')),
-    { title: 'Passed', entries: passed },
+    { title: t('Passed'), entries: passed },
   ];
   return groups.filter(({ entries }) => entries.length > 0);
 }
@@ -70,7 +73,7 @@ function byFolder(entries: readonly Entry[]): Group[] {
     groups.set(folder, [...(groups.get(folder) ?? []), entry]);
   }
   return [...groups].map(([folder, entries]) => ({
-    title: folder === '' ? 'Scenarios' : `Scenarios in ${folder}`,
+    title: folder === '' ? t('Scenarios') : t('Scenarios in {folder}', { folder }),
     entries,
   }));
 }
@@ -79,9 +82,10 @@ function byFolder(entries: readonly Entry[]): Group[] {
 export function summaryOf(entries: readonly Entry[]): string {
   const played = entries.filter(({ runs }) => runs.length > 0);
   const failed = played.filter(({ runs }) => runs.some(({ result }) => !result.passed));
-  const scenarios = (count: number) => `${count} scenario${count === 1 ? '' : 's'}`;
-  if (played.length === 0)
-    return scenarios(entries.filter(({ kind }) => kind !== 'cluster').length);
-  if (failed.length > 0) return `${failed.length} of ${scenarios(played.length)} failed`;
-  return played.length === 1 ? 'The scenario passed' : `All ${scenarios(played.length)} passed`;
+  const all = played.length || entries.filter(({ kind }) => kind !== 'cluster').length;
+  if (played.length === 0) return t(all === 1 ? '1 scenario' : '{all} scenarios', { all });
+  if (all === 1) return t(failed.length > 0 ? 'The scenario failed' : 'The scenario passed');
+  const text =
+    failed.length > 0 ? '{failed} of {all} scenarios failed' : 'All {all} scenarios passed';
+  return t(text, { failed: failed.length, all });
 }

@@ -3,6 +3,7 @@
 import { duration } from '../../../core/report/units.ts';
 import { toFragment } from '../address.ts';
 import { keptWork } from '../lab/kept-work.ts';
+import { type Text, t, told } from '../language/language.ts';
 import { Badge } from '../parts/badge.tsx';
 import { Marked } from '../parts/marked.tsx';
 import type { Entry } from './entries.ts';
@@ -26,22 +27,23 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
         {run ? (
           <Badge result={run.result} />
         ) : (
-          <i>{screen === 'run' ? 'play' : progressOf(entry)}</i>
+          <i>{t(screen === 'run' ? 'play' : progressOf(entry))}</i>
         )}
       </span>
       <a href={toFragment({ screen, file, index, ...seed })}>{name}</a>
-      <span class="file">
-        {file}:{line}
-      </span>
+      <span class="file">{kind !== 'exercise' && `${file}:${line}`}</span>
       <span class="time">
         {runs.length > 1
-          ? `${failed > 0 ? `${failed} of ` : ''}${runs.length} seeds ${failed > 0 ? 'failed' : 'passed'}`
+          ? t(failed > 0 ? '{failed} of {all} seeds failed' : '{all} seeds passed', {
+              failed,
+              all: runs.length,
+            })
           : run && duration(run.result.virtualTimeMs)}
       </span>
       {run?.result.failure && <Reason entry={entry} />}
       {runs.length > 1 && (
         <details class="measures" open={showsMeasures}>
-          <summary>Measures</summary>
+          <summary>{t('Measures')}</summary>
           <Spread runs={runs} />
         </details>
       )}
@@ -49,10 +51,10 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
   );
 }
 
-function progressOf({ file, index }: Entry): string {
-  const { steps, isSolved } = keptWork({ screen: 'lab', file, index });
+function progressOf({ file, index }: Entry): Text {
+  const { steps, isDone } = keptWork({ screen: 'lab', file, index });
   if (steps.length === 0) return 'try';
-  return isSolved ? 'solved' : 'begun';
+  return isDone ? 'solved' : 'begun';
 }
 
 function Reason({ entry }: { entry: Entry }) {
@@ -60,11 +62,13 @@ function Reason({ entry }: { entry: Entry }) {
   // Some messages quote the check.
   const check = expected?.replace(/^(always|never|once:) /, '');
   const isQuoted = check !== undefined && message.includes(check);
-  const values = [isQuoted ? '' : check, actual && `saw ${actual}`].filter(Boolean).join(', ');
+  const values = [isQuoted ? '' : check, actual && t('saw {actual}', { actual })]
+    .filter(Boolean)
+    .join(', ');
   const hasValues = values !== '' && !values.includes('\n');
   return (
     <p class="reason">
-      <Marked text={hasValues ? `${message}: ${values}` : message} />
+      <Marked text={hasValues ? `${told(message)}: ${values}` : told(message)} />
     </p>
   );
 }

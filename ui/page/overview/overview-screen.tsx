@@ -1,8 +1,11 @@
 /** All scenarios of the page, failures first, and a way to play them. */
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { Opened } from '../../engine/protocol.ts';
+import { t, told } from '../language/language.ts';
+import { LanguageSwitch } from '../language/language-switch.tsx';
+import { useStore } from '../parts/hooks.ts';
 import { Progress } from '../parts/progress.tsx';
-import { useStore } from '../store.ts';
 import type { Workspace } from '../workspace.ts';
 import { type Entry, entriesOf, grouped, summaryOf } from './entries.ts';
 import { EntryRow } from './entry-row.tsx';
@@ -10,18 +13,22 @@ import { Problems } from './problems.tsx';
 
 /** So many scenarios can show their measures at once. */
 const FEW = 4;
+/** A longer list has its groups folded. */
+const SHORT = 40;
 
 export function OverviewScreen({ workspace }: { workspace: Workspace }) {
   const { embedded } = workspace;
   const runs = useStore(workspace.runs);
-  const opened = useStore(workspace.opened);
+  const files = useStore(workspace.files);
+  const course = useStore(workspace.course);
+  const [opened, setOpened] = useState<Opened>();
   const unread = useStore(workspace.unread);
   const progress = useStore(workspace.progress);
   const [filter, setFilter] = useState('');
   useEffect(() => {
     // A report is about its runs; it can be read without the engine.
-    if (embedded.mode !== 'report') workspace.started();
-  }, [workspace]);
+    if (embedded.mode !== 'report') workspace.list().then(setOpened);
+  }, [files]);
   const entries = useMemo(
     () => entriesOf(embedded.mode === 'report' ? [] : (opened?.scenarios ?? []), runs),
     [opened, runs],
@@ -30,11 +37,18 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
   const playable = groups
     .flatMap((group) => group.entries)
     .filter(({ kind }) => kind === 'scenario');
+  const isShort = groups.length === 1 || groups.flatMap((group) => group.entries).length <= SHORT;
   const isLoading = entries.length === 0 && !opened;
   return (
     <main class="overview">
       <header class="title">
-        <h1>{embedded.title}</h1>
+        {course && (
+          <a class="home" href="#/">
+            <span aria-hidden="true">‹ </span>
+            {t('Course')}
+          </a>
+        )}
+        <h1>{course ? t('All scenarios') : told(embedded.title)}</h1>
         <span class="place">
           {isLoading || embedded.mode === 'report' ? '' : summaryOf(entries)}
         </span>
@@ -43,12 +57,13 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
             {title}
           </a>
         ))}
+        <LanguageSwitch />
       </header>
       <div class="overview-tools">
         <input
           type="search"
-          aria-label="Filter by name or file"
-          placeholder="name or file"
+          aria-label={t('Filter by name or file')}
+          placeholder={t('name or file')}
           value={filter}
           onInput={({ currentTarget }) => setFilter(currentTarget.value)}
         />
@@ -61,11 +76,13 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
           {sentence}
         </p>
       ))}
-      {groups.map(({ title, entries }) => (
-        <section key={title} aria-labelledby={title}>
-          <h2 id={title}>
-            {title} <small>{entries.length}</small>
-          </h2>
+      {groups.map(({ title, entries, isUrgent }) => (
+        <details key={title} class="group" open={isUrgent || isShort}>
+          <summary>
+            <h2>
+              {title} <small>{entries.length}</small>
+            </h2>
+          </summary>
           <ul>
             {entries.map((entry) => (
               <EntryRow
@@ -75,11 +92,13 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
               />
             ))}
           </ul>
-        </section>
+        </details>
       ))}
-      {groups.length === 0 && !isLoading && <p class="empty">Nothing has this name.</p>}
+      {groups.length === 0 && !isLoading && <p class="empty">{t('Nothing was found.')}</p>}
       {!!embedded.omittedRuns && (
-        <p class="empty">{embedded.omittedRuns} more runs are not in this report.</p>
+        <p class="empty">
+          {t('{count} more runs are not in this report.', { count: embedded.omittedRuns })}
+        </p>
       )}
     </main>
   );
@@ -98,18 +117,20 @@ function PlayAll({ workspace, entries }: { workspace: Workspace; entries: readon
       }}
     >
       <button type="submit">
-        Play {entries.length === 1 ? 'this scenario' : `these ${entries.length}`}
+        {t(entries.length === 1 ? 'Play this scenario' : 'Play these {count}', {
+          count: entries.length,
+        })}
       </button>{' '}
-      with{' '}
+      {t('with')}{' '}
       <input
         type="number"
         min={1}
         max={1_000}
         value={typed}
-        aria-label="Number of seeds"
+        aria-label={t('Number of seeds')}
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
       />{' '}
-      {seeds === 1 ? 'seed' : 'seeds'}
+      {t(seeds === 1 ? 'seed' : 'seeds')}
     </form>
   );
 }

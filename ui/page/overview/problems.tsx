@@ -1,6 +1,7 @@
 /** Errors in the files, with their places. */
 
 import type { Problem } from '../../../core/plugin/source.ts';
+import { t } from '../language/language.ts';
 import { Marked } from '../parts/marked.tsx';
 
 export function Problems({ problems }: { problems: readonly Problem[] }) {
@@ -8,7 +9,7 @@ export function Problems({ problems }: { problems: readonly Problem[] }) {
   return (
     <section class="problems" aria-labelledby="problems">
       <h2 id="problems">
-        Errors <small>{problems.length}</small>
+        {t('Errors')} <small>{problems.length}</small>
       </h2>
       <ul>
         {problems.map(({ code, message, hint, at }, index) => (

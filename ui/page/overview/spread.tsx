@@ -2,6 +2,7 @@
 
 import { type Distribution, distributions } from '../../../core/scenario/over-seeds.ts';
 import { toFragment } from '../address.ts';
+import { t } from '../language/language.ts';
 import type { Run } from '../workspace.ts';
 import { histogram } from './histogram.ts';
 
@@ -18,11 +19,11 @@ export function Spread({ runs }: { runs: readonly Run[] }) {
     <table class="spread">
       <thead>
         <tr>
-          <th scope="col">measure</th>
-          <th scope="col">{runs.length} seeds</th>
+          <th scope="col">{t('measure')}</th>
+          <th scope="col">{t('{count} seeds', { count: runs.length })}</th>
           {Object.values(LABELS).map((label) => (
             <th key={label} scope="col">
-              {label}
+              {t(label)}
             </th>
           ))}
         </tr>
@@ -53,8 +54,11 @@ function Measure({ measure, distribution, runs }: MeasureProps) {
       {(Object.keys(LABELS) as (keyof typeof LABELS)[]).map((statistic) => {
         const { text, seed } = distribution[statistic];
         return (
-          <td key={statistic} data-label={LABELS[statistic]}>
-            <a href={toFragment({ screen: 'run', file, index, seed })} title={`seed ${seed}`}>
+          <td key={statistic} data-label={t(LABELS[statistic])}>
+            <a
+              href={toFragment({ screen: 'run', file, index, seed })}
+              title={t('seed {seed}', { seed })}
+            >
               {text}
             </a>
           </td>

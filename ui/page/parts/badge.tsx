@@ -1,8 +1,9 @@
 /** PASS, FAIL or SKIP. */
 
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { t } from '../language/language.ts';
 
 export function Badge({ result }: { result: Pick<ScenarioResult, 'passed' | 'skipped'> }) {
-  const text = !result.passed ? 'fail' : result.skipped === undefined ? 'pass' : 'skip';
-  return <strong class={`badge ${text}`}>{text.toUpperCase()}</strong>;
+  const text = !result.passed ? 'FAIL' : result.skipped === undefined ? 'PASS' : 'SKIP';
+  return <strong class={`badge ${text.toLowerCase()}`}>{t(text)}</strong>;
 }

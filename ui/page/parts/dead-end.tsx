@@ -1,22 +1,20 @@
 /** Why a screen has nothing to show: the errors of the files, or one sentence. */
 
+import { t, told } from '../language/language.ts';
 import { Problems } from '../overview/problems.tsx';
-import { useStore } from '../store.ts';
-import type { Workspace } from '../workspace.ts';
+import { FileProblems, type Workspace } from '../workspace.ts';
 import { Marked } from './marked.tsx';
+import { Title } from './title.tsx';
 
-export function DeadEnd({ workspace, why }: { workspace: Workspace; why: string }) {
-  const problems = useStore(workspace.opened)?.problems ?? [];
+export function DeadEnd({ workspace, error }: { workspace: Workspace; error: Error }) {
   return (
-    <main class="overview">
-      <header class="title">
-        <a href="#/">All scenarios</a>
-      </header>
-      {problems.length > 0 ? (
-        <Problems problems={problems} />
+    <main>
+      <Title workspace={workspace} name={t('This cannot be opened')} />
+      {error instanceof FileProblems ? (
+        <Problems problems={error.problems} />
       ) : (
         <p class="problem">
-          <Marked text={why} />
+          <Marked text={told(error.message)} />
         </p>
       )}
     </main>

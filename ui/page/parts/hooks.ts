@@ -2,6 +2,17 @@
 
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import type { Store } from '../store.ts';
+
+export function useStore<T>(store: Store<T>): T {
+  const [value, setValue] = useState<T>(() => store.value);
+  useLayoutEffect(() => {
+    // Values can be functions, which `setValue` would call.
+    setValue(() => store.value);
+    return store.follow((next) => setValue(() => next));
+  }, [store]);
+  return value;
+}
 
 export interface Size {
   readonly width: number;
@@ -24,12 +35,34 @@ export function useSize(element: RefObject<HTMLElement | null>): Size {
 
 /** Changes when the reader switches between light and dark. */
 export function useDark(): boolean {
-  const [query] = useState(() => matchMedia('(prefers-color-scheme: dark)'));
-  const [isDark, setDark] = useState(query.matches);
+  return useMedia('(prefers-color-scheme: dark)');
+}
+
+/** The same width as in the style sheets. */
+export function useNarrow(): boolean {
+  return useMedia('(max-width: 899px)');
+}
+
+function useMedia(text: string): boolean {
+  const [query] = useState(() => matchMedia(text));
+  const [matches, setMatches] = useState(query.matches);
   useEffect(() => {
-    const follow = () => setDark(query.matches);
+    const follow = () => setMatches(query.matches);
     query.addEventListener('change', follow);
     return () => query.removeEventListener('change', follow);
   }, [query]);
-  return isDark;
+  return matches;
+}
+
+/** The height of the window without the keyboard of a phone. */
+export function useVisibleHeight(): number {
+  const measure = () =>
+    visualViewport ? visualViewport.height * visualViewport.scale : innerHeight;
+  const [height, setHeight] = useState(measure);
+  useEffect(() => {
+    const follow = () => setHeight(measure());
+    visualViewport?.addEventListener('resize', follow);
+    return () => visualViewport?.removeEventListener('resize', follow);
+  }, []);
+  return height;
 }

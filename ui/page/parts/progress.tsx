@@ -1,25 +1,48 @@
 /** What the engine is playing, with a way to stop it. */
 
+import type { ComponentChildren } from 'preact';
 import { moment } from '../../../core/report/units.ts';
-import { useStore } from '../store.ts';
+import { t, told } from '../language/language.ts';
 import type { Workspace } from '../workspace.ts';
+import { useStore } from './hooks.ts';
 
 export function Progress({ workspace }: { workspace: Workspace }) {
   const progress = useStore(workspace.progress);
   const trouble = useStore(workspace.trouble);
-  if (trouble !== undefined) return <p class="problem">The engine does not work: {trouble}</p>;
+  if (trouble !== undefined) {
+    return <p class="problem">{t('The engine does not work: {why}', { why: trouble })}</p>;
+  }
+  if (!progress) return <Busy title={t('Starting the engine …')} />;
   return (
-    <p class="progress" role="status">
-      {progress ? (
-        <>
-          <output class="moment">{moment(progress.timeMs)} s</output> {progress.step}{' '}
-          <button type="button" onClick={() => workspace.stop()}>
-            stop
-          </button>
-        </>
+    <Busy title={t('Computing the run …')} {...progress}>
+      <button type="button" onClick={() => workspace.stop()}>
+        {t('Stop')}
+      </button>
+    </Busy>
+  );
+}
+
+interface BusyProps {
+  readonly title: string;
+  readonly timeMs?: number | undefined;
+  readonly step?: string | undefined;
+  readonly share?: number;
+  readonly children?: ComponentChildren;
+}
+
+export function Busy({ title, timeMs, step, share, children }: BusyProps) {
+  return (
+    <div class="progress">
+      <p role="status">{title}</p>
+      {share === undefined ? (
+        <progress key="endless" aria-label={title} />
       ) : (
-        'Starting the engine …'
+        <progress aria-label={title} value={share} />
       )}
-    </p>
+      <small>
+        {timeMs !== undefined && <time>{moment(timeMs)} s</time>} {told(step ?? '')}
+      </small>
+      {children}
+    </div>
   );
 }

@@ -8,8 +8,18 @@ export interface Tab {
   readonly content: () => ComponentChildren;
 }
 
-export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }) {
-  const [chosen, setChosen] = useState(0);
+interface TabsProps {
+  readonly label: string;
+  readonly tabs: readonly Tab[];
+  /** For a parent that chooses, too. */
+  readonly choice?: readonly [chosen: number, choose: (at: number) => void];
+  /** Beside the buttons. */
+  readonly children?: ComponentChildren;
+}
+
+export function Tabs({ label, tabs, choice, children }: TabsProps) {
+  const own = useState(0);
+  const [chosen, setChosen] = choice ?? own;
   const id = useId();
   const onKeyDown = (event: KeyboardEvent) => {
     const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
@@ -20,22 +30,25 @@ export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }) {
   };
   return (
     <div class="tabs">
-      <div role="tablist" aria-label={label} onKeyDown={onKeyDown}>
-        {tabs.map(({ title }, at) => (
-          <button
-            key={title}
-            type="button"
-            role="tab"
-            id={`${id}-${at}`}
-            aria-selected={at === chosen}
-            tabIndex={at === chosen ? 0 : -1}
-            onClick={() => setChosen(at)}
-          >
-            {title}
-          </button>
-        ))}
+      <div class="tab-bar">
+        <div role="tablist" aria-label={label} onKeyDown={onKeyDown}>
+          {tabs.map(({ title }, at) => (
+            <button
+              key={at}
+              type="button"
+              role="tab"
+              id={`${id}-${at}`}
+              aria-selected={at === chosen}
+              tabIndex={at === chosen ? 0 : -1}
+              onClick={() => setChosen(at)}
+            >
+              {title}
+            </button>
+          ))}
+        </div>
+        {children}
       </div>
-      <div role="tabpanel" aria-labelledby={`${id}-${chosen}`} class="tab-panel">
+      <div key={chosen} role="tabpanel" aria-labelledby={`${id}-${chosen}`} class="tab-panel">
         {tabs[chosen]!.content()}
       </div>
     </div>

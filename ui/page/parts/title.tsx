@@ -1,41 +1,46 @@
-/** The line at the top of each screen, which is also the title of the browser's tab. */
+/** The line at the top of a run or a lab, which is also the title of the browser's tab. */
 
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Embedded } from '../../../core/report/web/embedded.ts';
+import { language, t } from '../language/language.ts';
+import { LanguageSwitch } from '../language/language-switch.tsx';
+import type { Workspace } from '../workspace.ts';
+import { useStore } from './hooks.ts';
 
 interface TitleProps {
-  readonly embedded: Embedded;
-  /** FAIL, PASS, LAB. */
-  readonly badge: ComponentChildren;
+  readonly workspace: Workspace;
+  readonly badge?: ComponentChildren;
   readonly name: string;
-  readonly place: string;
+  readonly place?: string;
   readonly children?: ComponentChildren;
 }
 
-export function Title({ embedded, badge, name, place, children }: TitleProps) {
-  const home = homeOf(embedded, name);
-  useEffect(() => {
-    document.title = `${name} · ${home}`;
-    return () => {
-      document.title = embedded.title;
-    };
-  }, [name, home]);
+export function Title({ workspace, badge, name, place, children }: TitleProps) {
+  const { mode, title, grades } = workspace.embedded;
+  const course = useStore(workspace.course);
+  const list = grades ? 'Grades' : mode === 'report' ? 'All runs' : 'All scenarios';
+  useDocumentTitle(`${name} · ${course?.[language.value].title ?? title}`);
   return (
     <header class="title">
       <a class="home" href="#/">
-        {home}
+        <span aria-hidden="true">‹ </span>
+        {t(course ? 'Course' : list)}
       </a>
       {badge}
       <h1>{name}</h1>
       <span class="place">{place}</span>
       {children}
+      <LanguageSwitch />
     </header>
   );
 }
 
-/** The title of a report tells how its runs ended, and that of a single scenario is its name. */
-function homeOf({ mode, title }: Embedded, name: string): string {
-  if (mode === 'report') return 'All runs';
-  return title === name ? 'All scenarios' : title;
+export function useDocumentTitle(title: string): void {
+  useEffect(() => {
+    const before = document.title;
+    document.title = title;
+    return () => {
+      document.title = before;
+    };
+  }, [title]);
 }

@@ -1,7 +1,8 @@
 /** Events with their causes, nearest first. A click goes to the moment of an event. */
 
-import { count, moment } from '../../../core/report/units.ts';
+import { moment } from '../../../core/report/units.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
+import { t, told } from '../language/language.ts';
 
 interface CauseListProps {
   readonly links: readonly CauseLink[];
@@ -13,12 +14,16 @@ export function CauseList({ links, onMoment }: CauseListProps) {
     <ol class="causes">
       {links.map((link, at) => (
         <li key={at}>
-          {!!link.between && <p class="between">{count(link.between, 'more event')}</p>}
+          {!!link.between && (
+            <p class="between">{t('events in between: {count}', { count: link.between })}</p>
+          )}
           <button type="button" onClick={() => onMoment(link.timeMs)}>
             <time>{moment(link.timeMs)}</time>
             <span>
-              <b>{link.host}</b> {link.process} {link.sentence}
-              {!!link.times && link.times > 1 && <small> ({link.times} times)</small>}
+              <b>{link.host}</b> {link.process} {told(link.sentence)}
+              {!!link.times && link.times > 1 && (
+                <small>{t('({count} times)', { count: link.times })}</small>
+              )}
               {link.key && <code>{link.key}</code>}
               {link.place && (
                 <small>
@@ -30,5 +35,20 @@ export function CauseList({ links, onMoment }: CauseListProps) {
         </li>
       ))}
     </ol>
+  );
+}
+
+/** The causes of an event that the reader chose. */
+export function ChosenCauses({ onClose, ...list }: CauseListProps & { onClose(): void }) {
+  return (
+    <section class="chosen" aria-live="polite">
+      <h2>
+        {t('Why?')}
+        <button type="button" class="quiet" aria-label={t('Close')} onClick={onClose}>
+          ×
+        </button>
+      </h2>
+      <CauseList {...list} />
+    </section>
   );
 }

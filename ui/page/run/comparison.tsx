@@ -3,6 +3,7 @@
 import { lineDiff } from '../../../core/report/line-diff.ts';
 import { moment } from '../../../core/report/units.ts';
 import type { Failure } from '../../../core/scenario/result.ts';
+import { t } from '../language/language.ts';
 
 const MARKS = { both: '  ', expected: '- ', actual: '+ ' } as const;
 
@@ -11,7 +12,7 @@ export function Comparison({ failure }: { failure: Failure }) {
   if (comparable && expected?.includes('\n') && actual?.includes('\n')) {
     return (
       <>
-        <p class="legend">- expected, + last seen</p>
+        <p class="legend">{t('- expected, + last seen')}</p>
         <pre class="diff">
           {lineDiff(expected, actual).map(({ side, text }, at) => (
             <span key={at} class={side}>
@@ -26,14 +27,18 @@ export function Comparison({ failure }: { failure: Failure }) {
   }
   return (
     <dl class="facts">
-      {expected !== undefined && <Value name="expected" text={expected} />}
-      {actual !== undefined && <Value name="last seen" text={actual} />}
+      {expected !== undefined && <Value name={t('expected')} text={expected} />}
+      {actual !== undefined && <Value name={t('last seen')} text={actual} />}
       {looks && looks.times > 1 && (
         <>
-          <dt>checked</dt>
+          <dt>{t('checked')}</dt>
           <dd>
-            {looks.times} times, {moment(looks.firstMs)} s to {moment(looks.lastMs)} s,{' '}
-            {looks.same ? 'always the same' : 'not always the same'}
+            {t('{count} times, {from} s to {to} s', {
+              count: looks.times,
+              from: moment(looks.firstMs),
+              to: moment(looks.lastMs),
+            })}
+            , {t(looks.same ? 'always the same' : 'not always the same')}
           </dd>
         </>
       )}
@@ -46,7 +51,7 @@ function Value({ name, text }: { name: string; text: string }) {
     <>
       <dt>{name}</dt>
       <dd>
-        <code>{text === '' ? '(nothing)' : text}</code>
+        <code>{text === '' ? t('(nothing)') : text}</code>
       </dd>
     </>
   );

@@ -1,6 +1,7 @@
 /** The lines of a file around a failure, with the failed part marked. */
 
 import type { Span } from '../../../core/plugin/source.ts';
+import { told } from '../language/language.ts';
 import { Marked } from '../parts/marked.tsx';
 
 interface ExcerptProps {
@@ -27,7 +28,7 @@ export function Excerpt({ text, at, remark }: ExcerptProps) {
       </pre>
       {remark && (
         <p>
-          <Marked text={remark} />
+          <Marked text={told(remark)} />
         </p>
       )}
     </figure>

@@ -1,6 +1,7 @@
 /** Why a run failed: the message, the values, the place in the file and the causes. */
 
 import type { Failure } from '../../../core/scenario/result.ts';
+import { t, told } from '../language/language.ts';
 import { Marked } from '../parts/marked.tsx';
 import { CauseList } from './cause-list.tsx';
 import { Comparison } from './comparison.tsx';
@@ -19,7 +20,7 @@ export function FailurePanel({ failure, source, onMoment }: FailurePanelProps) {
   return (
     <section class="failure" aria-labelledby="failure">
       <h2 id="failure">
-        <Marked text={message} />
+        <Marked text={told(message)} />
       </h2>
       {cure && (
         <p>
@@ -31,40 +32,38 @@ export function FailurePanel({ failure, source, onMoment }: FailurePanelProps) {
       {detail && <pre class="detail">{detail}</pre>}
       {evidence.length > 0 && (
         <>
-          <h3>Together</h3>
+          <h3>{t('Together')}</h3>
           <CauseList links={evidence} onMoment={onMoment} />
         </>
       )}
       {said.length > 0 && (
         <>
-          <h3>Why operations failed</h3>
+          <h3>{t('Why operations failed')}</h3>
           <CauseList links={said} onMoment={onMoment} />
         </>
       )}
       {causes.length > 0 && (
         <>
-          <h3>Causes</h3>
-          {isOld(failure) && <small>All are older than the first check.</small>}
+          <h3>{t('Causes')}</h3>
+          {isOld(failure) && <small>{t('All are older than the first check.')}</small>}
           <CauseList links={causes} onMoment={onMoment} />
         </>
       )}
       {causes.length === 0 && failure.lastEvents.length > 0 && (
         <>
-          <h3>Last events</h3>
+          <h3>{t('Last events')}</h3>
           <CauseList links={failure.lastEvents.toReversed()} onMoment={onMoment} />
         </>
       )}
       {log && (
         <>
-          <h3>
-            Last warnings of {log.host} {log.process}
-          </h3>
+          <h3>{t('Last warnings of {who}', { who: `${log.host} ${log.process}` })}</h3>
           <pre class="detail">{log.lines.join('\n')}</pre>
         </>
       )}
       {state.length > 0 && (
         <details>
-          <summary>State of the cluster</summary>
+          <summary>{t('State of the cluster')}</summary>
           <ul class="plain">
             {state.map((line) => (
               <li key={line}>{line}</li>
@@ -74,7 +73,7 @@ export function FailurePanel({ failure, source, onMoment }: FailurePanelProps) {
       )}
       {replay && (
         <details>
-          <summary>Repeat it on the command line</summary>
+          <summary>{t('Repeat it on the command line')}</summary>
           <pre class="detail">{replay}</pre>
         </details>
       )}

@@ -1,6 +1,7 @@
 /** "It would have held 48.5 s after the deadline": looked up when the reader sees a failed check. */
 
 import { duration, moment } from '../../../core/report/units.ts';
+import { t } from '../language/language.ts';
 import type { Outlook } from './outlook.ts';
 
 interface OutlookNoteProps {
@@ -12,16 +13,20 @@ interface OutlookNoteProps {
 }
 
 export function OutlookNote({ outlook, deadlineMs, isShown, onShow }: OutlookNoteProps) {
-  if (!outlook) return <p class="note">Playing on, to see whether it would have held later …</p>;
+  if (!outlook) {
+    return <p class="note">{t('Playing on, to see whether it would have held later …')}</p>;
+  }
   const { heldMs, longerMs } = outlook;
-  if (heldMs === undefined)
-    return <p class="note">It would not have held within {duration(longerMs)} more either.</p>;
+  if (heldMs === undefined) {
+    const more = duration(longerMs);
+    return <p class="note">{t('It would not have held within {more} more either.', { more })}</p>;
+  }
+  const times = { time: moment(heldMs), late: duration(heldMs - deadlineMs) };
   return (
     <p class="note">
-      It would have held at <b>{moment(heldMs)} s</b>, {duration(heldMs - deadlineMs)} after the
-      deadline.{' '}
+      {t('It would have held at {time} s, {late} after the deadline.', times)}{' '}
       <button type="button" class="link" onClick={() => onShow(!isShown)}>
-        {isShown ? 'Back to the run' : 'Why then?'}
+        {t(isShown ? 'Back to the run' : 'Why then?')}
       </button>
     </p>
   );

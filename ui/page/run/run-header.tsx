@@ -3,8 +3,11 @@
 import { useState } from 'preact/hooks';
 import { SHORT_HASH } from '../../../core/report/outcome.ts';
 import { toFragment } from '../address.ts';
+import { lessonAfter, lessonAt, linkOf } from '../course/lessons.ts';
+import { language, t } from '../language/language.ts';
 import { Badge } from '../parts/badge.tsx';
 import { copy } from '../parts/copy.ts';
+import { useStore } from '../parts/hooks.ts';
 import { Title } from '../parts/title.tsx';
 import { canShare, linkTo } from '../sharing.ts';
 import type { Run, Workspace } from '../workspace.ts';
@@ -17,7 +20,10 @@ interface RunHeaderProps {
 export function RunHeader({ workspace, run }: RunHeaderProps) {
   const { embedded, files } = workspace;
   const { result, file, index, seed } = run;
-  const trace = result.traceHash && ` · trace ${result.traceHash.slice(0, SHORT_HASH)}`;
+  const trace = result.traceHash && ` · ${t('trace')} ${result.traceHash.slice(0, SHORT_HASH)}`;
+  const course = useStore(workspace.course);
+  const lesson = index === 0 ? lessonAt(course, file) : undefined;
+  const next = lessonAfter(course, file);
   const [isCopied, setCopied] = useState(false);
   const share = async () => {
     await copy(await linkTo(file, files.value, index));
@@ -25,19 +31,24 @@ export function RunHeader({ workspace, run }: RunHeaderProps) {
   };
   return (
     <Title
-      embedded={embedded}
+      workspace={workspace}
       badge={<Badge result={result} />}
-      name={result.name}
-      place={`${file}:${result.line} · seed ${seed}${trace}`}
+      name={lesson?.[language.value].title ?? result.name}
+      place={`${file}:${result.line} · ${t('seed {seed}', { seed })}${trace}`}
     >
       {canShare(embedded) && (
-        <button type="button" onClick={share} title="A link that carries the scenario">
-          {isCopied ? 'Copied' : 'Copy link'}
+        <button type="button" onClick={share} title={t('A link that carries the scenario')}>
+          {t(isCopied ? 'Copied' : 'Copy link')}
         </button>
       )}
       <a class="button" href={toFragment({ screen: 'lab', file, index, seed })}>
-        Continue by hand
+        {t('Continue by hand')}
       </a>
+      {next && (
+        <a class="button" href={linkOf(next)}>
+          {t('Next lesson')}
+        </a>
+      )}
     </Title>
   );
 }

@@ -2,9 +2,13 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import { type Address, toFragment } from '../address.ts';
+import { addressOf, lessonAt } from '../course/lessons.ts';
+import { keepWork } from '../lab/kept-work.ts';
+import { language } from '../language/language.ts';
 import { DeadEnd } from '../parts/dead-end.tsx';
+import { useStore } from '../parts/hooks.ts';
 import { Progress } from '../parts/progress.tsx';
-import { useStore } from '../store.ts';
+import { Title } from '../parts/title.tsx';
 import type { Workspace } from '../workspace.ts';
 import { RunView } from './run-view.tsx';
 
@@ -17,19 +21,28 @@ export function RunScreen({ workspace, address }: RunScreenProps) {
   const { file, index, seed } = address;
   useStore(workspace.runs);
   const files = useStore(workspace.files);
+  const lesson = lessonAt(useStore(workspace.course), file);
   const run = workspace.runAt({ file, index }, seed);
-  const [problem, setProblem] = useState<string>();
+  const [error, setError] = useState<Error>();
   useEffect(() => {
-    setProblem(undefined);
+    setError(undefined);
     const play = async () => {
       const { isCluster, exercise } = await workspace.infoOf({ file, index });
       if (isCluster || exercise) location.replace(toFragment({ ...address, screen: 'lab' }));
       else await workspace.play({ file, index }, seed);
     };
-    if (!run?.chart) play().catch((error: Error) => setProblem(error.message));
+    if (!run?.chart) play().catch(setError);
+    else if (lesson) keepWork(addressOf(lesson), { isDone: true });
   }, [file, index, seed, files, run?.chart === undefined]);
-  if (problem !== undefined) return <DeadEnd workspace={workspace} why={problem} />;
-  if (!run?.chart) return <Progress workspace={workspace} />;
+  if (error) return <DeadEnd workspace={workspace} error={error} />;
+  if (!run?.chart) {
+    return (
+      <main>
+        <Title workspace={workspace} name={lesson?.[language.value].title ?? file} />
+        <Progress workspace={workspace} />
+      </main>
+    );
+  }
   return (
     <RunView key={run.result.traceHash} workspace={workspace} run={{ ...run, chart: run.chart }} />
   );

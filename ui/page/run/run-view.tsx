@@ -5,17 +5,20 @@ import { duration } from '../../../core/report/units.ts';
 import type { EventQuery, Period } from '../../../core/scenario/chart.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
 import { toFragment } from '../address.ts';
-import { Chart } from '../chart/chart.tsx';
 import type { Pick } from '../chart/picking.ts';
 import type { Flag } from '../chart/scene.ts';
 import { stepBars } from '../chart/steps.ts';
-import { InspectRun } from '../inspect/inspect-run.tsx';
+import { lessonAt } from '../course/lessons.ts';
+import { language, t, told } from '../language/language.ts';
+import { Divider } from '../parts/divider.tsx';
 import { Marked } from '../parts/marked.tsx';
-import { Tabs } from '../parts/tabs.tsx';
-import { StillTerminals } from '../terminals/still.tsx';
+import { Stage, VIEWS } from '../picture/stage.tsx';
+import { storyOf } from '../picture/story.ts';
+import { StoryList } from '../picture/story-list.tsx';
 import type { ChartedRun, Workspace } from '../workspace.ts';
-import { CauseList } from './cause-list.tsx';
+import { ChosenCauses } from './cause-list.tsx';
 import { FailurePanel } from './failure-panel.tsx';
+import { MomentTabs } from './moment-tabs.tsx';
 import { lastChange, lookAhead, mayHoldLater, type Outlook } from './outlook.ts';
 import { OutlookNote } from './outlook-note.tsx';
 import { RunHeader } from './run-header.tsx';
@@ -34,10 +37,12 @@ export function RunView({ workspace, run }: RunViewProps) {
   const [chosen, setChosen] = useState<readonly CauseLink[]>();
   const [outlook, setOutlook] = useState<Outlook>();
   const [isLater, setLater] = useState(false);
+  // The causes of a failure are drawn on the chart.
+  const view = useState<number>(failure ? VIEWS.chart : VIEWS.picture);
   const [look, setLook] = useState<Period>();
   const [problem, setProblem] = useState<string>();
   const tell = ({ message }: Error) =>
-    setProblem(`The run cannot be played again here: ${message}`);
+    setProblem(t('The run cannot be played again here: {why}', { why: told(message) }));
 
   const [isLooking, setLooking] = useState(() => mayHoldLater(run));
   useEffect(() => {
@@ -54,6 +59,8 @@ export function RunView({ workspace, run }: RunViewProps) {
 
   const shown = isLater && outlook?.run.chart ? { ...outlook.run, chart: outlook.run.chart } : run;
   const steps = useMemo(() => stepBars(shown.result.steps), [shown.result]);
+  const story = useMemo(() => storyOf(shown.chart), [shown.chart]);
+  const lesson = lessonAt(workspace.course.value, run.file);
   const readEvents = useMemo(
     () =>
       shown.played === undefined
@@ -79,9 +86,14 @@ export function RunView({ workspace, run }: RunViewProps) {
       <StepList
         steps={shown.result.steps}
         momentMs={momentMs}
+        names={language.value === 'zh' ? lesson?.steps : undefined}
         onStep={({ startMs, endMs }) => goTo(endMs, startMs)}
       />
-      <Chart
+      <Divider name="steps" edge="right" area="steps" />
+      <Stage
+        view={view}
+        story={story}
+        fromMs={run.result.steps.find(({ setup }) => !setup)?.startMs ?? 0}
         chart={shown.chart}
         steps={steps}
         momentMs={momentMs}
@@ -93,44 +105,23 @@ export function RunView({ workspace, run }: RunViewProps) {
         onMoment={setMoment}
         onPick={pick}
       />
+      <Divider name="stage" edge="bottom" area="stage" />
       <div class="below">
-        <Tabs
-          label="At this moment"
-          tabs={[
-            {
-              title: 'Terminals',
-              content: () => <StillTerminals chart={shown.chart} momentMs={momentMs} />,
-            },
-            {
-              title: 'Inspect',
-              content: () => (
-                <InspectRun
-                  workspace={workspace}
-                  run={run}
-                  hosts={run.chart.hosts.map(({ name }) => name)}
-                  momentMs={momentMs}
-                />
-              ),
-            },
-          ]}
+        <MomentTabs
+          workspace={workspace}
+          run={shown}
+          longerMs={shown === run ? 0 : outlook!.longerMs}
+          momentMs={momentMs}
         />
       </div>
-      <aside class="why" aria-label="Why">
+      <aside class="why" aria-label={t('Why')}>
         {problem && (
           <p class="note">
             <Marked text={problem} />
           </p>
         )}
         {chosen && (
-          <section class="chosen" aria-live="polite">
-            <h2>
-              Why?{' '}
-              <button type="button" aria-label="Close" onClick={() => setChosen(undefined)}>
-                ×
-              </button>
-            </h2>
-            <CauseList links={chosen} onMoment={goTo} />
-          </section>
+          <ChosenCauses links={chosen} onMoment={goTo} onClose={() => setChosen(undefined)} />
         )}
         {failure && (isLooking || outlook) && (
           <OutlookNote
@@ -146,9 +137,9 @@ export function RunView({ workspace, run }: RunViewProps) {
               class="button"
               href={toFragment({ ...placeOf(run), screen: 'lab', before: failure.step })}
             >
-              Take over here
+              {t('Take over here')}
             </a>{' '}
-            <small>before line {failure.at.line}</small>
+            <small>{t('before line {line}', { line: failure.at.line })}</small>
           </p>
         )}
         {failure ? (
@@ -158,9 +149,13 @@ export function RunView({ workspace, run }: RunViewProps) {
             onMoment={goTo}
           />
         ) : (
-          <Summary result={run.result} />
+          <>
+            <StoryList story={story} momentMs={momentMs} onMoment={goTo} />
+            <Summary result={run.result} />
+          </>
         )}
       </aside>
+      <Divider name="why" edge="left" area="why" />
     </main>
   );
 }
@@ -170,9 +165,9 @@ function placeOf({ file, index, seed }: ChartedRun) {
 }
 
 function flagsOf(deadlineMs: number, { heldMs }: Outlook): Flag[] {
-  const deadline: Flag = { timeMs: deadlineMs, label: 'deadline', kind: 'bad' };
+  const deadline: Flag = { timeMs: deadlineMs, label: t('deadline'), kind: 'bad' };
   if (heldMs === undefined) return [deadline];
-  const label = `holds here, ${duration(heldMs - deadlineMs)} too late`;
+  const label = t('holds here, {late} too late', { late: duration(heldMs - deadlineMs) });
   return [deadline, { timeMs: heldMs, label, kind: 'good' }];
 }
 

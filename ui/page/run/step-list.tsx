@@ -3,38 +3,54 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { duration } from '../../../core/report/units.ts';
 import type { StepResult } from '../../../core/scenario/result.ts';
+import { t, told } from '../language/language.ts';
 
 interface StepListProps {
   readonly steps: readonly StepResult[];
   readonly momentMs: number;
+  /** The name of a step -> what is shown for it. */
+  readonly names?: Readonly<Record<string, string>> | undefined;
   onStep(step: StepResult): void;
 }
 
-export function StepList({ steps, momentMs, onStep }: StepListProps) {
+export function StepList({ steps, ...more }: StepListProps) {
   const setup = steps.filter((step) => step.setup);
   const own = steps.filter((step) => !step.setup).toSorted(byPath);
   const last = setup.at(-1);
   return (
-    <nav class="steps" aria-label="Steps">
+    <nav class="steps" aria-label={t('Steps')}>
       {last && (
         <details>
           <summary>
-            start: {setup.length} steps, {duration(last.endMs)}
+            {t('start: {count} steps, {time}', { count: setup.length, time: duration(last.endMs) })}
           </summary>
-          <Steps steps={setup.toSorted(byPath)} momentMs={momentMs} onStep={onStep} />
+          <Steps steps={setup.toSorted(byPath)} {...more} />
         </details>
       )}
-      <Steps steps={own} momentMs={momentMs} onStep={onStep} />
+      <Steps steps={own} {...more} />
     </nav>
   );
 }
 
-function Steps({ steps, momentMs, onStep }: StepListProps) {
-  const leaf = steps.findLast(({ startMs, verb }) => verb !== 'steps' && startMs <= momentMs);
+/** The last one that has begun by then. */
+export function stepAt(steps: readonly StepResult[], timeMs: number): StepResult | undefined {
+  return steps.findLast(({ startMs, verb }) => verb !== 'steps' && startMs <= timeMs);
+}
+
+function Steps({ steps, momentMs, names = {}, onStep }: StepListProps) {
+  const leaf = stepAt(steps, momentMs);
+  const nameOf = ({ name }: StepResult) =>
+    name && Object.hasOwn(names, name) ? names[name] : name;
   return (
     <ol>
       {steps.map((step) => (
-        <Step key={step.path} step={step} isCurrent={step === leaf} onStep={onStep} />
+        <Step
+          key={step.path}
+          step={step}
+          name={nameOf(step)}
+          isCurrent={step === leaf}
+          onStep={onStep}
+        />
       ))}
     </ol>
   );
@@ -42,12 +58,13 @@ function Steps({ steps, momentMs, onStep }: StepListProps) {
 
 interface StepProps {
   readonly step: StepResult;
+  readonly name: string | undefined;
   readonly isCurrent: boolean;
   onStep(step: StepResult): void;
 }
 
-function Step({ step, isCurrent, onStep }: StepProps) {
-  const { verb, name, passed, skipped, startMs, depth } = step;
+function Step({ step, name, isCurrent, onStep }: StepProps) {
+  const { verb, passed, skipped, startMs, depth } = step;
   const item = useRef<HTMLLIElement>(null);
   useLayoutEffect(() => {
     // Only inside the list: on a narrow page, which scrolls as a whole, the reader would be moved.
@@ -68,10 +85,11 @@ function Step({ step, isCurrent, onStep }: StepProps) {
       >
         <time>{(startMs / 1_000).toFixed(1)}</time>
         <span>
-          {mark && <strong>{mark} </strong>}
+          {mark && <strong>{t(mark)} </strong>}
           {name ?? (
             <>
-              <i>{title === undefined ? '' : verb}</i> {title ?? step.title}
+              <i>{title === undefined ? '' : told(verb)}</i>{' '}
+              {verb === 'fault' ? told(title ?? '') : (title ?? step.title)}
             </>
           )}
         </span>

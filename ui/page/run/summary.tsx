@@ -3,6 +3,7 @@
 import { caveatText } from '../../../core/report/outcome.ts';
 import { duration } from '../../../core/report/units.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { t, told } from '../language/language.ts';
 
 export function Summary({ result }: { result: ScenarioResult }) {
   const { measures, workloads, takeovers = [], skipped, brokeAsTold } = result;
@@ -13,24 +14,31 @@ export function Summary({ result }: { result: ScenarioResult }) {
     ),
   ].filter(([, { value }]) => value !== 0);
   return (
-    <section class="summary" aria-label="Result">
-      <h2>{skipped === undefined ? 'Everything held' : 'Skipped'}</h2>
+    <section class="summary" aria-label={t('Result')}>
+      <h2>{t(skipped === undefined ? 'Everything held' : 'Skipped')}</h2>
       {skipped && <p>{skipped}</p>}
-      {brokeAsTold && <p>It failed as the scenario requires: {brokeAsTold.message}.</p>}
+      {brokeAsTold && (
+        <p>{t('It failed as the scenario requires: {why}.', { why: told(brokeAsTold.message) })}</p>
+      )}
       {result.caveats?.map((caveat) => (
         <p key={caveat.name}>
-          <strong>Note:</strong> {caveatText(caveat)}
+          <strong>{t('Note:')}</strong> {caveatText(caveat)}
         </p>
       ))}
-      {takeovers.length > 0 && <h3>Takeovers</h3>}
+      {takeovers.length > 0 && <h3>{t('Takeovers')}</h3>}
       <ul class="plain">
         {takeovers.map(({ of, before, after, fromMs, toMs }) => (
           <li key={`${of} ${fromMs}`}>
-            {of}: {before} to {after}, {duration(toMs - fromMs)} without one
+            {t('{of}: {before} to {after}, {time} without one', {
+              of,
+              before,
+              after,
+              time: duration(toMs - fromMs),
+            })}
           </li>
         ))}
       </ul>
-      {measured.length > 0 && <h3>Measures</h3>}
+      {measured.length > 0 && <h3>{t('Measures')}</h3>}
       <dl class="facts">
         {measured.map(([name, { text }]) => (
           <>

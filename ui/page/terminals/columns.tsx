@@ -1,64 +1,77 @@
-/** Terminals side by side: as many as fit, and a row of buttons to choose others. */
+/** Terminals side by side: as many as fit with 80 columns each, and buttons to choose others. */
 
-import type { ComponentChildren } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { type ComponentChildren, Fragment } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { t } from '../language/language.ts';
+import { Divider } from '../parts/divider.tsx';
 import { useSize } from '../parts/hooks.ts';
 
 export interface Column {
   readonly key: string;
   readonly title: string;
   /** Beside the title: the states of the roles. */
-  readonly remark?: string;
+  readonly remark?: string | undefined;
   readonly content: () => ComponentChildren;
 }
 
 interface ColumnsProps {
   readonly columns: readonly Column[];
-  /** The key of a column that must be visible. */
-  readonly wanted?: string | undefined;
+  /** The key of a column that is made visible, whenever it changes. */
+  readonly wanted: string | undefined;
   onWanted?(key: string): void;
 }
 
-const LEAST_WIDTH = 300;
+/** 80 letters of 7.3 pixels, the padding, and a scroll bar. */
+const LEAST_WIDTH = 616;
 
 export function Columns({ columns, wanted, onWanted }: ColumnsProps) {
   const frame = useRef<HTMLDivElement>(null);
   const { width } = useSize(frame);
-  const [own, setOwn] = useState<string>();
+  const [chosenKey, setChosen] = useState(wanted);
+  useLayoutEffect(() => setChosen(wanted), [wanted]);
   const room = Math.max(1, Math.min(columns.length, Math.floor(width / LEAST_WIDTH)));
-  const chosen = Math.max(
-    0,
-    columns.findIndex(({ key }) => key === (wanted ?? own)),
-  );
-  const first = Math.max(0, Math.min(chosen, columns.length - room));
-  const shown = columns.slice(first, first + room);
+  const chosen = columns.findIndex(({ key }) => key === chosenKey);
+  // The visible ones move only as far as they must.
+  const first = useRef(0);
+  const nearest = Math.min(Math.max(first.current, chosen - room + 1), chosen);
+  first.current = Math.max(0, Math.min(nearest, columns.length - room));
+  const shown = columns.slice(first.current, first.current + room);
+  const sizeOf = (at: number) => `column-${at + 1}-of-${room}`;
+  const sizes = shown.map((_, at) => `minmax(0, var(--${sizeOf(at)}, 1fr))`);
   return (
     <div class="columns" ref={frame}>
       {room < columns.length && (
-        <div class="column-choice" role="toolbar" aria-label="Terminals">
-          {columns.map(({ key, title }) => (
+        <div class="column-choice" role="toolbar" aria-label={t('Terminals')}>
+          {columns.map(({ key, title, remark }) => (
             <button
               key={key}
               type="button"
               aria-pressed={shown.some((one) => one.key === key)}
               onClick={() => {
-                setOwn(key);
+                setChosen(key);
                 onWanted?.(key);
               }}
             >
-              {title}
+              {title} <small>{remark}</small>
             </button>
           ))}
         </div>
       )}
-      <div class="column-row">
-        {shown.map(({ key, title, remark, content }) => (
-          <section key={key} class="column" aria-label={title}>
-            <h3>
-              {title} <small>{remark}</small>
-            </h3>
-            {content()}
-          </section>
+      <div class="column-row" style={{ gridTemplateColumns: sizes.join(' ') }}>
+        {shown.map(({ key, title, remark, content }, at) => (
+          <Fragment key={key}>
+            <section class="column" style={{ gridArea: `1 / ${at + 1}` }} aria-label={title}>
+              {(room > 1 || columns.length === 1) && (
+                <h3>
+                  {title} <small>{remark}</small>
+                </h3>
+              )}
+              {content()}
+            </section>
+            {at < room - 1 && (
+              <Divider key={sizeOf(at)} name={sizeOf(at)} edge="right" area={`1 / ${at + 1}`} />
+            )}
+          </Fragment>
         ))}
       </div>
     </div>

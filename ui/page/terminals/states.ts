@@ -1,15 +1,14 @@
 /** The states of a host in a few words: `leader · active`, `no power`. */
 
 import type { RunChart } from '../../../core/scenario/chart.ts';
+import { periodAt } from '../chart/periods.ts';
+import { t, told } from '../language/language.ts';
 
-export function statesAt({ hosts }: RunChart, name: string, timeMs: number): string {
+export function statesAt({ hosts, endMs }: RunChart, name: string, timeMs: number): string {
   const host = hosts.find((one) => one.name === name);
-  const covers = ({ fromMs, toMs }: { fromMs: number; toMs: number }) =>
-    fromMs <= timeMs && timeMs <= toMs;
   if (!host) return '';
-  if (host.dark.some(covers)) return 'no power';
-  const spans = host.bands.map(({ spans }) => spans.findLast(covers));
-  return [...new Set(spans.flatMap((span) => (span?.standing === 'leads' ? span.state : [])))].join(
-    ' · ',
-  );
+  if (periodAt(host.dark, timeMs, endMs)) return t('no power');
+  const spans = host.bands.map(({ spans }) => periodAt(spans, timeMs, endMs));
+  const states = spans.flatMap((span) => (span?.standing === 'leads' ? told(span.state) : []));
+  return [...new Set(states)].join(' · ');
 }

@@ -3,6 +3,8 @@
 import { useMemo } from 'preact/hooks';
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { ScreenPart } from '../../../core/scenario/result.ts';
+import { firstWhere } from '../chart/search.ts';
+import { t } from '../language/language.ts';
 import { Columns } from './columns.tsx';
 import { type Recorded, recordedTerminals, screenAt } from './screens.ts';
 
@@ -20,13 +22,15 @@ export function StillTerminals({ chart, momentMs }: StillTerminalsProps) {
       ),
     [chart],
   );
-  if (terminals.length === 0) return <p class="empty">Nothing was typed in this run.</p>;
+  if (terminals.length === 0) return <p class="empty">{t('Nothing was typed in this run.')}</p>;
   const columns = terminals.map((recorded) => ({
     key: `${recorded.host} ${recorded.terminal}`,
     title: recorded.terminal === 'main' ? recorded.host : `${recorded.host} ${recorded.terminal}`,
     content: () => <StillTerminal recorded={recorded} momentMs={momentMs} />,
   }));
-  return <Columns columns={columns} />;
+  const { screens } = chart;
+  const last = screens[firstWhere(screens.length, (at) => screens[at]!.timeMs > momentMs) - 1];
+  return <Columns columns={columns} wanted={last && `${last.host} ${last.terminal}`} />;
 }
 
 function StillTerminal({ recorded, momentMs }: { recorded: Recorded; momentMs: number }) {
@@ -35,7 +39,7 @@ function StillTerminal({ recorded, momentMs }: { recorded: Recorded; momentMs: n
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls is reached with the keyboard
     <div class="still-terminal" tabIndex={0}>
       <pre>
-        {isCut && <i>(earlier output is left out){'\n'}</i>}
+        {isCut && <i>{`${t('(earlier output is left out)')}\n`}</i>}
         {parts.map((part, at) => (
           <Part key={at} part={part} />
         ))}

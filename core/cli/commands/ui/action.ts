@@ -70,7 +70,7 @@ async function serve(
   const read = async () => {
     found = await folder.read();
     follow();
-    server.tell({ files: found.files, problems: found.problems });
+    server.tell({ files: found.files, problems: found.problems, course: found.course });
   };
   const watched = new WatchedFiles([folder.target], () => {
     reading = reading.then(read);

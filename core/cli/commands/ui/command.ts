@@ -20,7 +20,7 @@ export const addUi: AddCommand = (program, context) => {
   return program
     .command('ui')
     .description('show and play scenarios in the browser')
-    .argument('[file]', 'a scenario, a cluster, or a folder with them', '.')
+    .argument('[file]', 'a scenario, a cluster, a course, or a folder with them', '.')
     .option('--port <port>', 'the port of the page (default: a free port)', readPort)
     .option('--open', 'open the page in your browser')
     .addOption(

@@ -7,10 +7,13 @@ import { realpathSync, statSync } from 'node:fs';
 import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { shownFrom } from '../../../plugin/paths.ts';
-import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
+import type { Course } from '../../../report/web/embedded.ts';
+import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
+import { loadCourse } from '../../course/load-course.ts';
 
 export interface PageFiles {
   readonly loaded: LoadedFiles;
+  readonly course: Course | undefined;
   /** Name -> text. */
   readonly files: Readonly<Record<string, string>>;
   /** Why files are missing: one sentence each. */
@@ -38,16 +41,31 @@ export class PageFolder {
 
   /** `texts`: used instead of these files. */
   async read(texts?: ReadonlyMap<string, string>): Promise<PageFiles> {
-    const loaded = await loadScenarios([resolve(this.target)], { cwd: this.folder, texts });
+    const found = await loadCourse([resolve(this.target)], { cwd: this.folder, texts });
+    const { loaded, course, courseFiles } = found;
     const files: Record<string, string> = {};
     const problems: string[] = [];
     for (const [name, text] of loaded.sources) {
+      if (courseFiles.includes(name)) continue;
       if (this.holds(name)) files[name] = text;
       else problems.push(`${name} is not shown, because it is outside of ${this.folder} or hidden`);
     }
+    for (const { message, at } of loaded.problems) {
+      if (courseFiles.includes(at.file))
+        problems.push(`${at.file}:${at.line}:${at.column}: ${message}`);
+    }
     const { folder, target } = this;
-    const opened = this.isFile ? shownFrom(folder, resolve(target)) : undefined;
-    return { loaded, files, problems, folder, opened, targetName: basename(resolve(target)) };
+    const opened =
+      this.isFile && courseFiles.length === 0 ? shownFrom(folder, resolve(target)) : undefined;
+    return {
+      loaded,
+      course,
+      files,
+      problems,
+      folder,
+      opened,
+      targetName: basename(resolve(target)),
+    };
   }
 
   private holds(name: string): boolean {

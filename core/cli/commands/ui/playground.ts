@@ -13,17 +13,20 @@ type PlaygroundOptions = Pick<Embedded, 'mode' | 'live' | 'links'> & {
 };
 
 export function playground(
-  { loaded, files, opened, folder, targetName }: PageFiles,
+  { loaded, course, files, opened, folder, targetName }: PageFiles,
   { title, ...more }: PlaygroundOptions,
 ): WebPage {
   const { scenarios, clusters, registries } = loaded;
   const only = opened === undefined && clusters.length !== 1 ? undefined : clusters[0];
   const own = opened === undefined ? only : (scenarios[0] ?? only);
-  const heading = title ?? own?.name ?? targetName;
-  const items = scenarios.map(({ name, file }) => element('li', {}, `${name} (${file})`));
+  const heading = title ?? course?.en.title ?? own?.name ?? targetName;
+  // The names of exercises say what is broken.
+  const items = scenarios.map(({ name, file, exercise }) =>
+    element('li', {}, exercise ? exercise.task : `${name} (${file})`),
+  );
   return {
     embedded: {
-      ...{ title: heading, files, runs: [], ...more },
+      ...{ title: heading, files, course, runs: [], ...more },
       open: opened === undefined ? undefined : { file: opened, index: 0 },
     },
     // Readers of the local page may change what its cluster loads.

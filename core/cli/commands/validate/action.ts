@@ -1,6 +1,6 @@
 /** Implements `quorate validate`: reads and checks files and calls the reporters. */
 
-import { loadScenarios } from '../../../scenario/load-scenarios.ts';
+import { loadCourse } from '../../course/load-course.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { fileReader } from '../../output/outputs.ts';
 import { finish, openReporters } from '../../output/reporters.ts';
@@ -15,13 +15,8 @@ export async function validateCommand(
   version: string,
 ): Promise<number> {
   const begun = performance.now();
-  const { scenarios, clusters, stepsFiles, problems, warnings, sources } = await loadScenarios(
-    paths,
-    {
-      params: flags.param ?? {},
-      checkSteps: true,
-    },
-  );
+  const { loaded } = await loadCourse(paths, { params: flags.param ?? {}, checkSteps: true });
+  const { scenarios, clusters, stepsFiles, problems, warnings, sources } = loaded;
   const reporter = await openReporters({
     choices: flags.reporter,
     colour: flags.color,

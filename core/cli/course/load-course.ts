@@ -1,0 +1,144 @@
+/**
+ * Loads what a command line names, where a path can also be a course file or a folder with a
+ * `course.yaml`. A course file stands for the files of its lessons.
+ */
+
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { didYouMean } from '../../plugin/names.ts';
+import { slashed } from '../../plugin/paths.ts';
+import { type Reporter, report } from '../../plugin/problem.ts';
+import type { Problem, ScalarNode } from '../../plugin/source.ts';
+import type { Course, CourseLesson, Worded } from '../../report/web/embedded.ts';
+import { DISK } from '../../scenario/load/disk-files.ts';
+import { readYaml } from '../../scenario/load/read-yaml.ts';
+import { Sources } from '../../scenario/load/sources.ts';
+import {
+  type LoadedFiles,
+  type LoadOptions,
+  loadScenarios,
+} from '../../scenario/load-scenarios.ts';
+import type { Step } from '../../scenario/model.ts';
+import { readCourse, type Written, type WrittenLesson } from './read-course.ts';
+
+export interface LoadedCourse {
+  /** With the texts and problems of the course files. */
+  readonly loaded: LoadedFiles;
+  /** The first one, without the lessons that cannot be opened. */
+  readonly course: Course | undefined;
+  readonly courseFiles: readonly string[];
+}
+
+export async function loadCourse(
+  paths: readonly string[],
+  options: LoadOptions,
+): Promise<LoadedCourse> {
+  const sources = new Sources(DISK, options.cwd ?? process.cwd());
+  const given = paths.length === 0 ? ['.'] : paths;
+  const texts = new Map(given.flatMap((path) => courseAt(path, sources)));
+  const courseFiles = [...texts.keys()];
+  if (texts.size === 0) {
+    return { loaded: await loadScenarios(paths, options), course: undefined, courseFiles };
+  }
+  const problems: Problem[] = [];
+  const to: Reporter = { problem: (one) => problems.push(one) };
+  const courses = [...texts].flatMap(([name, text]) => {
+    const read = readYaml(name, text);
+    problems.push(...read.problems);
+    return (read.root && readCourse(read.root, to)) ?? [];
+  });
+  const lessons = courses.flatMap(({ chapters }) => chapters.flatMap((one) => one.lessons));
+  const files = new Map(lessons.map((lesson) => [lesson, fileOf(lesson.file, sources, to)]));
+  const wanted = [
+    ...given.filter((path) => !texts.has(sources.nameOf(path))),
+    ...[...files.values()].filter((file) => file !== undefined),
+  ];
+  // Without a path, the loader would take the current folder.
+  const loaded = await loadScenarios(wanted, { ...options, stopped: () => wanted.length === 0 });
+  const [course] = courses.map(({ chapters, ...written }) => ({
+    ...worded(written),
+    chapters: chapters.map((chapter) => ({
+      ...worded(chapter),
+      lessons: chapter.lessons.flatMap((one) => lessonOf(one, files.get(one), loaded, to) ?? []),
+    })),
+  }));
+  problems.sort(({ at: a }, { at: b }) => a.line - b.line || a.column - b.column);
+  const others = wanted.length === 0 && problems.length > 0 ? [] : loaded.problems;
+  const all = {
+    sources: new Map([...loaded.sources, ...texts]),
+    problems: [...problems, ...others],
+  };
+  return { loaded: { ...loaded, ...all }, course, courseFiles };
+}
+
+/** The name and text of the course that a path means, if any. */
+function courseAt(path: string, sources: Sources): [string, string][] {
+  const isFolder = DISK.kindOf(resolve(sources.cwd, path)) === 'folder';
+  const name = sources.nameOf(isFolder ? join(path, 'course.yaml') : path);
+  const read = sources.read(name);
+  if (!read || !('text' in read)) return [];
+  const has = (keys: string) => new RegExp(`^["']?(${keys})["']?\\s*:`, 'm').test(read.text);
+  if (has('timeline|hosts|cluster|extends|steps')) return [];
+  // In a folder, a file of this name can belong to another tool.
+  const isCourse = has('chapters') || (!isFolder && basename(name) === 'course.yaml');
+  return isCourse ? [[name, read.text]] : [];
+}
+
+function fileOf({ text, at }: ScalarNode, sources: Sources, to: Reporter): string | undefined {
+  const name = sources.beside(at.file, slashed(text));
+  const path = resolve(sources.cwd, name);
+  if (DISK.kindOf(path) === 'file') return name;
+  const home = sources.folderOf(at.file);
+  const near = DISK.kindOf(dirname(path)) === 'folder' ? dirname(path) : home;
+  const others = DISK.below(near).filter((one) => /\.ya?ml$/.test(one));
+  const names = others.map((one) => slashed(relative(home, one)));
+  return report(to, 'course/no-such-lesson', { path: text }, at, didYouMean(text, names));
+}
+
+/** Undefined for a file with problems of its own, which the loader reports. */
+function lessonOf(
+  written: WrittenLesson,
+  file: string | undefined,
+  { scenarios, clusters }: LoadedFiles,
+  to: Reporter,
+): CourseLesson | undefined {
+  const scenario = scenarios.find((one) => one.file === file);
+  const model = scenario ?? clusters.find((one) => one.file === file);
+  if (!model) return undefined;
+  const { exercise, timeline = [] } = scenario ?? {};
+  const known = namesIn(timeline);
+  for (const { key, keyAt } of written.steps) {
+    if (known.includes(key)) continue;
+    report(
+      to,
+      'course/no-such-step',
+      { name: key, file: model.file },
+      keyAt,
+      didYouMean(key, known),
+    );
+  }
+  return {
+    // The name of an exercise says what is broken.
+    ...worded(written, exercise?.task ?? model.name, exercise?.zh?.task),
+    file: model.file,
+    kind: exercise ? 'exercise' : scenario ? 'scenario' : 'cluster',
+    level: written.level,
+    message: exercise?.message?.split('\n')[0],
+    steps: Object.fromEntries(
+      written.steps.map(({ key, value }) => [key, (value as ScalarNode).text]),
+    ),
+  };
+}
+
+function worded({ en, zh }: Written, title = '', inChinese?: string): Worded {
+  return {
+    en: { title: en.title ?? title, about: en.about },
+    zh: { title: zh.title ?? en.title ?? inChinese ?? title, about: zh.about ?? en.about },
+  };
+}
+
+function namesIn(steps: readonly Step[]): string[] {
+  return steps.flatMap((step) => [
+    ...(step.name === undefined ? [] : [step.name]),
+    ...('steps' in step ? namesIn(step.steps) : []),
+  ]);
+}

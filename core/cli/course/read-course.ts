@@ -1,0 +1,87 @@
+/** Reads a course file: chapters with their lessons in order, and their texts in two languages. */
+
+import { kindOf, type Reporter, report } from '../../plugin/problem.ts';
+import type { MapEntry, MapNode, ScalarNode, SourceNode } from '../../plugin/source.ts';
+import { type CourseLesson, LEVELS, type Wording } from '../../report/web/embedded.ts';
+import { checkKeys, entryOf, listedIn, mapOf } from '../../scenario/check/shape.ts';
+
+/** As written: a lesson takes missing texts from its file. */
+export interface Written {
+  readonly en: Partial<Wording>;
+  readonly zh: Partial<Wording>;
+}
+
+export interface WrittenLesson extends Written {
+  readonly file: ScalarNode;
+  readonly level: CourseLesson['level'];
+  readonly steps: readonly MapEntry[];
+}
+
+export interface WrittenCourse extends Written {
+  readonly chapters: readonly (Written & { readonly lessons: readonly WrittenLesson[] })[];
+}
+
+const WORDING = ['title', 'about'];
+
+export function readCourse(root: SourceNode, to: Reporter): WrittenCourse | undefined {
+  const map = mapOf(root, 'a course', to, 'a map with `title` and `chapters`');
+  if (!map) return undefined;
+  checkKeys(map, [...WORDING, 'zh', 'chapters'], 'a course', to);
+  needed(map, 'title', 'a course', 'Distributed systems', to);
+  const listed = needed(map, 'chapters', 'a course', '[{ title: HDFS, lessons: [lab.yaml] }]', to);
+  const chapters = (listed ? listedIn(listed) : []).flatMap((node) => {
+    const chapter = mapOf(node, 'a chapter', to, 'a map with `title` and `lessons`');
+    if (!chapter) return [];
+    checkKeys(chapter, [...WORDING, 'zh', ...LEVELS], 'a chapter', to);
+    needed(chapter, 'title', 'a chapter', 'HDFS', to);
+    const lessons = LEVELS.flatMap((level) => {
+      const list = entryOf(chapter, level)?.value;
+      return (list ? listedIn(list) : []).flatMap((one) => readLesson(one, level, to) ?? []);
+    });
+    return [{ ...readWritten(chapter, [], to), lessons }];
+  });
+  return { ...readWritten(map, [], to), chapters };
+}
+
+function readLesson(
+  node: SourceNode,
+  level: WrittenLesson['level'],
+  to: Reporter,
+): WrittenLesson | undefined {
+  if (node.kind === 'scalar') return { file: node, level, en: {}, zh: {}, steps: [] };
+  const map = mapOf(node, 'a lesson', to, 'a path, or a map with `file`');
+  if (!map) return undefined;
+  checkKeys(map, ['file', ...WORDING, 'zh'], 'a lesson', to);
+  const file = scalarOf(needed(map, 'file', 'a lesson', 'lab.yaml', to), 'file', to);
+  const written = readWritten(map, ['steps'], to);
+  const zh = entryOf(map, 'zh')?.value;
+  const named = zh?.kind === 'map' ? entryOf(zh, 'steps')?.value : undefined;
+  const entries = (named && mapOf(named, '`steps`', to))?.entries ?? [];
+  const steps = entries.filter(({ key, value }) => scalarOf(value, key, to));
+  return file && { ...written, file, level, steps };
+}
+
+function readWritten(map: MapNode, moreInChinese: readonly string[], to: Reporter): Written {
+  const node = entryOf(map, 'zh')?.value;
+  const zh = node && mapOf(node, '`zh`', to, 'a map with `title` and `about`');
+  if (zh) checkKeys(zh, [...WORDING, ...moreInChinese], '`zh`', to);
+  const wordingOf = (from: MapNode) =>
+    Object.fromEntries(
+      WORDING.flatMap((key) => {
+        const text = scalarOf(entryOf(from, key)?.value, key, to)?.text.trim();
+        return text ? [[key, text]] : [];
+      }),
+    );
+  return { en: wordingOf(map), zh: zh ? wordingOf(zh) : {} };
+}
+
+function needed(map: MapNode, key: string, where: string, example: string, to: Reporter) {
+  const node = entryOf(map, key)?.value;
+  return node ?? report(to, 'language/missing-key', { where, key, example }, map.at);
+}
+
+function scalarOf(node: SourceNode | undefined, key: string, to: Reporter) {
+  if (node === undefined || node.kind === 'scalar') return node;
+  const parameters = { what: `\`${key}\``, wanted: 'a string', got: kindOf(node) };
+  return report(to, 'language/wrong-shape', parameters, node.at);
+}

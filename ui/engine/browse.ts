@@ -1,0 +1,52 @@
+/** Loads a web page of a simulated daemon with `curl`, and follows redirects as a browser does. */
+
+import type { HostPlan } from '../../core/plugin/define.ts';
+import type { CommandResult } from '../../core/scenario/result.ts';
+import type { Place } from '../../core/scenario/run/live/visitor.ts';
+import type { WebAnswer } from './protocol.ts';
+
+type Type = (host: string, line: string) => Promise<CommandResult | undefined>;
+
+const MOST_REDIRECTS = 8;
+const PATIENCE_SECONDS = 10;
+const REFRESH = /<meta http-equiv="?refresh"? content="0; *url=([^"]+)"/i;
+
+export async function browse(
+  address: string,
+  hosts: readonly HostPlan[],
+  { dark, timeMs }: Place,
+  type: Type,
+): Promise<WebAnswer> {
+  let url = urlOf(/^[a-z]+:\/\//i.test(address.trim()) ? address : `http://${address.trim()}`);
+  for (let redirects = 0; redirects < MOST_REDIRECTS; redirects++) {
+    const host = hosts.find((one) => [one.name, one.address].includes(url.hostname));
+    if (host && dark.includes(host.name)) throw new Error(`${host.name} has no power`);
+    // From the daemon's own host, so that a partition does not hide what it believes.
+    const from = host ?? hosts.find(({ name }) => !dark.includes(name));
+    if (!from) throw new Error('no host has power');
+    const quoted = url.href.replace(/['$]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
+    const command = await type(from.name, `curl -sSi -m ${PATIENCE_SECONDS} '${quoted}'`);
+    const parts = command?.output.filter(({ stream }) => stream !== 'typed') ?? [];
+    const text = parts.map((part) => part.text).join('');
+    if (command?.exit !== 0) throw new Error(text.trim() || 'there was no answer');
+    const [, head = '', body = ''] = /^(.*?)\r?\n\r?\n(.*)$/s.exec(text) ?? [];
+    const header = (name: string) => new RegExp(`^${name}: *(.*?)\r?$`, 'im').exec(head)?.[1];
+    const status = Number(head.split(' ')[1]);
+    const isHtml = header('content-type')?.includes('html') ?? body.startsWith('<');
+    const isRedirect = status >= 300 && status < 400;
+    const next = isRedirect ? header('location') : isHtml ? REFRESH.exec(body)?.[1] : undefined;
+    if (next === undefined) return { url: url.href, status, isHtml, body, timeMs };
+    url = urlOf(next, url);
+  }
+  throw new Error('the page redirects too often');
+}
+
+function urlOf(text: string, base?: URL): URL {
+  try {
+    const url = new URL(text, base);
+    if (url.protocol === 'http:') return url;
+  } catch {
+    // The same message as for another protocol.
+  }
+  throw new Error('an address looks like http://m1:9870/');
+}

@@ -1,0 +1,27 @@
+/** Judges the steps of a learner as `quorate grade` does, in a run of its own. */
+
+import { judge, type Verdict } from '../../core/cli/exercise/judge.ts';
+import type { RunWith } from '../../core/cli/shell/live-options.ts';
+import type { PlainStep } from '../../core/cli/shell/plain-step.ts';
+import type { LabBase } from './lab/base.ts';
+import { runHere } from './run-here.ts';
+
+export function runApart({ scenario, seed }: LabBase, isStopped: () => boolean): RunWith {
+  return async (visitor, signal) => {
+    const { result } = await runHere(scenario, {
+      ...{ seed, visitor, ofSweep: true, keepTrace: false },
+      interrupted: () => signal.aborted || isStopped(),
+      onStep: () => {},
+      onProgress: () => {},
+    });
+    return { result, lines: [] };
+  };
+}
+
+export function grade(
+  base: LabBase,
+  steps: readonly object[],
+  isStopped: () => boolean,
+): Promise<Verdict> {
+  return judge(base, steps as readonly PlainStep[], runApart(base, isStopped));
+}

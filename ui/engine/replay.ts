@@ -1,0 +1,155 @@
+/**
+ * A copy of a run that stands still at one moment, to look into its hosts and to open their web pages.
+ * Requests for pages take virtual time, and so they go to this copy, never to the reader's own run.
+ */
+
+import type { PlainStep } from '../../core/cli/shell/plain-step.ts';
+import { checkTyped } from '../../core/cli/shell/typed-step.ts';
+import type { PlainValue } from '../../core/kernel/codec.ts';
+import type { CommandResult } from '../../core/scenario/result.ts';
+import type { News, Place, Request, Stops, Visitor } from '../../core/scenario/run/live/visitor.ts';
+import { browse } from './browse.ts';
+import type { LabBase } from './lab/base.ts';
+import { inspect } from './lab/inspect.ts';
+import { patient } from './play.ts';
+import type { Inspected, InspectRequest, Replay, ReplayRequest, WebAnswer } from './protocol.ts';
+import { runHere } from './run-here.ts';
+
+/** Runs a task when the thread is free. */
+export type InTurn = <T>(task: () => Promise<T>) => Promise<T>;
+
+/** When pages have moved the copy on by this time, the next one gets a new copy. */
+const MOST_DRIFT_MS = 500;
+
+export class OpenReplay implements Replay {
+  private copy: Copy | undefined;
+  private isLeft = false;
+
+  constructor(
+    private readonly base: LabBase,
+    private readonly request: ReplayRequest,
+    private readonly inTurn: InTurn,
+  ) {}
+
+  inspect(place: InspectRequest): Promise<Inspected> {
+    return this.use(0, (copy) =>
+      inspect(place, this.base.scenario.cluster.hosts, async (host, probe) => {
+        await copy.send({ kind: 'look', host, probe });
+        return copy.seen;
+      }),
+    );
+  }
+
+  browse(url: string): Promise<WebAnswer> {
+    const { hosts } = this.base.scenario.cluster;
+    return this.use(MOST_DRIFT_MS, (copy) =>
+      browse(url, hosts, copy.place, (host, line) => copy.type(host, line)),
+    );
+  }
+
+  async leave(): Promise<void> {
+    this.isLeft = true;
+    this.copy?.stop();
+    await this.inTurn(async () => this.copy?.leave());
+  }
+
+  private use<T>(driftMs: number, task: (copy: Copy) => Promise<T>): Promise<T> {
+    return this.inTurn(async () => {
+      if (this.isLeft) throw new Error('the replay was left');
+      if (!this.copy || this.copy.driftMs > driftMs) {
+        await this.copy?.leave();
+        this.copy = new Copy(this.base, this.request);
+      }
+      await this.copy.arrived;
+      return task(this.copy);
+    });
+  }
+}
+
+class Copy implements Visitor {
+  readonly stops: Stops;
+  readonly arrived: Promise<void>;
+  place!: Place;
+  seen: PlainValue = null;
+  private readonly earlier: PlainStep[];
+  private readonly ended: Promise<never>;
+  /** The stop at which the reader sits. The timeline can reach others while a page is loaded. */
+  private first: Place | undefined;
+  private readonly commands = new Map<string | undefined, CommandResult>();
+  private terminals = 0;
+  private answer: (request: Request) => void = () => {};
+  private waits: () => void = () => {};
+  private isStopped = false;
+
+  constructor(
+    private readonly base: LabBase,
+    { timeMs, earlier = [], longerMs = 0 }: ReplayRequest,
+  ) {
+    this.stops = { ...base.stops, ...(timeMs !== undefined && { timeMs }) };
+    this.earlier = [...(earlier as readonly PlainStep[])];
+    this.ended = runHere(patient(base.scenario, longerMs), {
+      ...{ seed: base.seed, visitor: this, ofSweep: true, keepTrace: false },
+      interrupted: () => this.isStopped,
+      onStep: ({ commands }) => {
+        for (const command of commands) this.commands.set(command.terminal, command);
+      },
+      onProgress: () => {},
+    }).then(() => Promise.reject(new Error('the run ends here; choose an earlier moment')));
+    this.arrived = this.next();
+  }
+
+  get driftMs(): number {
+    return this.first ? this.place.timeMs - this.first.timeMs : 0;
+  }
+
+  async ask(place: Place): Promise<Request> {
+    const typed = this.first || place.why === 'moment' ? undefined : this.earlier.shift();
+    if (typed) return this.step(typed, place);
+    this.first ??= place;
+    if (place.why !== this.first.why) return this.step({ wait: '1h' }, place);
+    this.place = place;
+    this.waits();
+    return new Promise((resolve) => {
+      this.answer = resolve;
+    });
+  }
+
+  tell(news: News): void {
+    if (news.kind === 'seen') this.seen = news.answer;
+  }
+
+  send(request: Request): Promise<void> {
+    this.answer(request);
+    return this.next();
+  }
+
+  /** In a terminal of its own, since a step of the run may be using the host's. */
+  async type(host: string, line: string): Promise<CommandResult | undefined> {
+    const terminal = `page-browser-${++this.terminals}`;
+    await this.send(this.step({ host, terminal, run: line }, this.place));
+    return this.commands.get(terminal);
+  }
+
+  stop(): void {
+    this.isStopped = true;
+  }
+
+  async leave(): Promise<void> {
+    this.stop();
+    this.answer({ kind: 'leave' });
+    await this.ended.catch(() => {});
+  }
+
+  private step(plain: PlainStep, place: Place): Request {
+    const { scenario, registry } = this.base;
+    return { kind: 'step', step: checkTyped(plain, place, scenario.cluster, registry) };
+  }
+
+  /** Resolves when the run stands still again. */
+  private next(): Promise<void> {
+    const waiting = new Promise<void>((resolve) => {
+      this.waits = resolve;
+    });
+    return Promise.race([waiting, this.ended]);
+  }
+}

@@ -1,0 +1,181 @@
+/** The place to begin: the chapters of a course, with the reader's progress and a search. */
+
+import { useState } from 'preact/hooks';
+import { type Course, LEVELS, type Worded } from '../../../core/report/web/embedded.ts';
+import { language, t } from '../language/language.ts';
+import { LanguageSwitch } from '../language/language-switch.tsx';
+import { useStore } from '../parts/hooks.ts';
+import { Icon } from '../parts/icon.tsx';
+import { Marked } from '../parts/marked.tsx';
+import { useDocumentTitle } from '../parts/title.tsx';
+import type { Workspace } from '../workspace.ts';
+import { type Lesson, lessonsOf, linkOf, standingOf } from './lessons.ts';
+
+const isDone = (lesson: Lesson) => standingOf(lesson) === 'done';
+
+export function CourseScreen({ workspace, course }: { workspace: Workspace; course: Course }) {
+  const [search, setSearch] = useState('');
+  const unread = useStore(workspace.unread);
+  const { title, about } = course[language.value];
+  useDocumentTitle(title);
+  const all = lessonsOf(course);
+  const found = all.filter((lesson) => matches(lesson, course, search));
+  const next = all.find((one) => standingOf(one) === 'begun') ?? all.find((one) => !isDone(one));
+  const isNew = all.every((one) => standingOf(one) === 'new');
+  return (
+    <main class="course">
+      <nav>
+        {workspace.embedded.links?.map((link) => (
+          <a key={link.href} href={link.href} lang={link.language}>
+            {link.title}
+          </a>
+        ))}
+        <a href="#/all">{t('All scenarios')}</a>
+        <LanguageSwitch />
+      </nav>
+      <header>
+        <h1>{title}</h1>
+        {about && (
+          <p>
+            <Marked text={about} />
+          </p>
+        )}
+        <div class="begin">
+          {next && (
+            <a class="button main" href={linkOf(next)}>
+              {isNew ? t('Begin') : t('Continue: {title}', { title: next[language.value].title })}
+            </a>
+          )}
+          <input
+            type="search"
+            aria-label={t('Search')}
+            placeholder={t('Search titles and error messages')}
+            value={search}
+            onInput={({ currentTarget }) => setSearch(currentTarget.value)}
+          />
+        </div>
+      </header>
+      {unread.map((sentence) => (
+        <p key={sentence} class="problem">
+          <Marked text={sentence} />
+        </p>
+      ))}
+      <div class="chapters">
+        {course.chapters.map((chapter, at) => {
+          const isOwn = (lesson: Lesson) => lesson.chapter === at + 1;
+          const shown = found.filter(isOwn);
+          if (shown.length === 0) return null;
+          const props = {
+            chapter,
+            shown,
+            all: all.filter(isOwn),
+            isSearched: search.trim() !== '',
+          };
+          return <Chapter key={at} number={at + 1} {...props} />;
+        })}
+      </div>
+      {found.length === 0 && <p class="empty">{t('Nothing was found.')}</p>}
+    </main>
+  );
+}
+
+/** In both languages. An error message that is pasted from a log finds its exercise, too. */
+function matches(lesson: Lesson, { chapters }: Course, search: string): boolean {
+  const { en, zh, message = '', chapter } = lesson;
+  const wanted = search.toLowerCase();
+  if (message !== '' && wanted.includes(message.toLowerCase())) return true;
+  const above = chapters[chapter - 1]![language.value].title;
+  const text = [en.title, en.about, zh.title, zh.about, message, above].join(' ').toLowerCase();
+  return wanted.split(/\s+/).every((word) => text.includes(word));
+}
+
+interface ChapterProps {
+  readonly number: number;
+  readonly chapter: Worded;
+  readonly all: readonly Lesson[];
+  readonly shown: readonly Lesson[];
+  readonly isSearched: boolean;
+}
+
+/** A chapter with more exercises has them folded. */
+const FEW = 6;
+
+function Chapter({ number, chapter, all, shown, isSearched }: ChapterProps) {
+  const { title, about } = chapter[language.value];
+  const done = all.filter(isDone).length;
+  const isShort = all.filter(({ level }) => level !== 'lessons').length <= FEW;
+  return (
+    <section class="chapter" aria-labelledby={`chapter-${number}`}>
+      <header>
+        <h2 id={`chapter-${number}`}>
+          <i>{number}</i> {title}
+        </h2>
+        <small>{t('{done} of {all} done', { done, all: all.length })}</small>
+        <progress value={done} max={all.length} aria-label={title} />
+        {about && (
+          <p>
+            <Marked text={about} />
+          </p>
+        )}
+      </header>
+      {LEVELS.map((level) => {
+        const own = shown.filter((one) => one.level === level);
+        if (own.length === 0) return null;
+        const list = (
+          <ul key={level}>
+            {own.map((lesson) => (
+              <LessonRow key={lesson.number} lesson={lesson} isSearched={isSearched} />
+            ))}
+          </ul>
+        );
+        if (level === 'lessons') return list;
+        const isBegun = !own.every(isDone) && own.some((one) => standingOf(one) !== 'new');
+        return (
+          <details key={level} open={isSearched || isShort || isBegun}>
+            <summary>
+              {t(LEVEL_TITLES[level])}
+              <small>
+                {own.filter(isDone).length} / {own.length}
+              </small>
+            </summary>
+            {list}
+          </details>
+        );
+      })}
+    </section>
+  );
+}
+
+const LEVEL_TITLES = {
+  easy: 'Easy exercises',
+  medium: 'Medium exercises',
+  hard: 'Hard exercises',
+} as const;
+
+/** The error message is for the learner to find, so only a search shows it. */
+function LessonRow({ lesson, isSearched }: { lesson: Lesson; isSearched: boolean }) {
+  const { title, about } = lesson[language.value];
+  const standing = standingOf(lesson);
+  return (
+    <li>
+      <a class={`lesson ${standing}`} href={linkOf(lesson)}>
+        <span class="mark" role="img" aria-label={t(standing === 'new' ? 'to do' : standing)}>
+          {standing === 'done' ? (
+            '✓'
+          ) : (
+            <Icon name={lesson.kind === 'scenario' ? 'play' : 'prompt'} />
+          )}
+        </span>
+        <span>
+          <Marked text={title} />
+          {about && (
+            <small>
+              <Marked text={about} />
+            </small>
+          )}
+          {isSearched && <samp>{lesson.message}</samp>}
+        </span>
+      </a>
+    </li>
+  );
+}

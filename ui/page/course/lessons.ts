@@ -1,0 +1,48 @@
+/** The lessons of a course: where each one leads, and how far the reader has come in it. */
+
+import type { Course, CourseLesson } from '../../../core/report/web/embedded.ts';
+import { type Address, toFragment } from '../address.ts';
+import { keptWork } from '../lab/kept-work.ts';
+
+export interface Lesson extends CourseLesson {
+  /** Both start at 1. */
+  readonly chapter: number;
+  readonly number: number;
+}
+
+export type Standing = 'new' | 'begun' | 'done';
+
+export function lessonsOf(course: Course | undefined): Lesson[] {
+  return (course?.chapters ?? []).flatMap(({ lessons }, chapter) =>
+    lessons.map((lesson, at) => ({ ...lesson, chapter: chapter + 1, number: at + 1 })),
+  );
+}
+
+export function lessonAt(course: Course | undefined, file: string): Lesson | undefined {
+  return lessonsOf(course).find((one) => one.file === file);
+}
+
+export function lessonAfter(course: Course | undefined, file: string): Lesson | undefined {
+  const all = lessonsOf(course);
+  const at = all.findIndex((one) => one.file === file);
+  return at < 0 ? undefined : all[at + 1];
+}
+
+export function addressOf({ kind, file }: Pick<Lesson, 'kind' | 'file'>): Address {
+  return { screen: kind === 'scenario' ? 'run' : 'lab', file, index: 0 };
+}
+
+/** An exercise goes by its number, since the name of its file often says what is broken. */
+export function linkOf(lesson: Lesson): string {
+  const { kind, chapter, number } = lesson;
+  return toFragment(
+    kind === 'exercise' ? { screen: 'lesson', chapter, number } : addressOf(lesson),
+  );
+}
+
+export function standingOf(lesson: Lesson): Standing {
+  const { steps, hints, isDone, draft } = keptWork(addressOf(lesson));
+  // A cluster has no goal.
+  if (isDone || (lesson.kind === 'cluster' && steps.length > 0)) return 'done';
+  return steps.length > 0 || hints > 0 || draft ? 'begun' : 'new';
+}

@@ -1,0 +1,35 @@
+/** Gives its content a copy of a run at the chosen moment. The engine plays the run up to there. */
+
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
+import type { Replay, ReplayRequest } from '../../engine/protocol.ts';
+import type { Workspace } from '../workspace.ts';
+
+interface AtMomentProps {
+  readonly workspace: Workspace;
+  readonly place: ScenarioPlace;
+  readonly request: Omit<ReplayRequest, 'scenario'>;
+  /** Undefined until the moment has come to rest. */
+  children(replay: Promise<Replay> | undefined): ComponentChildren;
+}
+
+/** The reader may be on the way to another moment. */
+const PATIENCE_MS = 250;
+
+export function AtMoment({ workspace, place, request, children }: AtMomentProps) {
+  const [replay, setReplay] = useState<Promise<Replay>>();
+  useEffect(() => {
+    let opened: Promise<Replay> | undefined;
+    setReplay(undefined);
+    const timer = setTimeout(() => {
+      opened = workspace.replay(place, request);
+      setReplay(opened);
+    }, PATIENCE_MS);
+    return () => {
+      clearTimeout(timer);
+      opened?.then((one) => one.leave()).catch(() => {});
+    };
+  }, [request.timeMs, request.longerMs, request.earlier]);
+  return <>{children(replay)}</>;
+}

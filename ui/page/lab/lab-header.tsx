@@ -1,0 +1,47 @@
+/** The name of a lab, and what the reader can do with all of their steps: save or forget them. */
+
+import { useState } from 'preact/hooks';
+import { lessonAt } from '../course/lessons.ts';
+import { language, t } from '../language/language.ts';
+import { useStore } from '../parts/hooks.ts';
+import { Title } from '../parts/title.tsx';
+import { SaveDialog } from './save-dialog.tsx';
+import type { LabSession } from './session.ts';
+
+interface LabHeaderProps {
+  readonly session: LabSession;
+  readonly answer: string | undefined;
+  onAgain(): void;
+}
+
+export function LabHeader({ session, answer, onAgain }: LabHeaderProps) {
+  const { workspace, info, request } = session.options;
+  const isReady = useStore(session.isReady);
+  const typed = useStore(session.typed);
+  const [isSaving, setSaving] = useState(false);
+  const { file, exercise } = info;
+  const lesson = lessonAt(useStore(workspace.course), file);
+  const step = request.at?.stepPath;
+  const place = step === undefined ? file : t('{file}, before step {step}', { file, step });
+  return (
+    <Title
+      workspace={workspace}
+      badge={<strong class="badge">{t(exercise ? 'EXERCISE' : 'LAB')}</strong>}
+      name={answer ?? lesson?.[language.value].title ?? info.name}
+      // The name of the file of an exercise often says what is broken.
+      place={exercise ? '' : place}
+    >
+      <button
+        type="button"
+        disabled={typed.length === 0}
+        onClick={() => confirm(t('Forget all your steps?')) && onAgain()}
+      >
+        {t('Start again')}
+      </button>
+      <button type="button" disabled={!isReady} onClick={() => setSaving(true)}>
+        {t(exercise ? 'Hand in' : 'Save as YAML')}
+      </button>
+      {isSaving && <SaveDialog session={session} onClose={() => setSaving(false)} />}
+    </Title>
+  );
+}

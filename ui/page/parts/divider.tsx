@@ -1,0 +1,68 @@
+/**
+ * The edge of a panel, to drag or to move with the arrow keys. It stands right after its panel in a
+ * grid, and sets the panel's size as a CSS variable of that grid. A double click resets it.
+ */
+
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { keep, kept } from '../kept.ts';
+import { t } from '../language/language.ts';
+
+interface DividerProps {
+  /** Of the variable, without its dashes. The browser keeps the size under it. */
+  readonly name: string;
+  readonly edge: 'left' | 'right' | 'bottom';
+  /** The grid area of the panel. */
+  readonly area: string;
+}
+
+const KEY_PX = 24;
+/** Of the grid: no panel can vanish. */
+const [LEAST_PERCENT, MOST_PERCENT] = [6, 80];
+
+export function Divider({ name, edge, area }: DividerProps) {
+  const own = useRef<HTMLHRElement>(null);
+  const [percent, setPercent] = useState(() => Number(kept(`size ${name}`)) || undefined);
+  const [shown, setShown] = useState(0);
+  const side = edge === 'bottom' ? 'height' : 'width';
+  const panel = () => own.current!.previousElementSibling!.getBoundingClientRect();
+  const whole = () => own.current!.parentElement!.getBoundingClientRect()[side];
+  useLayoutEffect(() => {
+    const { style } = own.current!.parentElement!;
+    style.setProperty(`--${name}`, percent ? `${percent}%` : null);
+    setShown(Math.round((100 * panel()[side]) / whole()));
+    return () => void style.removeProperty(`--${name}`);
+  }, [percent]);
+  const set = (px: number | undefined) => {
+    const share = px === undefined ? undefined : (100 * px) / whole();
+    const next =
+      share === undefined ? share : Math.min(MOST_PERCENT, Math.max(LEAST_PERCENT, share));
+    setPercent(next);
+    keep(`size ${name}`, next ?? null);
+  };
+  const onPointerMove = ({ clientX, clientY, pointerId }: PointerEvent) => {
+    if (!own.current!.hasPointerCapture(pointerId)) return;
+    const { left, right, top } = panel();
+    set({ left: right - clientX, right: clientX - left, bottom: clientY - top }[edge]);
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const by = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    set(panel()[side] + (edge === 'left' ? -by : by) * KEY_PX);
+  };
+  return (
+    <hr
+      ref={own}
+      class={`divider ${edge}`}
+      style={{ gridArea: area }}
+      tabIndex={0}
+      aria-label={t('Size of the panel')}
+      aria-orientation={edge === 'bottom' ? 'horizontal' : 'vertical'}
+      aria-valuenow={shown}
+      onPointerDown={({ pointerId }) => own.current!.setPointerCapture(pointerId)}
+      onPointerMove={onPointerMove}
+      onDblClick={() => set(undefined)}
+      onKeyDown={onKeyDown}
+    />
+  );
+}

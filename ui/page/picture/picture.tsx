@@ -1,0 +1,81 @@
+/** The hosts side by side at one moment, each with its roles, and the network above them. */
+
+import { useRef } from 'preact/hooks';
+import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { ChartProps } from '../chart/chart.tsx';
+import { t, told } from '../language/language.ts';
+import { useSize } from '../parts/hooks.ts';
+import { Icon } from '../parts/icon.tsx';
+import { flightsAt, type HostScene, hostsAt, linksAt, type RoleScene } from './scene.ts';
+import { lastName, stateOf } from './story.ts';
+import { Wires } from './wires.tsx';
+
+interface PictureProps extends Pick<ChartProps, 'onPick' | 'onRow'> {
+  readonly chart: RunChart;
+  readonly momentMs: number;
+}
+
+export function Picture({ chart, momentMs, ...on }: PictureProps) {
+  const sky = useRef<HTMLDivElement>(null);
+  const size = useSize(sky);
+  const hosts = hostsAt(chart, momentMs);
+  return (
+    <section class="picture" aria-label={t('Hosts')}>
+      <div style={{ '--hosts': hosts.length }}>
+        <div class="sky" ref={sky}>
+          <Wires
+            {...size}
+            hosts={hosts.map(({ name }) => name)}
+            links={linksAt(chart, momentMs)}
+            flights={flightsAt(chart, momentMs)}
+          />
+        </div>
+        <ul class="hosts">
+          {hosts.map((host) => (
+            <Host key={host.name} host={host} {...on} />
+          ))}
+        </ul>
+      </div>
+    </section>
+  );
+}
+
+function Host({ host, onPick, onRow }: { host: HostScene } & Pick<ChartProps, 'onPick' | 'onRow'>) {
+  const { name, isDark, faults, roles } = host;
+  const choose = ({ role, span }: RoleScene) => {
+    onRow?.({ host: name, role });
+    if (span) onPick({ host: name, process: role, timeMs: span.fromMs, event: span.event });
+  };
+  return (
+    <li class={isDark ? 'host dark' : 'host'}>
+      <h3>
+        {name} {isDark && <em>{t('no power')}</em>}
+      </h3>
+      {faults.map((title) => (
+        <em key={title}>{told(title)}</em>
+      ))}
+      {roles.map((one, at) => (
+        <Role key={at} host={name} scene={one} onClick={() => choose(one)} />
+      ))}
+    </li>
+  );
+}
+
+function Role({ host, scene, onClick }: { host: string; scene: RoleScene; onClick(): void }) {
+  const { role, span, locks, isGuest } = scene;
+  const state = span ? stateOf(span) : t(isGuest ? 'running' : 'not running');
+  const look = span ? (span.paused ? 'paused' : span.standing) : isGuest ? 'follows' : 'gone';
+  const held = locks.map(({ lock }) => t('has the lock {lock}', { lock }));
+  const label = [`${host} ${role}: ${state}`, ...held].join(', ');
+  return (
+    <button type="button" class={`role ${look}`} aria-label={label} title={label} onClick={onClick}>
+      <span>{role}</span>
+      <b>{state}</b>
+      {locks.map(({ lock }) => (
+        <span key={lock} class="lock">
+          <Icon name="lock" /> {lastName(lock)}
+        </span>
+      ))}
+    </button>
+  );
+}

@@ -1,0 +1,93 @@
+/** Plays and pauses: moves the chosen moment through a run, at the pace of what happens. */
+
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { moment } from '../../../core/report/units.ts';
+import type { RunChart } from '../../../core/scenario/chart.ts';
+import { interpolate } from '../chart/folding.ts';
+import { t } from '../language/language.ts';
+import { Icon } from '../parts/icon.tsx';
+import { type Happening, paceOf } from './story.ts';
+
+export interface PlayerProps {
+  readonly chart: RunChart;
+  readonly story: readonly Happening[];
+  readonly momentMs: number;
+  /** Where playing begins if the moment is at the end. */
+  readonly fromMs: number;
+  onMoment(timeMs: number): void;
+}
+
+const SPEEDS = [0.5, 1, 2, 4];
+const NOTCHES = 1_000;
+/** A hidden tab gets no frames. It goes on where it was. */
+const LONGEST_FRAME_MS = 200;
+
+export function Player({ chart, story, momentMs, fromMs, onMoment }: PlayerProps) {
+  const { times, shown } = useMemo(() => paceOf(chart, story), [chart, story]);
+  const [isPlaying, setPlaying] = useState(false);
+  const [speed, setSpeed] = useState(1);
+  // The reader can choose another moment while it plays.
+  const now = useRef(momentMs);
+  now.current = momentMs;
+  const length = shown.at(-1)!;
+  const go = (timeMs: number) => {
+    setPlaying(false);
+    onMoment(timeMs);
+  };
+
+  useEffect(() => {
+    if (!isPlaying) return;
+    let last = performance.now();
+    let frame = requestAnimationFrame(function next() {
+      const passed = Math.min(LONGEST_FRAME_MS, performance.now() - last);
+      last = performance.now();
+      const at = interpolate(times, shown, now.current) + passed * speed;
+      if (at >= length) return go(chart.endMs);
+      onMoment(interpolate(shown, times, at));
+      frame = requestAnimationFrame(next);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [isPlaying, speed, times]);
+
+  const toggle = () => {
+    if (!isPlaying && momentMs >= chart.endMs) onMoment(fromMs);
+    setPlaying(!isPlaying);
+  };
+  const back = () => go(story.findLast(({ timeMs }) => timeMs < momentMs)?.timeMs ?? 0);
+  const on = () => go(story.find(({ timeMs }) => timeMs > momentMs)?.timeMs ?? chart.endMs);
+  return (
+    <div class="player" role="toolbar" aria-label={t('Playback')}>
+      <button type="button" class="main" onClick={toggle}>
+        <Icon name={isPlaying ? 'pause' : 'play'} /> {t(isPlaying ? 'Pause' : 'Play')}
+      </button>
+      <button type="button" class="quiet" aria-label={t('Previous event')} onClick={back}>
+        <Icon name="back" />
+      </button>
+      <button type="button" class="quiet" aria-label={t('Next event')} onClick={on}>
+        <Icon name="on" />
+      </button>
+      <input
+        type="range"
+        max={NOTCHES}
+        value={(NOTCHES * interpolate(times, shown, momentMs)) / (length || 1)}
+        aria-label={t('Position')}
+        aria-valuetext={`${moment(momentMs)} s`}
+        onInput={({ currentTarget: { valueAsNumber: notch } }) =>
+          go(interpolate(shown, times, (length * notch) / NOTCHES))
+        }
+      />
+      <time>{moment(momentMs)} s</time>
+      <select
+        aria-label={t('Speed')}
+        value={speed}
+        onChange={({ currentTarget }) => setSpeed(Number(currentTarget.value))}
+      >
+        {SPEEDS.map((one) => (
+          <option key={one} value={one}>
+            {one}×
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}

@@ -1,0 +1,115 @@
+/** The cluster at one moment, as the picture shows it: roles, locks, broken links and messages. */
+
+import type { Flight, Hold, RunChart, StateSpan } from '../../../core/scenario/chart.ts';
+import { covers, periodAt } from '../chart/periods.ts';
+import { firstWhere } from '../chart/search.ts';
+
+export interface HostScene {
+  readonly name: string;
+  readonly isDark: boolean;
+  /** The titles of its faults, but for those of links and power. */
+  readonly faults: readonly string[];
+  readonly roles: readonly RoleScene[];
+}
+
+export interface RoleScene {
+  readonly role: string;
+  /** Undefined: it does not run. */
+  readonly span: StateSpan | undefined;
+  readonly locks: readonly Hold[];
+  /** A command or a workload, which is here only while it has a lock. */
+  readonly isGuest: boolean;
+}
+
+/** Between two hosts, in the order of the chart. */
+export interface BrokenLink {
+  readonly one: string;
+  readonly other: string;
+  readonly isCut: boolean;
+  /** Set if only the packets of this host are concerned. */
+  readonly onlyFrom: string | undefined;
+  /** None means all. */
+  readonly ports: readonly number[];
+}
+
+export interface Travelling extends Flight {
+  /** From 0 at the sender to 1 at the receiver. */
+  readonly share: number;
+  /** The link is cut, or the receiver has no power. */
+  readonly isLost: boolean;
+}
+
+export function hostsAt(chart: RunChart, timeMs: number): HostScene[] {
+  const { endMs, holds = [] } = chart;
+  const held = holds.filter((hold) => covers(hold, timeMs, endMs));
+  const faults = chart.faults.filter((one) => !one.links && covers(one, timeMs, endMs));
+  return chart.hosts.map(({ name, dark, bands }) => {
+    const isDark = periodAt(dark, timeMs, endMs) !== undefined;
+    const own = held.filter(({ host }) => host === name);
+    const all = bands.map(({ role, spans }) => ({ role, span: periodAt(spans, timeMs, endMs) }));
+    const roles = [...new Set([...all, ...own].map(({ role }) => role))].flatMap((role) => {
+      const spans = all.flatMap((one) => (one.role === role && one.span ? [one.span] : []));
+      const isGuest = !all.some((one) => one.role === role);
+      const holder = Math.max(
+        0,
+        spans.findIndex(({ standing }) => standing === 'leads'),
+      );
+      return (spans.length > 0 ? spans : [undefined]).map((span, at) => {
+        const locks = at === holder ? own.filter((hold) => hold.role === role) : [];
+        return { role, span, locks, isGuest };
+      });
+    });
+    const struck = faults.filter(({ hosts }) => hosts.length === 0 || hosts.includes(name));
+    return { name, isDark, faults: isDark ? [] : struck.map(({ title }) => title), roles };
+  });
+}
+
+export function linksAt(chart: RunChart, timeMs: number): BrokenLink[] {
+  const changes = changesAt(chart, timeMs);
+  if (changes.length === 0) return [];
+  const names = chart.hosts.map(({ name }) => name);
+  return names.flatMap((one, at) =>
+    names.slice(at + 1).flatMap((other) => {
+      const both = changes.filter((link) => joins(link, one, other) || joins(link, other, one));
+      const isCut = both.some((link) => link.isCut);
+      const worst = both.filter((link) => link.isCut === isCut);
+      if (worst.length === 0) return [];
+      const [there, back] = [
+        worst.some((link) => joins(link, one, other)),
+        worst.some((link) => joins(link, other, one)),
+      ];
+      const isWhole = worst.some(({ ports }) => ports.length === 0);
+      const ports = isWhole ? [] : [...new Set(worst.flatMap((link) => link.ports))];
+      return [
+        { one, other, isCut, ports, onlyFrom: there && back ? undefined : there ? one : other },
+      ];
+    }),
+  );
+}
+
+export function flightsAt(chart: RunChart, timeMs: number): Travelling[] {
+  const { flights = [] } = chart;
+  // All take the same time, so they also end in order.
+  const first = firstWhere(flights.length, (at) => flights[at]!.toMs > timeMs);
+  const end = firstWhere(flights.length, (at) => flights[at]!.fromMs > timeMs);
+  return flights.slice(first, end).map((flight) => ({
+    ...flight,
+    share: (timeMs - flight.fromMs) / (flight.toMs - flight.fromMs),
+    isLost: isLost(chart, flight),
+  }));
+}
+
+function isLost(chart: RunChart, { from, to, fromMs }: Flight): boolean {
+  const { dark } = chart.hosts.find(({ name }) => name === to)!;
+  if (periodAt(dark, fromMs, chart.endMs)) return true;
+  const cuts = changesAt(chart, fromMs).filter(({ isCut, ports }) => isCut && ports.length === 0);
+  return from !== to && cuts.some((link) => joins(link, from, to));
+}
+
+function changesAt({ faults, endMs }: RunChart, timeMs: number) {
+  return faults.flatMap((fault) => (covers(fault, timeMs, endMs) ? (fault.links ?? []) : []));
+}
+
+function joins(link: Record<'from' | 'to', readonly string[]>, from: string, to: string): boolean {
+  return link.from.includes(from) && link.to.includes(to);
+}

@@ -1,0 +1,27 @@
+/** The cluster over time, as a picture or as a chart, with the player that moves both. */
+
+import { Chart, type ChartProps } from '../chart/chart.tsx';
+import { t } from '../language/language.ts';
+import { Tabs } from '../parts/tabs.tsx';
+import { Picture } from './picture.tsx';
+import { Player, type PlayerProps } from './player.tsx';
+
+export const VIEWS = { picture: 0, chart: 1 } as const;
+
+interface StageProps extends ChartProps, PlayerProps {
+  readonly view: readonly [view: number, setView: (view: number) => void];
+}
+
+export function Stage(props: StageProps) {
+  const tabs = [
+    { title: t('Hosts'), content: () => <Picture {...props} /> },
+    { title: t('Timeline'), content: () => <Chart {...props} /> },
+  ];
+  return (
+    <div class="stage">
+      <Tabs label={t('Cluster')} tabs={tabs} choice={props.view}>
+        <Player {...props} />
+      </Tabs>
+    </div>
+  );
+}

@@ -1,0 +1,37 @@
+/** The last things that happened before the chosen moment, the newest first. */
+
+import { moment } from '../../../core/report/units.ts';
+import { firstWhere } from '../chart/search.ts';
+import { t } from '../language/language.ts';
+import type { Happening } from './story.ts';
+
+interface StoryListProps {
+  readonly story: readonly Happening[];
+  readonly momentMs: number;
+  onMoment(timeMs: number): void;
+}
+
+const MOST_SHOWN = 8;
+
+export function StoryList({ story, momentMs, onMoment }: StoryListProps) {
+  const end = firstWhere(story.length, (at) => story[at]!.timeMs > momentMs);
+  if (end === 0) return null;
+  const last = story.slice(Math.max(0, end - MOST_SHOWN), end).reverse();
+  return (
+    <section>
+      <h2>{t('Just happened')}</h2>
+      <ol class="causes">
+        {last.map(({ timeMs, who, what }, at) => (
+          <li key={end - at}>
+            <button type="button" onClick={() => onMoment(timeMs)}>
+              <time>{moment(timeMs)}</time>
+              <span>
+                <b>{who}</b> {what()}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

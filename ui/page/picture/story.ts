@@ -1,0 +1,84 @@
+/**
+ * What happens in a run, in order, and the pace at which it is played. A vote travels for a fraction
+ * of a millisecond and a time-out takes many seconds, so no constant speed shows both.
+ */
+
+import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { Folding } from '../chart/folding.ts';
+import { t, told } from '../language/language.ts';
+
+export interface Happening {
+  /** For a message: when it is half way. */
+  readonly timeMs: number;
+  readonly who: string;
+  readonly what: () => string;
+}
+
+export function storyOf(chart: RunChart): Happening[] {
+  const { hosts, faults, holds = [], flights = [], endMs } = chart;
+  const story: Happening[] = [];
+  const add = (timeMs: number, who: string, what: () => string) => {
+    if (timeMs < endMs) story.push({ timeMs, who, what });
+  };
+  for (const { title, fromMs, toMs } of faults) {
+    add(fromMs, '', () => t('fault: {title}', { title: told(title) }));
+    if (toMs > fromMs) add(toMs, '', () => t('healed: {title}', { title: told(title) }));
+  }
+  for (const { name, bands } of hosts) {
+    for (const { role, spans } of bands) {
+      for (const [at, span] of spans.entries()) {
+        add(span.fromMs, `${name} ${role}`, () => stateOf(span));
+        if (spans[at + 1]?.fromMs !== span.toMs) add(span.toMs, `${name} ${role}`, () => t('ends'));
+      }
+    }
+  }
+  for (const { host, role, lock, fromMs, toMs } of holds) {
+    add(fromMs, `${host} ${role}`, () => t('takes the lock {lock}', { lock: lastName(lock) }));
+    add(toMs, `${host} ${role}`, () =>
+      t('no longer has the lock {lock}', { lock: lastName(lock) }),
+    );
+  }
+  for (const { from, to, text, fromMs, toMs } of flights) {
+    add((fromMs + toMs) / 2, `${from} → ${to}`, () => told(text));
+  }
+  return story.sort((one, other) => one.timeMs - other.timeMs);
+}
+
+export function stateOf({ state, paused }: { state: string; paused: boolean }): string {
+  const text = state === '' ? t('running') : told(state);
+  return paused ? t('{state}, paused', { state: text }) : text;
+}
+
+export function lastName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
+/** Real milliseconds at the normal speed. */
+const FLIGHT_MS = 1_200;
+const LEAST_GAP_MS = 120;
+const MOST_GAP_MS = 1_200;
+/** Between these limits, virtual time passes so many times as fast. */
+const HASTE = 3;
+
+/** Maps virtual time (`times`) to the real time of playing (`shown`). */
+export function paceOf(
+  { flights = [], endMs }: RunChart,
+  story: readonly Happening[],
+): Pick<Folding, 'times' | 'shown'> {
+  const edges = flights.flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
+  const all = [0, endMs, ...edges, ...story.map(({ timeMs }) => timeMs)];
+  const times = [...new Set(all)].filter((one) => one >= 0 && one <= endMs).sort((a, b) => a - b);
+  const shown = [0];
+  let next = 0;
+  for (let at = 1; at < times.length; at++) {
+    const [fromMs, length] = [times[at - 1]!, times[at]! - times[at - 1]!];
+    while (flights[next] && flights[next]!.toMs <= fromMs) next++;
+    const flight = flights[next];
+    const realMs =
+      flight && flight.fromMs <= fromMs
+        ? (FLIGHT_MS * length) / (flight.toMs - flight.fromMs)
+        : Math.min(MOST_GAP_MS, Math.max(LEAST_GAP_MS, length / HASTE));
+    shown.push(shown[at - 1]! + realMs);
+  }
+  return { times, shown };
+}

@@ -1,0 +1,104 @@
+/** The network above the hosts: an arc for each link, and the messages that travel on them. */
+
+import { t, told } from '../language/language.ts';
+import type { BrokenLink, Travelling } from './scene.ts';
+
+interface WiresProps {
+  /** Their cards share the width equally. */
+  readonly hosts: readonly string[];
+  readonly width: number;
+  readonly height: number;
+  readonly links: readonly BrokenLink[];
+  readonly flights: readonly Travelling[];
+}
+
+/** With more hosts, sound links are not drawn: they would hide the others. */
+const MOST_WIRED = 6;
+/** Room for a label above the highest arc. */
+const TOP = 28;
+const LOOP_WIDTH = 36;
+
+export function Wires({ hosts, width, height, links, flights }: WiresProps) {
+  const arcOf = (from: string, to: string) => {
+    const [one, other] = [hosts.indexOf(from), hosts.indexOf(to)];
+    const apart = Math.abs(one - other);
+    // Arcs to far hosts begin nearer to the middle of a card, so that none cross there.
+    const aside = apart === 0 ? -LOOP_WIDTH / 2 : (Math.sign(other - one) * 24) / apart;
+    const x0 = ((one + 0.5) * width) / hosts.length + aside;
+    const x1 = ((other + 0.5) * width) / hosts.length - aside;
+    const rise = (height - TOP) * Math.max(0.3, apart / Math.max(2, hosts.length - 1));
+    const y = height - (rise * 4) / 3;
+    return {
+      path: `M${x0} ${height}C${x0} ${y} ${x1} ${y} ${x1} ${height}`,
+      at: (s: number) => ({
+        left: `${x0 + (x1 - x0) * s * s * (3 - 2 * s)}px`,
+        top: `${height - 4 * rise * s * (1 - s)}px`,
+      }),
+    };
+  };
+  const pairs = hosts.flatMap((one, at) => hosts.slice(at + 1).map((other) => ({ one, other })));
+  const isSound = (pair: { one: string; other: string }) =>
+    !links.some(({ one, other }) => one === pair.one && other === pair.other);
+  return (
+    <div class="wires">
+      <svg width={width} height={height} aria-hidden="true">
+        {(hosts.length > MOST_WIRED ? [] : pairs.filter(isSound)).map(({ one, other }) => (
+          <path key={`${one} ${other}`} d={arcOf(one, other).path} />
+        ))}
+        {links.map(({ one, other }) => (
+          <path key={`${one} ${other}`} class="broken" d={arcOf(one, other).path} />
+        ))}
+        {flights.map(({ from, to, share, isLost }, at) => (
+          <path
+            key={at}
+            class="travelled"
+            d={arcOf(from, to).path}
+            pathLength={1}
+            stroke-dasharray={`${reach(share, isLost)} 1`}
+          />
+        ))}
+      </svg>
+      {links.map((link) => (
+        <span
+          key={`${link.one} ${link.other}`}
+          class="broken"
+          role="img"
+          aria-label={`${link.one} – ${link.other}: ${labelOf(link)}`}
+          style={arcOf(link.one, link.other).at(0.5)}
+        >
+          {labelOf(link)}
+        </span>
+      ))}
+      {flights.map(({ from, to, text, share, isLost }, at) => {
+        const isBack = hosts.indexOf(from) > hosts.indexOf(to);
+        // Labels of one way would cover each other.
+        const isLast = flights.findLastIndex((one) => one.from === from && one.to === to) === at;
+        const isGone = isLost && share >= 0.5;
+        return (
+          <span
+            key={at}
+            class={`message ${isBack ? 'back' : ''} ${isGone ? 'lost' : ''}`}
+            style={arcOf(from, to).at(reach(share, isLost))}
+          >
+            {isLast && (
+              <span>
+                {isGone ? `✕ ${told(text)}` : isBack ? `‹ ${told(text)}` : `${told(text)} ›`}
+              </span>
+            )}
+          </span>
+        );
+      })}
+    </div>
+  );
+}
+
+/** A message that is lost stops half way. */
+function reach(share: number, isLost: boolean): number {
+  return isLost ? Math.min(0.5, share) : share;
+}
+
+function labelOf({ one, other, isCut, onlyFrom, ports }: BrokenLink): string {
+  const way = onlyFrom && (onlyFrom === one ? `${one} → ${other}` : `${one} ← ${other}`);
+  const only = ports.map((port) => `:${port}`);
+  return [t(isCut ? 'cut' : 'slow or lossy'), way ?? [], only].flat().join(' ');
+}

@@ -1,0 +1,66 @@
+/** What a run has at the chosen moment: its terminals, its hosts from inside, web pages, its file. */
+
+import { useEffect, useState } from 'preact/hooks';
+import type { Site } from '../../engine/protocol.ts';
+import { AtMoment } from '../inspect/at-moment.tsx';
+import { InspectPanel } from '../inspect/inspect-panel.tsx';
+import { t } from '../language/language.ts';
+import { Tabs } from '../parts/tabs.tsx';
+import { StillTerminals } from '../terminals/still.tsx';
+import { WebPanel } from '../web/web-panel.tsx';
+import type { ChartedRun, Workspace } from '../workspace.ts';
+import { Source } from './source.tsx';
+import { stepAt } from './step-list.tsx';
+
+interface MomentTabsProps {
+  readonly workspace: Workspace;
+  readonly run: ChartedRun;
+  /** The run was played with limits that are so much longer. */
+  readonly longerMs: number;
+  readonly momentMs: number;
+}
+
+export function MomentTabs(props: MomentTabsProps) {
+  const { workspace, run, momentMs } = props;
+  const { chart, file, result } = run;
+  const hosts = chart.hosts.map(({ name }) => name);
+  const tabs = [
+    { title: t('Terminals'), content: () => <StillTerminals chart={chart} momentMs={momentMs} /> },
+    {
+      title: t('Inspect'),
+      content: () => (
+        <AtMoment {...copyOf(props)}>
+          {(replay) => <InspectPanel source={replay} hosts={hosts} at={momentMs} />}
+        </AtMoment>
+      ),
+    },
+    { title: t('Web pages'), content: () => <RunPages {...props} /> },
+    {
+      title: t('Source'),
+      content: () => (
+        <Source file={file} files={workspace.files.value} step={stepAt(result.steps, momentMs)} />
+      ),
+    },
+  ];
+  return <Tabs label={t('At this moment')} tabs={tabs} />;
+}
+
+function RunPages(props: MomentTabsProps) {
+  const { workspace, run, momentMs } = props;
+  const [sites, setSites] = useState<readonly Site[]>();
+  useEffect(() => {
+    workspace.infoOf(run).then(
+      (info) => setSites(info.sites),
+      () => setSites([]),
+    );
+  }, []);
+  return (
+    <AtMoment {...copyOf(props)}>
+      {(replay) => sites && <WebPanel {...{ replay, sites, momentMs }} chart={run.chart} />}
+    </AtMoment>
+  );
+}
+
+function copyOf({ workspace, run, longerMs, momentMs }: MomentTabsProps) {
+  return { workspace, place: run, request: { seed: run.seed, longerMs, timeMs: momentMs } };
+}

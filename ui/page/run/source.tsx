@@ -1,0 +1,55 @@
+/** The file of a run and the files that it names, with the line of the current step marked. */
+
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { StepResult } from '../../../core/scenario/result.ts';
+import { t } from '../language/language.ts';
+import { withNamedFiles } from '../scenario-link.ts';
+
+interface SourceProps {
+  readonly file: string;
+  readonly files: Readonly<Record<string, string>>;
+  readonly step: StepResult | undefined;
+}
+
+export function Source({ file, files, step }: SourceProps) {
+  const named = useMemo(() => withNamedFiles(file, files), [file, files]);
+  const [chosen, setChosen] = useState(file);
+  const frame = useRef<HTMLPreElement>(null);
+  const line = step?.file === chosen ? step.line : undefined;
+  useLayoutEffect(() => {
+    const { current } = frame;
+    const meant = current?.querySelector<HTMLElement>('[aria-current]');
+    // Not `scrollIntoView`, which would move a narrow page as a whole.
+    current?.scrollTo({ top: meant ? meant.offsetTop - current.clientHeight / 3 : 0 });
+  }, [line, chosen]);
+  const text = named[chosen];
+  if (text === undefined) return <p class="empty">{t('This page does not have the file.')}</p>;
+  return (
+    <div class="source">
+      <select
+        aria-label={t('File')}
+        value={chosen}
+        onChange={({ currentTarget }) => setChosen(currentTarget.value)}
+      >
+        {Object.keys(named).map((name) => (
+          <option key={name}>{name}</option>
+        ))}
+      </select>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls is reached with the keyboard */}
+      <pre ref={frame} tabIndex={0}>
+        {text
+          .trimEnd()
+          .split(/\r?\n/)
+          .map((one, at) => (
+            <span
+              key={at}
+              class={/^\s*#/.test(one) ? 'comment' : undefined}
+              aria-current={at + 1 === line ? 'step' : undefined}
+            >
+              {`${one}\n`}
+            </span>
+          ))}
+      </pre>
+    </div>
+  );
+}

@@ -1,0 +1,87 @@
+/** A small browser for the web pages of the simulated daemons, at the chosen moment. */
+
+import { useEffect, useState } from 'preact/hooks';
+import { moment } from '../../../core/report/units.ts';
+import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { Replay, Site, WebAnswer } from '../../engine/protocol.ts';
+import { t, told } from '../language/language.ts';
+import { Busy } from '../parts/progress.tsx';
+import { hostsAt } from '../picture/scene.ts';
+import { WebFrame } from './web-frame.tsx';
+
+interface WebPanelProps {
+  readonly replay: Promise<Replay> | undefined;
+  readonly sites: readonly Site[];
+  readonly chart: RunChart;
+  readonly momentMs: number;
+}
+
+export function WebPanel({ replay, sites, chart, momentMs }: WebPanelProps) {
+  /** The addresses that were opened; the last one is shown. */
+  const [history, setHistory] = useState(() => [firstAddress(sites, chart, momentMs)]);
+  const [answer, setAnswer] = useState<WebAnswer | Error>();
+  const wanted = history.at(-1)!;
+  const go = (address: string) => setHistory((before) => [...before, address]);
+  useEffect(() => {
+    let isCurrent = true;
+    const show = (found: WebAnswer | Error) => isCurrent && setAnswer(found);
+    setAnswer(undefined);
+    if (wanted !== '') replay?.then((one) => one.browse(wanted)).then(show, show);
+    return () => {
+      isCurrent = false;
+    };
+  }, [replay, history]);
+  const page = answer instanceof Error ? undefined : answer;
+  const address = page?.url ?? wanted;
+  return (
+    <div class="web">
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          go(event.currentTarget.querySelector('input')!.value);
+        }}
+      >
+        <button
+          type="button"
+          aria-label={t('Back')}
+          disabled={history.length === 1}
+          onClick={() => setHistory(history.slice(0, -1))}
+        >
+          ‹
+        </button>
+        <select
+          aria-label={t('Daemon')}
+          value={sites.find(({ url }) => address.startsWith(new URL('/', url).href))?.url ?? ''}
+          onChange={({ currentTarget }) => go(currentTarget.value)}
+        >
+          {sites.map((site) => (
+            <option key={site.url} value={site.url}>
+              {site.role} · {site.host}
+            </option>
+          ))}
+        </select>
+        <input key={address} aria-label={t('Address')} defaultValue={address} spellcheck={false} />
+        {page && <time>{moment(page.timeMs)} s</time>}
+      </form>
+      {page && <WebFrame page={page} onLink={go} />}
+      {answer instanceof Error && (
+        <p class="empty" role="status">
+          {t('The page does not open: {why}', { why: told(answer.message) })}
+        </p>
+      )}
+      {!answer && wanted !== '' && <Busy title={t('Playing the run up to this moment …')} />}
+    </div>
+  );
+}
+
+/** The master of the topmost system: plugins come after those that they need. */
+function firstAddress(sites: readonly Site[], chart: RunChart, timeMs: number): string {
+  const hosts = hostsAt(chart, timeMs);
+  const spanOf = (site: Site) =>
+    hosts.find(({ name }) => name === site.host)?.roles.find(({ role }) => role === site.role)
+      ?.span;
+  const running = sites.filter(spanOf);
+  const { role } = running.findLast(({ isMaster }) => isMaster) ?? running[0] ?? {};
+  const own = running.filter((site) => site.role === role);
+  return (own.find((site) => spanOf(site)?.standing === 'leads') ?? own[0] ?? sites[0])?.url ?? '';
+}
