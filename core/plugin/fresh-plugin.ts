@@ -1,6 +1,7 @@
 /** Each process of a user's plugin gets new instances of its modules, so that no state in them outlives it. */
 
 import type { PluginDefinition } from './define.ts';
+import { BUILT_IN_PLUGINS } from './reserved.ts';
 
 type Evaluate = () => { readonly default?: unknown };
 
@@ -10,6 +11,11 @@ const evaluators = new WeakMap<object, Evaluate>();
 export function canBeFresh(plugin: PluginDefinition, evaluate: Evaluate): PluginDefinition {
   evaluators.set(plugin, evaluate);
   return plugin;
+}
+
+/** Whether hosts can share this instance, since no process keeps state in it. */
+export function isShareable(plugin: PluginDefinition): boolean {
+  return evaluators.has(plugin) || BUILT_IN_PLUGINS.includes(plugin.name);
 }
 
 /** Returns a function that gives the definition of a role, command or workload for a new process. */

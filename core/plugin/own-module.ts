@@ -1,9 +1,8 @@
-/** Evaluates a user's TypeScript or JavaScript module, and the files that it imports, as often as needed. */
+/** Evaluates a user's TypeScript or JavaScript module, and all that it imports, as often as needed. */
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { ModuleCache } from 'jiti';
-import { slashed } from './paths.ts';
 import { PUBLIC_MODULES } from './public-modules.ts';
 
 interface Exports {
@@ -12,9 +11,9 @@ interface Exports {
 
 export interface OwnModule {
   readonly exports: Exports;
-  /** Evaluates the files of its own package anew. Undefined for a module with a top-level `await`. */
+  /** Evaluates it and all that it imports anew. Undefined for a module with a top-level `await`. */
   readonly again: (() => Exports) | undefined;
-  /** Those files, as far as they were not left to Node. */
+  /** Its files, as far as they were not left to Node. */
   readonly files: readonly string[];
 }
 
@@ -23,6 +22,8 @@ class NotImported extends Error {}
 
 const imported = new Map<string, unknown>();
 const { cache: nodeCache } = createRequire(import.meta.url);
+/** jiti leaves CommonJS and JSON to Node, which keeps them. */
+const leftToNode = new Set<string>();
 
 /** A file of this package, by its path without an ending. */
 export function importOfPackage(path: string): Promise<Exports> {
@@ -37,30 +38,28 @@ export async function importOwn(given: string): Promise<OwnModule> {
   const jiti = createJiti(import.meta.url, { moduleCache: false, virtualModules: publicModules() });
   const path = jiti.resolve(given);
   const source = readFileSync(path, 'utf8');
-  // Other packages are evaluated once: they can be large.
-  const cache: ModuleCache = {};
-  const ownIn = (files: object) =>
-    Object.keys(files).filter((file) => packageOf(file) === packageOf(path));
+  let cache: ModuleCache = {};
   const evaluate = (async = false) => {
-    for (const [file, { loaded }] of Object.entries(cache)) if (!loaded) delete cache[file];
-    for (const file of ownIn(cache)) delete cache[file];
-    // jiti leaves CommonJS and JSON to Node, which would keep them.
+    cache = {};
+    for (const file of leftToNode) delete nodeCache[file];
     const before = new Set(Object.keys(nodeCache));
     try {
       return jiti.evalModule(source, { filename: path, cache, async }) as Exports;
     } finally {
-      for (const file of ownIn(nodeCache)) if (!before.has(file)) delete nodeCache[file];
+      // A native add-on can be loaded only once.
+      for (const file of Object.keys(nodeCache))
+        if (!before.has(file) && !file.endsWith('.node')) leftToNode.add(file);
     }
   };
   try {
-    return { exports: await importing(evaluate), again: evaluate, files: ownIn(cache) };
+    return { exports: await importing(evaluate), again: evaluate, files: Object.keys(cache) };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     // Handles top-level `await`, and errors, for which Node has the best messages.
     return {
       exports: await importing(() => evaluate(true)),
       again: undefined,
-      files: ownIn(cache),
+      files: Object.keys(cache),
     };
   }
 }
@@ -84,9 +83,4 @@ async function importing(evaluate: () => Exports): Promise<Exports> {
       imported.set(error.message, await importOfPackage(PUBLIC_MODULES[error.message]!));
     }
   }
-}
-
-/** Empty for a file of the project itself. */
-function packageOf(file: string): string {
-  return /.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(slashed(file))?.[0] ?? '';
 }

@@ -56,16 +56,18 @@ test('roles, commands and workloads have the events and the files of their plugi
 });
 
 test('state in the modules of a plugin ends with its process', async () => {
-  const count = { host: 'm1', run: 'count', expect: '1 2 1 1 1' };
+  const count = { host: 'm1', run: 'count', expect: '1 2 1 1 1 1' };
   const all = await played({
     'counter.ts': 'let count = 0;\nexport const next = (): number => ++count;',
     'old.cjs': 'let count = 0;\nexports.next = () => ++count;',
+    'node_modules/ids/index.js': 'let id = 0;\nmodule.exports = () => ++id;',
     'data.json': { count: 0 },
     'counts.js': `import { next } from './counter.ts';
       import old from './old.cjs';
+      import id from 'ids';
       import data from './data.json';
       const hidden = new (class { count = 0; next() { return ++this.count; } })();
-      const main = (sys) => sys.print([next(), next(), old.next(), ++data.count, hidden.next()].join(' '));
+      const main = (sys) => sys.print([next(), next(), old.next(), ++data.count, hidden.next(), id()].join(' '));
       export default { name: 'counts', summary: 'Counts',
         commands: { count: { summary: 'Counts', usage: 'count', main } } };`,
     'counts.yaml': {
@@ -74,6 +76,18 @@ test('state in the modules of a plugin ends with its process', async () => {
     },
   });
   expect(failures(all)).toEqual([undefined]);
+});
+
+test('a plugin that waits at its top level is refused if a file that it imports has state', async () => {
+  writeFileSync(join(folder, 'total.ts'), 'export let total = 0;');
+  writeFileSync(
+    join(folder, 'waits.ts'),
+    "import './total.ts';\nawait null;\nexport default { name: 'waits', summary: 'Waits' };",
+  );
+  writeFileSync(join(folder, 'waits.yaml'), '{ plugins: [./waits.ts], hosts: [m1] }');
+  const { code, stdout, stderr } = await quorate(['validate', join(folder, 'waits.yaml')]);
+  expect(stdout + stderr).toContain('total.ts:1:8 has module-level state');
+  expect(code).toBe(2);
 });
 
 /** Code of a program -> what the report names. */

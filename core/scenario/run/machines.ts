@@ -10,7 +10,7 @@ import type { NetworkOptions } from '../../machine/network/peers.ts';
 import type { Program } from '../../machine/system.ts';
 import { confReader } from '../../plugin/conf-reader.ts';
 import type { HostPlan, PluginDefinition } from '../../plugin/define.ts';
-import { freshPiece } from '../../plugin/fresh-plugin.ts';
+import { freshPiece, isShareable } from '../../plugin/fresh-plugin.ts';
 import { loadPluginsFrom, type PluginSource } from '../../plugin/plugin-source.ts';
 import { makeRegistry, type Registry, withPrograms } from '../../plugin/registry.ts';
 import { areBuiltIn } from '../../plugin/reserved.ts';
@@ -35,15 +35,16 @@ export async function inlineHosts(
   return new InlineExecutor(machines);
 }
 
-/** Each host has its own module instances, except of built-in plugins, which keep no state. */
+/** Hosts share the plugins, unless processes could leave state in one of them. */
 export async function buildMachines(
   spec: RunSpecification,
   lanes: readonly number[],
   source: PluginSource,
 ): Promise<Machine[]> {
-  const { hosts, plugins } = spec.cluster;
+  const { hosts } = spec.cluster;
   const names = hosts.map(({ name }) => name);
-  const shared = areBuiltIn(plugins) ? await registryOf(spec, source) : undefined;
+  const first = await registryOf(spec, source);
+  const shared = first.plugins.every(isShareable) ? first : undefined;
   const sharedPrograms = shared && programsOf(shared, names);
   const network = networkOf(spec);
   const machines: Machine[] = [];
