@@ -6,6 +6,7 @@ export const HBASE_EXCEPTION = {
   /** `Region moved to: hostname=… port=… startCode=…. As of locationSeqNum=….` */
   regionMoved: 'org.apache.hadoop.hbase.exceptions.RegionMovedException',
   regionOpening: 'org.apache.hadoop.hbase.exceptions.RegionOpeningException',
+  serverStopped: 'org.apache.hadoop.hbase.regionserver.RegionServerStoppedException',
   serverNotRunningYet: 'org.apache.hadoop.hbase.ipc.ServerNotRunningYetException',
 
   // A client waits and tries again.

@@ -97,6 +97,8 @@ export class Regions {
         );
         const storage = new RegionStorage(sys, log, fs, region);
         openSeqNum = await storage.open(this.logs.lastEdit(encodedName));
+        // Nobody would flush it any more. The master opens it elsewhere when this server has ended.
+        if (this.server.isStopping) return;
         this.byName.set(regionName, { region, storage });
         this.changes += 1;
       } catch (error) {
@@ -210,8 +212,11 @@ export class Regions {
 
   /** Encoded name -> the last edit that needs no log any more. */
   private flushedEdits(): ReadonlyMap<string, number> {
-    const edits = this.all().map(({ region, storage }) => {
-      const seq = region.memstore.length === 0 ? region.appliedSeq : storage.flushedSeq;
+    const edits = this.all().map((online) => {
+      const { region, storage } = online;
+      // The memstore is also empty while its edits are being written.
+      const isFlushed = region.memstore.length === 0 && !this.files.has(online);
+      const seq = isFlushed ? region.appliedSeq : storage.flushedSeq;
       return [region.info.encodedName, seq] as const;
     });
     return new Map(edits);
