@@ -80,7 +80,7 @@ export { userOfPrincipal } from './security/auth-to-local.ts';
 export { type KerberosUser, kerberosUserOf, logInFromKeytab } from './security/kerberos-user.ts';
 export * from './security/token.ts';
 export { SITE } from './shipped-conf.ts';
-export { decommissions } from './storms.ts';
+export { decommissions, OUTAGE } from './storms.ts';
 export * from './tasks.ts';
 export { confirmPrompt } from './tool/confirm-prompt.ts';
 export { applyGenericOptions, configureTool, GENERIC_USAGE } from './tool/generic-options.ts';

@@ -1,6 +1,9 @@
-/** What the storms of HDFS and YARN share. */
+/** What the storms of HDFS, YARN and HBase share. */
 
 import type { OperatorCommand } from '../../core/plugin/index.ts';
+
+/** Matches the title of a storm after which service does not return. */
+export const OUTAGE = /^.*(after healing|while a fault lasts)/;
 
 export interface Exclusion {
   readonly kind: string;

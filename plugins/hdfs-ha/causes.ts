@@ -1,36 +1,33 @@
 /** Why the real HDFS fails in some storms. clusters/explored has a scenario for each cause. */
 
 import type { ClusterPlan, KnownCause } from '../../core/plugin/index.ts';
-import { Changes, commonKeys } from '../hadoop-common/door.ts';
+import { Changes, commonKeys, OUTAGE } from '../hadoop-common/door.ts';
 import { hdfsKeys } from './keys/index.ts';
 
 export function causes(cluster: ClusterPlan): readonly KnownCause[] {
   const changes = new Changes(cluster);
   const fencing = changes.valueOf(hdfsKeys['dfs.ha.fencing.methods']) ?? '';
   const alwaysFences = /shell\(\S*true\)/.test(fencing);
+  const unsynced = {
+    name: 'unsynced-replicas',
+    fault: /power-off/,
+    why: 'A DataNode acknowledges the end of a block before it is on disk, so a loss of power can cut its replica short. The block is lost if no good replica is left.',
+    cure: 'Sync blocks when they are closed. Closing a file then waits for the disks.',
+    set: changes.to(hdfsKeys['dfs.datanode.synconclose'], 'true'),
+  };
   return [
     {
-      name: 'no-spare-datanode',
-      when: /Failed to replace a bad datanode/,
-      fault: /./,
-      why: 'A client that appends replaces a lost DataNode of its pipeline, and fails if no other one is left.',
-      cure: 'Run more DataNodes than replicas, or let writers go on with fewer replicas.',
-      set: changes.to(
-        hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.best-effort'],
-        'true',
-      ),
-    },
-    {
-      name: 'calls-without-limit',
-      when: /ipc\.client\.rpc-timeout\.ms/,
-      fault: /pause|partition|power-off|is: hung/,
-      why: 'A call has no time limit by default. A client whose NameNode hangs waits for its answer, although the other NameNode has taken over.',
-      cure: 'Limit the time of a call. A slower one is given up and sent again.',
-      set: changes.atMost(commonKeys['ipc.client.rpc-timeout.ms'], 60_000),
+      name: 'safe-mode-after-full-disk',
+      when: OUTAGE,
+      logged: /Resources are low on NN/,
+      fault: /is: full/,
+      why: 'A NameNode enters safe mode when its disk is nearly full, and stays there when space is free again.',
+      cure: 'Free the space, then run `hdfs dfsadmin -safemode leave`. Give the NameNode a disk of its own.',
     },
     {
       name: 'fencing-needs-the-host',
-      when: /no NameNode is active|Unable to fence/,
+      when: OUTAGE,
+      logged: /Unable to fence/,
       fault: /power-off|partition/,
       why: 'The standby takes over only after it has fenced the old NameNode, and `sshfence` cannot log in to a host that is off or cut off.',
       cure: 'Add a fencing method that works without the host, such as a switch for its power. With `shell(/bin/true)`, the old NameNode may answer reads with old data.',
@@ -39,24 +36,43 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
         : changes.to(hdfsKeys['dfs.ha.fencing.methods'], `${fencing}\nshell(/bin/true)`),
     },
     {
-      name: 'unsynced-replicas',
-      when: /\.lost|cannot check its data|is not served|stays/,
-      fault: /power-off/,
-      why: 'A DataNode acknowledges the end of a block before it is on disk. If all its replicas lose power within half a minute, the block is cut short.',
-      cure: 'Sync blocks when they are closed. Closing a file then waits for the disks.',
-      set: changes.to(hdfsKeys['dfs.datanode.synconclose'], 'true'),
+      name: 'calls-without-limit',
+      when: /^.*while a fault lasts[\s\S]*ipc\.client\.rpc-timeout\.ms/,
+      fault: /pause|partition|power-off/,
+      why: 'A call has no time limit by default. A client whose server hangs waits for its answer, although another server has taken over.',
+      cure: 'Limit the time of a call. A slower one is given up and sent again.',
+      set: changes.atMost(commonKeys['ipc.client.rpc-timeout.ms'], 60_000),
+    },
+    { ...unsynced, when: /^.*(\.lost|cannot check its data|all files are healthy)/ },
+    {
+      ...unsynced,
+      when: OUTAGE,
+      logged: /Corrupted replica|Inconsistent size|Could not obtain block|Cannot obtain block/,
     },
     {
-      name: 'safe-mode-after-full-disk',
-      when: /./,
-      logged: /Resources are low on NN/,
-      fault: /is: full/,
-      why: 'A NameNode enters safe mode when its disk is nearly full, and stays there when space is free again.',
-      cure: 'Free the space, then run `hdfs dfsadmin -safemode leave`. Give the NameNode a disk of its own.',
+      name: 'no-spare-datanode',
+      when: /^.*while a fault lasts/,
+      logged: /Failed to replace a bad datanode/,
+      fault: /kill|pause|partition|power-off/,
+      why: 'A client that appends replaces a lost DataNode of its pipeline, and fails if no other one is left.',
+      cure: 'Run more DataNodes than replicas, or let writers go on with fewer replicas.',
+      set: changes.to(
+        hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.best-effort'],
+        'true',
+      ),
+    },
+    {
+      name: 'silent-datanode',
+      when: /^.*while a fault lasts/,
+      logged: /Excluding datanode/,
+      fault: /pause|partition|power-off/,
+      why: 'The NameNode offers a silent DataNode for new blocks for 10.5 minutes. Each new file waits more than a minute for it, and a job writes many.',
+      cure: 'Declare a silent DataNode dead after a minute. Its blocks are then also copied after a short outage.',
+      set: changes.atMost(hdfsKeys['dfs.namenode.heartbeat.recheck-interval'], 15_000),
     },
     {
       name: 'stale-read',
-      when: /hdfs-ha\.stale-reads/,
+      when: /^.*hdfs-ha\.stale-reads/,
       fault: /./,
       why: 'Fencing that always succeeds stops nothing. The JournalNodes reject the writes of the old NameNode, but until it writes, it answers reads with old data.',
       cure: 'Use a fencing method that really ends the old NameNode, such as a switch for its power. With `sshfence` alone, there is no failover while its host cannot be reached.',

@@ -17,6 +17,8 @@ export const storms: StormsDefinition = {
         host: client,
         run: `echo Y | yarn rmadmin -transitionToStandby --forcemanual ${resourceManager.id?.(host)} &`,
       },
+      // Its elector keeps the lock, so no other one takes over until it ends.
+      undo: { host: host.name, run: 'yarn --daemon stop resourcemanager', exit: 'any' },
     }));
     const hasOwnList = Boolean(new Changes(cluster).valueOf(EXCLUDE_PATH));
     const excluding = decommissions({

@@ -11,8 +11,8 @@ export const storms: StormsDefinition = {
   workloads: (cluster) =>
     isAlone(cluster)
       ? {
-          counters: { workload: 'zookeeper/counters', clients: 3, every: '1s' },
-          sessions: { workload: 'zookeeper/sessions', every: '500ms' },
+          counters: { workload: 'zookeeper/counters', clients: 3, every: '2s' },
+          sessions: { workload: 'zookeeper/sessions', every: '1500ms' },
         }
       : {},
   prepare: (cluster) => (isAlone(cluster) ? [{ fault: 'tell-contents' }] : []),

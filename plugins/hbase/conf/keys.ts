@@ -117,6 +117,7 @@ export const hbaseKeys = hadoopKeys('hbase-site.xml', {
     3_600_000,
     'age of unflushed edits that causes a flush',
   ),
+  'hbase.wal.hsync': bool(false, 'whether an edit is on the disks before it is acknowledged'),
   'hbase.regionserver.wal.slowsync.ms': ms(100, 'a longer sync of a write-ahead log is logged'),
   'hbase.regionserver.logroll.period': ms(3_600_000, 'age at which a write-ahead log is rolled'),
   'hbase.hstore.compactionThreshold': int(3, 'store files of a family that cause a compaction'),

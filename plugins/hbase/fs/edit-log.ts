@@ -105,7 +105,7 @@ export class EditLog {
     for (;;) {
       try {
         await this.file?.write(bytes);
-        await this.file?.hflush();
+        await (this.fs.syncsLogs ? this.file?.hsync() : this.file?.hflush());
         this.bytes += bytes.length;
         return true;
       } catch (error) {

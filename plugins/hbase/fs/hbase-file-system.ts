@@ -28,6 +28,8 @@ export class HBaseFileSystem {
     private readonly log: Logger,
     private readonly hdfs: DistributedFileSystem | undefined,
     readonly root: string,
+    /** Logs wait for the disks of the DataNodes. */
+    readonly syncsLogs: boolean,
   ) {
     this.layout = new Layout(root);
   }
@@ -38,9 +40,15 @@ export class HBaseFileSystem {
     const [, scheme = 'hdfs:', authority, path = ''] = /^(\w+:)?(?:\/\/([^/]*))?(.*)/.exec(uri)!;
     const base = authority ? `hdfs://${authority}` : (conf.get('fs.defaultFS') ?? '');
     if (scheme !== 'hdfs:' || !base.startsWith('hdfs://') || !path.startsWith('/'))
-      return new HBaseFileSystem(sys, log, undefined, uri);
+      return new HBaseFileSystem(sys, log, undefined, uri, conf.read(hbaseKeys['hbase.wal.hsync']));
     const hdfs = DistributedFileSystem.of(sys, undefined, base);
-    return new HBaseFileSystem(sys, log, hdfs, path.replace(/\/+$/, ''));
+    return new HBaseFileSystem(
+      sys,
+      log,
+      hdfs,
+      path.replace(/\/+$/, ''),
+      conf.read(hbaseKeys['hbase.wal.hsync']),
+    );
   }
 
   private get fs(): DistributedFileSystem {

@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+# HBase acknowledges an edit when the DataNodes have it in memory. If they all lose power before
+# the kernel has written it, the end of the write-ahead log is gone. `hbase.wal.hsync` waits for
+# their disks.
+name: acknowledged edits are lost with the power
+matrix: { hsync: [false, true] }
+cluster:
+  extends: ../hbase/cluster.yaml
+  conf:
+    hdfs-site.xml: { dfs.datanode.synconclose: true }
+    hbase-site.xml:
+      hbase.wal.hsync: ${{ matrix.hsync }}
+      zookeeper.session.timeout: 10000 # for a shorter scenario
+timeline:
+  - host: m3
+    run: echo "create 'orders', 'item'; put 'orders', 'anna', 'item:name', 'tea'" | hbase shell -n
+  - { fault: power-off, host: [m1, m2, m3] }
+  - { heal: everything }
+  - { expect: { row: anna, table: orders, column: "item:name", is: tea }, within: 3m }
+fails: { by: hbase/acknowledged-survive, when: { hsync: false } }

@@ -1,0 +1,18 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+# For `quorate explore`: HBase on HDFS, with the cures that cost little. The other known
+# causes are accepted. This folder has a scenario for each of them.
+name: HBase for storms
+cluster:
+  extends: ../hbase/cluster.yaml
+  conf:
+    core-site.xml: { ipc.client.rpc-timeout.ms: 60000 }
+    hdfs-site.xml:
+      dfs.client.block.write.replace-datanode-on-failure.best-effort: true
+      dfs.datanode.synconclose: true
+      dfs.namenode.heartbeat.recheck-interval: 15000
+    hbase-site.xml: { hbase.wal.hsync: true }
+timeline: []
+nemesis:
+  accept:
+    - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
+    - { cause: hbase/clock-steps-back, because: no key prevents it }

@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+# A DataNode is dead after two recheck intervals and ten heartbeats: 10.5 minutes by default. Until
+# then, each new file gets it as a target, and waits more than a minute before it goes on without.
+# A MapReduce job writes about ten files. `dfs.namenode.avoid.write.stale.datanode` helps only if
+# there are more DataNodes than replicas.
+name: each new file waits for a silent DataNode
+matrix: { recheck: [300000, 15000] }
+cluster:
+  extends: ./small-hdfs.yaml
+  conf: { hdfs-site.xml: { dfs.namenode.heartbeat.recheck-interval: "${{ matrix.recheck }}" } }
+timeline:
+  - { fault: pause, process: DataNode, host: m3 }
+  - { wait: 90s }
+  - { host: client, run: echo tea | hdfs dfs -put - /order, expect: { took: at most 10s }, as: write }
+fails: { by: write, when: { recheck: 300000 } }

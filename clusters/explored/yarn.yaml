@@ -1,0 +1,17 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+# For `quorate explore`: HDFS and YARN, with the cures that cost little. The other known
+# causes are accepted. This folder has a scenario for each of them.
+name: YARN for storms
+cluster:
+  extends: ../yarn-ha/cluster.yaml
+  conf:
+    core-site.xml: { ipc.client.rpc-timeout.ms: 60000 }
+    hdfs-site.xml:
+      dfs.client.block.write.replace-datanode-on-failure.best-effort: true
+      dfs.datanode.synconclose: true
+      dfs.namenode.heartbeat.recheck-interval: 15000
+timeline: []
+nemesis:
+  accept:
+    - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
+    - { cause: hdfs-ha/stale-read, because: no fencing method works without the host }
