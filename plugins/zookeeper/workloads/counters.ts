@@ -151,14 +151,22 @@ class CountingClient {
   /** Reads the counters back and settles this client's increments. */
   async verify(session: Session, paths: readonly string[]): Promise<void> {
     for (const path of paths) {
+      const own = this.incrementsOf(path);
       const { text } = await session.persistently(async (zk) => {
         await zk.sync(path);
+        const read = await zk.getData(path);
+        if (!own.lacks(this.shareOf(read.text))) return read;
+        // A deposed leader answers `sync` by itself. Only a write proves that the value is the newest.
+        await zk.setData(path.slice(0, path.lastIndexOf('/')), '');
         return zk.getData(path);
       });
-      const value = parseCounter(text);
-      this.incrementsOf(path).settle(value.shares.get(this.name) ?? 0);
-      if (!addsUp(value)) this.findings.unexplained++;
+      own.settle(this.shareOf(text));
+      if (!addsUp(parseCounter(text))) this.findings.unexplained++;
     }
+  }
+
+  private shareOf(text: string): number {
+    return parseCounter(text).shares.get(this.name) ?? 0;
   }
 
   private incrementsOf(path: string): Increments {

@@ -30,6 +30,11 @@ export class Increments {
     this.open++;
   }
 
+  /** Whether acknowledged increments are missing from this share. */
+  lacks(share: number): boolean {
+    return share < this.known;
+  }
+
   /** Settles open increments. `share` is the confirmed share of the client. */
   settle(share: number): void {
     const more = share - this.known;
