@@ -12,6 +12,7 @@ timeline:
   - host: m3
     run: echo "create 'orders', 'item'; put 'orders', 'anna', 'item:name', 'tea'" | hbase shell -n
   - ${{ matrix.correction.step }}
-  - { host: m3, run: "echo \"put 'orders', 'anna', 'item:name', 'milk'\" | hbase shell -n" }
+  - host: m3
+    run: echo "put 'orders', 'anna', 'item:name', 'milk'" | hbase shell -n
   - { expect: { row: anna, table: orders, column: "item:name", is: milk }, as: read }
 fails: { by: read, when: { correction: step } }

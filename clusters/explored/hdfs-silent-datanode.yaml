@@ -11,5 +11,8 @@ cluster:
 timeline:
   - { fault: pause, process: DataNode, host: m3 }
   - { wait: 90s }
-  - { host: client, run: echo tea | hdfs dfs -put - /order, expect: { took: at most 10s }, as: write }
+  - host: client
+    run: echo tea | hdfs dfs -put - /order
+    expect: { took: at most 10s }
+    as: write
 fails: { by: write, when: { recheck: 300000 } }
