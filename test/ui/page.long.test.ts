@@ -1,6 +1,7 @@
 /** The page in Chromium, used as people do: with clicks, keys and what they can read. */
 
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { ScenarioPlace } from '../../core/report/web/embedded.ts';
@@ -197,6 +198,23 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     const cursor = (await page.locator('.xterm-cursor').boundingBox())!;
     expect(cursor.y + cursor.height).toBeLessThanOrEqual(420);
     expect(await page.evaluate('document.documentElement.scrollHeight')).toBeLessThanOrEqual(420);
+  });
+
+  test("a user's role has its lock in the picture, and its web page runs no script", async () => {
+    const files = { 'shop.yaml': 'plugins: [./shop.ts]\nhosts: { s1: { roles: Shop } }\n' };
+    const ownPlugins = new Map([['shop.ts', resolve('test/fixtures/shop.ts')]]);
+    const embedded = { mode: 'site', title: 'Shop', files, runs: [] } as const;
+    const page = await browser.open(
+      await webPage({ embedded, ownPlugins, plugins: ['linux'], still: [] }),
+    );
+    await page.getByRole('link', { name: 'shop' }).click();
+    await page.getByRole('button', { name: 's1 Shop: open, has the lock /till' }).waitFor();
+    await page.getByRole('tab', { name: 'Web pages' }).click();
+    const frame = page.frameLocator('iframe');
+    await frame.getByRole('button', { name: 'Buy' }).click();
+    expect(await frame.locator('body').textContent()).not.toContain('script ran');
+    await frame.getByRole('link', { name: 'More' }).click();
+    await frame.getByRole('heading', { name: 'GET /more' }).waitFor();
   });
 
   test('a link carries a scenario to a page that does not have it', async () => {

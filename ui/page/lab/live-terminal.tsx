@@ -39,7 +39,8 @@ export function LiveTerminal({ seat, host, isFocused, onFocus }: LiveTerminalPro
         return terminal.cols;
       },
       write: (text) => terminal.write(text),
-      clear: () => terminal.reset(),
+      // Not `reset`, which would overtake what is still to be written.
+      clear: () => terminal.write('\x1bc'),
     });
     terminal.onData((data) => seat.receive(data));
     // Tab completes a line. Where there is none, it leaves the terminal, as Shift-Tab always does.

@@ -50,9 +50,9 @@ export class PageFolder {
       if (this.holds(name)) files[name] = text;
       else problems.push(`${name} is not shown, because it is outside of ${this.folder} or hidden`);
     }
-    for (const { message, at } of loaded.problems) {
-      if (courseFiles.includes(at.file))
-        problems.push(`${at.file}:${at.line}:${at.column}: ${message}`);
+    // The page of a course checks no file, and would lack a broken lesson without a word.
+    for (const { message, at } of courseFiles.length > 0 ? loaded.problems : []) {
+      problems.push(`${at.file}:${at.line}:${at.column}: ${message}`);
     }
     const { folder, target } = this;
     const opened =
