@@ -6,7 +6,7 @@ export type Complaint = readonly [time: number, text: string];
 const MOST_KEPT = 20;
 /** More at once is the content of a file, and no entry of a log. */
 const LONGEST_BYTES = 65_536;
-const LEVEL = /\b(?:WARN|ERROR|FATAL)\b/;
+export const LEVEL = /\b(?:WARN|ERROR|FATAL)\b/;
 const HARMLESS = /\b(?:INFO|DEBUG|TRACE)\b/;
 
 export class Complaints {

@@ -1,5 +1,8 @@
 /** The event kinds of the machine, and their data. */
 
+/** Beside the event of a power loss, before the name of each file that lost data. */
+export const UNSYNCED = 'unsynced ';
+
 export const KIND = {
   /** `{}`: powered on and disk mounted; no process runs yet. */
   booted: 'host/booted',

@@ -15,7 +15,7 @@ import { DiskDevice } from './disk/device.ts';
 import type { Host, MachineOptions } from './host.ts';
 import { HostControl } from './host-control.ts';
 import { type FileTree, place } from './image.ts';
-import { KIND } from './kinds.ts';
+import { KIND, UNSYNCED } from './kinds.ts';
 import type { Packet } from './network/packet.ts';
 import { NetworkStack } from './network/stack.ts';
 import { Gone, type Process } from './process.ts';
@@ -167,8 +167,8 @@ export class Machine implements Host {
     if (!this.powered) return;
     this.powered = false;
     this.table.endAll();
-    this.disk.crash();
-    this.lane.emit(KIND.poweredOff, {});
+    const unsynced = this.disk.crash().map((name) => `${UNSYNCED}${name}`);
+    this.lane.emit(KIND.poweredOff, {}, 0, unsynced);
     this.net.powerOff();
   }
 

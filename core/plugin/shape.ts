@@ -107,6 +107,7 @@ const PIECES: Readonly<Record<string, { readonly one: string; readonly shape: Sh
       start: 'function!',
       on: 'map!',
       value: 'function!',
+      evidence: 'function',
       takeover: 'map',
     },
   },

@@ -8,7 +8,7 @@ import type { System } from '../machine/system.ts';
 import type { ClusterPlan } from './cluster-plan.ts';
 import type { MeasureUnit, MeasureValue } from './measurement.ts';
 import type { Options, Values } from './type.ts';
-import type { TraceEvent } from './world.ts';
+import type { EventPlace, TraceEvent } from './world.ts';
 
 export interface MeasureSpec {
   /** One sentence without a full stop. */
@@ -91,7 +91,7 @@ export interface Operations {
   measure(name: string, value: number): void;
 }
 
-/** An operation. It must end once, by one of these three methods. */
+/** An operation. It must end once, by one of the first three methods. */
 export interface Operation {
   /** The operation succeeded. */
   acknowledged(): void;
@@ -99,6 +99,11 @@ export interface Operation {
   failed(why: string): void;
   /** There was no response. The operation may have succeeded. */
   unknown(why: string): void;
+  /**
+   * Names this operation in failure reports as one that `lost`, or a measure of the workload, counts.
+   * Call it before `verified` or `measure`. It changes no number.
+   */
+  countsAs(measure: string): void;
 }
 
 /** A period of the run, in microseconds. */
@@ -121,6 +126,8 @@ export interface MeasureDefinition<S = unknown> extends MeasureSpec {
   readonly on: Readonly<Record<string, MeasureHandler<NoInfer<S>>['handle']>>;
   /** Returns the value over these periods, which are in order, do not overlap, and end by `now`. */
   value(state: S, periods: readonly Period[], now: number): MeasureValue;
+  /** The events behind the value over these periods. A failure report explains the last of them. */
+  evidence?(state: S, periods: readonly Period[]): readonly EventPlace[];
   /** Adds the last takeover to reports. `of` names the role, such as `active NameNode`. */
   readonly takeover?: { readonly of: string; last(state: S): Takeover | undefined };
 }

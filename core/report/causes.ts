@@ -13,7 +13,7 @@ export function drawCauses(links: readonly CauseLink[], drawn: Drawn, style: Sty
   const width = Math.max(...links.map((link) => widthOf(who(link))));
   const digits = Math.max(...links.map(({ timeMs }) => widthOf(moment(timeMs))));
   return links.map((link, at) => {
-    const arrow = drawn === 'chain' && at > 0 ? '<- ' : '   ';
+    const arrow = drawn === 'chain' && at > 0 ? (link.isInferred ? '<~ ' : '<- ') : '   ';
     const time = `${padStart(moment(link.timeMs), digits)} s`;
     const left = style.dim(arrow + padEnd(who(link), width));
     return `${left}  ${style.dim(time)}  ${link.sentence}${remarks(link, style)}`;

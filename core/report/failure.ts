@@ -56,6 +56,7 @@ function drawReasons(failure: Failure, options: FailureOptions): string[] {
     ...(isUnexplained(failure)
       ? labelled('why', ['no event is known to be the cause'], options)
       : []),
+    ...labelled('also', drawCauses(failure.faults ?? [], 'side by side', options.style), options),
     ...logOf(failure, options),
   ];
 }

@@ -199,9 +199,11 @@ export interface Failure {
   readonly outages?: readonly OutageResult[];
   /** The causes back to a step of the timeline, nearest first. */
   readonly causes: readonly CauseLink[];
+  /** Other faults that struck the processes in `causes`, or those that they need; oldest first. */
+  readonly faults?: readonly CauseLink[];
   /** The last events of the affected hosts, oldest first. */
   readonly lastEvents: readonly CauseLink[];
-  /** The last log messages of the affected process, if no event explains the failure. */
+  /** The last log messages of the process that ended by itself, or is stuck. */
   readonly log?: LogQuote | undefined;
   /** `m1 QuorumPeerMain leader`: the state of the affected processes. */
   readonly state: readonly string[];
@@ -266,6 +268,8 @@ export interface CauseLink {
   readonly place?: { readonly file: string; readonly line: number } | undefined;
   /** Number of omitted events between this one and the previous one, if any. */
   readonly between?: number;
+  /** No event ties it to the link before: it struck that process, or one that the process needs. */
+  readonly isInferred?: boolean;
   /** Number of occurrences, if more than one. */
   readonly times?: number;
 }

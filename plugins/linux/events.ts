@@ -88,7 +88,7 @@ export const events: Readonly<Record<string, EventDefinition>> = {
       why: t.text({ about: 'why it failed, or why the result is unknown' }),
     },
     ({ workload, id, end, why }) => {
-      const how = end === 'unknown' ? 'has no answer' : `is ${end}`;
+      const how = { unknown: 'has no answer', failed: 'fails' }[end] ?? `is ${end}`;
       return `operation ${id} of ${workload} ${how}${why && `: ${why}`}`;
     },
   ),

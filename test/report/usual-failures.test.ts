@@ -66,7 +66,9 @@ async function explained({
   }
   expect(result.failure).toBeDefined();
   const { said: answers = [], causes, log } = result.failure!;
-  return [...[...answers, ...causes].map(said), ...(log ? [log.lines.join('\n')] : [])];
+  const links = [...answers, ...causes].map(said);
+  // The log belongs to the last link.
+  return log ? [...links.slice(0, -1), [links.at(-1), ...log.lines].join('\n')] : links;
 }
 
 describe('usual failures', () => {

@@ -258,8 +258,9 @@ const hdfs: readonly Row[] = [
       { wait: '5s' },
       { expect: { count: 'active NameNode', is: 1 }, within: '20s' },
     ],
-    first: /is not fenced|Unable to fence|did not become active|gave up .*Lock|m1 NameNode ends/,
+    first: /^m2 NameNode is still standby/,
     last: /^fault: kill/,
+    through: [/false.* is not fenced/],
   },
   {
     name: 'a controller is asked for the state of a stopped NameNode',

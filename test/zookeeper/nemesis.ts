@@ -69,7 +69,7 @@ export function sessions(e: Ensemble, count: number, written: Written, pace = PA
           await sys.sleep(ms);
           return !written.stop;
         },
-        begin: () => ({ acknowledged() {}, failed() {}, unknown() {} }),
+        begin: () => ({ acknowledged() {}, failed() {}, unknown() {}, countsAs() {} }),
       };
       const options = {
         quorum: e.connectString,

@@ -203,7 +203,7 @@ export class DiskDevice {
   remove(path: string, recursive: boolean): void {
     const node = this.tree.link(path) ?? this.tree.get(path);
     if (node instanceof Directory) {
-      for (const file of this.tree.files(node)) this.account(-weightOf(file));
+      for (const [, file] of this.tree.files(node)) this.account(-weightOf(file));
     } else if (node instanceof File) this.account(-weightOf(node));
     this.tree.remove(path, recursive);
   }
@@ -262,17 +262,22 @@ export class DiskDevice {
     this.tree.mount(path, source);
   }
 
-  /** Power loss: unsynced data may be lost, and pending operations never complete. */
-  crash(): void {
+  /**
+   * Power loss: unsynced data may be lost, and pending operations never complete.
+   * Returns the names of the files that lose data, the most recently changed first.
+   */
+  crash(): string[] {
     this.power++;
     this.waiting = [];
     this.busyUntil = 0;
     this.used = this.systemBytes;
     const draw = (most: number) => this.losses.int(0, most);
-    for (const file of this.tree.files()) {
-      if (file instanceof File) file.crash(draw, draw);
+    const damaged: [string, File][] = [];
+    for (const [name, file] of this.tree.files()) {
+      if (file instanceof File && file.crash(draw, draw)) damaged.push([name, file]);
       this.used += weightOf(file);
     }
+    return damaged.sort(([, a], [, b]) => b.modifiedMs - a.modifiedMs).map(([name]) => name);
   }
 
   /** Calls `complete` when the device has done all earlier operations, and this one. */

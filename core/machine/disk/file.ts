@@ -112,8 +112,11 @@ export class File {
     this.dirty.splice(0, count);
   }
 
-  /** Power loss. `keep(n)` draws how many of n writes survive, `tear(n)` how many of n bytes. */
-  crash(keep: (writes: number) => number, tear: (bytes: number) => number): void {
+  /**
+   * Power loss. `keep(n)` draws how many of n writes survive, `tear(n)` how many of n bytes.
+   * Returns whether a write is lost.
+   */
+  crash(keep: (writes: number) => number, tear: (bytes: number) => number): boolean {
     this.changes++;
     const count = this.dirtyCount;
     const kept = count === 0 ? 0 : keep(count);
@@ -129,6 +132,7 @@ export class File {
     this.durable = undefined;
     this.durableSize = this.cached.size;
     this.hasLost = false;
+    return kept < count;
   }
 
   /** Gives the platter its own copy of the content. */

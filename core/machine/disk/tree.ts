@@ -138,12 +138,13 @@ export class DirectoryTree {
   }
 
   /** All files, once, also of directories that are in two places. */
-  files(directory = this.root, seen = new Set<Directory>()): (File | ImageFile)[] {
+  files(directory = this.root, seen = new Set<Directory>()): [string, File | ImageFile][] {
     if (seen.has(directory)) return [];
     seen.add(directory);
-    return [...directory.entries.values()].flatMap((entry) =>
-      entry instanceof Directory ? this.files(entry, seen) : entry instanceof Link ? [] : entry,
-    );
+    return [...directory.entries].flatMap(([name, entry]): [string, File | ImageFile][] => {
+      if (entry instanceof Directory) return this.files(entry, seen);
+      return entry instanceof Link ? [] : [[name, entry]];
+    });
   }
 
   private newDirectory(): Directory {

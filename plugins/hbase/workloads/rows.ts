@@ -5,6 +5,7 @@
 
 import {
   defineWorkload,
+  type Operation,
   type Operations,
   type Random,
   SIZE_LIMITS,
@@ -107,6 +108,8 @@ interface Row {
   /** The last number that was sent. */
   sent: number;
   acknowledged: number;
+  /** The last acknowledged write. */
+  put?: Operation;
 }
 
 class Client {
@@ -121,7 +124,7 @@ class Client {
 
   async step(operations: Operations): Promise<void> {
     const key = `${this.prefix}-${this.random.int(0, ROWS_PER_REGION - 1)}`;
-    const row = this.rows.get(key) ?? { sent: 0, acknowledged: 0 };
+    const row: Row = this.rows.get(key) ?? { sent: 0, acknowledged: 0 };
     this.rows.set(key, row);
     const isWrite = row.acknowledged === 0 || this.random.chance(500_000);
     const operation = operations.begin(
@@ -133,7 +136,11 @@ class Client {
         row.sent += 1;
         await this.table.put(key, { [COLUMN]: String(row.sent) });
         row.acknowledged = row.sent;
-      } else if (!(await this.isRight(key, row))) this.wrongReads += 1;
+        row.put = operation;
+      } else if (!(await this.isRight(key, row))) {
+        this.wrongReads += 1;
+        operation.countsAs('wrong-reads');
+      }
       operation.acknowledged();
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
@@ -146,7 +153,10 @@ class Client {
     for (const [key, row] of this.rows) {
       for (let isAnswered = false; !isAnswered; ) {
         try {
-          if (!(await this.isRight(key, row))) lost += 1;
+          if (!(await this.isRight(key, row))) {
+            lost += 1;
+            row.put?.countsAs('lost');
+          }
           isAnswered = true;
         } catch (error) {
           if (!(error instanceof JavaException)) throw error;

@@ -1,6 +1,6 @@
 /** `hdfs-ha.stale-reads`: reads answered by a NameNode that was not active or was replaced. */
 
-import { defineMeasure } from '../../../core/plugin/index.ts';
+import { defineMeasure, type Period, type TraceEvent } from '../../../core/plugin/index.ts';
 import { Namespaces, numberOf } from '../invariants/namespaces.ts';
 
 interface Actives {
@@ -10,7 +10,7 @@ interface Actives {
 
 interface StaleReads {
   readonly namespaces: Namespaces<Actives>;
-  readonly times: number[];
+  readonly reads: TraceEvent[];
 }
 
 export const staleReads = defineMeasure<StaleReads>({
@@ -19,7 +19,7 @@ export const staleReads = defineMeasure<StaleReads>({
   isHarm: true,
   start: () => ({
     namespaces: new Namespaces(() => ({ newest: 0, epochs: new Map() })),
-    times: [],
+    reads: [],
   }),
   on: {
     'storage-ids': ({ namespaces }, event) => namespaces.stored(event),
@@ -30,12 +30,16 @@ export const staleReads = defineMeasure<StaleReads>({
       actives.epochs.set(event.host, epoch);
       actives.newest = Math.max(actives.newest, epoch);
     },
-    'read-served'({ namespaces, times }, event) {
+    'read-served'({ namespaces, reads }, event) {
       const actives = namespaces.ofNameNode(event);
       const isReplaced = actives && (actives.epochs.get(event.host) ?? 0) < actives.newest;
-      if (event.data.state !== 'active' || isReplaced) times.push(event.time);
+      if (event.data.state !== 'active' || isReplaced) reads.push(event);
     },
   },
-  value: ({ times }, periods) =>
-    times.filter((time) => periods.some(({ from, to }) => from <= time && time < to)).length,
+  value: ({ reads }, periods) => within(reads, periods).length,
+  evidence: ({ reads }, periods) => within(reads, periods).slice(0, 1),
 });
+
+function within(reads: readonly TraceEvent[], periods: readonly Period[]): TraceEvent[] {
+  return reads.filter(({ time }) => periods.some(({ from, to }) => from <= time && time < to));
+}

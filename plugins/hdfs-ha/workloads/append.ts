@@ -58,8 +58,8 @@ export const append = defineWorkload({
     for (const writer of writers) {
       const { tookPlace, twice, lost } = await writer.verify();
       found.tookPlace += tookPlace;
-      found.twice += twice;
-      found.lost += lost;
+      found.twice += twice.length;
+      found.lost += lost.length;
     }
     operations.measure('took-place', found.tookPlace);
     operations.measure('twice', found.twice);
@@ -72,6 +72,7 @@ class Appender {
   private number = 0;
   private readonly acknowledged: string[] = [];
   private readonly unanswered: string[] = [];
+  private readonly operations = new Map<string, Operation>();
 
   constructor(
     private readonly sys: System,
@@ -95,6 +96,7 @@ class Appender {
     const operation = operations.begin(`append ${line}`, `the file ${this.path}`);
     const stream = await this.open(operation);
     if (!stream) return;
+    this.operations.set(line, operation);
     try {
       await stream.write(`${line}\n`);
       await stream.close();
@@ -136,6 +138,9 @@ class Appender {
   async verify(): Promise<ReturnType<typeof verifyLines>> {
     const text = await persistently(this.sys, () => this.fs.readText(this.path));
     const there = countLines(text);
-    return verifyLines(there, this.acknowledged, this.unanswered);
+    const found = verifyLines(there, this.acknowledged, this.unanswered);
+    for (const line of found.lost) this.operations.get(line)?.countsAs('lost');
+    for (const line of found.twice) this.operations.get(line)?.countsAs('twice');
+    return found;
   }
 }

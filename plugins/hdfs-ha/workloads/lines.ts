@@ -2,10 +2,10 @@
 
 export interface LinesFound {
   /** Acknowledged but missing. */
-  readonly lost: number;
+  readonly lost: readonly string[];
   /** Present without a response. */
   readonly tookPlace: number;
-  readonly twice: number;
+  readonly twice: readonly string[];
 }
 
 export function countLines(text: string): ReadonlyMap<string, number> {
@@ -21,8 +21,8 @@ export function verifyLines(
 ): LinesFound {
   const own = [...acknowledged, ...unanswered];
   return {
-    lost: acknowledged.filter((line) => !there.has(line)).length,
+    lost: acknowledged.filter((line) => !there.has(line)),
     tookPlace: unanswered.filter((line) => there.has(line)).length,
-    twice: own.filter((line) => (there.get(line) ?? 0) > 1).length,
+    twice: own.filter((line) => (there.get(line) ?? 0) > 1),
   };
 }

@@ -2,6 +2,7 @@
 
 import {
   defineWorkload,
+  type Operation,
   type Operations,
   type Random,
   type System,
@@ -53,6 +54,8 @@ class NameChanger {
   private fs: Hdfs;
   private readonly random: Random;
   private readonly expected = new Map<string, Expected>();
+  /** The last acknowledged change of each name. */
+  private readonly changes = new Map<string, Operation>();
   private number = 0;
   private notDone = 0;
 
@@ -88,7 +91,10 @@ class NameChanger {
       operation.unknown(error.message);
       return;
     }
-    for (const [name, expected] of Object.entries(change.after)) this.expected.set(name, expected);
+    for (const [name, expected] of Object.entries(change.after)) {
+      this.expected.set(name, expected);
+      this.changes.set(name, operation);
+    }
     operation.acknowledged();
   }
 
@@ -98,6 +104,7 @@ class NameChanger {
     const wrong = [...this.expected].filter(([name, expected]) =>
       there.has(name) ? expected === 'gone' : expected === 'there',
     );
+    for (const [name] of wrong) this.changes.get(name)?.countsAs('lost');
     operations.measure('not-done', this.notDone);
     operations.verified(wrong.length);
   }

@@ -7,6 +7,7 @@ import {
   type ProcessView,
   t,
 } from '../../../core/plugin/index.ts';
+import { contenderOf, isCutOff } from './subject.ts';
 
 interface Defect {
   readonly text: string;
@@ -60,23 +61,10 @@ function unled(world: CheckWorld): Defect[] {
       ({ state = '', stopped, host }) =>
         standing[state] === 'leads' && !stopped && !isCutOff(world, host),
     );
-    return isLed ? [] : { text: `no ${role} is ${leading}`, changed: world.lastChange(role) };
+    return isLed ? [] : { text: `no ${role} is ${leading}`, changed: contenderOf(role, world) };
   });
 }
 
 function processesOf(world: CheckWorld, role: string): ProcessView[] {
   return world.processes().filter(({ program }) => program === role);
-}
-
-function isCutOff(world: CheckWorld, host: string): boolean {
-  const others = world.cluster.hosts.filter(({ name }) => name !== host);
-  return world
-    .linkRules()
-    .some(
-      ({ cut, ports, from, to }) =>
-        cut &&
-        ports.length === 0 &&
-        from.includes(host) &&
-        others.every(({ name }) => to.includes(name)),
-    );
 }

@@ -1,6 +1,7 @@
 /** `{ count: leader QuorumPeerMain, is: 1 }`: how many processes match. */
 
 import { defineExpectation, describeSelector, t } from '../../../core/plugin/index.ts';
+import { contenderOf } from './subject.ts';
 
 export const count = defineExpectation({
   summary: 'Counts the running processes that match a selector',
@@ -27,6 +28,8 @@ export const count = defineExpectation({
       },
       /** The selected processes reached this state together, unless one changed since then. */
       get evidence() {
+        const leads = role && wanted && world.roles.get(role)?.standing?.[wanted] === 'leads';
+        if (leads && seen === 0) return [contenderOf(role, world) ?? []].flat();
         const counted = all().filter(({ state }) => wanted === undefined || state === wanted);
         const made = counted.map(({ changed }) => changed);
         const isTheirs = made.some(

@@ -4,6 +4,7 @@ import {
   type CheckWorld,
   describeSelector,
   type EventPlace,
+  type ProcessView,
   type Selector,
 } from '../../../core/plugin/index.ts';
 
@@ -22,4 +23,28 @@ export function changesOf(
   world: CheckWorld,
 ): EventPlace[] {
   return hosts.flatMap(({ name }) => world.lastChange(program, name) ?? []);
+}
+
+/** The last change of a process that could take the lead of a role, or else of any of the role. */
+export function contenderOf(program: string, world: CheckWorld): EventPlace | undefined {
+  const able = world
+    .processes()
+    .filter((one) => one.program === program && !one.stopped && !isCutOff(world, one.host));
+  const last = world.lastChange(program);
+  const isLast = ({ changed }: ProcessView) =>
+    changed.hostIndex === last?.hostIndex && changed.sequence === last.sequence;
+  return (able.find(isLast) ?? able[0])?.changed ?? last;
+}
+
+export function isCutOff(world: CheckWorld, host: string): boolean {
+  const others = world.cluster.hosts.filter(({ name }) => name !== host);
+  return world
+    .linkRules()
+    .some(
+      ({ cut, ports, from, to }) =>
+        cut &&
+        ports.length === 0 &&
+        from.includes(host) &&
+        others.every(({ name }) => to.includes(name)),
+    );
 }

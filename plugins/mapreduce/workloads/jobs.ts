@@ -3,7 +3,13 @@
  * and looks at the results: each accepted job must have ended exactly once.
  */
 
-import { defineWorkload, type Operations, type System, t } from '../../../core/plugin/index.ts';
+import {
+  defineWorkload,
+  type Operation,
+  type Operations,
+  type System,
+  t,
+} from '../../../core/plugin/index.ts';
 import { HADOOP_HOME, JavaException } from '../../hadoop-common/door.ts';
 import { logInWorkload, persistently } from '../../hdfs-ha/door.ts';
 import { connectHdfs, type Hdfs } from '../../hdfs-ha/public/index.ts';
@@ -65,6 +71,7 @@ interface Accepted {
   readonly applicationId: string;
   readonly output: string;
   readonly isSuccessful: boolean;
+  readonly operation: Operation;
 }
 
 class JobRunner {
@@ -100,9 +107,10 @@ class JobRunner {
       const { jobId } = await submitJob(tool, wordCount, { name, input: [this.input], output });
       const applicationId = applicationIdOf(jobId);
       const end = await this.endOf(applicationId);
-      this.accepted.push({ applicationId, output, isSuccessful: end?.finalStatus === 'SUCCEEDED' });
+      const isSuccessful = end?.finalStatus === 'SUCCEEDED';
+      this.accepted.push({ applicationId, output, isSuccessful, operation });
       if (!end) operation.unknown('no ResourceManager knows the job');
-      else if (end.finalStatus === 'SUCCEEDED') operation.acknowledged();
+      else if (isSuccessful) operation.acknowledged();
       else operation.failed(end.diagnostics);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
@@ -111,20 +119,24 @@ class JobRunner {
   }
 
   async verify(operations: Operations): Promise<void> {
-    const found = { lost: 0, forgotten: 0, twice: 0 };
+    const found = { lost: 0, forgotten: 0, 'ended-twice': 0 };
     // One client for all results, since each new one may first wait for a NameNode that is gone.
     const fs = connectHdfs(this.sys);
     for (const job of this.accepted) {
-      const { applicationId } = job;
-      if (!(await this.endOf(applicationId))) found.forgotten++;
+      const { applicationId, operation } = job;
+      const count = (measure: keyof typeof found) => {
+        found[measure]++;
+        operation.countsAs(measure);
+      };
+      if (!(await this.endOf(applicationId))) count('forgotten');
       else {
         const attempts = await persistently(this.sys, () => this.client.attempts(applicationId));
-        if (attempts.slice(0, -1).some(({ state }) => state === 'FINISHED')) found.twice++;
+        if (attempts.slice(0, -1).some(({ state }) => state === 'FINISHED')) count('ended-twice');
       }
-      if (job.isSuccessful && (await this.resultOf(job, fs)) !== RESULT) found.lost++;
+      if (job.isSuccessful && (await this.resultOf(job, fs)) !== RESULT) count('lost');
     }
     operations.measure('forgotten', found.forgotten);
-    operations.measure('ended-twice', found.twice);
+    operations.measure('ended-twice', found['ended-twice']);
     operations.verified(found.lost);
   }
 

@@ -143,7 +143,7 @@ class CountingClient {
         own.unanswered();
         return operation.unknown((error as Error).message);
       }
-      own.acknowledged(value.shares.get(this.name) ?? 0);
+      own.acknowledged(value.shares.get(this.name) ?? 0, operation);
       return operation.acknowledged();
     }
   }

@@ -3,6 +3,8 @@
  * next successful write, whose version condition proves that the value read before was the newest.
  */
 
+import type { Operation } from '../../../core/plugin/index.ts';
+
 export interface Findings {
   /** Acknowledged, but missing. */
   lost: number;
@@ -17,12 +19,15 @@ export class Increments {
   private known = 0;
   /** Number of later increments without a reply. */
   private open = 0;
+  /** Acknowledged increments, by the share before them. */
+  private readonly operations: (Operation | undefined)[] = [];
 
   constructor(private readonly findings: Findings) {}
 
   /** An increment was acknowledged. `share` is the client's share as read before it. */
-  acknowledged(share: number): void {
+  acknowledged(share: number, operation?: Operation): void {
     this.settle(share);
+    this.operations[share] = operation;
     this.known = share + 1;
   }
 
@@ -38,8 +43,10 @@ export class Increments {
   /** Settles open increments. `share` is the confirmed share of the client. */
   settle(share: number): void {
     const more = share - this.known;
-    if (more < 0) this.findings.lost -= more;
-    else {
+    if (more < 0) {
+      this.findings.lost -= more;
+      for (const operation of this.operations.splice(share)) operation?.countsAs('lost');
+    } else {
       const tookPlace = Math.min(more, this.open);
       this.findings.tookPlace += tookPlace;
       this.findings.unexplained += more - tookPlace;

@@ -4,10 +4,17 @@ import type { TraceRecord } from '../../../kernel/trace.ts';
 import type { ClusterPlan } from '../../../plugin/define.ts';
 import type { Registry } from '../../../plugin/registry.ts';
 
-/** The first sentence. Messages of Java go on with lists of nodes and links to a wiki. */
+/** Such as `Name node is in safe mode.` */
+const LONGEST_REASON = 30;
+
+/**
+ * The first sentence, and a short reason after it. Messages of Java go on with lists of nodes and links
+ * to a wiki.
+ */
 export function inShort(message: string): string {
   const [line = ''] = message.trim().split('\n');
-  return line.split(/[.;](?= )/)[0]!;
+  const [first = '', second] = line.split(/[.;] /);
+  return second && second.length <= LONGEST_REASON ? `${first}. ${second}` : first;
 }
 
 /** The same for messages that differ only in numbers, such as those of blocks and operations. */

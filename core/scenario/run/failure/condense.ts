@@ -2,8 +2,11 @@
 
 import type { EventHints } from '../../../plugin/event-hints.ts';
 import type { CauseLink } from '../../result.ts';
+import { likeness } from './answers.ts';
 
 const MOST_CAUSES = 10;
+/** Events that come this often and differ only in numbers are the rounds of a loop. */
+const LEAST_ROUNDS = 5;
 
 export interface Told<L extends CauseLink = CauseLink> extends Pick<EventHints, 'teaches'> {
   readonly link: L;
@@ -13,9 +16,9 @@ export interface Told<L extends CauseLink = CauseLink> extends Pick<EventHints, 
  * Shortens a long chain: first removes events that teach `little`, then keeps both ends, events
  * that teach `much` (oldest first), and those nearest to the failure.
  */
-export function condense<L extends CauseLink>(chain: readonly Told<L>[]): L[] {
+export function condense<L extends CauseLink>(chain: readonly Told<L>[], most = MOST_CAUSES): L[] {
   const all = fold(chain);
-  const isLong = all.length > MOST_CAUSES;
+  const isLong = all.length > most;
   const last = all.length - 1;
   const worth = ({ teaches }: Told<L>, at: number) => {
     if (at === 0 || at === last) return 0;
@@ -24,7 +27,7 @@ export function condense<L extends CauseLink>(chain: readonly Told<L>[]): L[] {
   const kept = [...all.keys()]
     .filter((at) => !isLong || at === 0 || at === last || all[at]!.teaches !== 'little')
     .sort((a, b) => worth(all[a]!, a) - worth(all[b]!, b))
-    .slice(0, MOST_CAUSES)
+    .slice(0, most)
     .sort((a, b) => a - b);
   return kept.map((at, index) => {
     const between = at - (kept[index - 1] ?? -1) - 1;
@@ -34,11 +37,15 @@ export function condense<L extends CauseLink>(chain: readonly Told<L>[]): L[] {
 
 /** Merges repeated events at the same place into the first one, with a count. */
 function fold<L extends CauseLink>(chain: readonly Told<L>[]): Told<L>[] {
+  const kindOf = ({ host, process, sentence }: L) => `${host}\n${process}\n${likeness(sentence)}`;
+  const rounds = new Map<string, number>();
+  for (const { link } of chain) rounds.set(kindOf(link), (rounds.get(kindOf(link)) ?? 0) + 1);
   const folded: Told<L>[] = [];
   const known = new Map<string, number>();
   for (const told of chain) {
     const { link } = told;
-    const key = `${link.host}\n${link.process}\n${link.sentence}`;
+    const kind = kindOf(link);
+    const key = rounds.get(kind)! >= LEAST_ROUNDS ? kind : `${kind}\n${link.sentence}`;
     const same = known.get(key);
     const before = same === undefined ? undefined : folded[same];
     if (before) {

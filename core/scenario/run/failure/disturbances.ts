@@ -5,7 +5,7 @@
 
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { KIND } from '../../../machine/kinds.ts';
-import type { ClusterPlan } from '../../../plugin/define.ts';
+import { type ClusterPlan, faultLasts } from '../../../plugin/define.ts';
 import type { Registry } from '../../../plugin/registry.ts';
 import type { Alterations } from '../view/alterations.ts';
 
@@ -34,11 +34,12 @@ const SLACK = 2_000_000;
 
 export class Disturbances {
   private readonly all: Disturbance[] = [];
+  private readonly open = new Map<string, Disturbance>();
   /** Held object (a session) -> the event at which it was last acquired. */
   private readonly holders = new Map<string, TraceRecord>();
 
   constructor(private readonly sources: DisturbanceSources) {
-    const open = new Map<string, Disturbance>();
+    const { open } = this;
     const begin = (key: string, record: TraceRecord) => {
       const one = { record, endsAt: Number.POSITIVE_INFINITY };
       open.set(key, one);
@@ -51,9 +52,8 @@ export class Disturbances {
     };
     for (const record of sources.trace) {
       const { kind, lane, pid, data } = record;
-      if (kind === 'timeline/fault') {
-        if (data.lasts === true && sources.alterations.struck.has(String(data.id)))
-          begin(`fault/${data.id}`, record);
+      if (isFault(record)) {
+        if (lastsUntilHealed(String(data.id), sources)) begin(`fault/${data.id}`, record);
       } else if (kind === 'timeline/healed') end(`fault/${data.id}`, record);
       else if (kind === KIND.poweredOff) begin(`power/${lane}`, record);
       else if (kind === KIND.booted) end(`power/${lane}`, record);
@@ -68,9 +68,12 @@ export class Disturbances {
   }
 
   get lastFault(): TraceRecord | undefined {
-    const lasting = ({ record, endsAt }: Disturbance) =>
-      record.kind === 'timeline/fault' && endsAt === Number.POSITIVE_INFINITY;
-    return this.all.findLast(lasting)?.record;
+    return [...this.open.values()].findLast(({ record }) => isFault(record))?.record;
+  }
+
+  /** Whether this event began a disturbance that has not ended. */
+  lasts(event: TraceRecord): boolean {
+    return [...this.open.values()].some(({ record }) => record === event);
   }
 
   /** The event at which a process last got this object, such as a session. */
@@ -106,7 +109,7 @@ export class Disturbances {
   /** Whether a disturbance prevented the waiting process from hearing the party. */
   private isSilencer(record: TraceRecord, party: Party, timeOut: TraceRecord): boolean {
     const { kind, lane, pid, data } = record;
-    if (kind === 'timeline/fault') return this.isCut(String(data.id), party, timeOut.lane);
+    if (isFault(record)) return this.isCut(String(data.id), party, timeOut.lane);
     if (kind === KIND.poweredOff) return lane === party.lane;
     if (lane === timeOut.lane && pid === timeOut.pid) return true;
     if (lane !== party.lane) return false;
@@ -134,10 +137,10 @@ export class Disturbances {
   }
 
   /** Whether another lasting fault, such as a slow disk, affects the party's host. */
-  private touches({ kind, data }: TraceRecord, { lane }: Party): boolean {
-    if (kind !== 'timeline/fault') return false;
+  private touches(record: TraceRecord, { lane }: Party): boolean {
+    if (!isFault(record)) return false;
     const { linksOf, touchedBy } = this.sources.alterations;
-    const id = String(data.id);
+    const id = String(record.data.id);
     return !linksOf.has(id) && touchedBy.get(id)?.has(this.hostOf(lane)) === true;
   }
 
@@ -156,6 +159,19 @@ export class Disturbances {
     const number = (text: string | undefined) => (text === undefined ? undefined : Number(text));
     return found && { lane: found.index, port: number(port), pid: number(pid) };
   }
+}
+
+/** A fault begins: at its step, or when its trigger fires. */
+export function isFault({ kind }: TraceRecord): boolean {
+  return kind === 'timeline/fault' || kind === KIND.fired;
+}
+
+export function lastsUntilHealed(
+  id: string,
+  { alterations, registry }: Pick<DisturbanceSources, 'alterations' | 'registry'>,
+): boolean {
+  const fault = registry.faults.get(alterations.struck.get(id)?.name ?? '');
+  return fault !== undefined && faultLasts(fault.definition);
 }
 
 /** Formats ids in hexadecimal. */

@@ -1,21 +1,27 @@
 /** Builds the report of a failure: its causes and the state of the affected processes. */
 
 import type { Coordinator, RunOutcome } from '../../../kernel/coordinator.ts';
-import type { EventRef } from '../../../kernel/trace.ts';
+import type { TraceRecord } from '../../../kernel/trace.ts';
+import { KIND } from '../../../machine/kinds.ts';
 import type { LinkRule } from '../../../machine/network/links.ts';
 import type { Span } from '../../../plugin/source.ts';
 import { cureForNotFound } from '../../misspelt-command.ts';
-import type { CauseLink, Failure, LookSummary } from '../../result.ts';
+import type { CauseLink, Failure } from '../../result.ts';
 import { singlePoints } from '../../single-points.ts';
 import type { Director } from '../director.ts';
 import type { FailureDraft } from '../outcome.ts';
 import type { Past } from '../past.ts';
+import { WORKLOAD_KIND } from '../workloads/operations.ts';
+import { type Account, Accountant } from './account.ts';
+import { isFault } from './disturbances.ts';
+import type { History } from './history.ts';
 import { quoteLog, type Witness } from './log-quote.ts';
 import { explainOutage } from './time-spent.ts';
-import type { Explainer } from './why.ts';
+import { whatRepeats } from './trouble.ts';
 
 /** Maximum number of different messages of operations. */
 const MOST_SAID = 3;
+const SPINS = ['kernel/too-many-events', 'kernel/livelock'];
 
 export async function explain(
   director: Director,
@@ -27,14 +33,25 @@ export async function explain(
   const draft = director.failure;
   if (!draft) return undefined;
   const { explainer } = past;
-  const all = new Set(names.keys());
-  all.delete(0);
-  const said = saidOf(draft, explainer);
+  const { history } = explainer;
+  const atMs = Math.min(draft.time, outcome.end) / 1_000;
+  const evidence = (draft.evidence ?? []).flatMap((ref) => history.origins.find(ref) ?? []);
+  const said = evidence.filter(isAnswer).toReversed().slice(0, MOST_SAID);
+  const ofDaemons = evidence.filter((one) => !isOfWorkload(one));
   const outages = director.workloads.limitedOutages.map(({ model, outage }) =>
-    explainOutage(model, outage, past, director.registry),
+    explainOutage(model, outage, past),
   );
-  const about = subjectOf(draft, all, explainer);
-  const concerned = about && about.lane !== 0 ? new Set([about.lane]) : all;
+  const accountant = new Accountant(history, atMs * 1_000);
+  const account = accountOf(draft, evidence, history, accountant);
+  const events = account?.parts.flatMap((part) => part.events) ?? [];
+  const faults = account && draft.kind !== 'fault' ? accountant.otherFaults(account) : [];
+  const causes =
+    draft.exit === 3
+      ? explainer.causes(events[0], true)
+      : explainer.joined(account?.parts ?? [], atMs);
+  const lanes = events[0]?.lane ? [events[0].lane] : [...names.keys()].slice(1);
+  const links = (records: readonly TraceRecord[]) => records.map((one) => explainer.linkTo(one));
+  const quote = (some: readonly Witness[]) => quoteLog(coordinator, names, some, outcome.end);
   return {
     kind: draft.kind,
     by: draft.by ?? (draft.kind === 'selector' ? 'expectation' : draft.kind),
@@ -47,20 +64,16 @@ export async function explain(
     comparable: draft.comparable ?? false,
     attempts: draft.attempts ?? draft.looks?.times ?? 1,
     looks: draft.looks,
-    atMs: Math.min(draft.time, outcome.end) / 1_000,
-    evidence: evidenceOf(draft, explainer),
-    ...(said.length > 0 && { said }),
+    atMs,
+    evidence: ofDaemons.length > 1 ? links(ofDaemons) : [],
+    ...(said.length > 0 && { said: links(said) }),
     ...(outages.length > 0 && { outages }),
-    causes: withoutItself(causesOf(about, draft, explainer), placeOf(director, draft)),
-    lastEvents: draft.kind === 'sometimes' ? [] : explainer.lastEvents(concerned),
+    causes: withoutItself(causes, placeOf(director, draft)),
+    ...(faults.length > 0 && { faults: links(faults) }),
+    lastEvents: draft.kind === 'sometimes' ? [] : explainer.lastEvents(new Set(lanes)),
     log:
-      (await quoteLog(coordinator, names, troubled(director, draft), outcome.end)) ??
-      (await quoteLog(
-        coordinator,
-        names,
-        witnesses(director, draft, about, explainer),
-        outcome.end,
-      )),
+      (await quote(troubled(director, draft))) ??
+      (await quote(witnesses(director, draft, account, history))),
     state: stateOf(director),
     exit: draft.exit,
     cure:
@@ -85,36 +98,41 @@ function singlePointOf(director: Director, { kind }: FailureDraft): string | und
   return points.map(({ advice }) => advice).join(' ') || undefined;
 }
 
-/** What came before an operation is its cause only if it leads to a disturbance. */
-function causesOf(
-  about: EventRef | undefined,
-  { exit }: FailureDraft,
-  explainer: Explainer,
-): readonly CauseLink[] {
-  const causes = explainer.causes(about, exit === 3);
-  const isCourse = about && explainer.isOperationEnd(about) && !explainer.isExplained(about);
-  return isCourse ? causes.slice(0, 1) : causes;
-}
-
 /**
- * Returns the event whose causes explain the failure: the last evidence of the check; or the end of
- * a command, if something broke before it; or the last change of a daemon.
+ * Starts from the evidence of the check, or the event that failed. For a command, and without
+ * either, it starts from what a step broke before.
  */
-function subjectOf(
-  { kind, about, evidence, exit }: FailureDraft,
-  all: ReadonlySet<number>,
-  explainer: Explainer,
-): EventRef | undefined {
+function accountOf(
+  draft: FailureDraft,
+  evidence: readonly TraceRecord[],
+  history: History,
+  accountant: Accountant,
+): Account | undefined {
+  const { origins, disturbances, changes } = history;
+  const plain = (record: TraceRecord | undefined) =>
+    record && { parts: [{ events: origins.reactions(record) }], concerned: [] };
+  const about = origins.find(draft.about);
   // No event explains why something never happened.
-  if (kind === 'sometimes') return undefined;
-  if (kind === 'fault') return explainer.lastFault() ?? explainer.lastChange(all);
-  // Of several events, a daemon that gave up says more than one that still waits.
-  const made = evidence?.findLast((ref) => explainer.endedByItself(ref)) ?? evidence?.at(-1);
-  if (made && !explainer.isOperationEnd(made)) return made;
-  if (about && (exit !== 1 || !explainer.isCommandEnd(about))) return about;
-  const here = about && explainer.lastChange(new Set([about.lane]));
-  const changes = [about, here, explainer.lastChange(all)];
-  return changes.find((one) => one && explainer.isExplained(one)) ?? made;
+  if (draft.kind === 'sometimes') return undefined;
+  if (draft.kind === 'fault') return plain(disturbances.lastFault ?? [...changes].at(-1));
+  if (draft.exit === 3 && about)
+    return plain(SPINS.includes(draft.kind) ? whatRepeats(history, about) : about);
+  // A daemon that gave up says more than one that still waits, and that one more than its clients.
+  const subject =
+    evidence.findLast((one) => history.gaveUp(one)) ??
+    evidence.findLast((one) => !isOfWorkload(one)) ??
+    evidence.at(-1) ??
+    (about?.kind === KIND.lineEnded && draft.exit === 1 ? undefined : about);
+  if (subject) return accountant.of(subject);
+  const isBroken = (record: TraceRecord | undefined): record is TraceRecord => {
+    const events = origins.reactions(record);
+    return events.some((one) => isFault(one) || one.kind === KIND.stopped || history.failed(one));
+  };
+  const here = [...changes].findLast(({ lane }) => lane === about?.lane);
+  const near = [about, here].find(isBroken);
+  if (near) return accountant.of(near);
+  const last = [...changes].at(-1);
+  return accountant.ofCluster() ?? (isBroken(last) ? accountant.of(last) : undefined);
 }
 
 /** Workloads that ended by themselves, or do not end, say best what went wrong. */
@@ -127,30 +145,33 @@ function troubled({ scenario, workloads }: Director, { kind, exit }: FailureDraf
   );
 }
 
-/**
- * The processes whose logs may help: a daemon that ended by itself, or all if no event says why, or
- * if all are stuck since before the first look.
- */
+/** The processes whose logs may help: one that gave up, those that are stuck, or all if no event says why. */
 function witnesses(
   { scenario, steps, serving }: Director,
-  { kind, step, exit, looks }: FailureDraft,
-  about: EventRef | undefined,
-  explainer: Explainer,
+  { kind, step, exit }: FailureDraft,
+  account: Account | undefined,
+  history: History,
 ): Witness[] {
-  if (exit !== 1 || serving || kind !== 'expectation') return [];
-  const ended = about && explainer.endedByItself(about);
-  if (ended) return [{ ...ended, since: 0 }];
-  if (about && !(looks && isStuck(about, looks, explainer))) return [];
+  const [spinning] = SPINS.includes(kind) ? (account?.parts[0]?.events ?? []) : [];
+  if (spinning) return [{ ...history.actorOf(spinning), since: 0 }];
+  if (exit !== 1 || serving || kind === 'sometimes' || kind === 'fault') return [];
+  const ended = account?.parts.flatMap(({ events }) => events).find((one) => history.gaveUp(one));
+  if (ended) return [{ ...history.actorOf(ended), since: 0, until: ended.time }];
   const since = (steps.find(({ path }) => path === step)?.startMs ?? 0) * 1_000;
-  return scenario.cluster.hosts.flatMap(({ index, roles }) =>
-    roles.map((program) => ({ lane: index, program, since })),
+  const all = scenario.cluster.hosts.flatMap(({ index, roles }) =>
+    roles.map((program) => ({ lane: index, program })),
   );
+  const actors = account ? (account.stuck ?? []) : kind === 'expectation' ? all : [];
+  return actors.map(({ lane, program }) => ({ lane, program, since }));
 }
 
-function isStuck(about: EventRef, looks: LookSummary, explainer: Explainer): boolean {
-  const [last] = explainer.causes(about);
-  if (!last || looks.times < 2 || explainer.isExplained(about)) return false;
-  return last.timeMs < looks.firstMs;
+function isOfWorkload({ kind }: TraceRecord): boolean {
+  return kind.startsWith('workload/');
+}
+
+/** An operation that failed with a reason. */
+function isAnswer({ kind, data }: TraceRecord): boolean {
+  return kind === WORKLOAD_KIND.ended && data.why !== '';
 }
 
 function placeOf({ played }: Director, { step }: FailureDraft): Span | undefined {
@@ -175,17 +196,6 @@ function cutLinks(rules: readonly LinkRule[]): string[] {
     return `cut: ${sides}${ports.length > 0 ? `, port ${ports.join(', ')}` : ''}`;
   });
   return [...new Set(lines)];
-}
-
-/** What operations of a workload said, most frequent first. */
-function saidOf({ evidence = [] }: FailureDraft, explainer: Explainer): CauseLink[] {
-  const said = evidence.toReversed().flatMap((ref) => explainer.saidBy(ref) ?? []);
-  return said.slice(0, MOST_SAID);
-}
-
-function evidenceOf({ evidence = [] }: FailureDraft, explainer: Explainer): CauseLink[] {
-  if (evidence.filter((ref) => !explainer.isOperationEnd(ref)).length < 2) return [];
-  return evidence.flatMap((ref) => explainer.linkTo(ref) ?? []);
 }
 
 /** The final state: daemons that run or should run, hosts without power, and active faults. */

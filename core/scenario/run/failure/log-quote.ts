@@ -1,7 +1,7 @@
-/** Quotes logs: that of a process if no event explains a failure, and all of them for known causes. */
+/** Quotes logs: that of a process that ended by itself, or is stuck, and all of them for known causes. */
 
 import type { Coordinator } from '../../../kernel/coordinator.ts';
-import type { Complaint } from '../../../machine/complaints.ts';
+import { type Complaint, LEVEL } from '../../../machine/complaints.ts';
 import { encodeControl, type HostProbe } from '../../../machine/control.ts';
 import { KIND } from '../../../machine/kinds.ts';
 import type { LogQuote } from '../../result.ts';
@@ -12,6 +12,8 @@ export interface Witness {
   readonly lane: number;
   readonly program: string;
   readonly since: number;
+  /** The end of the process. Later lines are of its next start. */
+  readonly until?: number;
 }
 
 /** Returns the quote of the witness with the latest complaint. `end`: when the run ended. */
@@ -23,16 +25,23 @@ export async function quoteLog(
 ): Promise<LogQuote | undefined> {
   let last: { readonly witness: Witness; readonly complaints: readonly Complaint[] } | undefined;
   for (const witness of witnesses) {
-    const { lane, program, since } = witness;
+    const { lane, program, since, until = end } = witness;
     const complaints = (await ask(coordinator, lane, { kind: 'complaints', program })).filter(
-      ([time]) => time >= since && time < end,
+      ([time]) => time >= since && time <= until && time < end,
     );
     const [time = -1] = complaints.at(-1) ?? [];
     if (time > (last?.complaints.at(-1)?.[0] ?? -1)) last = { witness, complaints };
   }
   if (!last) return undefined;
-  const lines = last.complaints.flatMap(([, text]) => text.split('\n')).slice(-MOST_LINES);
-  return { host: names[last.witness.lane]!, process: last.witness.program, lines };
+  const lines = last.complaints.flatMap(([, text]) => text.split('\n'));
+  return { host: names[last.witness.lane]!, process: last.witness.program, lines: endOf(lines) };
+}
+
+/** Of an entry that is too long, keeps the first line too. */
+function endOf(lines: readonly string[]): string[] {
+  const head = lines.findLastIndex((line) => LEVEL.test(line));
+  const isCut = head >= 0 && head < lines.length - MOST_LINES;
+  return isCut ? [lines[head]!, ...lines.slice(1 - MOST_LINES)] : lines.slice(-MOST_LINES);
 }
 
 /** The last warnings and errors of each log on these hosts. */

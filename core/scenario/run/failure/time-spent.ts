@@ -9,7 +9,7 @@ import type { OutageResult, TimeSpent } from '../../result.ts';
 import type { Past } from '../past.ts';
 import { behind } from '../workloads/operation-log.ts';
 import { lengthOf, type Outage } from '../workloads/subject.ts';
-import type { Explainer } from './why.ts';
+import type { History } from './history.ts';
 
 /** A time-out, as the period in which it ran. */
 interface Wait extends Period, Omit<TimeSpent, 'ms'> {
@@ -27,13 +27,12 @@ export function explainOutage(
   { name, workload }: WorkloadModel,
   outage: Outage,
   past: Past,
-  registry: Registry,
 ): OutageResult {
   const { from, to, subject, endedBy } = outage;
-  const [said] = past.explainer.originsOf(behind(outage).at(-1));
-  // If operations fail to the end, their error says more than what else timed out meanwhile.
-  const isRefused = !endedBy && Boolean(said?.data.why);
-  const waits = waitsIn(outage, workload, past, registry).filter(
+  const said = past.explainer.history.origins.find(behind(outage).at(-1));
+  // If operations fail, their error says more than what else timed out meanwhile.
+  const isRefused = Boolean(said?.data.why);
+  const waits = waitsIn(outage, workload, isRefused, past).filter(
     ({ rank }) => !isRefused || rank > RANK.ofService,
   );
   return {
@@ -51,36 +50,47 @@ export function explainOutage(
   };
 }
 
-function waitsIn(outage: Outage, workload: string, past: Past, registry: Registry): Wait[] {
-  const { explainer } = past;
+function waitsIn(outage: Outage, workload: string, isRefused: boolean, past: Past): Wait[] {
+  const { history } = past.explainer;
+  const { registry } = history.sources;
   const { plugin } = registry.workloads.get(workload)!;
-  const roleOf = (record: TraceRecord) => registry.roles.get(explainer.programOf(record));
+  const roleOf = (record: TraceRecord) => registry.roles.get(history.programOf(record));
   const during = past.trace.filter(({ time }) => outage.from < time && time <= outage.to);
   // A client that waits for a silent server is not helped by whatever else the service does meanwhile.
   const isStuck = during.some(
     (record) =>
       record.kind === KIND.timeout &&
       record.data.ms === 0 &&
-      explainer.programOf(record) === workload,
+      history.programOf(record) === workload,
   );
+  const isLead = (record: TraceRecord | undefined) =>
+    record && roleOf(record)?.definition.standing?.[String(record.data.state)] === 'leads';
+  // A client that gets answers waits for nothing that a standby or a worker does.
+  const helps = (record: TraceRecord) => {
+    if (isStuck || record.kind === KIND.timeout || history.teaches(record) !== 'much') return false;
+    const isBefore = ({ kind, time }: TraceRecord) => kind === KIND.state && time <= record.time;
+    return !isRefused || isLead(history.changesOf(history.actorOf(record)).findLast(isBefore));
+  };
   // The first event of each kind in each process: later ones follow from the work after the recovery.
   const recoveries = new Map<string, TraceRecord>();
   for (const record of during.toReversed()) {
-    const { kind, lane, pid, data } = record;
-    const role = roleOf(record);
+    const { kind, lane, pid } = record;
     const isRecovery =
-      kind === KIND.state
-        ? role?.definition.standing?.[String(data.state)] === 'leads'
-        : !isStuck && registry.events.get(kind)?.definition.teaches === 'much';
-    if (isRecovery && role?.plugin === plugin) recoveries.set(`${lane}/${pid}/${kind}`, record);
+      kind === KIND.state ? history.changes.has(record) && isLead(record) : helps(record);
+    if (isRecovery && roleOf(record)?.plugin === plugin)
+      recoveries.set(`${lane}/${pid}/${kind}`, record);
   }
-  const causes = new Set([...recoveries.values()].flatMap((event) => explainer.originsOf(event)));
-  const lastOperation = new Set(explainer.originsOf(outage.endedBy?.answer?.event));
+  const causes = new Set([...recoveries.values()].flatMap((event) => history.origins.chain(event)));
+  const ofOperations = new Set(
+    outage.subject.operations
+      .filter(({ endedAt = 0 }) => outage.from < endedAt && endedAt <= outage.to)
+      .flatMap(({ answer }) => history.origins.reactions(answer?.event)),
+  );
   const rankOf = (record: TraceRecord) => {
-    const isClient = explainer.programOf(record) === workload;
+    const isClient = history.programOf(record) === workload;
     // A wait without a limit would cover the whole outage.
     if (causes.has(record) && !isClient && record.data.ms !== 0) return RANK.beforeRecovery;
-    if (isClient || causes.has(record) || lastOperation.has(record)) return RANK.ofClient;
+    if (isClient || causes.has(record) || ofOperations.has(record)) return RANK.ofClient;
     return roleOf(record)?.plugin === plugin ? RANK.ofService : undefined;
   };
   return during.flatMap((record) => {
@@ -89,17 +99,18 @@ function waitsIn(outage: Outage, workload: string, past: Past, registry: Registr
     const limitMs = Number(record.data.ms);
     const from = limitMs === 0 ? outage.from : Math.max(outage.from, record.time - limitMs * 1_000);
     const to = limitMs === 0 ? Math.min(outage.to, record.time + PING_INTERVAL) : record.time;
-    return [{ from, to, rank, limitMs, ...named(record, explainer, registry) }];
+    return [{ from, to, rank, limitMs, ...named(record, history, registry) }];
   });
 }
 
 /** The server counts the time-out of a session, but a key of its holder sets it. */
-function named(record: TraceRecord, explainer: Explainer, { roles, plugins }: Registry) {
-  const holder = explainer.holderOf(record);
+function named(record: TraceRecord, history: History, { roles, plugins }: Registry) {
+  const held = history.disturbances.holderOf(record.awaits[0] ?? '');
+  const holder = held && history.programOf(held);
   const owner = plugins.find(({ name }) => name === roles.get(holder ?? '')?.plugin);
   const key = owner?.service?.sessionKey;
   if (key) return { what: `${holder}: its session expires`, key };
-  const what = `${explainer.programOf(record)}: ${record.data.label}`;
+  const what = `${history.programOf(record)}: ${record.data.label}`;
   return { what, key: String(record.data.key) || undefined };
 }
 

@@ -1,16 +1,16 @@
-/** Builds the chain of causes of an event, with the configuration key behind each timeout. */
+/** Puts events and their causes into words, with the configuration key behind each timeout. */
 
 import { FAILED } from '../../../kernel/failure.ts';
+import { formatSeconds } from '../../../kernel/time.ts';
 import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
-import { KIND } from '../../../machine/kinds.ts';
+import { KIND, UNSYNCED } from '../../../machine/kinds.ts';
 import type { Span } from '../../../plugin/source.ts';
 import type { ChainLink, ChartEvent, EventQuery } from '../../chart.ts';
 import type { CauseLink } from '../../result.ts';
 import { WORKLOAD_KIND } from '../workloads/operations.ts';
 import { inShort, keyNamedIn, likeness } from './answers.ts';
 import { condense, type Told } from './condense.ts';
-import { type DisturbanceSources, Disturbances } from './disturbances.ts';
-import { Origins } from './origins.ts';
+import { History, type HistorySources } from './history.ts';
 
 const MOST_LAST_EVENTS = 8;
 /** Too frequent and low-level to be useful in an explanation. */
@@ -26,55 +26,32 @@ const NOISE = new Set<string>([
   'workload/begun',
 ]);
 
-/** Events that change the state of a daemon. */
-const CHANGES = new Set<string>([
-  KIND.state,
-  KIND.started,
-  KIND.exited,
-  KIND.stopped,
-  KIND.continued,
-]);
+/** A power loss spoils these in most runs, and no daemon misses them. */
+const LOG_FILE = /\.(log|out|pid)(\.\d)?$/;
+const MOST_FILES = 2;
+/** Of each part of a chain that has several. */
+const MOST_OF_PART = 7;
 
-/** Exit codes from this value on represent signals. */
-const FIRST_SIGNAL = 128;
-const LAST_SIGNAL = FIRST_SIGNAL + 64;
-
-export interface ExplainerSources extends Omit<DisturbanceSources, 'programOf'> {
+export interface ExplainerSources extends HistorySources {
   /** Host names by lane. */
   readonly names: readonly string[];
   placeOf(path: string): Span | undefined;
 }
 
-export class Explainer {
-  private readonly sources: ExplainerSources;
-  private readonly programs = new Map<string, string>();
-  private readonly services: ReadonlySet<string>;
-  private readonly disturbances: Disturbances;
-  private readonly origins: Origins;
-  /** Events that changed the state of a daemon. Repeated reports of the same state are omitted. */
-  private readonly changes: ReadonlySet<TraceRecord>;
+/** Events of which each is caused by the next. */
+export interface Part {
+  readonly events: readonly TraceRecord[];
+  /** What holds at the failure, in place of the first event. */
+  readonly words?: string;
+  /** So many of the first events are one of several attempts, and are counted. */
+  readonly repeats?: number;
+}
 
-  constructor(sources: ExplainerSources) {
-    this.sources = sources;
-    const { plugins } = sources.registry;
-    this.services = new Set(plugins.flatMap(({ services = [] }) => services));
-    for (const record of sources.trace) {
-      if (record.kind === KIND.started) {
-        this.programs.set(`${record.lane}/${record.pid}`, String(record.data.program));
-      }
-    }
-    const programOf = (record: TraceRecord) => this.programOf(record);
-    this.disturbances = new Disturbances({ ...sources, programOf });
-    this.origins = new Origins(sources.trace, this.disturbances, (one) => this.isDaemon(one));
-    const states = new Map<string, unknown>();
-    const changes = sources.trace.filter((record) => {
-      if (!CHANGES.has(record.kind) || !this.isDaemon(record)) return false;
-      const process = `${record.lane}/${record.pid}`;
-      const before = states.get(process);
-      states.set(process, record.data.state);
-      return record.kind !== KIND.state || record.data.state !== before;
-    });
-    this.changes = new Set(changes);
+export class Explainer {
+  readonly history: History;
+
+  constructor(private readonly sources: ExplainerSources) {
+    this.history = new History(sources);
   }
 
   /** Nearest first. `allProcesses`: includes commands, for defects in code. */
@@ -84,44 +61,33 @@ export class Explainer {
 
   /** The same, with the event of each link. */
   chain(about: EventRef | undefined, allProcesses = false): ChainLink[] {
-    const all = this.origins.chain(about);
+    const all = this.history.origins.chain(about);
     // An operation of a workload often begins where the last one ended.
     const isCourse = ({ kind }: TraceRecord, at: number) =>
       at > 0 && kind === WORKLOAD_KIND.ended && all[0]!.kind === kind;
     const records = all.filter(
       (record, at) => this.tells(record, allProcesses) && !isCourse(record, at),
     );
-    return condense(records.map((record) => this.told(record)));
+    return condense(records.map((record, at) => this.told(record, at === 0)));
   }
 
-  /** The event and all that led to it, nearest first. */
-  originsOf(about: EventRef | undefined): readonly TraceRecord[] {
-    return this.origins.chain(about);
-  }
-
-  /** The program that holds what a time-out waited for, such as a session. */
-  holderOf({ awaits: [held = ''] }: TraceRecord): string | undefined {
-    const record = this.disturbances.holderOf(held);
-    return record && this.programOf(record);
-  }
-
-  /** Whether the causes of an event include a disturbance. */
-  isExplained(about: EventRef): boolean {
-    return this.origins.isBroken(about);
-  }
-
-  /** Returns a daemon in the causes that ended by itself, without an earlier disturbance. */
-  endedByItself(about: EventRef): { readonly lane: number; readonly program: string } | undefined {
-    const chain = this.origins.chain(about);
-    const at = chain.findLastIndex(
-      (record) => record.kind === KIND.exited && this.isDaemon(record),
-    );
-    const end = chain[at];
-    const code = Number(end?.data.code);
-    if (!end || code === 0 || (code >= FIRST_SIGNAL && code <= LAST_SIGNAL)) return undefined;
-    const before = chain[at + 1];
-    if (before && this.origins.isBroken(before)) return undefined;
-    return { lane: end.lane, program: this.programOf(end) };
+  /** One chain from several parts. `endMs`: the time of the failure. */
+  joined(parts: readonly Part[], endMs: number): CauseLink[] {
+    const long = parts.filter(({ events }) => events.length > MOST_OF_PART);
+    return parts.flatMap(({ events, words, repeats = 0 }, index) => {
+      const told = events.flatMap((record, at) => {
+        if (at === 0 && words)
+          return { link: { ...this.link(record), sentence: words, timeMs: endMs } };
+        if (!this.tells(record)) return [];
+        const { link, teaches } = this.told(record, at === 0 || at < repeats, at < repeats);
+        const { event: _, ...plain } = link;
+        return { link: plain, teaches };
+      });
+      const links = condense<CauseLink>(told, long.length > 1 ? MOST_OF_PART : undefined);
+      return links.map((link, at) =>
+        at === 0 && index > 0 ? { ...link, isInferred: true } : link,
+      );
+    });
   }
 
   lastEvents(lanes: ReadonlySet<number>, most = MOST_LAST_EVENTS): CauseLink[] {
@@ -138,12 +104,12 @@ export class Explainer {
     const found = this.sources.trace.filter((record) => {
       const timeMs = record.time / 1_000;
       if (record.lane !== lane || timeMs < fromMs || timeMs > toMs) return false;
-      const isRepeated = record.kind === KIND.state && !this.changes.has(record);
+      const isRepeated = record.kind === KIND.state && !this.history.changes.has(record);
       if (isRepeated || !this.tells(record)) return false;
-      return role === undefined || this.programOf(record) === role;
+      return role === undefined || this.history.programOf(record) === role;
     });
-    const changes = found.filter((record) => this.changes.has(record));
-    const others = found.filter((record) => !this.changes.has(record));
+    const changes = found.filter((record) => this.history.changes.has(record));
+    const others = found.filter((record) => !this.history.changes.has(record));
     const first = spread(changes, most);
     const kept = new Set([...first, ...spread(others, most - first.length)]);
     return found
@@ -152,7 +118,7 @@ export class Explainer {
         event: { lane, sequence: record.sequence },
         timeMs: record.time / 1_000,
         host,
-        role: this.programOf(record),
+        role: this.history.programOf(record),
         sentence: this.sentence(record),
       }));
   }
@@ -160,35 +126,13 @@ export class Explainer {
   /** Returns the last change of a daemon on these lanes. Ends of commands do not count. */
   lastChange(lanes: ReadonlySet<number>): EventRef | undefined {
     const { trace } = this.sources;
-    const found = trace.findLast((one) => lanes.has(one.lane) && this.changes.has(one));
+    const found = trace.findLast((one) => lanes.has(one.lane) && this.history.changes.has(one));
     return found && { lane: found.lane, sequence: found.sequence };
   }
 
-  isCommandEnd(ref: EventRef): boolean {
-    return this.origins.find(ref)?.kind === KIND.lineEnded;
-  }
-
-  isOperationEnd(ref: EventRef): boolean {
-    return this.origins.find(ref)?.kind === WORKLOAD_KIND.ended;
-  }
-
-  /** The end of an operation of a workload that gave a reason. */
-  saidBy(ref: EventRef): CauseLink | undefined {
-    const record = this.origins.find(ref);
-    return record && this.isOperationEnd(ref) && record.data.why !== ''
-      ? this.linkTo(ref)
-      : undefined;
-  }
-
-  linkTo(ref: EventRef): CauseLink | undefined {
-    const record = this.origins.find(ref);
-    return record && this.told(record).link;
-  }
-
-  /** Returns the latest fault that is still active at the end. */
-  lastFault(): EventRef | undefined {
-    const record = this.disturbances.lastFault;
-    return record && { lane: record.lane, sequence: record.sequence };
+  linkTo(record: TraceRecord): CauseLink {
+    const words = waitingIn(record);
+    return words ? { ...this.link(record), sentence: words } : this.told(record, true).link;
   }
 
   /** Whether an event is useful to the user. Internal processes and repetitions are not. */
@@ -196,32 +140,23 @@ export class Explainer {
     const { kind } = record;
     if (NOISE.has(kind)) return false;
     const isProcess = kind === KIND.started || kind === KIND.exited;
-    return !isProcess || allProcesses || this.isDaemon(record);
+    return !isProcess || allProcesses || this.history.isDaemon(record);
   }
 
-  /** Services that every host runs from boot do not count as daemons. */
-  private isDaemon(record: TraceRecord): boolean {
-    const program = this.programOf(record);
-    return this.sources.registry.roles.has(program) && !this.services.has(program);
-  }
-
-  programOf({ lane, pid }: TraceRecord): string {
-    return this.programs.get(`${lane}/${pid}`) ?? '';
-  }
-
-  private told(record: TraceRecord): Told<ChainLink> {
-    const { teaches } = this.sources.registry.events.get(record.kind)?.definition ?? {};
-    const { lane, sequence } = record;
+  /** `isFirst`: an operation gets the number of those that ended alike. `isRepeated`: so does any event. */
+  private told(record: TraceRecord, isFirst: boolean, isRepeated = false): Told<ChainLink> {
+    const { lane, sequence, kind, data } = record;
+    const isRefusal = isFirst && kind === WORKLOAD_KIND.ended && data.why !== '';
+    const more = isRefusal ? this.answer(record) : isRepeated ? this.repeats(record) : undefined;
     return {
-      link: { ...this.link(record), ...this.answer(record), event: { lane, sequence } },
-      teaches,
+      link: { ...this.link(record), ...more, event: { lane, sequence } },
+      teaches: this.history.teaches(record),
     };
   }
 
   /** How many operations of a workload ended with this message, and the key that it names. */
-  private answer(record: TraceRecord): Pick<CauseLink, 'times' | 'key'> | undefined {
+  private answer(record: TraceRecord): Pick<CauseLink, 'times' | 'key'> {
     const { kind, data } = record;
-    if (kind !== WORKLOAD_KIND.ended || data.why === '') return undefined;
     const like = likeness(String(data.why));
     const same = this.sources.trace.filter(
       (one) =>
@@ -232,29 +167,52 @@ export class Explainer {
     return { times: same.length, key: keyNamedIn(String(data.why), record, this.sources) };
   }
 
+  private repeats(record: TraceRecord): Pick<CauseLink, 'times'> {
+    const actor = this.history.actorOf(record);
+    const sentence = this.sentence(record);
+    const isSame = (one: TraceRecord) =>
+      one.kind === record.kind && this.history.isOf(one, actor) && this.sentence(one) === sentence;
+    const times = this.sources.trace.filter(isSame).length;
+    return times > 1 ? { times } : {};
+  }
+
+  private firstCounted(record: TraceRecord): string {
+    const end = this.history.countedBy(record);
+    if (!end) return '';
+    const how = end.data.end === 'acknowledged' ? 'acknowledged' : 'ended';
+    return `; the first is \`${this.history.beginOf(end)?.data.what}\`, ${how} at ${formatSeconds(end.time)}`;
+  }
+
   private link(record: TraceRecord): CauseLink {
     const { time, lane, kind, data } = record;
     const at = kind === 'timeline/step' ? this.sources.placeOf(String(data.path)) : undefined;
+    // Words with a blank are notes for reports, and no peers.
+    const awaits = record.awaits.filter((one) => !one.includes(' '));
     // The steps of a stage have no location in a file.
     const place = at?.file.startsWith('(') ? undefined : at;
     return {
       timeMs: time / 1_000,
       host: lane === 0 ? '' : this.sources.names[lane]!,
-      process: this.programOf(record),
+      process: this.history.programOf(record),
       sentence: this.sentence(record),
       key: keyOf(record),
-      ...(record.awaits.length > 0 && { awaits: record.awaits }),
+      ...(awaits.length > 0 && { awaits }),
       place: place && { file: place.file, line: place.line },
     };
   }
 
-  private sentence({ kind, data }: TraceRecord): string {
+  private sentence(record: TraceRecord): string {
+    const { kind, data } = record;
     if (kind === FAILED) return 'ends the run';
     // An event of a real host lacks fields, but has the line that showed it.
     if (typeof data.logLine === 'string') return `logs: ${data.logLine}`;
     const definition = this.sources.registry.events.get(kind)?.definition;
+    const what = this.history.beginOf(record)?.data.what;
     const told = kind === WORKLOAD_KIND.ended ? { ...data, why: inShort(String(data.why)) } : data;
-    if (definition) return definition.sentence(told as never, this.sources.cluster);
+    const sentence = definition?.sentence(told as never, this.sources.cluster);
+    if (sentence !== undefined && what !== undefined)
+      return sentence.replace(/^operation \d+/, () => `\`${what}\``);
+    if (sentence !== undefined) return sentence + lossIn(record) + this.firstCounted(record);
     if (kind === 'timeline/step') {
       return String(data.path).startsWith('0') ? `start: ${data.title}` : String(data.title);
     }
@@ -262,6 +220,25 @@ export class Explainer {
     if (kind === 'timeline/failed') return String(data.message);
     return kind;
   }
+}
+
+/** The files that lost data in a power loss, the most recently changed first. */
+export function unsyncedIn({ awaits }: TraceRecord): string[] {
+  const names = awaits.filter((one) => one.startsWith(UNSYNCED) && !LOG_FILE.test(one));
+  return names.map((one) => one.slice(UNSYNCED.length));
+}
+
+function lossIn(record: TraceRecord): string {
+  const files = unsyncedIn(record);
+  if (files.length === 0) return '';
+  const more = files.length > MOST_FILES ? ` and ${files.length - MOST_FILES} more` : '';
+  return `, and with it unsynced data of ${files.slice(0, MOST_FILES).join(', ')}${more}`;
+}
+
+/** For the begin of an operation or of a workload, where it is the evidence of a failure. */
+export function waitingIn({ kind, data }: TraceRecord): string | undefined {
+  if (kind === WORKLOAD_KIND.started) return `${data.workload} still prepares or checks its data`;
+  return kind === WORKLOAD_KIND.begun ? `\`${data.what}\` of ${data.workload} waits` : undefined;
 }
 
 /** At most so many items, evenly from the whole list. */

@@ -47,10 +47,10 @@ export class Measures {
       return within.soFar && 'value' in found ? { ...found, isOpen: false } : found;
     }
     const value = own.value(this.states.get(name), periods, now);
-    if (within.soFar) return { ...measurementOf(value ?? 0, own.unit), isOpen: false };
-    return value === undefined
-      ? { missing: 'nothing was measured' }
-      : measurementOf(value, own.unit);
+    const evidence = () => own.evidence?.(this.states.get(name), periods) ?? [];
+    if (within.soFar) return { ...measurementOf(value ?? 0, own.unit), isOpen: false, evidence };
+    if (value === undefined) return { missing: 'nothing was measured' };
+    return { ...measurementOf(value, own.unit), evidence };
   }
 
   get results(): Readonly<Record<string, MeasureResult>> {

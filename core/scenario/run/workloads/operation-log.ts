@@ -16,26 +16,28 @@ export interface Extent {
 }
 
 export class OperationLog {
-  private readonly own = new Map<string, number>();
+  /** `source/measure` -> the event that told `lost`, or a measure of the workload. */
+  private readonly told = new Map<string, TraceRecord>();
   private readonly operations = new Map<string, LoggedOperation>();
   private readonly subjects = new Map<string, Subject>();
   /** Processes that have begun no operation, and when the first one was due. */
   private readonly dueAt = new Map<string, number>();
-  private readonly lostBySource = new Map<string, number>();
+  private readonly starts = new Map<string, EventRef>();
 
   /** `source`: distinguishes the processes of a workload on several hosts. */
-  started(source: string, dueAt: number): void {
+  started(source: string, dueAt: number, event: EventRef): void {
+    this.starts.set(source, event);
     this.dueAt.set(source, dueAt);
     this.subjectOf(source, '').waitFrom(dueAt);
   }
 
-  began(source: string, id: number, name: string, time: number): void {
+  began(source: string, id: number, name: string, { time, lane, sequence }: TraceRecord): void {
     const dueAt = this.dueAt.get(source);
     if (this.dueAt.delete(source)) this.subjects.delete(`${source}/`);
     const subject = this.subjectOf(source, name);
     // A client that could not even prepare has waited, too.
     if (dueAt !== undefined) subject.waitFrom(dueAt);
-    this.operations.set(`${source}/${id}`, subject.begin(time));
+    this.operations.set(`${source}/${id}`, subject.begin(time, { lane, sequence }));
   }
 
   ended(source: string, id: number, record: TraceRecord): void {
@@ -56,22 +58,18 @@ export class OperationLog {
     }
   }
 
-  verified(source: string, lost: number): void {
-    this.lostBySource.set(source, lost);
-  }
-
-  /** Sets a measure defined by the workload. Values of several hosts are added. */
-  measured(source: string, name: string, value: number): void {
-    this.own.set(`${source}/${name}`, value);
+  /** Sets `lost`, or a measure defined by the workload. Values of several hosts are added. */
+  measured(source: string, name: string, record: TraceRecord): void {
+    this.told.set(`${source}/${name}`, record);
   }
 
   get verifications(): number {
-    return this.lostBySource.size;
+    return this.eventsOf('lost').length;
   }
 
   /** Returns the value, or the reason why there is none. */
   value(name: string, extent: Extent): Exclude<MeasureValue, undefined> | string {
-    if (name === 'lost') return sum([...this.lostBySource.values()]);
+    if (name === 'lost') return sum(this.eventsOf(name).map(numberIn));
     if (name === 'unserved') return this.unserved(extent).length;
     if (name === 'longest-outage') {
       const outage = this.longestOutage(extent);
@@ -116,15 +114,22 @@ export class OperationLog {
 
   /**
    * Returns the events behind a poor value: the first operation with each message, the most frequent
-   * message last. If no operation failed, the one that the longest wait ended with.
+   * message last. If no operation failed, the one that the longest wait ended with, or that still waits.
    */
   evidence(name: string, extent: Extent): readonly EventRef[] {
+    if (name === 'lost' || !(name in STANDARD_MEASURES))
+      return this.eventsOf(name).filter(numberIn).slice(0, 1);
     if (name === 'longest-outage' || name === 'unserved') {
       const outage = this.longestOutage(
         extent,
         name === 'unserved' ? this.unserved(extent) : undefined,
       );
-      return outage ? behind(outage) : [];
+      if (!outage) return [];
+      const answers = behind(outage);
+      const { operations, source } = outage.subject;
+      const waiting =
+        operations.find(({ end }) => end === 'open')?.begin ?? this.starts.get(source);
+      return answers.length > 0 || !waiting ? answers : [waiting];
     }
     const meant = this.in(extent);
     if (name !== 'longest-gap') return firstOfEachAnswer(meant);
@@ -149,10 +154,18 @@ export class OperationLog {
     return [...this.operations.values()].filter((operation) => counts(operation, extent));
   }
 
-  private ownValue(name: string): number | string {
-    const told = [...this.own].filter(([key]) => key.endsWith(`/${name}`));
-    return told.length === 0 ? `it never told its \`${name}\`` : sum(told.map(([, one]) => one));
+  private eventsOf(name: string): TraceRecord[] {
+    return [...this.told].flatMap(([key, record]) => (key.endsWith(`/${name}`) ? [record] : []));
   }
+
+  private ownValue(name: string): number | string {
+    const told = this.eventsOf(name);
+    return told.length === 0 ? `it never told its \`${name}\`` : sum(told.map(numberIn));
+  }
+}
+
+function numberIn({ data }: TraceRecord): number {
+  return Number(data.lost ?? data.value);
 }
 
 /** The ends of operations that explain an outage. The last one explains most. */

@@ -15,14 +15,17 @@ export const WORKLOAD_KIND = {
   ended: 'workload/ended',
   /** `{ workload }`: it has been asked to stop. */
   stopping: 'workload/stopping',
-  /** `{ workload, lost }` */
+  /** `{ workload, lost }`; the id of the first lost operation is beside the event. */
   verified: 'workload/verified',
-  /** `{ workload, measure, value }` */
+  /** `{ workload, measure, value }`; likewise. */
   measured: 'workload/measured',
 } as const;
 
 /** Keeps the subject of an operation apart from the names of hosts. */
 export const SUBJECT = 'for ';
+
+/** The same for the id of an operation that a measure counts. */
+export const COUNTED = 'operation ';
 
 const STARTUP = { minMs: 1, maxMs: 3 };
 
@@ -45,6 +48,8 @@ export function workloadProgram(name: string, definition: () => WorkloadDefiniti
 class ProcessOperations implements Operations {
   readonly stopped: Promise<void>;
   private readonly onStop = new Set<() => void>();
+  /** Measure -> the id of the earliest operation that it counts. */
+  private readonly counted = new Map<string, number>();
   private isStopping = false;
   private nextId = 1;
 
@@ -98,16 +103,28 @@ class ProcessOperations implements Operations {
       acknowledged: () => end('acknowledged', ''),
       failed: (why) => end('failed', why),
       unknown: (why) => end('unknown', why),
+      countsAs: (measure) => {
+        this.counted.set(measure, Math.min(id, this.counted.get(measure) ?? id));
+      },
     };
   }
 
   verified(lost: number): void {
-    this.sys.observe(WORKLOAD_KIND.verified, { workload: this.workload, lost });
+    this.sys.observe(
+      WORKLOAD_KIND.verified,
+      { workload: this.workload, lost },
+      this.firstOf('lost'),
+    );
   }
 
   measure(measure: string, value: number): void {
     const { sys, workload } = this;
-    sys.observe(WORKLOAD_KIND.measured, { workload, measure, value });
+    sys.observe(WORKLOAD_KIND.measured, { workload, measure, value }, this.firstOf(measure));
+  }
+
+  private firstOf(measure: string): string[] {
+    const id = this.counted.get(measure);
+    return id === undefined ? [] : [`${COUNTED}${id}`];
   }
 
   private stop(): void {

@@ -6,6 +6,7 @@ import type { Period } from '../../../plugin/workload.ts';
 export interface LoggedOperation {
   readonly subject: Subject;
   readonly beganAt: number;
+  readonly begin: EventRef;
   endedAt: number | undefined;
   end: 'acknowledged' | 'failed' | 'unknown' | 'open';
   /** What it said at its end, and the event of its end. */
@@ -39,10 +40,11 @@ export class Subject {
     this.waitsSince = Math.min(time, this.waitsSince ?? time);
   }
 
-  begin(time: number): LoggedOperation {
+  begin(time: number, begin: EventRef): LoggedOperation {
     const operation: LoggedOperation = {
       subject: this,
       beganAt: time,
+      begin,
       endedAt: undefined,
       end: 'open',
     };

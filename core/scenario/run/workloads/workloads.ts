@@ -8,7 +8,6 @@ import { expand } from '../../../plugin/placeholders.ts';
 import { type Period, STANDARD_MEASURES } from '../../../plugin/workload.ts';
 import type { WorkloadModel } from '../../model.ts';
 import type { MeasureResult, WorkloadResult } from '../../result.ts';
-import { Waits } from '../failure/waits.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { Handle } from '../view/names.ts';
@@ -27,7 +26,7 @@ const BY_ITSELF = 'by itself';
 interface Worker {
   readonly host: string;
   pid?: number;
-  startedAt?: number;
+  start?: TraceRecord;
   exitedAt?: number;
   /** How the process ended, if it did so before the request to stop. */
   early?: string;
@@ -49,8 +48,6 @@ interface Running {
 
 export class Workloads {
   private readonly running = new Map<string, Running>();
-  /** Undefined without workloads. */
-  private waits: Waits | undefined;
 
   constructor(private readonly context: RunContext) {
     if (context.scenario.workloads.length > 0) this.listen();
@@ -90,11 +87,10 @@ export class Workloads {
 
   /** Asks all workloads to stop and waits for their end. @throws StepFailure */
   async stop(): Promise<void> {
-    const { timeline, view } = this.context;
+    const { timeline } = this.context;
     if (this.running.size === 0) return;
     timeline.lane.cause = undefined;
     timeline.lane.emit('timeline/workloads-stop', {});
-    this.waits?.begin();
     for (const running of this.running.values()) {
       running.stoppedAt ??= timeline.now;
       for (const { host, pid, exitedAt } of running.workers) {
@@ -117,9 +113,7 @@ export class Workloads {
       {
         at: model.at,
         actual: `it still runs on ${where.join(', ')}`,
-        evidence: this.waits?.events(({ lane, pid }) =>
-          workers.some((one) => one.pid === pid && one.host === view.hostOf(lane)),
-        ),
+        about: workers.find((one) => !one.exitedAt)?.start,
       },
     );
   }
@@ -228,7 +222,6 @@ export class Workloads {
 
   private listen(): void {
     const { timeline, view } = this.context;
-    this.waits = new Waits(timeline);
     timeline.on(KIND.started, ({ pid, lane, data }) => {
       const [program, name] = data.argv as readonly string[];
       const running = this.running.get(name ?? '');
@@ -238,14 +231,18 @@ export class Workloads {
         worker.pid = pid;
       }
     });
-    this.hear(WORKLOAD_KIND.started, ({ running, worker, source, time }) => {
-      worker.startedAt = time;
+    this.hear(WORKLOAD_KIND.started, ({ running, worker, source, time, record }) => {
+      worker.start = record;
       // The first operation follows a pause of at most 1.5 times `every`.
-      running.log.started(source, time + 1_500 * (Number(running.model.options.every) || 0));
+      running.log.started(
+        source,
+        time + 1_500 * (Number(running.model.options.every) || 0),
+        record,
+      );
     });
-    this.hear(WORKLOAD_KIND.begun, ({ running, source, time, data, record }) => {
+    this.hear(WORKLOAD_KIND.begun, ({ running, source, data, record }) => {
       const subject = record.awaits[0]?.slice(SUBJECT.length) ?? '';
-      running.log.began(source, data.id as number, subject, time);
+      running.log.began(source, data.id as number, subject, record);
     });
     this.hear(WORKLOAD_KIND.ended, ({ running, worker, source, data, record }) => {
       worker.endless = undefined;
@@ -254,11 +251,11 @@ export class Workloads {
     this.hear(KIND.timeout, ({ worker, record }) => {
       worker.endless = record.data.ms === 0 ? record : undefined;
     });
-    this.hear(WORKLOAD_KIND.verified, ({ running, source, data }) =>
-      running.log.verified(source, data.lost as number),
+    this.hear(WORKLOAD_KIND.verified, ({ running, source, record }) =>
+      running.log.measured(source, 'lost', record),
     );
-    this.hear(WORKLOAD_KIND.measured, ({ running, source, data }) =>
-      running.log.measured(source, data.measure as string, data.value as number),
+    this.hear(WORKLOAD_KIND.measured, ({ running, source, data, record }) =>
+      running.log.measured(source, data.measure as string, record),
     );
     this.hear(KIND.exited, ({ running, worker, source, time, data }) => {
       worker.exitedAt = time;
@@ -325,8 +322,8 @@ function stillWaits({ name, at }: WorkloadModel, endless: TraceRecord): StepFail
   });
 }
 
-function hasBegun({ startedAt, exitedAt }: Worker): boolean {
-  return startedAt !== undefined || exitedAt !== undefined;
+function hasBegun({ start, exitedAt }: Worker): boolean {
+  return start !== undefined || exitedAt !== undefined;
 }
 
 function howEnded({ signal, code }: Readonly<Record<string, unknown>>): string {

@@ -1,0 +1,116 @@
+/** An index of a trace: which program made an event, how daemons changed, and where events come from. */
+
+import type { TraceRecord } from '../../../kernel/trace.ts';
+import { KIND } from '../../../machine/kinds.ts';
+import { COUNTED, WORKLOAD_KIND } from '../workloads/operations.ts';
+import { type DisturbanceSources, Disturbances } from './disturbances.ts';
+import { Origins } from './origins.ts';
+
+/** Events that change the state of a daemon. */
+const CHANGES = new Set<string>([
+  KIND.state,
+  KIND.started,
+  KIND.exited,
+  KIND.stopped,
+  KIND.continued,
+]);
+
+/** Exit codes from this value on represent signals. */
+const FIRST_SIGNAL = 128;
+const LAST_SIGNAL = FIRST_SIGNAL + 64;
+
+export type HistorySources = Omit<DisturbanceSources, 'programOf'>;
+
+/** A program on a host, over all its starts. */
+export interface Actor {
+  readonly lane: number;
+  readonly program: string;
+}
+
+export class History {
+  readonly disturbances: Disturbances;
+  readonly origins: Origins;
+  /** Events that changed the state of a daemon. Repeated reports of the same state are omitted. */
+  readonly changes: ReadonlySet<TraceRecord>;
+  private readonly programs = new Map<string, string>();
+  private readonly begins = new Map<string, TraceRecord>();
+  private readonly services: ReadonlySet<string>;
+
+  constructor(readonly sources: HistorySources) {
+    const { trace, registry, alterations } = sources;
+    this.services = new Set(registry.plugins.flatMap(({ services = [] }) => services));
+    for (const record of trace) {
+      const { kind, lane, pid, data } = record;
+      if (kind === KIND.started) this.programs.set(`${lane}/${pid}`, String(data.program));
+      else if (kind === WORKLOAD_KIND.begun) this.begins.set(`${lane}/${pid}/${data.id}`, record);
+    }
+    this.disturbances = new Disturbances({ ...sources, programOf: (one) => this.programOf(one) });
+    this.origins = new Origins(trace, this.disturbances, alterations, (one) => this.failed(one));
+    const states = new Map<string, unknown>();
+    const changes = trace.filter((record) => {
+      if (!CHANGES.has(record.kind) || !this.isDaemon(record)) return false;
+      const process = `${record.lane}/${record.pid}`;
+      const before = states.get(process);
+      states.set(process, record.data.state);
+      return record.kind !== KIND.state || record.data.state !== before;
+    });
+    this.changes = new Set(changes);
+  }
+
+  programOf({ lane, pid }: TraceRecord): string {
+    return this.programs.get(`${lane}/${pid}`) ?? '';
+  }
+
+  actorOf(record: TraceRecord): Actor {
+    return { lane: record.lane, program: this.programOf(record) };
+  }
+
+  isOf(record: TraceRecord, { lane, program }: Actor): boolean {
+    return record.lane === lane && this.programOf(record) === program;
+  }
+
+  /** Services that every host runs from boot do not count as daemons. */
+  isDaemon(record: TraceRecord): boolean {
+    const program = this.programOf(record);
+    return this.sources.registry.roles.has(program) && !this.services.has(program);
+  }
+
+  /** The plugin of the role or workload that made the event, or else of the event. */
+  pluginOf(record: TraceRecord): string | undefined {
+    const { roles, workloads, events } = this.sources.registry;
+    const program = this.programOf(record);
+    return (roles.get(program) ?? workloads.get(program) ?? events.get(record.kind))?.plugin;
+  }
+
+  teaches({ kind }: TraceRecord): 'much' | 'little' | undefined {
+    return this.sources.registry.events.get(kind)?.definition.teaches;
+  }
+
+  changesOf(actor: Actor): TraceRecord[] {
+    return [...this.changes].filter((record) => this.isOf(record, actor));
+  }
+
+  /** The begin of the operation that this event ends. */
+  beginOf({ kind, lane, pid, data }: TraceRecord): TraceRecord | undefined {
+    return kind === WORKLOAD_KIND.ended ? this.begins.get(`${lane}/${pid}/${data.id}`) : undefined;
+  }
+
+  /** The end of the first operation that a workload names with one of its measures. */
+  countedBy({ lane, pid, awaits: [note] }: TraceRecord): TraceRecord | undefined {
+    if (!note?.startsWith(COUNTED)) return undefined;
+    const id = Number(note.slice(COUNTED.length));
+    const isEnd = (one: TraceRecord) => one.kind === WORKLOAD_KIND.ended && one.data.id === id;
+    return this.sources.trace.find((one) => isEnd(one) && one.lane === lane && one.pid === pid);
+  }
+
+  /** Whether this is the end of a daemon by a signal or an error. */
+  failed(record: TraceRecord): boolean {
+    return record.kind === KIND.exited && this.isDaemon(record) && record.data.code !== 0;
+  }
+
+  /** The same, with an error of its own. */
+  gaveUp(record: TraceRecord): boolean {
+    const code = Number(record.data.code);
+    return this.failed(record) && (code < FIRST_SIGNAL || code > LAST_SIGNAL);
+  }
+}

@@ -1,0 +1,104 @@
+/** Which roles a plugin's programs need, and which of those do not work at the end of a run. */
+
+import type { TraceRecord } from '../../../kernel/trace.ts';
+import { KIND } from '../../../machine/kinds.ts';
+import { leadingStates } from '../../../plugin/service.ts';
+import { inOrderOfNeed } from '../../check/start-roles.ts';
+import { mastersOf } from '../../single-points.ts';
+import type { Actor, History } from './history.ts';
+import { isInForce, type Strike } from './strikes.ts';
+
+/** A daemon that has run, as it is at the end. */
+export interface Member extends Actor {
+  /** Its last change. */
+  readonly change: TraceRecord;
+  readonly state: string | undefined;
+  /** It is gone or paused. */
+  readonly isDown: boolean;
+  /** A fault that still lasts on it, its host or its links. */
+  readonly strike: Strike | undefined;
+}
+
+export class Needs {
+  private readonly masters: ReadonlyMap<string, 'one' | 'majority'>;
+
+  constructor(
+    private readonly history: History,
+    private readonly strikes: readonly Strike[],
+  ) {
+    this.masters = mastersOf(history.sources.registry.plugins);
+  }
+
+  members(program: string): Member[] {
+    return this.history.sources.cluster.hosts.flatMap(
+      ({ index: lane }) => this.member({ lane, program }) ?? [],
+    );
+  }
+
+  member(actor: Actor): Member | undefined {
+    const changes = this.history.changesOf(actor);
+    const change = changes.at(-1);
+    if (!change) return undefined;
+    const told = changes.findLast(({ kind }) => kind === KIND.state || kind === KIND.started);
+    return {
+      ...actor,
+      change,
+      state: told?.data.state as string | undefined,
+      isDown: change.kind === KIND.exited || change.kind === KIND.stopped,
+      strike: this.strikes.findLast((one) => one.isHealable && isInForce(one) && one.hits(actor)),
+    };
+  }
+
+  rolesOf(plugin: string | undefined): string[] {
+    const { roles } = this.history.sources.registry;
+    return [...roles].flatMap(([name, role]) => (role.plugin === plugin ? name : []));
+  }
+
+  isMaster(role: string): boolean {
+    return this.masters.has(role);
+  }
+
+  /** Whether the role has a leading state, and no process in it that others can reach. */
+  isUnled(role: string): boolean {
+    const { definition } = this.history.sources.registry.roles.get(role) ?? {};
+    const leading = definition ? leadingStates(definition) : [];
+    const leads = (one: Member) => isReachable(one) && leading.includes(one.state ?? '');
+    return leading.length > 0 && !this.members(role).some(leads);
+  }
+
+  /** Whether too few of its processes run, or none leads. */
+  isDown(role: string): boolean {
+    return this.lacks(role, ({ isDown }) => !isDown);
+  }
+
+  /** The same, where a process under a fault counts as lost. */
+  isBroken(role: string): boolean {
+    return this.lacks(role, ({ isDown, strike }) => !isDown && !strike);
+  }
+
+  brokenBelow(plugin: string | undefined): string[] {
+    return this.rolesBelow(plugin).filter((role) => this.isBroken(role));
+  }
+
+  /** The roles of the plugins that this one requires. Those that the others need come first. */
+  rolesBelow(plugin: string | undefined): string[] {
+    const { plugins } = this.history.sources.registry;
+    const required = new Set([plugin]);
+    for (const name of required)
+      for (const more of Object.keys(plugins.find((one) => one.name === name)?.requires ?? {}))
+        required.add(more);
+    return inOrderOfNeed(plugins)
+      .filter(({ name }) => name !== plugin && required.has(name))
+      .flatMap(({ name }) => this.rolesOf(name));
+  }
+
+  private lacks(role: string, works: (member: Member) => boolean): boolean {
+    const members = this.members(role);
+    const tooFew = this.masters.get(role) === 'majority' ? members.length / 2 : 0;
+    return members.length > 0 && (members.filter(works).length <= tooFew || this.isUnled(role));
+  }
+}
+
+export function isReachable({ isDown, strike }: Member): boolean {
+  return !isDown && !strike?.isOfLinks;
+}

@@ -1,0 +1,69 @@
+/** The faults of a run: whom each of them struck, and for how long its effect lasted. */
+
+import type { TraceRecord } from '../../../kernel/trace.ts';
+import { KIND } from '../../../machine/kinds.ts';
+import { isFault, lastsUntilHealed } from './disturbances.ts';
+import type { Actor, History } from './history.ts';
+
+export interface Strike {
+  readonly step: TraceRecord;
+  /** In microseconds. The effect of a kill ends with the next start. */
+  readonly from: number;
+  readonly to: number;
+  /** It has an end, as a pause has. A kill or a deliberate error has none. */
+  readonly isHealable: boolean;
+  readonly isOfLinks: boolean;
+  /** The ends, pauses and power losses that followed from it. */
+  readonly effects: readonly TraceRecord[];
+  hits(actor: Actor): boolean;
+}
+
+const EFFECTS = new Set<string>([KIND.exited, KIND.stopped, KIND.poweredOff]);
+
+/** Oldest first. */
+export function strikesIn(history: History): Strike[] {
+  const { sources, origins, changes } = history;
+  const { trace, alterations, cluster } = sources;
+  const healings = trace.filter(({ kind }) => kind === 'timeline/healed');
+  const effects = trace.filter(({ kind }) => EFFECTS.has(kind));
+  const roots = new Map(effects.map((one) => [one, origins.reactions(one).at(-1)]));
+  const starts = [...changes].filter(({ kind }) => kind === KIND.started);
+  return trace.filter(isFault).flatMap((begin): Strike[] => {
+    const id = String(begin.data.id);
+    const step = origins.stepOfFault(id);
+    const struck = alterations.struck.get(id);
+    if (!step || !struck) return [];
+    const hosts = hostsOf(id, history);
+    const { programs } = struck;
+    const hits = ({ lane, program }: Actor) =>
+      hosts.includes(cluster.hosts[lane - 1]?.name ?? '') &&
+      (programs.length === 0 || programs.includes(program));
+    const isHealable = lastsUntilHealed(id, sources);
+    const restarts = starts.filter((one) => one.time > begin.time && hits(history.actorOf(one)));
+    const lanes = [...new Set(restarts.map(({ lane }) => lane))];
+    const allBack = programs.length > 0 && lanes.length === hosts.length;
+    const end = isHealable
+      ? healings.find(({ data }) => data.id === id)
+      : restarts.find(({ lane }) => allBack && lane === lanes.at(-1));
+    const own = effects.filter((one) => roots.get(one) === step);
+    const isOfLinks = alterations.linksOf.has(id);
+    const to = end?.time ?? Number.POSITIVE_INFINITY;
+    return [{ step, from: begin.time, to, isHealable, isOfLinks, effects: own, hits }];
+  });
+}
+
+export function isInForce({ to }: Strike): boolean {
+  return to === Number.POSITIVE_INFINITY;
+}
+
+/** A fault of links strikes the side with fewer servers. */
+function hostsOf(id: string, { sources: { alterations, cluster } }: History): readonly string[] {
+  const servers = (names: readonly string[]) =>
+    cluster.hosts.filter(({ name, roles }) => roles.length > 0 && names.includes(name)).length;
+  const sides = alterations.linksOf.get(id)?.flatMap(({ from, to }) => {
+    const more = servers(from) - servers(to);
+    return [...(more <= 0 ? from : []), ...(more >= 0 ? to : [])];
+  });
+  const { hosts } = alterations.struck.get(id)!;
+  return sides ?? (hosts.length > 0 ? hosts : [...(alterations.touchedBy.get(id) ?? [])]);
+}

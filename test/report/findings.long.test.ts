@@ -1,0 +1,40 @@
+/**
+ * Short failures of all systems, and the cause that a person would name for each. `EVERY_FINDING=1` also
+ * plays those in `slow`.
+ */
+
+import { readFileSync } from 'node:fs';
+import { globSync } from 'tinyglobby';
+import { expect, test } from 'vitest';
+import { WatchBoard } from '../../core/executor/watch.ts';
+import { reasonsOf } from '../../core/report/failure.ts';
+import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
+import { runScenario } from '../../core/scenario/run/run.ts';
+import { flawsOf } from './findings.ts';
+
+const FOLDER = 'test/fixtures/findings';
+const FILES = globSync(`${FOLDER}/${process.env.EVERY_FINDING ? '**/' : ''}*.yaml`).sort();
+
+test('there are at least thirty findings', () => {
+  expect(FILES.length).toBeGreaterThanOrEqual(30);
+});
+
+test.each(FILES)('the report of %s names its cause, and no unrelated daemon', async (file) => {
+  const { scenarios, problems } = await loadScenarios([file]);
+  expect(problems).toEqual([]);
+  const scenario = scenarios[0]!;
+  const { result } = await runScenario(scenario, {
+    seed: scenario.seed ?? 1,
+    executor: 'inline',
+    perThread: 1,
+    windows: 'reach',
+    keepTrace: false,
+    watch: WatchBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+    interrupted: () => false,
+    onStep: () => {},
+    onProgress: () => {},
+  });
+  expect(result.failure).toBeDefined();
+  const failure = result.failure!;
+  expect(flawsOf(readFileSync(file, 'utf8'), failure), reasonsOf(failure).join('\n')).toEqual([]);
+});
