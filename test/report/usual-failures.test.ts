@@ -66,9 +66,9 @@ async function explained({
   }
   expect(result.failure).toBeDefined();
   const { said: answers = [], causes, log } = result.failure!;
-  const links = [...answers, ...causes].map(said);
+  const told = [...answers, ...causes].map(said);
   // The log belongs to the last link.
-  return log ? [...links.slice(0, -1), [links.at(-1), ...log.lines].join('\n')] : links;
+  return log ? [...told.slice(0, -1), [told.at(-1), ...log.lines].join('\n')] : told;
 }
 
 describe('usual failures', () => {
