@@ -103,6 +103,7 @@ function diagnosis(scenario: ScenarioReport): Readonly<Record<string, unknown>> 
   const { message, kind, at, step, expected, actual, attempts, causes, state, cure } = failure;
   const why = causes.map(inWords);
   const said = saidBeside(failure).map(inWords);
+  const also = (failure.faults ?? []).map(inWords);
   return {
     message,
     severity: failure.exit > 1 ? 'error' : 'fail',
@@ -114,6 +115,7 @@ function diagnosis(scenario: ScenarioReport): Readonly<Record<string, unknown>> 
     ...(attempts > 1 && { attempts }),
     ...(said.length > 0 && { said }),
     ...(why.length > 0 && { why }),
+    ...(also.length > 0 && { also }),
     ...(state.length > 0 && { state }),
     ...{ cure, replay: failure.replay },
   };
