@@ -10,8 +10,8 @@ import { join } from 'node:path';
 
 const MAIN = 'dist/core/cli/main.js';
 const LAB = 'clusters/ha-hdfs/lab.yaml';
-/** It runs on the streams and the `http` of each Node. */
-const NODE_PROGRAM = 'examples/node-scheduler/pause-mended.yaml';
+/** They run on the streams and the `http` of each Node. */
+const NODE_PROGRAMS = 'test/fixtures/node/every-node.yaml';
 /** The first scenarios of this folder, in order of their names. */
 const FOLDER = 'clusters/zk-ensemble';
 const MOST = 3;
@@ -21,7 +21,7 @@ const files = readdirSync(FOLDER)
   .sort()
   .slice(0, MOST)
   .map((name) => join(FOLDER, name))
-  .concat(LAB, NODE_PROGRAM);
+  .concat(LAB, NODE_PROGRAMS);
 
 /** Name of each scenario -> hash, as this Node finds them. */
 function hashes(node, executor) {

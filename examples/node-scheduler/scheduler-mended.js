@@ -10,7 +10,7 @@ const zookeeper = require('node-zookeeper-client');
 const { ZOOKEEPER = '127.0.0.1:2181', PORT = '8080' } = process.env;
 const SESSION_MS = 4000;
 const LEASE_MS = 2000;
-const RENEW_MS = 500;
+const RENEW_MS = 1000;
 const name = Buffer.from(hostname());
 
 let isLeader = false;

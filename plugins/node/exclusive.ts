@@ -12,7 +12,7 @@ interface Office {
 }
 
 export const exclusive = defineInvariant({
-  summary: 'No process acts in an exclusive state if another has acted since it entered that state',
+  summary: 'Only one process at a time acts in an exclusive state',
   start: () => new Map<string, Office>(),
   on: {
     'role/state'(offices, event) {

@@ -32,10 +32,12 @@ export class ProgramDisk {
     return (!this.host.exists(path) && this.shipped(path)) || this.host.stat(path);
   }
 
-  read(path: string): Uint8Array {
+  read(path: string, offset = 0, length?: number): Uint8Array {
     const file = this.host.exists(path) ? undefined : this.shipped(path);
-    if (!file) return this.host.read(path);
-    return file.kind === 'file' ? untrapped(() => readFileSync(file.real)) : fail('EISDIR');
+    if (!file) return this.host.read(path, offset, length);
+    if (file.kind === 'directory') fail('EISDIR');
+    const bytes = untrapped(() => readFileSync(file.real));
+    return bytes.subarray(offset).subarray(0, length);
   }
 
   list(path: string): string[] {

@@ -131,7 +131,8 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
     const file = files.get(fd);
     return file && (file.flags & 3) !== denied ? file : fail('EBADF');
   };
-  const contentOf = (file: OpenFile) => file.orphan ?? disk.read(file.path);
+  const contentOf = ({ path, orphan }: OpenFile, offset: number, length?: number) =>
+    orphan?.subarray(offset).subarray(0, length) ?? disk.read(path, offset, length);
   const openAt = (path: string) =>
     [...files.values()].filter((file) => !file.orphan && `${file.path}/`.startsWith(`${path}/`));
   const orphan = (path: string) => {
@@ -198,7 +199,7 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
       const { bytes, position } = rangeOf(buffer, range);
       const isPlaced = Number(position ?? -1) >= 0;
       const from = isPlaced ? Number(position) : file.position;
-      const found = contentOf(file).subarray(from, from + bytes.length);
+      const found = contentOf(file, from, bytes.length);
       bytes.set(found);
       if (!isPlaced) file.position += found.length;
       return found.length;
@@ -229,7 +230,7 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
       const { encoding, flag = 'r' } = optionsOf(options);
       const bytes = withFile(path, flag, (fd) => {
         const file = fileOf(fd, O_WRONLY);
-        const rest = Buffer.from(contentOf(file).subarray(file.position));
+        const rest = Buffer.from(contentOf(file, file.position));
         file.position += rest.length;
         return rest;
       });

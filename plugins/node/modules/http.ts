@@ -10,12 +10,20 @@ import type { Socket } from './socket.ts';
 const PURE = `METHODS STATUS_CODES OutgoingMessage maxHeaderSize validateHeaderName
   validateHeaderValue`;
 
+/** Since Node 22, a corked message joins its chunks. The socket joins the writes anyway. */
+const UNCORKED = {
+  cork() {},
+  uncork(this: http.OutgoingMessage) {
+    if (this.writableCorked > 0) http.OutgoingMessage.prototype.uncork.call(this);
+  },
+};
+
 export function createHttp(runtime: Runtime): object {
   const net = runtime.builtin<{ connect: Callback }>('net');
   const Agent = derived(http.Agent, {
     createConnection: (...values: unknown[]) => net.connect(...values),
   });
-  const ClientRequest = derived(http.ClientRequest, {}, (request, values) => {
+  const ClientRequest = derived(http.ClientRequest, UNCORKED, (request, values) => {
     const withAgent = withOptions(values, { _defaultAgent: module.globalAgent });
     (http.ClientRequest as unknown as Callback).apply(request, withAgent);
   });
@@ -86,6 +94,7 @@ interface Header {
 function datedResponse({ loop }: Runtime) {
   const store: Callback = Reflect.get(http.ServerResponse.prototype, '_storeHeader');
   return derived(http.ServerResponse, {
+    ...UNCORKED,
     _storeHeader(this: Header, ...values: unknown[]) {
       const { sendDate } = this;
       this.sendDate = false;

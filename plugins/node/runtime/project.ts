@@ -15,6 +15,8 @@ export class Project {
   private readonly root: string;
   /** Folder on the host -> real folder. Packages outside the project join as they are loaded. */
   private readonly mounts = new Map<string, string>();
+  /** Real file -> path on the host. */
+  private readonly paths = new Map<string, string>();
   private readonly shown = new Set<string>();
 
   constructor(name: string, script: string) {
@@ -26,8 +28,11 @@ export class Project {
 
   /** The path that the program gets for a real file. */
   show(file: string): string {
+    const known = this.paths.get(file);
+    if (known !== undefined) return known;
     const [folder, real] = [...this.mounts].find(([, one]) => isIn(file, one)) ?? this.mount(file);
     const path = folder + file.slice(real.length).replaceAll(sep, '/');
+    this.paths.set(file, path);
     this.shown.add(path);
     return path;
   }

@@ -137,10 +137,13 @@ async function listPlays(
 
 /** The files that affect the run, for `--watch`. */
 function newsOf({ sources, registries }: LoadedFiles, { config }: CommandContext): RoundNews {
-  const plugins = [...registries.keys()].flatMap((cluster) => cluster.plugins.filter(isAbsolute));
+  const code = [...registries.keys()].flatMap(({ plugins, programs = [] }) => [
+    ...plugins.filter(isAbsolute),
+    ...programs.map(({ script }) => script),
+  ]);
   const files = [...sources.keys(), ...(config ? [config.file] : [])].map((file) => resolve(file));
-  const codeFolders = [...new Set(plugins.map((file) => dirname(file)))];
-  return { files: [...new Set([...files, ...plugins])], codeFolders };
+  const codeFolders = [...new Set(code.map((file) => dirname(file)))];
+  return { files: [...new Set([...files, ...code])], codeFolders };
 }
 
 function openProgress(): LiveProgress {
