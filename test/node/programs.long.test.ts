@@ -6,6 +6,8 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { play, serve } from '../../core/play/index.ts';
+import { engineScript } from '../../core/report/web/engine.ts';
+import { PLUGINS } from '../../ui/engine/plugins.ts';
 import { expectSameAsNode, FIXTURES, printed, project, runScript, scenarioOf } from './support.ts';
 
 const EXAMPLE = resolve('examples/node-scheduler');
@@ -60,6 +62,11 @@ test('a program runs beside a plugin of the user, whose traps are wider', async 
   const run = await play(scenario, { executor: 'threads' });
   run.expectPassed();
   expect(run.traceHash).toBe((await play(scenario)).traceHash);
+});
+
+test('a page does not carry the plugin, and says why it cannot run it', async () => {
+  expect(await engineScript(['linux', 'node'])).toBe(await engineScript(['linux']));
+  expect(() => PLUGINS.resolve('node', '/')).toThrow('cannot run in a browser');
 });
 
 describe('the example', () => {

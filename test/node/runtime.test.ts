@@ -85,11 +85,12 @@ describe('a process', () => {
 
   test('ends alone at an uncaught error, with a stack in its own files', async () => {
     const others = { 'lib/bad.js': '\nexports.bad = () => null.x;' };
-    const run = await runScript(script('setTimeout(require("./lib/bad").bad)', others), 1);
-    expect(printed(run)).toEqual([
-      "TypeError: Cannot read properties of null (reading 'x')",
-      '    at exports.bad (/opt/App/lib/bad.js:2:26)',
-    ]);
+    const program = { script: script('setTimeout(require("./lib/bad").bad)', others) };
+    const stderr = `TypeError: <...>\n    at exports.bad (/opt/App/lib/bad.js:2:26)`;
+    const run = await play(
+      scenarioOf(program, [{ host: 'm1', run: 'App', exit: 1, expect: { stderr } }]),
+    );
+    run.expectPassed();
     expect(run.events('node/crashed')[0]!.data.place).toBe('/opt/App/lib/bad.js:2');
   });
 
@@ -107,7 +108,7 @@ describe('a process', () => {
     ['node:repl', `require('repl')`],
   ])('is refused %s, and the result says so', async (what, text) => {
     const run = await runScript(script(`\n${text}`, { 'fast.node': '' }), 1);
-    expect(printed(run)[0]).toBe(
+    expect(run.events('node/crashed')[0]!.data.error).toBe(
       `Error: Quorate does not simulate ${what}, which /opt/App/app.js:2 asked for`,
     );
     expect(run.report()).toContain(`${what} is not modelled`);
@@ -152,6 +153,16 @@ describe('its files', () => {
     const run = await play(scenarioOf({ script: script(text) }, timeline));
     run.expectPassed();
     expect(run.events('node/printed')[0]!.time).toBeGreaterThan(5_000_000);
+  });
+
+  test('from the cluster hide those of the project, also for `require`', async () => {
+    const program = { script: script('console.log(require("./conf"))', { 'conf.json': '1' }) };
+    const timeline = [
+      { host: 'm1', run: 'App', expect: '1' },
+      { host: 'm1', write: '/opt/App/conf.json', content: '2' },
+      { host: 'm1', run: 'App', expect: '2' },
+    ];
+    (await play(scenarioOf(program, timeline))).expectPassed();
   });
 
   test('in the project change on the host only', async () => {

@@ -2,7 +2,6 @@
 
 import type http from 'node:http';
 import type { Readable } from 'node:stream';
-import { untrapped } from '../../../core/plugin/guest.ts';
 import { coded } from '../runtime/errors.ts';
 import { refusal } from '../runtime/refusal.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -33,8 +32,7 @@ interface Call {
 export function createFetch(runtime: Runtime): typeof fetch {
   let agent: http.Agent | undefined;
   return async function fetch(input, init) {
-    // Only the boundary of a form is random, and its length is fixed.
-    const request = untrapped(() => new Request(input, init));
+    const request = new runtime.global.Request(input, init);
     const url = new URL(request.url);
     if (url.protocol !== 'http:') throw refusal(runtime, `fetch of ${url.protocol} URLs`);
     const { Agent } = runtime.builtin<typeof http>('http');

@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import { type FileStat, SystemError } from '../../../core/plugin/index.ts';
 import { coded, fileError, wrongType } from '../runtime/errors.ts';
+import { refusal } from '../runtime/refusal.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { type Done, fail, ProgramDisk } from './disk.ts';
 
@@ -128,6 +129,7 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
     return path.length === 0 ? fail('ENOENT') : posix.resolve(sys.cwd, path.toString());
   };
   const fileOf = (fd: number, denied?: number): OpenFile => {
+    if (fd === 0) throw refusal(runtime, 'reading standard input with fs');
     const file = files.get(fd);
     return file && (file.flags & 3) !== denied ? file : fail('EBADF');
   };

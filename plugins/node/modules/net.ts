@@ -14,6 +14,8 @@ export function createNet(runtime: Runtime): object {
       super(runtime, options);
     }
   }
+  // The build shortens names, and some packages look at this one.
+  Object.defineProperty(Socket, 'name', { value: 'Socket' });
   const connect = (...values: unknown[]) => {
     const options = endpointOf(runtime, values);
     return new Socket(options).setTimeout(options.timeout ?? 0).connect(...values);

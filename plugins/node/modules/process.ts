@@ -88,7 +88,6 @@ export function createProcess(runtime: Runtime) {
 
 interface Ending extends EventEmitter {
   exitCode: number | string | undefined;
-  readonly stderr: NodeJS.WritableStream;
 }
 
 function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
@@ -107,8 +106,8 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
     return end(Number(own.exitCode ?? 0));
   };
   const complain = (error: unknown) => {
-    own.stderr.write(`${types.isNativeError(error) ? '' : 'Uncaught '}${inspect(error)}\n`);
     loop.flush(true);
+    sys.stderr.write(`${describe(error)}\n`);
     const [text = ''] = (types.isNativeError(error) ? `${error}` : inspect(error)).split('\n');
     sys.observe('crashed', { role: launch.name, error: text, place: placeOf(error) });
   };
@@ -145,6 +144,12 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
     });
   };
   return { exit, [AWAIT_MAIN]: awaitMain };
+}
+
+function describe(error: unknown): string {
+  if (!types.isNativeError(error)) return `Uncaught ${inspect(error)}`;
+  // `inspect` puts an error without calls in brackets, such as one of syntax.
+  return inspect(error).replace(/^\[(.*)\]( \{.*\})?$/s, '$1$2');
 }
 
 /** A signal ends the process unless it has a listener. */

@@ -44,7 +44,7 @@ function jiti(): Jiti {
   return loadedJiti;
 }
 
-export function isTypeScript(file: string): boolean {
+function isTypeScript(file: string): boolean {
   return /\.[cm]?ts$/.test(file);
 }
 
@@ -73,8 +73,8 @@ function search(specifier: string, from: string, how: 'import' | 'require'): str
   return url?.startsWith('file:') ? fileURLToPath(url) : undefined;
 }
 
-export function readSource(file: string): string {
-  return untrapped(() => readFileSync(file, 'utf8')).replace(/^\uFEFF/, '');
+function readSource(file: string): string {
+  return readFileSync(file, 'utf8').replace(/^\uFEFF/, '');
 }
 
 /** `shown`: its name in stacks. @throws SyntaxError */

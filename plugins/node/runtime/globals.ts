@@ -2,14 +2,15 @@
 
 import { untrapped } from '../../../core/plugin/guest.ts';
 import { createFetch } from '../modules/fetch.ts';
+import { encodedBody, encodedInit } from '../modules/forms.ts';
 import { checkCallback } from './errors.ts';
-import { lazily, pick } from './real.ts';
+import { filled, lazily, pick } from './real.ts';
 import { refused } from './refusal.ts';
-import type { Runtime } from './runtime.ts';
+import type { Callback, Runtime } from './runtime.ts';
 
 const PURE = `Buffer URL URLSearchParams TextEncoder TextDecoder atob btoa structuredClone
-  AbortController Event EventTarget CustomEvent DOMException Blob File FormData Headers Request
-  Response ReadableStream WritableStream TransformStream TextEncoderStream TextDecoderStream
+  AbortController Event EventTarget CustomEvent DOMException Blob File FormData Headers
+  ReadableStream WritableStream TransformStream TextEncoderStream TextDecoderStream
   ByteLengthQueuingStrategy CountQueuingStrategy`.split(/\s+/);
 
 const TIMERS = 'setTimeout clearTimeout setInterval clearInterval setImmediate clearImmediate';
@@ -19,8 +20,13 @@ export function addGlobals(sandbox: object, runtime: Runtime): void {
   const { loop, global } = runtime;
   const part = (module: string, name: string) => () =>
     Reflect.get(runtime.builtin<object>(module), name);
-  for (const name of PURE)
-    lazily(sandbox, name, () => untrapped(() => Reflect.get(globalThis, name)));
+  for (const name of PURE) lazily(sandbox, name, () => realGlobal(name));
+  lazily(sandbox, 'Request', () =>
+    filled(realGlobal('Request'), ([input, init]) => [input, encodedInit(runtime, init as object)]),
+  );
+  lazily(sandbox, 'Response', () =>
+    filled(realGlobal('Response'), ([body, init]) => [encodedBody(runtime, body), init]),
+  );
   lazily(sandbox, 'console', () => runtime.builtin('console'));
   lazily(sandbox, 'performance', part('perf_hooks', 'performance'));
   lazily(sandbox, 'crypto', part('crypto', 'webcrypto'));
@@ -39,6 +45,11 @@ export function addGlobals(sandbox: object, runtime: Runtime): void {
   for (const name of ['dispose', 'asyncDispose']) {
     if (!(name in global.Symbol)) Reflect.set(global.Symbol, name, Reflect.get(Symbol, name));
   }
+}
+
+/** Node loads some of them at their first use. */
+function realGlobal(name: string): Callback {
+  return untrapped(() => Reflect.get(globalThis, name));
 }
 
 function simulatedSignal({ loop }: Runtime): typeof AbortSignal {

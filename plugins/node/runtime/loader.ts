@@ -1,9 +1,10 @@
 /** `require` and `import` of one process. Each process evaluates its modules anew. */
 
+import type fs from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { posix } from 'node:path';
 import type { Context } from 'node:vm';
-import { type Compiled, compile, readSource, resolveFile } from './compile.ts';
+import { type Compiled, compile, resolveFile } from './compile.ts';
 import { coded } from './errors.ts';
 import { refusal } from './refusal.ts';
 import type { Callback, Runtime } from './runtime.ts';
@@ -72,6 +73,8 @@ export class Loader {
     const path = specifier.startsWith('file:')
       ? decodeURIComponent(new URL(specifier).pathname)
       : specifier;
+    const onHost = /^\.{0,2}\//.test(path) ? this.onHost(path, from) : undefined;
+    if (onHost !== undefined) return onHost;
     const wanted = path.startsWith('/') ? this.runtime.project.realOf(posix.normalize(path)) : path;
     const file = wanted && resolveFile(wanted, from, how);
     if (file) return file;
@@ -79,6 +82,16 @@ export class Loader {
     throw how === 'import'
       ? coded('ERR_MODULE_NOT_FOUND', `${missing} imported from ${this.show(from)}`)
       : coded('MODULE_NOT_FOUND', `${missing}\nRequire stack:\n- ${this.show(from)}`);
+  }
+
+  /** A file that the cluster or a program has written. It hides that of the project. */
+  private onHost(specifier: string, from: string): string | undefined {
+    const { sys, project } = this.runtime;
+    const path = posix.resolve(this.show(from), '..', specifier);
+    const isFile = (one: string) => sys.disk.exists(one) && sys.disk.stat(one).kind === 'file';
+    const found = [path, `${path}.js`, `${path}.json`].find(isFile);
+    if (found === undefined || found.endsWith('.json')) return found && project.standIn(found);
+    throw refusal(this.runtime, `code on the simulated disk (${found})`);
   }
 
   /** Undefined for what is not JavaScript or TypeScript. */
@@ -149,7 +162,8 @@ export class Loader {
     const code = this.compiled(file);
     if (!code) {
       if (file.endsWith('.node')) throw refusal(this.runtime, `the native add-on ${filename}`);
-      module.exports = this.runtime.global.JSON.parse(readSource(file));
+      const text = this.runtime.builtin<typeof fs>('fs').readFileSync(filename, 'utf8');
+      module.exports = this.runtime.global.JSON.parse(text.replace(/^\uFEFF/, ''));
       return undefined;
     }
     const importNow = (specifier: string) =>

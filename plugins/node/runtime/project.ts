@@ -37,6 +37,12 @@ export class Project {
     return path;
   }
 
+  /** A name in place of the real one, for a file that only the host has. */
+  standIn(path: string): string {
+    this.paths.set(`host:${path}`, path);
+    return `host:${path}`;
+  }
+
   hasShown(path: string): boolean {
     return this.shown.has(path);
   }

@@ -25,6 +25,14 @@ export function lazily(holder: object, key: string, make: () => unknown): void {
   Object.defineProperty(holder, key, { configurable: true, get: () => set(make()), set });
 }
 
+/** The same function or class, whose arguments pass through `fill`. */
+export function filled(call: Callback, fill: (values: unknown[]) => unknown[]): Callback {
+  return new Proxy(call, {
+    apply: (_, self, values) => Reflect.apply(call, self, fill(values)),
+    construct: (_, values, target) => Reflect.construct(call, fill(values), target),
+  });
+}
+
 /** A subclass that also works without `new` and with `Base.call(this)`, as those of Node do. */
 export function derived<T extends object>(
   base: abstract new (...values: never[]) => T,

@@ -4,7 +4,8 @@
  */
 
 import { types } from 'node:util';
-import type { Callback, Runtime } from './runtime.ts';
+import { filled } from './real.ts';
+import type { Runtime } from './runtime.ts';
 
 type Global = typeof globalThis;
 
@@ -88,13 +89,8 @@ const FORMATS = `Collator DateTimeFormat ListFormat NumberFormat PluralRules Rel
   Segmenter`.split(/\s+/);
 
 function useLocale(global: Global, now: () => number): void {
-  const change = (holder: object, key: string, fill: (values: unknown[]) => unknown[]) => {
-    const handler: ProxyHandler<Callback> = {
-      apply: (call, self, values) => Reflect.apply(call, self, fill(values)),
-      construct: (call, values, target) => Reflect.construct(call, fill(values), target),
-    };
-    Reflect.set(holder, key, new Proxy(Reflect.get(holder, key), handler));
-  };
+  const change = (holder: object, key: string, fill: (values: unknown[]) => unknown[]) =>
+    Reflect.set(holder, key, filled(Reflect.get(holder, key), fill));
   const here = ([locale = LOCALE, options]: unknown[]) => {
     const { timeZone = 'UTC' } = (options ?? {}) as Intl.DateTimeFormatOptions;
     return [locale, { ...(options as object), timeZone }];

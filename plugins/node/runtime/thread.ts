@@ -3,6 +3,7 @@
  * promise jobs that follow, in its own order, also those of its streams and of its `http`.
  */
 
+import { Blob } from 'node:buffer';
 import { EventEmitter } from 'node:events';
 import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import { untrapped } from '../../../core/plugin/guest.ts';
@@ -27,6 +28,16 @@ const streams = {
   },
 };
 
+/** That of Node 24 waits for a real immediate. */
+function blobStream(this: Blob): ReadableStream {
+  return new ReadableStream({
+    pull: async (controller) => {
+      if (this.size > 0) controller.enqueue(new Uint8Array(await this.arrayBuffer()));
+      controller.close();
+    },
+  });
+}
+
 export class Lease {
   /** Settings that the whole thread shares, each with the value that is not in force. */
   private readonly settings: [holder: object, key: string, other: unknown][];
@@ -48,6 +59,7 @@ export class Lease {
       // Most of these are Node's and Quorate's, and are left out.
       [Error, 'stackTraceLimit', 50],
       [EventEmitter, 'defaultMaxListeners', 10],
+      [Blob.prototype, 'stream', blobStream],
       // That of Node 20; later ones have more.
       [streams, 'highWaterMark', 16_384],
     ];
