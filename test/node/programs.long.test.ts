@@ -1,18 +1,22 @@
 /** Node programs with ES modules, TypeScript and npm packages, and the example of the docs. */
 
 import { spawn } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { cpSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { play, serve } from '../../core/play/index.ts';
 import { engineScript } from '../../core/report/web/engine.ts';
 import { PLUGINS } from '../../ui/engine/plugins.ts';
+import { install } from '../package/install.ts';
 import { expectSameAsNode, FIXTURES, printed, project, runScript, scenarioOf } from './support.ts';
 
 const EXAMPLE = resolve('examples/node-scheduler');
 
-test.each(['web.js', 'modules.mjs'])('%s does what it does under the real Node', expectSameAsNode);
+test.each(['sockets.js', 'files.js', 'web.js', 'modules.mjs'])(
+  '%s does what it does under the real Node',
+  expectSameAsNode,
+);
 
 test('TypeScript runs, and its stacks have the lines of the source', async () => {
   const folder = project({
@@ -101,8 +105,14 @@ describe('the example', () => {
 
 // They are not installed with the project: `npm run test:node-packages`.
 describe.runIf(process.env.NODE_PACKAGES)('well-known packages', () => {
-  const folder = join(FIXTURES, 'packages');
-  test.each(readdirSync(folder).filter((name) => /\.m?js$/.test(name)))('%s', async (name) => {
+  const scripts = join(FIXTURES, 'packages');
+  const folder = resolve('.cache/node-packages');
+  beforeAll(async () => {
+    cpSync(scripts, folder, { recursive: true });
+    await install(folder, '--ignore-scripts');
+  }, 300_000);
+
+  test.each(readdirSync(scripts).filter((name) => /\.m?js$/.test(name)))('%s', async (name) => {
     const scenario = scenarioOf({ script: join(folder, name) }, [{ host: 'm1', run: 'App' }]);
     const run = await play(scenario, { executor: 'threads' });
     run.expectPassed();

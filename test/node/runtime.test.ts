@@ -12,10 +12,7 @@ function script(text: string, others: Record<string, string> = {}): string {
 
 const RESTART = { host: 'm1', run: 'nohup App >> /var/log/App.log 2>&1 &' };
 
-test.each(['order.js', 'errors.js', 'sockets.js', 'files.js'])(
-  '%s does what it does under the real Node',
-  expectSameAsNode,
-);
+test.each(['order.js', 'errors.js'])('%s does what it does under the real Node', expectSameAsNode);
 
 describe('a process', () => {
   test('has the arguments and variables of the cluster, its host and its command line', async () => {
