@@ -63,7 +63,9 @@ async function takePart() {
     client.connect();
     await lead(client).catch((error) => console.log(`leaves its session: ${error}`));
     become(false);
-    client.close();
+    // The client crashes if it is closed while it waits for its session.
+    if (client.getState() === zookeeper.State.SYNC_CONNECTED) client.close();
+    else client.once('connected', () => client.close());
     await sleep(RENEW_MS);
   }
 }

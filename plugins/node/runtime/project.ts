@@ -57,10 +57,9 @@ export class Project {
     const found = packageOf(file);
     // A folder above the project would show more than the program has asked for.
     const real = found === undefined || isIn(this.root, found) ? file : found;
-    let folder = posix.join(
-      this.home,
-      untrapped(() => relative(this.root, real)).replaceAll(sep, '/'),
-    );
+    const way = untrapped(() => relative(this.root, real)).replaceAll(sep, '/');
+    // Wherever a package is installed, it has the same path.
+    let folder = posix.resolve(this.home, way.replace(/^.*?\/(?=node_modules\/)/, '/'));
     while (this.mounts.has(folder)) folder += '~';
     this.mounts.set(folder, real);
     return [folder, real];
