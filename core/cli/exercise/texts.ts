@@ -18,7 +18,7 @@ export type Language = 'en' | 'zh';
 
 export const TEXTS: Readonly<Record<Language, Texts>> = {
   en: {
-    how: 'Type commands as on a real host. :check shows what is missing, :hint helps, :wait 10s lets time pass.',
+    how: 'Type commands as on a real host. :check shows what is missing, :hint helps, :wait 10s lets time pass,\n:host NAME changes the host.',
     symptom: 'This is what you see:',
     noMoreHints: 'There are no more hints.',
     notSolved: 'Not solved.',
@@ -31,7 +31,7 @@ export const TEXTS: Readonly<Record<Language, Texts>> = {
     saved: (path, steps) => `Your answer is in ${path}. Commands: ${steps}.`,
   },
   zh: {
-    how: '像在真实主机上一样输入命令。:check 显示还缺什么，:hint 给出提示，:wait 10s 让时间前进。',
+    how: '像在真实主机上一样输入命令。:check 显示还缺什么，:hint 给出提示，:wait 10s 让时间前进，\n:host 主机名 切换主机。',
     symptom: '你看到的现象：',
     noMoreHints: '没有更多提示了。',
     notSolved: '未完成。',
