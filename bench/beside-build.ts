@@ -1,6 +1,6 @@
 /**
  * This build beside another one, such as that of the last release: the same commands in turns, by CPU
- * time and peak memory. Both are nearly independent of what else the machine does.
+ * time and peak memory. Other work on the machine changes CPU time too, by a tenth and more.
  */
 
 import { spawnSync } from 'node:child_process';

@@ -12,7 +12,7 @@ const BUILT = 'dist/core/cli/main.js';
 
 export default function build(): void {
   if (isCurrent()) return;
-  for (const script of ['tools/bundle.mjs', 'tools/bundle-ui.mjs']) {
+  for (const script of ['tools/*.mjs', 'tools/bundle-ui.mjs']) {
     const { status, stderr } = spawnSync(process.execPath, [script], { encoding: 'utf8' });
     if (status !== 0) throw new Error(`the build has errors:\n${stderr}`);
   }
