@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { ModuleCache } from 'jiti';
+import { didYouMean } from './names.ts';
 import { PUBLIC_MODULES } from './public-modules.ts';
 
 interface Exports {
@@ -67,7 +68,13 @@ export async function importOwn(given: string): Promise<OwnModule> {
 /** Only those that a plugin asks for are imported: most bring a part of Hadoop with them. */
 function publicModules(): Record<string, unknown> {
   return new Proxy(PUBLIC_MODULES, {
+    has: (_, id: string) => id === 'quorate/plugin' || id.startsWith('quorate/plugin/'),
     get(_, id: string) {
+      if (!(id in PUBLIC_MODULES)) {
+        throw new Error(
+          `there is no module \`${id}\`; ${didYouMean(id, Object.keys(PUBLIC_MODULES)) ?? 'see docs/plugin-api.md'}`,
+        );
+      }
       if (!imported.has(id)) throw new NotImported(id);
       return imported.get(id);
     },

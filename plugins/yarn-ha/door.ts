@@ -16,6 +16,6 @@ export {
   parseApplicationId,
   parseContainerId,
 } from './records/ids.ts';
-export { difference, NOTHING, type Resource, resourceText } from './records/resource.ts';
+export { difference, type Resource, resourceText } from './records/resource.ts';
 export { answer, FRAMES, notFound, plainText } from './web/responses.ts';
 export { tablesPage, toStartPage } from './web/tables-page.ts';
