@@ -1,6 +1,7 @@
 /** The terminals of a host, each with a permanent shell. All input and output is traced. */
 
 import { pastLimit } from '../errors/limits.ts';
+import { isZeros } from '../kernel/zeros.ts';
 import type { Control, Input } from './control.ts';
 import { type Host, loginEnvironment, type ServedTerminal } from './host.ts';
 import { Keyboard } from './keyboard.ts';
@@ -24,8 +25,8 @@ export class HostTerminal implements ServedTerminal {
   private unfinished = '';
   /** That text when a program began to wait for input: its prompt. */
   private prompt = '';
-  /** How much the current line has printed. */
-  private printedBytes = 0;
+  /** How many zeros the current line has printed. */
+  private printedZeros = 0;
   private waiting: ((line: TypedLine) => void) | undefined;
 
   constructor(
@@ -65,7 +66,7 @@ export class HostTerminal implements ServedTerminal {
     return {
       write: (data) => {
         const bytes = bytesOf(data);
-        this.count(bytes.length);
+        if (isZeros(bytes)) this.count(bytes.length);
         const text = fromUtf8.decode(bytes);
         this.show(stream, text);
         const newline = text.lastIndexOf('\n');
@@ -110,12 +111,12 @@ export class HostTerminal implements ServedTerminal {
     for (const id of lost) this.report(id, code);
   }
 
-  /** All output is kept in the trace. @throws ProgramError */
+  /** A file of zeros is cheap, but all output is kept in the trace. @throws ProgramError */
   private count(bytes: number): void {
-    this.printedBytes += bytes;
-    const past = pastLimit('printedBytes', this.printedBytes);
+    this.printedZeros += bytes;
+    const past = pastLimit('printedZeros', this.printedZeros);
     if (!past) return;
-    this.printedBytes = 0;
+    this.printedZeros = 0;
     throw new ProgramError(`not modelled: ${past}; send them to a file or a pipe`);
   }
 
@@ -154,7 +155,7 @@ export class HostTerminal implements ServedTerminal {
     const line = this.lines.shift()!;
     this.waiting = undefined;
     this.current = line;
-    this.printedBytes = 0;
+    this.printedZeros = 0;
     this.lastTyped = line.id;
     this.machine.wake(shell, () => waiting(line));
   }

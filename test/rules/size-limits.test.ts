@@ -12,7 +12,7 @@ test.each<[string, SizeLimit]>([
   ['printf %999999999s x', 'fieldWidth'],
   ['printf "%.*d" 999999999 1', 'fieldWidth'],
   ['dd if=/dev/zero of=a bs=1G count=9', 'zeros'],
-  ['head -c 1G /dev/urandom', 'randomBytes'],
+  ['head -c 1G /dev/urandom', 'noise'],
   [`awk 'BEGIN { $999999999 = 1 }'`, 'awkFields'],
 ])('%s', async (run, limit) => {
   const refusal = `not modelled: more than ${SIZE_LIMITS[limit].most} `;

@@ -20,7 +20,7 @@ export function readSize(text: string, more: typeof UNITS = {}): number | undefi
 export function readDevice(sys: System, path: string, length: number): Uint8Array | undefined {
   const isRandom = path === '/dev/urandom' || path === '/dev/random';
   if (path !== '/dev/zero' && !isRandom) return undefined;
-  const past = pastLimit(isRandom ? 'randomBytes' : 'zeros', length);
+  const past = pastLimit(isRandom ? 'noise' : 'zeros', length);
   if (past) throw new NotModelled(`${past}; to fill a disk, use the fault \`disk\``);
   return isRandom ? sys.random('bytes').bytes(length) : new Uint8Array(length);
 }
