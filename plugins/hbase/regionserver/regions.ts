@@ -113,7 +113,8 @@ export class Regions {
     const server = this.server.serverName;
     const table = info.tableName;
     const region = this.server.regionKey(info);
-    sys.observe('region-opened', { region, table, server, seq: openSeqNum });
+    // A new master may repeat the last step of the old one.
+    if (!present) sys.observe('region-opened', { region, table, server, seq: openSeqNum });
     await this.report({ encodedName, code: 'OPENED', procId, openSeqNum });
     log.info('handler.AssignRegionHandler', `Opened ${regionName}`);
   }

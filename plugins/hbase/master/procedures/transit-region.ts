@@ -83,6 +83,10 @@ export const transitRegion = procedureType<Transit>({
     REGION_STATE_TRANSITION_GET_ASSIGN_CANDIDATE(master, data, id) {
       const node = findRegion(master, data);
       if (!node) return { isOver: true };
+      // After a change of masters, the recovery of a server may ask for what a resumed procedure has done.
+      const { state, server = '' } = node;
+      if (data.kind === 'ASSIGN' && state === 'OPEN' && master.servers.isOnline(server))
+        return { isOver: true };
       node.procedure = id;
       return undefined;
     },
