@@ -5,7 +5,7 @@ name: The full stack for storms
 cluster:
   extends: ../full-stack/cluster.yaml
   conf:
-    core-site.xml: { ipc.client.rpc-timeout.ms: 60000 }
+    core-site.xml: { ipc.client.rpc-timeout.ms: 20000 }
     hdfs-site.xml:
       dfs.client.block.write.replace-datanode-on-failure.best-effort: true
       dfs.datanode.synconclose: true

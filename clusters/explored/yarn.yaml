@@ -5,7 +5,7 @@ name: YARN for storms
 cluster:
   extends: ../yarn-ha/cluster.yaml
   conf:
-    core-site.xml: { ipc.client.rpc-timeout.ms: 60000 }
+    core-site.xml: { ipc.client.rpc-timeout.ms: 20000 }
     hdfs-site.xml:
       dfs.client.block.write.replace-datanode-on-failure.best-effort: true
       dfs.datanode.synconclose: true

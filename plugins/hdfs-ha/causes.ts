@@ -41,7 +41,7 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
       fault: /pause|partition|power-off/,
       why: 'A call has no time limit by default. A client whose server hangs waits for its answer, although another server has taken over.',
       cure: 'Limit the time of a call. A slower one is given up and sent again.',
-      set: changes.atMost(commonKeys['ipc.client.rpc-timeout.ms'], 60_000),
+      set: changes.atMost(commonKeys['ipc.client.rpc-timeout.ms'], 20_000),
     },
     { ...unsynced, when: /^.*(\.lost|cannot check its data|all files are healthy)/ },
     {
