@@ -11,11 +11,12 @@ import { blankCoverage, coverageOf, sumOf } from './coverage.ts';
 import type { Coverage, Exploration, Finding } from './exploration.ts';
 import { type Diagnosis, diagnose, layerOf } from './finding/causes.ts';
 import { Findings, type FindingsListener } from './finding/findings.ts';
+import { openSubject } from './open-subject.ts';
 import type { Player } from './player.ts';
 import { Guide } from './storm/guide.ts';
 import { SURVIVES } from './storm/script.ts';
 import type { Storm } from './storm/storm.ts';
-import { openSubject, type Subject } from './subject.ts';
+import type { Subject } from './subject.ts';
 import { type Trial, Trials } from './trial.ts';
 
 export interface ExploreOptions {

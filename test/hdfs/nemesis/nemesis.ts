@@ -4,10 +4,11 @@
  */
 
 import { resolve } from 'node:path';
+import { openSubject } from '../../../core/explore/open-subject.ts';
 import { Player, scenarioIn } from '../../../core/explore/player.ts';
 import { Guide } from '../../../core/explore/storm/guide.ts';
 import { scriptOf } from '../../../core/explore/storm/script.ts';
-import { openSubject, type Subject } from '../../../core/explore/subject.ts';
+import type { Subject } from '../../../core/explore/subject.ts';
 import { clusterOf } from '../../../core/explore/trial.ts';
 import { RandomStream } from '../../../core/kernel/random.ts';
 import { IMPORTED } from '../../../core/plugin/loader.ts';

@@ -1,0 +1,197 @@
+/** Makes a user's scenario ready for storms: adds clients, finds the targets, and tries it once. */
+
+import { servicesOf } from '../assess/services.ts';
+import { QuorateError } from '../errors/quorate-error.ts';
+import { RandomStream } from '../kernel/random.ts';
+import type { ClusterPlan } from '../plugin/cluster-plan.ts';
+import { STANDARD_MEASURES } from '../plugin/workload.ts';
+import { LIMITS } from '../scenario/check/sections.ts';
+import { entryOf } from '../scenario/check/shape.ts';
+import type { LoadedCluster } from '../scenario/cluster-loader.ts';
+import { USUAL_NEMESIS } from '../scenario/nemesis.ts';
+import type { ScenarioResult } from '../scenario/result.ts';
+import type { Reach } from '../scenario/run/reach.ts';
+import type { LoadedScenario } from '../scenario/scenario-loader.ts';
+import { layered, type Player, scenarioIn } from './player.ts';
+import { Deck } from './storm/deck.ts';
+import { scriptOf, WORKS } from './storm/script.ts';
+import type { Move, Plain } from './storm/storm.ts';
+import { survivable, targetsOf } from './storm/targets.ts';
+import type { Subject } from './subject.ts';
+import { movesOf, plainFrom } from './written.ts';
+
+const HEAD = ['start', 'let', 'always', 'never', 'without'];
+const HIGHEST_SEED = 999_999;
+/** About ten times the events of a host in the longest storms of the shipped clusters. */
+const SPINS_AT = 2_000_000;
+
+/** Plays the scenario once without a storm, to see what can be checked. `index`: in the file's matrix. */
+export async function openSubject(
+  loaded: LoadedScenario,
+  index: number,
+  player: Player,
+  vary: boolean,
+): Promise<Subject> {
+  const tryOut = async (addsWorkloads: boolean) => {
+    const subject = await draft(loaded, index, player, { vary, addsWorkloads });
+    const storm = { ...subject.calm(new RandomStream(0, 'calm')), seed: subject.seed };
+    const { timeline, ...script } = scriptOf(storm, subject);
+    const steps = [...timeline.slice(0, storm.moves.length), { wait: '10s' }];
+    const trial = { ...script, timeline: steps, sometimes: { cluster: 'whole' } };
+    const { result, reach } = await player.play(
+      scenarioIn(await player.load(subject.written, trial)),
+    );
+    const states = reach?.states;
+    return { subject: await draft(loaded, index, player, { vary, addsWorkloads, states }), result };
+  };
+  const hasOwn = loaded.model.workloads.length > 0;
+  const first = await tryOut(!hasOwn);
+  if (first.result.passed || hasOwn || loaded.model.timeline.length === 0) return judged(first);
+  const second = await tryOut(false);
+  const note = 'The timeline fails beside the usual clients, so there are none. Add `workloads:`.';
+  return second.result.passed ? judged(second, note) : judged(first);
+}
+
+/** A cluster that is never whole, or a workload that verifies nothing, would fail each storm. */
+function judged(
+  { subject, result }: { readonly subject: Subject; readonly result: ScenarioResult },
+  ...notes: string[]
+): Subject {
+  const { registry } = subject;
+  const harms = result.workloads.flatMap(({ name, workload, measures }) => {
+    const specs = {
+      ...STANDARD_MEASURES,
+      ...registry.workloads.get(workload)!.definition.measures,
+    };
+    const all = Object.entries(specs).filter(([, spec]) => 'isHarm' in spec && spec.isHarm);
+    if (result.passed && !measures.lost)
+      notes.push(`The workload \`${name}\` does not verify its results, so losses are not seen.`);
+    return all.flatMap(([harm]) => (harm in measures ? `${name}.${harm}` : []));
+  });
+  for (const [name, { definition }] of registry.measures) {
+    if (definition.isHarm && name in result.measures) harms.push(name);
+  }
+  const [whole] = result.sightings;
+  const isWhole = whole?.seenMs !== undefined;
+  if (result.passed && !isWhole)
+    notes.push(`Daemons are not checked after a storm, since without a fault ${whole?.saw}.`);
+  if (result.workloads.length === 0)
+    notes.push('No workload runs, so nothing checks that clients are served or that data is kept.');
+  return { ...subject, harms, isWhole, notes: [...subject.notes, ...notes] };
+}
+
+interface Wishes {
+  readonly vary: boolean;
+  readonly addsWorkloads: boolean;
+  /** Those that occur without a fault. */
+  readonly states?: Reach['states'] | undefined;
+}
+
+async function draft(
+  { model, root, written: steps, cluster: own }: LoadedScenario,
+  index: number,
+  player: Player,
+  { vary, addsWorkloads, states = [] }: Wishes,
+): Promise<Subject> {
+  const { folder } = player;
+  const { registry } = own;
+  const nemesis = model.nemesis ?? USUAL_NEMESIS;
+  const plain = (key: string) => {
+    const node = entryOf(root, key)?.value;
+    return node && plainFrom(folder, node, key);
+  };
+  const usual = addsWorkloads ? usualWorkloads(own) : {};
+  const client = clientOf(own.model, Object.keys(usual).length > 0);
+  const isNew = !own.model.hosts.some(({ name }) => name === client);
+  const written = layered(plain('cluster'), isNew ? [{ hosts: { [client]: {} } }] : []);
+  const { cluster } = scenarioIn(await player.load(written, { timeline: [] }));
+  const workloads: Record<string, Plain> = {
+    ...(plain('workloads') as object),
+    ...Object.fromEntries(
+      Object.entries(usual).map(([key, one]) => [key, { ...one, host: client }]),
+    ),
+  };
+  const clients = Object.values(workloads).flatMap(({ host }) => host as string | string[]);
+  const plugins = registry.plugins.flatMap(({ name, storms }) =>
+    storms ? { name, ...storms } : [],
+  );
+  const targets = targetsOf(cluster, registry, nemesis, clients, states);
+  const commands = plugins.flatMap(
+    (one) => one.commands?.(cluster, client, Object.values(workloads)) ?? [],
+  );
+  const isValid = async (moves: readonly Move[]) => {
+    const script = { workloads, let: plain('let'), timeline: moves.map(({ step }) => step) };
+    return (await player.load(written, script)).problems.length === 0;
+  };
+  const whole = new Deck(registry, targets, commands, nemesis);
+  const invalid: string[] = [];
+  for (const kind of whole.kinds) {
+    if (!(await isValid([whole.fault(kind, new RandomStream(0, kind))!]))) invalid.push(kind);
+  }
+  const deck = new Deck(registry, targets, commands, { kinds: whole.kinds, except: invalid });
+  if (deck.kinds.length === 0 || targets.roles.length === 0)
+    throw new QuorateError('explore/nothing-to-strike', { path: model.file });
+  const ownMoves = (random?: RandomStream) =>
+    movesOf(model.timeline, { written: steps, folder }, random);
+  const unrolls = await isValid(ownMoves(new RandomStream(0, 'calm')));
+  const prepares = addsWorkloads && model.start === 'running';
+  const prepared = plugins.flatMap((one) => (prepares && one.prepare?.(cluster)) || []);
+  const works = Object.keys(workloads).length > 0 ? [{ name: WORKS }] : [];
+  const isUsual = cluster.limits.events === Number(LIMITS.events.default);
+  return {
+    ...{ cluster, registry, nemesis, written, workloads, addsWorkloads, deck },
+    seed: model.seed,
+    head: Object.fromEntries(HEAD.map((key) => [key, plain(key)])),
+    eventually: [plain('eventually') ?? []].flat(),
+    audits: plugins.flatMap((one) => (prepares && one.audits?.(cluster, client)) || []),
+    harms: [],
+    isWhole: false,
+    mostEvents: isUsual ? SPINS_AT : cluster.limits.events,
+    lasting: survivable(cluster, registry, targets).filter(({ kind }) =>
+      deck.kinds.includes(kind!),
+    ),
+    variations: [
+      ...plugins.flatMap(
+        ({ keys }) => ((vary || nemesis.vary) && keys?.(cluster).map((one) => [one])) || [],
+      ),
+      ...Object.entries(nemesis.keys ?? {}).flatMap(([file, keys]) =>
+        Object.entries(keys).map(([key, values]) =>
+          values.map((one) => ({ [file]: { [key]: one } })),
+        ),
+      ),
+    ],
+    causes: plugins.flatMap(({ name, causes }) =>
+      (causes?.(cluster) ?? []).map((cause) => ({ ...cause, name: `${name}/${cause.name}` })),
+    ),
+    notes: invalid.map(
+      (kind) => `The example of \`${kind}\` does not fit this cluster. Give it a \`draw\`.`,
+    ),
+    calm: (random) => ({
+      subject: index,
+      seed: random.int(1, HIGHEST_SEED),
+      keys: [],
+      moves: [
+        ...prepared.map((step) => ({ step, isOwn: true })),
+        ...ownMoves(unrolls ? random : undefined),
+        ...works.map((step) => ({ step, isOwn: true })),
+      ],
+    }),
+  };
+}
+
+function usualWorkloads({ model, registry }: LoadedCluster): Record<string, Plain> {
+  const entries = servicesOf(registry.plugins, model).flatMap(({ plugin, handle, workload }) =>
+    Object.entries(plugin.storms?.workloads?.(model) ?? { [handle]: workload }),
+  );
+  const isTaken = (name: string) => model.hosts.some((host) => host.name === name);
+  return Object.fromEntries(
+    entries.flatMap(([key, one]) => (one ? [[isTaken(key) ? `${key}-1` : key, one]] : [])),
+  );
+}
+
+/** A host without daemons. One is added if clients need it, unless the files know only `localhost`. */
+function clientOf({ hosts }: ClusterPlan, isNeeded: boolean): string {
+  const idle = hosts.findLast(({ roles }) => roles.length === 0);
+  if (idle || hosts.length === 1 || !isNeeded) return (idle ?? hosts.at(-1)!).name;
+  return hosts.some(({ name }) => name === 'client') ? 'explore-client' : 'client';
+}
