@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { keep, kept } from '../kept.ts';
 import { t } from '../language/language.ts';
 import { copy } from '../parts/copy.ts';
+import { useStore } from '../parts/hooks.ts';
 import { beside } from '../scenario-link.ts';
 import { canShare, linkTo } from '../sharing.ts';
 import type { LabSession } from './session.ts';
@@ -12,6 +13,7 @@ import { Standing } from './tasks.tsx';
 export function SaveDialog({ session, onClose }: { session: LabSession; onClose(): void }) {
   const { workspace, place, info } = session.options;
   const isAnswer = info.exercise !== undefined;
+  const verdict = useStore(session.verdict);
   const dialog = useRef<HTMLDialogElement>(null);
   const [name, setName] = useState(() => (isAnswer ? String(kept('name') ?? '') : 'lab'));
   const [text, setText] = useState('');
@@ -44,12 +46,15 @@ export function SaveDialog({ session, onClose }: { session: LabSession; onClose(
         {t(isAnswer ? 'Your name' : 'Name')}{' '}
         <input value={name} onInput={({ currentTarget }) => setName(currentTarget.value)} />
       </label>
-      <pre>{text}</pre>
+      {/* An answer has the name of its exercise, which often says what is broken. */}
+      {(!isAnswer || verdict?.solved) && <pre>{text}</pre>}
       <p class="buttons">
         <a
           class="button main"
           download={file}
-          href={`data:application/yaml;charset=utf-8,${encodeURIComponent(text)}`}
+          href={
+            text ? `data:application/yaml;charset=utf-8,${encodeURIComponent(text)}` : undefined
+          }
         >
           {t('Download {file}', { file })}
         </a>
