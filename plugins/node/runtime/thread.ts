@@ -8,7 +8,6 @@ import { EventEmitter } from 'node:events';
 import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import { untrapped } from '../../../core/plugin/guest.ts';
 import { formatStack } from './errors.ts';
-import type { Callback } from './runtime.ts';
 
 export interface Tenant {
   /** Runs code of the program, and handles what it throws. */
@@ -44,7 +43,7 @@ export class Lease {
 
   constructor(private readonly tenant: Tenant) {
     const { nextTick } = process;
-    const ownTick = (task: Callback, ...values: unknown[]) =>
+    const ownTick = (task: (...values: unknown[]) => void, ...values: unknown[]) =>
       nextTick(() => tenant.guarded(() => task(...values)));
     const ownEmit = (event: string, value: unknown, detail: unknown) => {
       tenant.told(event, value, detail);
