@@ -42,5 +42,7 @@ export function flawsOf(file: string, failure: Failure): string[] {
 }
 
 function textOf(links: readonly CauseLink[]): string {
-  return drawCauses(links, 'chain', styleFor(false)).join('\n');
+  // The name of the file says the cause too.
+  const placeless = links.map((link) => ({ ...link, place: undefined }));
+  return drawCauses(placeless, 'chain', styleFor(false)).join('\n');
 }

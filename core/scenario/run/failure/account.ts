@@ -126,7 +126,8 @@ export class Accountant {
     const { program, lane, change, state = 'starting' } = member;
     const plugin = history.pluginOf(change);
     const broken = needs.rolesOf(plugin).filter((role) => needs.isBroken(role));
-    const below = needs.brokenBelow(plugin);
+    const leaders = needs.isMaster(program) ? [] : broken.filter((role) => needs.isMaster(role));
+    const below = [...needs.brokenBelow(plugin), ...leaders];
     // Masters of one plugin work hand in hand, as a NameNode and its controller do.
     const masters = this.membersOf(needs.rolesOf(plugin).filter((role) => needs.isMaster(role)));
     const partners = needs.isMaster(program)

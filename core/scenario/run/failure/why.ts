@@ -27,7 +27,7 @@ const NOISE = new Set<string>([
 ]);
 
 /** A power loss spoils these in most runs, and no daemon misses them. */
-const LOG_FILE = /\.(log|out|pid)(\.\d)?$/;
+const LOG_FILE = /\.(log|out|pid|lock)(\.\d)?$/;
 const MOST_FILES = 2;
 /** Of each part of a chain that has several. */
 const MOST_OF_PART = 7;
