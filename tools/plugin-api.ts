@@ -91,7 +91,9 @@ function describe(member: Member, source: ts.SourceFile): Described[] {
     ts.isMethodSignature(member) || ts.isFunctionDeclaration(member)
       ? `${member.typeParameters ? `<${member.typeParameters.map(({ name }) => name.text).join(', ')}>` : ''}(${member.parameters.map((one) => parameterOf(one, source)).join(', ')}) => ${result ?? 'void'}`
       : (result ?? '');
-  return [{ name, optional, type: type.replace(/\s+/g, ' '), about: docOf(member) }];
+  return [
+    { name, optional, type: type.replace(/\s+/g, ' ').replace(/^\| /, ''), about: docOf(member) },
+  ];
 }
 
 function parameterOf(parameter: ts.ParameterDeclaration, source: ts.SourceFile): string {

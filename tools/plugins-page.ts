@@ -8,7 +8,8 @@ import {
   faultLasts,
   type PluginDefinition,
 } from '../core/plugin/define.ts';
-import { pieceName, type Registry } from '../core/plugin/registry.ts';
+import { pieceName, type Registry, subjectOf } from '../core/plugin/registry.ts';
+import { partsOf } from '../core/plugin/reserved.ts';
 import { STANDARD_MEASURES } from '../core/plugin/workload.ts';
 import { inFlow } from '../core/scenario/schema/examples.ts';
 import { sentenceOf } from '../core/scenario/schema/sentences.ts';
@@ -72,7 +73,13 @@ function pieceTable(registry: Registry): string {
   const rows = Object.entries(INDEXED).map(([kind, [title, anchor]]) => {
     const pieces = [...registry[kind as keyof typeof INDEXED]];
     const links = pieces.map(([name, { plugin }]) => {
-      return `[\`${name}\`](${pieceLink(plugin, anchor, name)})`;
+      // A piece of a part has the name of the whole, and stands on the page of the part.
+      const part = registry.plugins.find(
+        ({ name: own, configuration, workloads }) =>
+          partsOf(plugin).includes(own) &&
+          Object.keys({ ...configuration, ...workloads }).includes(subjectOf(name)),
+      );
+      return `[\`${name}\`](${pieceLink(part?.name ?? plugin, anchor, name)})`;
     });
     return [title, links.join(', ')];
   });

@@ -88,6 +88,7 @@ export class SystemError extends ProgramError {
 }
 
 export interface HostIdentity {
+  /** The name in the cluster file. */
   readonly name: string;
   /** IPv4 address, e.g. `192.168.0.2`. */
   readonly address: string;
@@ -145,16 +146,22 @@ export interface Thread {
 
 /** A fair, non-reentrant lock. It wakes waiters in order, each in a separate event. */
 export interface Lock {
+  /** Waits until the caller holds the lock. */
   acquire(): Promise<void>;
+  /** Passes the lock to the next waiter. */
   release(): void;
+  /** Whether anybody holds it. */
   readonly held: boolean;
 }
 
 // --- network -------------------------------------------------------------------------------
 
 export interface SocketAddress {
+  /** The name of the host. */
   readonly host: string;
+  /** Its IPv4 address. */
   readonly address: string;
+  /** The TCP port. */
   readonly port: number;
 }
 
@@ -163,8 +170,11 @@ export interface SocketAddress {
  * and never after `onError` or `onEnd`.
  */
 export interface Connection {
+  /** This end. */
   readonly local: SocketAddress;
+  /** The other end. */
   readonly remote: SocketAddress;
+  /** An accepted connection begins as `open`. */
   readonly state: 'connecting' | 'open' | 'closed';
   /** Bytes accepted by {@link write} but not yet sent. */
   readonly pendingBytes: number;
@@ -185,11 +195,14 @@ export interface Connection {
   reset(): void;
   /** Stops the delivery of data to `onData` until {@link resume} (back-pressure). */
   pause(): void;
+  /** Ends a `pause`. */
   resume(): void;
 }
 
 export interface Listener {
+  /** The port, also if it was chosen for port 0. */
   readonly port: number;
+  /** Accepts no more connections. */
   close(): void;
 }
 
@@ -236,12 +249,17 @@ export interface ConnectOptions {
 // --- disk ----------------------------------------------------------------------------------
 
 export interface FileStat {
+  /** Of a link: what it leads to. */
   readonly kind: 'file' | 'directory';
+  /** In bytes. */
   readonly size: number;
   /** Wall clock of the host, milliseconds. */
   readonly modifiedMs: number;
+  /** Whether it can be run. */
   readonly executable: boolean;
+  /** The name of its user. */
   readonly owner: string;
+  /** The name of its group. */
   readonly group: string;
   /** Permission bits, as `0o644`. */
   readonly mode: number;
@@ -291,6 +309,7 @@ export interface Disk {
   /** Atomic. Replaces the target, and is durable when it completes. */
   rename(from: string, to: string): Promise<void>;
   rename(from: string, to: string, done: (error?: SystemError) => void): void;
+  /** The space that is left. */
   freeBytes(): number;
   /** The size of the file system, including free space. */
   totalBytes(): number;
@@ -303,20 +322,26 @@ export type Signal = 'TERM' | 'KILL' | 'INT' | 'HUP' | 'STOP' | 'CONT';
 export interface ExitStatus {
   /** 128 + n after signal n, as in a shell. */
   readonly code: number;
+  /** The signal that ended it, if any. */
   readonly signal?: Signal;
 }
 
 export interface ProcessInfo {
+  /** The id of the process. */
   readonly pid: number;
+  /** The id of its parent. */
   readonly ppid: number;
   /** Program name, e.g. `QuorumPeerMain`, `bash`, `cat`. */
   readonly program: string;
   /** True if `jps` lists it (as `program`). */
   readonly jvm: boolean;
+  /** Its command line. */
   readonly argv: readonly string[];
   /** `java` and its options, if the process was started with them. */
   readonly java?: readonly string[];
+  /** True while it is paused. */
   readonly stopped: boolean;
+  /** The user that runs it. */
   readonly user: string;
 }
 
@@ -363,10 +388,15 @@ export interface Pipe {
 }
 
 export interface SpawnOptions {
+  /** Default: the environment of the parent. */
   readonly env?: ReadonlyMap<string, string>;
+  /** Default: the directory of the parent. */
   readonly cwd?: string;
+  /** The source of its standard input. */
   readonly stdin?: StreamSource;
+  /** The target of its standard output. */
   readonly stdout?: StreamTarget;
+  /** The target of its standard error. */
   readonly stderr?: StreamTarget;
   /** Another user to run the child; only root may do this. */
   readonly user?: string;
@@ -377,28 +407,39 @@ export interface SpawnOptions {
 }
 
 export interface Child {
+  /** For `kill`. */
   readonly pid: number;
   /** Resolves when the child has ended. */
   readonly exited: Promise<ExitStatus>;
 }
 
 export interface System {
+  /** The host on which the process runs. */
   readonly host: HostIdentity;
+  /** The id of this process. */
   readonly pid: number;
+  /** The id of its parent. */
   readonly ppid: number;
   /** The name of the user that runs this process. */
   readonly user: string;
   /** `argv[0]` is the command as called, e.g. `/root/zookeeper-3.8.4/bin/zkServer.sh`. */
   readonly argv: readonly string[];
+  /** The environment. Children inherit it. */
   readonly env: Map<string, string>;
   /** Absolute path. Base of the command's relative paths. Assignable (`cd`). */
   cwd: string;
 
+  /** The clocks of the host. */
   readonly clock: Clock;
+  /** Sockets and names. */
   readonly net: Network;
+  /** The file system of the host. */
   readonly disk: Disk;
+  /** Standard input. */
   readonly stdin: InputStream;
+  /** Standard output. */
   readonly stdout: OutputStream;
+  /** Standard error. */
   readonly stderr: OutputStream;
 
   /** Sleeps for `ms`, or until `until` settles. For `origin`, see {@link timer}. */
@@ -473,9 +514,11 @@ export interface System {
   spawn(argv: readonly string[], options?: SpawnOptions): Child;
   /** Starts a simulated program by name, as `java …` or a script does. */
   spawnProgram(program: string, argv: readonly string[], options?: SpawnOptions): Child;
+  /** Creates a pipe for the streams of children. */
   pipe(): Pipe;
   /** @throws SystemError ESRCH */
   kill(pid: number, signal: Signal): void;
+  /** The processes of this host. */
   processes(): ProcessInfo[];
 }
 

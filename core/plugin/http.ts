@@ -13,6 +13,7 @@ import { type Listener, ProgramError, type System } from '../machine/system.ts';
 export interface Content {
   /** Names are in lower case. */
   readonly headers: ReadonlyMap<string, string>;
+  /** Empty if there is none. */
   readonly body: Uint8Array;
   /** The body as UTF-8. */
   text(): string;
@@ -22,13 +23,16 @@ export interface Content {
 
 /** What a request or a reply sends. */
 export interface Sent {
+  /** `Content-Length` is added. */
   readonly headers?: Readonly<Record<string, string>>;
+  /** A text is sent as UTF-8. */
   readonly body?: Uint8Array | string;
   /** Sent as JSON, in place of `body`. */
   readonly json?: unknown;
 }
 
 export interface ServerRequest extends Content {
+  /** Such as `GET`. A `HEAD` request goes to the route for `GET`. */
   readonly method: string;
   /** Without the query. */
   readonly path: string;
@@ -60,6 +64,7 @@ export interface RequestOptions extends Sent {
 }
 
 export interface ClientResponse extends Content {
+  /** Such as 404. */
   readonly status: number;
   /** Whether the status is from 200 to 299. */
   readonly ok: boolean;

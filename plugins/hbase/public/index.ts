@@ -57,6 +57,7 @@ export interface RowRange {
 }
 
 export interface Row {
+  /** The key of the row, as UTF-8. */
   readonly key: string;
   /** Those that have a value, in order. */
   readonly columns: readonly string[];

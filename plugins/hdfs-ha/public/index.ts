@@ -58,13 +58,17 @@ export interface HdfsWriter {
 export interface HdfsStatus {
   /** Without the directory. */
   readonly name: string;
+  /** False for a file. */
   readonly isDirectory: boolean;
   /** In bytes. Of an open file, only its finished blocks may count. */
   readonly length: number;
+  /** The number of replicas that a file should have. */
   readonly replication: number;
   /** Milliseconds since 1970. */
   readonly modificationTime: number;
+  /** The name of its user. */
   readonly owner: string;
+  /** The name of its group. */
   readonly group: string;
   /** As `0o644`. */
   readonly permission: number;

@@ -4,6 +4,7 @@
 export interface Launch {
   /** A line for the shell, which finds the commands and roles of plugins by name. */
   readonly command: string;
+  /** Variables beside those of YARN, such as `CONTAINER_ID`. */
   readonly env?: Readonly<Record<string, string>>;
   /** Paths in HDFS. The NodeManager copies the files into the container's directory first. */
   readonly files?: readonly string[];
@@ -18,6 +19,7 @@ export interface ContainerSize {
 
 /** An application, and the container of its ApplicationMaster. */
 export interface Application extends Launch, ContainerSize {
+  /** For lists and checks. */
   readonly name: string;
   /** Default: `YARN`. */
   readonly type?: string;
@@ -25,17 +27,25 @@ export interface Application extends Launch, ContainerSize {
   readonly queue?: string;
   /** How often the ApplicationMaster is started. Default: the limit of the ResourceManager. */
   readonly maxAttempts?: number;
+  /** They are stored in lower case. */
   readonly tags?: readonly string[];
 }
 
+/** How an ApplicationMaster says that its work has ended. */
 export type FinalStatus = 'SUCCEEDED' | 'FAILED' | 'KILLED';
 
 export interface ApplicationStatus {
+  /** `application_1735689647958_0001`. */
   readonly applicationId: string;
+  /** As it was submitted. */
   readonly name: string;
+  /** As it was submitted. */
   readonly type: string;
+  /** Who has submitted it. */
   readonly user: string;
+  /** The queue in which it runs. */
   readonly queue: string;
+  /** `FINISHED` means that its master has finished, with any `finalStatus`. */
   readonly state:
     | 'NEW'
     | 'NEW_SAVING'
@@ -49,7 +59,9 @@ export interface ApplicationStatus {
   readonly finalStatus: FinalStatus | 'UNDEFINED';
   /** From 0 to 1. */
   readonly progress: number;
+  /** Why it waits or has ended. */
   readonly diagnostics: string;
+  /** `appattempt_1735689647958_0001_000001`. */
   readonly currentAttemptId: string;
   /** Of the ApplicationMaster; `N/A` before it has registered. */
   readonly host: string;
@@ -69,6 +81,7 @@ export interface Yarn {
   list(types?: readonly string[]): Promise<readonly ApplicationStatus[]>;
   /** Returns when it has ended. */
   kill(applicationId: string): Promise<void>;
+  /** Closes the connections. */
   close(): void;
 }
 
@@ -76,6 +89,7 @@ export interface Yarn {
 export interface MasterAddress {
   /** The port on which it serves its clients, for {@link ApplicationStatus}. */
   readonly rpcPort?: number;
+  /** Its web page. */
   readonly trackingUrl?: string;
 }
 
@@ -87,6 +101,7 @@ export interface ContainerRequest extends ContainerSize {
 }
 
 export interface Container {
+  /** `container_1735689647958_0001_01_000002`. */
   readonly containerId: string;
   /** Its NodeManager: `m1:36853`. */
   readonly nodeId: string;
@@ -94,13 +109,16 @@ export interface Container {
 
 /** A container, and the task that it was requested for. */
 export interface Assigned<T> {
+  /** As it was passed to `request`. */
   readonly task: T;
+  /** For `start` and `release`. */
   readonly container: Container;
 }
 
 export interface Completed<T> extends Assigned<T> {
   /** The exit code. -100: released, or lost with its node. -1000: it did not start. */
   readonly exitStatus: number;
+  /** Why it has failed. */
   readonly diagnostics: string;
 }
 
@@ -108,11 +126,13 @@ export interface Completed<T> extends Assigned<T> {
 export interface Heartbeat<T> {
   /** Start or release each of them. */
   readonly allocated: readonly Assigned<T>[];
+  /** Containers that have ended. Request another to repeat a task. */
   readonly completed: readonly Completed<T>[];
 }
 
 /** An ApplicationMaster's connection to YARN. `T`: whatever it calls its tasks. */
 export interface ApplicationMaster<T> {
+  /** The application of this master. */
   readonly applicationId: string;
   /** From 1. A later attempt starts without containers. */
   readonly attempt: number;
