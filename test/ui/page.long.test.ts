@@ -202,7 +202,7 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
 
   test("a user's role has its lock in the picture, and its web page runs no script", async () => {
     const files = { 'shop.yaml': 'plugins: [./shop.ts]\nhosts: { s1: { roles: Shop } }\n' };
-    const ownPlugins = new Map([['shop.ts', resolve('test/fixtures/shop.ts')]]);
+    const ownPlugins = new Map([['shop.ts', resolve('test/fixtures/plugins/shop.ts')]]);
     const embedded = { mode: 'site', title: 'Shop', files, runs: [] } as const;
     const page = await browser.open(
       await webPage({ embedded, ownPlugins, plugins: ['linux'], still: [] }),
