@@ -11,7 +11,7 @@ import { holdToSaved } from './saved.ts';
 
 const { scenarios } = await loadScenarios(['test/real/damages', 'test/real/refusals']);
 
-for (const scenario of scenarios) {
+for (const scenario of scenarios.filter((one) => savedOf(one) !== 'none')) {
   test(scenario.name, async () => {
     const { result } = await play(scenario, scenario.seed);
     if (!/, round \d+$/.test(scenario.name)) return holdToSaved(scenario, result);

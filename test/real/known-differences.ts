@@ -33,6 +33,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
  */
 export const NOTED_DAMAGES: Readonly<Record<string, string>> = {
   'yarn: the znode /rmstore/ZKRMStateRoot is unreadable, before a failover': 'ZOOKEEPER-2590',
+  'yarn: the znode /rmstore is unreadable, before a start': 'ZOOKEEPER-2590',
   'hdfs: the znode /hadoop-ha/ns/ActiveStandbyElectorLock is unreadable, before a start':
     'ZOOKEEPER-2590',
   'hdfs: dfs.datanode.socket.write.timeout is -1 on one datanode, before a start':
