@@ -6,7 +6,7 @@ import { type Saved, savedOf } from '../../core/real/compare/saved.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { play } from '../support/ways.ts';
 import { scoresOf } from './damages/score.ts';
-import { LATE_DAMAGES, NOTED_DAMAGES } from './known-differences.ts';
+import { NOTED_DAMAGES, RACED_DAMAGES } from './known-differences.ts';
 import { holdToSaved } from './saved.ts';
 
 const { scenarios } = await loadScenarios(['test/real/damages', 'test/real/refusals']);
@@ -18,7 +18,7 @@ for (const scenario of scenarios.filter((one) => savedOf(one) !== 'none')) {
     const scores = scoresOf(scenario, outcomeOf(result), (savedOf(scenario) as Saved).outcome);
     expect(scores.length).toBeGreaterThan(0);
     for (const { damage, score } of scores) {
-      if (LATE_DAMAGES.includes(damage)) continue;
+      if (RACED_DAMAGES.includes(damage)) continue;
       const name = NOTED_DAMAGES[damage];
       expect.soft(score, damage).toMatch(name ? 'false green' : /^both /);
       if (name) expect(result.caveats).toContainEqual(expect.objectContaining({ name }));

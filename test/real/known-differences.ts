@@ -34,13 +34,14 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
 export const NOTED_DAMAGES: Readonly<Record<string, string>> = {
   'yarn: the znode /rmstore/ZKRMStateRoot is unreadable, before a failover': 'ZOOKEEPER-2590',
   'yarn: the znode /rmstore is unreadable, before a start': 'ZOOKEEPER-2590',
-  'hdfs: the znode /hadoop-ha/ns/ActiveStandbyElectorLock is unreadable, before a start':
-    'ZOOKEEPER-2590',
   'hdfs: dfs.datanode.socket.write.timeout is -1 on one datanode, before a start':
     'dfs.datanode.socket.write.timeout=-1',
 };
 
-/** Here a busy machine made the real failover late. refusals/hbase.yaml has the same with more time. */
-export const LATE_DAMAGES: readonly string[] = [
+/** Damages in which the speed of a side decided the answer, so that they prove nothing. */
+export const RACED_DAMAGES: readonly string[] = [
+  // A busy machine made the real failover late. With more time, in refusals/hbase.yaml, it succeeds.
   'hbase: hbase.zookeeper.quorum is removed on one regionserver, before a start',
+  // The simulated lock is gone before the heir's controller looks at it. Otherwise the run notes ZOOKEEPER-2590.
+  'hdfs: the znode /hadoop-ha/ns/ActiveStandbyElectorLock is unreadable, before a start',
 ];
