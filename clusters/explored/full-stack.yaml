@@ -18,3 +18,4 @@ nemesis:
     - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
     - { cause: hdfs-ha/stale-read, because: no fencing method works without the host }
     - { cause: hbase/clock-steps-back, because: no key prevents it }
+    - { cause: yarn-ha/lock-kept, because: no release has the fix }

@@ -17,8 +17,6 @@ export const storms: StormsDefinition = {
         host: client,
         run: `echo Y | yarn rmadmin -transitionToStandby --forcemanual ${resourceManager.id?.(host)} &`,
       },
-      // Its elector keeps the lock, so no other one takes over until it ends.
-      undo: { host: host.name, run: 'yarn --daemon stop resourcemanager', exit: 'any' },
     }));
     const hasOwnList = Boolean(new Changes(cluster).valueOf(EXCLUDE_PATH));
     const excluding = decommissions({
@@ -34,5 +32,14 @@ export const storms: StormsDefinition = {
   keys: () => [
     { 'yarn-site.xml': { 'hadoop.zk.retry-interval-ms': 30_000 } },
     { 'yarn-site.xml': { 'yarn.resourcemanager.connect.retry-interval.ms': 2_000 } },
+  ],
+  causes: () => [
+    {
+      name: 'lock-kept',
+      when: /no ResourceManager is active/,
+      fault: /-transitionToStandby --forcemanual/,
+      why: 'A ResourceManager that is forced to standby keeps the lock of the election, so no other one takes over (YARN-11870).',
+      cure: 'To fail over by hand, stop the active ResourceManager and start it again.',
+    },
   ],
 };
