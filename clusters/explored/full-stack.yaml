@@ -19,3 +19,4 @@ nemesis:
     - { cause: hdfs-ha/stale-read, because: no fencing method works without the host }
     - { cause: hbase/clock-steps-back, because: no key prevents it }
     - { cause: yarn-ha/lock-kept, because: no release has the fix }
+    - { cause: hdfs-ha/stale-journal-cache, because: only varied keys tail open segments }

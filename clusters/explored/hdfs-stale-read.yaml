@@ -13,9 +13,9 @@ timeline:
   - { fault: partition, between: [old, new], ports: [9000] }
   - { fault: kill, process: DFSZKFailoverController, host: old }
   - { expect: { role: NameNode, host: new, is: active }, within: 1m }
-  - { host: m3, run: "hdfs dfs -fs hdfs://${{ new }}:9000 -mkdir /orders" }
+  - { host: m3, run: "hdfs dfs -fs hdfs://${{ new.host }}:9000 -mkdir /orders" }
   - host: m3
-    run: hdfs dfs -fs hdfs://${{ old }}:9000 -ls /orders
+    run: hdfs dfs -fs hdfs://${{ old.host }}:9000 -ls /orders
     exit: 1
     expect: { stderr: { not: { contains: No such file or directory } } }
     as: read

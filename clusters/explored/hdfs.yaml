@@ -14,3 +14,4 @@ nemesis:
   accept:
     - { cause: hdfs-ha/stale-read, because: no fencing method works without the host }
     - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
+    - { cause: hdfs-ha/stale-journal-cache, because: only varied keys tail open segments }

@@ -16,3 +16,4 @@ nemesis:
     - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
     - { cause: hdfs-ha/stale-read, because: no fencing method works without the host }
     - { cause: yarn-ha/lock-kept, because: no release has the fix }
+    - { cause: hdfs-ha/stale-journal-cache, because: only varied keys tail open segments }

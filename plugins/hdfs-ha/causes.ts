@@ -71,6 +71,15 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
       set: changes.atMost(hdfsKeys['dfs.namenode.heartbeat.recheck-interval'], 15_000),
     },
     {
+      name: 'stale-journal-cache',
+      when: /hdfs-ha\/same-history/,
+      fault: /partition/,
+      why: 'A JournalNode that misses a recovery keeps an uncommitted edit in its cache. A standby that tails by RPC can take it for the committed edit with the same id.',
+      cure: 'Tail only finalized segments. The standby then lags by minutes, which is too much for an observer.',
+      // Storms may have varied the key, so the value in the cluster says nothing.
+      set: [{ file: 'hdfs-site.xml', key: 'dfs.ha.tail-edits.in-progress', value: 'false' }],
+    },
+    {
       name: 'stale-read',
       when: /^.*hdfs-ha\.stale-reads/,
       fault: /./,
