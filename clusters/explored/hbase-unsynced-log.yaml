@@ -3,6 +3,7 @@
 # the kernel has written it, the end of the write-ahead log is gone. `hbase.wal.hsync` waits for
 # their disks.
 name: acknowledged edits are lost with the power
+tags: long
 matrix: { hsync: [false, true] }
 cluster:
   extends: ../hbase/cluster.yaml

@@ -3,6 +3,7 @@
 # id to another edit. The JournalNode misses the recovery and keeps the first one in its cache. A
 # standby that tails by RPC compares how many edits the JournalNodes have, and not which ones.
 name: a standby applies an edit that was never committed
+tags: long
 matrix: { in-progress: [true, false] }
 cluster:
   extends: ../ha-hdfs/cluster.yaml
