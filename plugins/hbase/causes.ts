@@ -8,9 +8,9 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
   return [
     {
       name: 'clock-steps-back',
-      when: /^.*\brows\.(lost|wrong-reads)/,
+      when: /^.*(\brows\.(lost|wrong-reads)|`rows` is not served)/,
       fault: /fault: clock/,
-      why: 'The clock of the RegionServer gives a cell its time stamp, and a read returns the highest one. After the clock has stepped back, old values hide new ones.',
+      why: 'A read returns the cell with the highest time stamp. After the clock of a RegionServer has stepped back, old values hide new ones. With that of the master, `hbase:meta` keeps the old server of a region.',
       cure: 'Let the time service slow a clock down and never set it back, or let clients set time stamps that only grow.',
     },
     {
