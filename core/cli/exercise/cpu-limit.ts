@@ -9,7 +9,7 @@ export class CpuLimit {
   /** Node cannot tell the time of one thread, so the limits that run share that of the process. */
   private static running = 0;
   private readonly over = new AbortController();
-  readonly signal = this.over.signal;
+  readonly signal: AbortSignal = this.over.signal;
   private readonly timer = setInterval(() => this.look(), LOOK_EVERY_MS).unref();
   private seenMs = processMs();
 
