@@ -13,6 +13,7 @@ const LANGUAGE = [
   'A=7; echo $((A * 2 + 1)) $((A / 2)) $((-A % 4)) $((A > 3 && A < 9)) $((1 << 4 | 1)) $((2 ** 10)) $(( (A+1)*3 )) $((0x1F)) $((U))',
   'X=/opt/hadoop/etc; echo ${X/hadoop/hbase} ${X//o/0} ${X/#\\/opt/~} ${X/%etc} ${X:1:3} ${X: -3} ${X:4} ${X^^} ${X^}; Y=ABC; echo ${Y,,} ${Y,}',
   'set -a; P=1; set +a; Q=2; printenv P Q; set -- a "b c"; echo $# "$2"; set -e; false; echo never',
+  'set -- a "b c" d e; printf "[%s]" "${@:2}" "${@:2:1}" "${*:3}" ${@:2:2} "${@: -1}" "${@:9}"; echo',
   'declare X=5; echo $X; declare -x Z=9; printenv Z; umask; ulimit -n 4096; echo $?; type f g 2>/dev/null; echo $?',
 ];
 

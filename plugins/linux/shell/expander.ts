@@ -96,9 +96,9 @@ export class Expander {
     let hasAll = false;
     for (const part of parts) {
       const isAll = part.kind === 'parameter' && (part.name === '@' || part.index === '@');
-      if (isAll && (part.operator === undefined || part.operator === 'keys')) {
+      if (isAll && isList(part)) {
         hasAll = true;
-        pieces.push(...this.all(true, part));
+        pieces.push(...(await this.all(true, part)));
       } else {
         const inner = await this.pieces([part], 'text');
         const texts = inner.map((each) => (each === 'boundary' ? ' ' : each.text));
@@ -144,8 +144,7 @@ export class Expander {
   private async parameter(part: Parameter, mode: Mode): Promise<Piece[]> {
     const isArray = part.index === '@' || part.index === '*';
     const isAll = isArray || part.name === '@' || part.name === '*';
-    const isPlain = part.operator === undefined || part.operator === 'keys';
-    if (isAll && isPlain && mode === 'fields') return this.all(false, part);
+    if (isAll && isList(part) && mode === 'fields') return this.all(false, part);
     const value = part.index ? await this.lookUpElement(part) : this.lookUp(part.name);
     const plain = (text: string): Piece[] => [{ text, quoted: false, splits: mode === 'fields' }];
     const { operator, operand = { parts: [] } } = part;
@@ -170,6 +169,7 @@ export class Expander {
     }
     if (/^[\^,]/.test(operator)) return plain(changeCase(value ?? '', operator));
     if (operator === ':') {
+      if (isAll) return plain((await this.slice(part)).join(this.separator()));
       const length = part.second && Number(await this.number(part.second));
       return plain(substring(value ?? '', Number(await this.number(operand)), length));
     }
@@ -216,8 +216,18 @@ export class Expander {
     return elements.find(([one]) => one === wanted)?.[1];
   }
 
-  private all(quoted: boolean, part: Parameter): Piece[] {
-    return this.elementsOf(part).flatMap((text, index): Piece[] => {
+  /** `${@:FROM:COUNT}` counts from `$0`, or from the end if it is negative. */
+  private async slice({ operand = { parts: [] }, second }: Parameter): Promise<string[]> {
+    const all = [this.lookUp('0') ?? '', ...this.context.positional];
+    const from = Number(await this.number(operand));
+    const count = second && Number(await this.number(second));
+    if ((count ?? 0) < 0) throw new ExpansionFailure(`${count}: substring expression < 0`);
+    return from < -all.length ? [] : all.slice(from).slice(0, count);
+  }
+
+  private async all(quoted: boolean, part: Parameter): Promise<Piece[]> {
+    const elements = part.operator === ':' ? await this.slice(part) : this.elementsOf(part);
+    return elements.flatMap((text, index): Piece[] => {
       const piece = { text, quoted, splits: !quoted };
       return index === 0 ? [piece] : ['boundary', piece];
     });
@@ -276,4 +286,9 @@ export class Expander {
     if (user === '-') return variables.get('OLDPWD');
     return this.context.homeOf(user);
   }
+}
+
+/** Whether `@` with this operator still gives a field for each element. */
+function isList({ operator }: Parameter): boolean {
+  return operator === undefined || operator === 'keys' || operator === ':';
 }
