@@ -34,6 +34,7 @@ export class BlockManager implements Blocks {
   /** Only an active NameNode schedules replication and deletion. */
   active = false;
   inTransition = false;
+  private readonly safeBlocks = new WeakSet<BlockInfo>();
   private readonly map = new BlocksMap();
 
   constructor(readonly host: BlockManagerHost) {
@@ -86,9 +87,7 @@ export class BlockManager implements Blocks {
 
   /** `removeBlocksAndUpdateSafemodeTotal`: for a deleted file or an abandoned block. */
   remove(block: BlockInfo): void {
-    if (isComplete(block) && !block.group) {
-      this.safeMode.count(this.hasMinStorage(block) ? -1 : 0, -1);
-    }
+    if (isComplete(block) && !block.group) this.countSafe(block, -1);
     if (block.units) {
       for (const unit of block.units.blocks.values()) this.remove(unit);
       block.file = null;
@@ -159,14 +158,12 @@ export class BlockManager implements Blocks {
     block.truncateTo = null;
     if (block.group) return;
     // A complete block counts for safe mode even if no replica is known yet.
-    this.safeMode.count(this.hasMinStorage(block) ? 1 : 0, 1);
+    this.countSafe(block, 1);
   }
 
   /** `convertLastBlockToUC`: for append, truncate and recovery. */
   reopen(block: BlockInfo): void {
-    if (isComplete(block)) {
-      this.safeMode.count(this.hasMinStorage(block) ? -1 : 0, -1);
-    }
+    if (isComplete(block)) this.countSafe(block, -1);
     block.state = 'UNDER_CONSTRUCTION';
     this.redundancy.forget(block);
   }
@@ -202,7 +199,7 @@ export class BlockManager implements Blocks {
     const count = this.count(block);
     const whole = block.group ?? block;
     if (whole.state === 'COMMITTED' && this.hasMinStorage(whole)) this.complete(whole);
-    else if (isComplete(block) && !known) this.changeSafe(block, 1);
+    else if (isComplete(block) && !known) this.countSafe(whole);
     if (!isCompleteOrCommitted(block) || !this.redundancy.populating) return;
     this.redundancy.updateNeeded(block);
     this.redundancy.processExtra(block, hint, storage.node);
@@ -216,7 +213,7 @@ export class BlockManager implements Blocks {
     const here = [...block.storages].filter((storage) => storage.node === node);
     if (here.length === 0) return;
     for (const storage of here) this.detach(block, storage);
-    if (isComplete(block)) this.changeSafe(block, -1);
+    if (isComplete(block)) this.countSafe(block.group ?? block);
     this.redundancy.excess.remove(block, node);
     this.corrupt.remove(block, node);
     this.redundancy.updateNeeded(block);
@@ -278,14 +275,17 @@ export class BlockManager implements Blocks {
     this.markCorrupt(stored, block, storage, 'client machine reported it', `/${reporter}`);
   }
 
-  /** Safe mode counts blocks that have just got, or have just lost, enough replicas. */
-  private changeSafe(block: BlockInfo, change: 1 | -1): void {
-    // A second replica of an internal block does not help its group.
-    if (block.group && this.count(block).live !== (change > 0 ? 1 : 0)) return;
-    const whole = block.group ?? block;
-    const least = this.leastReplicas(whole);
-    const enough = change > 0 ? least : least - 1;
-    if (this.count(whole).live === enough) this.safeMode.count(change);
+  /**
+   * Tells safe mode whether a block has enough replicas, those on decommissioning nodes included.
+   * @param total 1 for a block that has become complete, -1 for one that no longer is
+   */
+  private countSafe(block: BlockInfo, total = 0): void {
+    if (!this.safeMode.on) return;
+    const { live, decommissioning } = this.count(block);
+    const isSafe = total >= 0 && live + decommissioning >= this.leastReplicas(block);
+    const change = Number(isSafe) - Number(this.safeBlocks.delete(block));
+    if (isSafe) this.safeBlocks.add(block);
+    if (change !== 0 || total !== 0) this.safeMode.count(change, total);
   }
 
   private detach(block: BlockInfo, storage: StorageInfo): void {
