@@ -11,6 +11,7 @@ cluster:
       dfs.datanode.synconclose: true
       dfs.namenode.heartbeat.recheck-interval: 15000
     hbase-site.xml: { hbase.wal.hsync: true }
+    mapred-site.xml: { mapreduce.task.timeout: 30000 }
 tags: long
 timeline: []
 nemesis:

@@ -12,6 +12,7 @@ import { MAPRED_SITE } from './keys.ts';
 import { mrAppMaster } from './master/mr-app-master.ts';
 import { historyDaemon, mapred } from './scripts/mapred.ts';
 import { service } from './service.ts';
+import { storms } from './storms.ts';
 import { yarnChild } from './task/yarn-child.ts';
 import { jobs } from './workloads/jobs.ts';
 
@@ -39,5 +40,6 @@ export default definePlugin({
   image: { bare: () => installed(FILES) },
   running,
   service,
+  storms,
   workloads: { jobs },
 });
