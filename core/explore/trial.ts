@@ -42,6 +42,8 @@ export class Trials {
     if (!verifies || !result.passed) return trial;
     const { result: other } = await this.player.play(scenario, { executor: 'threads' });
     if (other.interrupted || other.traceHash === result.traceHash) return trial;
+    // A thread that had to be ended has a shorter trace, and its failure says why.
+    if (other.failure?.exit === 3) return { ...trial, result: other, symptom: symptomOf(other) };
     const parameters = { seed: storm.seed, first: '`inline`', second: '`threads`' };
     const { code, message, cure } = new QuorateError('executor/not-deterministic', parameters);
     const failure = { ...blankFailure({ kind: code, by: code, message, at: scenario.at }), cure };
