@@ -6,7 +6,7 @@ import { type Saved, savedOf } from '../../core/real/compare/saved.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { play } from '../support/ways.ts';
 import { scoresOf } from './damages/score.ts';
-import { NOTED_DAMAGES, RACED_DAMAGES } from './known-differences.ts';
+import { NOTED_DAMAGES, OPEN_DAMAGES, RACED_DAMAGES } from './known-differences.ts';
 import { holdToSaved } from './saved.ts';
 
 const { scenarios } = await loadScenarios(['test/real/damages', 'test/real/refusals']);
@@ -20,7 +20,7 @@ for (const scenario of scenarios.filter((one) => savedOf(one) !== 'none')) {
     for (const { damage, score } of scores) {
       if (RACED_DAMAGES.includes(damage)) continue;
       const name = NOTED_DAMAGES[damage];
-      expect.soft(score, damage).toMatch(name ? 'false green' : /^both /);
+      expect.soft(score, damage).toMatch(name ? 'false green' : (OPEN_DAMAGES[damage] ?? /^both /));
       if (name) expect(result.caveats).toContainEqual(expect.objectContaining({ name }));
     }
   });

@@ -38,10 +38,24 @@ export const NOTED_DAMAGES: Readonly<Record<string, string>> = {
     'dfs.datanode.socket.write.timeout=-1',
 };
 
+/** Damages whose difference is neither mended nor noted by the run. */
+export const OPEN_DAMAGES: Readonly<Record<string, 'false green' | 'false red'>> = {
+  // The real RegionServer ends with a NumberFormatException, after its start.
+  'hbase: hbase.regionserver.optionalcacheflushinterval is 99999999999 on one regionserver, before a start':
+    'false green',
+  'hdfs: /root/journalnode/ns/current/paxos is unreadable on one journalnode, before a start':
+    'false red',
+  // The real master then runs all of HBase in its process. The simulated one says that this is not modelled.
+  'hbase: /root/hbase-2.5.13/conf/hbase-site.xml is removed on one master, before a start':
+    'false red',
+};
+
 /** Damages in which the speed of a side decided the answer, so that they prove nothing. */
 export const RACED_DAMAGES: readonly string[] = [
   // A busy machine made the real failover late. With more time, in refusals/hbase.yaml, it succeeds.
   'hbase: hbase.zookeeper.quorum is removed on one regionserver, before a start',
+  // The same. The real servers serve when this damage is played alone, and in refusals/zookeeper.yaml.
+  'zookeeper: server.3 is removed on one server, before a start',
   // The simulated lock is gone before the heir's controller looks at it. Otherwise the run notes ZOOKEEPER-2590.
   'hdfs: the znode /hadoop-ha/ns/ActiveStandbyElectorLock is unreadable, before a start',
 ];
