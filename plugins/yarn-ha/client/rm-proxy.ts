@@ -9,6 +9,7 @@ import {
   failoverOnNetworkException,
   type HAContext,
   isDenied,
+  JavaException,
   type ProxyInfo,
   type Remote,
   retryProxy,
@@ -46,6 +47,8 @@ function failoverProxy<P>(process: HAContext, service: Service): Remote<P> {
       proxy: rpc.proxy<P>(protocol, addressOfRM(conf, key, id), options),
     };
   });
+  if (proxies.length === 0)
+    throw new JavaException('java.lang.ArrayIndexOutOfBoundsException', '0');
   const provider = new ConfiguredFailoverProxyProvider(proxies);
   const noted = {
     getProxy: () => provider.getProxy(),
