@@ -66,6 +66,7 @@ export const STEP_WORDS: readonly string[] = [
   'for',
   'before',
   'after',
+  'if possible',
   'as',
   'at',
   'name',

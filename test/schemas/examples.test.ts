@@ -137,13 +137,14 @@ describe('words of a step', () => {
 
 /** The smallest step of each verb, and what a modifier needs beside it. */
 function beside(verb: Verb, name: string, example: string): string {
+  const needsWithin = /^(every|since)$/.test(name) || (verb === 'wait' && name === 'if possible');
   const parts: Readonly<Record<Verb, readonly string[]>> = {
     run: ['host: m1', 'run: jps'],
     type: [name === 'host' ? 'terminal: bob' : 'terminal: alice', 'type: ls /'],
     transcript: ['transcript: "root@m1:~# hostname\\nm1\\n"'],
     write: ['host: m1', 'write: zoo.cfg', 'from: conf'],
     expect: [name === 'terminal' ? 'expect: hello' : 'expect: { znode: /a, exists: true }'],
-    wait: [name === 'within' || name === 'since' ? 'wait: cut' : 'wait: 5s'],
+    wait: [name === 'within' || needsWithin ? 'wait: cut' : 'wait: 5s'],
     fault: ['fault: pause', 'process: leader QuorumPeerMain'],
     heal: ['heal: cut'],
     let: ['let: { now: leader QuorumPeerMain }'],
@@ -151,7 +152,7 @@ function beside(verb: Verb, name: string, example: string): string {
     parallel: ['parallel: [{ wait: 1s }]'],
     use: ['use: ./steps.yaml'],
   };
-  const needs = name === 'every' || name === 'since' ? ['within: 9s'] : [];
+  const needs = needsWithin ? ['within: 9s'] : [];
   const replaced = name === 'content' || name === 'append' ? 'from' : name;
   // A terminal stands on one host.
   if (verb === 'type' && name === 'host') return `{ ${parts.type.join(', ')}, host: m1 }`;

@@ -22,6 +22,8 @@ function masked(text: string): string {
     text
       .replace(/^(Connecting to ).*$/gm, '$1SERVER')
       .replace(/^([cm]time = )(?!Thu Jan 01 00).*$/gm, '$1DATE')
+      // The recorded client had no logger.
+      .replace(/^.* ERROR .* Exiting JVM with code 127\n/m, '')
       .replace(/^ip: .*$/gm, 'ip: ADDRESS')
       // Identities come in the order of a hash table, in which the address counts.
       .replace('digest: bob\nip: ADDRESS', 'ip: ADDRESS\ndigest: bob')

@@ -9,14 +9,15 @@ import { defineVerb } from './define-verb.ts';
 
 const WORDS = ['all', 'daemons', 'everything'] as const;
 
-type Healed = { readonly handle: string } | { readonly word: (typeof WORDS)[number] };
+/** `word` is set if `handle` is no fault's, but one of the words. */
+type Healed = { readonly handle: string; readonly word?: (typeof WORDS)[number] };
 
 const healed: Takes<Healed> = {
   kind: 'healed',
   read(node, scope) {
     const word = WORDS.find((one) => node.kind === 'scalar' && node.text === one);
     // Older scenarios may have a fault with such a handle.
-    if (word && scope.boundKind(word) !== 'fault') return { word };
+    if (word && scope.boundKind(word) !== 'fault') return { handle: word, word };
     const handle = readFaultHandle(node, scope);
     return handle === undefined ? undefined : { handle };
   },
@@ -29,7 +30,7 @@ export const heal = defineVerb({
   takes: healed,
   example: '{ heal: cut }',
   beside: {},
-  read: ({ value }) => value && { healed: value },
+  read: ({ value }) => value,
 });
 
 export function readFaultHandle(node: SourceNode, scope: Scope): string | undefined {

@@ -12,5 +12,5 @@ timeline:
   - { fault: partition, between: [m1, rest], fro: 5s }
   - steps:
       - { expect: { znode: /a, exists: maybe } }
-      - { heal: everything }
+      - { heal: anything }
 never: { event: zookeeper/elect }

@@ -6,17 +6,17 @@ import { untilSeen } from './fault.ts';
 import type { Playing } from './step-context.ts';
 
 export async function playHeal({ context, step, scope }: Playing<'heal'>): Promise<void> {
-  const { healed } = step;
+  const { handle, word } = step;
   const { supervisor } = context;
-  if ('handle' in healed) endFault(healed.handle, scope.names);
-  else if (healed.word === 'daemons') void supervisor.startAll();
+  if (word === undefined) endFault(handle, scope.names);
+  else if (word === 'daemons') void supervisor.startAll();
   else {
     const lasting = scope.names.healable;
-    if (healed.word === 'all' && lasting.length === 0)
+    if (word === 'all' && lasting.length === 0)
       throw new StepFailure('no fault lasts that could be healed');
-    for (const handle of lasting) handle.heal?.();
+    for (const fault of lasting) fault.heal?.();
   }
-  const isEverything = 'word' in healed && healed.word === 'everything';
+  const isEverything = word === 'everything';
   if (isEverything) for (const { disarm } of context.armed.values()) disarm();
   await untilSeen(context);
   if (!isEverything) return;
