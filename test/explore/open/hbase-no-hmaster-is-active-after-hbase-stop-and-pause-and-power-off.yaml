@@ -1,0 +1,39 @@
+# Found by `quorate explore`, in storm 227.
+name: no HMaster is active while a fault lasts
+cluster:
+  extends: ../../../clusters/hbase/cluster.yaml
+  conf:
+    core-site.xml: { ipc.client.rpc-timeout.ms: 60000 }
+    hdfs-site.xml:
+      dfs.client.block.write.replace-datanode-on-failure.best-effort: true
+      dfs.datanode.synconclose: true
+      dfs.namenode.heartbeat.recheck-interval: 15000
+    hbase-site.xml: { hbase.wal.hsync: true }
+  hosts: { client: {} }
+seed: 64495
+workloads:
+  rows: { workload: hbase/rows, table: rows, regions: 3, master: true, every: 2s, host: client }
+timeline:
+  # It does not fail so without this step.
+  - { host: m1, run: timeout 60 stop-hbase.sh, exit: any }
+  - { heal: daemons }
+  # Nor without this one.
+  - { fault: power-off, host: m2, for: 6.9s, after: { event: hbase/store-taken-over } }
+  - { wait: 3.1s }
+  - { heal: everything, as: healed }
+  - name: service returns
+    expect: [{ measure: rows.unserved, since: healed, is: 0 }, { cluster: whole }]
+    within: 5m
+  # Nor without this one.
+  - { fault: pause, process: active HMaster, as: lasting }
+  - name: service returns while the fault lasts
+    expect: [{ measure: rows.unserved, since: lasting, is: 0 }, { cluster: led }]
+    within: 5m
+  - { heal: everything, as: healed-again }
+  - name: service returns
+    expect: [{ measure: rows.unserved, since: healed-again, is: 0 }, { cluster: whole }]
+    within: 5m
+eventually:
+  - { measure: rows.lost, is: 0 }
+  - { measure: rows.wrong-reads, is: 0 }
+  - { measure: hdfs-ha.stale-reads, is: 0 }
