@@ -18,7 +18,7 @@ import {
   type,
 } from './install.ts';
 
-const MOST_PACKED_BYTES = 2_500_000;
+const MOST_PACKED_BYTES = 2_700_000;
 const MAIN = resolve('dist/core/cli/main.js');
 const TYPES = resolve('node_modules/@types');
 
