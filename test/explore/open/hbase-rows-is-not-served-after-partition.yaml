@@ -1,5 +1,5 @@
 # Found by `quorate explore`, in storm 11.
-name: '`rows` is not served while a fault lasts'
+name: "`rows` is not served while a fault lasts"
 cluster:
   extends: ../../../clusters/hbase/cluster.yaml
   conf:

@@ -1,5 +1,5 @@
 # Found by `quorate explore`, in storm 111.
-name: '`jobs` is not served after healing'
+name: "`jobs` is not served after healing"
 cluster:
   extends: ../../../clusters/yarn-ha/cluster.yaml
   conf:
