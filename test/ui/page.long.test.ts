@@ -195,8 +195,12 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     await page.getByRole('tab', { name: 'Help' }).waitFor();
     await type(page, 'm1', 'cat /etc/passwd /etc/hosts /etc/profile /etc/hosts; echo "e"nd');
     await shown(page, 'm1', /^end/);
-    const cursor = (await page.locator('.xterm-cursor').boundingBox())!;
-    expect(cursor.y + cursor.height).toBeLessThanOrEqual(420);
+    // The terminal replaces the element of the cursor whenever it draws.
+    const bottom = async () => {
+      const cursor = await page.locator('.xterm-cursor').boundingBox();
+      return cursor ? cursor.y + cursor.height : Infinity;
+    };
+    await expect.poll(bottom, { timeout: 60_000 }).toBeLessThanOrEqual(420);
     expect(await page.evaluate('document.documentElement.scrollHeight')).toBeLessThanOrEqual(420);
   });
 
