@@ -14,13 +14,15 @@ const { scenarios } = await loadScenarios(['test/real/damages', 'test/real/refus
 for (const scenario of scenarios.filter((one) => savedOf(one) !== 'none')) {
   test(scenario.name, async () => {
     const { result } = await play(scenario, scenario.seed);
-    if (!/, round \d+$/.test(scenario.name)) return holdToSaved(scenario, result);
+    const round = /, round (\d+)$/.exec(scenario.name)?.[1];
+    if (!round) return holdToSaved(scenario, result);
     const scores = scoresOf(scenario, outcomeOf(result), (savedOf(scenario) as Saved).outcome);
     expect(scores.length).toBeGreaterThan(0);
     for (const { damage, score } of scores) {
       if (RACED_DAMAGES.includes(damage)) continue;
       const name = NOTED_DAMAGES[damage];
-      expect.soft(score, damage).toMatch(name ? 'false green' : (OPEN_DAMAGES[damage] ?? /^both /));
+      const open = OPEN_DAMAGES[`${round} ${damage}`];
+      expect.soft(score, damage).toMatch(name ? 'false green' : (open ?? /^both /));
       if (name) expect(result.caveats).toContainEqual(expect.objectContaining({ name }));
     }
   });

@@ -38,15 +38,15 @@ export const NOTED_DAMAGES: Readonly<Record<string, string>> = {
     'dfs.datanode.socket.write.timeout=-1',
 };
 
-/** Damages whose difference is neither mended nor noted by the run. */
+/** Damages whose difference is neither mended nor noted by the run, each after its round. */
 export const OPEN_DAMAGES: Readonly<Record<string, 'false green' | 'false red'>> = {
   // The real RegionServer ends with a NumberFormatException, after its start.
-  'hbase: hbase.regionserver.optionalcacheflushinterval is 99999999999 on one regionserver, before a start':
+  '3 hbase: hbase.regionserver.optionalcacheflushinterval is 99999999999 on one regionserver, before a start':
     'false green',
-  'hdfs: /root/journalnode/ns/current/paxos is unreadable on one journalnode, before a start':
+  '4 hdfs: /root/journalnode/ns/current/paxos is unreadable on one journalnode, before a start':
     'false red',
-  // The real master then runs all of HBase in its process. The simulated one says that this is not modelled.
-  'hbase: /root/hbase-2.5.13/conf/hbase-site.xml is removed on one master, before a start':
+  // The simulated master says that HBase in one process is not modelled. In round 2, the real one failed too.
+  '4 hbase: /root/hbase-2.5.13/conf/hbase-site.xml is removed on one master, before a start':
     'false red',
 };
 
