@@ -103,7 +103,11 @@ describe.skipIf(NO_BROWSER)(`the engine${NO_BROWSER}`, () => {
       },
       [path, readFileSync(path, 'utf8')] as const,
     );
-    const screen = news.flatMap((one) => (one.kind === 'screen' ? [one.text] : [])).join('');
+    const screen = news
+      .flatMap((one) =>
+        one.kind === 'screen' ? [one.text] : one.kind === 'said' ? [one.line] : [],
+      )
+      .join('');
     expect(screen).toContain('hello from m1\n');
     expect(screen).toContain('taken back');
     // All three run again.

@@ -81,9 +81,10 @@ class Reader {
 
   /** What the terminal of a host has shown, without colours. */
   screen(host: string): string {
-    const texts = this.news.flatMap((one) =>
-      one.kind === 'screen' && one.host === host ? [one.text] : [],
-    );
+    const texts = this.news.flatMap((one) => {
+      if (!('host' in one) || one.host !== host) return [];
+      return one.kind === 'said' ? `${one.line}\n` : one.text;
+    });
     // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are what is removed.
     return texts.join('').replace(/\x1b\[\d+m/g, '');
   }

@@ -159,6 +159,8 @@ export interface WebAnswer {
 export type LabNews =
   /** Text for the terminal of a host. */
   | { readonly kind: 'screen'; readonly host: string; readonly text: string }
+  /** A line of the shell itself, in English. The page translates it. */
+  | { readonly kind: 'said'; readonly host: string; readonly line: string }
   /** The engine waits for a line. Undefined prompts belong to hosts without power. */
   | {
       readonly kind: 'ready';

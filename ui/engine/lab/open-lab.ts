@@ -63,6 +63,11 @@ export class OpenLab implements Lab {
         this.live.position = position;
       },
       show: (host, text) => tell({ kind: 'screen', host, text }),
+      // The symptom is output of the real software.
+      say: (host, line) =>
+        this.tutor?.task().includes(line)
+          ? tell({ kind: 'screen', host, text: `${line}\n` })
+          : tell({ kind: 'said', host, line }),
       edit: (file) => tell({ kind: 'edit', file }),
       ready: (prompts) => this.ready(prompts),
     });

@@ -17,6 +17,8 @@ export interface PageDeskOptions {
   /** Somebody types at this terminal from now on. */
   readonly moved: (position: Position) => void;
   readonly show: (host: string, text: string) => void;
+  /** The same for a line of the shell itself. */
+  readonly say: (host: string, line: string) => void;
   readonly edit: (file: EditedFile) => void;
   /** The session waits for a line, with these prompts. */
   readonly ready: (prompts: Readonly<Record<string, string | undefined>>) => void;
@@ -65,6 +67,11 @@ export class PageDesk extends Desk {
     const terminal = seat.host === host ? this.at : host;
     const lines = this.open.get(terminal)!.add(text);
     if (lines !== '') this.options.show(terminal, lines);
+  }
+
+  override say(...lines: readonly string[]): void {
+    if (lines.length > 0) this.endLine();
+    for (const line of lines) this.options.say(this.at, line);
   }
 
   clear(): void {

@@ -11,7 +11,7 @@ export function Notices({ session }: { session: LabSession }) {
   const result = useStore(session.result);
   return (
     <>
-      {problem && <p class="note bad">{problem}</p>}
+      {problem && <p class="note bad">{told(problem)}</p>}
       {!isKept && (
         <p class="note bad">
           {t('This browser does not keep your steps. Save them before you leave.')}

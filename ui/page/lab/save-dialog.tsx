@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { keep, kept } from '../kept.ts';
-import { t } from '../language/language.ts';
+import { t, told } from '../language/language.ts';
 import { copy } from '../parts/copy.ts';
 import { useStore } from '../parts/hooks.ts';
 import { beside } from '../scenario-link.ts';
@@ -23,7 +23,7 @@ export function SaveDialog({ session, onClose }: { session: LabSession; onClose(
   useEffect(() => dialog.current!.showModal(), []);
   useEffect(() => {
     if (isAnswer) keep('name', name);
-    session.saved(name || 'lab').then(setText, (error: Error) => setNote(error.message));
+    session.saved(name || 'lab').then(setText, (error: Error) => setNote(told(error.message)));
   }, [name]);
   const copied = async (what: string | Promise<string>) => {
     await copy(await what);

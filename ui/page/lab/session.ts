@@ -12,6 +12,7 @@ import type {
   Task,
   Verdict,
 } from '../../engine/protocol.ts';
+import { toldInTerminal } from '../language/language.ts';
 import { Store } from '../store.ts';
 import type { Workspace } from '../workspace.ts';
 import type { Draft, Work } from './kept-work.ts';
@@ -130,6 +131,9 @@ export class LabSession {
     switch (news.kind) {
       case 'screen':
         this.seats.get(news.host)?.write(asLines(news.text));
+        break;
+      case 'said':
+        this.seats.get(news.host)?.write(asLines(`${toldInTerminal(news.line)}\n`));
         break;
       case 'ready':
         void this.getReady(news);

@@ -92,6 +92,7 @@ export const CHINESE = {
   Skipped: '已跳过',
   'It failed as the scenario requires: {why}.': '按场景的要求失败了：{why}。',
   'Note:': '注意：',
+  '{program} on {hosts}, at {time} s': '{hosts} 上的 {program}，{time} s',
   Takeovers: '接管',
   '{of}: {before} to {after}, {time} without one': '{of}：从 {before} 转到 {after}，空缺 {time}',
   Measures: '指标',

@@ -3,7 +3,12 @@
 import type { Language } from '../../engine/protocol.ts';
 import { Store } from '../store.ts';
 import { CHINESE } from './chinese.ts';
-import { SENTENCES } from './chinese-sentences.ts';
+import { Phrasebook } from './phrasebook.ts';
+import { ERRORS } from './sentences/errors.ts';
+import { EVENTS } from './sentences/events.ts';
+import { FACTS } from './sentences/facts.ts';
+import { FAILURES } from './sentences/failures.ts';
+import { SHELL } from './sentences/shell.ts';
 
 export const language = new Store<Language>('en');
 
@@ -15,29 +20,33 @@ export function t(text: Text, values: Readonly<Record<string, string | number>> 
   return chosen.replace(/\{(\w+)\}/g, (_, name: string) => String(values[name]));
 }
 
-/** The longest first, since it is the most specific. */
-const PATTERNS = Object.entries(SENTENCES)
-  .toSorted(([one], [other]) => other.length - one.length)
-  .map(([english, chinese]) => {
-    const source = english
-      .replace(/[.*+?^$()|[\]\\]/g, '\\$&')
-      .replaceAll('{}', '(\\S+)')
-      .replaceAll('{…}', '(.+)');
-    return { pattern: new RegExp(`^${source}$`, 's'), chinese };
-  });
-
-/** Longer texts are output of programs. */
-const LONGEST_SENTENCE = 400;
+const SENTENCES = { ...EVENTS, ...FAILURES, ...ERRORS, ...SHELL };
+export const SENTENCES_AND_FACTS = { ...SENTENCES, ...FACTS };
+const sentences = new Phrasebook(SENTENCES);
+const facts = new Phrasebook(SENTENCES_AND_FACTS);
 
 /** A sentence or a word of the simulator. One that is not known, as from a user's plugin, stays. */
 export function told(sentence: string): string {
-  if (language.value === 'en' || sentence.length > LONGEST_SENTENCE) return sentence;
-  for (const { pattern, chinese } of PATTERNS) {
-    const found = pattern.exec(sentence);
-    if (!found) continue;
-    return chinese.replace(/([$%])(\d)/g, (_, sign: string, at: string) =>
-      sign === '%' ? told(found[Number(at)]!) : found[Number(at)]!,
-    );
-  }
-  return sentence;
+  return language.value === 'zh' ? sentences.translate(sentence) : sentence;
+}
+
+/** The same for lines that describe the cluster, such as `NameNode on m2 standby`. */
+export function toldFacts(lines: string): string {
+  return language.value === 'zh' ? lines.replace(/.+/g, (line) => facts.translate(line)) : lines;
+}
+
+/** Colours, or the blanks between two columns. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
+const BETWEEN_TEXTS = /((?: *\x1b\[\d+m *| {2,}|\n)+)/;
+
+/** What a failed check has seen, or a line of `:roles`. */
+const HAS_FACTS = /^ {2}seen |pid \d/;
+
+/** A line that the shell of a lab has drawn for a terminal. */
+export function toldInTerminal(line: string): string {
+  const tell = HAS_FACTS.test(line) ? toldFacts : told;
+  return line
+    .split(BETWEEN_TEXTS)
+    .map((part, at) => (at % 2 === 0 ? tell(part) : part))
+    .join('');
 }

@@ -6,6 +6,7 @@ import { keptWork } from '../lab/kept-work.ts';
 import { type Text, t, told } from '../language/language.ts';
 import { Badge } from '../parts/badge.tsx';
 import { Marked } from '../parts/marked.tsx';
+import { seenIn } from '../run/comparison.tsx';
 import type { Entry } from './entries.ts';
 import { Spread } from './spread.tsx';
 
@@ -58,7 +59,9 @@ function progressOf({ file, index }: Entry): Text {
 }
 
 function Reason({ entry }: { entry: Entry }) {
-  const { message, expected, actual } = entry.runs[0]!.result.failure!;
+  const failure = entry.runs[0]!.result.failure!;
+  const { message, expected } = failure;
+  const actual = seenIn(failure);
   // Some messages quote the check.
   const check = expected?.replace(/^(always|never|once:) /, '');
   const isQuoted = check !== undefined && message.includes(check);

@@ -9,6 +9,9 @@ import { LanguageSwitch } from '../language/language-switch.tsx';
 import { Marked } from '../parts/marked.tsx';
 import type { Workspace } from '../workspace.ts';
 
+/** A note may have a semicolon of its own. */
+const BETWEEN_NOTES = /; (?=not kept: |left out |its? )/;
+
 export function GradesScreen({ workspace, grades }: { workspace: Workspace; grades: Grades }) {
   const { file, index, table, answers } = grades;
   const [titles = [], ...rows] = table;
@@ -23,6 +26,8 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
   }, []);
   const texts = exercise?.[language.value];
   const titleOf = (text: string) => texts?.goals[exercise!.en.goals.indexOf(text)] ?? told(text);
+  const toldNote = (note: string) => told(note.replace(/(?<=^not kept: ).*/s, titleOf));
+  const toldNotes = (cell: string) => cell.split(BETWEEN_NOTES).map(toldNote).join('; ');
   return (
     <main class="overview grades">
       <header class="title">
@@ -59,7 +64,7 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
                 <td class={solved ? 'solved' : undefined}>{solved ? `✓ ${t('yes')}` : t('no')}</td>
                 {rows[answer]!.slice(2).map((cell, at) => (
                   <td key={at}>
-                    <Marked text={told(cell)} />
+                    <Marked text={toldNotes(cell)} />
                   </td>
                 ))}
               </tr>

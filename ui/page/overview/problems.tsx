@@ -1,7 +1,7 @@
 /** Errors in the files, with their places. */
 
 import type { Problem } from '../../../core/plugin/source.ts';
-import { t } from '../language/language.ts';
+import { t, told } from '../language/language.ts';
 import { Marked } from '../parts/marked.tsx';
 
 export function Problems({ problems }: { problems: readonly Problem[] }) {
@@ -17,11 +17,11 @@ export function Problems({ problems }: { problems: readonly Problem[] }) {
             <code>
               {at.file}:{at.line}:{at.column}
             </code>{' '}
-            <Marked text={message} />
+            <Marked text={told(message)} />
             {hint && (
               <>
                 {': '}
-                <Marked text={hint} />
+                <Marked text={told(hint)} />
               </>
             )}{' '}
             <small>{code}</small>

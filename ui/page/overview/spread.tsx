@@ -2,7 +2,7 @@
 
 import { type Distribution, distributions } from '../../../core/scenario/over-seeds.ts';
 import { toFragment } from '../address.ts';
-import { t } from '../language/language.ts';
+import { t, told } from '../language/language.ts';
 import type { Run } from '../workspace.ts';
 import { histogram } from './histogram.ts';
 
@@ -47,7 +47,7 @@ function Measure({ measure, distribution, runs }: MeasureProps) {
   const [{ file, index }] = runs as [Run];
   return (
     <tr>
-      <th scope="row">{measure}</th>
+      <th scope="row">{told(measure)}</th>
       <td>
         <Bars measure={measure} runs={runs} />
       </td>
@@ -59,7 +59,7 @@ function Measure({ measure, distribution, runs }: MeasureProps) {
               href={toFragment({ screen: 'run', file, index, seed })}
               title={t('seed {seed}', { seed })}
             >
-              {text}
+              {told(text)}
             </a>
           </td>
         );

@@ -1,7 +1,7 @@
 /** Why a run failed: the message, the values, the place in the file and the causes. */
 
 import type { Failure } from '../../../core/scenario/result.ts';
-import { t, told } from '../language/language.ts';
+import { t, told, toldFacts } from '../language/language.ts';
 import { Marked } from '../parts/marked.tsx';
 import { CauseList } from './cause-list.tsx';
 import { Comparison } from './comparison.tsx';
@@ -24,7 +24,7 @@ export function FailurePanel({ failure, source, onMoment }: FailurePanelProps) {
       </h2>
       {cure && (
         <p>
-          <Marked text={cure} />
+          <Marked text={told(cure)} />
         </p>
       )}
       <Comparison failure={failure} />
@@ -66,7 +66,7 @@ export function FailurePanel({ failure, source, onMoment }: FailurePanelProps) {
           <summary>{t('State of the cluster')}</summary>
           <ul class="plain">
             {state.map((line) => (
-              <li key={line}>{line}</li>
+              <li key={line}>{toldFacts(line)}</li>
             ))}
           </ul>
         </details>

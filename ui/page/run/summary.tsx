@@ -1,7 +1,6 @@
 /** What a run that held measured. */
 
-import { caveatText } from '../../../core/report/outcome.ts';
-import { duration } from '../../../core/report/units.ts';
+import { duration, moment } from '../../../core/report/units.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import { t, told } from '../language/language.ts';
 
@@ -22,7 +21,14 @@ export function Summary({ result }: { result: ScenarioResult }) {
       )}
       {result.caveats?.map((caveat) => (
         <p key={caveat.name}>
-          <strong>{t('Note:')}</strong> {caveatText(caveat)}
+          <strong>{t('Note:')}</strong> {told(caveat.text)}{' '}
+          <small>
+            {t('{program} on {hosts}, at {time} s', {
+              program: caveat.program,
+              hosts: caveat.hosts.join(', '),
+              time: moment(caveat.atMs),
+            })}
+          </small>
         </p>
       ))}
       {takeovers.length > 0 && <h3>{t('Takeovers')}</h3>}
@@ -30,7 +36,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
         {takeovers.map(({ of, before, after, fromMs, toMs }) => (
           <li key={`${of} ${fromMs}`}>
             {t('{of}: {before} to {after}, {time} without one', {
-              of,
+              of: told(of),
               before,
               after,
               time: duration(toMs - fromMs),
@@ -42,8 +48,8 @@ export function Summary({ result }: { result: ScenarioResult }) {
       <dl class="facts">
         {measured.map(([name, { text }]) => (
           <>
-            <dt>{name}</dt>
-            <dd>{text}</dd>
+            <dt>{told(name)}</dt>
+            <dd>{told(text)}</dd>
           </>
         ))}
       </dl>
