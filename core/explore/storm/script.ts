@@ -21,7 +21,12 @@ export function scriptOf(storm: Storm, subject: Subject): Plain & { timeline: re
     const expect = [...served(since), ...(subject.isWhole ? [{ cluster }] : [])];
     return expect.length > 0 ? [{ name, expect, within }] : [];
   };
+  // The user's own steps may have these names, as those of a finding do.
+  const own = JSON.stringify(moves.map(({ step }) => step));
+  const unused = (name: string): string =>
+    own.includes(`"as":"${name}"`) ? unused(`${name}-again`) : name;
   const healing = (as: string) => [{ heal: 'everything', as }, ...check(RETURNS, as, 'whole')];
+  const healed = unused('healed');
   const undone = moves.flatMap(({ undo }) => (undo ? [undo] : []));
   const isHealthy = lasting && moves.every(({ kind }) => kind === undefined);
   const timeline: Plain[] = [
@@ -29,12 +34,12 @@ export function scriptOf(storm: Storm, subject: Subject): Plain & { timeline: re
       step.name === WORKS ? { ...step, expect: served(), within } : step,
     ),
     ...(undone.length > 0 ? [{ heal: 'everything' }, ...undone] : []),
-    ...(isHealthy ? [] : healing('healed')),
+    ...(isHealthy ? [] : healing(healed)),
     ...(lasting
       ? [
-          { ...lasting.step, as: 'lasting' },
-          ...check(SURVIVES, 'lasting', 'led'),
-          ...healing('healed-again'),
+          { ...lasting.step, as: unused('lasting') },
+          ...check(SURVIVES, unused('lasting'), 'led'),
+          ...healing(unused(`${healed}-again`)),
         ]
       : []),
     ...(storm.lacksAudits ? [] : subject.audits.map((step) => ({ ...step, within }))),
