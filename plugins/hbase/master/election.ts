@@ -36,7 +36,9 @@ export async function winElection(server: HBaseServer): Promise<Term | undefined
     const missing = seemsShutDown ? running : path;
     listeners.get(missing)?.(missing);
   };
-  zk.register({ name: 'ActiveMasterManager', nodeCreated: look, nodeDeleted: look });
+  // A znode that was deleted and created while the connection was lost has "changed", which uses up the watch.
+  const heard = { nodeCreated: look, nodeDeleted: look, nodeDataChanged: look };
+  zk.register({ name: 'ActiveMasterManager', ...heard });
 
   log.info('master.HMaster', `Adding backup master ZNode ${candidacy}`);
   await zk.create(candidacy, content, true);
