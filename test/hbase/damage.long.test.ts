@@ -20,6 +20,14 @@ const masterLogs = (contains: string): Step => ({
   within: '6m',
 });
 
+test('the start script deletes nothing if the file with the znode is empty, as after a loss of power', () =>
+  check([
+    on('m3', ': > /tmp/hbase-root-regionserver.znode'),
+    { fault: 'kill', process: 'HRegionServer', host: 'm3' },
+    { wait: '5s' },
+    { expect: { count: 'HRegionServer', is: 2 } },
+  ]));
+
 describe('a cluster that was stopped', () => {
   test('finds its old servers in its own store, without logs and znodes', () =>
     check([

@@ -26,13 +26,15 @@ export const masterCommand: CommandDefinition = {
   async main(sys, [action, option]) {
     if (action !== 'stop' && action !== 'clear' && action !== 'delete') return sys.fail(1, USAGE);
     if (action === 'stop' && option !== '--shutDownCluster') return sys.fail(1, NO_SHUTDOWN);
+    // A loss of power can leave the file with the path empty.
+    if (action === 'delete' && !option?.startsWith('/')) return sys.fail(1, USAGE);
     const process = new HadoopProcess(sys, HBASE_SITE);
     const { conf, log } = process;
     const expired = (why: string): never => sys.exit(sys.fail(1, why));
     const zk = new ZKWatcher({ sys, conf, log, identifier: 'clean znode for master', expired });
     let code = 0;
     if (action === 'stop') code = await shutDown(process, zk);
-    else if (action === 'delete') await zk.delete(option ?? '');
+    else if (action === 'delete') await zk.delete(option!);
     else {
       const own = textOf(sys, sys.env.get('HBASE_ZNODE_FILE') ?? '')?.trim();
       if (own !== undefined && own === (await activeMaster(zk))) await zk.delete(zk.paths.master);
