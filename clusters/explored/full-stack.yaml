@@ -5,7 +5,9 @@ name: The full stack for storms
 cluster:
   extends: ../full-stack/cluster.yaml
   conf:
-    core-site.xml: { ipc.client.rpc-timeout.ms: 20000 }
+    core-site.xml:
+      ipc.client.rpc-timeout.ms: 20000
+      ipc.client.connect.max.retries.on.timeouts: 3
     hdfs-site.xml:
       dfs.client.block.write.replace-datanode-on-failure.best-effort: true
       dfs.datanode.synconclose: true
@@ -20,4 +22,6 @@ nemesis:
     - { cause: hdfs-ha/stale-read, because: no fencing method works without the host }
     - { cause: hbase/clock-steps-back, because: no key prevents it }
     - { cause: yarn-ha/lock-kept, because: no release has the fix }
+    - { cause: hdfs-ha/journal-out-of-sync, because: it lasts two minutes at most }
     - { cause: hdfs-ha/stale-journal-cache, because: only varied keys tail open segments }
+    - { cause: zookeeper/epoch-ahead, because: no key prevents it }

@@ -5,7 +5,9 @@ name: HBase for storms
 cluster:
   extends: ../hbase/cluster.yaml
   conf:
-    core-site.xml: { ipc.client.rpc-timeout.ms: 60000 }
+    core-site.xml:
+      ipc.client.rpc-timeout.ms: 60000
+      ipc.client.connect.max.retries.on.timeouts: 3
     hdfs-site.xml:
       dfs.client.block.write.replace-datanode-on-failure.best-effort: true
       dfs.datanode.synconclose: true
@@ -16,3 +18,4 @@ nemesis:
   accept:
     - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
     - { cause: hbase/clock-steps-back, because: no key prevents it }
+    - { cause: zookeeper/epoch-ahead, because: no key prevents it }

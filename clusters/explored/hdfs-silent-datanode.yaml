@@ -9,6 +9,7 @@ cluster:
   extends: ./small-hdfs.yaml
   conf: { hdfs-site.xml: { dfs.namenode.heartbeat.recheck-interval: "${{ matrix.recheck }}" } }
 timeline:
+  - { wait: 10s } # until the NameNode knows the free space of each DataNode
   - { fault: pause, process: DataNode, host: m3 }
   - { wait: 90s }
   - host: client

@@ -14,4 +14,6 @@ nemesis:
   accept:
     - { cause: hdfs-ha/stale-read, because: no fencing method works without the host }
     - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
+    - { cause: hdfs-ha/journal-out-of-sync, because: it lasts two minutes at most }
     - { cause: hdfs-ha/stale-journal-cache, because: only varied keys tail open segments }
+    - { cause: zookeeper/epoch-ahead, because: no key prevents it }

@@ -42,7 +42,7 @@ export interface OperatorCommand {
 export interface KnownCause {
   /** Findings have it after the name of the plugin: `hdfs-ha/stale-read`. */
   readonly name: string;
-  /** Matches the title and the explanation of the failure. */
+  /** Matches the title of the failure, its explanation, and then a line `NAME is VALUE` for each measure. */
   readonly when: RegExp;
   /** Matches one of the last 20 warnings and errors in the log of any daemon or client. */
   readonly logged?: RegExp;

@@ -71,6 +71,22 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
       set: changes.atMost(hdfsKeys['dfs.namenode.heartbeat.recheck-interval'], 15_000),
     },
     {
+      name: 'slow-lease-recovery',
+      when: /^.*while a fault lasts/,
+      logged: /Lease recovery is in progress/,
+      fault: /partition|power-off/,
+      why: 'To close the file of a dead writer, a DataNode asks all that have its last block. With only two replicas it also asks a silent one, for 15 minutes. HBase cannot split a log until then.',
+      cure: 'Try less often to connect to a silent host. Other clients then give up sooner too.',
+      set: changes.atMost(commonKeys['ipc.client.connect.max.retries.on.timeouts'], 3),
+    },
+    {
+      name: 'journal-out-of-sync',
+      when: /^.*while a fault lasts[\s\S]*Journal disabled until next roll/,
+      fault: /fault: disk|partition|kill|stop|pause/,
+      why: 'A JournalNode that has missed an edit gets no more until the next segment begins. If another one fails before that, the NameNode ends.',
+      cure: 'Run `hdfs dfsadmin -rollEdits` when a JournalNode is back, or run five JournalNodes.',
+    },
+    {
       name: 'stale-journal-cache',
       when: /hdfs-ha\/same-history/,
       fault: /partition/,
@@ -81,7 +97,8 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
     },
     {
       name: 'stale-read',
-      when: /^.*hdfs-ha\.stale-reads/,
+      // HBase skips a log of which the old NameNode says that it does not exist.
+      when: /^.*hdfs-ha\.stale-reads|^.*(acknowledged|\.lost|wrong-reads)[\s\S]*\nhdfs-ha\.stale-reads is [1-9]/,
       fault: /./,
       why: 'Fencing that always succeeds stops nothing. The JournalNodes reject the writes of the old NameNode, but until it writes, it answers reads with old data.',
       cure: 'Use a fencing method that really ends the old NameNode, such as a switch for its power. With `sshfence` alone, there is no failover while its host cannot be reached.',

@@ -15,7 +15,8 @@ export interface Diagnosis {
 export async function diagnose(trial: Trial, trials: Trials): Promise<Diagnosis[]> {
   const { storm, symptom, result } = trial;
   if (!symptom) return [];
-  const text = [symptom.title, ...reasonsOf(result.failure!)].join('\n');
+  const measures = Object.entries(result.measures).map(([name, { text }]) => `${name} is ${text}`);
+  const text = [symptom.title, ...reasonsOf(result.failure!), ...measures].join('\n');
   for (const cause of trials.subjects[storm.subject]!.causes) {
     const { when, logged } = cause;
     const isLogged = !logged || result.warnings?.some((warning) => logged.test(warning));

@@ -28,7 +28,8 @@ export function findingText({ storm, result }: Trial, subject: Subject, story: S
     filled(withoutControls(text), WIDTH - 2).map((line) => `${indent}# ${line}`);
   const lines = (data: Plain) => yamlText('', data).trimEnd().split('\n').slice(1);
   const steps = timeline.flatMap((step, at) => {
-    const isFault = storm.moves[at]?.kind !== undefined || /^lasting(-again)*$/.test(String(step.as));
+    const isFault =
+      storm.moves[at]?.kind !== undefined || /^lasting(-again)*$/.test(String(step.as));
     const own = writeItem(fromPlain(step, placeOf('')) as MapNode, WIDTH - 2);
     const remark = isFault ? comment('It does not fail so without this step.', '  ') : [];
     const before = storm.moves.slice(0, at).some(({ kind }) => kind !== undefined);

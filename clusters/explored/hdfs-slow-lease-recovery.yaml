@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+# To close the file of a dead writer, one DataNode asks all others that have its last block. The
+# NameNode leaves out a silent one only if two others remain. With two replicas, the DataNode tries
+# to connect 45 times, for 15 minutes. HBase waits that long for the log of a dead RegionServer.
+name: the recovery of a file waits for a silent DataNode
+matrix: { retries: [45, 1] }
+cluster:
+  extends: ./small-hdfs.yaml
+  conf:
+    core-site.xml: { ipc.client.connect.max.retries.on.timeouts: "${{ matrix.retries }}" }
+timeline:
+  - { host: m2, run: echo tea | hdfs dfs -D dfs.replication=2 -put - /orders }
+  - { host: m2, run: (echo milk; sleep 1000) | hdfs dfs -appendToFile - /orders & }
+  - { wait: 15s }
+  - { fault: partition, between: [m2, rest] }
+  - { wait: 40s }
+  - host: client
+    run: hdfs debug recoverLease -path /orders -retries 15
+    expect: { stdout: { contains: recoverLease SUCCEEDED } }
+    as: recovery
+fails: { by: recovery, when: { retries: 45 } }
