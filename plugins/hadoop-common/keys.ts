@@ -1,6 +1,17 @@
 /** Keys of `core-site.xml`: file systems, RPC and automatic failover. */
 
-import { bool, float, hadoopKeys, int, list, long, ms, seconds, text } from './conf/hadoop-key.ts';
+import {
+  bool,
+  float,
+  hadoopKeys,
+  int,
+  intMs,
+  list,
+  long,
+  ms,
+  seconds,
+  text,
+} from './conf/hadoop-key.ts';
 
 export const commonKeys = hadoopKeys('core-site.xml', {
   'fs.defaultFS': text(
@@ -59,22 +70,25 @@ export const commonKeys = hadoopKeys('core-site.xml', {
     45,
     'retries after a connection attempt that timed out',
   ),
-  'ipc.client.connect.retry.interval': ms(1_000, 'pause before a retry after a refused connection'),
-  'ipc.client.connect.timeout': ms(20_000, 'time limit of one connection attempt'),
-  'ipc.client.connection.maxidletime': ms(
+  'ipc.client.connect.retry.interval': intMs(
+    1_000,
+    'pause before a retry after a refused connection',
+  ),
+  'ipc.client.connect.timeout': intMs(20_000, 'time limit of one connection attempt'),
+  'ipc.client.connection.maxidletime': intMs(
     10_000,
     'idle time after which a client closes a connection',
   ),
   'ipc.client.ping': bool(true, 'whether a waiting client pings the server'),
-  'ipc.ping.interval': ms(60_000, 'time between two pings; without pings, the read time-out'),
-  'ipc.client.rpc-timeout.ms': ms(0, 'time limit of one call; 0 means no limit'),
+  'ipc.ping.interval': intMs(60_000, 'time between two pings; without pings, the read time-out'),
+  'ipc.client.rpc-timeout.ms': intMs(0, 'time limit of one call; 0 means no limit'),
 
   'ha.zookeeper.quorum': text(
     undefined,
     'ZooKeeper servers of the election: `host:port`, separated by commas',
     { suffixed: 'namenode' },
   ),
-  'ha.zookeeper.session-timeout.ms': ms(10_000, 'session time-out of the election', {
+  'ha.zookeeper.session-timeout.ms': intMs(10_000, 'session time-out of the election', {
     suffixed: 'namenode',
   }),
   'ha.zookeeper.parent-znode': text(
@@ -97,15 +111,15 @@ export const commonKeys = hadoopKeys('core-site.xml', {
   'ha.health-monitor.check-interval.ms': ms(1_000, 'time between two health checks'),
   'ha.health-monitor.sleep-after-disconnect.ms': ms(1_000, 'pause after a failed health check'),
   'ha.health-monitor.rpc.connect.max.retries': int(1, 'connection retries of one health check'),
-  'ha.health-monitor.rpc-timeout.ms': ms(
+  'ha.health-monitor.rpc-timeout.ms': intMs(
     45_000,
     'time limit of one health check; a service that hangs is detected after it',
   ),
-  'ha.failover-controller.new-active.rpc-timeout.ms': ms(
+  'ha.failover-controller.new-active.rpc-timeout.ms': intMs(
     60_000,
     'time limit for a service to become active',
   ),
-  'ha.failover-controller.graceful-fence.rpc-timeout.ms': ms(
+  'ha.failover-controller.graceful-fence.rpc-timeout.ms': intMs(
     5_000,
     'time limit for the old active service to become standby before it is fenced',
   ),
@@ -113,7 +127,7 @@ export const commonKeys = hadoopKeys('core-site.xml', {
     1,
     'connection retries of that request',
   ),
-  'ha.failover-controller.cli-check.rpc-timeout.ms': ms(
+  'ha.failover-controller.cli-check.rpc-timeout.ms': intMs(
     20_000,
     'time limit of the requests of `haadmin`',
   ),
@@ -132,6 +146,6 @@ export const commonKeys = hadoopKeys('core-site.xml', {
     undefined,
     'file with an address and its rack in each line, for `TableMapping`',
   ),
-  'dfs.ha.fencing.ssh.connect-timeout': ms(30_000, 'connection time-out of `sshfence`'),
+  'dfs.ha.fencing.ssh.connect-timeout': intMs(30_000, 'connection time-out of `sshfence`'),
   'dfs.ha.fencing.ssh.private-key-files': list('', 'private keys of `sshfence`'),
 });

@@ -1,6 +1,15 @@
 /** Keys of `hdfs-site.xml` for JournalNodes and writers of a quorum journal. */
 
-import { bool, duration, hadoopKeys, hadoopSite, int, ms, text } from '../hadoop-common/door.ts';
+import {
+  bool,
+  duration,
+  hadoopKeys,
+  hadoopSite,
+  int,
+  intMs,
+  ms,
+  text,
+} from '../hadoop-common/door.ts';
 
 export const journalKeys = hadoopKeys('hdfs-site.xml', {
   'dfs.namenode.shared.edits.dir': text(
@@ -13,7 +22,7 @@ export const journalKeys = hadoopKeys('hdfs-site.xml', {
     'whether standbys read open segments from the memory of the JournalNodes',
   ),
   'dfs.ha.tail-edits.qjm.rpc.max-txns': int(5_000, 'most transactions in one answer'),
-  'dfs.image.transfer.timeout': ms(60_000, 'longest pause in the transfer of an image'),
+  'dfs.image.transfer.timeout': intMs(60_000, 'longest pause in the transfer of an image'),
 
   'dfs.journalnode.edits.dir': text('/tmp/hadoop/dfs/journalnode/', 'directory of the journals', {
     suffixed: 'nameservice',
@@ -45,32 +54,35 @@ export const journalKeys = hadoopKeys('hdfs-site.xml', {
   'dfs.journalnode.sync.interval': ms(120_000, 'time between two searches for missing segments'),
   'dfs.journalnode.edit-cache-size.bytes': int(1_048_576, 'memory for edits of open segments'),
 
-  'dfs.qjournal.start-segment.timeout.ms': ms(20_000, 'time limit for a quorum to start a segment'),
-  'dfs.qjournal.write-txns.timeout.ms': ms(
+  'dfs.qjournal.start-segment.timeout.ms': intMs(
+    20_000,
+    'time limit for a quorum to start a segment',
+  ),
+  'dfs.qjournal.write-txns.timeout.ms': intMs(
     20_000,
     'time limit for a quorum to store edits; the NameNode ends itself after it',
   ),
-  'dfs.qjournal.select-input-streams.timeout.ms': ms(
+  'dfs.qjournal.select-input-streams.timeout.ms': intMs(
     20_000,
     'time limit for a quorum to list its segments',
   ),
-  'dfs.qjournal.get-journal-state.timeout.ms': ms(
+  'dfs.qjournal.get-journal-state.timeout.ms': intMs(
     120_000,
     'time limit for a quorum to tell its epochs',
   ),
-  'dfs.qjournal.new-epoch.timeout.ms': ms(
+  'dfs.qjournal.new-epoch.timeout.ms': intMs(
     120_000,
     'time limit for a quorum to promise a new epoch',
   ),
-  'dfs.qjournal.prepare-recovery.timeout.ms': ms(
+  'dfs.qjournal.prepare-recovery.timeout.ms': intMs(
     120_000,
     'time limit for a quorum to prepare the recovery of a segment',
   ),
-  'dfs.qjournal.accept-recovery.timeout.ms': ms(
+  'dfs.qjournal.accept-recovery.timeout.ms': intMs(
     120_000,
     'time limit for a quorum to accept a recovered segment',
   ),
-  'dfs.qjournal.finalize-segment.timeout.ms': ms(
+  'dfs.qjournal.finalize-segment.timeout.ms': intMs(
     120_000,
     'time limit for a quorum to finalize a segment',
   ),
@@ -83,9 +95,12 @@ export const journalKeys = hadoopKeys('hdfs-site.xml', {
     10,
     'megabytes of edits that may wait for one JournalNode',
   ),
-  'dfs.qjournal.http.open.timeout.ms': ms(60_000, 'connection time-out when a segment is fetched'),
-  'dfs.qjournal.http.read.timeout.ms': ms(60_000, 'longest pause while a segment is fetched'),
-  'dfs.edit.log.transfer.timeout': ms(
+  'dfs.qjournal.http.open.timeout.ms': intMs(
+    60_000,
+    'connection time-out when a segment is fetched',
+  ),
+  'dfs.qjournal.http.read.timeout.ms': intMs(60_000, 'longest pause while a segment is fetched'),
+  'dfs.edit.log.transfer.timeout': intMs(
     30_000,
     'longest pause in the transfer of a segment between JournalNodes',
   ),

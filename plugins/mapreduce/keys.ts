@@ -7,6 +7,7 @@ import {
   hadoopKeys,
   hadoopSite,
   int,
+  intMs,
   list,
   ms,
   text,
@@ -49,7 +50,7 @@ export const mapredKeys = hadoopKeys('mapred-site.xml', {
     'part of the maps that must be done before reduce tasks start',
   ),
   'mapreduce.task.timeout': ms(600_000, 'time without progress after which a task is killed'),
-  'mapreduce.client.progressmonitor.pollinterval': ms(
+  'mapreduce.client.progressmonitor.pollinterval': intMs(
     1_000,
     'time between two lines about the progress of a job',
   ),

@@ -40,11 +40,6 @@ export const NOTED_DAMAGES: Readonly<Record<string, string>> = {
 
 /** Damages whose difference is neither mended nor noted by the run, each after its round. */
 export const OPEN_DAMAGES: Readonly<Record<string, 'false green' | 'false red'>> = {
-  // The real RegionServer ends with a NumberFormatException, after its start.
-  '3 hbase: hbase.regionserver.optionalcacheflushinterval is 99999999999 on one regionserver, before a start':
-    'false green',
-  '4 hdfs: /root/journalnode/ns/current/paxos is unreadable on one journalnode, before a start':
-    'false red',
   // The simulated master says that HBase in one process is not modelled. In round 2, the real one failed too.
   '4 hbase: /root/hbase-2.5.13/conf/hbase-site.xml is removed on one master, before a start':
     'false red',
@@ -56,6 +51,9 @@ export const RACED_DAMAGES: readonly string[] = [
   'hbase: hbase.zookeeper.quorum is removed on one regionserver, before a start',
   // The same. The real servers serve when this damage is played alone, and in refusals/zookeeper.yaml.
   'zookeeper: server.3 is removed on one server, before a start',
+  // The simulated JournalNode is back before the heir has closed its idle connection to the old one, so the
+  // heir's first call fails. The folder is empty, and with ten seconds more the failover succeeds.
+  'hdfs: /root/journalnode/ns/current/paxos is unreadable on one journalnode, before a start',
   // The simulated lock is gone before the heir's controller looks at it. Otherwise the run notes ZOOKEEPER-2590.
   'hdfs: the znode /hadoop-ha/ns/ActiveStandbyElectorLock is unreadable, before a start',
 ];

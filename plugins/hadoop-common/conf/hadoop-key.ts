@@ -79,14 +79,15 @@ export const long = kindOf('number', readLong);
 export const float = kindOf('float', readFloat);
 export const size = kindOf('size', readSize);
 
-/** A bare number of milliseconds (`getInt`, `getLong`). */
-export const ms = kindOf('time', (one) => readBareDuration(one, 'ms'), { unit: 'ms', bare: true });
+/** A bare number of a unit of time, converted to milliseconds. */
+const bareTime = (unit: TimeUnit, read: (text: string) => number) =>
+  kindOf('time', (one) => readBareDuration(one, unit, read), { unit, bare: true });
 
-/** A bare number of seconds, converted to milliseconds. */
-export const seconds = kindOf('time', (one) => readBareDuration(one, 's'), {
-  unit: 's',
-  bare: true,
-});
+export const ms = bareTime('ms', readLong);
+export const seconds = bareTime('s', readLong);
+/** For keys that the real software reads with `getInt`, which refuses more than 2,147,483,647. */
+export const intMs = bareTime('ms', readInt);
+export const intSeconds = bareTime('s', readInt);
 
 /** `getTimeDuration`: a number with a unit, or a bare number in `unit`. */
 export const duration = (

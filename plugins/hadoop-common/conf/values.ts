@@ -67,8 +67,8 @@ export function readDuration(text: string, unit: TimeUnit): number {
 }
 
 /** A time that Hadoop reads with `getInt` or `getLong`: a bare number. Returns milliseconds. */
-export function readBareDuration(text: string, unit: TimeUnit): number {
-  return readLong(text) * MILLISECONDS[unit];
+export function readBareDuration(text: string, unit: TimeUnit, read = readLong): number {
+  return read(text) * MILLISECONDS[unit];
 }
 
 /** `getLongBytes`: `64m`, `1G`, in powers of 1024. */

@@ -1,6 +1,6 @@
 /** Keys of `hbase-site.xml`. Defaults are those of HBase 2.5. */
 
-import { bool, float, hadoopKeys, int, long, ms, text } from '../../hadoop-common/door.ts';
+import { bool, float, hadoopKeys, int, intMs, long, ms, text } from '../../hadoop-common/door.ts';
 
 export const hbaseKeys = hadoopKeys('hbase-site.xml', {
   'hbase.master.keytab.file': text(undefined, 'key table with which masters log in to Kerberos'),
@@ -30,12 +30,12 @@ export const hbaseKeys = hadoopKeys('hbase-site.xml', {
   'hbase.zookeeper.property.ssl.trustStore.password': text(undefined, 'its password'),
   'hbase.zookeeper.property.ssl.trustStore.type': text(undefined, 'its type, unless the name says'),
   'zookeeper.znode.parent': text('/hbase', 'znode below which this cluster keeps all others'),
-  'zookeeper.session.timeout': ms(
+  'zookeeper.session.timeout': intMs(
     90_000,
     'requested session time-out; ZooKeeper grants at most 20 ticks',
   ),
   'zookeeper.recovery.retry': int(3, 'retries of a ZooKeeper request after a lost connection'),
-  'zookeeper.recovery.retry.intervalmill': ms(1_000, 'pause before the first of these retries'),
+  'zookeeper.recovery.retry.intervalmill': intMs(1_000, 'pause before the first of these retries'),
 
   'hbase.master.port': int(16_000, 'RPC port of a master'),
   'hbase.master.info.port': int(16_010, 'web port of a master'),
@@ -59,20 +59,20 @@ export const hbaseKeys = hadoopKeys('hbase-site.xml', {
     30_000,
     'largest difference between the clocks of a RegionServer and the master',
   ),
-  'hbase.regionserver.msginterval': ms(3_000, 'time between two reports to the master'),
-  'hbase.balancer.period': ms(300_000, 'time between two runs of the balancer'),
+  'hbase.regionserver.msginterval': intMs(3_000, 'time between two reports to the master'),
+  'hbase.balancer.period': intMs(300_000, 'time between two runs of the balancer'),
   'hbase.regions.slop': float(0.2, 'share above the average that the balancer tolerates'),
   'hbase.split.wal.zk.coordinated': bool(
     false,
     'whether write-ahead logs are split through `/hbase/splitWAL` and not by procedures',
   ),
   'hbase.regionserver.wal.max.splitters': int(2, 'logs that a RegionServer splits at a time'),
-  'hbase.splitlog.manager.timeout': ms(
+  'hbase.splitlog.manager.timeout': intMs(
     120_000,
     'how long a RegionServer may be silent about a log that it splits through ZooKeeper',
   ),
   'hbase.master.logcleaner.ttl': ms(600_000, 'age at which logs in `oldWALs` are deleted'),
-  'hbase.master.cleaner.interval': ms(600_000, 'time between two searches for old logs'),
+  'hbase.master.cleaner.interval': intMs(600_000, 'time between two searches for old logs'),
 
   'hbase.master.hfilecleaner.ttl': ms(
     300_000,
@@ -95,13 +95,16 @@ export const hbaseKeys = hadoopKeys('hbase-site.xml', {
     0,
     'seconds after which a snapshot without a TTL of its own is deleted; 0: never',
   ),
-  'hbase.master.cleaner.snapshot.interval': ms(
+  'hbase.master.cleaner.snapshot.interval': intMs(
     1_800_000,
     'time between two searches for snapshots whose TTL is over',
   ),
 
   'hbase.quota.enabled': bool(false, 'whether quotas limit requests, and tables of namespaces'),
-  'hbase.quota.refresh.period': ms(300_000, 'time after which RegionServers read the quotas again'),
+  'hbase.quota.refresh.period': intMs(
+    300_000,
+    'time after which RegionServers read the quotas again',
+  ),
 
   'hfile.block.cache.size': float(
     0.4,
@@ -113,20 +116,20 @@ export const hbaseKeys = hadoopKeys('hbase-site.xml', {
     'whether the master refuses tables with extreme attributes',
   ),
   'hbase.hregion.memstore.flush.size': long(134_217_728, 'bytes of a memstore that cause a flush'),
-  'hbase.regionserver.optionalcacheflushinterval': ms(
+  'hbase.regionserver.optionalcacheflushinterval': intMs(
     3_600_000,
     'age of unflushed edits that causes a flush',
   ),
   'hbase.wal.hsync': bool(false, 'whether an edit is on the disks before it is acknowledged'),
-  'hbase.regionserver.wal.slowsync.ms': ms(100, 'a longer sync of a write-ahead log is logged'),
+  'hbase.regionserver.wal.slowsync.ms': intMs(100, 'a longer sync of a write-ahead log is logged'),
   'hbase.regionserver.logroll.period': ms(3_600_000, 'age at which a write-ahead log is rolled'),
   'hbase.hstore.compactionThreshold': int(3, 'store files of a family that cause a compaction'),
-  'hbase.server.thread.wakefrequency': ms(10_000, 'time between two searches for work'),
+  'hbase.server.thread.wakefrequency': intMs(10_000, 'time between two searches for work'),
 
   'hbase.client.pause': ms(100, 'unit of the pauses between the attempts of a client'),
   'hbase.client.retries.number': int(15, 'retries of a client'),
-  'hbase.client.operation.timeout': ms(1_200_000, 'time limit of an operation with its retries'),
-  'hbase.client.scanner.timeout.period': ms(60_000, 'time limit of a scanner that is not used'),
-  'hbase.ipc.client.socket.timeout.connect': ms(10_000, 'time-out for a connection to a server'),
-  'hbase.rpc.timeout': ms(60_000, 'time limit of one call'),
+  'hbase.client.operation.timeout': intMs(1_200_000, 'time limit of an operation with its retries'),
+  'hbase.client.scanner.timeout.period': intMs(60_000, 'time limit of a scanner that is not used'),
+  'hbase.ipc.client.socket.timeout.connect': intMs(10_000, 'time-out for a connection to a server'),
+  'hbase.rpc.timeout': intMs(60_000, 'time limit of one call'),
 });

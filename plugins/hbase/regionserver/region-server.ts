@@ -240,13 +240,12 @@ export class HRegionServer {
     const { sys, stopped } = this.server;
     const everyMs = this.server.read('hbase.server.thread.wakefrequency');
     const flushBytes = this.server.read('hbase.hregion.memstore.flush.size');
-    const ageMs = this.server.read('hbase.regionserver.optionalcacheflushinterval');
     while (!this.server.isStopping) {
       await sys.sleep(everyMs, stopped);
       await this.logs.rollIfOld();
       for (const online of this.regions.all()) {
         const { memstoreBytes, oldestEditMs = Infinity } = online.region;
-        const isOld = sys.clock.monotonic() - oldestEditMs > ageMs;
+        const isOld = sys.clock.monotonic() - oldestEditMs > online.flushAgeMs;
         const limitBytes = Number(online.region.descriptor.values.MEMSTORE_FLUSHSIZE ?? flushBytes);
         if (memstoreBytes >= limitBytes || isOld) await this.regions.flush(online);
       }
@@ -261,7 +260,10 @@ export const regionServer = daemon({
   command: 'hbase regionserver',
   logger: LOGGER,
   site: HBASE_SITE,
-  numbers: { keys: /^(zookeeper\.|hfile\.|hbase\.(regionserver|hregion|hstore|server)\.)/ },
+  // The interval of flushes is read when a region opens.
+  numbers: {
+    keys: /^(zookeeper|hfile|hbase\.(regionserver|hregion|hstore|server))\.(?!optionalcacheflush)/,
+  },
   logsPauses: true,
   summary: 'Serves regions of tables, with logs and store files in HDFS',
   states: ['starting', 'online', 'stopping'],

@@ -1,6 +1,6 @@
 /** The regions of a RegionServer: opening, closing, flushing and compacting them. */
 
-import { JavaException } from '../../hadoop-common/door.ts';
+import { JAVA, JavaException } from '../../hadoop-common/door.ts';
 import type { CompactionState } from '../protocols/admin-service.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type { RegionLoad } from '../protocols/cluster-status.ts';
@@ -22,6 +22,7 @@ const MEGABYTE = 1_048_576;
 export interface OnlineRegion {
   readonly region: Region;
   readonly storage: RegionStorage;
+  readonly flushAgeMs: number;
 }
 
 export class Regions {
@@ -87,6 +88,7 @@ export class Regions {
     let openSeqNum = present?.region.seq ?? 0;
     if (!present) {
       try {
+        const flushAgeMs = this.server.read('hbase.regionserver.optionalcacheflushinterval');
         if (info.tableName === META_TABLE) await this.logs.openMeta();
         const region = new Region(
           sys,
@@ -99,10 +101,12 @@ export class Regions {
         openSeqNum = await storage.open(this.logs.lastEdit(encodedName));
         // Nobody would flush it any more. The master opens it elsewhere when this server has ended.
         if (this.server.isStopping) return;
-        this.byName.set(regionName, { region, storage });
+        this.byName.set(regionName, { region, storage, flushAgeMs });
         this.changes += 1;
       } catch (error) {
         if (!(error instanceof JavaException)) throw error;
+        if (error.javaClass === JAVA.numberFormat)
+          this.server.abort(`Failed to open region ${regionName} and can not recover`, error);
         this.opening.delete(regionName);
         log.warn('handler.AssignRegionHandler', `Failed to open region ${regionName}`, error);
         return this.report({ encodedName, code: 'FAILED_OPEN', procId });

@@ -1,6 +1,6 @@
 /** Keys of the balancer and the mover. The first ones stand in the order in which the balancer logs them. */
 
-import { duration, hadoopKeys, int, ms, size } from '../../hadoop-common/door.ts';
+import { duration, hadoopKeys, int, intMs, ms, size } from '../../hadoop-common/door.ts';
 
 export const balancerKeys = hadoopKeys('hdfs-site.xml', {
   'dfs.namenode.get-blocks.max-qps': int(
@@ -34,11 +34,11 @@ export const balancerKeys = hadoopKeys('hdfs-site.xml', {
     '10737418240',
     'bytes that a DataNode gives or takes in one iteration of the balancer',
   ),
-  'dfs.balancer.block-move.timeout': ms(
+  'dfs.balancer.block-move.timeout': intMs(
     0,
     'time in which the balancer must have moved a block; 0 is no limit',
   ),
-  'dfs.balancer.max-no-move-interval': ms(
+  'dfs.balancer.max-no-move-interval': intMs(
     60_000,
     'time without a move after which the balancer leaves a DataNode until the next iteration',
   ),

@@ -6,6 +6,8 @@ import {
   float,
   hadoopKeys,
   int,
+  intMs,
+  intSeconds,
   ms,
   seconds,
   size,
@@ -50,7 +52,7 @@ export const blockKeys = hadoopKeys('hdfs-site.xml', {
     'time for which safe mode goes on after that',
   ),
 
-  'dfs.namenode.heartbeat.recheck-interval': ms(
+  'dfs.namenode.heartbeat.recheck-interval': intMs(
     300_000,
     'time between two searches for dead DataNodes; a DataNode is dead after twice this time and ten heartbeats',
   ),
@@ -83,7 +85,7 @@ export const blockKeys = hadoopKeys('hdfs-site.xml', {
     's',
     'time between two rounds in which missing replicas are ordered',
   ),
-  'dfs.namenode.reconstruction.pending.timeout-sec': seconds(
+  'dfs.namenode.reconstruction.pending.timeout-sec': intSeconds(
     300,
     'time after which an ordered replica is ordered again',
   ),

@@ -1,17 +1,17 @@
 /** Keys of clients: failover, writing and reading. */
 
-import { bool, choice, hadoopKeys, int, ms } from '../../hadoop-common/door.ts';
+import { bool, choice, hadoopKeys, int, intMs, ms } from '../../hadoop-common/door.ts';
 
 export const clientKeys = hadoopKeys('hdfs-site.xml', {
   'dfs.client.failover.max.attempts': int(
     15,
     'failovers to another NameNode before a client gives up',
   ),
-  'dfs.client.failover.sleep.base.millis': ms(
+  'dfs.client.failover.sleep.base.millis': intMs(
     500,
     'first pause between two failovers; it doubles each time',
   ),
-  'dfs.client.failover.sleep.max.millis': ms(15_000, 'longest pause between two failovers'),
+  'dfs.client.failover.sleep.max.millis': intMs(15_000, 'longest pause between two failovers'),
   'dfs.client.failover.connection.retries': int(
     0,
     'retries at one NameNode after a refused connection',
@@ -35,11 +35,11 @@ export const clientKeys = hadoopKeys('hdfs-site.xml', {
     5,
     'checks whether the last block has enough replicas',
   ),
-  'dfs.client.block.write.locateFollowingBlock.initial.delay.ms': ms(
+  'dfs.client.block.write.locateFollowingBlock.initial.delay.ms': intMs(
     400,
     'first pause between two of these checks; it doubles each time',
   ),
-  'dfs.client.block.write.locateFollowingBlock.max.delay.ms': ms(
+  'dfs.client.block.write.locateFollowingBlock.max.delay.ms': intMs(
     60_000,
     'longest pause between two of these checks',
   ),
@@ -64,7 +64,7 @@ export const clientKeys = hadoopKeys('hdfs-site.xml', {
     600_000,
     'time for which a writer avoids a DataNode that failed',
   ),
-  'dfs.client.socket-timeout': ms(60_000, 'time limit of a read from a DataNode'),
+  'dfs.client.socket-timeout': intMs(60_000, 'time limit of a read from a DataNode'),
   'dfs.client.max.block.acquire.failures': int(3, 'failures after which a read is given up'),
   'dfs.client.retry.window.base': int(
     3_000,

@@ -1,6 +1,16 @@
 /** Keys of the DataNode. */
 
-import { bool, duration, hadoopKeys, int, list, ms, size, text } from '../../hadoop-common/door.ts';
+import {
+  bool,
+  duration,
+  hadoopKeys,
+  int,
+  intMs,
+  list,
+  ms,
+  size,
+  text,
+} from '../../hadoop-common/door.ts';
 
 export const datanodeKeys = hadoopKeys('hdfs-site.xml', {
   'dfs.datanode.data.dir': list('file://${hadoop.tmp.dir}/dfs/data', 'directories of the replicas'),
@@ -28,7 +38,7 @@ export const datanodeKeys = hadoopKeys('hdfs-site.xml', {
   ),
   'dfs.datanode.handler.count': int(10, 'threads that serve calls'),
   'dfs.datanode.max.transfer.threads': int(4_096, 'transfers at the same time'),
-  'dfs.datanode.socket.write.timeout': ms(480_000, 'time limit of a write to a socket'),
+  'dfs.datanode.socket.write.timeout': intMs(480_000, 'time limit of a write to a socket'),
   'dfs.datanode.du.reserved': size('0', 'disk space in each directory that HDFS does not use'),
   'dfs.datanode.balance.bandwidthPerSec': size(
     '100m',

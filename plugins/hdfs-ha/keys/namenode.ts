@@ -6,6 +6,7 @@ import {
   float,
   hadoopKeys,
   int,
+  intMs,
   list,
   long,
   ms,
@@ -58,7 +59,7 @@ export const namenodeKeys = hadoopKeys('hdfs-site.xml', {
     0.5,
     'part of `dfs.namenode.checkpoint.txns` after which the active NameNode starts a new segment by itself',
   ),
-  'dfs.namenode.edit.log.autoroll.check.interval.ms': ms(
+  'dfs.namenode.edit.log.autoroll.check.interval.ms': intMs(
     300_000,
     'time between two checks of that limit',
   ),
@@ -73,7 +74,7 @@ export const namenodeKeys = hadoopKeys('hdfs-site.xml', {
     's',
     'time without new edits after which a standby asks for a new segment',
   ),
-  'dfs.ha.log-roll.rpc.timeout': ms(20_000, 'time limit of that request'),
+  'dfs.ha.log-roll.rpc.timeout': intMs(20_000, 'time limit of that request'),
   'dfs.ha.tail-edits.period': duration(
     60,
     's',

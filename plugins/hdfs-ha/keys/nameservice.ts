@@ -1,6 +1,6 @@
 /** Keys of nameservices and NameNodes: ids, addresses and failover. */
 
-import { bool, hadoopKeys, int, list, ms, text } from '../../hadoop-common/door.ts';
+import { bool, hadoopKeys, int, intMs, list, text } from '../../hadoop-common/door.ts';
 
 export const nameserviceKeys = hadoopKeys('hdfs-site.xml', {
   'dfs.nameservices': list('', 'names of the nameservices'),
@@ -57,7 +57,7 @@ export const nameserviceKeys = hadoopKeys('hdfs-site.xml', {
     { suffixed: 'namenode' },
   ),
   'dfs.ha.zkfc.port': int(8019, 'RPC port of a failover controller', { suffixed: 'namenode' }),
-  'dfs.ha.zkfc.nn.http.timeout.ms': ms(
+  'dfs.ha.zkfc.nn.http.timeout.ms': intMs(
     20_000,
     'time limit for the thread dump of an unhealthy NameNode; 0 asks for none',
   ),

@@ -1,6 +1,6 @@
 /** Keys of the ResourceManager: addresses, high availability, the state store and scheduling. */
 
-import { bool, hadoopKeys, int, list, ms, text } from '../../hadoop-common/door.ts';
+import { bool, hadoopKeys, int, intMs, list, ms, text } from '../../hadoop-common/door.ts';
 
 const PER_ID = { suffixed: 'id' } as const;
 
@@ -90,7 +90,7 @@ export const resourceManagerKeys = hadoopKeys('yarn-site.xml', {
     undefined,
     'most attempts that an application may ask for; by default the key above',
   ),
-  'yarn.resourcemanager.rm.container-allocation.expiry-interval-ms': ms(
+  'yarn.resourcemanager.rm.container-allocation.expiry-interval-ms': intMs(
     600_000,
     'how long the token of a container is valid, by the clock of its node',
   ),
@@ -102,11 +102,11 @@ export const resourceManagerKeys = hadoopKeys('yarn-site.xml', {
     1_000,
     'time between two heartbeats of a NodeManager',
   ),
-  'yarn.nm.liveness-monitor.expiry-interval-ms': ms(
+  'yarn.nm.liveness-monitor.expiry-interval-ms': intMs(
     600_000,
     'time without heartbeats after which a node is lost',
   ),
-  'yarn.am.liveness-monitor.expiry-interval-ms': ms(
+  'yarn.am.liveness-monitor.expiry-interval-ms': intMs(
     600_000,
     'time without heartbeats after which an attempt has failed',
   ),
@@ -135,9 +135,9 @@ export const resourceManagerKeys = hadoopKeys('yarn-site.xml', {
 /** Read with `yarn-site.xml`; the default values are in `core-default.xml`. */
 export const zooKeeperKeys = hadoopKeys('core-site.xml', {
   'hadoop.zk.address': text(undefined, 'ZooKeeper servers: `host:port`, separated by commas'),
-  'hadoop.zk.timeout-ms': ms(10_000, 'session time-out of the election and of the state store'),
+  'hadoop.zk.timeout-ms': intMs(10_000, 'session time-out of the election and of the state store'),
   'hadoop.zk.num-retries': int(1_000, 'retries of an operation of the state store'),
-  'hadoop.zk.retry-interval-ms': ms(1_000, 'pause before a retry'),
+  'hadoop.zk.retry-interval-ms': intMs(1_000, 'pause before a retry'),
   'hadoop.zk.acl': text('world:anyone:rwcda', 'ACL of new znodes'),
   'hadoop.zk.auth': text(undefined, 'authentication of the sessions: `digest:user:password`'),
 });
