@@ -24,4 +24,5 @@ nemesis:
     - { cause: yarn-ha/lock-kept, because: no release has the fix }
     - { cause: hdfs-ha/journal-out-of-sync, because: it lasts two minutes at most }
     - { cause: hdfs-ha/stale-journal-cache, because: only varied keys tail open segments }
-    - { cause: zookeeper/epoch-ahead, because: no key prevents it }
+    - { cause: zookeeper/epoch-ahead, because: only an operator can end it }
+    - { cause: zookeeper/epoch-behind-snapshot, because: only an operator can end it }
