@@ -65,6 +65,8 @@ export interface RunOutcome {
   readonly details: ReadonlyMap<number, string>;
 }
 
+type Results = readonly WindowResult[];
+
 const TIMELINE = 0;
 /** Limits the window of a lane that no other can reach, so that runs can be interrupted. */
 const LONGEST_WINDOW = 1_000_000;
@@ -112,8 +114,9 @@ export class Coordinator {
       }
       this.log.seal(next);
       this.windowCount++;
-      if (this.options.windows === 'heap') await this.step(next);
-      else await this.window(next);
+      const running = this.options.windows === 'heap' ? this.step(next) : this.window(next);
+      for (const result of await running) this.absorb(result);
+      this.absorbTimeline();
     }
   }
 
@@ -146,7 +149,7 @@ export class Coordinator {
     return result ? this.log.push(to, result.trace) : [];
   }
 
-  private async window(start: number): Promise<void> {
+  private window(start: number): Results | Promise<Results> {
     const { agenda, timeline } = this;
     const { reach, others } = this.ends(start);
     this.executed = Math.max(this.executed, reach);
@@ -158,26 +161,19 @@ export class Coordinator {
       else requests.push({ lane, end, inbox: this.takeInbox(lane) });
     }
     const running = requests.length > 0 ? this.executor.window(requests) : [];
-    if (timelineEnd !== undefined) {
-      this.handOver(timeline.lane, this.takeInbox(TIMELINE));
-      const handled = timeline.lane.run(timelineEnd);
-      if (handled) await handled;
-    }
-    const results = running instanceof Promise ? await running : running;
-    for (const result of results) this.absorb(result);
-    this.absorbTimeline();
+    if (timelineEnd === undefined) return running;
+    this.handOver(timeline.lane, this.takeInbox(TIMELINE));
+    const handled = timeline.lane.run(timelineEnd);
+    return handled ? handled.then(() => running) : running;
   }
 
   /** Fires the first event in `(time, lane)` order. */
-  private async step(next: number): Promise<void> {
+  private async step(next: number): Promise<Results> {
     const lane = this.agenda.before(next + 1).find((one) => this.agenda.timeOf(one) === next)!;
-    if (lane === TIMELINE) {
-      this.handOver(this.timeline.lane, this.takeInbox(TIMELINE));
-      await this.timeline.lane.step();
-    } else {
-      this.absorb(await this.executor.step!(lane, this.takeInbox(lane)));
-    }
-    this.absorbTimeline();
+    if (lane !== TIMELINE) return [await this.executor.step!(lane, this.takeInbox(lane))];
+    this.handOver(this.timeline.lane, this.takeInbox(TIMELINE));
+    await this.timeline.lane.step();
+    return [];
   }
 
   /**

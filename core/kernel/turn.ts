@@ -4,25 +4,32 @@
 const realSetImmediate = setImmediate;
 
 /**
- * Turns are begun in groups, which one pass of the event loop serves. Between two of them, Node still
- * runs all microtasks and reports unhandled rejections.
+ * What Node does after each callback: it runs all microtasks and reports unhandled rejections. With it,
+ * one callback serves many turns. It is not a public function, and browsers have none.
  */
-const GROUP = 16;
+const drain = (process as { _tickCallback?: () => void })._tickCallback;
+/** Between two passes of the event loop, in which the thread hears messages. */
+const TURNS = 32;
+const CALLBACKS = drain ? 1 : TURNS;
+
 let begun = 0;
 let next: Promise<void> | undefined;
 let arrive = () => {};
 
-/** One turn of the real event loop. All pending microtasks have run when it resolves. */
+/** Resolves when all pending microtasks have run, as after one turn of the real event loop. */
 export function turn(): Promise<void> {
   next ??= new Promise((resolve) => {
     arrive = resolve;
   });
-  if (begun === 0) for (; begun < GROUP; begun++) realSetImmediate(onTurn);
+  if (begun === 0) for (; begun < CALLBACKS; begun++) realSetImmediate(serveTurns);
   return next;
 }
 
-function onTurn(): void {
+function serveTurns(): void {
   begun--;
-  next = undefined;
-  arrive();
+  for (let left = TURNS; next && left > 0; left--) {
+    next = undefined;
+    arrive();
+    drain?.();
+  }
 }
