@@ -27,7 +27,13 @@ export const measure = defineExpectation({
     const said = `${measure} is ${isOpen ? 'at least ' : ''}${describeMeasure(value, unit)}${isOpen ? ' and has not ended' : ''}`;
     const holds = world.test(is, value) && (!isOpen || world.test(is, Number.MAX_SAFE_INTEGER));
     if (holds) return { holds, saw: said };
-    const evidence = found.evidence?.() ?? [];
-    return { holds, saw: `${said} (expected ${describeMatcher(is)})`, evidence };
+    return {
+      holds,
+      saw: `${said} (expected ${describeMatcher(is)})`,
+      // It reads all operations, and a step that waits needs it only once.
+      get evidence() {
+        return found.evidence?.() ?? [];
+      },
+    };
   },
 });

@@ -37,12 +37,20 @@ const OF_PROCESSES: ReadonlySet<string> = new Set(['cluster', 'count', 'process'
 
 type Leaf = Extract<Check, { kind: 'check' }>;
 
+/** A check with all that its evaluations need. */
+interface Asked {
+  readonly definition: ExpectationDefinition;
+  readonly world: StepWorld;
+  /** With the numbers that are bound when the step begins. */
+  readonly options: BoundValues<Options>;
+  questions: readonly Question[];
+  /** Only for a check of processes. */
+  last: { revision: number; rules: unknown; verdict: Verdict } | undefined;
+}
+
 export class CheckRun {
-  private readonly questions = new Map<Leaf, readonly Question[]>();
-  /** Options with the numbers that are bound when the step begins. */
-  private readonly options = new Map<Leaf, BoundValues<Options>>();
-  private readonly isOfProcesses: boolean;
-  private last: { revision: number; rules: unknown; verdict: Verdict } | undefined;
+  private readonly asked = new Map<Leaf, Asked>();
+  private last: { verdicts: readonly Verdict[]; all: Verdict } | undefined;
 
   /** Sends the required queries. @throws SelectionError, BoundNumberError */
   constructor(
@@ -50,27 +58,24 @@ export class CheckRun {
     private readonly checks: readonly Check[],
     private readonly world: StepWorld,
   ) {
-    this.isOfProcesses = [...leaves(checks)].every((leaf) => OF_PROCESSES.has(leaf.expectation));
     for (const leaf of leaves(checks)) {
       const filled = fillOptions(leaf.options as Values<Options>, world.names.text);
-      const { definition } = context.registry.expectations.get(leaf.expectation)!;
-      this.options.set(leaf, bindMatchers(definition.options, filled, world));
+      const { definition, plugin } = context.registry.expectations.get(leaf.expectation)!;
+      const options = bindMatchers(definition.options, filled, world);
+      const own = world.askedBy(plugin);
+      this.asked.set(leaf, { definition, world: own, options, questions: [], last: undefined });
     }
-    for (const leaf of leaves(checks)) {
-      const { definition, world, options } = this.read(leaf);
-      const probes = definition.probes?.(options, world) ?? [];
-      this.questions.set(
-        leaf,
-        probes.map((probe) => context.questions.ask(probe)),
-      );
+    for (const asked of this.asked.values()) {
+      const probes = asked.definition.probes?.(asked.options, asked.world) ?? [];
+      asked.questions = probes.map((probe) => context.questions.ask(probe));
     }
   }
 
   /** The only events that can change the verdict, if they are few. Such a check may wait for minutes. */
   get changesAfter(): ReadonlySet<string> | undefined {
-    const isOfOperations = [...this.options].every(
-      ([{ expectation }, { measure }]) =>
-        (expectation === 'measure' && String(measure).endsWith('.unserved')) ||
+    const isOfOperations = [...this.asked].every(
+      ([{ expectation }, { options }]) =>
+        (expectation === 'measure' && String(options.measure).endsWith('.unserved')) ||
         expectation === 'cluster',
     );
     return isOfOperations ? new Set([WORKLOAD_KIND.ended, ...PROCESS_KINDS]) : undefined;
@@ -78,19 +83,19 @@ export class CheckRun {
 
   /** Whether every host has answered at least once. */
   get ready(): boolean {
-    return [...this.questions.values()].flat().every(({ answered }) => answered);
+    for (const { questions } of this.asked.values()) {
+      if (!questions.every(({ answered }) => answered)) return false;
+    }
+    return true;
   }
 
   /** Evaluates all checks together; all must hold. `saw` describes those that do not. */
   evaluate(): Verdict {
-    const { revision } = this.context.view;
-    const rules = this.world.linkRules();
+    const verdicts = this.checks.map((check) => this.evaluateOne(check));
     const { last } = this;
-    if (this.isOfProcesses && last?.revision === revision && last.rules === rules)
-      return last.verdict;
-    const verdict = allOf(this.checks.map((check) => this.evaluateOne(check)));
-    this.last = { revision, rules, verdict };
-    return verdict;
+    if (last?.verdicts.every((verdict, at) => verdict === verdicts[at])) return last.all;
+    this.last = { verdicts, all: allOf(verdicts) };
+    return this.last.all;
   }
 
   bindCaptures(): void {
@@ -106,10 +111,10 @@ export class CheckRun {
   }
 
   close(): void {
-    for (const question of [...this.questions.values()].flat()) {
-      this.context.questions.forget(question);
+    for (const asked of this.asked.values()) {
+      for (const question of asked.questions) this.context.questions.forget(question);
+      asked.questions = [];
     }
-    this.questions.clear();
   }
 
   private evaluateOne(check: Check): Verdict {
@@ -126,16 +131,15 @@ export class CheckRun {
   }
 
   private evaluateLeaf(leaf: Leaf): Verdict {
-    const { definition, world, options } = this.read(leaf);
-    const answers = this.questions.get(leaf)!.map(({ answer }) => answer);
-    return definition.check(options, world, answers);
-  }
-
-  private read(leaf: Leaf) {
-    const piece = this.context.registry.expectations.get(leaf.expectation)!;
-    const { definition }: { definition: ExpectationDefinition } = piece;
-    const world = this.world.askedBy(piece.plugin);
-    return { definition, world, options: this.options.get(leaf)! };
+    const asked = this.asked.get(leaf)!;
+    const { definition, world, options, questions, last } = asked;
+    const { revision } = this.context.view;
+    const rules = this.world.linkRules();
+    if (last?.revision === revision && last.rules === rules) return last.verdict;
+    const answers = questions.map(({ answer }) => answer);
+    const verdict = definition.check(options, world, answers);
+    if (OF_PROCESSES.has(leaf.expectation)) asked.last = { revision, rules, verdict };
+    return verdict;
   }
 }
 
