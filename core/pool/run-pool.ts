@@ -106,7 +106,7 @@ export class RunPool {
     const { scenario } = request;
     const board = WatchBoard.forLanes(scenario.cluster.hosts.length + 1);
     const abort = new AbortController();
-    const heard: Heard = { steps: [], timeMs: 0 };
+    const heard: Heard = { steps: [], reached: new SharedArrayBuffer(8) };
     let stuck: QuorateError | undefined;
     const watchdog = new Watchdog(board, this.options.watchdogSeconds, (position) => {
       stuck = didNotReturn(scenario, position, this.options.watchdogSeconds);
@@ -135,7 +135,11 @@ export class RunPool {
       this.flags.delete(flag);
     }
     const wallTimeMs = performance.now() - begun;
-    const { steps, timeMs } = heard;
+    const { steps, reached } = heard;
+    const timeMs = steps.reduce(
+      (ms, { endMs }) => Math.max(ms, endMs),
+      new Float64Array(reached)[0]!,
+    );
     const options = request.options;
     return {
       result: brokenResult({ scenario, options, error, steps, timeMs, wallTimeMs }),
@@ -164,6 +168,7 @@ export class RunPool {
       options: { ...request.options, watch: board.shared },
       port: port2,
       interrupt: flag.buffer as SharedArrayBuffer,
+      reached: heard.reached,
       traceFile: request.traceFile,
       stops: request.visitor?.stops,
     };
@@ -186,7 +191,7 @@ export class RunPool {
 
 interface Heard {
   readonly steps: StepResult[];
-  timeMs: number;
+  readonly reached: SharedArrayBuffer;
 }
 
 /** Virtual time is stopped until the answer arrives. */
@@ -201,10 +206,6 @@ function hear(
 ): void {
   if (message.kind === 'step') {
     heard.steps.push(message.step);
-    heard.timeMs = Math.max(heard.timeMs, message.step.endMs);
     request.onStep?.(message.step);
-  } else {
-    heard.timeMs = Math.max(heard.timeMs, message.timeMs);
-    request.onProgress?.(message.timeMs, message.title);
-  }
+  } else request.onProgress?.(message.timeMs, message.title);
 }

@@ -28,6 +28,8 @@ export interface RunTask {
   readonly port: MessagePort;
   /** A value other than 0 asks the run to stop. */
   readonly interrupt: SharedArrayBuffer;
+  /** The virtual time in ms, as a float. It can be read when the thread hangs or has died. */
+  readonly reached: SharedArrayBuffer;
   /** The trace is appended to this file. */
   readonly traceFile: string | undefined;
   readonly stops: Stops | undefined;
@@ -51,8 +53,9 @@ export type RunAnswer =
     }
   | { readonly error: PlainError };
 
-/** Number of windows between two progress messages; keeps their cost low. */
-const PROGRESS_EVERY = 64;
+/** Progress is noted after so many windows. A message wakes the main thread, and is rarer. */
+const PROGRESS_WINDOWS = 64;
+const PROGRESS_MS = 100;
 
 /** Only loads the code of this module and of built-in plugins, before the first run. */
 export interface WarmUp {
@@ -67,7 +70,6 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<RunAnsw
   const { scenario, port, traceFile } = task;
   const flag = new Int32Array(task.interrupt);
   const post = (message: RunMessage) => port.postMessage(message);
-  let windows = 0;
   try {
     const { result, trace, chart, reach } = await (await playerOf(task.options))(scenario, {
       ...task.options,
@@ -75,10 +77,7 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<RunAnsw
       fenced: true,
       interrupted: () => Atomics.load(flag, 0) !== 0,
       onStep: (step) => post({ kind: 'step', step }),
-      onProgress: (time, title) => {
-        if (windows++ % PROGRESS_EVERY === 0)
-          post({ kind: 'progress', timeMs: time / 1_000, title });
-      },
+      onProgress: progressOf(task, post),
     });
     const { keepTrace } = task.options;
     const lines = keepTrace ? traceLines(scenario, trace) : [];
@@ -90,6 +89,21 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<RunAnsw
     port.close();
     keepBytecode();
   }
+}
+
+function progressOf(task: RunTask, post: (message: RunMessage) => void): RunOptions['onProgress'] {
+  const reached = new Float64Array(task.reached);
+  let windows = 0;
+  let dueAt = 0;
+  return (time, title) => {
+    if (windows++ % PROGRESS_WINDOWS !== 0) return;
+    const timeMs = time / 1_000;
+    reached[0] = timeMs;
+    const now = performance.now();
+    if (now < dueAt) return;
+    dueAt = now + PROGRESS_MS;
+    post({ kind: 'progress', timeMs, title });
+  };
 }
 
 /** Simulated runs do not load the code of real ones. */
