@@ -8,6 +8,7 @@ import { type FileTree, programHeader } from '../../machine/image.ts';
 import { Machine } from '../../machine/machine.ts';
 import type { NetworkOptions } from '../../machine/network/peers.ts';
 import type { Program } from '../../machine/system.ts';
+import { memo } from '../../machine/threads.ts';
 import { confReader } from '../../plugin/conf-reader.ts';
 import type { HostPlan, PluginDefinition } from '../../plugin/define.ts';
 import { freshPiece, isShareable } from '../../plugin/fresh-plugin.ts';
@@ -46,13 +47,15 @@ export async function buildMachines(
   const first = await registryOf(spec, source);
   const shared = first.plugins.every(isShareable) ? first : undefined;
   const sharedPrograms = shared && programsOf(shared, names);
+  const images = imagesOf(spec, first);
   const network = networkOf(spec);
   const machines: Machine[] = [];
   for (const lane of lanes) {
     const registry = shared ?? (await registryOf(spec, source));
     const host = hosts[lane - 1]!;
+    const image = memo(images, host.name, () => imageOf(spec, host, registry));
     machines.push(
-      buildMachine(spec, host, imageOf(spec, host, registry), {
+      buildMachine(spec, host, image, {
         network,
         programs: sharedPrograms ?? programsOf(registry, names),
         services: servicesOf(registry),
@@ -60,6 +63,20 @@ export async function buildMachines(
     );
   }
   return machines;
+}
+
+type Images = Map<string, readonly FileTree[]>;
+
+/** The images of the last cluster by host. They depend on the plugins and the plan, not on the seed. */
+const lastImages = new WeakMap<Registry, { readonly plan: string; readonly images: Images }>();
+const MOST_IMAGES_KEPT = 20;
+
+function imagesOf({ cluster, image }: RunSpecification, registry: Registry): Images {
+  if (cluster.hosts.length > MOST_IMAGES_KEPT) return new Map();
+  const plan = JSON.stringify([image, cluster.name, cluster.hosts]);
+  if (lastImages.get(registry)?.plan !== plan)
+    lastImages.set(registry, { plan, images: new Map() });
+  return lastImages.get(registry)!.images;
 }
 
 /** Registries of built-in plugins, which keep no state, by the names of the plugins. */
