@@ -5,7 +5,10 @@
 
 export const SHORT_RUNS: readonly string[] = process.versions.v8.startsWith('11.')
   ? [
-      '--interrupt-budget=500000',
+      '--interrupt-budget=150000',
+      // Thousands of functions are warm and few are hot. With less inlining, more of them are optimized.
+      '--max-inlined-bytecode-size=100',
+      '--max-inlined-bytecode-size-cumulative=200',
       // In MB. When set by a running process, it counts for threads that start later.
       '--initial-old-space-size=32',
     ]
