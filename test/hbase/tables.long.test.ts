@@ -62,7 +62,13 @@ test('a RegionServer that lost only ZooKeeper learns from the master that it is 
       }),
       on('m2', 'curl -s http://m1:16010/master-status', {
         expect: {
-          stdout: { contains: ['<title>Master: m1</title>', '<h2>Master,sub=Server</h2>'] },
+          stdout: {
+            contains: [
+              '<title>Master: m1</title>',
+              '<h2>Dead Region Servers</h2>',
+              '<td>hbase:meta</td>',
+            ],
+          },
         },
       }),
       on('m2', 'curl -s http://m1:16030/jmx', {

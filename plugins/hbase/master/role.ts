@@ -22,6 +22,7 @@ import { startInfoServer } from '../server/info-server.ts';
 import { masterBeans } from './beans.ts';
 import { HMaster, MASTER_LOG } from './master.ts';
 import { masterService } from './master-service.ts';
+import { statusPage } from './status-page.ts';
 import { statusService } from './status-service.ts';
 
 /** Administrators wait for procedures in their calls; reports of servers must not queue behind them. */
@@ -74,7 +75,8 @@ export const master = daemon({
     rpc.serve(REGION_SERVER_STATUS_SERVICE, statusService(host));
     rpc.serve(MASTER_SERVICE, masterService(host));
     rpc.start();
-    startInfoServer(host.server, host.server.read('hbase.master.info.port'), masterBeans(host));
+    const infoPort = host.server.read('hbase.master.info.port');
+    startInfoServer(host.server, infoPort, masterBeans(host), () => statusPage(host));
     await host.run();
     return 0;
   },

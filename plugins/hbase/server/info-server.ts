@@ -16,13 +16,21 @@ const HOME = {
   regionserver: { home: 'rs-status', title: 'HBase Region Server' },
 } as const;
 
-/** @param port -1 for none. Without a free port, the server runs without the pages */
-export function startInfoServer(server: HBaseServer, port: number, beans: readonly Bean[]): void {
+/**
+ * @param port -1 for none. Without a free port, the server runs without the pages
+ * @param body of the page for people; by default, the beans
+ */
+export function startInfoServer(
+  server: HBaseServer,
+  port: number,
+  beans: readonly Bean[],
+  body?: () => string,
+): void {
   const { kind, log, sys } = server;
   if (port < 0) return;
   const http = new HttpServer(sys, { port });
   const { home, title } = HOME[kind.name];
-  const named = { home, title: `${title}: ${sys.host.name}` };
+  const named = { home, title: `${title}: ${sys.host.name}`, ...(body && { body }) };
   addHomePage(http, sys, { beans: () => beans, ...named });
   http.handle('/jmx', (request) => jmxPage(sys, beans, request, { write: gson }));
   try {
