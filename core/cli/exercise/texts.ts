@@ -7,6 +7,7 @@ export interface Texts {
   readonly notSolved: string;
   readonly endless: string;
   readonly handIn: string;
+  task(task: string): string;
   goal(number: number): string;
   notKept(goal: string): string;
   solved(took: string, steps: number, hints: number): string;
@@ -24,6 +25,7 @@ export const TEXTS: Readonly<Record<Language, Texts>> = {
     notSolved: 'Not solved.',
     endless: 'The last command does not end.',
     handIn: ':save answer.yaml writes your answer, :quit ends.',
+    task: (task) => `Your task: ${task}`,
     goal: (number) => `Goal ${number}`,
     notKept: (goal) => `${goal}: no longer true, so there are no points. :undo takes a step back.`,
     solved: (took, steps, hints) => `Solved in ${took}. Commands: ${steps}. Hints: ${hints}.`,
@@ -37,6 +39,7 @@ export const TEXTS: Readonly<Record<Language, Texts>> = {
     notSolved: '未完成。',
     endless: '最后一条命令不会结束。',
     handIn: ':save answer.yaml 保存你的答案，:quit 结束。',
+    task: (task) => `你的任务：${task}`,
     goal: (number) => `目标 ${number}`,
     notKept: (goal) => `${goal}：已不成立，因此不得分。:undo 可以撤销一步。`,
     solved: (took, steps, hints) => `完成！用时 ${took}，命令 ${steps} 条，提示 ${hints} 条。`,

@@ -49,7 +49,7 @@ export class Tutor {
     const seen = typed.length > 0 ? typed : messages.slice(0, 1);
     const shown =
       seen.length > 0 ? [this.texts.symptom, ...seen.map((line) => `  ${line}`), ''] : [];
-    return [...shown, style.bold(this.lesson.task)];
+    return [...shown, style.bold(this.texts.task(this.lesson.task))];
   }
 
   hint(): string[] {

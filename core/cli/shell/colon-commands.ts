@@ -184,7 +184,8 @@ export function meaningOf(
     return typed.key === '^D' ? { kind: 'exit' } : undefined;
   }
   const line = 'key' in typed ? typed.key : typed.line.trimEnd();
-  const bare = line.trim();
+  // A Chinese input method writes a wide colon.
+  const bare = line.trim().replace(/^：/, ':');
   if (bare === '') return undefined;
   if (bare.startsWith(':')) return readColon(bare, context);
   const own = program === undefined ? ownWord(bare, context) : undefined;

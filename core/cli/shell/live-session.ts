@@ -202,7 +202,7 @@ export class LiveSession implements Visitor {
       if (earlier) return this.typed(earlier, place);
       this.options.onSteps?.(this.plainSteps);
       const typed = await this.readLine();
-      this.echoed = 'key' in typed || !typed.line.trimStart().startsWith(':');
+      this.echoed = 'key' in typed || !/^\s*[:：]/.test(typed.line);
       const meaning = meaningOf(typed, this.seat, this.context(place), this.desk);
       return meaning && (await this.carryOut(meaning, place));
     } catch (error) {

@@ -1,8 +1,10 @@
 /** The lessons of a course: where each one leads, and how far the reader has come in it. */
 
 import type { Course, CourseLesson } from '../../../core/report/web/embedded.ts';
+import type { ScenarioInfo } from '../../engine/protocol.ts';
 import { type Address, toFragment } from '../address.ts';
 import { keptWork } from '../lab/kept-work.ts';
+import { language } from '../language/language.ts';
 
 export interface Lesson extends CourseLesson {
   /** Both start at 1. */
@@ -16,6 +18,12 @@ export function lessonsOf(course: Course | undefined): Lesson[] {
   return (course?.chapters ?? []).flatMap(({ lessons }, chapter) =>
     lessons.map((lesson, at) => ({ ...lesson, chapter: chapter + 1, number: at + 1 })),
   );
+}
+
+/** A scenario has its name in one language. A lesson has its title in both, and an exercise its task. */
+export function nameOf({ name, exercise }: ScenarioInfo, lesson: Lesson | undefined): string {
+  const task = language.value === 'zh' ? exercise?.zh.task : undefined;
+  return lesson?.[language.value].title ?? task ?? name;
 }
 
 export function lessonAt(course: Course | undefined, file: string): Lesson | undefined {

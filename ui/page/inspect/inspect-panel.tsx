@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import type { Inspected, InspectRequest, Lab } from '../../engine/protocol.ts';
-import { type Text, t, told } from '../language/language.ts';
+import { type Text, t, told, toldFacts } from '../language/language.ts';
 import { Busy } from '../parts/progress.tsx';
 import { Tree } from './tree.tsx';
 import { znodeFacts } from './znode-facts.ts';
@@ -91,8 +91,8 @@ export function InspectPanel({ source, hosts, at }: InspectPanelProps) {
             {Object.entries(what === 'znode' ? znodeFacts(shown.facts) : shown.facts).map(
               ([name, value]) => (
                 <>
-                  <dt>{told(name)}</dt>
-                  <dd>{what === 'file' || what === 'log' ? told(value) : value}</dd>
+                  <dt>{toldFacts(name)}</dt>
+                  <dd>{what === 'hdfs' && name !== 'being written' ? value : toldFacts(value)}</dd>
                 </>
               ),
             )}

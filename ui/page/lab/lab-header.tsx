@@ -1,8 +1,8 @@
 /** The name of a lab, and what the reader can do with all of their steps: save or forget them. */
 
 import { useState } from 'preact/hooks';
-import { lessonAt } from '../course/lessons.ts';
-import { language, t } from '../language/language.ts';
+import { lessonAt, nameOf } from '../course/lessons.ts';
+import { t } from '../language/language.ts';
 import { useStore } from '../parts/hooks.ts';
 import { Title } from '../parts/title.tsx';
 import { SaveDialog } from './save-dialog.tsx';
@@ -27,7 +27,7 @@ export function LabHeader({ session, answer, onAgain }: LabHeaderProps) {
     <Title
       workspace={workspace}
       badge={<strong class="badge">{t(exercise ? 'EXERCISE' : 'LAB')}</strong>}
-      name={answer ?? lesson?.[language.value].title ?? info.name}
+      name={answer ?? nameOf(info, lesson)}
       // The name of the file of an exercise often says what is broken.
       place={exercise ? '' : place}
     >

@@ -43,10 +43,17 @@ export function LiveTerminal({ seat, host, isFocused, onFocus }: LiveTerminalPro
       clear: () => terminal.write('\x1bc'),
     });
     terminal.onData((data) => seat.receive(data));
-    // Tab completes a line. Where there is none, it leaves the terminal, as Shift-Tab always does.
-    terminal.attachCustomKeyEventHandler(
-      ({ key, shiftKey }) => key !== 'Tab' || !(shiftKey || seat.isEmpty),
-    );
+    let isKeyDown = false;
+    terminal.attachCustomKeyEventHandler(({ type, key, shiftKey }) => {
+      isKeyDown = type !== 'keyup';
+      // Tab completes a line. Where there is none, it leaves the terminal, as Shift-Tab always does.
+      return key !== 'Tab' || !(shiftKey || seat.isEmpty);
+    });
+    // In its mode for screen readers, xterm drops text that comes without a key, as from dictation.
+    terminal.textarea?.addEventListener('input', (event) => {
+      const { inputType, data } = event as InputEvent;
+      if (inputType === 'insertText' && data && !isKeyDown) seat.receive(data);
+    });
     const observer = new ResizeObserver(() => {
       fit.fit();
       seat.resized();

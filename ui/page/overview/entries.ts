@@ -1,7 +1,8 @@
 /** What the overview lists: each scenario once, with its runs of all seeds. */
 
-import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
+import type { Course, ScenarioPlace } from '../../../core/report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
+import { lessonAt, nameOf } from '../course/lessons.ts';
 import { t } from '../language/language.ts';
 import type { Run } from '../workspace.ts';
 
@@ -22,13 +23,19 @@ export interface Group {
 
 const byName = new Intl.Collator('en', { numeric: true });
 
-export function entriesOf(scenarios: readonly ScenarioInfo[], runs: readonly Run[]): Entry[] {
+export function entriesOf(
+  scenarios: readonly ScenarioInfo[],
+  runs: readonly Run[],
+  course?: Course,
+): Entry[] {
   const entries = new Map<string, Entry>();
   const keyOf = ({ file, index }: ScenarioPlace) => `${index} ${file}`;
   const perFile = new Map<string, number>();
-  for (const { file, name, line, isCluster, exercise } of scenarios) {
+  for (const info of scenarios) {
+    const { file, line, isCluster, exercise } = info;
     const index = perFile.get(file) ?? 0;
     perFile.set(file, index + 1);
+    const name = nameOf(info, index === 0 ? lessonAt(course, file) : undefined);
     const kind = isCluster ? 'cluster' : exercise ? 'exercise' : 'scenario';
     entries.set(keyOf({ file, index }), { file, index, name, line, kind, runs: [] });
   }

@@ -2,7 +2,7 @@
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Opened } from '../../engine/protocol.ts';
-import { t, told } from '../language/language.ts';
+import { language, t, told } from '../language/language.ts';
 import { LanguageSwitch } from '../language/language-switch.tsx';
 import { useStore } from '../parts/hooks.ts';
 import { Progress } from '../parts/progress.tsx';
@@ -30,8 +30,8 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
     if (embedded.mode !== 'report') workspace.list().then(setOpened);
   }, [files]);
   const entries = useMemo(
-    () => entriesOf(embedded.mode === 'report' ? [] : (opened?.scenarios ?? []), runs),
-    [opened, runs],
+    () => entriesOf(embedded.mode === 'report' ? [] : (opened?.scenarios ?? []), runs, course),
+    [opened, runs, course, language.value],
   );
   const groups = grouped(entries, filter);
   const playable = groups

@@ -2,7 +2,7 @@
 
 import { type Distribution, distributions } from '../../../core/scenario/over-seeds.ts';
 import { toFragment } from '../address.ts';
-import { t, told } from '../language/language.ts';
+import { t, told, toldFacts } from '../language/language.ts';
 import type { Run } from '../workspace.ts';
 import { histogram } from './histogram.ts';
 
@@ -59,7 +59,7 @@ function Measure({ measure, distribution, runs }: MeasureProps) {
               href={toFragment({ screen: 'run', file, index, seed })}
               title={t('seed {seed}', { seed })}
             >
-              {told(text)}
+              {toldFacts(text)}
             </a>
           </td>
         );

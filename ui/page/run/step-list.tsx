@@ -89,7 +89,7 @@ function Step({ step, name, isCurrent, onStep }: StepProps) {
           {name ?? (
             <>
               <i>{title === undefined ? '' : told(verb)}</i>{' '}
-              {verb === 'fault' ? told(title ?? '') : (title ?? step.title)}
+              {verb === 'fault' ? told(title ?? '') : (title ?? told(step.title))}
             </>
           )}
         </span>

@@ -2,7 +2,7 @@
 
 import { duration, moment } from '../../../core/report/units.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
-import { t, told } from '../language/language.ts';
+import { t, told, toldFacts } from '../language/language.ts';
 
 export function Summary({ result }: { result: ScenarioResult }) {
   const { measures, workloads, takeovers = [], skipped, brokeAsTold } = result;
@@ -49,7 +49,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
         {measured.map(([name, { text }]) => (
           <>
             <dt>{told(name)}</dt>
-            <dd>{told(text)}</dd>
+            <dd>{toldFacts(text)}</dd>
           </>
         ))}
       </dl>

@@ -74,16 +74,20 @@ export const EVENTS: Readonly<Record<string, string>> = {
   'write: {…}': '写入：$1',
   'let: {…}': '定义：$1',
   'start: {…}': '启动：%1',
-  'power-off, {…}': '断电，$1',
-  'partition, {…}': '断网，$1',
-  'kill, {…}': '杀死，$1',
-  'stop, {…}': '停止，$1',
-  'pause, {…}': '冻结，$1',
-  'delay, {…}': '延迟，$1',
-  'loss, {…}': '丢包，$1',
-  'disk, {…}': '磁盘故障，$1',
-  'clock, {…}': '时钟偏差，$1',
-  'expire-session, {…}': '会话过期，$1',
+  'power-off, {…}': '断电，%1',
+  'partition, {…}': '断网，%1',
+  'kill, {…}': '杀死，%1',
+  'stop, {…}': '停止，%1',
+  'pause, {…}': '冻结，%1',
+  'delay, {…}': '延迟，%1',
+  'loss, {…}': '丢包，%1',
+  'disk, {…}': '磁盘故障，%1',
+  'clock, {…}': '时钟偏差，%1',
+  'expire-session, {…}': '会话过期，%1',
+  'process: {…}, host: {…}': '$2 上的 $1',
+  'process: {…}': '$1',
+  'host: {…}': '$1',
+  'between: {…}': '$1 之间',
   'the fault `{}` ends': '故障 `$1` 结束',
   'the fault {} is triggered': '故障 $1 被触发',
 
@@ -99,7 +103,7 @@ export const EVENTS: Readonly<Record<string, string>> = {
   'aborts: {…}': '中止：$1',
   'is paused': '被冻结',
   continues: '继续运行',
-  'is {}': '变为 %1',
+  'is {}': '变为%1',
   '{} is saved': '$1 已保存',
   'the command line ends with {}': '命令结束，退出码 $1',
   '{…}: time-out': '%1：超时',
@@ -161,8 +165,9 @@ export const EVENTS: Readonly<Record<string, string>> = {
   'found {}': '找到了 $1',
   'wrote {}': '写入了 $1',
   '{} at {} is {}': '$2 上的 $1 状态为 $3',
-  '{}: {} at {} is fenced': '$1：$3 上的 $2 已被隔离',
-  '{}: {} at {} is not fenced': '$1：$3 上的 $2 未能隔离',
+  '{}: {} at {} is fenced': '%1：$3 上的 $2 已被隔离',
+  '{}: {} at {} is not fenced': '%1：$3 上的 $2 未能隔离',
+  graceful: '请求退位',
   'asked {} at {} to become {}': '要求 $2 上的 $1 切换为 $3',
   '{} at {} did not become {}: {…}': '$2 上的 $1 未能切换为 $3：$4',
   'made {} at {} active': '把 $2 上的 $1 切换为 active',
@@ -219,10 +224,10 @@ export const EVENTS: Readonly<Record<string, string>> = {
   'splits the log of a dead server: {} edits of {} regions':
     '拆分宕机服务器的日志：$2 个 region 的 $1 条记录',
 
-  // More events of processes and workloads
+  // Time-outs, files and workloads
   'ends the run': '使运行结束',
   'logs: {…}': '写下日志：$1',
-  'is still {}': '仍处于 %1',
+  'is still {}': '仍处于%1',
   '{…}, and with it unsynced data of {…}': '%1，并丢失了 %2 中未落盘的数据',
   '{…} and {} more': '$1 等另外 $2 个文件',
   '{…} could not be saved: {…}': '无法保存 $1：$2',
@@ -253,7 +258,7 @@ export const EVENTS: Readonly<Record<string, string>> = {
   'no request to the admin server': '管理服务器没有收到请求',
   'no word on a client connection': '客户端连接上没有消息',
 
-  // More events of ZooKeeper and its recipes
+  // Members, clients and recipes of ZooKeeper
   'elected server {}': '选出了服务器 $1',
   'follows server {}': '跟随服务器 $1',
   'observes server {}': '观察服务器 $1',
@@ -282,7 +287,7 @@ export const EVENTS: Readonly<Record<string, string>> = {
   'reads {}, then {}, under a shared lock': '持共享锁先后读到 $1 和 $2',
   'writes {}': '写入 $1',
 
-  // More events of HDFS, YARN and HBase
+  // Blocks, containers and snapshots
   'formats journal {} for namespace {}': '为命名空间 $2 格式化 journal $1',
   'stores {} of {}': '存储 $2 的 $1',
   'has no file with block {} any more': '已没有文件使用数据块 $1',

@@ -54,6 +54,28 @@ export const FACTS: Readonly<Record<string, string>> = {
   '{…} ({…})': '$1（%2）',
   '{} {}, {…}': '$1 %2，%3',
 
+  // Fields of znodes and of paths in HDFS
+  cZxid: '创建事务 cZxid',
+  ctime: '创建时间 ctime',
+  mZxid: '修改事务 mZxid',
+  mtime: '修改时间 mtime',
+  pZxid: '子节点事务 pZxid',
+  cversion: '子节点版本 cversion',
+  dataVersion: '数据版本 dataVersion',
+  aclVersion: '权限版本 aclVersion',
+  ephemeralOwner: '所属会话 ephemeralOwner',
+  dataLength: '数据长度 dataLength',
+  numChildren: '子节点数 numChildren',
+  acl: '权限 acl',
+  owner: '所有者',
+  group: '用户组',
+  permission: '权限',
+  length: '长度',
+  replication: '副本数',
+  blocks: '数据块',
+  'being written': '正在写入',
+  yes: '是',
+
   // The state of the cluster
   '{} {}': '$1 %2',
   '{} {} {}': '$1 $2 %3',

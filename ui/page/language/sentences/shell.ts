@@ -40,7 +40,8 @@ export const SHELL: Readonly<Record<string, string>> = {
 
   // Answers of commands
   'exit {}': '退出码 %1',
-  expected: '期望',
+  // As wide as the English, so that the values stay in a column.
+  expected: '期望的值',
   seen: '实际',
   'no power': '已断电',
   'no daemon runs': '没有守护进程在运行',
@@ -155,7 +156,6 @@ export const SHELL: Readonly<Record<string, string>> = {
   // Reports
   'All {} runs passed': '$1 次运行全部通过',
   '{} of {} runs failed': '$2 次运行中有 $1 次失败',
-  'The files have problems': '文件中有错误',
-  'The files have no problems': '文件中没有错误',
-  'No scenario was run': '没有运行任何场景',
+  '{…}: passed': '$1：通过',
+  '{…}: failed': '$1：失败',
 };
