@@ -32,6 +32,16 @@ describe('a terminal', () => {
     expect(outputs(typed)).toEqual(['', '1 /tmp\n', '', '0\n', '', '1\n'].with(3, '1\n'));
   });
 
+  it('sends its complaint about a command into the pipe of that command', async () => {
+    const typed = await type('nosuch 2>&1 | wc -l', '/etc/hosts 2>&1 | cat');
+    expect(outputs(typed)).toEqual(['1\n', 'bash: /etc/hosts: Permission denied\n']);
+  });
+
+  it('ends at once if a start-up file says `exit`', async () => {
+    const typed = await type("echo 'exit 3' >> .bashrc; exit", 'echo never');
+    expect([typed[1]?.output, typed[1]?.code]).toEqual(['', 3]);
+  });
+
   it('has sourced /etc/profile, as a login shell, and knows root', async () => {
     const [path, home] = await type('echo $PATH', 'echo ~ $USER $HOSTNAME $0');
     expect(path?.stdout).toBe('/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin\n');

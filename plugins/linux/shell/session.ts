@@ -39,8 +39,13 @@ export class ShellSession {
   }
 
   /** Reads the start-up files: /etc/profile and ~/.profile, or ~/.bashrc. */
-  start(isLogin: boolean): Promise<void> {
-    return readStartFiles(this.shell, isLogin ? 'login' : 'interactive');
+  async start(isLogin: boolean): Promise<void> {
+    try {
+      await readStartFiles(this.shell, isLogin ? 'login' : 'interactive');
+    } catch (error) {
+      if (error instanceof ExitShell) this.exited = error.code;
+      else if (!isJump(error)) throw error;
+    }
   }
 
   /** Runs a command text of one or more lines. Output goes to the shell's own streams. */

@@ -17,7 +17,7 @@ import { fork, forkFailure } from './fork.ts';
 import { openRedirects, RedirectFailure } from './redirects.ts';
 import { NotModelled } from './refusal.ts';
 import type { Shell } from './shell.ts';
-import { OWN_STREAMS, type Streams, writeTo } from './streams.ts';
+import { NeedsFork, OWN_STREAMS, type Streams, writeTo } from './streams.ts';
 import type { Variables } from './variables.ts';
 
 interface Prepared {
@@ -87,19 +87,22 @@ export async function startSimple(
     return forkFailure(shell, 1, streams);
   }
   const [word] = prepared.argv;
-  if (word === undefined || shell.functions.has(word) || findBuiltin(word)) {
+  const inFork = () => {
     const words = prepared.argv.map(quotedWord);
     const assignments = prepared.assignments.map(([name, value]) => ({
       name,
       value: quotedWord(value),
     }));
     return fork(shell, { ...command, words, assignments, redirects: [] }, prepared.streams);
-  }
+  };
+  if (word === undefined || shell.functions.has(word) || findBuiltin(word)) return inFork();
   if (shell.options.has('xtrace')) trace(shell, prepared);
   let child: Child | number;
   try {
     child = launchPrepared(shell, prepared, command, variables);
   } catch (error) {
+    // `nosuch 2>&1 | less`: the complaint goes into the pipe.
+    if (error instanceof NeedsFork) return inFork();
     if (!(error instanceof NotModelled)) throw error;
     shell.complain(streams, error.message, command.line);
     child = 2;

@@ -55,12 +55,15 @@ export class TextInput {
   }
 }
 
+/** Only a child can write to a pipe. */
+export class NeedsFork extends Error {}
+
 /** Writes the output of a builtin. @throws SystemError ENOSPC */
 export function writeTo(sys: System, sink: Sink, text: string): void {
   if (sink.to === 'stdout') sys.stdout.write(text);
   else if (sink.to === 'stderr') sys.stderr.write(text);
   else if (sink.to === 'file') sys.disk.append(sink.path, text);
-  else if (sink.to !== 'null') throw new Error('this builtin should run in a fork');
+  else if (sink.to !== 'null') throw new NeedsFork();
 }
 
 export async function readLineFrom(sys: System, source: Source): Promise<string | undefined> {
