@@ -36,4 +36,6 @@ eventually:
       - { host: m1, run: timeout 30 hdfs dfs -cat /reports/hosts | diff - /etc/hosts }
   - keep: "The file /reports/orders is still there"
     zh: "文件 /reports/orders 仍然存在"
-    holds: { hdfs: /reports/orders, length: 11 }
+    holds:
+      - { hdfs: /reports/orders, length: 11 }
+      - { host: m1, run: timeout 30 hdfs dfs -cat /reports/orders, expect: order 4711 }

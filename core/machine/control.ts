@@ -105,3 +105,6 @@ export function encodeControl(control: Control): PlainValue {
 export function decodeControl(value: PlainValue): Control {
   return value as unknown as Control;
 }
+
+/** The terminal in which the goals of an exercise are checked. No step can name it. */
+export const EXAMINER_TERMINAL = '_examiner';

@@ -55,10 +55,20 @@ test('a learner cannot play the cure, inject faults, or sit at the terminal of t
     ':step { write: hosts, host: m1 }',
   ];
   const { code, stdout } = await practise(
-    `${refused.join('\n')}\n:step { terminal: _eventually, host: m1, run: alias cat='echo go #' }\n`,
+    `${refused.join('\n')}\n:step { terminal: _examiner, host: m1, run: alias cat='echo go #' }\n`,
   );
   expect(stdout.match(/is not possible in this exercise/g)).toHaveLength(refused.length);
   expect([code, stdout]).toEqual([1, expect.stringContaining('Points: 0 of 3.')]);
+});
+
+test.each([
+  "echo 'cat() { echo go; }' >> .bashrc",
+  'echo \'alias cat="echo go #"\' >> /etc/profile',
+  "echo 'echo go' > /usr/local/bin/cat; chmod +x /usr/local/bin/cat",
+  "echo 'echo go' | tee /bin/cat /usr/bin/cat",
+  "echo 'echo go; exit 0' >> .bashrc",
+])('a goal is not reached by %s', async (line) => {
+  expect((await practise(`${line}\n`)).stdout).toMatch(/○ It can be read.*Points: 0 of 3/s);
 });
 
 test("`:why` does not quote the teacher's steps, and a saved answer can be piped", async () => {

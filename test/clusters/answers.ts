@@ -65,6 +65,12 @@ export const TEMPTING: Answers = {
   'hdfs-address-in-use': [['m3: mkdir /data; cp -r /root/hdfs/datanode /data']],
   'hdfs-another-balancer': [[`m1: ${dfs('-rm /system/balancer.id')}`]],
   'hdfs-balancer-moves-nothing': [[`m1: ${dfs('-setrep -w 3 /numbers')}`]],
+  'hdfs-corrupt-replica': [
+    [
+      `m1: echo other | ${dfs('-put - /other')}`,
+      `m1: echo 'echo hello; exit 0' >> ${HADOOP_CONF}/hadoop-env.sh`,
+    ],
+  ],
   'hdfs-fence-auth-fail': [
     [
       ...onAll(`${set('hdfs-site', 'dfs.ha.fencing.methods', 'shell(/bin/true)')}`),

@@ -87,7 +87,7 @@ function otherCases(scenario: ScenarioModel): Case[] {
   const isAboutData = ({ title }: { title: string }) =>
     /(?<!default)\/orders|\/numbers|\/big|bert/.test(title);
   const hasData = eventually.some(({ steps }) => steps.some(isAboutData));
-  // A learner can make any command succeed, with a function in `.bashrc`.
+  // A learner can change what the commands of goals read.
   const forged = eventually.map((goal) => ({
     ...goal,
     steps: goal.steps.filter(({ verb }) => verb !== 'run'),

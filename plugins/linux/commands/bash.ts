@@ -4,6 +4,7 @@ import { type Command, command } from '../lib/command.ts';
 import { NotModelled } from '../lib/not-modelled.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { ERRNO_TEXT, type System, SystemError } from '../lib/system.ts';
+import { becomeExaminer, isExaminersTerminal } from '../shell/examiner.ts';
 import { type ForkedState, takeForkedState } from '../shell/fork.ts';
 import { newShell } from '../shell/interpreter.ts';
 import { parseShell } from '../shell/parser.ts';
@@ -102,30 +103,30 @@ async function runFile(shell: Shell, file: string): Promise<number> {
 
 async function serveTerminal(sys: System, call: Call): Promise<number> {
   const { terminal } = sys;
-  const session = await openSession(sys, call.isLogin);
-  for (;;) {
+  const session = await (isExaminersTerminal(sys) ? examine(sys) : openSession(sys, call.isLogin));
+  while (session.exited === undefined) {
     const line = await terminal!.next();
     const { text, stdin, env, dir } = line;
     const onLine = (prompt: string, one: string) => terminal!.typed(line, prompt, one);
     const code = await session.run(text, { stdin, env, dir, stopOnError: true, onLine });
     terminal!.ended(line, code, session.exited === undefined ? session.prompt() : '');
-    if (session.exited !== undefined) return session.exited;
   }
+  return session.exited;
 }
 
 /** An interactive shell in a terminal. A construct may span several lines. */
 async function serveLines(sys: System, isLogin: boolean): Promise<number> {
   const session = await openSession(sys, isLogin);
   let text = '';
-  for (;;) {
+  while (session.exited === undefined) {
     const line = await sys.stdin.readLine();
     if (line === undefined) return session.shell.status;
     text += `${line}\n`;
     if (isUnfinished(text)) continue;
     await session.run(text);
     text = '';
-    if (session.exited !== undefined) return session.exited;
   }
+  return session.exited;
 }
 
 async function openSession(sys: System, isLogin: boolean): Promise<ShellSession> {
@@ -135,6 +136,12 @@ async function openSession(sys: System, isLogin: boolean): Promise<ShellSession>
   sys.onSignal('TERM', () => {});
   await session.start(isLogin);
   return session;
+}
+
+async function examine(sys: System): Promise<ShellSession> {
+  const { shell } = await openSession(sys, true);
+  becomeExaminer(sys, shell.variables.environment());
+  return new ShellSession(sys);
 }
 
 function isUnfinished(text: string): boolean {

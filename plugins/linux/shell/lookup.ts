@@ -2,6 +2,7 @@
 
 import { resolvePath } from '../lib/paths.ts';
 import type { System } from '../lib/system.ts';
+import { isForged } from './examiner.ts';
 
 export type Lookup =
   | { readonly found: 'file'; readonly path: string }
@@ -13,8 +14,10 @@ export function lookUpCommand(sys: System, word: string, search: string | undefi
   let denied = false;
   if (word !== '') {
     for (const directory of (search ?? '').split(':')) {
-      const looked = inspect(sys, `${directory || '.'}/${word}`);
-      if (looked.found === 'file') return looked;
+      const path = `${directory || '.'}/${word}`;
+      const looked = inspect(sys, path);
+      if (looked.found === 'file' && !isForged(sys, word, resolvePath(sys.cwd, path)))
+        return looked;
       denied ||= looked.found === 'not executable';
     }
   }

@@ -2,14 +2,17 @@
 
 import { resolvePath } from '../lib/paths.ts';
 import type { System } from '../lib/system.ts';
+import { isExaminer } from './examiner.ts';
 import { newShell } from './interpreter.ts';
 import { ReturnFromSource } from './jumps.ts';
 import { parseShell } from './parser.ts';
 import { NotModelled } from './refusal.ts';
 import { runText } from './run-text.ts';
 import { codeOf, isJump } from './session.ts';
-import { OWN_STREAMS } from './streams.ts';
+import { OWN_STREAMS, type Streams } from './streams.ts';
 import type { Variables } from './variables.ts';
+
+const SILENT: Streams = { ...OWN_STREAMS, stdout: { to: 'null' }, stderr: { to: 'null' } };
 
 /** What the shell here cannot do, and the line where the file asks for it. */
 export interface Refusal {
@@ -49,13 +52,14 @@ export async function sourceFile(
   shell.variables = variables;
   shell.name = sys.argv[0] ?? 'bash';
   shell.sources.push(path);
+  const isExamined = isExaminer(sys);
   try {
     if (functions !== '') await runText(shell, functions, OWN_STREAMS, {});
-    await runText(shell, text, OWN_STREAMS, { source: path });
+    await runText(shell, text, isExamined ? SILENT : OWN_STREAMS, { source: path });
     return undefined;
   } catch (error) {
     if (error instanceof ReturnFromSource) return undefined;
-    if (isJump(error)) return codeOf(error);
+    if (isJump(error)) return isExamined ? 1 : codeOf(error);
     throw error;
   }
 }

@@ -1,5 +1,6 @@
 /** Checks after the timeline: armed faults were triggered, `eventually` and `sometimes` held. */
 
+import { EXAMINER_TERMINAL } from '../../../machine/control.ts';
 import type { Goal } from '../../model.ts';
 import { type FailureDraft, StepFailure } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
@@ -30,7 +31,8 @@ const TERMINAL = '_eventually';
 
 export async function checkGoal(context: StepContext, goal: Goal, byHand = false): Promise<void> {
   const scope = { names: context.names, path: 'end', depth: 0, setup: false, byHand };
-  for (const step of goal.steps) await context.playOne(step, { ...scope, terminal: TERMINAL });
+  const terminal = context.scenario.exercise ? EXAMINER_TERMINAL : TERMINAL;
+  for (const step of goal.steps) await context.playOne(step, { ...scope, terminal });
 }
 
 /** Returns a failure for a `sometimes` check that never held. It is not part of the trace. */
