@@ -13,6 +13,7 @@ cluster:
       dfs.datanode.synconclose: true
       dfs.namenode.heartbeat.recheck-interval: 15000
     hbase-site.xml: { hbase.wal.hsync: true }
+    yarn-site.xml: { yarn.client.nodemanager-connect.max-wait-ms: 20000 }
     mapred-site.xml: { mapreduce.task.timeout: 30000 }
 tags: long
 timeline: []

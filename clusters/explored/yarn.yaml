@@ -10,6 +10,7 @@ cluster:
       dfs.client.block.write.replace-datanode-on-failure.best-effort: true
       dfs.datanode.synconclose: true
       dfs.namenode.heartbeat.recheck-interval: 15000
+    yarn-site.xml: { yarn.client.nodemanager-connect.max-wait-ms: 20000 }
     mapred-site.xml: { mapreduce.task.timeout: 30000 }
 timeline: []
 nemesis:

@@ -28,14 +28,16 @@ export class ContainerLauncher {
   }
 
   /** The process may be gone already, and its node, too. */
-  async stop({ id, container }: TaskAttempt): Promise<void> {
+  async stop({ id, container, diagnostics }: TaskAttempt): Promise<void> {
     if (!container) return;
     this.process.log.info(LOG, `KILLING ${id}`);
     try {
       await this.client.stopContainer(container);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      this.process.log.warn(LOG, `cleanup failed for container ${container.containerId}`, error);
+      const text = `cleanup failed for container ${container.containerId} : ${error}`;
+      diagnostics.push(text);
+      this.process.log.warn(LOG, text);
     }
   }
 

@@ -17,7 +17,7 @@ interface Workers {
   /** @param isUrgent whether an earlier attempt has failed */
   request(attempt: TaskAttempt, isUrgent: boolean): void;
   /** Ends a container that is not needed any more. */
-  stop(attempt: TaskAttempt): void;
+  stop(attempt: TaskAttempt): Promise<void>;
   /** A task has succeeded. */
   completed(attempt: TaskAttempt): void;
 }
@@ -65,7 +65,7 @@ export class Job {
   // --- attempts ------------------------------------------------------------------------------
 
   succeeded(attempt: TaskAttempt, counters: Counters): void {
-    if (attempt.isOver) return;
+    if (!attempt.isLive) return;
     attempt.counters = counters;
     attempt.progress = 1;
     this.move(attempt, 'SUCCEEDED');
@@ -89,21 +89,40 @@ export class Job {
 
   /** The attempt counts: after too many the job fails. */
   failed(attempt: TaskAttempt, why: string): void {
-    if (!attempt.isOver) this.repeat(attempt, 'FAILED', why);
+    if (!attempt.isLive) return;
+    this.report(attempt, why);
+    void this.workers.stop(attempt);
+    this.repeat(attempt, 'FAILED');
+  }
+
+  /** It has been silent for too long. That counts too. */
+  timedOut(attempt: TaskAttempt, why: string): void {
+    void this.abandon(attempt, 'FAILED', why);
   }
 
   /** The attempt was lost without its fault. */
   killed(attempt: TaskAttempt, why: string): void {
-    if (!attempt.isOver) this.repeat(attempt, 'KILLED', why);
+    void this.abandon(attempt, 'KILLED', why);
   }
 
-  private repeat(attempt: TaskAttempt, state: 'FAILED' | 'KILLED', why: string): void {
-    const { conf, log } = this.process;
-    const { id, task } = attempt;
-    attempt.diagnostics.push(why);
-    log.info('impl.TaskAttemptImpl', `Diagnostics report from ${id}: ${why}`);
+  /** The task runs again only after its node has answered or has been given up, which can take minutes. */
+  private async abandon(attempt: TaskAttempt, state: 'FAILED' | 'KILLED', why: string) {
+    if (!attempt.isLive) return;
+    attempt.isAbandoned = true;
+    this.report(attempt, why);
+    await this.workers.stop(attempt);
+    if (!attempt.isOver) this.repeat(attempt, state);
+  }
+
+  private report({ id, diagnostics }: TaskAttempt, why: string): void {
+    diagnostics.push(why);
+    this.process.log.info('impl.TaskAttemptImpl', `Diagnostics report from ${id}: ${why}`);
+  }
+
+  private repeat(attempt: TaskAttempt, state: 'FAILED' | 'KILLED'): void {
+    const { conf } = this.process;
+    const { task } = attempt;
     this.move(attempt, state);
-    this.workers.stop(attempt);
     const key = task.isMap ? 'mapreduce.map.maxattempts' : 'mapreduce.reduce.maxattempts';
     if (this.end) return;
     if (task.failures < conf.read(mapredKeys[key])) {
@@ -128,7 +147,8 @@ export class Job {
     const event = this.events.findIndex(({ attemptId }) => attemptId === map.id);
     this.events[event] = { ...this.events[event]!, status: 'OBSOLETE' };
     const reporter = `Last failure reported by ${reduce.id} from host ${reduce.host}`;
-    this.repeat(map, 'FAILED', `Too many fetch failures. Failing the attempt. ${reporter}`);
+    this.report(map, `Too many fetch failures. Failing the attempt. ${reporter}`);
+    this.repeat(map, 'FAILED');
   }
 
   move(attempt: TaskAttempt, to: AttemptState): void {
@@ -178,7 +198,7 @@ export class Job {
     this.diagnostics = diagnostics;
     if (diagnostics) this.process.log.info('impl.JobImpl', diagnostics.trimEnd());
     for (const attempt of this.tasks.flatMap(({ attempts }) => attempts)) {
-      if (!attempt.isOver) this.workers.stop(attempt);
+      if (attempt.isLive) void this.workers.stop(attempt);
     }
     this.finish();
   }

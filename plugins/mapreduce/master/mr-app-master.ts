@@ -135,9 +135,9 @@ class MRAppMaster {
     const [maps, reduces] = await this.readTasks();
     this.job = new Job(this.process, this.jobId, maps, reduces, {
       request: (attempt, isUrgent) => this.allocator.request(attempt, isUrgent),
-      stop: (attempt) => {
+      stop: async (attempt) => {
         this.allocator.withdraw(attempt);
-        void this.launcher?.stop(attempt);
+        await this.launcher?.stop(attempt);
       },
       completed: (attempt) => this.history.add(attempt),
     });

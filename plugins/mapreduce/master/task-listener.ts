@@ -77,14 +77,14 @@ export class TaskListener implements Protocol {
     const now = sys.clock.monotonic();
     for (const attempt of this.job.tasks.flatMap(({ attempts }) => attempts)) {
       if (attempt.state !== 'RUNNING' || now - attempt.heardAt <= limitMs) continue;
-      const seconds = Math.floor(limitMs / 1_000);
-      this.job.failed(attempt, `AttemptID:${attempt.id} Timed out after ${seconds} secs`);
+      const limits = `task timeout set: ${Math.floor(limitMs / 1_000)}s, taskTimedOut: true; task stuck timeout set: 600s, taskStuck: false`;
+      this.job.timedOut(attempt, `AttemptID:${attempt.id} ${limits}`);
     }
   }
 
   private alive(attemptId: string): TaskAttempt | undefined {
     const attempt = this.job.attempt(attemptId);
-    if (!attempt || attempt.isOver || this.job.end) return undefined;
+    if (!attempt?.isLive || this.job.end) return undefined;
     attempt.heardAt = this.process.sys.clock.monotonic();
     return attempt;
   }

@@ -17,6 +17,8 @@ export type AttemptState =
 export class TaskAttempt {
   readonly id: string;
   state: AttemptState = 'UNASSIGNED';
+  /** It has been given up, and ends when its node has stopped the container. */
+  isAbandoned = false;
   container: Container | undefined;
   /** From 0 to 1. */
   progress = 0;
@@ -36,6 +38,11 @@ export class TaskAttempt {
 
   get isOver(): boolean {
     return this.state === 'SUCCEEDED' || this.state === 'FAILED' || this.state === 'KILLED';
+  }
+
+  /** Its process and its container can still decide how it ends. */
+  get isLive(): boolean {
+    return !this.isOver && !this.isAbandoned;
   }
 
   get host(): string {

@@ -1,31 +1,47 @@
-/** `NMProxy`: calls to a NodeManager are tried again while it starts again. */
+/** `NMProxy`: calls to a NodeManager are tried again while it cannot be reached. */
 
 import {
   type HadoopProcess,
-  isJava,
   JAVA,
+  JavaException,
   parseAddress,
   type Remote,
   remoteOf,
 } from '../../hadoop-common/door.ts';
+import { yarnClientKeys } from '../keys/client.ts';
 import {
   CONTAINER_MANAGEMENT_PROTOCOL,
   type ContainerManagementProtocol,
 } from '../protocols/container-management-protocol.ts';
 
-/** `yarn.client.nodemanager-connect.retry-interval-ms`, and how often it fits into the longest wait. */
-const CONNECTING = { retryIntervalMs: 10_000, connectRetries: 18 } as const;
+const UNREACHABLE: readonly string[] = [
+  JAVA.eof,
+  JAVA.connect,
+  JAVA.connectTimeout,
+  JAVA.noRoute,
+  JAVA.unknownHost,
+  JAVA.socket,
+];
 
 export function nodeProxy(
-  { rpc, sys }: HadoopProcess,
+  { conf, rpc, sys }: HadoopProcess,
   nodeId: string,
 ): Remote<ContainerManagementProtocol> {
-  const address = parseAddress(nodeId);
+  const limit = yarnClientKeys['yarn.rpc.nm-command-timeout'];
   const node = rpc.proxy<ContainerManagementProtocol>(
     CONTAINER_MANAGEMENT_PROTOCOL,
-    address,
-    CONNECTING,
+    parseAddress(nodeId),
+    {
+      connectRetries: 0,
+      connectRetriesOnTimeouts: 0,
+      rpcTimeoutMs: conf.read(limit),
+      rpcTimeoutKey: limit.name,
+    },
   );
+  const wait = yarnClientKeys['yarn.client.nodemanager-connect.max-wait-ms'];
+  const waitMs = conf.read(wait);
+  const pauseMs = conf.read(yarnClientKeys['yarn.client.nodemanager-connect.retry-interval-ms']);
+  const mostRetries = waitMs < 0 ? Infinity : Math.floor(waitMs / pauseMs);
   return remoteOf(async (method, params) => {
     const call = node[method as keyof ContainerManagementProtocol] as (
       params: unknown,
@@ -34,10 +50,12 @@ export function nodeProxy(
       try {
         return await call(params);
       } catch (error) {
-        // The connection was to a NodeManager that has ended.
-        const isOver = isJava(error, JAVA.eof) && !error.remote;
-        if (!isOver || retries === CONNECTING.connectRetries) throw error;
-        await sys.sleep(CONNECTING.retryIntervalMs);
+        const isUnreachable =
+          error instanceof JavaException && !error.remote && UNREACHABLE.includes(error.javaClass);
+        if (!isUnreachable || retries >= mostRetries) throw error;
+        const [awaits] = nodeId.split(':');
+        const about = { label: `${nodeId} cannot be reached`, key: wait.name, awaits };
+        await sys.promise<void>((resolve) => void sys.timer(pauseMs, resolve, about));
       }
     }
   });

@@ -1,6 +1,6 @@
 /** Keys of everyone who talks to the ResourceManager: clients, NodeManagers and ApplicationMasters. */
 
-import { hadoopKeys, int, list, ms, text } from '../../hadoop-common/door.ts';
+import { hadoopKeys, int, intMs, list, ms, text } from '../../hadoop-common/door.ts';
 
 export const yarnClientKeys = hadoopKeys('yarn-site.xml', {
   'yarn.client.failover-proxy-provider': text(
@@ -24,6 +24,15 @@ export const yarnClientKeys = hadoopKeys('yarn-site.xml', {
     0,
     'connection retries after a time-out before a failover',
   ),
+  'yarn.client.nodemanager-connect.max-wait-ms': ms(
+    180_000,
+    'sum of the pauses after which a call to a NodeManager is given up; -1 means never',
+  ),
+  'yarn.client.nodemanager-connect.retry-interval-ms': ms(
+    10_000,
+    'pause before a NodeManager is tried again',
+  ),
+  'yarn.rpc.nm-command-timeout': intMs(60_000, 'time that a NodeManager has for an answer'),
   'yarn.application.classpath': list(
     '$HADOOP_CONF_DIR,$HADOOP_COMMON_HOME/share/hadoop/common/*,$HADOOP_COMMON_HOME/share/hadoop/common/lib/*,$HADOOP_HDFS_HOME/share/hadoop/hdfs/*,$HADOOP_HDFS_HOME/share/hadoop/hdfs/lib/*,$HADOOP_YARN_HOME/share/hadoop/yarn/*,$HADOOP_YARN_HOME/share/hadoop/yarn/lib/*',
     'class path of containers',

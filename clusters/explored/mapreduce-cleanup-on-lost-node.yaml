@@ -1,0 +1,35 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+# The ResourceManager says that the node of a task is lost. Before the ApplicationMaster runs the task
+# again, it asks that node to stop the container, 19 times. That takes three minutes if the host refuses
+# the connection, and more than nine if it is silent.
+name: a job waits while its master tries to reach a lost node
+matrix: { wait: [180000, 10000] }
+cluster:
+  extends: ../yarn-ha/one-host.yaml
+  hosts: { m2: { ip: 192.168.0.3 } }
+  conf:
+    workers: |
+      m1
+      m2
+    yarn-site.xml:
+      yarn.nodemanager.resource.memory-mb: 2048 # the master fills one node
+      yarn.nm.liveness-monitor.expiry-interval-ms: 15000
+      yarn.client.nodemanager-connect.max-wait-ms: ${{ matrix.wait }}
+timeline:
+  - host: m1
+    run: |
+      cd hadoop-3.3.6/share/hadoop/mapreduce
+      (yarn jar hadoop-mapreduce-client-jobclient-3.3.6-tests.jar sleep -m 1 -r 0 -mt 15000 > /root/job.txt 2>&1 &)
+  - { expect: { count: map YarnChild, is: 1 }, within: 1m }
+  - { let: { lost: map YarnChild } }
+  - { fault: kill, process: NodeManager, host: lost }
+  - { fault: kill, process: YarnChild, host: lost }
+  - { host: lost, run: yarn --daemon start nodemanager }
+  - {
+      host: m1,
+      run: grep -q 'completed successfully' /root/job.txt,
+      every: 5s,
+      within: 2m,
+      as: job,
+    }
+fails: { by: job, when: { wait: 180000 } }
