@@ -3,11 +3,13 @@
 // Saved before the global is trapped.
 const realSetImmediate = setImmediate;
 
+const { _tickCallback } = process as { _tickCallback?: () => void };
 /**
  * What Node does after each callback: it runs all microtasks and reports unhandled rejections. With it,
- * one callback serves many turns. It is not a public function, and browsers have none.
+ * one callback serves many turns. Browsers have none. It is deprecated, and has another name if Node
+ * would warn of that.
  */
-const drain = (process as { _tickCallback?: () => void })._tickCallback;
+const drain = _tickCallback?.name === 'runNextTicks' ? _tickCallback : undefined;
 /** Between two passes of the event loop, in which the thread hears messages. */
 const TURNS = 32;
 const CALLBACKS = drain ? 1 : TURNS;
