@@ -33,11 +33,17 @@ export class Directory {
   mode = 0o755;
 }
 
+/** Where a path leads, whether or not there is an entry. */
+interface Place {
+  readonly parent: Directory;
+  readonly name: string;
+}
+
 export class DirectoryTree {
   private readonly root: Directory;
   private readonly imageMs: number;
-  /** What {@link find} has found since an entry was last removed or replaced. */
-  private readonly found = new Map<string, Directory | File>();
+  /** The paths that were looked up since a directory or a link was last removed or replaced. */
+  private readonly places = new Map<string, Place>();
 
   /** @param wallMs the date of changes; now, that of the disk image */
   constructor(private readonly wallMs: () => number) {
@@ -47,19 +53,17 @@ export class DirectoryTree {
 
   /** Follows symbolic links. */
   find(path: string): Directory | File | undefined {
-    const known = this.found.get(path);
-    if (known) return known;
+    const place = this.placeOf(path);
+    const entry = place?.parent.entries.get(place.name);
+    if (entry instanceof File || entry instanceof Directory || (place && !entry)) return entry;
     const { names } = readPath(path);
-    const node = this.walk(names, names.length);
-    if (node && this.found.size < MOST_KNOWN) this.found.set(path, node);
-    return node;
+    return this.walk(names, names.length);
   }
 
   /** The link itself, if there is one at this path. */
   link(path: string): Link | undefined {
-    const { names } = readPath(path);
-    const parent = this.walk(names, names.length - 1);
-    const entry = parent instanceof Directory ? parent.entries.get(names.at(-1) ?? '') : undefined;
+    const place = this.placeOf(path);
+    const entry = place?.parent.entries.get(place.name);
     return entry instanceof Link ? entry : undefined;
   }
 
@@ -163,18 +167,36 @@ export class DirectoryTree {
   }
 
   private set(parent: Directory, name: string, node: Entry): void {
-    if (parent.entries.has(name)) this.found.clear();
+    this.forget(parent.entries.get(name));
     parent.entries.set(name, node);
     parent.modifiedMs = this.wallMs();
   }
 
   private delete(parent: Directory, name: string): void {
-    this.found.clear();
+    this.forget(parent.entries.get(name));
     parent.entries.delete(name);
     parent.modifiedMs = this.wallMs();
   }
 
-  private split(path: string): { parent: Directory; name: string } {
+  private forget(entry: Entry | undefined): void {
+    if (entry instanceof Directory || entry instanceof Link) this.places.clear();
+  }
+
+  /** Undefined for the root, and if there is no such directory. */
+  private placeOf(path: string): Place | undefined {
+    const known = this.places.get(path);
+    if (known) return known;
+    const { names } = readPath(path);
+    const name = names.at(-1);
+    const parent = this.walk(names, names.length - 1);
+    if (name === undefined || !(parent instanceof Directory)) return undefined;
+    if (this.places.size >= MOST_PLACES) this.places.clear();
+    const place = { parent, name };
+    this.places.set(path, place);
+    return place;
+  }
+
+  private split(path: string): Place {
     const { names, parent: above } = readPath(path);
     const name = names.at(-1);
     if (name === undefined) return refuse('EEXIST', path);
@@ -214,6 +236,7 @@ export class DirectoryTree {
 
 /** As Linux: a longer chain is a loop. */
 const MOST_LINKS = 40;
+const MOST_PLACES = 2_000;
 
 interface Path {
   readonly names: readonly string[];
