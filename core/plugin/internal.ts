@@ -1,5 +1,6 @@
 /** What core shares with the built-in plugins only. All that `index.ts` exports is public for good. */
 
+export { utf8 } from '../kernel/utf8.ts';
 export { fixedCopy, isZeros } from '../kernel/zeros.ts';
 export { EXAMINER_TERMINAL } from '../machine/control.ts';
 export { programOf } from '../machine/image.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { Connection, System, SystemError } from '../../../core/plugin/index.ts';
-import { isZeros } from '../../../core/plugin/internal.ts';
+import { isZeros, utf8 } from '../../../core/plugin/internal.ts';
 import { JAVA, JavaException, joinBytes } from '../../hadoop-common/door.ts';
 
 /** A timeout and the configuration key that sets it. */
@@ -26,7 +26,6 @@ interface Waiting {
 }
 
 const NOTHING = new Uint8Array(0);
-const utf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder();
 const PREFIX_BYTES = 6;
 /** One for all messages: a view of each would take longer than all else. */
@@ -81,7 +80,7 @@ export class DataChannel {
   }
 
   send(header: object, data: Uint8Array = NOTHING): void {
-    const head = utf8.encode(JSON.stringify(header));
+    const head = utf8(JSON.stringify(header));
     const frame = new Uint8Array(PREFIX_BYTES + head.length + data.length);
     LENGTHS.setUint32(0, head.length + data.length);
     LENGTHS.setUint16(4, head.length);
