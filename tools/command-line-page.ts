@@ -60,7 +60,7 @@ const ENVIRONMENT = `## Environment
 | \`CI\` | turns off the progress line and \`--watch\` |
 | \`GITHUB_ACTIONS\`, \`GITHUB_STEP_SUMMARY\` | add annotations and a summary to the selected reporters |
 | \`QUORATE_WATCHDOG_SECONDS\` | the real time in seconds that a program may use for one event (default: 10) |
-| \`QUORATE_MEMORY_MB\` | the heap of the thread of a run (default: 2000) |
+| \`QUORATE_MEMORY_MB\` | the heap of the thread of a run (default: 2048) |
 `;
 
 const SHAPES: Readonly<Record<ConfigShape, string>> = {

@@ -33,6 +33,6 @@ A run that reaches one of these ends with exit code 3.
 ${ofRun.join('\n')}
 | none | the real time of a run | \`--timeout\` |
 | 10 | the real seconds that a program may take for one event | \`QUORATE_WATCHDOG_SECONDS\` |
-| 2000 | the heap of a thread, in MB | \`QUORATE_MEMORY_MB\` |
+| 2048 | the heap of a thread, in MB | \`QUORATE_MEMORY_MB\` |
 `;
 }

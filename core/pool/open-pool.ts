@@ -3,8 +3,8 @@
 import { RunPool } from './run-pool.ts';
 
 const DEFAULT_WATCHDOG_SECONDS = 10;
-/** From 2,048 on, V8 lets a heap grow to four times of what is alive before it looks for garbage. */
-const DEFAULT_MEMORY_MB = 2_000;
+/** From 2,048 on, V8 keeps its built-in functions near the compiled code, which makes calls cheaper. */
+const DEFAULT_MEMORY_MB = 2_048;
 
 /** `threads`: the number of concurrent runs. They load code while the caller reads files. */
 export function openPool(threads: number, executor?: 'threads' | 'inline' | 'real'): RunPool {
