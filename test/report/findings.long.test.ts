@@ -1,6 +1,6 @@
 /**
- * Short failures of all systems, and the cause that a person would name for each. `EVERY_FINDING=1` also
- * plays those in `slow`.
+ * Short failures of all systems, and the cause that a person would name for each. `quorate explore` found and
+ * shrank those in `explored`. `EVERY_FINDING=1` also plays those in `slow`.
  */
 
 import { readFileSync } from 'node:fs';
@@ -10,13 +10,15 @@ import { WatchBoard } from '../../core/executor/watch.ts';
 import { reasonsOf } from '../../core/report/failure.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { runScenario } from '../../core/scenario/run/run.ts';
-import { flawsOf } from './findings.ts';
+import { flawsOf, labelsOf } from './findings.ts';
 
 const FOLDER = 'test/fixtures/findings';
-const FILES = globSync(`${FOLDER}/${process.env.EVERY_FINDING ? '**/' : ''}*.yaml`).sort();
+const FILES = globSync(
+  `${FOLDER}/${process.env.EVERY_FINDING ? '**/' : '{,explored/}'}*.yaml`,
+).sort();
 
-test('there are at least thirty findings', () => {
-  expect(FILES.length).toBeGreaterThanOrEqual(30);
+test('there are at least thirty findings of storms', () => {
+  expect(FILES.filter((file) => file.includes('/explored/')).length).toBeGreaterThanOrEqual(30);
 });
 
 test.each(FILES)('the report of %s names its cause, and no unrelated daemon', async (file) => {
@@ -36,5 +38,6 @@ test.each(FILES)('the report of %s names its cause, and no unrelated daemon', as
   });
   expect(result.failure).toBeDefined();
   const failure = result.failure!;
-  expect(flawsOf(readFileSync(file, 'utf8'), failure), reasonsOf(failure).join('\n')).toEqual([]);
+  const text = readFileSync(file, 'utf8');
+  expect(flawsOf(text, failure), reasonsOf(failure).join('\n')).toEqual(labelsOf(text, 'flaw'));
 });

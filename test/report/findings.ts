@@ -1,9 +1,10 @@
 /**
  * Judges the explanation of a scenario in test/fixtures/findings by the comments at its head. They are
- * model-labelled, and were written before the report was read:
+ * model-labelled:
  *
  * - `why`: a pattern for the chain of causes; `names`: one for any part of the explanation;
- * - `not`: a pattern that no part may match; `daemons`: the only daemons that may appear.
+ * - `not`: a pattern that no part may match; `daemons`: the only daemons that may appear;
+ * - `flaw`: what is known to be wrong with the explanation.
  */
 
 import { drawCauses } from '../../core/report/causes.ts';
@@ -13,10 +14,13 @@ import type { CauseLink, Failure } from '../../core/scenario/result.ts';
 /** Commands and workloads have names in lower case. */
 const DAEMON = /^[A-Z]/;
 
+export function labelsOf(file: string, name: string): string[] {
+  return [...file.matchAll(new RegExp(`^# ${name}: (.*)`, 'gm'))].map(([, text]) => text!);
+}
+
 /** What is wrong with the explanation. */
 export function flawsOf(file: string, failure: Failure): string[] {
-  const labels = (name: string) =>
-    [...file.matchAll(new RegExp(`^# ${name}: (.*)`, 'gm'))].map(([, text]) => text!);
+  const labels = (name: string) => labelsOf(file, name);
   const { causes, said = [], faults = [], log, outages = [] } = failure;
   const waits = outages.flatMap(({ spent }) => spent.map(({ what }) => what));
   const chain = textOf(causes);

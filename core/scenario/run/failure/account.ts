@@ -71,7 +71,8 @@ export class Accountant {
     const events = parts.flatMap((part) => part.events);
     const named = this.strikes.filter(({ step }) => events.includes(step));
     const actors = [...concerned, ...this.daemonsIn(events)];
-    const since = named[0]?.from ?? 0;
+    // A fault that has ended can leave harm behind. Among many, it is seldom the one.
+    const since = this.strikes.length > MOST_FAULTS ? (named[0]?.from ?? 0) : 0;
     const others = this.strikes.filter(
       (one) => !named.includes(one) && one.to >= since && actors.some(one.hits),
     );
@@ -99,10 +100,14 @@ export class Accountant {
     const below = history.gaveUp(record) ? needs.brokenBelow(history.pluginOf(record)) : [];
     const own = { ...this.directly(record), repeats: history.gaveUp(record) ? 1 : 0 };
     const isCause = (one: TraceRecord) => isFault(one) || (one !== record && history.failed(one));
+    // It may have given up for want of a majority, to which any member counts.
+    const asked = history.gaveUp(record)
+      ? needs.rolesBelow(history.pluginOf(record)).filter((one) => needs.isMajority(one))
+      : [];
     const needed = own.events.some(isCause) ? undefined : below[0];
     return {
       parts: needed ? [own, ...this.ofRole(needed).parts] : this.underFault(own),
-      concerned: this.membersOf([...below, ...(needs.isBroken(role) ? [role] : [])]),
+      concerned: this.membersOf([...below, ...asked, ...(needs.isBroken(role) ? [role] : [])]),
     };
   }
 
@@ -184,7 +189,11 @@ export class Accountant {
     const roles = needs.rolesOf(plugin);
     const broken = [...needs.brokenBelow(plugin), ...roles.filter((role) => needs.isBroken(role))];
     const workers = this.membersOf(roles.filter((role) => !needs.isMaster(role)));
-    const concerned = [client, ...workers, ...this.membersOf(broken)];
+    const concerned = [
+      client,
+      ...workers,
+      ...this.membersOf([...broken, ...roles.filter((role) => needs.isMajority(role))]),
+    ];
     const words = waitingIn(record);
     const own = words ? { events: [record], words } : this.story(record);
     const stuck = words ? [client] : [];

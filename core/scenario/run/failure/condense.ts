@@ -14,14 +14,15 @@ export interface Told<L extends CauseLink = CauseLink> extends Pick<EventHints, 
 
 /**
  * Shortens a long chain: first removes events that teach `little`, then keeps both ends, events
- * that teach `much` (oldest first), and those nearest to the failure.
+ * that teach `much` (those of a loop, then the oldest), and those nearest to the failure.
  */
 export function condense<L extends CauseLink>(chain: readonly Told<L>[], most = MOST_CAUSES): L[] {
   const all = fold(chain);
   const isLong = all.length > most;
   const last = all.length - 1;
-  const worth = ({ teaches }: Told<L>, at: number) => {
-    if (at === 0 || at === last) return 0;
+  const worth = ({ teaches, link }: Told<L>, at: number) => {
+    const isLoop = teaches === 'much' && (link.times ?? 1) >= LEAST_ROUNDS;
+    if (at === 0 || at === last || isLoop) return 0;
     return teaches === 'much' ? 1 + (last - at) / all.length : 2 + at;
   };
   const kept = [...all.keys()]

@@ -58,6 +58,10 @@ export class Needs {
     return this.masters.has(role);
   }
 
+  isMajority(role: string): boolean {
+    return this.masters.get(role) === 'majority';
+  }
+
   /** Whether the role has a leading state, and no process in it that others can reach. */
   isUnled(role: string): boolean {
     const { definition } = this.history.sources.registry.roles.get(role) ?? {};
@@ -94,7 +98,7 @@ export class Needs {
 
   private lacks(role: string, works: (member: Member) => boolean): boolean {
     const members = this.members(role);
-    const tooFew = this.masters.get(role) === 'majority' ? members.length / 2 : 0;
+    const tooFew = this.isMajority(role) ? members.length / 2 : 0;
     return members.length > 0 && (members.filter(works).length <= tooFew || this.isUnled(role));
   }
 }
