@@ -143,6 +143,20 @@ test('each answer is graded by itself', async () => {
   expect(() => readFileSync(join(folder, 'mine.yaml'))).toThrow('ENOENT');
 });
 
+// Other systems refuse such names.
+test.runIf(process.platform === 'linux')('names from a Chinese archive are read, and stay text', async () => {
+  const answers = join(folder, 'archive');
+  mkdirSync(answers);
+  const inGbk = Buffer.concat([Buffer.from(`${answers}/`), Buffer.from('cdf5c3f7', 'hex')]);
+  writeFileSync(inGbk, 'mv /tmp/motto /etc\n');
+  writeFileSync(join(answers, 'May-1'), '1. mv /tmp/motto /etc\n');
+  await quorate(['grade', file, 'archive', '--csv', 'names.csv', '--jobs', '1'], {}, folder);
+  expect(readFileSync(join(folder, 'names.csv'), 'utf8').split('\n').slice(1, -1)).toEqual([
+    "'May-1,false,0,0,0,it got the error `bash: 1.: command not found`",
+    '王明,true,2,1,3,',
+  ]);
+});
+
 test('an answer that keeps the processor busy is stopped', async () => {
   writeFileSync(join(folder, 'busy.txt'), 'while true; do :; done\n');
   const { stdout } = await quorate(['grade', file, 'busy.txt', '--timeout', '1s'], {}, folder);

@@ -17,9 +17,7 @@ const HISTORY_NUMBER = /^ *\d+ {2}/;
 
 /** @throws QuorateError exercise/bad-answer, WrongLine */
 export function readHandIn(bytes: Uint8Array): HandIn {
-  const decoded = decodeText('', bytes);
-  // Windows in China saves text in this encoding.
-  const text = 'text' in decoded ? decoded.text : new TextDecoder('gb18030').decode(bytes);
+  const text = textOf(bytes);
   if (/\0|^%PDF|^\{\\rtf/.test(text)) refuseAnswer('it is not plain text');
   const saved = readAnswer(text);
   if (saved) return { saved, lines: saved.steps.map((step) => `:step ${JSON.stringify(step)}`) };
@@ -30,6 +28,12 @@ export function readHandIn(bytes: Uint8Array): HandIn {
     .filter((line) => !line.startsWith('```'));
   if (lines.at(-1) === '') lines.pop();
   return { saved, lines: typedIn(lines) ?? withoutNumbers(lines) };
+}
+
+/** Windows in China writes texts, and the names in archives, in GBK. */
+export function textOf(bytes: Uint8Array): string {
+  const decoded = decodeText('', bytes);
+  return 'text' in decoded ? decoded.text : new TextDecoder('gb18030').decode(bytes);
 }
 
 /** What stands behind the prompts of a copied terminal. Undefined if there is no prompt. */

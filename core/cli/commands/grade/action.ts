@@ -1,8 +1,8 @@
 /** Implements `quorate grade`: finds the answers, has each judged, and writes the results. */
 
-import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { lstatSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, resolve, sep } from 'node:path';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { openPool } from '../../../pool/open-pool.ts';
 import type { Style } from '../../../report/style.ts';
@@ -10,6 +10,7 @@ import { count } from '../../../report/units.ts';
 import type { GradedAnswer } from '../../../report/web/embedded.ts';
 import { ANSWER_LIMIT_MS } from '../../exercise/cpu-limit.ts';
 import { exerciseFile } from '../../exercise/find-exercises.ts';
+import { textOf } from '../../exercise/hand-in.ts';
 import { openExercise } from '../../exercise/open-exercise.ts';
 import { sum } from '../../exercise/tutor.ts';
 import { emptyFile } from '../../output/outputs.ts';
@@ -42,18 +43,18 @@ export async function gradeCommand(
   const exercise = await openExercise(exerciseFile(name), page);
   if (!exercise) return USAGE_EXIT;
   const outputs = [flags.csv, flags.html].filter((file) => file !== undefined);
-  const { folder, names } = answersIn(target, [...outputs, ...exercise.loaded.sources.keys()]);
+  const files = answersIn(target, [...outputs, ...exercise.loaded.sources.keys()]);
   for (const file of outputs) emptyFile(file);
-  const jobs = Math.min(flags.jobs ?? availableParallelism(), names.length);
+  const jobs = Math.min(flags.jobs ?? availableParallelism(), files.length);
   const timeoutMs = flags.timeout === undefined ? ANSWER_LIMIT_MS : flags.timeout / 1_000;
   const most = sum(exercise.scenario.eventually.map(({ points }) => points));
   const pool = openPool(jobs, 'inline');
   const graded: GradedAnswer[] = [];
-  const waiting = names.entries();
+  const waiting = files.entries();
   let printed = 0;
   const work = async () => {
     for (const [at, one] of waiting) {
-      graded[at] = await gradeAnswer(one, join(folder, one), { ...exercise, pool, timeoutMs });
+      graded[at] = await gradeAnswer(one.name, one.path, { ...exercise, pool, timeoutMs });
       for (; graded[printed]; printed++) page.print([lineOf(graded[printed]!, most, page.style)]);
     }
   };
@@ -69,28 +70,36 @@ export async function gradeCommand(
   return 0;
 }
 
+interface AnswerFile {
+  readonly name: string;
+  /** As bytes, since a name need not be UTF-8. */
+  readonly path: Buffer;
+}
+
 /** All answers below a folder, without the teacher's own files. @throws QuorateError */
-function answersIn(target: string, own: readonly string[]) {
+function answersIn(target: string, own: readonly string[]): AnswerFile[] {
   const status = statSync(target, { throwIfNoEntry: false });
   if (!status) throw new QuorateError('input/no-such-file', { path: target });
-  if (!status.isDirectory()) return { folder: dirname(target), names: [basename(target)] };
+  const path = Buffer.from(target);
+  if (!status.isDirectory()) return [{ name: basename(target), path }];
   const skipped = new Set(own.map((file) => resolve(file)));
-  const names = namesBelow(target)
-    .filter((name) => !skipped.has(resolve(target, name)))
-    .sort(byName.compare);
-  if (names.length === 0) throw new QuorateError('exercise/no-answers', { path: target });
-  return { folder: target, names };
+  const files = filesBelow(path)
+    .filter(({ name }) => !skipped.has(resolve(target, name)))
+    .sort((one, other) => byName.compare(one.name, other.name));
+  if (files.length === 0) throw new QuorateError('exercise/no-answers', { path: target });
+  return files;
 }
 
 /** An empty folder is listed too: some systems make one for each learner. Links are not followed. */
-function namesBelow(folder: string): string[] {
-  const entries = readdirSync(folder, { withFileTypes: true });
-  return entries
-    .filter(({ name }) => !LITTER.test(name))
-    .flatMap((entry) => {
-      const below = entry.isDirectory() ? namesBelow(join(folder, entry.name)) : [];
-      return below.length === 0 ? [entry.name] : below.map((name) => `${entry.name}/${name}`);
-    });
+function filesBelow(folder: Buffer): AnswerFile[] {
+  return readdirSync(folder, { encoding: 'buffer' }).flatMap((bytes) => {
+    const name = textOf(bytes);
+    if (LITTER.test(name)) return [];
+    const path = Buffer.concat([folder, Buffer.from(sep), bytes]);
+    const below = lstatSync(path).isDirectory() ? filesBelow(path) : [];
+    if (below.length === 0) return { name, path };
+    return below.map((file) => ({ ...file, name: `${name}/${file.name}` }));
+  });
 }
 
 function lineOf({ name, solved, points, note }: GradedAnswer, most: number, style: Style): string {

@@ -20,6 +20,7 @@ import { goalNames } from '../../exercise/tutor.ts';
 import { LiveSession } from '../../shell/live-session.ts';
 
 const LONGEST_QUOTE = 60;
+const UNKNOWN = /^.*(: command not found|not modelled).*/m;
 /** A run that does not stop when it is asked to is ended after so many times its limit, in real time. */
 const PATIENCE = 10;
 
@@ -31,7 +32,7 @@ interface Grading extends OpenExercise {
 
 export async function gradeAnswer(
   name: string,
-  path: string,
+  path: Buffer,
   grading: Grading,
 ): Promise<GradedAnswer> {
   const { scenario } = grading;
@@ -49,7 +50,7 @@ export async function gradeAnswer(
 }
 
 /** @throws QuorateError exercise/bad-answer */
-function bytesOf(path: string): Uint8Array {
+function bytesOf(path: Buffer): Uint8Array {
   const { most } = SIZE_LIMITS.answerBytes;
   let why: string;
   try {
@@ -90,8 +91,9 @@ async function play({ lines, saved }: HandIn, grading: Grading, limit: CpuLimit)
     ...(problem === undefined ? notKept(scenario, hold) : [where + why]),
     ...leftOut(live),
     ...(solved ? [] : swallowed(live)),
-    ...(lines.join('').trim() === '' ? ['it has no commands'] : []),
-    ...(saved && saved.exercise !== exerciseName(scenario.file)
+    ...(solved || !sitting.unknown ? [] : [`it got the error ${quoted(sitting.unknown)}`]),
+    ...(lines.every((line) => /^\s*(#|$)/.test(line)) ? ['it has no commands'] : []),
+    ...(saved?.exercise && saved.exercise !== exerciseName(scenario.file)
       ? [`it was saved for ${quoted(saved.exercise)}`]
       : []),
     ...(seed === scenario.seed ? [] : [`its seed is ${seed}`]),
@@ -114,6 +116,8 @@ class Sitting implements Visitor {
   readonly stops: Stops;
   isTyping = true;
   error: unknown;
+  /** The first complaint about a command that Quorate lacks. It may have worked on real hosts. */
+  unknown: string | undefined;
 
   constructor(
     private readonly live: LiveSession,
@@ -138,6 +142,9 @@ class Sitting implements Visitor {
   }
 
   tell(news: News): void {
+    if (this.isTyping && news.kind === 'output' && news.part.stream === 'stderr') {
+      this.unknown ??= UNKNOWN.exec(news.part.text)?.[0];
+    }
     (this.isTyping ? this.live : this.examiner).tell(news);
   }
 }

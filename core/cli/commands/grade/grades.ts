@@ -12,6 +12,12 @@ import { goalNames, sum } from '../../exercise/tutor.ts';
 /** Without it, Excel reads UTF-8 in the code page of the system. */
 const BYTE_ORDER_MARK = '\ufeff';
 
+/** With Chinese or Japanese input, Excel also computes the wide signs. */
+const FORMULA = /^\s*[=+@＝＋＠－-]/;
+/** Names of which a spreadsheet makes a number, a date or a truth value: `007`, `May-1`, `true`. */
+const NO_TEXT =
+  /^(true|false|[\d\s.,:/e%-]*\d[\d\s.,:/e%-]*|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[\s./-]*\d+)$/i;
+
 /** The first row has the titles. What is only to be kept has no points, and no column. */
 function tableOf(scenario: ScenarioModel, answers: readonly GradedAnswer[]): string[][] {
   const counts = (_: unknown, at: number) => scenario.eventually[at]!.points > 0;
@@ -31,8 +37,7 @@ export function gradesCsv(scenario: ScenarioModel, answers: readonly GradedAnswe
 }
 
 function cellOf(text: string, column: number): string {
-  // A spreadsheet would compute `=…`, and make a number or a date of a name such as `007`.
-  const isActive = /^\s*[=+@-]/.test(text) || (column === 0 && /^[\d\s.,:/e%-]+$/i.test(text));
+  const isActive = FORMULA.test(text) || (column === 0 && NO_TEXT.test(text));
   const kept = isActive ? `'${text}` : text;
   return /[",;\t\r\n]/.test(kept) ? `"${kept.replaceAll('"', '""')}"` : kept;
 }

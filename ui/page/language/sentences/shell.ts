@@ -107,6 +107,7 @@ export const SHELL: Readonly<Record<string, string>> = {
   'it is a link or a device': '它是链接或设备文件',
   'it does not end within {…}': '未能在 $1 内结束',
   'it has no commands': '其中没有命令',
+  'it got the error {…}': '遇到了错误 $1',
   'its seed is {}': '它的种子是 $1',
   'it is too long to be read in time': '内容太长，无法按时读完',
   'not kept: {…}': '未能保持：$1',
