@@ -123,6 +123,10 @@ chapters:
             (4) first start: (4) 首次启动
             (5) stop, and start again: (5) 停止并再次启动
             (6) the apprentice takes over: (6) 备用节点接管
+      - file: ha-hdfs/by-hand.yaml
+        title: The same lab, by hand
+        about: Type the textbook's chapter yourself, on the machines that the chapter before leaves.
+        zh: { title: 亲手做这个实验, about: 在上一章留下的主机上，自己输入教材中的命令。 }
       - file: ha-hdfs/fencing-in-order.yaml
         title: A host loses power
         about: The standby takes the lock, and fences the old NameNode.

@@ -30,7 +30,8 @@ test('on the machines that the chapter before leaves, the book ends with its fai
 });
 
 test('telnet shows an answer before the next line, and ends as tutorials end it', async () => {
-  const typed = 'telnet m2 2181\nsrvr\ntelnet m2 2181\n^]\nquit\nhostname\n';
+  const typed = 'telnet m2 2181\nsrvr\ntelnet m2 2181\n^]\nquit\nhostname\ntelnet m2 22\n^C\n';
   const { stdout } = await quorate(['shell', 'clusters/zk-ensemble/cluster.yaml'], {}, '.', typed);
+  expect(stdout).toMatch(/^SSH-2.0-OpenSSH_9.2p1$/m);
   expect(stdout).toMatch(/Mode: \w+\n.*by foreign host.\n.*telnet> .*Connection closed.\nm1\n/s);
 });

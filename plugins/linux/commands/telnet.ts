@@ -37,7 +37,7 @@ export const telnet = command({
         resolve(sys.fail(1, `telnet: Unable to connect to remote host: ${ERRNO_TEXT[code]}`));
       connection.onOpen = () => {
         sys.print(`Connected to ${host}.\nEscape character is '^]'.`);
-        connection.onData = (bytes) => sys.stdout.write(bytes);
+        connection.onData = (bytes) => sys.stdout.write(shown(bytes));
         connection.onEnd = end;
         connection.onError = end;
         void typeLines(sys, connection).then((how) => {
@@ -52,6 +52,12 @@ export const telnet = command({
     });
   },
 });
+
+/** The simulated sshd puts a letter before each message, and no line end behind its greeting. */
+function shown(bytes: Uint8Array): Uint8Array | string {
+  const greeting = /^h(SSH-2\.0-\S+)/.exec(new TextDecoder().decode(bytes))?.[1];
+  return greeting === undefined ? bytes : `${greeting}\r\n`;
+}
 
 /** Unlike `nc`, telnet ends with its input: `echo ruok | telnet …` shows no answer. */
 async function typeLines(sys: System, connection: Connection) {
