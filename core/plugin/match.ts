@@ -57,6 +57,8 @@ function containsPart(text: string, part: string, value: Expand): Captures | und
   const filled = expand(part, value).trimEnd();
   if (text.includes(filled)) return {};
   if (part.includes('\n')) return matchText(`...\n${part.trimEnd()}\n...`, text, value);
+  // Without a wildcard, no line of a long log needs to be looked at.
+  if (!part.includes('<')) return undefined;
   for (const line of contentLines(text)) {
     const captures = matchLine(`<...>${part}<...>`, line, value);
     if (captures) return captures;
