@@ -80,6 +80,14 @@ test("`:why` does not quote the teacher's steps, and a saved answer can be piped
   expect((await practise(answer)).code).toBe(0);
 });
 
+test('zkCli.sh opens its prompt in an exercise, unless the terminal does not find it', async () => {
+  const typed = (lines: string) => quorate(['practise', 'zk-parent-missing'], {}, folder, lines);
+  const session = 'zkCli.sh\ncreate /app\ncreate /app/config\nquit\nhostname\n';
+  const { code, stdout } = await typed(session);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/Created \/app\/config\n.*^m1$/ms)]);
+  expect((await typed(`PATH=/bin\n${session}`)).code).toBe(1);
+});
+
 test('`since: cure` in a goal counts from when the learner takes over', async () => {
   const since = join(folder, 'since.yaml');
   const goal = '{ event: process/exited, program: sleep, since: cure }';
@@ -144,18 +152,21 @@ test('each answer is graded by itself', async () => {
 });
 
 // Other systems refuse such names.
-test.runIf(process.platform === 'linux')('names from a Chinese archive are read, and stay text', async () => {
-  const answers = join(folder, 'archive');
-  mkdirSync(answers);
-  const inGbk = Buffer.concat([Buffer.from(`${answers}/`), Buffer.from('cdf5c3f7', 'hex')]);
-  writeFileSync(inGbk, 'mv /tmp/motto /etc\n');
-  writeFileSync(join(answers, 'May-1'), '1. mv /tmp/motto /etc\n');
-  await quorate(['grade', file, 'archive', '--csv', 'names.csv', '--jobs', '1'], {}, folder);
-  expect(readFileSync(join(folder, 'names.csv'), 'utf8').split('\n').slice(1, -1)).toEqual([
-    "'May-1,false,0,0,0,it got the error `bash: 1.: command not found`",
-    '王明,true,2,1,3,',
-  ]);
-});
+test.runIf(process.platform === 'linux')(
+  'names from a Chinese archive are read, and stay text',
+  async () => {
+    const answers = join(folder, 'archive');
+    mkdirSync(answers);
+    const inGbk = Buffer.concat([Buffer.from(`${answers}/`), Buffer.from('cdf5c3f7', 'hex')]);
+    writeFileSync(inGbk, 'mv /tmp/motto /etc\n');
+    writeFileSync(join(answers, 'May-1'), '1. mv /tmp/motto /etc\n');
+    await quorate(['grade', file, 'archive', '--csv', 'names.csv', '--jobs', '1'], {}, folder);
+    expect(readFileSync(join(folder, 'names.csv'), 'utf8').split('\n').slice(1, -1)).toEqual([
+      "'May-1,false,0,0,0,it got the error `bash: 1.: command not found`",
+      '王明,true,2,1,3,',
+    ]);
+  },
+);
 
 test('an answer that keeps the processor busy is stopped', async () => {
   writeFileSync(join(folder, 'busy.txt'), 'while true; do :; done\n');

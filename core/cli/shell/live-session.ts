@@ -3,6 +3,7 @@
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { RunEnd } from '../../pool/run-pool.ts';
 import type { News, Place, Request, Stops, Visitor } from '../../scenario/run/live/visitor.ts';
+import { willWait } from '../exercise/foresee.ts';
 import { demandAllowed, withoutTeacher } from '../exercise/rules.ts';
 import { answerTo } from './answers.ts';
 import type { ColonContext, Meaning } from './colon-command.ts';
@@ -219,7 +220,9 @@ export class LiveSession implements Visitor {
     this.answer(meaning);
     switch (meaning.kind) {
       case 'step':
-        return this.typed(meaning.step, place);
+        return this.isForeseen(meaning.step)
+          ? this.typedApart(meaning.step, place)
+          : this.typed(meaning.step, place);
       case 'request':
         return this.asked(meaning.request);
       case 'task':
@@ -311,11 +314,21 @@ export class LiveSession implements Visitor {
     const plain = this.journal.last;
     if (why !== 'terminal' || plain?.run === undefined || plain.terminal !== undefined)
       return false;
-    const step = inOwnTerminal(plain, this.place!);
     this.takeBack();
-    this.typed(step, this.place!);
-    this.seat = { host: this.seat.host, terminal: String(step.terminal), forProgram: true };
+    this.typedApart(plain, this.place!);
     return true;
+  }
+
+  private isForeseen(plain: PlainStep): boolean {
+    const { exercise, scenario } = this.options;
+    return exercise !== undefined && willWait(plain, this.plainSteps, scenario);
+  }
+
+  private typedApart(plain: PlainStep, place: Place): Request {
+    const step = inOwnTerminal(plain, place);
+    const request = this.typed(step, place);
+    this.seat = { host: this.seat.host, terminal: String(step.terminal), forProgram: true };
+    return request;
   }
 
   private failed(): void {
