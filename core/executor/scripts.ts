@@ -13,7 +13,7 @@ import { crc32 } from 'node:zlib';
 import { Bytecode } from './bytecode.ts';
 import { onKeepBytecode } from './compiled.ts';
 import { readBetween } from './read-between.ts';
-import { SHORT_RUNS, SMALL_HEAPS } from './short-runs.ts';
+import { flagsOf } from './short-runs.ts';
 
 /** The scripts of the modules that others import by their URL. The build knows them. */
 declare const ENTRIES: Readonly<Record<string, string>>;
@@ -33,7 +33,7 @@ let bytecode: Bytecode | undefined;
 
 /** For a process of our own, before it loads anything. */
 export function expectShortRuns(): void {
-  for (const flag of [...SHORT_RUNS, ...SMALL_HEAPS]) setFlagsFromString(flag);
+  for (const flag of flagsOf(process.argv[2])) setFlagsFromString(flag);
 }
 
 /** Loads a script of the build by its file name, at most once in each thread. */

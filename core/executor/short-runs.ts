@@ -4,21 +4,26 @@
  */
 
 const V8 = Number.parseInt(process.versions.v8, 10);
+const ofNode20 = (...flags: string[]) => (V8 === 11 ? flags : []);
 
-export const SHORT_RUNS: readonly string[] =
-  V8 === 11
-    ? [
-        '--interrupt-budget=150000',
-        // Thousands of functions are warm and few are hot. With less inlining, more of them are optimized.
-        '--max-inlined-bytecode-size=100',
-        '--max-inlined-bytecode-size-cumulative=200',
-        // In MB. When set by a running process, it counts for threads that start later.
-        '--initial-old-space-size=32',
-      ]
-    : [];
+// The size is in MB. When set by a running process, it counts for threads that start later.
+const LATER = ofNode20('--interrupt-budget=150000', '--initial-old-space-size=32');
+
+/** Thousands of functions are warm and few are hot. After half a minute, inlining is worth its time. */
+const LESS_INLINING = ofNode20(
+  '--max-inlined-bytecode-size=100',
+  '--max-inlined-bytecode-size-cumulative=200',
+);
 
 /**
  * A heap may grow to twice what is alive before V8 looks for garbage. Without the flag it is four times.
  * V8 complains of flags that it does not know, so later versions do not get it.
  */
-export const SMALL_HEAPS: readonly string[] = V8 <= 13 ? ['--heap-growing-percent=100'] : [];
+const SMALL_HEAPS = V8 <= 13 ? ['--heap-growing-percent=100'] : [];
+
+export const SHORT_RUNS: readonly string[] = [...LATER, ...LESS_INLINING];
+
+/** Those of a command of `quorate`. An exploration takes minutes or hours. */
+export function flagsOf(command: string | undefined): readonly string[] {
+  return [...(command === 'explore' ? LATER : SHORT_RUNS), ...SMALL_HEAPS];
+}
