@@ -15,6 +15,8 @@ export interface RoleDefinition {
   readonly states: readonly string[];
   /** State -> what it means for the cluster, for the colours of charts. Default: `follows`. */
   readonly standing?: Readonly<Record<string, Standing>>;
+  /** Hosts with the same result elect one leader, so `cluster: whole` does not hold while two of them lead. */
+  electorate?(host: HostPlan): string | undefined;
   /** State -> the states that can follow it, for the coverage of `quorate explore`. Default: all. */
   readonly next?: Readonly<Record<string, readonly string[]>>;
   /** The meaning of a state's rank, for reports: `epoch`. */

@@ -28,6 +28,7 @@ const PIECES: Readonly<Record<string, { readonly one: string; readonly shape: Sh
       aliases: 'texts',
       states: 'texts!',
       standing: 'texts by name',
+      electorate: 'function',
       next: 'map',
       rankIs: 'text',
       hooks: 'texts by name',

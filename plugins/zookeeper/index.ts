@@ -21,6 +21,7 @@ import { sessions } from './workloads/sessions.ts';
 import {
   adminPort,
   clientPort,
+  ensembleOf,
   environmentFiles,
   runsServer,
   serverId,
@@ -51,6 +52,7 @@ export default definePlugin({
         observer: ['looking'],
       },
       standing: { looking: 'seeks', 'read-only': 'seeks', leader: 'leads', standalone: 'leads' },
+      electorate: ensembleOf,
       rankIs: 'epoch',
       jvm: true,
       startup: quorumPeerMain.startup,

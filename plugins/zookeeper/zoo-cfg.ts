@@ -157,3 +157,10 @@ export function adminPort(host: Omit<HostPlan, 'roles'>): number | undefined {
   if (keys['admin.enableServer'] === 'false') return undefined;
   return Number(keys['admin.serverPort'] ?? ZOO_KEYS['admin.serverPort'].default);
 }
+
+/** Equal for the servers of one ensemble; undefined for a standalone server. */
+export function ensembleOf(host: HostPlan): string | undefined {
+  const keys = Object.entries(host.conf['zoo.cfg']?.keys ?? {});
+  const members = keys.filter(([key]) => key.startsWith('server.'));
+  return members.length > 1 ? members.sort().join() : undefined;
+}

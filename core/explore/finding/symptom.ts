@@ -45,9 +45,11 @@ export function symptomOf({ failure, steps, interrupted }: ScenarioResult): Symp
 function ofService({ actual = '' }: Failure, check: string): Symptom {
   const when = { [RETURNS]: 'after healing', [SURVIVES]: 'while a fault lasts' }[check];
   const [, role, state] = /(\S+) on \S+ is (\S+?)(?:,|;|$)/.exec(actual) ?? [];
-  const [unled] = /\bno \S+ is [\w-]+/.exec(actual) ?? [];
+  const [unled] = /\bno \S+ is [\w-]+|\S+ leads(?= on )/.exec(actual) ?? [];
   const [, workload] = /(\S+)\.unserved/.exec(actual) ?? [];
-  const what = role ? `${role} stays ${state}` : (unled ?? `\`${workload}\` is not served`);
+  const what = role
+    ? `${role} stays ${state}`
+    : (unled?.replace(/leads$/, 'has two leaders') ?? `\`${workload}\` is not served`);
   return inexact(slugOf(what), `${what} ${when ?? 'without a fault'}`, check);
 }
 

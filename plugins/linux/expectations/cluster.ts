@@ -25,7 +25,10 @@ export const cluster = defineExpectation({
   example: { cluster: 'whole' },
   kinds: () => [],
   check({ cluster }, world) {
-    const defects = [...(cluster === 'whole' ? unready(world) : []), ...unled(world)];
+    const defects = [
+      ...(cluster === 'whole' ? [...unready(world), ...rivals(world)] : []),
+      ...unled(world),
+    ];
     return {
       holds: defects.length === 0,
       saw: defects.map(({ text }) => text).join(', ') || `the cluster is ${cluster}`,
@@ -51,6 +54,24 @@ function unready(world: CheckWorld): Defect[] {
       return defect === undefined ? [] : { text: `${role} on ${name} is ${defect}`, changed };
     }),
   );
+}
+
+/** A leader that has been replaced takes a while to notice. */
+function rivals(world: CheckWorld): Defect[] {
+  return [...world.roles].flatMap(([role, { standing = {}, electorate }]) => {
+    const leaders = processesOf(world, role).filter(
+      ({ state = '' }) => standing[state] === 'leads',
+    );
+    if (!electorate || leaders.length < 2) return [];
+    const groups = leaders.map(({ host }) =>
+      electorate(world.cluster.hosts.find(({ name }) => name === host)!),
+    );
+    return leaders.flatMap(({ host, changed }, at) => {
+      const first = groups.indexOf(groups[at]);
+      if (groups[at] === undefined || first === at) return [];
+      return { text: `${role} leads on ${leaders[first]!.host} and on ${host}`, changed };
+    });
+  });
 }
 
 function unled(world: CheckWorld): Defect[] {
