@@ -1,17 +1,19 @@
 /**
- * `npm run blind -- SYSTEM [--runs N] [--unguided] [--together]`: how many storms `quorate explore` needs to
- * find each historical bug and deliberate error of a system. It writes bench/blind.json for docs/explore.md.
+ * `npm run blind -- SYSTEM [ERROR…] [--runs N] [--unguided] [--together] [--seed N]`: how many storms
+ * `quorate explore` needs to find each historical bug and deliberate error of a system. `bugs` and `errors`
+ * stand for all of their kind. With the usual seed it writes bench/blind.json for docs/explore.md; tune with
+ * other seeds. Each storm that counts as a find, or that fails without any error, is saved in .cache/blind.
  *
  * `--together` switches on all that have not been found yet, which takes the storms of one exploration in
  * place of one for each. An error still counts as found only if the storm fails with it alone.
  */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { AHEAD } from '../core/explore/explore.ts';
 import { diagnose } from '../core/explore/finding/causes.ts';
-import { isSame } from '../core/explore/finding/symptom.ts';
+import { findingText } from '../core/explore/finding/file.ts';
 import { openSubject } from '../core/explore/open-subject.ts';
 import { layered, Player } from '../core/explore/player.ts';
 import { Guide } from '../core/explore/storm/guide.ts';
@@ -23,25 +25,51 @@ import { RandomStream } from '../core/kernel/random.ts';
 import { openPool } from '../core/pool/open-pool.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../core/scenario/scenario-loader.ts';
-import { BLIND_FIGURES, type BlindFigures, errorsOf, SYSTEMS } from './explore-page.ts';
+import {
+  BLIND_FIGURES,
+  type BlindFigures,
+  bugsOf,
+  errorsOf,
+  type Hunt,
+  SYSTEMS,
+} from './explore-page.ts';
 
 /** Quorate has it unless its hook is open. */
 const USUAL = 'yarn-11870';
+/** Release 3.3.6 has these bugs, so a known cause describes each. Other known causes do not count as finds. */
+const KNOWN_AS: Readonly<Record<string, string>> = {
+  [USUAL]: 'yarn-ha/lock-kept',
+  'hdfs-17368': 'hdfs-ha/safe-mode-after-full-disk',
+};
+const FOLDER = '.cache/blind';
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     runs: { type: 'string', default: '1000' },
+    seed: { type: 'string', default: '1' },
     unguided: { type: 'boolean', default: false },
     together: { type: 'boolean', default: false },
   },
 });
-const [system = ''] = positionals;
+const [system = '', ...named] = positionals;
 if (!Object.hasOwn(SYSTEMS, system))
   throw new Error(`name one of ${Object.keys(SYSTEMS).join(', ')}`);
 
+const way = flags.unguided ? 'unguided' : 'guided';
+const groups: Readonly<Record<string, string[]>> = {
+  bugs: bugsOf(system),
+  errors: errorsOf(system),
+};
+const chosen = (named.length > 0 ? named : Object.keys(groups)).flatMap(
+  (one) => groups[one] ?? one,
+);
+const unknown = chosen.find((one) => !Object.values(groups).flat().includes(one));
+if (unknown) throw new Error(`${system} has no error ${unknown}`);
+
+mkdirSync(FOLDER, { recursive: true });
 const pool = openPool(1, 'inline');
-const player = new Player(pool, 'findings');
+const player = new Player(pool, FOLDER);
 const { loaded } = await loadScenarios([`clusters/explored/${system}.yaml`]);
 const own = await openSubject(loaded[0] as LoadedScenario, 0, player, true);
 const plugins = resolve('test/fixtures/plugins/mutants.js');
@@ -63,23 +91,23 @@ function play(storm: Storm, errors: readonly string[]): Promise<Trial> {
   return trials.play({ ...storm, moves });
 }
 
-/** The one of these errors with which alone the storm fails, as it does not without any. */
+/** The one of these errors with which alone the storm fails. */
 async function culpritOf(
   storm: Storm,
   failed: Trial,
   errors: readonly string[],
-  control: Trial,
-): Promise<string | undefined> {
-  if (!failed.symptom || isSame(control.symptom, failed.symptom)) return undefined;
+): Promise<{ error: string; trial: Trial } | undefined> {
+  if (!failed.symptom) return undefined;
   const [only, more] = errors;
   if (more === undefined) {
     // Other timing may bring out a cause that the cluster has anyway.
-    const isOwn = only === USUAL || (await diagnose(failed, trials)).some(({ cause }) => !cause);
-    return isOwn ? only : undefined;
+    const diagnoses = await diagnose(failed, trials);
+    const own = diagnoses.find(({ cause }) => !cause || cause.name === KNOWN_AS[only!]);
+    return own && { error: only!, trial: own.trial };
   }
   const half = Math.ceil(errors.length / 2);
   for (const some of [errors.slice(0, half), errors.slice(half)]) {
-    const culprit = await culpritOf(storm, await play(storm, some), some, control);
+    const culprit = await culpritOf(storm, await play(storm, some), some);
     if (culprit) return culprit;
   }
   return undefined;
@@ -89,38 +117,46 @@ async function culpritOf(
 async function hunt(errors: readonly string[]): Promise<void> {
   const guide = new Guide(subject);
   const draw = (number: number) =>
-    guide.next(new RandomStream(1, `storm/${number}`), !flags.unguided);
+    guide.next(new RandomStream(Number(flags.seed), `storm/${number}`), !flags.unguided);
   const queue = Array.from({ length: AHEAD }, (_, at) => draw(at + 1));
+  const together = errors.length > 1;
   let left = errors;
-  for (let number = 1; number <= Number(flags.runs) && left.length > 0; number++) {
+  for (let storms = 1; storms <= Number(flags.runs) && left.length > 0; storms++) {
     const storm = queue.shift()!;
     let trial = await play(storm, left);
     const control = trial.symptom && (await play(storm, []));
-    for (;;) {
-      const culprit = control && (await culpritOf(storm, trial, left, control));
+    for (const { trial, cause } of control ? await diagnose(control, trials) : [])
+      if (!cause) keep('without-errors', storms, trial);
+    while (control?.result.passed && left.length > 0) {
+      const culprit = await culpritOf(storm, trial, left);
       if (!culprit) break;
-      process.stdout.write(`${culprit}: storm ${number}\n`);
-      figures.found[culprit] = number;
-      left = left.filter((one) => one !== culprit);
-      trial = await play(storm, left);
-      if (left.length === 0) break;
+      keep(culprit.error, storms, culprit.trial);
+      save([culprit.error], { storms, together, found: culprit.trial.symptom!.title });
+      left = left.filter((one) => one !== culprit.error);
+      if (left.length > 0) trial = await play(storm, left);
     }
     if (trial.result.passed) guide.learn(storm, trial.reach!);
     if (storm.lasting && trial.symptom?.detail === SURVIVES) guide.avoid(storm.lasting);
-    queue.push(draw(number + AHEAD));
-    figures.storms = Math.max(figures.storms, number);
-    save();
+    queue.push(draw(storms + AHEAD));
+    save(left, { storms, together });
   }
 }
 
-function save(): void {
-  const all = JSON.parse(readFileSync(BLIND_FIGURES, 'utf8')) as BlindFigures;
-  const way = flags.unguided ? 'unguided' : 'guided';
-  const next = { ...all, [system]: { ...all[system], [way]: figures } };
-  writeFileSync(BLIND_FIGURES, `${JSON.stringify(next, undefined, 2)}\n`);
+function keep(name: string, first: number, trial: Trial): void {
+  const { title } = trial.symptom!;
+  const story = { title, first, why: undefined, cure: undefined, keys: undefined };
+  const file = `${FOLDER}/${system}-${way}-${flags.seed}-${first}-${name}.yaml`;
+  writeFileSync(file, findingText(trial, subject, story).text);
+  process.stdout.write(`${name}: storm ${first}: ${title}\n`);
 }
 
-const figures = { storms: 0, together: flags.together, found: {} as Record<string, number> };
-const all = errorsOf(system);
-for (const errors of flags.together ? [all] : all.map((one) => [one])) await hunt(errors);
+/** After each storm, so that a hunt can be ended at any time. */
+function save(errors: readonly string[], hunt: Hunt): void {
+  if (flags.seed !== '1') return;
+  const all = JSON.parse(readFileSync(BLIND_FIGURES, 'utf8')) as BlindFigures;
+  const hunts = { ...all[way], ...Object.fromEntries(errors.map((one) => [one, hunt])) };
+  writeFileSync(BLIND_FIGURES, `${JSON.stringify({ ...all, [way]: hunts }, undefined, 2)}\n`);
+}
+
+for (const errors of flags.together ? [chosen] : chosen.map((one) => [one])) await hunt(errors);
 await pool.close();

@@ -21,50 +21,68 @@ export const SYSTEMS: Readonly<Record<string, { name: string; bugs?: RegExp; err
   hbase: { name: 'HBase', bugs: /^HBASE/, errors: OF_HBASE },
 };
 
-interface Hunt {
+export interface Hunt {
+  /** Until the find, or all that were played. */
   readonly storms: number;
+  /** Other errors were on in the same storms. */
   readonly together: boolean;
-  /** Error -> the number of the storm. */
-  readonly found: Readonly<Record<string, number>>;
+  /** The symptom. */
+  readonly found?: string;
 }
 
 const WAYS = ['guided', 'unguided'] as const;
 
-export type BlindFigures = Readonly<Record<string, Partial<Record<(typeof WAYS)[number], Hunt>>>>;
+/** By the name of the error. */
+export type BlindFigures = Partial<Record<(typeof WAYS)[number], Readonly<Record<string, Hunt>>>>;
 
-function bugsOf(system: string): string[] {
-  return Object.keys(BUGS).filter((name) => SYSTEMS[system]!.bugs?.test(name));
+/** The names of the hooks of historical bugs. */
+export function bugsOf(system: string): string[] {
+  const own = Object.keys(BUGS).filter((name) => SYSTEMS[system]!.bugs?.test(name));
+  return own.map((name) => name.toLowerCase());
 }
 
-/** The names of the hooks. */
+/** The names of the hooks of deliberate errors. */
 export function errorsOf(system: string): string[] {
-  const bugs = bugsOf(system).map((name) => name.toLowerCase());
-  return [...new Set([...bugs, ...Object.keys(SYSTEMS[system]!.errors)])];
+  return Object.keys(SYSTEMS[system]!.errors).filter((name) => !bugsOf(system).includes(name));
 }
 
 export function explorePage(): string {
   const figures = JSON.parse(readFileSync(BLIND_FIGURES, 'utf8')) as BlindFigures;
-  const rows = Object.entries(SYSTEMS).flatMap(([system, { name }]) => {
-    const row = (title: string, cell: (hunt: Hunt) => string) => [
-      title,
-      ...WAYS.map((way) => figures[system]?.[way]).map((hunt) =>
-        hunt ? cell(hunt) : 'not played',
-      ),
-    ];
-    const errors = errorsOf(system).slice(bugsOf(system).length);
-    const ofErrors = ({ found, storms }: Hunt) => {
-      const numbers = errors.flatMap((one) => found[one] ?? []);
-      return `${numbers.length} in ${storms} storms; the last in storm ${Math.max(0, ...numbers)}`;
-    };
-    return [
-      ...bugsOf(system).map((bug) =>
-        row(bug, ({ found, storms }) => `${found[bug.toLowerCase()] ?? `not in ${storms}`}`),
-      ),
-      row(`${errors.length} deliberate errors of ${name}`, ofErrors),
-    ];
-  });
+  const cells = (errors: readonly string[], cell: (hunts: Hunt[]) => string) =>
+    WAYS.map((way) => {
+      const hunts = errors.flatMap((one) => figures[way]?.[one] ?? []);
+      return hunts.length < errors.length ? 'not played' : cell(hunts);
+    });
+  const bugs = Object.keys(SYSTEMS).flatMap(bugsOf);
+  const ofBugs = bugs.map((bug) => [
+    bug.toUpperCase(),
+    ...cells([bug], ([hunt]) => untilFound(hunt!)),
+    figures.guided?.[bug]?.found ?? figures.unguided?.[bug]?.found ?? '',
+  ]);
+  const sums = cells(bugs, (hunts) => `**${hunts.filter(({ found }) => found).length}**`);
+  const ofErrors = Object.entries(SYSTEMS).map(([system, { name }]) => [
+    `${errorsOf(system).length} of ${name}`,
+    ...cells(errorsOf(system), sumOf),
+  ]);
   return filledIn('docs/explore.md', {
     nemesis: optionList(NEMESIS),
-    blind: table(['Storms until found', 'Guided', 'Unguided'], rows),
+    blind: table(
+      ['Storms until found', 'Guided', 'Unguided', 'Symptom'],
+      [...ofBugs, [`**Found, of ${bugs.length}**`, ...sums, '']],
+    ),
+    errors: table(['Deliberate errors', 'Guided', 'Unguided'], ofErrors),
   });
+}
+
+function untilFound({ storms, together, found }: Hunt): string {
+  return `${found ? '' : 'not in '}${storms}${together ? ' †' : ''}`;
+}
+
+function sumOf(hunts: readonly Hunt[]): string {
+  const [finds, misses] = [true, false].map((isFound) =>
+    hunts.flatMap(({ storms, found }) => (Boolean(found) === isFound ? storms : [])),
+  ) as [number[], number[]];
+  const rest = misses.length > 0 ? `, the others not in ${Math.min(...misses)}` : '';
+  const mark = hunts.some(({ together }) => together) ? ' †' : '';
+  return `${finds.length} by storm ${Math.max(0, ...finds)}${rest}${mark}`;
 }

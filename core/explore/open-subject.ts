@@ -116,8 +116,11 @@ async function draft(
     storms ? { name, ...storms } : [],
   );
   const targets = targetsOf(cluster, registry, nemesis, clients, states);
-  const commands = plugins.flatMap(
-    (one) => one.commands?.(cluster, client, Object.values(workloads)) ?? [],
+  const commands = plugins.flatMap((one) =>
+    (one.commands?.(cluster, client, Object.values(workloads)) ?? []).map((command) => ({
+      ...command,
+      plugin: one.name,
+    })),
   );
   const isValid = async (moves: readonly Move[]) => {
     const script = { workloads, let: plain('let'), timeline: moves.map(({ step }) => step) };

@@ -29,8 +29,12 @@ export interface OperatorCommand {
   readonly kind: string;
   /** A step that neither fails nor waits long, whatever is broken. */
   readonly step: Plain;
+  /** A step with a `name` that checks whether its effect has outlasted the storm. It runs before `undo`. */
+  readonly audit?: Plain;
   /** A step that takes it back, after all faults have ended. */
   readonly undo?: Plain;
+  /** It ends the service, until its daemons are started again. */
+  readonly stops?: boolean;
   /** The `conf:` that it needs. */
   readonly conf?: Plain;
 }

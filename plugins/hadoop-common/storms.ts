@@ -13,21 +13,30 @@ export interface Exclusion {
   readonly path: string;
   readonly conf: Readonly<Record<string, unknown>>;
   readonly refresh: string;
+  /** A command that lists all workers, if excluded ones are to stay on that list. */
+  readonly list?: string;
 }
 
 /** For each worker, the operator lists it on all masters and tells them. Later it may come back. */
 export function decommissions(exclusion: Exclusion): OperatorCommand[] {
-  const { kind, masters, workers, path, conf, refresh } = exclusion;
-  const listing = (text: string, end: string) => ({
-    host: masters,
-    'at once': true,
-    run: `(echo ${text} > ${path}; sleep 1; ${refresh})${end}`,
-    exit: 'any',
+  const { kind, masters, workers, path, conf, refresh, list } = exclusion;
+  const onMasters = (run: string) => ({ host: masters, 'at once': true, run, exit: 'any' });
+  const listing = (text: string) => `echo ${text} > ${path}; sleep 1; ${refresh}`;
+  const undo = onMasters(listing("'#'"));
+  return (workers.length > 1 ? workers : []).map((worker) => {
+    // The operator notes what the master has confirmed, since it lists no worker that it never saw.
+    const [isListed, note] = [`${list} | grep -qw ${worker}`, `${path}.${worker}`];
+    const noting = list ? ` && ${isListed} && touch ${note}` : '';
+    const audit = {
+      name: 'an excluded host is still listed',
+      host: masters,
+      run: `test ! -e ${note} || ${isListed}`,
+      every: '30s',
+    };
+    return {
+      ...{ kind, undo, conf: { ...conf, [path]: '#\n' } },
+      step: onMasters(`(${listing(worker)}${noting}) &`),
+      ...(list && { audit }),
+    };
   });
-  return (workers.length > 1 ? workers : []).map((worker) => ({
-    kind,
-    step: listing(worker, ' &'),
-    undo: listing("'#'", ''),
-    conf: { ...conf, [path]: '#\n' },
-  }));
 }

@@ -21,6 +21,7 @@ export const storms: StormsDefinition = {
       ...hostsOf(cluster, 'HMaster').map((host) => ({
         kind: 'hbase-stop',
         step: { host, run: 'timeout 60 stop-hbase.sh', exit: 'any' },
+        stops: true,
       })),
     ];
   },

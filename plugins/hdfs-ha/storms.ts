@@ -54,10 +54,9 @@ export const storms: StormsDefinition = {
       ? [{ name: 'all files are healthy', host: client, run: 'hdfs fsck /', every: '30s' }]
       : [],
   keys: () => [
-    {
-      'hdfs-site.xml': { 'dfs.ha.tail-edits.in-progress': true, 'dfs.ha.tail-edits.period': '1s' },
-    },
-    { 'hdfs-site.xml': { 'dfs.ha.log-roll.period': '20s', 'dfs.ha.tail-edits.period': '5s' } },
+    { 'hdfs-site.xml': { 'dfs.ha.tail-edits.in-progress': true } },
+    { 'hdfs-site.xml': { 'dfs.ha.tail-edits.period': '2s' } },
+    { 'hdfs-site.xml': { 'dfs.ha.log-roll.period': '20s' } },
     {
       'hdfs-site.xml': {
         'dfs.namenode.checkpoint.txns': 50,

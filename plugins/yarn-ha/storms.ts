@@ -26,6 +26,7 @@ export const storms: StormsDefinition = {
       path: EXCLUDED,
       conf: { 'yarn-site.xml': { [EXCLUDE_PATH.name]: EXCLUDED } },
       refresh: 'yarn rmadmin -refreshNodes',
+      list: 'yarn node -list -all',
     });
     return [...failovers, ...excluding];
   },

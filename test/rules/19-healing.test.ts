@@ -49,6 +49,25 @@ describe('heal', () => {
     expect(failure?.actual).toBe('QuorumPeerMain on m2 is gone');
   });
 
+  test('`roles` starts only some daemons, and is checked', async () => {
+    const { failure } = await resultOf(
+      `
+  - { fault: kill, process: QuorumPeerMain, host: m1 }
+  - { fault: kill, process: heartbeat, host: m2 }
+  - { heal: daemons, roles: QuorumPeerMain }
+  - { expect: { cluster: whole }, within: 10s }`,
+      'plugins: [zookeeper, recipes], hosts: { m2: { roles: [QuorumPeerMain, heartbeat] } }',
+    );
+    expect(failure?.actual).toBe('heartbeat on m2 is gone');
+    const { problems } = await load(`
+  - { heal: daemons, roles: [QuorumPeerMan] }
+  - { heal: everything, roles: QuorumPeerMain }`);
+    expect(problems.map(({ hint }) => hint)).toEqual([
+      expect.stringContaining('`QuorumPeerMain`'),
+      'Use it with `heal: daemons`.',
+    ]);
+  });
+
   test('a handle with the name of one of these words is still a handle', async () => {
     const { failure } = await resultOf(`
   - { fault: power-off, host: m2, as: everything }
@@ -56,6 +75,18 @@ describe('heal', () => {
   - { expect: { process: QuorumPeerMain, host: m2, is: gone }, for: 10s }`);
     expect(failure).toBeUndefined();
   });
+});
+
+test('a cluster is not whole while a replaced leader still says that it leads', async () => {
+  const { failure } = await resultOf(`
+  - { let: { old: leader QuorumPeerMain } }
+  - { fault: pause, process: QuorumPeerMain, host: old, as: hang }
+  - { expect: { count: leader QuorumPeerMain, is: 2 }, within: 30s }
+  - { wait: 1s }
+  - { fault: partition, between: [old, rest] }
+  - { heal: hang }
+  - { expect: { cluster: whole } }`);
+  expect(failure?.actual).toMatch(/^QuorumPeerMain leads on m\d and on m\d$/);
 });
 
 describe('systemd', () => {

@@ -18,8 +18,8 @@ import { isSame, type Symptom } from './symptom.ts';
 const MOST_RUNS = 60;
 /** Longer times are halved. Shorter ones save little, and are often what the failure needs. */
 const SHORTEST_SECONDS = 5;
-/** Options that a fault can do without. */
-const EXTRAS = ['before', 'after', 'ports', 'jitter'];
+/** Options that a step can do without. */
+const EXTRAS = ['before', 'after', 'ports', 'jitter', 'roles'];
 
 /** `onSmaller` hears of each step on the way, so that an interruption loses little. */
 export async function shrink(
@@ -55,6 +55,8 @@ class Shrinker {
     await this.dropUnplayed();
     if (this.storm.lasting)
       await this.take({ ...this.storm, moves: this.storm.moves.filter(isOwn) });
+    if (this.storm.isRepeated) await this.take({ ...this.storm, isRepeated: undefined });
+    if (this.storm.cue) await this.take({ ...this.storm, cue: undefined });
     await this.dropStretches();
     const isFault = ({ kind }: Move) => kind !== undefined;
     // A step may only be needed because of another one, so the removals are repeated.
@@ -147,7 +149,8 @@ class Shrinker {
   /** Clients and audits that have no part in the failure only make the story longer. */
   private async dropClients(): Promise<void> {
     const { addsWorkloads, workloads, audits } = this.trials.subjects[this.storm.subject]!;
-    if (audits.length > 0) await this.take({ ...this.storm, lacksAudits: true });
+    if (audits.length > 0 || this.storm.moves.some(({ audit }) => audit))
+      await this.take({ ...this.storm, lacksAudits: true });
     const names = addsWorkloads ? Object.keys(workloads) : [];
     for (const name of names) {
       const { idle = [] } = this.storm;

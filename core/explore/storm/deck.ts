@@ -8,7 +8,7 @@ import { areBuiltIn, STEP_WORDS } from '../../plugin/reserved.ts';
 import type { Dice, OperatorCommand } from '../../plugin/storms.ts';
 import type { Nemesis } from '../../scenario/nemesis.ts';
 import { microsOf } from './budget.ts';
-import { type Aim, NoTarget, StormDice, type Targets } from './dice.ts';
+import { type Aim, NoTarget, StormDice, type TargetRole, type Targets } from './dice.ts';
 import { durationOf, IF_POSSIBLE, type Move, type Plain, RESTART, waitOf } from './storm.ts';
 
 type Range = readonly [minMs: number, maxMs: number];
@@ -24,7 +24,15 @@ const LAST_GAPS = [BRIEF, SESSION, SESSION, CALL, CALL];
 
 /** Faults that are drawn twice as often, as partitions and the user's own are. They can also wait in a host for a call or an event. */
 const HARD: readonly string[] = ['kill', 'power-off', 'pause'];
+/** Faults that a healthy cluster mostly rides out without a change of state. */
+const MILD: readonly string[] = ['delay', 'loss', 'clock'];
 const CALLS = ['fsync', 'fsync', 'rename', 'write', 'send'];
+
+interface Mishap {
+  readonly command: Move;
+  readonly cue: Plain;
+  readonly lasting: Move;
+}
 
 export class Deck {
   /** Those that can strike this cluster. */
@@ -33,7 +41,7 @@ export class Deck {
   constructor(
     private readonly registry: Registry,
     private readonly targets: Targets,
-    private readonly commands: readonly OperatorCommand[],
+    private readonly commands: readonly (OperatorCommand & { readonly plugin: string })[],
     { kinds, except }: Pick<Nemesis, 'kinds' | 'except'>,
   ) {
     const all = new Set([...registry.faults.keys(), ...commands.map(({ kind }) => kind)]);
@@ -61,9 +69,7 @@ export class Deck {
     if (!piece) return random.pick(this.commands.filter((command) => command.kind === kind));
     const { definition, plugin } = piece;
     const dice = new StormDice(random, this.targets, aim);
-    const roles = [...this.registry.roles].flatMap(([role, one]) =>
-      one.plugin === plugin ? role : [],
-    );
+    const roles = this.rolesOf(plugin);
     try {
       const options = definition.draw ? definition.draw(dice) : byExample(definition, dice, roles);
       if (!options) return undefined;
@@ -80,18 +86,23 @@ export class Deck {
   next(hand: readonly string[], before: Move | undefined, random: RandomStream): Move[] {
     const kind = random.pick(hand);
     const chance = (percent: number) => random.chance(percent * 10_000);
-    const again = before && chance(40) ? aimOf(before) : {};
+    const last = before && chance(50) ? aimOf(before) : {};
+    const again = last.host && chance(40) ? { host: last.host } : last;
     // Faults that overlap are the point, so most begin before the last one ends.
     const lastsMs = microsOf(before?.step.for) / 1_000;
     const gaps = lastsMs > 0 && chance(60) ? [[1, Math.ceil(lastsMs * 0.7)] as const] : GAPS;
-    const lead = before && !chance(15) ? [waitOf(msIn(gaps, random))] : [];
-    const restart = before && chance(lastsMs > 0 ? 15 : 50) ? [RESTART] : [];
-    const target = random.pick(this.targets.roles);
-    if (before && target.states.length > 0 && chance(25)) {
+    // Nothing starts on a host without power, so its daemons have to wait for the end.
+    const isOff = before?.kind === 'power-off';
+    const restart = before && chance(lastsMs > 0 && !isOff ? 15 : 50) ? [this.restart(random)] : [];
+    const pauseMs = isOff && restart.length > 0 ? lastsMs + 1_000 : msIn(gaps, random);
+    const lead = before && (isOff || !chance(15)) ? [waitOf(pauseMs)] : [];
+    const stirred = before ? this.stirredBy(before, restart[0]) : [];
+    if (stirred.length > 0 && chance(30)) {
+      const target = random.pick(stirred);
       const aim = { role: target.role, state: random.pick(target.states) };
       const fault = this.fault(kind, random, aim);
-      const until = { wait: { event: KIND.state, ...aim }, within: '15s', [IF_POSSIBLE]: true };
-      return fault ? [...restart.flatMap((one) => [...lead, one]), { step: until }, fault] : [];
+      const start = restart.flatMap((one) => [...lead, one]);
+      return fault ? [...start, { step: untilState(aim) }, fault] : [];
     }
     const fault = this.fault(kind, random, again);
     if (!fault) return [];
@@ -99,6 +110,40 @@ export class Deck {
     const armed = chance(20) && asTrap(fault, { [random.pick(['before', 'after'])]: trap });
     const start = restart.flatMap((one) => [one, waitOf(msIn(GAPS, random))]);
     return [...lead, ...start, armed || fault];
+  }
+
+  /** Half of the time some roles stay down, so that daemons start without those that they need. */
+  restart(random: RandomStream): Move {
+    const all = this.targets.roles.map(({ role }) => role);
+    const roles = all.filter(() => random.int(0, 1));
+    const isPart = roles.length > 0 && roles.length < all.length && random.int(0, 1);
+    return isPart ? { step: { ...RESTART.step, roles } } : RESTART;
+  }
+
+  /**
+   * An operator's command, and one of the `losses` among the daemons of its plugin while it is at work.
+   * Undefined if there is no such pair.
+   */
+  mishap(losses: readonly Move[], random: RandomStream): Mishap | undefined {
+    const kinds = this.kinds.filter((kind) => !this.registry.faults.has(kind));
+    if (kinds.length === 0) return undefined;
+    const kind = random.pick(kinds);
+    const command = random.pick(this.commands.filter((one) => one.kind === kind));
+    const roles = this.rolesOf(command.plugin);
+    const near = losses.filter(({ victims }) => roles.includes(victims![0]!.role ?? ''));
+    // A command that has to be taken back may have used up the spare worker.
+    const ofLeaders = near.filter(strikesLeader);
+    const pool = command.undo || (ofLeaders.length > 0 && random.int(0, 2) > 0) ? ofLeaders : near;
+    if (pool.length === 0) return undefined;
+    const loss = random.pick(pool);
+    const { role, states } = this.targets.roles.find((one) => one.role === loss.victims![0]!.role)!;
+    if (states.length === 0 || random.int(0, 2) === 0)
+      return { command, cue: this.gap(random).step, lasting: loss };
+    const state = random.pick(states);
+    const { host } = loss.step as Aim;
+    if (host) return { command, cue: untilState({ host, role, state }), lasting: loss };
+    const lasting = { ...loss, step: { ...loss.step, process: `any ${state} ${role}` } };
+    return { command, cue: untilState({ role, state }), lasting };
   }
 
   retimed(move: Move, random: RandomStream): Move {
@@ -109,6 +154,33 @@ export class Deck {
   gap(random: RandomStream, isLast = false): Move {
     return waitOf(msIn(isLast ? LAST_GAPS : GAPS, random));
   }
+
+  /** The roles whose states are likely to change now. A wait for any other would mostly run out. */
+  private stirredBy({ kind = '', victims = [] }: Move, restart: Move | undefined): TargetRole[] {
+    if (MILD.includes(kind)) return [];
+    const started = restart?.step.roles as readonly string[] | undefined;
+    return this.targets.roles.filter(({ role, hosts, states, leads }) => {
+      const isStruck = victims.some(
+        (one) => (one.role ?? role) === role && one.hosts.some((host) => hosts.includes(host)),
+      );
+      const changes = restart
+        ? isStruck && (started?.includes(role) ?? true)
+        : leads && (isStruck || victims.length === 0);
+      return changes && states.length > 0;
+    });
+  }
+
+  private rolesOf(plugin: string): string[] {
+    return [...this.registry.roles].flatMap(([role, one]) => (one.plugin === plugin ? role : []));
+  }
+}
+
+export function strikesLeader({ victims }: Move): boolean {
+  return victims?.[0]?.isOne === true;
+}
+
+function untilState(aim: Aim): Plain {
+  return { wait: { event: KIND.state, ...aim }, within: '15s', [IF_POSSIBLE]: true };
 }
 
 /** The fault, waiting for a call or event. Undefined if it cannot wait, or strikes several hosts. */

@@ -7,7 +7,7 @@ import type { RandomStream } from '../../kernel/random.ts';
 import type { Moment, Reach } from '../../scenario/run/reach.ts';
 import type { Subject } from '../subject.ts';
 import { isWithinBudget } from './budget.ts';
-import { asTrap } from './deck.ts';
+import { asTrap, strikesLeader } from './deck.ts';
 import {
   durationOf,
   faultsOf,
@@ -15,7 +15,6 @@ import {
   isOwn,
   type Move,
   type Plain,
-  RESTART,
   type Storm,
 } from './storm.ts';
 
@@ -23,11 +22,13 @@ import {
 interface Lead {
   /** How many storms have struck in it. */
   tried: number;
+  readonly isState: boolean;
   /** By the kind of the fault before it: the storm that came to it soonest. */
   readonly witnesses: Map<string | undefined, { readonly storm: Storm; readonly moment: Moment }>;
 }
 
 const MOST_KEPT = 500;
+const MOST_DEFEATS = 2;
 /** After so many storms over the budget, one without faults is played. */
 const MOST_DRAWS = 200;
 /** A fault in the lead of a later moment would hardly meet the fault before it. */
@@ -39,22 +40,25 @@ export class Guide {
   private readonly kept: Storm[] = [];
   private readonly leads = new Map<string, Lead>();
   private readonly cures: Plain[] = [];
-  private lasting: readonly Move[];
+  /** A lasting fault -> how often in a row the cluster has not survived it. */
+  private readonly defeats = new Map<Move, number>();
 
-  constructor(private readonly subject: Subject) {
-    this.lasting = [...subject.lasting, ...subject.lasting];
-  }
+  constructor(private readonly subject: Subject) {}
 
   /** Takes note of a storm that passed. */
   learn(storm: Storm, { pairs, transitions, moments }: Reach): void {
+    if (storm.lasting) this.defeats.delete(storm.lasting);
+    // Its moments count from other steps, and a second fault would break its promise.
+    if (storm.cue) return;
     const isNew = (feature: string) => !this.seen.has(feature) && Boolean(this.seen.add(feature));
     let news = [...pairs, ...transitions.map(String)].filter(isNew).length;
     for (const moment of moments) {
       const move = storm.moves[stepOf(moment) - 1];
       const isHealing = stepOf(moment) === storm.moves.length + 1;
-      const name = `${moment.role} ${moment.state ?? moment.event}`;
+      const name = `${moment.role} ${moment.state ? `${moment.from} ${moment.state}` : moment.event}`;
       if (!(move || isHealing) || moment.delayMs > LONGEST_DELAY_MS) continue;
-      const lead = this.leads.get(name) ?? { tried: 0, witnesses: new Map() };
+      const isState = moment.state !== undefined;
+      const lead = this.leads.get(name) ?? { tried: 0, isState, witnesses: new Map() };
       this.leads.set(name, lead);
       const known = lead.witnesses.get(move?.kind)?.moment;
       if (!known) news++;
@@ -64,10 +68,9 @@ export class Guide {
     if (news > 0 && this.kept.push(storm) > MOST_KEPT) this.kept.shift();
   }
 
-  /** The cluster has not survived this fault. Waiting for that again takes longest, so it comes less often. */
+  /** The cluster has not survived this fault. Waiting for that again takes longest, so it comes only once more. */
   avoid(lasting: Move): void {
-    const at = this.lasting.indexOf(lasting);
-    if (at >= 0) this.lasting = this.lasting.toSpliced(at, 1);
+    this.defeats.set(lasting, (this.defeats.get(lasting) ?? 0) + 1);
   }
 
   /** Most later storms have these keys, to look beyond a cause that is known. */
@@ -79,7 +82,9 @@ export class Guide {
     const { nemesis, cluster } = this.subject;
     for (let draws = 0; draws < MOST_DRAWS; draws++) {
       const way = isGuided && this.kept.length > 0 ? random.int(0, 2) : 0;
-      const storm = [this.fresh, this.aimed, this.varied][way]!.call(this, random);
+      const storm =
+        (random.int(0, 7) === 0 && this.cued(random)) ||
+        [this.fresh, this.aimed, this.varied][way]!.call(this, random);
       const drawn = faultsOf(storm).filter(({ isOwn }) => !isOwn).length;
       const fits = drawn > 0 && drawn <= nemesis.faults;
       if (fits && isWithinBudget(storm, nemesis.spare ?? [], cluster)) return storm;
@@ -88,27 +93,41 @@ export class Guide {
   }
 
   private fresh(random: RandomStream): Storm {
-    const { deck, nemesis, variations } = this.subject;
-    const calm = this.subject.calm(random);
+    const { deck, nemesis } = this.subject;
+    const calm = this.calm(random);
     const hand = deck.hand(random);
     const moves: Move[] = [];
-    const count = random.int(Math.min(2, nemesis.faults), nemesis.faults);
+    // Most storms are short, since a later restart wipes out what an earlier fault has left in memory.
+    const draw = () => random.int(Math.min(2, nemesis.faults), nemesis.faults);
+    const count = Math.min(draw(), draw());
     for (let at = 0; at < count; at++) moves.push(...deck.next(hand, moves.at(-1), random));
-    return {
-      ...calm,
-      keys: [
-        ...variations.flatMap((choices) => (random.int(0, 1) ? [random.pick(choices)] : [])),
-        ...this.cures.filter(() => random.int(0, 4) > 0),
-      ],
-      moves: [...calm.moves, ...moves, deck.gap(random, true)],
-      lasting: this.drawLasting(random),
-    };
+    const all = [...calm.moves, ...moves, deck.gap(random, true)];
+    return { ...calm, moves: all, ...this.drawLasting(random) };
+  }
+
+  /** A command of an operator is no fault, so the cluster should survive one loss in the middle of it. */
+  private cued(random: RandomStream): Storm | undefined {
+    const calm = this.calm(random);
+    const mishap = this.subject.deck.mishap(this.losses, random);
+    if (!mishap || faultsOf(calm).length > 0) return undefined;
+    const { command, ...end } = mishap;
+    return { ...calm, moves: [...calm.moves, command], ...end };
+  }
+
+  private calm(random: RandomStream): Storm {
+    const { variations } = this.subject;
+    const keys = [
+      ...variations.flatMap((choices) => (random.int(0, 1) ? [random.pick(choices)] : [])),
+      ...this.cures.filter(() => random.int(0, 4) > 0),
+    ];
+    return { ...this.subject.calm(random), keys };
   }
 
   /** An earlier storm up to a moment that few faults have struck in, and a fault right then. */
   private aimed(random: RandomStream): Storm {
     const { deck } = this.subject;
-    const all = [...this.leads.values()];
+    const ofStates = random.int(0, 1) === 0;
+    const all = [...this.leads.values()].filter(({ isState }) => isState === ofStates);
     if (all.length === 0) return this.fresh(random);
     const lead = [0, 1, 2]
       .map(() => random.pick(all))
@@ -130,7 +149,7 @@ export class Guide {
     // What follows such a strike is new too, so more faults are worth their time.
     const more = random.int(0, 1) ? deck.next(hand, fault, random) : [];
     const moves = [...before, ...healing, ...strike, ...more, deck.gap(random, true)];
-    return { ...storm, moves, lasting: this.drawLasting(random) };
+    return { ...storm, moves, ...this.drawLasting(random) };
   }
 
   /** An earlier storm with one more fault, and some of its faults for another time. */
@@ -141,16 +160,24 @@ export class Guide {
     const at = random.int(Math.min(moves.findLastIndex(isOwn) + 2, moves.length), moves.length);
     const before = moves.slice(0, at).findLast(({ victims }) => victims);
     const more = deck.next(deck.hand(random), before, random);
-    moves.splice(at, random.int(0, 1), ...more, ...random.pick([[], [], [RESTART]]));
+    moves.splice(at, random.int(0, 1), ...more, ...random.pick([[], [], [deck.restart(random)]]));
     const end = 'wait' in moves.at(-1)!.step ? [] : [deck.gap(random, true)];
-    return { ...storm, moves: [...moves, ...end], lasting: this.drawLasting(random) };
+    return { ...storm, moves: [...moves, ...end], ...this.drawLasting(random) };
   }
 
-  /** Damage that a storm leaves behind often shows only at the next failover. */
-  private drawLasting(random: RandomStream): Move | undefined {
-    return this.lasting.length > 0 && random.int(0, 2) === 0
-      ? random.pick(this.lasting)
-      : undefined;
+  /** Damage that a storm leaves behind often shows only at the next failover, or on the way back. */
+  private drawLasting(random: RandomStream): Pick<Storm, 'lasting' | 'isRepeated'> {
+    const way = random.int(0, 3);
+    const isRepeated = way > 1;
+    const isFailover = (move: Move) => move.kind === 'kill' && strikesLeader(move);
+    const losses = way === 0 ? [] : this.losses.filter((one) => !isRepeated || isFailover(one));
+    return losses.length > 0
+      ? { lasting: random.pick(losses), isRepeated }
+      : { lasting: undefined, isRepeated: false };
+  }
+
+  private get losses(): Move[] {
+    return this.subject.lasting.filter((one) => (this.defeats.get(one) ?? 0) < MOST_DEFEATS);
   }
 }
 

@@ -2,55 +2,83 @@
 
 import { formatDuration } from '../../plugin/duration.ts';
 import type { Subject } from '../subject.ts';
-import type { Plain, Storm } from './storm.ts';
+import { type Move, type Plain, RESTART, type Storm } from './storm.ts';
 
 /** The names of the steps that check. A failure is told by them. */
 export const WORKS = 'clients work';
 export const RETURNS = 'service returns';
 export const SURVIVES = 'service returns while the fault lasts';
 
+/** A daemon that is still ending would not be started again. */
+const UNTIL_STOPPED = { wait: '30s' };
+
 /** The scenario without `cluster`. The first steps of its timeline are the moves. */
 export function scriptOf(storm: Storm, subject: Subject): Plain & { timeline: readonly Plain[] } {
-  const { seed, moves, lasting, idle = [] } = storm;
-  const isBusy = (name: string) => !idle.includes(name.split('.')[0]!);
+  const isBusy = (name: string) => !storm.idle?.includes(name.split('.')[0]!);
   const workloads = Object.entries(subject.workloads).filter(([name]) => isBusy(name));
-  const within = formatDuration(subject.nemesis.within);
-  const served = (since?: string) =>
-    workloads.map(([name]) => ({ measure: `${name}.unserved`, since, is: 0 }));
-  const check = (name: string, since: string, cluster: string) => {
-    const expect = [...served(since), ...(subject.isWhole ? [{ cluster }] : [])];
-    return expect.length > 0 ? [{ name, expect, within }] : [];
-  };
-  // The user's own steps may have these names, as those of a finding do.
-  const own = JSON.stringify(moves.map(({ step }) => step));
-  const unused = (name: string): string =>
-    own.includes(`"as":"${name}"`) ? unused(`${name}-again`) : name;
-  const healing = (as: string) => [{ heal: 'everything', as }, ...check(RETURNS, as, 'whole')];
-  const healed = unused('healed');
-  const undone = moves.flatMap(({ undo }) => (undo ? [undo] : []));
-  const isHealthy = lasting && moves.every(({ kind }) => kind === undefined);
-  const timeline: Plain[] = [
-    ...moves.map(({ step }) =>
-      step.name === WORKS ? { ...step, expect: served(), within } : step,
-    ),
-    ...(undone.length > 0 ? [{ heal: 'everything' }, ...undone] : []),
-    ...(isHealthy ? [] : healing(healed)),
-    ...(lasting
-      ? [
-          { ...lasting.step, as: unused('lasting') },
-          ...check(SURVIVES, unused('lasting'), 'led'),
-          ...healing(unused(`${healed}-again`)),
-        ]
-      : []),
-    ...(storm.lacksAudits ? [] : subject.audits.map((step) => ({ ...step, within }))),
-  ];
   const harms = subject.harms.filter(isBusy).map((measure) => ({ measure, is: 0 }));
   const eventually = [...harms, ...subject.eventually];
+  const clients = workloads.map(([name]) => name);
   return {
     ...subject.head,
-    seed,
+    seed: storm.seed,
     ...(workloads.length > 0 && { workloads: Object.fromEntries(workloads) }),
-    timeline,
+    timeline: timelineOf(storm, subject, clients),
     ...(eventually.length > 0 && { eventually }),
   };
+}
+
+function timelineOf(storm: Storm, subject: Subject, clients: readonly string[]): Plain[] {
+  const { moves, lasting, isRepeated, cue, lacksAudits } = storm;
+  const within = formatDuration(subject.nemesis.within);
+  const served = (since?: string) =>
+    clients.map((name) => ({ measure: `${name}.unserved`, since, is: 0 }));
+  const steps: Plain[] = moves.map(({ step }) =>
+    step.name === WORKS ? { ...step, expect: served(), within } : step,
+  );
+  // The user's own steps may have these names, as those of a finding do.
+  const unused = (name: string): string =>
+    JSON.stringify(steps).includes(`"as":"${name}"`) ? unused(`${name}-again`) : name;
+  const check = (name: string, cluster: string, others: readonly Plain[] = []) => {
+    const expect = [...others, ...(subject.isWhole ? [{ cluster }] : [])];
+    if (expect.length > 0) steps.push({ name, expect, within });
+  };
+  const heal = () => {
+    const as = unused('healed');
+    steps.push({ heal: 'everything', as });
+    check(RETURNS, 'whole', served(as));
+  };
+  const audit = (all: readonly Plain[]) => steps.push(...all.map((step) => ({ ...step, within })));
+  const ofCommands = (key: 'audit' | 'undo') => [
+    ...new Set(moves.flatMap<Plain>((move) => move[key] ?? [])),
+  ];
+  /** Heals the cluster, and takes back what the commands have done. */
+  const recover = () => {
+    const [audits, undone] = [lacksAudits ? [] : ofCommands('audit'), ofCommands('undo')];
+    if (undone.length + audits.length > 0) steps.push({ heal: 'everything' });
+    // An outage must not count as a failed audit.
+    if (audits.length > 0) check(RETURNS, 'led');
+    audit(audits);
+    steps.push(...undone);
+    heal();
+  };
+  const lose = ({ step }: Move) => {
+    const as = unused('lasting');
+    steps.push({ ...step, as });
+    check(SURVIVES, 'led', served(as));
+  };
+
+  if (lasting && cue) {
+    steps.push(...(moves.some(({ stops }) => stops) ? [UNTIL_STOPPED, RESTART.step] : []), cue);
+    lose(lasting);
+    recover();
+  } else {
+    if (!lasting || moves.some(({ kind }) => kind !== undefined)) recover();
+    for (let left = isRepeated ? 2 : 1; lasting && left > 0; left--) {
+      lose(lasting);
+      heal();
+    }
+  }
+  if (!lacksAudits) audit(subject.audits);
+  return steps;
 }

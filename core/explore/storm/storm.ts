@@ -14,6 +14,10 @@ export interface Storm {
   readonly moves: readonly Move[];
   /** A fault on the healed cluster. It lasts until service has returned. */
   readonly lasting?: Move | undefined;
+  /** It strikes a second time after the cluster has been healed, so the lead goes there and back. */
+  readonly isRepeated?: boolean | undefined;
+  /** A `wait` after which it strikes, while a command is still at work. The storm has no other fault then. */
+  readonly cue?: Plain | undefined;
   /** Workloads that the failure does not need. */
   readonly idle?: readonly string[];
   readonly lacksAudits?: boolean;
@@ -27,7 +31,9 @@ export interface Move {
   /** It is from the user's timeline. */
   readonly isOwn?: boolean;
   readonly victims?: readonly Victim[];
+  readonly audit?: Plain | undefined;
   readonly undo?: Plain | undefined;
+  readonly stops?: boolean | undefined;
   readonly conf?: Plain | undefined;
 }
 

@@ -35,6 +35,8 @@ export interface Moment {
   readonly event: string;
   /** For a change of state. */
   readonly state: string | undefined;
+  /** The state that the daemon was in. */
+  readonly from: string;
 }
 
 interface Daemon {
@@ -128,7 +130,7 @@ class ReachReader {
     const key = `${step} ${role} ${state ?? kind}`;
     if (this.moments.has(key)) return;
     const delayMs = (time - this.step.time) / 1_000;
-    this.moments.set(key, { step, delayMs, host, role, event: kind, state });
+    this.moments.set(key, { step, delayMs, host, role, event: kind, state, from: before });
   }
 
   private strikes({ data }: TraceRecord): void {

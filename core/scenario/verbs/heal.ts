@@ -1,16 +1,22 @@
 /** `heal`: ends faults, and starts the daemons that are down. */
 
 import { ref } from '../../plugin/json-schema.ts';
+import { reportChoice } from '../../plugin/names.ts';
 import type { SourceNode } from '../../plugin/source.ts';
-import { readHandle } from '../../plugin/types.ts';
+import { readHandle, t } from '../../plugin/types.ts';
 import type { Scope } from '../check/scope.ts';
+import { entryOf, textsOf } from '../check/shape.ts';
 import type { Takes } from '../grammar/word.ts';
 import { defineVerb } from './define-verb.ts';
 
 const WORDS = ['all', 'daemons', 'everything'] as const;
 
 /** `word` is set if `handle` is no fault's, but one of the words. */
-type Healed = { readonly handle: string; readonly word?: (typeof WORDS)[number] };
+interface Healed {
+  readonly handle: string;
+  readonly word?: (typeof WORDS)[number];
+  readonly roles?: readonly string[];
+}
 
 const healed: Takes<Healed> = {
   kind: 'healed',
@@ -29,8 +35,27 @@ export const heal = defineVerb({
     'Ends a fault by its handle, or `all` faults that last; `daemons` starts those that are down, and `everything` does both',
   takes: healed,
   example: '{ heal: cut }',
-  beside: {},
-  read: ({ value }) => value,
+  beside: {
+    roles: {
+      about: 'With `daemons`: starts only those of these roles',
+      takes: t.list(t.text()),
+      example: 'roles: [JournalNode, NameNode]',
+    },
+  },
+  read({ value, beside: { roles }, map }, scope): Healed | undefined {
+    const entry = entryOf(map, 'roles');
+    if (!value || !entry || !roles) return value;
+    if (value.word !== 'daemons') {
+      const verb = `\`heal: ${value.handle}\``;
+      const parameters = { key: 'roles', verb, owners: '`heal: daemons`' };
+      return scope.report('language/misplaced', parameters, entry.keyAt);
+    }
+    const known = [...new Set(scope.cluster.hosts.flatMap((host) => host.roles))];
+    for (const name of textsOf(entry.value, '`roles`', scope)) {
+      if (!known.includes(name.text)) reportChoice(scope, name, known);
+    }
+    return { ...value, roles };
+  },
 });
 
 export function readFaultHandle(node: SourceNode, scope: Scope): string | undefined {

@@ -50,8 +50,10 @@ export class Supervisor {
   }
 
   /** Resolves when all start commands have ended. */
-  async startAll(): Promise<void> {
-    await Promise.all(this.context.scenario.cluster.hosts.map((host) => this.start(host)));
+  async startAll(roles?: readonly string[]): Promise<void> {
+    const isWanted = (role: string) => roles?.includes(role) ?? true;
+    const { hosts } = this.context.scenario.cluster;
+    await Promise.all(hosts.map((host) => this.start(host, isWanted)));
   }
 
   /** While it is on, daemons that end are started again. Many notice only late that they were replaced. */

@@ -9,7 +9,7 @@ export async function playHeal({ context, step, scope }: Playing<'heal'>): Promi
   const { handle, word } = step;
   const { supervisor } = context;
   if (word === undefined) endFault(handle, scope.names);
-  else if (word === 'daemons') void supervisor.startAll();
+  else if (word === 'daemons') void supervisor.startAll(step.roles);
   else {
     const lasting = scope.names.healable;
     if (word === 'all' && lasting.length === 0)
