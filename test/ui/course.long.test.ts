@@ -82,7 +82,7 @@ test.skipIf(NO_BROWSER)(`from the teacher to a student and back${NO_BROWSER}`, a
   await page.getByText('1 of 2 done').waitFor();
   await button('中文').click();
   await page.getByRole('link', { name: '已完成 少了一台服务器' }).waitFor();
-  await page.getByRole('link', { name: 'Your own' }).click();
+  await page.getByRole('link', { name: '未完成 Your own' }).click();
   await terminal.getByText('root@m1').first().waitFor();
   // Dictation and some keyboards of phones insert text without a key.
   await terminal.getByRole('textbox').focus();

@@ -21,7 +21,7 @@ const SPEAKERS = [
   'core/scenario/{check,expand,load,run,verbs}/**/*.ts',
   '!core/scenario/run/{reach,failure/time-spent,checks/invariants}.ts',
   '!core/scenario/check/{conf-document,conf-xml,warnings}.ts',
-  'core/scenario/{*-loader,load-found,single-points}.ts',
+  'core/scenario/{*-loader,load-found,single-points,grammar/{habits,takes}}.ts',
   'core/zookeeper/{events,known-bugs}.ts',
   'plugins/*/{expectations,faults,invariants}/*.ts',
   'plugins/**/*events.ts',

@@ -53,9 +53,9 @@ export const telnet = command({
   },
 });
 
-/** The simulated sshd puts a letter before each message, and no line end behind its greeting. */
+/** The simulated sshd puts a kind and a length before each message, and no line end behind its greeting. */
 function shown(bytes: Uint8Array): Uint8Array | string {
-  const greeting = /^h(SSH-2\.0-\S+)/.exec(new TextDecoder().decode(bytes))?.[1];
+  const greeting = /^h.{4}(SSH-2\.0-\S+)/s.exec(new TextDecoder().decode(bytes))?.[1];
   return greeting === undefined ? bytes : `${greeting}\r\n`;
 }
 

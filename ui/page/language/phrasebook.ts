@@ -24,7 +24,7 @@ export class Phrasebook {
 
   private lookUp(sentence: string): string {
     this.patterns ??= Object.entries(this.phrases)
-      .toSorted(([one], [other]) => fixedLength(other) - fixedLength(one))
+      .toSorted(([one], [other]) => specificity(other) - specificity(one))
       .map(([english, translated]) => [patternOf(english), translated]);
     for (const [pattern, translated] of this.patterns) {
       const found = pattern.exec(sentence);
@@ -37,9 +37,10 @@ export class Phrasebook {
   }
 }
 
-/** The pattern with the most letters of its own is the most specific. */
-function fixedLength(english: string): number {
-  return english.replace(/\{…?\}/g, '').length;
+/** The pattern with the most letters of its own is the most specific. One for a list fits almost anything. */
+function specificity(english: string): number {
+  const letters = english.replace(/\{…?\}/g, '').length;
+  return english.startsWith('{…}`') ? letters / 2 : letters;
 }
 
 function patternOf(english: string): RegExp {

@@ -4,6 +4,11 @@ import type { Problem } from '../../../core/plugin/source.ts';
 import { t, told } from '../language/language.ts';
 import { Marked } from '../parts/marked.tsx';
 
+/** Defects in the code of a plugin are for its author, and have no translation. */
+function toldUnlessOfPlugin(code: string, text: string): string {
+  return code.startsWith('plugin/') ? text : told(text);
+}
+
 export function Problems({ problems }: { problems: readonly Problem[] }) {
   if (problems.length === 0) return null;
   return (
@@ -17,11 +22,11 @@ export function Problems({ problems }: { problems: readonly Problem[] }) {
             <code>
               {at.file}:{at.line}:{at.column}
             </code>{' '}
-            <Marked text={told(message)} />
+            <Marked text={toldUnlessOfPlugin(code, message)} />
             {hint && (
               <>
                 {': '}
-                <Marked text={told(hint)} />
+                <Marked text={toldUnlessOfPlugin(code, hint)} />
               </>
             )}{' '}
             <small>{code}</small>

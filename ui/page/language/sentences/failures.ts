@@ -130,14 +130,17 @@ export const FAILURES: Readonly<Record<string, string>> = {
   'no operation was started': '没有发起任何操作',
   'no operation was acknowledged': '没有操作得到确认',
   'it never told its `{}`': '它从未报告 `$1`',
-  '{…} has the only {}, so no key helps. {…}.': '唯一的 $2 在 $1 上，改配置无济于事。%3。',
-  '{…} has {} of the {} {}s, so no key helps. {…}.':
-    '$3 个 $4 中有 $2 个在 $1 上，改配置无济于事。%5。',
-  '{} and {…} have {} of the {} {}s, so no key helps. {…}.':
-    '$4 个 $5 中有 $3 个在 $1 和 $2 上，改配置无济于事。%6。',
-  'Place them apart': '请把它们分开部署',
-  'Add a second {}': '请再加一个 $1',
-  'Run three {}s, since a majority must be left': '请运行三个 $1，因为必须剩下多数',
+  '{} has the only {}, so no key helps. {…}': '唯一的 $2 在 $1 上，改配置无济于事。%3',
+  '{} has {} of the {} {}s, so no key helps. {…}':
+    '$3 个 $4 中有 $2 个在 $1 上，改配置无济于事。%5',
+  '{} and {…} have {} of the {} {}s, so no key helps. {…}':
+    '$4 个 $5 中有 $3 个在 $1 和 $2 上，改配置无济于事。%6',
+  'Place them apart.': '请把它们分开部署。',
+  'Place them apart. {…}': '请把它们分开部署。%1',
+  'Add a second {}.': '请再加一个 $1。',
+  'Add a second {}. {…}': '请再加一个 $1。%2',
+  'Run three {}s, since a majority must be left.': '请运行三个 $1，因为必须剩下多数。',
+  'Run three {}s, since a majority must be left. {…}': '请运行三个 $1，因为必须剩下多数。%2',
 
   // Limits and defects
   'the run reached the limit of {…} of virtual time': '运行达到了 $1 的虚拟时间上限',
@@ -155,11 +158,11 @@ export const FAILURES: Readonly<Record<string, string>> = {
   'Add a `sys.sleep` or a timer with a delay to the loop.':
     '请在循环中加入 `sys.sleep` 或带延迟的定时器。',
   '{} reached the limit of {} events at {…} (last: {…})':
-    '$1 在 $3 达到了 $2 个事件的上限（最后是 $4）',
+    '$1 在 $3 达到了 $2 个事件的上限（最后是 %4）',
   'Shorten the scenario, or raise `limits.events` in the cluster file.':
     '请缩短场景，或调高集群文件中的 `limits.events`。',
   '{} stores {} bytes, more than the limit of {} (last: {…})':
-    '$1 存储了 $2 字节，超过上限 $3（最后是 $4）',
+    '$1 存储了 $2 字节，超过上限 $3（最后是 %4）',
   'Find the process that uses more and more memory or disk, or raise `limits.bytes` in the cluster file.':
     '请找出不断占用内存或磁盘的进程，或调高集群文件中的 `limits.bytes`。',
   '{} on {} used {…}, which is not available on a simulated host':
@@ -179,6 +182,7 @@ export const FAILURES: Readonly<Record<string, string>> = {
     '种子为 $1 的两次运行轨迹不同：$2 和 $3',
   'See the first different event below. A common cause is a plugin with module-level state.':
     '请看下面第一个不同的事件。常见原因是插件在模块中保存了状态。',
+  'the host itself': '主机本身',
   'there is no plugin `{}`': '没有插件 `$1`',
   'the plugin `{}` threw while it was loaded: {…}': '加载插件 `$1` 时出错：%2',
 
