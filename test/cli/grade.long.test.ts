@@ -71,11 +71,13 @@ test.each([
   expect((await practise(`${line}\n`)).stdout).toMatch(/○ It can be read.*Points: 0 of 3/s);
 });
 
-test("`:why` does not quote the teacher's steps, and a saved answer can be piped", async () => {
+test("`:why` and `history` do not quote the teacher's steps, and a saved answer can be piped", async () => {
   const typed = 'zkServer.sh stop\n:why m1\n';
   const { stdout } = await quorate(['practise', 'zk-own-address'], {}, folder, `:why m3\n${typed}`);
   expect(stdout).toContain('run: zkServer.sh stop');
   expect(stdout).not.toMatch(/sed|zk3:|zk-own-address/);
+  const history = (await practise('hostname\nhistory | cat\n')).stdout;
+  expect(history.match(/(?<=^ +\d+ {2}).*/gm)).toEqual(['hostname', 'history | cat']);
   const answer = 'quorate-answer: 1\nseed: 1\nsteps: [{ host: m1, run: mv /tmp/motto /etc }]\n';
   expect((await practise(answer)).code).toBe(0);
 });

@@ -166,6 +166,7 @@ async function runForked(sys: System, state: ForkedState): Promise<number> {
   shell.exitsOnError = state.exitsOnError;
   shell.options = new Set(state.options);
   shell.sources = [...state.sources];
+  shell.history.push(...state.history);
   return ending(shell, () => {
     const { body } = state;
     return 'lines' in body

@@ -25,6 +25,8 @@ export interface ForkedState {
   readonly exitsOnError: boolean;
   readonly options: readonly ShellOption[];
   readonly sources: readonly string[];
+  /** Only for `history | …`, since it can be long. */
+  readonly history: readonly string[];
   readonly body: Script | Command;
 }
 
@@ -46,6 +48,7 @@ export function fork(
     exitsOnError,
     options: [...shell.options],
     sources: shell.sources,
+    history: 'text' in body && /^history\b/.test(body.text) ? shell.history : [],
     body,
   };
   const env = shell.variables.environment();

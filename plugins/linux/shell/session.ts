@@ -115,7 +115,7 @@ export class ShellSession {
       return await runText(shell, text, streams, {
         stopOnError,
         onLine: (line) => {
-          shell.history.push(line);
+          if (shell.variables.get('HISTSIZE') !== '0') shell.history.push(line);
           onLine?.(this.prompt(), line);
         },
       });

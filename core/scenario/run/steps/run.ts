@@ -1,7 +1,6 @@
 /** `run`: types a command into a host's terminal. With `within`, repeats it until it matches. */
 
 import { expand } from '../../../plugin/placeholders.ts';
-import type { Step } from '../../model.ts';
 import type { CommandResult } from '../../result.ts';
 import {
   commandResult,
@@ -12,7 +11,7 @@ import {
 } from '../actions/commands.ts';
 import { Attempts } from '../checks/attempts.ts';
 import { compare, failed, handleOf, tooLate, tooSoon } from '../checks/judgement.ts';
-import { StepFailure, type StepOutcome, type StepScope } from '../outcome.ts';
+import { StepFailure, type StepOutcome } from '../outcome.ts';
 import type { Playing } from './step-context.ts';
 import { startOf } from './within.ts';
 
@@ -69,21 +68,22 @@ async function playOnHost(
   }
 }
 
-async function typeOnce(
-  { context, step, scope }: Playing<'run'>,
-  host: string,
-): Promise<TypedCommand> {
+async function typeOnce(playing: Playing<'run'>, host: string): Promise<TypedCommand> {
+  const { context, step, scope } = playing;
   const text = expand(step.text, scope.names.text).trimEnd();
-  const command = context.commands.type(host, text, lineOptions(step, scope), scope.terminal);
+  const command = context.commands.type(host, text, lineOptions(playing), scope.terminal);
   await untilSettled(context.timeline, command);
   return command;
 }
 
-export function lineOptions(step: Step<'run'>, scope: StepScope): LineOptions {
+export function lineOptions({ context, step, scope }: Playing<'run'>): LineOptions {
+  // `history` would tell a learner what the teacher has broken.
+  const isSecret = context.scenario.exercise !== undefined && !scope.byHand && !scope.setup;
+  const env = Object.entries(isSecret ? { ...step.env, HISTSIZE: '0' } : step.env);
   const fill = (text: string) => expand(text, scope.names.text);
   return {
     stdin: step.stdin === undefined ? undefined : fill(step.stdin),
-    env: Object.fromEntries(Object.entries(step.env).map(([key, value]) => [key, fill(value)])),
+    env: Object.fromEntries(env.map(([key, value]) => [key, fill(value)])),
     dir: step.dir,
   };
 }

@@ -24,7 +24,7 @@ export async function playRunInTerminal(playing: Playing<'run'>): Promise<StepOu
     });
   }
   const text = expand(step.text, scope.names.text).trimEnd();
-  const options = lineOptions(step, scope);
+  const options = lineOptions(playing);
   const type = () => context.commands.type(terminal.host, text, options, terminal.name);
   return playTyped(playing, terminal, type);
 }
