@@ -17,6 +17,7 @@ interface LabHeaderProps {
 export function LabHeader({ session, answer, onAgain }: LabHeaderProps) {
   const { workspace, info, request } = session.options;
   const isReady = useStore(session.isReady);
+  const result = useStore(session.result);
   const typed = useStore(session.typed);
   const [isSaving, setSaving] = useState(false);
   const { file, exercise } = info;
@@ -38,7 +39,7 @@ export function LabHeader({ session, answer, onAgain }: LabHeaderProps) {
       >
         {t('Start again')}
       </button>
-      <button type="button" disabled={!isReady} onClick={() => setSaving(true)}>
+      <button type="button" disabled={!isReady && !result} onClick={() => setSaving(true)}>
         {t(exercise ? 'Hand in' : 'Save as YAML')}
       </button>
       {isSaving && <SaveDialog session={session} onClose={() => setSaving(false)} />}
