@@ -10,6 +10,18 @@ import { service } from './service.ts';
 
 const EXCLUDED = '/root/hdfs.exclude';
 
+/** Healing starts such a NameNode again, so no other check sees it. A failed rename is the disk's fault. */
+const NO_BROKEN_ASSERTION = {
+  name: 'no NameNode ends by a failed assertion',
+  expect: {
+    event: 'hdfs-ha/aborted',
+    why: {
+      matches: '^java.lang.(IllegalState|NullPointer|Assertion)\\w+(?!\\w|: Unable to finalize)',
+    },
+    times: 0,
+  },
+};
+
 export const storms: StormsDefinition = {
   workloads(cluster) {
     const append = { ...service.workload!(cluster), path: '/appended.log' };
@@ -51,7 +63,10 @@ export const storms: StormsDefinition = {
   },
   audits: (cluster, client) =>
     hostsOf(cluster, 'NameNode').length > 0 && !isSecured(cluster)
-      ? [{ name: 'all files are healthy', host: client, run: 'hdfs fsck /', every: '30s' }]
+      ? [
+          NO_BROKEN_ASSERTION,
+          { name: 'all files are healthy', host: client, run: 'hdfs fsck /', every: '30s' },
+        ]
       : [],
   keys: () => [
     { 'hdfs-site.xml': { 'dfs.ha.tail-edits.in-progress': true } },
