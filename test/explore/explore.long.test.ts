@@ -182,6 +182,53 @@ nemesis: { kinds: [pause, scheduler/forget-token], targets: Scheduler, faults: 3
   expect(here.read('report.markdown')).toContain('scheduler/forget-token');
 });
 
+describe("an operator's command", () => {
+  /** `drain` makes the server on b idle, by a file that it does not sync. */
+  const pair = (fault: string, timeline = '') =>
+    explorer({
+      'pair.js': `export default {
+        name: 'pair', summary: 'Two servers',
+        roles: { Server: {
+          summary: 'Serves', states: ['serving', 'idle'], standing: { serving: 'leads' },
+          async main(sys) {
+            for (let state; ; await sys.sleep(500)) {
+              const next = sys.disk.exists('/root/drained') ? 'idle' : 'serving';
+              if (next !== state) sys.state((state = next));
+            }
+          },
+        } },
+        storms: { commands: () => [{
+          kind: 'drain',
+          step: { host: 'b', run: 'touch /root/drained', exit: 'any' },
+          audit: { name: 'b is drained', host: 'b', run: 'test -e /root/drained', every: '5s' },
+          undo: { host: 'b', run: 'rm -f /root/drained' },
+        }] },
+      };`,
+      'cluster.yaml': 'plugins: ./pair.js\nhosts: { a: { roles: Server }, b: { roles: Server } }\n',
+      'a.yaml': `cluster: ./cluster.yaml
+timeline: [${timeline}]
+nemesis: { within: 10s, faults: 2, kinds: [drain, ${fault}] }`,
+    });
+
+  test('meets the loss of a daemon before it is taken back', async () => {
+    const here = pair('kill', '{ fault: pause, process: Server, host: a, for: 1s }');
+    const { findings } = await here.explore('a.yaml', '--runs', '100', '--bail');
+    expect(findings).toMatchObject([
+      {
+        title: 'no Server is serving while a fault lasts',
+        faults: [expect.stringContaining('touch'), expect.stringContaining('serving Server')],
+      },
+    ]);
+    expect(await here.run('run', findings[0]!.scenario!.file)).toMatchObject({ code: 1 });
+  });
+
+  test('must outlast the storm', async () => {
+    const here = pair('power-off');
+    const { findings } = await here.explore('a.yaml', '--runs', '100', '--bail');
+    expect(findings).toMatchObject([{ cause: 'b-is-drained-after-drain-and-power-off' }]);
+  });
+});
+
 test('a run that spins ends at the limit of events, and is a finding', async () => {
   const here = explorer({
     'spins.js': `export default {

@@ -4,10 +4,12 @@
  */
 
 import type { RandomStream } from '../../kernel/random.ts';
+import { formatDuration } from '../../plugin/duration.ts';
 import type { Moment, Reach } from '../../scenario/run/reach.ts';
 import type { Subject } from '../subject.ts';
 import { isWithinBudget } from './budget.ts';
 import { asTrap, strikesLeader } from './deck.ts';
+import { RETURNS } from './script.ts';
 import {
   durationOf,
   faultsOf,
@@ -27,6 +29,7 @@ interface Lead {
   readonly witnesses: Map<string | undefined, { readonly storm: Storm; readonly moment: Moment }>;
 }
 
+const HEALING: Move = { step: { heal: 'everything' } };
 const MOST_KEPT = 500;
 const MOST_DEFEATS = 2;
 /** After so many storms over the budget, one without faults is played. */
@@ -108,10 +111,16 @@ export class Guide {
   /** A command of an operator is no fault, so the cluster should survive one loss in the middle of it. */
   private cued(random: RandomStream): Storm | undefined {
     const calm = this.calm(random);
-    const mishap = this.subject.deck.mishap(this.losses, random);
-    if (!mishap || faultsOf(calm).length > 0) return undefined;
+    const { deck, isWhole, nemesis } = this.subject;
+    const mishap = deck.mishap(this.losses, random);
+    const isStruck = faultsOf(calm).length > 0;
+    if (!mishap || (isStruck && !isWhole)) return undefined;
+    // The faults of the user's timeline must be over, or the loss would not be the only one.
+    const within = formatDuration(nemesis.within);
+    const whole = { name: RETURNS, expect: { cluster: 'whole' }, within };
+    const healing = isStruck ? [HEALING, { step: whole }] : [];
     const { command, ...end } = mishap;
-    return { ...calm, moves: [...calm.moves, command], ...end };
+    return { ...calm, moves: [...calm.moves, ...healing, command], ...end };
   }
 
   private calm(random: RandomStream): Storm {
@@ -145,7 +154,7 @@ export class Guide {
     const strike = trap ? [trap] : [{ step: { wait, within, [IF_POSSIBLE]: true } }, fault];
     const count = stepOf(moment);
     const before = storm.moves.slice(0, Math.max(count, storm.moves.findLastIndex(isOwn) + 1));
-    const healing = count > storm.moves.length ? [{ step: { heal: 'everything' } }] : [];
+    const healing = count > storm.moves.length ? [HEALING] : [];
     // What follows such a strike is new too, so more faults are worth their time.
     const more = random.int(0, 1) ? deck.next(hand, fault, random) : [];
     const moves = [...before, ...healing, ...strike, ...more, deck.gap(random, true)];
