@@ -21,6 +21,7 @@ nemesis:
   accept:
     - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
     - { cause: hdfs-ha/stale-read, because: no fencing method works without the host }
+    - { cause: hbase/log-with-one-replica, because: no key prevents it }
     - { cause: hbase/clock-steps-back, because: no key prevents it }
     - { cause: yarn-ha/lock-kept, because: no release has the fix }
     - { cause: hdfs-ha/journal-out-of-sync, because: it lasts two minutes at most }

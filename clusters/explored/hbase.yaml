@@ -17,6 +17,7 @@ timeline: []
 nemesis:
   accept:
     - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
+    - { cause: hbase/log-with-one-replica, because: no key prevents it }
     - { cause: hbase/clock-steps-back, because: no key prevents it }
     - { cause: zookeeper/epoch-ahead, because: only an operator can end it }
     - { cause: zookeeper/epoch-behind-snapshot, because: only an operator can end it }

@@ -14,6 +14,15 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
       cure: 'Let the time service slow a clock down and never set it back, or let clients set time stamps that only grow.',
     },
     {
+      name: 'log-with-one-replica',
+      when: /^`rows` is not served while a fault lasts/,
+      // A pipeline of two DataNodes loses one.
+      logged: /Error Recovery for \S+ in pipeline \[(DatanodeInfoWithStorage\[[^\]]*\](, )?){2}\]/,
+      fault: /DataNode|\bfor: /,
+      why: 'While the other DataNodes are down, a RegionServer writes its log to one host, and HDFS copies no block of an open file. If that host is lost, its regions wait for it.',
+      cure: 'When the DataNodes are back, run `wal_roll` for each RegionServer.',
+    },
+    {
       name: 'unsynced-log',
       when: /hbase\/acknowledged-survive|^.*\brows\.(lost|wrong-reads)/,
       fault: /power-off/,
