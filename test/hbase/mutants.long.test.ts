@@ -22,12 +22,14 @@ const CASES: Readonly<Record<HBaseMutant, readonly [string, (err: Err) => Situat
       timeline: [
         err('acknowledge-early', 'each HRegionServer'),
         attempt('create t'),
-        { fault: 'pause', process: 'DataNode', host: 'all', for: '10s' },
+        { fault: 'pause', process: 'DataNode', host: 'all' },
         on('m3', 'hbase-try put t a 1 &'),
         { wait: '2s' },
         ...['m1', 'm2', 'm3'].map((host) => kill('HRegionServer', host)),
-        on('all', 'hbase-daemon.sh start regionserver'),
-        { wait: '40s' },
+        // The edit ends with the DataNodes, in whose sockets it waits.
+        { fault: 'kill', process: 'each DataNode' },
+        on('all', 'hdfs --daemon start datanode; hbase-daemon.sh start regionserver'),
+        { wait: '2m' },
       ],
     }),
   ],

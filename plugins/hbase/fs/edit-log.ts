@@ -61,7 +61,7 @@ export class EditLog {
         !this.isWriting &&
         message.includes('Failed to replace a bad datanode')
       )
-        void this.enqueue('\n');
+        void this.mark();
     });
     this.file = file;
     this.bytes = 0;
@@ -71,6 +71,11 @@ export class EditLog {
   /** Resolves when the entry is on the DataNodes. Never resolves after {@link failed}. */
   append(entry: unknown): Promise<void> {
     return this.enqueue(`${JSON.stringify(entry)}\n`);
+  }
+
+  /** Writes an empty line, which proves that the log still takes entries. */
+  mark(): Promise<void> {
+    return this.enqueue('\n');
   }
 
   private enqueue(line: string): Promise<void> {

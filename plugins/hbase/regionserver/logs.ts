@@ -52,6 +52,11 @@ export class Logs {
     return this.replication.written(stored, entry, () => nameOf(this.main.path));
   };
 
+  /** The marker of an opening. A server that was declared dead cannot write it, and ends. */
+  markOpen(table: string): Promise<void> {
+    return ((table === META_TABLE && this.meta) || this.main).mark();
+  }
+
   /** `AbstractWALRoller`: a log without edits goes on. */
   async rollIfOld(): Promise<void> {
     const periodMs = this.server.read('hbase.regionserver.logroll.period');

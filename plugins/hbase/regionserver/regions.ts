@@ -99,6 +99,7 @@ export class Regions {
         );
         const storage = new RegionStorage(sys, log, fs, region);
         openSeqNum = await storage.open(this.logs.lastEdit(encodedName));
+        await this.logs.markOpen(info.tableName);
         // Nobody would flush it any more. The master opens it elsewhere when this server has ended.
         if (this.server.isStopping) return;
         this.byName.set(regionName, { region, storage, flushAgeMs });
