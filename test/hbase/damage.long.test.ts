@@ -1,6 +1,6 @@
 /** What operators delete or misconfigure in HBase: who ends, who waits, and what brings the cluster back. */
 
-import { describe, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { play } from '../../core/play/index.ts';
 import { check, fails, on, type Step, shell } from './situations.ts';
 
@@ -27,6 +27,24 @@ test('the start script deletes nothing if the file with the znode is empty, as a
     { wait: '5s' },
     { expect: { count: 'HRegionServer', is: 2 } },
   ]));
+
+test.each([
+  [['m1', 'm2'], []],
+  [['m1', 'm2', 'm3'], ['HBASE-26347']],
+])('a restart of the DataNodes %j, one by one, has the notes %j', async (hosts, notes) => {
+  const restart = (host: string): Step[] => [
+    on(host, 'hdfs --daemon stop datanode'),
+    { wait: '5s' },
+    on(host, 'hdfs --daemon start datanode'),
+    { wait: '15s' },
+  ];
+  const { result } = await play({
+    cluster: 'clusters/hbase/cluster.yaml',
+    workloads: { rows: { workload: 'hbase/rows', host: 'm1', every: '1s' } },
+    timeline: [{ wait: '5s' }, ...hosts.flatMap(restart)],
+  });
+  expect((result.caveats ?? []).map(({ name }) => name)).toEqual(notes);
+});
 
 describe('a cluster that was stopped', () => {
   test('finds its old servers in its own store, without logs and znodes', () =>

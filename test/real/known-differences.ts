@@ -29,6 +29,10 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['7 output'],
     why: 'the real message of the failed cleanup has a stack trace, and the simulated shell says that the job in the background is done',
   },
+  'a log that was written without other DataNodes has one replica [down: m1]': {
+    at: ['11 daemons'],
+    why: 'the real master ends too, because its log shuns the DataNode that was down before (HBASE-26347). The run has a note',
+  },
   'a follower that was down for a while gets what it missed': {
     at: ['3 output'],
     why: 'the real `zkCli.sh` prints prompts and echoes commands also when they come from a pipe. Quorate prints only the answers, as a client without JLine does, because scenarios read the last line of them',

@@ -10,6 +10,9 @@ import type { HBaseFileSystem } from './hbase-file-system.ts';
 
 const utf8 = new TextEncoder();
 
+/** `hbase.regionserver.async.wal.max.exclude.datanode.count` */
+const MOST_SHUNNED = 3;
+
 interface Entry {
   readonly line: string;
   readonly done: () => void;
@@ -23,6 +26,8 @@ export class EditLog {
   private queue: Entry[] = [];
   private isWriting = false;
   private readonly lock: Lock;
+  /** The addresses of the last DataNodes that have failed. */
+  private failedNodes: readonly string[] = [];
 
   /**
    * @param name of the lock that keeps writing and rolling apart
@@ -62,6 +67,11 @@ export class EditLog {
         message.includes('Failed to replace a bad datanode')
       )
         void this.mark();
+    });
+    file.onLost?.((node) => {
+      this.failedNodes = [...this.failedNodes.filter((one) => one !== node), node].slice(
+        -MOST_SHUNNED,
+      );
     });
     this.file = file;
     this.bytes = 0;
@@ -105,6 +115,14 @@ export class EditLog {
     this.isWriting = false;
   }
 
+  /** The real writer shuns a DataNode that has failed for six hours, also if it is back. This one does not. */
+  private noteShunned(): void {
+    if (!this.file?.dataNodes?.().every((node) => this.failedNodes.includes(node))) return;
+    const what =
+      'the server ends, because its log shuns each DataNode that has failed in the last six hours';
+    this.sys.caveat({ bug: 'HBASE-26347', release: 'HBase 2.5.13', what, isPossible: true });
+  }
+
   /** After a failure, a new file takes the same entries. */
   private async store(bytes: Uint8Array): Promise<boolean> {
     for (;;) {
@@ -112,6 +130,7 @@ export class EditLog {
         await this.file?.write(bytes);
         await (this.fs.syncsLogs ? this.file?.hsync() : this.file?.hflush());
         this.bytes += bytes.length;
+        this.noteShunned();
         return true;
       } catch (error) {
         if (!(error instanceof JavaException)) throw error;

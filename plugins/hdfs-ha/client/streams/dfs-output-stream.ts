@@ -125,6 +125,14 @@ export class DFSOutputStream implements FileOutput {
     }
   }
 
+  dataNodes(): readonly string[] {
+    return this.streamer.pipeline.nodes.map(({ address }) => address);
+  }
+
+  onLost(handler: (address: string) => void): void {
+    this.streamer.pipeline.onLost = handler;
+  }
+
   onBroken(handler: (why: JavaException) => void): void {
     this.streamer.onBroken = handler;
   }

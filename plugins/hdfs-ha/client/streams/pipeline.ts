@@ -57,6 +57,8 @@ export class Pipeline {
   channel: DataChannel | undefined;
   /** Those that were left out of a block with data. */
   readonly failed: DatanodeInfo[] = [];
+  /** Hears the address of each DataNode that is left out. */
+  onLost: ((address: string) => void) | undefined;
   /** By uuid: until when they get no new blocks. */
   private readonly shunned = new Map<string, number>();
 
@@ -98,6 +100,7 @@ export class Pipeline {
       this.warn(`Abandoning ${extendedName(block)}`);
       await namenode.abandonBlock({ block, fileId: file.fileId, src: file.src, clientName });
       this.warn(`Excluding datanode ${datanodeName(bad)}`);
+      this.onLost?.(bad.address);
       shunned.set(bad.uuid, sys.clock.monotonic() + shunMs);
       this.block = null;
     }
@@ -123,6 +126,7 @@ export class Pipeline {
         `Error Recovery for ${extendedName(oldBlock)} in pipeline ${all}: datanode ${suspect}(${datanodeName(bad)}) is bad.`,
       );
       this.failed.push(bad);
+      this.onLost?.(bad.address);
       this.suspect = undefined;
     }
     this.nodes = await replenish(this);

@@ -39,6 +39,10 @@ export interface FileOutput extends OpenStream {
   close(): Promise<void>;
   /** Hears of the error that ends the stream, also while nobody writes. Not for erasure-coded files. */
   onBroken?(handler: (why: Error) => void): void;
+  /** Hears the address of each DataNode that fails. Not for erasure-coded files. */
+  onLost?(handler: (address: string) => void): void;
+  /** The addresses of the DataNodes that take the data now. Not for erasure-coded files. */
+  dataNodes?(): readonly string[];
 }
 
 /** `HdfsConstants.READ_TIMEOUT_EXTENSION`, `WRITE_TIMEOUT_EXTENSION`, per DataNode. */

@@ -345,6 +345,8 @@ export const FAILURES: Readonly<Record<string, string>> = {
   'The log level {}': '日志级别 $1',
   'logs have the lines of INFO': '日志只有 INFO 级别的内容',
   '`{}` is not used': '`$1` 不起作用',
+  'the server ends, because its log shuns each DataNode that has failed in the last six hours':
+    '服务器会退出，因为它的日志不再使用最近六小时内出过故障的 DataNode',
   'edits are sent at full speed': '写入会全速发送',
   '{} of a table': '表的 $1',
   '{} of WebHDFS': 'WebHDFS 的 $1',
