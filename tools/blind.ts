@@ -6,6 +6,9 @@
  *
  * `--together` switches on all that have not been found yet, which takes the storms of one exploration in
  * place of one for each. An error still counts as found only if the storm fails with it alone.
+ *
+ * `--with TEXT` skips the storms that lack this text, such as a command without which the error cannot take
+ * effect. It needs `--unguided`, since only those storms do not depend on the earlier ones.
  */
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -49,6 +52,7 @@ const { values: flags, positionals } = parseArgs({
     runs: { type: 'string', default: '1000' },
     seed: { type: 'string', default: '1' },
     unguided: { type: 'boolean', default: false },
+    with: { type: 'string' },
     together: { type: 'boolean', default: false },
   },
 });
@@ -66,6 +70,7 @@ const chosen = (named.length > 0 ? named : Object.keys(groups)).flatMap(
 );
 const unknown = chosen.find((one) => !Object.values(groups).flat().includes(one));
 if (unknown) throw new Error(`${system} has no error ${unknown}`);
+if (flags.with && !flags.unguided) throw new Error('--with needs --unguided');
 
 mkdirSync(FOLDER, { recursive: true });
 const pool = openPool(1, 'inline');
@@ -119,10 +124,14 @@ async function hunt(errors: readonly string[]): Promise<void> {
   const draw = (number: number) =>
     guide.next(new RandomStream(Number(flags.seed), `storm/${number}`), !flags.unguided);
   const queue = Array.from({ length: AHEAD }, (_, at) => draw(at + 1));
-  const together = errors.length > 1;
+  const method = { together: errors.length > 1, with: flags.with };
   let left = errors;
   for (let storms = 1; storms <= Number(flags.runs) && left.length > 0; storms++) {
     const storm = queue.shift()!;
+    if (!JSON.stringify(storm).includes(flags.with ?? '')) {
+      queue.push(draw(storms + AHEAD));
+      continue;
+    }
     let trial = await play(storm, left);
     const control = trial.symptom && (await play(storm, []));
     for (const { trial, cause } of control ? await diagnose(control, trials) : [])
@@ -131,14 +140,14 @@ async function hunt(errors: readonly string[]): Promise<void> {
       const culprit = await culpritOf(storm, trial, left);
       if (!culprit) break;
       keep(culprit.error, storms, culprit.trial);
-      save([culprit.error], { storms, together, found: culprit.trial.symptom!.title });
+      save([culprit.error], { storms, ...method, found: culprit.trial.symptom!.title });
       left = left.filter((one) => one !== culprit.error);
       if (left.length > 0) trial = await play(storm, left);
     }
     if (trial.result.passed) guide.learn(storm, trial.reach!);
     if (storm.lasting && trial.symptom?.detail === SURVIVES) guide.avoid(storm.lasting);
     queue.push(draw(storms + AHEAD));
-    save(left, { storms, together });
+    save(left, { storms, ...method });
   }
 }
 

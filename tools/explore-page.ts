@@ -26,6 +26,8 @@ export interface Hunt {
   readonly storms: number;
   /** Other errors were on in the same storms. */
   readonly together: boolean;
+  /** Only the storms with this text were played. */
+  readonly with?: string | undefined;
   /** The symptom. */
   readonly found?: string;
 }
@@ -74,8 +76,8 @@ export function explorePage(): string {
   });
 }
 
-function untilFound({ storms, together, found }: Hunt): string {
-  return `${found ? '' : 'not in '}${storms}${together ? ' †' : ''}`;
+function untilFound({ storms, together, with: text, found }: Hunt): string {
+  return `${found ? '' : 'not in '}${storms}${together ? ' †' : ''}${text ? ' ‡' : ''}`;
 }
 
 function sumOf(hunts: readonly Hunt[]): string {

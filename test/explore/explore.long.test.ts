@@ -173,7 +173,15 @@ nemesis: { kinds: [pause, scheduler/forget-token], targets: Scheduler, faults: 3
     '--reporter',
     `${name}=report.${name}`,
   ]);
-  const { findings } = await here.explore('a.yaml', '--bail', ...reports);
+  const { findings } = await here.explore(
+    'a.yaml',
+    '--bail',
+    '--runs',
+    '300',
+    '--seed',
+    '2',
+    ...reports,
+  );
   expect(findings).toMatchObject([{ cause: 'scheduler/one-run-per-job', faults: { length: 2 } }]);
   expect(here.read('report.html')).toContain(
     'href="#/run/findings/scheduler-one-run-per-job.yaml"',
