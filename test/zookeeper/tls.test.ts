@@ -148,7 +148,7 @@ test('damaged certificates and messages are refused, never misread', () => {
       expect(error).toBeInstanceOf(DerError);
     }
   });
-  fc.assert(property, { numRuns: 300 });
+  fc.assert(property, { numRuns: 300, examples: [[432, 0]] });
   fc.assert(fc.property(fc.uint8Array(), (bytes) => void readMessage(bytes)));
 });
 

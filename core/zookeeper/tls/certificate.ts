@@ -65,7 +65,8 @@ export function readCertificate(bytes: Uint8Array): Certificate {
   if (parts[0]?.tag === 0xa0) parts.shift();
   const [serial, , issuer, validity, subject, publicKey] = parts as Required<typeof parts>;
   if (!serial || !issuer || !validity || !subject || !publicKey) throw new DerError('too short');
-  const [from, until] = readAll(validity.content) as [Der, Der];
+  const [from, until] = readAll(validity.content);
+  if (!from || !until) throw new DerError('too short');
   const extensions = readExtensions(parts.find(({ tag }) => tag === 0xa3));
   const inner = (id: string) => {
     const value = extensions.get(id);
@@ -93,6 +94,7 @@ function readExtensions(list: Der | undefined): ReadonlyMap<string, Uint8Array> 
   return new Map(
     all.map(({ content }) => {
       const parts = readAll(content);
+      if (parts.length === 0) throw new DerError('too short');
       return [oidText(parts[0]!.content), parts.at(-1)!.content];
     }),
   );

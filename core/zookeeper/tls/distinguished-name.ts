@@ -1,6 +1,6 @@
 /** Names in certificates, as `X500Principal.getName` writes them: `CN=alice,O=Lab`. */
 
-import { type Der, der, oid, oidText, readAll, sequence, Tag } from './der.ts';
+import { type Der, DerError, der, oid, oidText, readAll, sequence, Tag } from './der.ts';
 
 /** The keywords of RFC 2253. */
 const KEYWORDS: Readonly<Record<string, string>> = {
@@ -48,7 +48,8 @@ export function nameText(name: Der): string {
 }
 
 function partText(pair: Der): string {
-  const [id, value] = readAll(pair.content) as [Der, Der];
+  const [id, value] = readAll(pair.content);
+  if (!id || !value) throw new DerError('too short');
   const number = oidText(id.content);
   const word = BY_OID.get(number);
   const hex = () => [...value.whole].map((byte) => byte.toString(16).padStart(2, '0')).join('');
