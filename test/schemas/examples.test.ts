@@ -146,7 +146,7 @@ function beside(verb: Verb, name: string, example: string): string {
     expect: [name === 'terminal' ? 'expect: hello' : 'expect: { znode: /a, exists: true }'],
     wait: [name === 'within' || needsWithin ? 'wait: cut' : 'wait: 5s'],
     fault: ['fault: pause', 'process: leader QuorumPeerMain'],
-    heal: ['heal: cut'],
+    heal: [name === 'roles' ? 'heal: daemons' : 'heal: cut'],
     let: ['let: { now: leader QuorumPeerMain }'],
     steps: ['steps: [{ wait: 1s }]'],
     parallel: ['parallel: [{ wait: 1s }]'],

@@ -12,7 +12,7 @@ import { defineVerb } from './define-verb.ts';
 const WORDS = ['all', 'daemons', 'everything'] as const;
 
 /** `word` is set if `handle` is no fault's, but one of the words. */
-interface Healed {
+export interface Healed {
   readonly handle: string;
   readonly word?: (typeof WORDS)[number];
   readonly roles?: readonly string[];
@@ -39,7 +39,7 @@ export const heal = defineVerb({
     roles: {
       about: 'With `daemons`: starts only those of these roles',
       takes: t.list(t.text()),
-      example: 'roles: [JournalNode, NameNode]',
+      example: 'roles: QuorumPeerMain',
     },
   },
   read({ value, beside: { roles }, map }, scope): Healed | undefined {
