@@ -81,8 +81,9 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
     },
     {
       name: 'journal-out-of-sync',
-      when: /^.*while a fault lasts[\s\S]*Journal disabled until next roll/,
-      fault: /fault: disk|partition|kill|stop|pause/,
+      when: /^.*while a fault lasts[\s\S]*flush failed for required journal/,
+      logged: /Journal disabled until next roll/,
+      fault: /JournalNode|\bfor: /,
       why: 'A JournalNode that has missed an edit gets no more until the next segment begins. If another one fails before that, the NameNode ends.',
       cure: 'Run `hdfs dfsadmin -rollEdits` when a JournalNode is back, or run five JournalNodes.',
     },

@@ -46,6 +46,11 @@ test.each([
   expect((result.caveats ?? []).map(({ name }) => name)).toEqual(notes);
 });
 
+test.each(['late-report', 'recovery-waits-for-meta'])('the storm %s is survived', async (name) => {
+  const { result } = await play(`test/fixtures/storms/hbase-${name}.yaml`);
+  expect(result.failure).toBeUndefined();
+});
+
 describe('a cluster that was stopped', () => {
   test('finds its old servers in its own store, without logs and znodes', () =>
     check([

@@ -114,7 +114,12 @@ export class ServerManager {
     const { log, sys } = this.server;
     const { host, port, startCode } = serverAddress(server);
     const old = this.byAddress.get(`${host}:${port}`);
-    if (old !== undefined && this.isOnline(old) && serverAddress(old).startCode < startCode) {
+    if (old !== undefined && this.isOnline(old)) {
+      if (serverAddress(old).startCode > startCode) {
+        const text = `Server serverName=${server} rejected; we already have ${old} registered with same hostname and port`;
+        log.info(LOG, text);
+        return;
+      }
       const text = `Triggering server recovery; existingServer ${old} looks stale, new server:${server}`;
       log.info(LOG, text);
       this.expire(old);
@@ -131,6 +136,7 @@ export class ServerManager {
   report(server: ServerName, load: ServerLoad | null): void {
     this.checkAlive(server, 'REPORT');
     if (!this.isOnline(server)) this.register(server);
+    if (!this.isOnline(server)) return;
     if (load) this.setLoad(server, load);
     this.server.sys.observe('report-accepted', { server });
   }

@@ -58,7 +58,9 @@ export const serverCrash = procedureType<Crash>({
       const { fs } = master.server;
       await fs.delete(fs.layout.splittingFolder(server));
     },
-    SERVER_CRASH_ASSIGN(master, { server }) {
+    async SERVER_CRASH_ASSIGN(master, { server }) {
+      // A new master may begin at this step.
+      await master.metaLoaded;
       const { states, tasks } = master.assignment;
       master.servers.recovered(server);
       const regions = states.on(server);
