@@ -18,6 +18,7 @@ nemesis:
   accept:
     - { cause: hdfs-ha/safe-mode-after-full-disk, because: only an operator can end it }
     - { cause: hbase/log-with-one-replica, because: no key prevents it }
+    - { cause: hdfs-ha/gap-after-failed-sync, because: this HDFS has no JournalNodes }
     - { cause: hbase/clock-steps-back, because: no key prevents it }
     - { cause: zookeeper/epoch-ahead, because: only an operator can end it }
     - { cause: zookeeper/epoch-behind-snapshot, because: only an operator can end it }

@@ -88,6 +88,14 @@ export function causes(cluster: ClusterPlan): readonly KnownCause[] {
       cure: 'Run `hdfs dfsadmin -rollEdits` when a JournalNode is back, or run five JournalNodes.',
     },
     {
+      name: 'gap-after-failed-sync',
+      when: /^NameNode stays gone/,
+      logged: /There appears to be a gap in the edit log/,
+      fault: /is: failing/,
+      why: 'A NameNode without JournalNodes starts with an edit that it could not sync. A later loss of power takes that edit, and leaves a gap in its log.',
+      cure: 'Run `hdfs dfsadmin -saveNamespace` after a disk error, or keep the edits on JournalNodes.',
+    },
+    {
       name: 'stale-journal-cache',
       when: /hdfs-ha\/same-history/,
       fault: /partition/,

@@ -1,0 +1,18 @@
+# yaml-language-server: $schema=../../schemas/scenario.json
+# A NameNode without JournalNodes ends when it cannot sync an edit. At its next start it still reads that
+# edit from the cache of the system, and names the segment after it. A loss of power then takes the edit.
+name: a failed sync and a loss of power leave a gap in the edit log
+matrix: { cure: ["true", hdfs dfsadmin -safemode enter && hdfs dfsadmin -saveNamespace] }
+cluster: ./small-hdfs.yaml
+timeline:
+  - { fault: disk, host: m1, is: failing, as: disk }
+  - { host: client, run: timeout 10 hdfs dfs -mkdir /tea, exit: any }
+  - { heal: disk }
+  - { heal: daemons }
+  - { expect: { role: NameNode, host: m1, is: active }, within: 1m }
+  - { host: m1, run: "${{ matrix.cure }}" }
+  - { fault: power-off, host: m1, for: 5s, as: power }
+  - { wait: power }
+  - { heal: daemons }
+  - { expect: { role: NameNode, host: m1, is: active }, within: 1m, as: start }
+fails: { by: start, when: { cure: "true" } }
