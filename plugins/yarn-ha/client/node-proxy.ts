@@ -40,7 +40,10 @@ export function nodeProxy(
   );
   const wait = yarnClientKeys['yarn.client.nodemanager-connect.max-wait-ms'];
   const waitMs = conf.read(wait);
-  const pauseMs = conf.read(yarnClientKeys['yarn.client.nodemanager-connect.retry-interval-ms']);
+  const pause = yarnClientKeys['yarn.client.nodemanager-connect.retry-interval-ms'];
+  const pauseMs = conf.read(pause);
+  if (waitMs <= 0 && waitMs !== -1) refuse(`${wait.name} should be either positive value or -1.`);
+  if (pauseMs <= 0) refuse(`${pause.name}should be a positive value.`);
   const mostRetries = waitMs < 0 ? Infinity : Math.floor(waitMs / pauseMs);
   return remoteOf(async (method, params) => {
     const call = node[method as keyof ContainerManagementProtocol] as (
@@ -59,4 +62,8 @@ export function nodeProxy(
       }
     }
   });
+}
+
+function refuse(why: string): never {
+  throw new JavaException(JAVA.illegalArgument, `Invalid Configuration. ${why}`);
 }
