@@ -19,6 +19,7 @@ const INTERFACES: readonly string[] = [
   'ConfigurationFile',
   'EventDefinition',
   'RoleDefinition',
+  'RoleServing',
   'RoleTls',
   'CommandDefinition',
   'ReplDefinition',

@@ -2,6 +2,7 @@
 
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { Registry } from '../plugin/registry.ts';
+import type { RoleServing } from '../plugin/role.ts';
 import { drawFailure } from '../report/failure.ts';
 import { styleFor } from '../report/style.ts';
 import type { TraceLine } from '../report/trace-lines.ts';
@@ -19,6 +20,7 @@ import {
 } from '../serve/control/step-request.ts';
 import { type Endpoints, urlsByDaemon, type WebUrls } from '../serve/endpoints.ts';
 import { addressesByHostPort } from '../serve/forwarding.ts';
+import { servingDeclaration } from '../serve/ports.ts';
 import type { ServedRun, StepAnswer } from '../serve/served-run.ts';
 import { StepQueue } from '../serve/step-queue.ts';
 import { UnexpectedResult } from './run.ts';
@@ -108,20 +110,20 @@ export class ServedCluster implements AsyncDisposable {
 
   /**
    * Kills processes (SIGKILL): `leader of zookeeper`, `each NameNode`, or a host name for its
-   * ZooKeeper server. Returns the hosts of the processes. @throws StepFailed
+   * served process. Returns the hosts of the processes. @throws StepFailed
    */
   async kill(what: string): Promise<readonly string[]> {
     return (await this.step({ fault: 'kill', ...this.#process(what) })).hosts;
   }
 
-  /** Runs `zkServer.sh start` on these hosts. @throws StepFailed */
+  /** Starts the served role on these hosts, as with `zkServer.sh start`. @throws StepFailed */
   async start(hosts: Hosts): Promise<readonly string[]> {
-    return (await this.#runOnHosts(hosts, 'zkServer.sh start')).map(({ host }) => host);
+    return (await this.#runOnHosts(hosts, this.#serving.start)).map(({ host }) => host);
   }
 
-  /** Runs `zkServer.sh stop` on these hosts. @throws StepFailed */
+  /** Stops the served role on these hosts, as with `zkServer.sh stop`. @throws StepFailed */
   async stop(hosts: Hosts): Promise<readonly string[]> {
-    return (await this.#runOnHosts(hosts, 'zkServer.sh stop')).map(({ host }) => host);
+    return (await this.#runOnHosts(hosts, this.#serving.stop)).map(({ host }) => host);
   }
 
   /** Suspends processes (SIGSTOP). For `what`, see {@link kill}. @throws StepFailed */
@@ -161,7 +163,7 @@ export class ServedCluster implements AsyncDisposable {
    */
   async expire(session?: bigint | string | Uint8Array): Promise<void> {
     const id = session === undefined ? {} : { session: formatSessionId(session) };
-    await this.step({ fault: 'expire-session', ...id });
+    await this.step({ fault: this.#serving.expiryFault, ...id });
   }
 
   /** Runs a command on a host, and accepts any exit code. @throws StepFailed if it waits for input */
@@ -234,9 +236,16 @@ export class ServedCluster implements AsyncDisposable {
     throw new UnexpectedResult(`\n${lines.join('\n')}\n`, result);
   }
 
-  /** A host name selects its ZooKeeper server. */
+  get #serving(): RoleServing {
+    const { registry, cluster } = this.#parts;
+    const serving = servingDeclaration(registry);
+    if (!serving) throw new QuorateError('serve/no-client-port', { file: cluster.file });
+    return serving;
+  }
+
+  /** A host name selects the served process of that host. */
   #process(what: string): PlainStep {
-    return this.#isHost(what) ? { process: 'zookeeper', host: what } : { process: what };
+    return this.#isHost(what) ? { process: this.#serving.process, host: what } : { process: what };
   }
 
   #isHost(name: string): boolean {

@@ -39,6 +39,8 @@ export interface RoleDefinition {
   port?(host: Omit<HostPlan, 'roles'>): number;
   /** Whether `quorate serve` opens its `port` to real clients. Only the plugin `zookeeper` sets it. */
   readonly isServed?: boolean;
+  /** With `isServed`: how a served cluster controls this role, and adapts its replies for real clients. */
+  readonly serving?: RoleServing;
   /** All ports that the role listens on except `webPort`, used to warn about port conflicts. Default: `port`. */
   ports?(host: Omit<HostPlan, 'roles'>): readonly (number | undefined)[];
   /**
@@ -57,6 +59,26 @@ export interface RoleDefinition {
   readonly ready?: Readonly<Record<string, unknown>>;
   /** Returning means exit code 0 (or the returned code). `args` excludes `argv[0]`. */
   main(sys: System, args: readonly string[]): ReturnType<Program['main']>;
+}
+
+export interface RoleServing {
+  /** The selector of its process, for `kill(host)` and `pause(host)` of a served cluster. */
+  readonly process: string;
+  /** The command that `start(host)` runs. */
+  readonly start: string;
+  /** The command that `stop(host)` runs. */
+  readonly stop: string;
+  /** The fault that `expire(session)` injects. It has the option `session`. */
+  readonly expiryFault: string;
+  /** Replaces simulated addresses in the bytes for a real client with the local `address` of each port. */
+  rewriteReplies(
+    bytes: Uint8Array,
+    endpoints: readonly {
+      readonly host: string;
+      readonly port: number;
+      readonly address: string;
+    }[],
+  ): Uint8Array;
 }
 
 export interface RoleTls {

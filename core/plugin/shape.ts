@@ -42,6 +42,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       decidedBy: 'text',
       port: 'function',
       isServed: 'bool',
+      serving: 'map',
       ports: 'function',
       webPort: 'function',
       tls: 'function',

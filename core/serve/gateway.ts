@@ -8,8 +8,8 @@ import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { OutsideGate, OutsideInput } from '../machine/outside.ts';
 import { type HostPlan, isNamed } from '../plugin/cluster-plan.ts';
+import type { RoleServing } from '../plugin/role.ts';
 import type { WebPort } from '../scenario/run/live/serving.ts';
-import { rewriteClientAddresses } from './client-addresses.ts';
 import {
   type Endpoint,
   isSamePort,
@@ -35,16 +35,18 @@ export class Gateway {
     private readonly push: InputSink,
     private readonly hosts: readonly HostPlan[] = [],
     private readonly tls: readonly TlsPort[] = [],
+    private readonly serving?: RoleServing,
   ) {}
 
   /** Creates the real-socket end of an outside lane, with the routes to its real programs. */
   createGate(lane: number, ways: readonly NeighbourRoute[]): OutsideGate {
-    const { hosts, tls } = this;
+    const { hosts, tls, serving } = this;
     const onListening = () => this.onListening();
     const side = new LaneGateway((input) => this.push(lane, input), {
       ways,
       hosts,
       tls,
+      serving,
       onListening,
     });
     this.lanes.set(lane, side);
@@ -95,6 +97,7 @@ class LaneGateway implements OutsideGate {
       readonly ways: readonly NeighbourRoute[];
       readonly hosts: readonly HostPlan[];
       readonly tls: readonly TlsPort[];
+      readonly serving: RoleServing | undefined;
       readonly onListening: () => void;
     },
   ) {}
@@ -192,7 +195,7 @@ class LaneGateway implements OutsideGate {
     real.put(
       real.links
         ? real.links.rewriteResponse(bytes)
-        : rewriteClientAddresses(bytes, this.endpoints),
+        : (this.options.serving?.rewriteReplies(bytes, this.endpoints) ?? bytes),
     );
     this.dirty.add(real);
   }

@@ -3,6 +3,7 @@
 import { QuorateError } from '../errors/quorate-error.ts';
 import { formatList } from '../plugin/problem.ts';
 import type { Registry } from '../plugin/registry.ts';
+import type { RoleServing } from '../plugin/role.ts';
 import type { ClusterModel } from '../scenario/model.ts';
 import { servedRole } from '../scenario/run/live/serving.ts';
 import { MAX_PORT } from './endpoints.ts';
@@ -37,6 +38,11 @@ export function planPorts(
   const role = registry.roles.get(servedRole(registry) ?? '')?.definition;
   const tls = servedTls(servers, role, options);
   return { ports, ...forwarding, ...(web && { web }), ...(tls && { tls }) };
+}
+
+/** Returns what the plugin of the served role declares about serving it. */
+export function servingDeclaration({ roles }: Registry): RoleServing | undefined {
+  return [...roles.values()].find(({ definition }) => definition.serving)?.definition.serving;
 }
 
 /** Returns the local port for each server's host. */

@@ -3,8 +3,11 @@
 import type { MessagePort } from 'node:worker_threads';
 import { type PlainError, plainError } from '../errors/plain-error.ts';
 import { saveBytecode } from '../executor/compiled.ts';
+import { setCurrentExecutor } from '../executor/fence.ts';
 import type { PlainValue } from '../kernel/codec.ts';
 import type { OutsideInput } from '../machine/outside.ts';
+import { IMPORT_SOURCE } from '../plugin/loader.ts';
+import type { RoleServing } from '../plugin/role.ts';
 import { traceLines } from '../report/trace-lines.ts';
 import type { Step } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
@@ -15,11 +18,13 @@ import type {
   StepAnswer,
   WebPort,
 } from '../scenario/run/live/serving.ts';
+import { registryOf } from '../scenario/run/machines.ts';
 import { runScenario } from '../scenario/run/run.ts';
 import type { NeighbourPlan } from '../scenario/run/specification.ts';
 import { buildFingerprint, packageVersion } from '../scenario/version.ts';
 import { type Endpoints, isSamePort, type PortForward, type WebEndpoint } from './endpoints.ts';
 import { Gateway } from './gateway.ts';
+import { servingDeclaration } from './ports.ts';
 import { inputSourceId } from './read-recording.ts';
 import { RealTimeClock } from './real-time.ts';
 import {
@@ -67,7 +72,10 @@ export default async function serveWorker(
 ): Promise<ServeResult | undefined> {
   if (task === 'only load') return undefined;
   try {
-    return { result: await new ServedWorker(task).run() };
+    // Install the traps before any plugin loads, since a module may keep references to the original functions.
+    setCurrentExecutor(undefined);
+    const serving = servingDeclaration(await registryOf(task.scenario, IMPORT_SOURCE));
+    return { result: await new ServedWorker(task, serving).run() };
   } catch (error) {
     return { error: plainError(error) };
   } finally {
@@ -95,7 +103,10 @@ class ServedWorker {
   /** The error that prevents connections. */
   private listenError: unknown;
 
-  constructor(private readonly task: ServeTask) {
+  constructor(
+    private readonly task: ServeTask,
+    serving: RoleServing | undefined,
+  ) {
     const { scenario, seed, recording, neighbours = [], tls } = task;
     this.clients = scenario.cluster.hosts.length + 1;
     this.neighbours = neighbours.map(({ name, routes }) => ({
@@ -104,7 +115,12 @@ class ServedWorker {
     }));
     this.time = new RealTimeClock(inputSourceId(scenario, this.neighbours));
     const { hosts } = scenario.cluster;
-    this.gateway = new Gateway((to, input) => this.pushInput(to, input), hosts, tls?.ports);
+    this.gateway = new Gateway(
+      (to, input) => this.pushInput(to, input),
+      hosts,
+      tls?.ports,
+      serving,
+    );
     const origin = {
       recording: RECORDING_FORMAT,
       version: packageVersion(),

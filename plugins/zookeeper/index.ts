@@ -18,6 +18,7 @@ import { ZOOKEEPER_COMMANDS } from './programs.ts';
 import { quorumPeerMain } from './quorum-peer-main.ts';
 import { releases } from './releases.ts';
 import { service } from './service.ts';
+import { serving } from './serving.ts';
 import { storms } from './storms.ts';
 import { tlsSettings } from './tls-settings.ts';
 import { counters } from './workloads/counters.ts';
@@ -48,6 +49,7 @@ export default definePlugin({
       summary: quorumPeerMain.summary,
       aliases: ['zookeeper'],
       isServed: true,
+      serving,
       startedWith: 'zkServer.sh start',
       states: ['looking', 'read-only', 'leader', 'follower', 'observer', 'standalone'],
       next: {

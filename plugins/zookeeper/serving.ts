@@ -1,23 +1,29 @@
-/**
- * Rewrites the client addresses in `/zookeeper/config` to the local ports. Clients such as Curator
- * connect to those addresses, which only exist in the simulated network. The simulated servers, the
- * trace and recordings keep the original.
- */
+/** How `quorate serve` controls ZooKeeper servers, and what it changes in their replies to real clients. */
 
-import type { Endpoint } from './endpoints.ts';
+import type { RoleServing } from '../../core/plugin/index.ts';
+
+type Endpoints = Parameters<RoleServing['rewriteReplies']>[1];
+
+export const serving: RoleServing = {
+  process: 'zookeeper',
+  start: 'zkServer.sh start',
+  stop: 'zkServer.sh stop',
+  expiryFault: 'expire-session',
+  rewriteReplies: rewriteClientAddresses,
+};
 
 /** A membership as ZooKeeper writes it, with its version at the end. */
 const MEMBERSHIP = /^server\.\d+=[^\n]+(?:\n[\w.]+=[^\n]*)*\nversion=[0-9a-f]+$/;
 const SERVER = /^(server\.\d+=([^:\n]+):[^;\n]*)(?:;(?:[^\n]*:)?(\d+))?$/gm;
-const MARK = Buffer.from('server.');
+const MARK = 'server.';
 /** Offset of `dataLength` in the Stat after the data. */
 const DATA_LENGTH_AT = 52;
 
-/** Rewrites all replies in a chunk. A chunk that is not made of whole frames is left unchanged. */
-export function rewriteClientAddresses(
-  bytes: Uint8Array,
-  endpoints: readonly Endpoint[],
-): Uint8Array {
+/**
+ * Rewrites the client addresses in `/zookeeper/config` to the local ports, since clients such as Curator
+ * connect to them. A chunk that is not made of whole frames is left unchanged.
+ */
+function rewriteClientAddresses(bytes: Uint8Array, endpoints: Endpoints): Uint8Array {
   const chunk = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (!chunk.includes(MARK)) return bytes;
   const frames: Buffer[] = [];
@@ -30,7 +36,7 @@ export function rewriteClientAddresses(
   return Buffer.concat(frames.flatMap((frame) => [int(frame.length), frame]));
 }
 
-function rewriteFrame(frame: Buffer, endpoints: readonly Endpoint[]): Buffer {
+function rewriteFrame(frame: Buffer, endpoints: Endpoints): Buffer {
   const from = frame.indexOf(MARK);
   if (from < 4) return frame;
   const length = frame.readInt32BE(from - 4);
