@@ -3,9 +3,8 @@
  * more than half of the groups (`QuorumHierarchical`).
  */
 
-import { lastOfEach, readProperties } from '../formats/properties.ts';
 import { inHashOrder } from '../java/index.ts';
-import { type Membership, readMembership } from './zoo-cfg/members.ts';
+import { type Membership, parseMembership } from './zoo-cfg/members.ts';
 import type { ServerSpec } from './zoo-cfg/quorum-config.ts';
 import { formatServerLine } from './zoo-cfg/server-line.ts';
 
@@ -58,8 +57,7 @@ export function quorumVerifier(members: Membership): QuorumVerifier {
 
 /** Parses `server.N=…` lines. @throws ConfigError with the message of the real exception */
 export function verifierFromText(text: string, standaloneEnabled: boolean): QuorumVerifier {
-  const table = lastOfEach(readProperties(text));
-  return quorumVerifier(readMembership(table, { strict: true, standaloneEnabled, log: [] }));
+  return quorumVerifier(parseMembership(text, standaloneEnabled));
 }
 
 /** Memberships are equal if they have the same version or the same servers. */

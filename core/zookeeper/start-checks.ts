@@ -20,7 +20,7 @@ const BUILT_IN_CLASSES = {
   watchManagerName: /^server\.watch\.WatchManager(Optimized)?$/,
 };
 
-/** Properties that, when enabled, delay or refuse requests. */
+/** Properties that delay or refuse requests if they are above 0. */
 const THROTTLES = [
   'connection_throttle_tokens',
   'request_throttle_max_requests',

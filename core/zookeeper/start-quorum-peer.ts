@@ -21,28 +21,27 @@ import type { QuorumConfig } from './zoo-cfg/quorum-config.ts';
 
 /** Starts the configured server. @returns a promise that never settles, for a role's `main` */
 export function startQuorumPeer(sys: System, config: QuorumConfig): Promise<never> {
+  const logger = new Logger(sys, config.myid);
   const invalid = argumentError(config);
   if (invalid !== undefined) {
-    const text = 'Invalid arguments, exiting abnormally';
-    new Logger(sys, config.myid).error('QuorumPeerMain', text, invalid);
+    logger.error('QuorumPeerMain', 'Invalid arguments, exiting abnormally', invalid);
     sys.exit(Exit.invalidInvocation);
   }
   const problem = factoryProblem(config) ?? startupError(sys, config);
-  if (problem !== undefined) exitOnError(sys, new Logger(sys, config.myid), problem);
-  logPauses(sys, config);
+  if (problem !== undefined) exitOnError(sys, logger, problem);
+  logPauses(sys, config, logger);
   try {
     if (config.standalone || config.myid === undefined) startStandalone(sys, config);
     else new QuorumPeer(sys, config, config.myid).start();
   } catch (error) {
     if (!(error instanceof LoginError)) throw error;
-    exitOnError(sys, new Logger(sys, config.myid), error);
+    exitOnError(sys, logger, error);
   }
   return sys.forever();
 }
 
-function logPauses(sys: System, { pauseLimits, myid }: QuorumConfig): void {
+function logPauses(sys: System, { pauseLimits }: QuorumConfig, logger: Logger): void {
   if (pauseLimits === undefined) return;
-  const logger = new Logger(sys, myid);
   const counts = { info: 0, warn: 0 };
   watchPauses(
     sys,

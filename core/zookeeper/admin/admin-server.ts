@@ -2,9 +2,7 @@
 
 import { type HttpRequest, type HttpResponse, serveHttp, urlDecoded } from '../../http/index.ts';
 import { httpDate, prettyJson } from '../../java/index.ts';
-import type { System } from '../../machine/system.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
-import type { Logger } from '../server/logger.ts';
 import type { AdminConfig } from '../zoo-cfg/quorum-config.ts';
 import { COMMAND_NAMES, CommandCrash, runAdminCommand } from './commands.ts';
 import { commandLinks, errorPage, SERVER } from './pages.ts';
@@ -12,52 +10,40 @@ import { commandLinks, errorPage, SERVER } from './pages.ts';
 /** `headBytes` is Jetty's default limit for request headers. Bodies are ignored. */
 const LIMITS = { headBytes: 8192, requestBytes: 1_000_000 };
 
-export class AdminServer {
-  constructor(
-    private readonly sys: System,
-    private readonly config: AdminConfig,
-    private readonly clients: ConnectedClients,
-  ) {}
+/** @throws SystemError if the port cannot be opened */
+export function serveAdmin(clients: ConnectedClients, config: AdminConfig): void {
+  const { address, port, commandUrl, idleTimeoutMs: idleMs } = config;
+  const keepAlive = { idleMs, label: 'no request to the admin server', key: 'admin.idleTimeout' };
+  const options = { address, port, name: SERVER, keepAlive, limits: LIMITS };
+  serveHttp(clients.sys, options, (request) => answer(clients, commandUrl, request));
+}
 
-  /** @throws SystemError if the port cannot be opened */
-  start(logger: Logger): void {
-    const { address, port, commandUrl, idleTimeoutMs: idleMs } = this.config;
-    const keepAlive = { idleMs, label: 'no request to the admin server', key: 'admin.idleTimeout' };
-    const options = { address, port, name: SERVER, keepAlive, limits: LIMITS };
-    serveHttp(this.sys, options, (request) => this.answer(request));
-    logger.info(
-      'JettyAdminServer',
-      `Started AdminServer on address ${address}, port ${port} and command URL ${commandUrl}`,
-    );
+function answer(clients: ConnectedClients, base: string, request: HttpRequest): HttpResponse {
+  const { method, path, query } = request;
+  // As in Jetty, error responses have no `Date` header.
+  const ok = (body: string, headers?: HttpResponse['headers']): HttpResponse => ({
+    status: 200,
+    headers: { Date: httpDate(clients.sys.clock.wall()), ...headers },
+    body,
+  });
+  if (method === 'TRACE') return { status: 403 };
+  const isCommand = path === base || path.startsWith(`${base}/`);
+  if (!isCommand) return page(404, 'Not Found', path, { isCommand });
+  if (method === 'OPTIONS') return ok('', { Allow: 'GET, HEAD, TRACE, OPTIONS' });
+  if (method === 'PUT' || method === 'DELETE') return { status: 405 };
+  if (method === 'POST') {
+    return page(405, 'HTTP method POST is not supported by this URL', path, { isCommand });
   }
-
-  private answer({ method, path, query }: HttpRequest): HttpResponse {
-    const { sys, clients } = this;
-    if (method === 'TRACE') return { status: 403 };
-    const base = this.config.commandUrl;
-    const isCommand = path === base || path.startsWith(`${base}/`);
-    if (!isCommand) return page(404, 'Not Found', path, { isCommand });
-    if (method === 'OPTIONS') return this.ok('', { Allow: 'GET, HEAD, TRACE, OPTIONS' });
-    if (method === 'PUT' || method === 'DELETE') return { status: 405 };
-    if (method === 'POST') {
-      return page(405, 'HTTP method POST is not supported by this URL', path, { isCommand });
-    }
-    if (method !== 'GET' && method !== 'HEAD') return { status: 501 };
-    const name = urlDecoded(path.slice(base.length + 1));
-    if (name === '') return this.ok(commandLinks(base, COMMAND_NAMES));
-    try {
-      const result = runAdminCommand(name, { sys, clients, query });
-      return this.ok(prettyJson(result), { 'Content-Type': 'application/json' });
-    } catch (error) {
-      if (!(error instanceof CommandCrash)) throw error;
-      const { message } = error;
-      return { ...page(500, message, path, { isCommand, cause: message }), closes: true };
-    }
-  }
-
-  /** A 200 response. As in Jetty, error responses have no `Date` header. */
-  private ok(body: string, headers: HttpResponse['headers'] = {}): HttpResponse {
-    return { status: 200, headers: { Date: httpDate(this.sys.clock.wall()), ...headers }, body };
+  if (method !== 'GET' && method !== 'HEAD') return { status: 501 };
+  const name = urlDecoded(path.slice(base.length + 1));
+  if (name === '') return ok(commandLinks(base, COMMAND_NAMES));
+  try {
+    const result = runAdminCommand(name, clients, query);
+    return ok(prettyJson(result), { 'Content-Type': 'application/json' });
+  } catch (error) {
+    if (!(error instanceof CommandCrash)) throw error;
+    const { message } = error;
+    return { ...page(500, message, path, { isCommand, cause: message }), closes: true };
   }
 }
 

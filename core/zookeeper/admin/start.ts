@@ -2,26 +2,25 @@
 
 import { SystemError } from '../../machine/system.ts';
 import { Exit } from '../exit-codes.ts';
-import { serveMetrics } from '../metrics/metrics-server.ts';
+import { serveMetrics } from '../metrics/prometheus.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import { PROMETHEUS } from '../zoo-cfg/quorum-config.ts';
-import { AdminServer } from './admin-server.ts';
+import { serveAdmin } from './admin-server.ts';
 
 const EXCEPTION = 'org.apache.zookeeper.server.admin.AdminServer$AdminServerException';
 
 /** @returns the real server's exception text if the admin port cannot be opened */
 export function startWebServers(clients: ConnectedClients): string | undefined {
   startMetrics(clients);
-  const { sys, config, logger } = clients;
-  const { admin } = config;
+  const { admin } = clients.config;
   if (admin === undefined) return undefined;
+  const where = `address ${admin.address}, port ${admin.port} and command URL ${admin.commandUrl}`;
   try {
-    new AdminServer(sys, admin, clients).start(logger);
+    serveAdmin(clients, admin);
+    clients.logger.info('JettyAdminServer', `Started AdminServer on ${where}`);
     return undefined;
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
-    const { address, port, commandUrl } = admin;
-    const where = `address ${address}, port ${port} and command URL ${commandUrl}`;
     return `${EXCEPTION}: Problem starting AdminServer on ${where}`;
   }
 }
@@ -40,7 +39,7 @@ function startMetrics(clients: ConnectedClients): void {
   const { metrics, standalone } = config;
   if (metrics === undefined) return;
   try {
-    serveMetrics(sys, metrics, clients);
+    serveMetrics(clients, metrics);
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
     const place = standalone ? 'ZooKeeperServerMain' : 'QuorumPeerMain';

@@ -11,51 +11,46 @@ export interface SessionTicket {
 }
 
 export class ClientSession {
-  readonly #requestedTimeoutMs: number;
-  readonly #readOnly: boolean;
   id = 0n;
   password: Uint8Array = new Uint8Array(16);
-  timeoutMs: number;
   lastZxid = 0n;
-  #seenReadWrite = false;
+  timeoutMs: number;
+  private seenReadWrite = false;
   /** The last session id from a server. */
-  #lastAssignedId = 0n;
+  private lastAssignedId = 0n;
 
   /** @param readOnly whether a server without a quorum is acceptable */
-  constructor(requestedTimeoutMs: number, readOnly: boolean, ticket: SessionTicket | undefined) {
-    this.#requestedTimeoutMs = requestedTimeoutMs;
+  constructor(
+    private readonly requestedTimeoutMs: number,
+    private readonly readOnly: boolean,
+    ticket: SessionTicket | undefined,
+  ) {
     this.timeoutMs = requestedTimeoutMs;
-    this.#readOnly = readOnly;
     if (!ticket) return;
     this.id = ticket.id;
     this.password = ticket.password;
-    this.#seenReadWrite = true;
+    this.seenReadWrite = true;
   }
 
   request(): ConnectRequest {
     return {
       protocolVersion: 0,
       lastZxidSeen: this.lastZxid,
-      timeoutMs: this.#requestedTimeoutMs,
-      sessionId: this.#seenReadWrite ? this.id : 0n,
+      timeoutMs: this.requestedTimeoutMs,
+      sessionId: this.seenReadWrite ? this.id : 0n,
       password: this.password,
-      readOnly: this.#readOnly,
+      readOnly: this.readOnly,
     };
   }
 
   /** Stores the server's response. Returns true if the session is new for this handle. */
   accept({ sessionId, password, timeoutMs, readOnly }: ConnectResponse): boolean {
-    const isNew = sessionId !== this.#lastAssignedId;
-    this.#lastAssignedId = sessionId;
+    const isNew = sessionId !== this.lastAssignedId;
+    this.lastAssignedId = sessionId;
     this.id = sessionId;
     this.password = Uint8Array.from(password);
     this.timeoutMs = timeoutMs;
-    if (!readOnly) this.#seenReadWrite = true;
+    if (!readOnly) this.seenReadWrite = true;
     return isNew;
-  }
-
-  /** Stores the zxid of a reply. Ignores zxids of 0 or less, which failed and special packets carry. */
-  updateLastZxid(zxid: bigint): void {
-    if (zxid > 0n) this.lastZxid = zxid;
   }
 }

@@ -13,29 +13,24 @@ import { BEHAVIOURS } from '../version.ts';
 import { ClientSession } from './client-session.ts';
 import { Connector } from './connector.ts';
 import { EventThread } from './event-thread.ts';
-import { type ClientState, isAlive, sessionEvent } from './events.ts';
+import { type ClientState, sessionEvent } from './events.ts';
 import { HostList, type ServerAddress } from './host-list.ts';
 import { Liveness } from './liveness.ts';
 import { type ClientOptions, DEFAULT_TIMEOUT_MS } from './options.ts';
-import { PacketQueues } from './packet-queues.ts';
 import {
   authPacket,
-  buildReconnectPackets,
   type Identity,
   type Packet,
   type Reply,
   type Request,
   replyForLostRequest,
   setWatchesPackets,
-  startRequestTimer,
 } from './packets.ts';
 import { type ConnectString, withoutChroot } from './paths.ts';
 import { ReadWriteProbe } from './read-write-probe.ts';
 import { SaslExchange } from './sasl-exchange.ts';
 import { ServerLink } from './server-link.ts';
 import { Watches } from './watches.ts';
-
-export type { Reply, Request } from './packets.ts';
 
 /** How long the Java client waits after it has closed a socket. */
 const CLEANUP_MS = 100;
@@ -63,7 +58,10 @@ export class ClientCnxn {
   #lastReceivedMs: number;
   #closing = false;
   #closed: (() => void) | undefined;
-  readonly #packets = new PacketQueues();
+  /** Packets that are not sent yet, and packets that wait for their reply. */
+  readonly #outgoing: Packet[] = [];
+  readonly #pending: Packet[] = [];
+  #nextXid = 1;
   readonly #sasl: SaslExchange;
 
   /** `options.watcher` gets all session events. */
@@ -77,9 +75,9 @@ export class ClientCnxn {
     this.#hosts = new HostList(connect.servers, sys.random('zookeeper client'));
     this.#connector = new Connector(sys, options);
     this.#events = new EventThread(sys, this.#watches, watcher);
-    this.#probe = new ReadWriteProbe(sys, this.#hosts, () => this.#dropConnection(this.#link));
+    this.#probe = new ReadWriteProbe(sys, this.#hosts, () => this.#dropConnection());
     this.#sasl = new SaslExchange(sys, options.properties, this.#events, {
-      send: (packet) => this.#send({ ...packet, xid: this.#packets.newXid() }),
+      send: (packet) => this.#send({ ...packet, xid: this.#newXid() }),
       accepted: () => this.#flush(),
       refused: () => this.#endSession('AUTH_FAILED', KeeperState.authFailed),
     });
@@ -89,7 +87,7 @@ export class ClientCnxn {
       timedOut: () =>
         this.#hasOutlivedSession()
           ? this.#endSession('CLOSED', KeeperState.expired)
-          : this.#dropConnection(this.#link),
+          : this.#dropConnection(),
     });
   }
 
@@ -98,7 +96,7 @@ export class ClientCnxn {
   }
 
   get isAlive(): boolean {
-    return isAlive(this.#state);
+    return this.#state !== 'CLOSED' && this.#state !== 'AUTH_FAILED';
   }
 
   start(): void {
@@ -110,9 +108,8 @@ export class ClientCnxn {
     const packet: Packet = { ...request, xid: 0 };
     if (!this.isAlive || this.#closing) return this.#fail(packet);
     if (request.type === Op.closeSession) this.#closing = true;
-    const { requestTimeoutMs = 0 } = this.#options;
-    startRequestTimer(this.#sys, packet, requestTimeoutMs, () => this.#onRequestTimeout());
-    this.#packets.push(packet);
+    this.#startRequestTimer(packet);
+    this.#outgoing.push(packet);
     this.#flush();
   }
 
@@ -120,7 +117,7 @@ export class ClientCnxn {
   addAuth(scheme: string, auth: Uint8Array): void {
     if (!this.isAlive) return;
     this.#auth.push({ scheme, auth });
-    this.#packets.push(authPacket({ scheme, auth }));
+    this.#outgoing.push(authPacket({ scheme, auth }));
     this.#flush();
   }
 
@@ -141,12 +138,11 @@ export class ClientCnxn {
     this.#state = 'CONNECTING';
     this.#initialized = false;
     this.#sasl.prepare();
-    const handlers = {
-      open: (link: ServerLink) => this.#requestSession(link),
-      frame: (bytes: Uint8Array) => this.#received(bytes),
-      lost: (link: ServerLink) => this.#dropConnection(link),
-    };
-    this.#link = new ServerLink(this.#connector, server, handlers);
+    this.#link = new ServerLink(this.#connector, server, {
+      open: (link) => this.#requestSession(link),
+      frame: (bytes) => this.#received(bytes),
+      lost: (link) => this.#dropIfCurrent(link),
+    });
     this.#liveness.connecting(this.#hosts.shareOf(this.session.timeoutMs));
     if (this.#hasOutlivedSession()) this.#endSession('CLOSED', KeeperState.expired);
   }
@@ -167,7 +163,8 @@ export class ClientCnxn {
     const request = this.session.request();
     link.send((output) => ConnectRequest.write(output, request));
     const watches = setWatchesPackets(this.#watches, this.chroot, this.session.lastZxid);
-    this.#packets.pushFirst(buildReconnectPackets(this.#auth, watches));
+    // The Java client sends both kinds in reverse order, the identities first.
+    this.#outgoing.unshift(...[...watches, ...this.#auth.map(authPacket)].reverse());
   }
 
   #accepted(response: ConnectResponse): void {
@@ -189,7 +186,20 @@ export class ClientCnxn {
 
   #flush(): void {
     if (!this.#initialized || !this.#link || this.#sasl.isRunning) return;
-    for (const packet of this.#packets.takeOutgoing()) this.#send(packet);
+    for (const packet of this.#outgoing.splice(0)) {
+      // An auth packet has a fixed xid, and no request waits for its reply.
+      if (packet.type !== Op.auth) {
+        packet.xid = this.#newXid();
+        this.#pending.push(packet);
+      }
+      this.#send(packet);
+    }
+  }
+
+  #newXid(): number {
+    const xid = this.#nextXid;
+    this.#nextXid = xid === 0x7fffffff ? 1 : xid + 1;
+    return xid;
   }
 
   #send(packet: Pick<Packet, 'xid' | 'type' | 'write'>): void {
@@ -219,12 +229,13 @@ export class ClientCnxn {
       return;
     }
     if (this.#sasl.isRunning) return this.#sasl.onReply(header, body);
-    const packet = this.#packets.takePending();
+    const packet = this.#pending.shift();
     if (packet?.xid !== header.xid) {
       if (packet) this.#fail(packet);
-      return this.#dropConnection(this.#link);
+      return this.#dropConnection();
     }
-    this.session.updateLastZxid(header.zxid);
+    // Failed and special packets carry a zxid of 0 or less.
+    if (header.zxid > 0n) this.session.lastZxid = header.zxid;
     this.#finish(packet, { err: header.err, zxid: header.zxid, body });
   }
 
@@ -243,7 +254,7 @@ export class ClientCnxn {
       read();
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;
-      this.#dropConnection(link);
+      this.#dropIfCurrent(link);
     }
   }
 
@@ -251,12 +262,16 @@ export class ClientCnxn {
   #endSession(state: ClientState, event: number): void {
     this.#state = state;
     this.#events.queueEvent(sessionEvent(event));
-    this.#dropConnection(this.#link);
+    this.#dropConnection();
+  }
+
+  #dropIfCurrent(link: ServerLink | undefined): void {
+    if (this.#link === link) this.#dropConnection();
   }
 
   /** Drops the connection. Requests fail after Java's clean-up time of 100 ms. */
-  #dropConnection(link: ServerLink | undefined): void {
-    if (!link || this.#link !== link) return;
+  #dropConnection(): void {
+    if (!this.#link) return;
     this.#closeSocket();
     this.#sys.timer(CLEANUP_MS, () => {
       this.#failAll();
@@ -293,14 +308,22 @@ export class ClientCnxn {
     this.#probe.stop();
   }
 
-  /** A request time-out closes the connection. */
-  #onRequestTimeout(): void {
-    if (this.#link) this.#dropConnection(this.#link);
-    else this.#failAll();
+  /** Limits the wait for a reply to `zookeeper.request.timeout`. A time-out closes the connection. */
+  #startRequestTimer(packet: Packet): void {
+    const { requestTimeoutMs = 0 } = this.#options;
+    if (requestTimeoutMs <= 0) return;
+    const origin = { label: 'no reply from the server', key: 'zookeeper.request.timeout' };
+    const expire = () => {
+      packet.late = true;
+      if (this.#link) this.#dropConnection();
+      else this.#failAll();
+    };
+    packet.limit = this.#sys.timer(requestTimeoutMs, expire, origin);
   }
 
   #failAll(): void {
-    for (const packet of this.#packets.takeAll()) this.#fail(packet);
+    for (const packet of [...this.#pending.splice(0), ...this.#outgoing.splice(0)])
+      this.#fail(packet);
   }
 
   #fail(packet: Packet): void {

@@ -9,24 +9,21 @@ import type { WatchedEvent, Watcher } from './events.ts';
 import type { Unwatch, Watches } from './watches.ts';
 
 export class EventThread {
-  readonly #sys: System;
-  readonly #watches: Watches;
-  readonly #defaultWatcher: Watcher;
-  readonly #waiting: (() => void)[] = [];
-  #lastState: number = KeeperState.disconnected;
+  private readonly waiting: (() => void)[] = [];
+  private lastState: number = KeeperState.disconnected;
 
-  constructor(sys: System, watches: Watches, defaultWatcher: Watcher) {
-    this.#sys = sys;
-    this.#watches = watches;
-    this.#defaultWatcher = defaultWatcher;
-  }
+  constructor(
+    private readonly sys: System,
+    private readonly watches: Watches,
+    private readonly defaultWatcher: Watcher,
+  ) {}
 
   /** Queues an event for its current watchers. The default watcher also gets session events. */
   queueEvent(event: WatchedEvent): void {
-    if (event.path === null && event.state === this.#lastState) return;
-    const watchers = this.#watches.trigger(event);
-    this.#notify(
-      event.path === null ? new Set([this.#defaultWatcher, ...watchers]) : watchers,
+    if (event.path === null && event.state === this.lastState) return;
+    const watchers = this.watches.trigger(event);
+    this.notify(
+      event.path === null ? new Set([this.defaultWatcher, ...watchers]) : watchers,
       event,
     );
   }
@@ -35,29 +32,29 @@ export class EventThread {
   unwatch(unwatch: Unwatch, err: number): number {
     const gone = err === Code.connectionLoss || err === Code.sessionExpired;
     const state = gone ? KeeperState.disconnected : KeeperState.syncConnected;
-    const removed = this.#watches.remove(unwatch, err);
+    const removed = this.watches.remove(unwatch, err);
     for (const [type, watchers] of removed.toNotify) {
-      this.#notify(watchers, { type, state, path: unwatch.path });
+      this.notify(watchers, { type, state, path: unwatch.path });
     }
     return removed.err;
   }
 
-  #notify(watchers: ReadonlySet<Watcher>, event: WatchedEvent): void {
-    this.#lastState = event.state;
+  private notify(watchers: ReadonlySet<Watcher>, event: WatchedEvent): void {
+    this.lastState = event.state;
     this.add(() => {
       for (const watcher of watchers) watcher(event);
     });
   }
 
   add(delivery: () => void): void {
-    this.#waiting.push(delivery);
-    if (this.#waiting.length === 1) this.#sys.soon(() => this.#next());
+    this.waiting.push(delivery);
+    if (this.waiting.length === 1) this.sys.soon(() => this.next());
   }
 
   /** Delivers the first item. It stays queued meanwhile, so that `add` does not schedule a second event. */
-  #next(): void {
-    this.#waiting[0]?.();
-    this.#waiting.shift();
-    if (this.#waiting.length > 0) this.#sys.soon(() => this.#next());
+  private next(): void {
+    this.waiting[0]?.();
+    this.waiting.shift();
+    if (this.waiting.length > 0) this.sys.soon(() => this.next());
   }
 }

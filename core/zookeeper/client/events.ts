@@ -10,14 +10,6 @@ export type ClientState =
   | 'CLOSED'
   | 'AUTH_FAILED';
 
-export function isConnected(state: ClientState): boolean {
-  return state === 'CONNECTED' || state === 'CONNECTEDREADONLY';
-}
-
-export function isAlive(state: ClientState): boolean {
-  return state !== 'CLOSED' && state !== 'AUTH_FAILED';
-}
-
 export interface WatchedEvent {
   /** One of `EventType`. */
   readonly type: number;

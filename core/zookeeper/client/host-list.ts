@@ -18,7 +18,7 @@ export class HostList {
   /** The next server is first, the current one last. */
   readonly #servers: ServerAddress[];
   readonly #random: Random;
-  /** Connection attempts since a session was last established. Starts at -1 to skip the very first attempt. */
+  /** Connection attempts since a session was last established. The very first attempt does not count. */
   #attempts = -1;
   #keepsCurrent = false;
 

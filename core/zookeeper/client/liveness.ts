@@ -22,94 +22,92 @@ export interface LivenessHandlers {
 }
 
 export class Liveness {
-  readonly #sys: System;
-  readonly #handlers: LivenessHandlers;
-  #readTimeoutMs = 0;
+  private readTimeoutMs = 0;
   /** Time from the last sent packet to the next ping; undefined while connecting. */
-  #pingMs: number | undefined;
-  #sentMs = 0;
-  #receivedMs = 0;
-  #timer: Timer | undefined;
+  private pingMs: number | undefined;
+  private sentMs = 0;
+  private receivedMs = 0;
+  private timer: Timer | undefined;
 
-  constructor(sys: System, handlers: LivenessHandlers) {
-    this.#sys = sys;
-    this.#handlers = handlers;
-  }
+  constructor(
+    private readonly sys: System,
+    private readonly handlers: LivenessHandlers,
+  ) {}
 
   /** Starts the time-out for establishing a connection or session. */
   connecting(timeoutMs: number): void {
-    this.#readTimeoutMs = timeoutMs;
-    this.#pingMs = undefined;
-    this.#receivedMs = this.#now();
-    this.#sentMs = this.#receivedMs;
-    this.#arm();
+    this.readTimeoutMs = timeoutMs;
+    this.pingMs = undefined;
+    this.receivedMs = this.now();
+    this.sentMs = this.receivedMs;
+    this.arm();
   }
 
   /** The session is established. `readTimeoutMs` is two thirds of its time-out. */
   established(readTimeoutMs: number): void {
-    this.#readTimeoutMs = readTimeoutMs;
-    this.#pingMs = Math.trunc(readTimeoutMs / 2);
-    this.#arm();
+    this.readTimeoutMs = readTimeoutMs;
+    this.pingMs = Math.trunc(readTimeoutMs / 2);
+    this.arm();
   }
 
   sent(): void {
-    this.#sentMs = this.#now();
+    this.sentMs = this.now();
   }
 
   received(): void {
-    this.#receivedMs = this.#now();
-    this.#pingIfDue();
+    this.receivedMs = this.now();
+    this.pingIfDue();
   }
 
   stop(): void {
-    this.#timer?.cancel();
-    this.#timer = undefined;
-    this.#pingMs = undefined;
+    this.timer?.cancel();
+    this.timer = undefined;
+    this.pingMs = undefined;
   }
 
-  #now(): number {
-    return this.#sys.clock.monotonic();
+  private now(): number {
+    return this.sys.clock.monotonic();
   }
 
   /** The elapsed time, rounded to microseconds like the clock so that float error cannot hide a time-out. */
-  #since(momentMs: number): number {
-    return Math.round((this.#now() - momentMs) * 1000) / 1000;
+  private since(momentMs: number): number {
+    return Math.round((this.now() - momentMs) * 1000) / 1000;
   }
 
-  #arm(): void {
-    this.#timer?.cancel();
-    const silent = this.#receivedMs + this.#readTimeoutMs;
-    const due = Math.min(silent, this.#sentMs + (this.#pingMs ?? this.#readTimeoutMs));
-    this.#timer = this.#sys.timer(Math.max(0, due - this.#now()), () => this.#fire());
+  private arm(): void {
+    this.timer?.cancel();
+    const silent = this.receivedMs + this.readTimeoutMs;
+    const due = Math.min(silent, this.sentMs + (this.pingMs ?? this.readTimeoutMs));
+    this.timer = this.sys.timer(Math.max(0, due - this.now()), () => this.fire());
   }
 
-  #fire(): void {
-    if (this.#since(this.#receivedMs) < this.#readTimeoutMs) {
-      const leftMs = this.#readTimeoutMs - this.#since(this.#receivedMs);
-      if (leftMs <= OVERSLEEP_MS) this.#timer = this.#sys.timer(leftMs, () => this.#fire());
+  private fire(): void {
+    if (this.since(this.receivedMs) < this.readTimeoutMs) {
+      const leftMs = this.readTimeoutMs - this.since(this.receivedMs);
+      if (leftMs <= OVERSLEEP_MS) this.timer = this.sys.timer(leftMs, () => this.fire());
       else {
-        this.#pingIfDue();
-        this.#arm();
+        this.pingIfDue();
+        this.arm();
       }
       return;
     }
     // Report the time-out through a new labelled timer, so that the trace shows only time-outs that fired.
-    const established = this.#pingMs !== undefined;
+    const established = this.pingMs !== undefined;
     const label = established ? 'no packet from the server' : 'no session from the server';
     const key = established ? 'sessionTimeout * 2/3' : 'sessionTimeout / servers';
     const origin = {
       label,
       key,
-      limitMs: this.#readTimeoutMs,
-      awaits: this.#handlers.server(),
+      limitMs: this.readTimeoutMs,
+      awaits: this.handlers.server(),
     };
-    this.#timer = this.#sys.timer(0, () => this.#handlers.timedOut(), origin);
+    this.timer = this.sys.timer(0, () => this.handlers.timedOut(), origin);
   }
 
-  #pingIfDue(): void {
-    if (this.#pingMs === undefined) return;
-    const idle = this.#since(this.#sentMs);
+  private pingIfDue(): void {
+    if (this.pingMs === undefined) return;
+    const idle = this.since(this.sentMs);
     const margin = idle > PING_MARGIN_MS ? PING_MARGIN_MS : 0;
-    if (idle + margin >= this.#pingMs || idle > PING_INTERVAL_MAX_MS) this.#handlers.ping();
+    if (idle + margin >= this.pingMs || idle > PING_INTERVAL_MAX_MS) this.handlers.ping();
   }
 }

@@ -91,31 +91,28 @@ export class WatchPromise {
 
 /** A deadline that several waits share. */
 export class Deadline {
-  readonly #sys: System;
-  readonly #endMs: number;
+  private readonly endMs: number;
 
   /** @param waitMs default: no limit */
-  constructor(sys: System, waitMs: number | undefined) {
-    this.#sys = sys;
-    this.#endMs = waitMs === undefined ? Number.POSITIVE_INFINITY : this.#now() + waitMs;
+  constructor(
+    private readonly sys: System,
+    waitMs = Number.POSITIVE_INFINITY,
+  ) {
+    this.endMs = sys.clock.monotonic() + waitMs;
   }
 
   get isOver(): boolean {
-    return this.#now() >= this.#endMs;
+    return this.sys.clock.monotonic() >= this.endMs;
   }
 
   /** Waits for a signal until the time limit. Returns the event, if any. */
   async wait(signal: WatchPromise): Promise<WatchedEvent | undefined> {
-    if (this.#endMs === Number.POSITIVE_INFINITY) return signal.fired;
+    if (this.endMs === Number.POSITIVE_INFINITY) return signal.fired;
     let received: WatchedEvent | undefined;
     const fired = signal.fired.then((event) => {
       received = event;
     });
-    await this.#sys.sleep(Math.max(0, this.#endMs - this.#now()), fired);
+    await this.sys.sleep(Math.max(0, this.endMs - this.sys.clock.monotonic()), fired);
     return received;
-  }
-
-  #now(): number {
-    return this.#sys.clock.monotonic();
   }
 }

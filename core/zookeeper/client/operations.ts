@@ -155,12 +155,14 @@ function checkResultCount(operations: readonly unknown[], results: readonly unkn
 
 function readResult(op: ReadOp, result: MultiResult): ReadOpResult {
   if ('children' in result) return { children: result.children };
-  if ('data' in result) {
-    const { data, stat } = result;
-    return { data, stat, text: data ? decodeUtf8(data) : '' };
-  }
+  if ('data' in result) return withText(result);
   const code = 'code' in result ? result.code : Code.marshallingError;
   return { error: new KeeperException(code, 'get' in op ? op.get : op.children) };
+}
+
+/** Adds the data as text. */
+export function withText({ data, stat }: Omit<NodeData, 'text'>): NodeData {
+  return { data, stat, text: data ? decodeUtf8(data) : '' };
 }
 
 /** Rejects an empty ACL before sending, as the Java client does. */

@@ -1,7 +1,6 @@
 /** The packets of a client: requests, and the identities and watches sent after a reconnect. */
-import type { System, Timer } from '../../machine/system.ts';
+import type { Timer } from '../../machine/system.ts';
 import { Code } from '../protocol/codes.ts';
-import { beginFrame, endFrame } from '../protocol/frame.ts';
 import { JuteReader, type JuteWriter } from '../protocol/jute.ts';
 import { Op, Xid } from '../protocol/opcodes.ts';
 import { AuthPacket, SetWatches, SetWatches2 } from '../protocol/requests.ts';
@@ -47,22 +46,6 @@ export interface Packet extends Request {
   late?: boolean;
 }
 
-/** Limits the wait for a reply to `zookeeper.request.timeout`. 0: no limit. */
-export function startRequestTimer(
-  sys: System,
-  packet: Packet,
-  timeoutMs: number,
-  late: () => void,
-): void {
-  if (timeoutMs <= 0) return;
-  const origin = { label: 'no reply from the server', key: 'zookeeper.request.timeout' };
-  const expire = () => {
-    packet.late = true;
-    late();
-  };
-  packet.limit = sys.timer(timeoutMs, expire, origin);
-}
-
 /** The error reply for a request that will get no reply from the server. */
 export function replyForLostRequest({ late }: Packet, state: ClientState): Reply {
   const lost = state === 'CLOSED' ? Code.sessionExpired : Code.connectionLoss;
@@ -71,28 +54,9 @@ export function replyForLostRequest({ late }: Packet, state: ClientState): Reply
   return { err, zxid: 0n, body: new JuteReader(new Uint8Array(0)) };
 }
 
-/** Returns one frame with its length. `scratch` is empty before and after. */
-export function encodeClientFrame(
-  scratch: JuteWriter,
-  write: (output: JuteWriter) => void,
-): Uint8Array {
-  const at = beginFrame(scratch);
-  write(scratch);
-  endFrame(scratch, at);
-  return scratch.take();
-}
-
 export interface Identity {
   readonly scheme: string;
   readonly auth: Uint8Array;
-}
-
-/** Returns the auth packets, then the setWatches packets, each in reverse order as the Java client sends them. */
-export function buildReconnectPackets(
-  identities: readonly Identity[],
-  watches: readonly Packet[],
-): readonly Packet[] {
-  return [...watches, ...identities.map(authPacket)].reverse();
 }
 
 export function authPacket({ scheme, auth }: Identity): Packet {
@@ -136,22 +100,15 @@ export function setWatchesPackets(
 }
 
 function setWatchesPacket(relativeZxid: bigint, lists: Record<WatchTable, string[]>): Packet {
-  const record: SetWatches = {
+  const record: SetWatches2 = {
     relativeZxid,
     dataWatches: lists.data,
     existWatches: lists.exists,
     childWatches: lists.children,
-  };
-  const done = () => {};
-  if (lists.persistent.length + lists.recursive.length === 0) {
-    const write = (output: JuteWriter) => SetWatches.write(output, record);
-    return { type: Op.setWatches, xid: 0, write, done };
-  }
-  const newer: SetWatches2 = {
-    ...record,
     persistentWatches: lists.persistent,
     persistentRecursiveWatches: lists.recursive,
   };
-  const write = (output: JuteWriter) => SetWatches2.write(output, newer);
-  return { type: Op.setWatches2, xid: 0, write, done };
+  const isNewer = lists.persistent.length + lists.recursive.length > 0;
+  const write = (output: JuteWriter) => (isNewer ? SetWatches2 : SetWatches).write(output, record);
+  return { type: isNewer ? Op.setWatches2 : Op.setWatches, xid: 0, write, done: () => {} };
 }

@@ -12,45 +12,43 @@ const PAUSE_MAX_MS = 60_000;
 const ANSWER_MS = 1000;
 
 export class ReadWriteProbe {
-  readonly #sys: System;
-  readonly #hosts: HostList;
-  /** Called to reconnect to the server that was found. */
-  readonly #found: () => void;
-  #pauseMs = PAUSE_MIN_MS;
-  #lastMs: number;
-  #pause: Timer | undefined;
-  #connection: Connection | undefined;
-  #limit: Timer | undefined;
+  private pauseMs = PAUSE_MIN_MS;
+  private lastMs: number;
+  private pause: Timer | undefined;
+  private connection: Connection | undefined;
+  private limit: Timer | undefined;
 
-  constructor(sys: System, hosts: HostList, found: () => void) {
-    this.#sys = sys;
-    this.#hosts = hosts;
-    this.#found = found;
-    this.#lastMs = sys.clock.monotonic();
+  constructor(
+    private readonly sys: System,
+    private readonly hosts: HostList,
+    /** Called to reconnect to the server that was found. */
+    private readonly found: () => void,
+  ) {
+    this.lastMs = sys.clock.monotonic();
   }
 
   /** Starts probing. Called when the client has connected to a read-only server. */
   start(): void {
-    const delayMs = this.#lastMs + this.#pauseMs - this.#sys.clock.monotonic();
-    this.#pause = this.#sys.timer(Math.max(0, delayMs), () => this.#probe());
+    const delayMs = this.lastMs + this.pauseMs - this.sys.clock.monotonic();
+    this.pause = this.sys.timer(Math.max(0, delayMs), () => this.probe());
   }
 
   stop(): void {
-    this.#pause?.cancel();
-    this.#disconnect();
+    this.pause?.cancel();
+    this.disconnect();
   }
 
-  #probe(): void {
-    this.#lastMs = this.#sys.clock.monotonic();
-    this.#pauseMs = Math.min(2 * this.#pauseMs, PAUSE_MAX_MS);
-    const { host, port } = this.#hosts.advance();
-    const connection = this.#sys.net.connect(host, port);
+  private probe(): void {
+    this.lastMs = this.sys.clock.monotonic();
+    this.pauseMs = Math.min(2 * this.pauseMs, PAUSE_MAX_MS);
+    const { host, port } = this.hosts.advance();
+    const connection = this.sys.net.connect(host, port);
     let answer = '';
-    const finish = () => this.#answered(answer);
-    this.#connection = connection;
+    const finish = () => this.answered(answer);
+    this.connection = connection;
     connection.onOpen = () => {
       connection.write(encodeUtf8('isro'));
-      this.#limit = this.#sys.timer(ANSWER_MS, finish);
+      this.limit = this.sys.timer(ANSWER_MS, finish);
     };
     connection.onData = (bytes) => {
       answer += decodeUtf8(bytes);
@@ -59,17 +57,17 @@ export class ReadWriteProbe {
     connection.onError = finish;
   }
 
-  #answered(answer: string): void {
-    this.#disconnect();
+  private answered(answer: string): void {
+    this.disconnect();
     if (answer.trimEnd() !== 'rw') return this.start();
-    this.#pauseMs = PAUSE_MIN_MS;
-    this.#hosts.keepCurrent();
-    this.#found();
+    this.pauseMs = PAUSE_MIN_MS;
+    this.hosts.keepCurrent();
+    this.found();
   }
 
-  #disconnect(): void {
-    this.#limit?.cancel();
-    this.#connection?.close();
-    this.#connection = undefined;
+  private disconnect(): void {
+    this.limit?.cancel();
+    this.connection?.close();
+    this.connection = undefined;
   }
 }

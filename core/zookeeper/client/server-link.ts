@@ -1,10 +1,11 @@
 /** A client's TCP connection to a server. A frame above `jute.maxbuffer` closes it. */
+
 import type { Connection } from '../../machine/system.ts';
-import { FrameAssembler } from '../protocol/frame.ts';
+import { encodeFrame, FrameAssembler } from '../protocol/frame.ts';
 import { JuteWriter } from '../protocol/jute.ts';
 import type { Connector } from './connector.ts';
 import type { ServerAddress } from './host-list.ts';
-import { encodeClientFrame, type Packet } from './packets.ts';
+import type { Packet } from './packets.ts';
 
 export interface LinkHandlers {
   open(link: ServerLink): void;
@@ -34,7 +35,7 @@ export class ServerLink {
   }
 
   send(write: (output: JuteWriter) => void): void {
-    this.connection.write(encodeClientFrame(this.#output, write));
+    this.connection.write(encodeFrame(this.#output, write));
   }
 
   sendPacket({ xid, type, write }: Pick<Packet, 'xid' | 'type' | 'write'>): void {

@@ -49,6 +49,13 @@ const TABLES_TO_CLEAR: Readonly<Record<WatchKind, readonly WatchTable[]>> = {
   data: ['data', 'exists'],
   any: WATCH_TABLES,
 };
+/** The tables of one-time watches that each type of event triggers. */
+const TRIGGERED_TABLES: Readonly<Record<number, readonly WatchTable[]>> = {
+  [EventType.nodeCreated]: ['data', 'exists'],
+  [EventType.nodeDataChanged]: ['data', 'exists'],
+  [EventType.nodeChildrenChanged]: ['children'],
+  [EventType.nodeDeleted]: ['data', 'exists', 'children'],
+};
 const REMOVED_EVENT: Readonly<Record<WatchTable, number>> = {
   data: EventType.dataWatchRemoved,
   exists: EventType.dataWatchRemoved,
@@ -75,9 +82,8 @@ export class Watches {
   }
 
   #add(table: WatchTable, path: string, watcher: Watcher): void {
-    const watchers = this.#tables[table].get(path);
-    if (watchers) watchers.add(watcher);
-    else this.#tables[table].set(path, new Set([watcher]));
+    const watchers = this.#tables[table].get(path) ?? new Set();
+    this.#tables[table].set(path, watchers.add(watcher));
   }
 
   /** Removes watches after the server's reply `err`, or after the reply was lost. */
@@ -118,44 +124,19 @@ export class Watches {
    * Returns the watchers for an event in the order of registration, and removes those that fire
    * once. Session events go to all watchers.
    */
-  trigger(event: WatchedEvent): Set<Watcher> {
-    const triggered = new Set<Watcher>();
-    if (event.path === null) {
-      for (const table of Object.values(this.#tables)) {
-        for (const watchers of table.values())
-          for (const watcher of watchers) triggered.add(watcher);
-      }
-      return triggered;
+  trigger({ type, path }: WatchedEvent): Set<Watcher> {
+    if (path === null) {
+      const all = Object.values(this.#tables).flatMap((table) => [...table.values()]);
+      return new Set(all.flatMap((watchers) => [...watchers]));
     }
-    for (const table of tablesOf(event.type)) {
-      for (const watcher of this.#take(table, event.path, undefined)) triggered.add(watcher);
-    }
-    this.#addPersistent(event, triggered);
-    return triggered;
-  }
-
-  #addPersistent({ path, type }: WatchedEvent, triggered: Set<Watcher>): void {
-    if (path === null || tablesOf(type).length === 0) return;
+    const tables = TRIGGERED_TABLES[type];
+    if (tables === undefined) return new Set();
     const { persistent, recursive } = this.#tables;
-    for (const watcher of persistent.get(path) ?? []) triggered.add(watcher);
-    if (recursive.size === 0) return;
-    for (const above of withParents(path)) {
-      for (const watcher of recursive.get(above) ?? []) triggered.add(watcher);
-    }
-  }
-}
-
-function tablesOf(type: number): readonly WatchTable[] {
-  switch (type) {
-    case EventType.nodeCreated:
-    case EventType.nodeDataChanged:
-      return ['data', 'exists'];
-    case EventType.nodeChildrenChanged:
-      return ['children'];
-    case EventType.nodeDeleted:
-      return ['data', 'exists', 'children'];
-    default:
-      return [];
+    return new Set([
+      ...tables.flatMap((table) => this.#take(table, path, undefined)),
+      ...(persistent.get(path) ?? []),
+      ...[...withParents(path)].flatMap((above) => [...(recursive.get(above) ?? [])]),
+    ]);
   }
 }
 

@@ -5,13 +5,7 @@
 
 import type { System } from '../../machine/system.ts';
 import { Code } from '../protocol/codes.ts';
-import {
-  decodeUtf8,
-  encodeUtf8,
-  JuteError,
-  type JuteReader,
-  type JuteWriter,
-} from '../protocol/jute.ts';
+import { encodeUtf8, JuteError, type JuteReader, type JuteWriter } from '../protocol/jute.ts';
 import { MultiRequest, MultiResponse } from '../protocol/multi.ts';
 import { KeeperState, Op, WatcherType } from '../protocol/opcodes.ts';
 import { type Acl, type Id, Stat } from '../protocol/records.ts';
@@ -32,8 +26,8 @@ import {
   WhoAmIResponse,
 } from '../protocol/requests.ts';
 import type { SessionTicket } from './client-session.ts';
-import { ClientCnxn, type Request } from './cnxn.ts';
-import { type ClientState, isConnected, type Watcher } from './events.ts';
+import { ClientCnxn } from './cnxn.ts';
+import type { ClientState, Watcher } from './events.ts';
 import { is, KeeperException } from './keeper-exception.ts';
 import {
   bytesOf,
@@ -51,9 +45,11 @@ import {
   readResults,
   type ServerChange,
   validateAcl,
+  withText,
   writeCreate,
 } from './operations.ts';
 import type { ClientOptions } from './options.ts';
+import type { Request } from './packets.ts';
 import { parseConnectString, validatePath, withChroot, withoutChroot } from './paths.ts';
 import type { WatchKind } from './watches.ts';
 
@@ -67,7 +63,6 @@ export class ZooKeeper {
   /** The servers of the connect string: `m1:2181`. */
   readonly servers: readonly string[];
   protected readonly defaultWatcher: Watcher;
-  readonly #renews: boolean;
   #cnxn: ClientCnxn;
   #closed = false;
   readonly #open: (options: ClientOptions) => ClientCnxn;
@@ -84,7 +79,6 @@ export class ZooKeeper {
     quorum: string,
     options: ClientOptions = {},
   ) {
-    this.#renews = options.renew ?? false;
     this.defaultWatcher = (event) => {
       options.watcher?.(event);
       if (event.path === null) for (const listener of [...this.#listeners]) listener(event);
@@ -138,7 +132,7 @@ export class ZooKeeper {
   connected(waitMs?: number): Promise<void> {
     this.#renew();
     return this.sys.promise((resolve, reject) => {
-      if (isConnected(this.state)) return resolve();
+      if (this.state === 'CONNECTED' || this.state === 'CONNECTEDREADONLY') return resolve();
       const settle = (finish: () => void) => {
         unsubscribe();
         timer?.cancel();
@@ -181,9 +175,8 @@ export class ZooKeeper {
   }
 
   #renew(): void {
-    if (!this.#renews || this.#cnxn.state !== 'CLOSED' || this.#closed) return;
-    const { session: _expired, ...options } = this.#options;
-    this.#cnxn = this.#open(options);
+    if (!this.#options.renew || this.#cnxn.state !== 'CLOSED' || this.#closed) return;
+    this.#cnxn = this.#open({ ...this.#options, session: undefined });
   }
 
   /** Creates a znode and returns its path, including the suffix of a sequential mode. */
@@ -437,6 +430,5 @@ export class ZooKeeper {
 }
 
 function nodeData(body: JuteReader): NodeData {
-  const { data, stat } = GetDataResponse.read(body);
-  return { data, stat, text: data ? decodeUtf8(data) : '' };
+  return withText(GetDataResponse.read(body));
 }

@@ -59,19 +59,16 @@ export class ElectionConnections {
   start(attempt = 1): void {
     const own = this.members.self;
     if (!own) return;
-    const options = this.config.quorumListenOnAllIPs ? {} : { address: own.host };
     try {
-      this.listener = this.net.listen(own.electionPort, (tcp) => this.accept(tcp), options);
+      const address = this.config.quorumListenOnAllIPs ? undefined : own.host;
+      this.listener = this.net.listen(own.electionPort, (tcp) => this.accept(tcp), { address });
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       const text = `Exception while listening to address ${javaAddress(this.sys, own.host, own.electionPort)}`;
       const place = 'QuorumCnxManager$Listener$ListenerHandler';
       const isUnknown = error.code === 'ENOTFOUND';
-      this.logger.error(
-        place,
-        text,
-        isUnknown ? 'java.net.SocketException: Unresolved address' : javaError(error),
-      );
+      const cause = isUnknown ? 'java.net.SocketException: Unresolved address' : javaError(error);
+      this.logger.error(place, text, cause);
       const maxAttempts = this.config.electionPortBindRetry;
       if (maxAttempts !== 0 && attempt >= maxAttempts) {
         const hint = 'Use zookeeper.electionPortBindRetry property to increase retry count.';
@@ -114,7 +111,7 @@ export class ElectionConnections {
     for (const [sid, { state }] of this.channels) if (state !== 'unused') this.connectTo(sid);
   }
 
-  /** @param isCallBack true when answering a handshake: the host's last known address is not a fallback */
+  /** @param isCallBack true in reply to a handshake. A failed lookup then does not fall back to the last known address. */
   connectTo(sid: number, isCallBack = false): void {
     if (sid === this.members.sid || this.isStopped) return;
     const channel = this.channelTo(sid);

@@ -11,14 +11,26 @@ import { msg } from '../../errors/message.ts';
 import { assert } from '../../kernel/assert.ts';
 import type { System, Timer } from '../../machine/system.ts';
 import type { Membership } from '../quorum/membership.ts';
+import type { PeerNetwork } from '../quorum/peer-network.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { ElectionConnections } from './connections.ts';
-import type { LocalPeer } from './local-peer.ts';
 import { decodeNotification, encodeNotification } from './messages.ts';
 import { type Candidate, NO_LEADER, NO_ZXID, type PeerState, type Vote } from './vote.ts';
 import { type ReceivedVote, VoteTally } from './vote-tally.ts';
 
 const SETTLE_MS = 200;
+
+/** The interface through which an election accesses its local server. */
+export interface LocalPeer {
+  readonly sid: number;
+  /** Connections to other servers. */
+  readonly net: PeerNetwork;
+  /** The last logged zxid and the current epoch, read from disk. */
+  initialVote(): { zxid: bigint; peerEpoch: bigint };
+  peerState(): PeerState;
+  /** Handles a peer's configuration. @returns true if a new election has replaced this one */
+  onPeerMembership?(text: string): boolean;
+}
 
 export class Election {
   /** The result of the last search, or the leader designated by a reconfiguration. */

@@ -1,13 +1,31 @@
-/** `PrometheusMetricsProvider`: the metrics of a server, in the text format of Prometheus. */
+/** `PrometheusMetricsProvider`: serves `/metrics` in the text format of Prometheus. */
 
-import { doubleText } from '../../java/index.ts';
+import { serveHttp } from '../../http/index.ts';
+import { doubleText, httpDate } from '../../java/index.ts';
+import { errorPage, SERVER } from '../admin/pages.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import { gaugeValues } from '../server/monitor.ts';
 import { quotaSums } from '../server/quota-gauges.ts';
+import type { MetricsConfig } from '../zoo-cfg/quorum-config.ts';
 import type { MetricLine } from './summary.ts';
 
+/** Closes connections after each response. @throws SystemError if the port cannot be opened */
+export function serveMetrics(clients: ConnectedClients, { address, port }: MetricsConfig): void {
+  serveHttp(clients.sys, { address, port }, ({ path }) => {
+    const respond = (status: number, type: string, body: string) => ({
+      status,
+      headers: { Date: httpDate(clients.sys.clock.wall()), 'Content-Type': type, Server: SERVER },
+      body,
+    });
+    if (path === '/metrics')
+      return respond(200, 'text/plain; version=0.0.4; charset=utf-8', prometheusText(clients));
+    const page = errorPage(404, 'Not Found', path, { isCommand: false });
+    return respond(404, 'text/html;charset=iso-8859-1', page);
+  });
+}
+
 /** Formats the metrics without quantiles. Gauges are included only while the server serves clients. */
-export function prometheusText(clients: ConnectedClients): string {
+function prometheusText(clients: ConnectedClients): string {
   const { metrics, server } = clients;
   const text: string[] = [];
   const add = (name: string, type: string, samples: readonly MetricLine[]) => {

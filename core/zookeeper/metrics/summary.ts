@@ -45,10 +45,10 @@ export class Counter implements Metric {
 /** Average, minimum, maximum, count and sum of integers. */
 export class Summary implements Metric {
   readonly kind = 'summary';
-  protected count = 0;
-  private sum = 0;
-  private min = 0;
-  private max = 0;
+  count = 0;
+  sum = 0;
+  min = 0;
+  max = 0;
 
   constructor(protected readonly name: string) {}
 

@@ -61,6 +61,14 @@ export class FrameAssembler {
   }
 }
 
+/** Returns one frame with its length. `scratch` is empty before and after. */
+export function encodeFrame(scratch: JuteWriter, write: (output: JuteWriter) => void): Uint8Array {
+  const at = beginFrame(scratch);
+  write(scratch);
+  endFrame(scratch, at);
+  return scratch.take();
+}
+
 /** Starts a frame. {@link endFrame} writes the length. */
 export function beginFrame(output: JuteWriter): number {
   const at = output.length;

@@ -104,10 +104,7 @@ export class JuteWriter {
   }
 
   vector<T>(values: readonly T[] | null, write: (output: JuteWriter, value: T) => void): void {
-    if (values === null) {
-      this.int(-1);
-      return;
-    }
+    if (values === null) return this.int(-1);
     this.int(values.length);
     for (const value of values) write(this, value);
   }
@@ -166,16 +163,12 @@ export class JuteWriter {
 }
 
 export class JuteReader {
-  private at: number;
-
   /** @param limit the maximum size of one field, for data that had no packet size check */
   constructor(
     private readonly bytes: Uint8Array,
-    at = 0,
+    private at = 0,
     private readonly limit?: number,
-  ) {
-    this.at = at;
-  }
+  ) {}
 
   get position(): number {
     return this.at;

@@ -45,6 +45,14 @@ function writeHeader(output: JuteWriter, type: number, done: boolean, err: numbe
   output.int(err);
 }
 
+/** Reads a header. @returns the type of the record that follows, or undefined at the end */
+function readHeader(input: JuteReader): number | undefined {
+  const type = input.int();
+  const done = input.bool();
+  input.int();
+  return done ? undefined : type;
+}
+
 const REQUESTS: ReadonlyMap<number, Codec<unknown>> = new Map<number, Codec<unknown>>([
   [Op.create, CreateRequest],
   [Op.create2, CreateRequest],
@@ -72,11 +80,7 @@ export function isReadOperation(operation: MultiOperation): boolean {
 export const MultiRequest: Codec<readonly MultiOperation[]> = {
   read(input) {
     const operations: MultiOperation[] = [];
-    for (;;) {
-      const type = input.int();
-      const done = input.bool();
-      input.int();
-      if (done) return operations;
+    for (let type = readHeader(input); type !== undefined; type = readHeader(input)) {
       const operation = readOperation(input, type);
       const first = operations[0] ?? operation;
       if (isReadOperation(first) !== isReadOperation(operation)) {
@@ -84,6 +88,7 @@ export const MultiRequest: Codec<readonly MultiOperation[]> = {
       }
       operations.push(operation);
     }
+    return operations;
   },
   write(output, operations) {
     for (const { type, request } of operations) {
@@ -106,22 +111,15 @@ const RESULTS: ReadonlyMap<number, Codec<unknown>> = new Map<number, Codec<unkno
   [Op.error, record({ code: int })],
 ]);
 
-function readResult(input: JuteReader, type: number): MultiResult {
-  const codec = RESULTS.get(type);
-  if (codec === undefined) throw new JuteError(`Invalid type of op: ${type}`);
-  return { type, ...(codec.read(input) as object) } as MultiResult;
-}
-
 export const MultiResponse: Codec<readonly MultiResult[]> = {
   read(input) {
     const results: MultiResult[] = [];
-    for (;;) {
-      const type = input.int();
-      const done = input.bool();
-      input.int();
-      if (done) return results;
-      results.push(readResult(input, type));
+    for (let type = readHeader(input); type !== undefined; type = readHeader(input)) {
+      const codec = RESULTS.get(type);
+      if (codec === undefined) throw new JuteError(`Invalid type of op: ${type}`);
+      results.push({ type, ...(codec.read(input) as object) } as MultiResult);
     }
+    return results;
   },
   write(output, results) {
     for (const result of results) {

@@ -108,16 +108,9 @@ export const EventType = {
   persistentWatchRemoved: 7,
 } as const;
 
-export const EVENT_NAMES: ReadonlyMap<number, string> = new Map([
-  [-1, 'None'],
-  [1, 'NodeCreated'],
-  [2, 'NodeDeleted'],
-  [3, 'NodeDataChanged'],
-  [4, 'NodeChildrenChanged'],
-  [5, 'DataWatchRemoved'],
-  [6, 'ChildWatchRemoved'],
-  [7, 'PersistentWatchRemoved'],
-]);
+export const EVENT_NAMES: ReadonlyMap<number, string> = new Map(
+  Object.entries(EventType).map(([name, type]) => [type, name[0]!.toUpperCase() + name.slice(1)]),
+);
 
 /** `Watcher.Event.KeeperState`. Servers send only `syncConnected`. */
 export const KeeperState = {

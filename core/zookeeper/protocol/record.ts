@@ -1,6 +1,6 @@
 /** Declares a Jute record by its fields, in wire order. The type, reader and writer are derived. */
 
-import type { Codec, JuteReader, JuteWriter } from './jute.ts';
+import type { Codec } from './jute.ts';
 
 export type ValueOf<C> = C extends Codec<infer T> ? T : never;
 
@@ -23,53 +23,46 @@ export function record<const F extends Fields>(
   };
 }
 
-function field<T>(
-  read: (input: JuteReader) => T,
-  write: (output: JuteWriter, value: T) => void,
-): Codec<T> {
-  return { read, write };
-}
-
-export const int = field<number>(
-  (input) => input.int(),
-  (output, value) => output.int(value),
-);
-export const long = field<bigint>(
-  (input) => input.long(),
-  (output, value) => output.long(value),
-);
+export const int: Codec<number> = {
+  read: (input) => input.int(),
+  write: (output, value) => output.int(value),
+};
+export const long: Codec<bigint> = {
+  read: (input) => input.long(),
+  write: (output, value) => output.long(value),
+};
 /** A long stored as a number: milliseconds since 1970, or a digest. */
-export const longNumber = field<number>(
-  (input) => input.longNumber(),
-  (output, value) => output.longNumber(value),
-);
-export const bool = field<boolean>(
-  (input) => input.bool(),
-  (output, value) => output.bool(value),
-);
-export const buffer = field<Uint8Array | null>(
-  (input) => input.buffer(),
-  (output, value) => output.buffer(value),
-);
-export const nullableText = field<string | null>(
-  (input) => input.string(),
-  (output, value) => output.string(value),
-);
+export const longNumber: Codec<number> = {
+  read: (input) => input.longNumber(),
+  write: (output, value) => output.longNumber(value),
+};
+export const bool: Codec<boolean> = {
+  read: (input) => input.bool(),
+  write: (output, value) => output.bool(value),
+};
+export const buffer: Codec<Uint8Array | null> = {
+  read: (input) => input.buffer(),
+  write: (output, value) => output.buffer(value),
+};
+export const nullableText: Codec<string | null> = {
+  read: (input) => input.string(),
+  write: (output, value) => output.string(value),
+};
 /** Null reads as empty. */
-export const text = field<string>(
-  (input) => input.text(),
-  (output, value) => output.string(value),
-);
+export const text: Codec<string> = {
+  read: (input) => input.text(),
+  write: (output, value) => output.string(value),
+};
 /** A string that must not be null, because the real server fails on null. */
-export const presentText = field<string>(
-  (input) => input.presentText(),
-  (output, value) => output.string(value),
-);
+export const presentText: Codec<string> = {
+  read: (input) => input.presentText(),
+  write: (output, value) => output.string(value),
+};
 /** Null reads as an empty list. */
-export const texts = field<readonly string[]>(
-  (input) => input.strings(),
-  (output, value) => output.strings(value),
-);
+export const texts: Codec<readonly string[]> = {
+  read: (input) => input.strings(),
+  write: (output, value) => output.strings(value),
+};
 
 export function nullableList<T>({ read, write }: Codec<T>): Codec<readonly T[] | null> {
   return {

@@ -11,7 +11,6 @@ import { Op } from '../protocol/opcodes.ts';
 import { encodePacket, PacketType } from '../protocol/quorum-packet.ts';
 import { type QuorumVerifier, verifierFromText } from '../quorum-verifier.ts';
 import type { Request } from '../server/request.ts';
-import type { LearnerInfo } from '../server/server.ts';
 import { SizeStats } from '../server/server-stats.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
 import { shortDigest } from '../tree/checksum.ts';
@@ -147,15 +146,7 @@ export class Broadcast implements Proposer {
     else newest.syncs.push(handler);
   }
 
-  observers(): readonly LearnerInfo[] {
-    return this.observerHandlers().map((handler) => handler.stats.toInfo(handler));
-  }
-
-  resetObserverStats(): void {
-    for (const handler of this.observerHandlers()) handler.stats.reset();
-  }
-
-  private observerHandlers(): LearnerHandler[] {
+  observers(): readonly LearnerHandler[] {
     return [...this.host.handlers].filter((handler) => handler.isObserver);
   }
 
@@ -164,15 +155,13 @@ export class Broadcast implements Proposer {
     const following = learners.filter((handler) => !handler.isObserver);
     const { current } = this.parts.membership;
     const followers = following.filter((handler) => current.isVoter(handler.sid)).length;
+    const withSyncs = [...this.outstanding.values()].filter(({ syncs }) => syncs.length > 0);
     return [
       ['learners', learners.length],
       ['synced_followers', followers],
       ['synced_observers', learners.length - following.length],
       ['synced_non_voting_followers', following.length - followers],
-      [
-        'pending_syncs',
-        [...this.outstanding.values()].filter(({ syncs }) => syncs.length > 0).length,
-      ],
+      ['pending_syncs', withSyncs.length],
       ['leader_uptime', this.parts.clients.stats.uptimeMs(this.parts.sys)],
       ['last_proposal_size', this.proposalStats.last],
       ['min_proposal_size', this.proposalStats.min],
@@ -199,22 +188,16 @@ export class Broadcast implements Proposer {
     this.lastCommitted = zxid;
     this.observe('zookeeper/committed', entry);
     if (request.txn?.type === Op.reconfig) this.activate(proposal);
-    else {
-      this.countCommit(request);
-      this.sendCommit(entry);
-    }
+    else this.sendCommit(proposal);
     this.host.apply(request);
     for (const handler of proposal.syncs) handler.synced();
   }
 
-  private countCommit({ header }: Request): void {
+  /** Sends COMMIT to followers and INFORM to observers. */
+  private sendCommit({ request: { header }, entry: { zxid, bytes } }: Proposal): void {
     const { metrics, sys } = this.parts;
     if (header !== undefined) addLatency(metrics.quorum_ack_latency, sys, header.time);
     metrics.commit_count.add();
-  }
-
-  /** Sends COMMIT to followers and INFORM to observers. */
-  private sendCommit({ zxid, bytes }: LogEntry): void {
     const commit = encodePacket(PacketType.commit, zxid);
     let inform: Uint8Array | undefined;
     for (const handler of this.host.handlers) {
@@ -233,9 +216,8 @@ export class Broadcast implements Proposer {
    */
   private activate(proposal: Proposal): void {
     const { membership, sid, sys } = this.parts;
-    const leader = nextLeader(membership.self as ServerSpec, proposal, [
-      ...this.outstanding.values(),
-    ]);
+    const later = [...this.outstanding.values()];
+    const leader = nextLeader(membership.self as ServerSpec, proposal, later);
     const members = proposal.among.at(-1) as QuorumVerifier;
     this.parts.reconfigured(members, { sid: leader, zxid: this.lastProposed });
     if (leader !== sid && !mutant(sys, 'removed-leader-commits')) this.isAllowedToCommit = false;

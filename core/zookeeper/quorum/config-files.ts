@@ -10,14 +10,14 @@ import type { QuorumVerifier } from '../quorum-verifier.ts';
 import type { Logger } from '../server/logger.ts';
 import { replaceFile } from '../storage/files.ts';
 
-type Step = (done: (error?: SystemError) => void) => void;
+type FileStep = (done: (error?: SystemError) => void) => void;
 
 /** Lines that move from `zoo.cfg` to the dynamic file. */
 const DYNAMIC_KEYS = /^(server\.|group|weight|dynamicConfigFile|peerType)/;
 const CLIENT_PORT = /^clientPort/;
 
 export class ConfigFiles {
-  private readonly steps: Step[] = [];
+  private readonly steps: FileStep[] = [];
   private isBusy = false;
 
   constructor(
@@ -58,11 +58,11 @@ export class ConfigFiles {
     });
   }
 
-  private replaceStep(path: string, text: () => string): Step {
+  private replaceStep(path: string, text: () => string): FileStep {
     return (done) => replaceFile(this.sys.disk, path, text(), done);
   }
 
-  private enqueue(step: Step): void {
+  private enqueue(step: FileStep): void {
     this.steps.push(step);
     if (!this.isBusy) this.next();
   }
@@ -87,11 +87,10 @@ export class ConfigFiles {
 
 /** Sorted lines without a trailing newline. */
 function dynamicText(verifier: QuorumVerifier, keepsVersion: boolean): string {
-  const lines = verifier.text.split('\n');
-  return lines
-    .filter((line) => keepsVersion || !line.startsWith('version'))
-    .sort((a, b) => (a < b ? -1 : 1))
-    .join('\n');
+  const lines = verifier.text
+    .split('\n')
+    .filter((line) => keepsVersion || !line.startsWith('version'));
+  return lines.sort().join('\n');
 }
 
 /** The remaining lines of `zoo.cfg`, in the order of `java.util.Properties`. */

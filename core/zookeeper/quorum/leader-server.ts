@@ -1,14 +1,12 @@
 /** The server of a leader (`LeaderZooKeeperServer`): prepares all writes of the ensemble. */
 
-import type { QuorumVerifier } from '../quorum-verifier.ts';
 import { isWrite } from '../server/prep.ts';
+import type { QuorumCheck } from '../server/prep-reconfig.ts';
 import { PrimaryServer } from '../server/primary-server.ts';
 import type { Request } from '../server/request.ts';
 import type { LearnerReports } from '../server/server.ts';
 import { sessionUpgradeFor } from '../server/session-upgrade.ts';
-import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import type { LearnerHandler } from './learner-handler.ts';
-import type { Membership } from './membership.ts';
 import type { PeerContext } from './role.ts';
 
 export interface Proposer extends LearnerReports {
@@ -17,28 +15,18 @@ export interface Proposer extends LearnerReports {
 }
 
 export class LeaderServer extends PrimaryServer {
-  readonly mode = 'leader';
-  private readonly members: Membership;
-
-  /** `isQuorumSynced` is called before a membership is proposed. */
   constructor(
     parts: PeerContext,
     private readonly leader: Proposer,
     zxid: bigint,
-    isQuorumSynced: (verifier: QuorumVerifier) => boolean,
+    isQuorumSynced: QuorumCheck,
   ) {
-    super(parts, parts.sid, zxid, {
-      current: () => parts.membership.current,
-      lastSeen: () => parts.membership.lastSeen,
-      isQuorumSynced,
-    });
-    this.members = parts.membership;
+    super(parts, 'leader', parts.sid, zxid, isQuorumSynced);
   }
 
   /** Upgrades a local session first, if the request needs a global one. */
   protected override accept(request: Request): void {
-    const { localSessionsUpgradingEnabled } = this.config;
-    const upgrade = sessionUpgradeFor(request, this.sessions, localSessionsUpgradingEnabled);
+    const upgrade = sessionUpgradeFor(request, this.sessions, this.config);
     if (upgrade !== undefined) super.accept(upgrade);
     super.accept(request);
   }
@@ -65,14 +53,6 @@ export class LeaderServer extends PrimaryServer {
 
   override get learners(): LearnerReports {
     return this.leader;
-  }
-
-  override get self(): ServerSpec | undefined {
-    return this.members.self;
-  }
-
-  override membership(): string {
-    return this.members.current.text;
   }
 
   protected prepared(request: Request): void {

@@ -7,8 +7,9 @@ import type { QuorumVerifier } from '../quorum-verifier.ts';
 import { LogWriter } from '../server/log-writer.ts';
 import type { Request } from '../server/request.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
+import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
+import { hasAllQuorums, nextLeader } from './ack-set.ts';
 import { Broadcast, type BroadcastLeader } from './broadcast.ts';
-import { LeaderMembership } from './leader-membership.ts';
 import { LeaderServer } from './leader-server.ts';
 import { LeaderTicks } from './leader-ticks.ts';
 import { LearnerHandler } from './learner-handler.ts';
@@ -18,6 +19,7 @@ import {
   type LearnerMaster,
   type StateSummary,
 } from './learner-master.ts';
+import { traceMembership } from './membership.ts';
 import { type PeerContext, Role, type TimeLimit } from './role.ts';
 import { planLearnerSync } from './sync-plan.ts';
 
@@ -33,7 +35,7 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
   /** The servers that have sent their accepted epoch. */
   private readonly joinedSids = new Set<number>();
   private readonly epochAcks = new Set<number>();
-  private readonly membership: LeaderMembership;
+  private readonly newLeaderAcks = new Set<number>();
   /** The new epoch is on the leader's own disk. */
   private isEpochSet = false;
   private readonly waiting = new Set<LearnerHandler>();
@@ -43,7 +45,6 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
 
   constructor(parts: PeerContext) {
     super(parts);
-    this.membership = new LeaderMembership(parts, (start, next) => this.step(start, next));
     this.syncReadLimit = this.syncLimit('no packet from a learner');
     this.ticker = new LeaderTicks(parts, {
       handlers: this.handlers,
@@ -110,12 +111,30 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
     this.phase = 'epoch';
     this.step(
       (done) => this.parts.epochs.setAccepted(this.epoch, done),
-      () => this.membership.propose(this.epochZxid, () => this.proposeEpoch()),
+      () => this.proposeMembership(),
+    );
+  }
+
+  /**
+   * Stores the membership for NEWLEADER. An initial one (version 0) gets the epoch's first zxid as its
+   * version, so that it is newer than the membership of any joining server (ZOOKEEPER-1783).
+   */
+  private proposeMembership(): void {
+    const { membership } = this.parts;
+    const { current, lastSeen } = membership;
+    const isNew = current.version === 0n && lastSeen.version === 0n;
+    const verifier = isNew ? current.withVersion(this.epochZxid) : lastSeen;
+    this.step(
+      (done) => membership.setLastSeen(verifier, () => done()),
+      () => this.proposeEpoch(),
     );
   }
 
   private proposeEpoch(): void {
-    const { sys, sid } = this.parts;
+    const { sys, sid, config, membership } = this.parts;
+    if (config.reconfigEnabled) {
+      for (const verifier of membership.verifiers) traceMembership(sys, sid, verifier);
+    }
     sys.observe('zookeeper/epoch-accepted', { epoch: this.epoch });
     sys.observe('zookeeper/leading', { epoch: this.epoch });
     this.phase = 'ack-epoch';
@@ -174,14 +193,26 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
   }
 
   private countNewLeaderAck(sid: number): void {
-    this.membership.acked(sid);
-    const isReady = this.isEpochSet && this.membership.isAcked;
-    if (this.phase === 'sync' && isReady) this.establish();
+    this.newLeaderAcks.add(sid);
+    const isAcked = hasAllQuorums({
+      among: this.parts.membership.verifiers,
+      acks: this.newLeaderAcks,
+    });
+    if (this.phase === 'sync' && this.isEpochSet && isAcked) this.establish();
+  }
+
+  /** Commits the membership of NEWLEADER. @returns the sid of its designated leader */
+  private commitMembership(): number {
+    const { membership } = this.parts;
+    const change = { among: membership.verifiers, acks: this.newLeaderAcks };
+    const leader = nextLeader(membership.self as ServerSpec, change, []);
+    this.parts.reconfigured(membership.lastSeen, { sid: leader, zxid: this.epochZxid });
+    return leader;
   }
 
   /** Starts to serve. A quorum has the leader's history, so all of it is committed. */
   private establish(): void {
-    const { sys, db, clients, logger, epochs } = this.parts;
+    const { sys, db, clients, logger, epochs, config, membership, sid } = this.parts;
     assert(
       epochs.accepted === this.epoch && epochs.current === this.epoch,
       'a leader has stored its epoch before it serves',
@@ -191,19 +222,19 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
     this.snapshot();
     const start = mutant(sys, 'reuse-zxid') ? db.lastZxid - 1n : this.epochZxid;
     const history = { zxid: db.lastZxid, tree: db.tree.digest };
-    const { quorum } = this.membership;
+    const quorum = (config.reconfigEnabled ? membership.lastSeen : membership.current).minimum;
     sys.observe('zookeeper/established', { epoch: this.epoch, quorum, ...history });
-    const designated = this.membership.complete(this.epochZxid);
+    const designated = config.reconfigEnabled ? this.commitMembership() : sid;
     if (this.epochZxid > db.lastZxid) db.tree.lastProcessedZxid = this.epochZxid;
     const logged = (entry: LogEntry) => this.logged(entry);
     const onWriteError = () => this.stopOnDiskError('Unexpected internal error');
-    this.log = new LogWriter(sys, db, this.parts.config, logger, logged, onWriteError);
+    this.log = new LogWriter(sys, db, config, logger, logged, onWriteError);
     this.broadcast = new Broadcast(this.parts, this, start);
-    this.broadcast.isAllowedToCommit = designated === this.parts.sid;
+    this.broadcast.isAllowedToCommit = designated === sid;
     this.server = new LeaderServer(this.parts, this.broadcast, start, (verifier) =>
       this.isQuorumSynced(verifier),
     );
-    if (this.parts.config.leaderServes) clients.server = this.server;
+    if (config.leaderServes) clients.server = this.server;
     this.parts.voteEpochChanged(this.epoch);
     sys.state('leader', this.epoch);
     sys.observe('zookeeper/serving', { mode: 'leader', epoch: this.epoch, ...history });
@@ -248,8 +279,8 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
   }
 
   /** Implements the fault `expire-session`. */
-  expire(session: bigint): boolean {
-    return this.server?.expireNow(session) ?? false;
+  expire(session: bigint): void {
+    this.server?.expireNow(session);
   }
 
   private isQuorum(sids: ReadonlySet<number>): boolean {
@@ -284,8 +315,8 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
     const { net, config, sid, membership } = this.parts;
     const { self } = membership;
     if (self === undefined) throw new Error(`no server.${sid}`);
-    const options = config.quorumListenOnAllIPs ? {} : { address: self.host };
-    return net.listen(self.quorumPort, (tcp) => this.accept(tcp), options);
+    const address = config.quorumListenOnAllIPs ? undefined : self.host;
+    return net.listen(self.quorumPort, (tcp) => this.accept(tcp), { address });
   }
 
   private accept(tcp: Connection): void {

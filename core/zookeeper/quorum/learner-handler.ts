@@ -26,14 +26,15 @@ import { int } from '../protocol/record.ts';
 import { Request } from '../server/request.ts';
 import { writeSnapshotBody } from '../storage/snapshot.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
-import type { HandlerMetrics } from './handler-metrics.ts';
 import type { LearnerMaster } from './learner-master.ts';
-import { LearnerStats } from './learner-stats.ts';
 import { ReadTimeout } from './read-timeout.ts';
 import type { PeerContext, TimeLimit } from './role.ts';
 import type { SyncPlan } from './sync-plan.ts';
 
 type Phase = 'info' | 'epoch' | 'ack-epoch' | 'ack-new-leader' | 'broadcast';
+
+/** The queue time is sampled once per this many packets. */
+const PACKET_SAMPLE_INTERVAL = 1_000;
 
 export class LearnerHandler {
   sid = -1;
@@ -42,8 +43,9 @@ export class LearnerHandler {
   lastZxid = 0n;
   /** True from the start of synchronization: proposals and commits are forwarded. */
   isForwarding = false;
-  readonly stats: LearnerStats;
-  private readonly metrics: HandlerMetrics;
+  /** Packet counts. `requests` counts the received packets that carry a client request. */
+  private stats = { received: 0, sent: 0, requests: 0 };
+  private readonly establishedMs: number;
   private readonly reader: QuorumPacketReader;
   private readonly deadline: ReadTimeout;
   /**
@@ -52,8 +54,8 @@ export class LearnerHandler {
    */
   private unacked: { readonly zxid: bigint; readonly sentMs: number }[] = [];
   private phase: Phase = 'info';
-  /** The synchronization method; undefined once the learner has acknowledged NEWLEADER. */
-  private method: SyncPlan['method'] | undefined;
+  /** Set from the start of synchronization until the learner acknowledges NEWLEADER. */
+  private syncKind: 'snap' | 'diff' | undefined;
   private queued = 0;
   private closed = false;
 
@@ -65,8 +67,7 @@ export class LearnerHandler {
     public aliveUntilTick: number,
   ) {
     const { sys } = parts;
-    this.metrics = parts.handlerMetrics;
-    this.stats = new LearnerStats(sys.clock.wall(), tcp.remote);
+    this.establishedMs = Math.floor(sys.clock.wall());
     this.reader = new QuorumPacketReader(
       (packet) => this.onPacket(packet),
       parts.config.maxFieldBytes,
@@ -81,9 +82,39 @@ export class LearnerHandler {
     tcp.onError = () => this.close();
   }
 
+  /** The fields of this learner in the admin server's command `observers`. */
+  info(): object {
+    const { address, port } = this.tcp.remote;
+    return {
+      remote_socket_address: `${address}:${port}`,
+      sid: this.sid,
+      established: this.establishedMs,
+      queued_packets: 0,
+      queued_packets_size: 0,
+      packets_received: this.stats.received,
+      packets_sent: this.stats.sent,
+      requests: this.stats.requests,
+      last_zxid: this.lastZxid,
+    };
+  }
+
+  resetStats(): void {
+    this.stats = { received: 0, sent: 0, requests: 0 };
+  }
+
   send(bytes: Uint8Array): void {
-    if (!this.closed) this.metrics.queued(this.sid, this.queued++);
+    if (!this.closed) this.sampleQueue();
     this.write(bytes);
+  }
+
+  /** The packet queue is always empty here. */
+  private sampleQueue(): void {
+    const { metrics } = this.parts;
+    const size = metrics.learner_handler_qp_size.of(`${this.sid}`);
+    size.add(0);
+    if (this.queued++ % PACKET_SAMPLE_INTERVAL !== 0) return;
+    size.add(0);
+    metrics.learner_handler_qp_time_ms.of(`${this.sid}`).add(0);
   }
 
   /** Like {@link send}, but not counted in the queue metrics. */
@@ -94,7 +125,7 @@ export class LearnerHandler {
   }
 
   sendProposal(zxid: bigint, packet: Uint8Array): void {
-    if (this.method === undefined)
+    if (this.syncKind === undefined)
       this.unacked.push({ zxid, sentMs: this.parts.sys.clock.monotonic() });
     this.send(packet);
   }
@@ -109,8 +140,11 @@ export class LearnerHandler {
 
   /** Sends the plan, then the uncommitted proposals, then NEWLEADER. */
   synchronise(plan: SyncPlan, outstanding: Iterable<LogEntry>, epochZxid: bigint): void {
-    this.method = plan.method;
-    this.metrics.syncBegins(plan.method);
+    const { metrics, syncsInFlight, membership } = this.parts;
+    const kind = plan.method === 'SNAP' ? 'snap' : 'diff';
+    this.syncKind = kind;
+    metrics[`${kind}_count`].add();
+    metrics[`inflight_${kind}_count`].add(++syncsInFlight[kind]);
     if (plan.method === 'SNAP') this.sendSnapshot(plan.zxid);
     else {
       const type = plan.method === 'DIFF' ? PacketType.diff : PacketType.trunc;
@@ -123,13 +157,7 @@ export class LearnerHandler {
     for (const entry of outstanding) {
       this.send(encodePacket(PacketType.proposal, entry.zxid, entry.bytes));
     }
-    this.send(
-      encodePacket(
-        PacketType.newLeader,
-        epochZxid,
-        encodeUtf8(this.parts.membership.lastSeen.text),
-      ),
-    );
+    this.send(encodePacket(PacketType.newLeader, epochZxid, encodeUtf8(membership.lastSeen.text)));
     this.phase = 'ack-new-leader';
   }
 
@@ -158,7 +186,8 @@ export class LearnerHandler {
     this.deadline.stop();
     this.reader.end();
     this.tcp.close();
-    this.metrics.closed(this.method);
+    this.parts.metrics.socket_closing_time.add(0);
+    if (this.syncKind !== undefined) this.parts.syncsInFlight[this.syncKind]--;
     this.master.handlerClosed(this);
   }
 
@@ -185,18 +214,18 @@ export class LearnerHandler {
     }
   }
 
-  private onPacket(onPacket: QuorumPacket): void {
+  private onPacket(packet: QuorumPacket): void {
     this.stats.received++;
     if (this.closed) return;
     this.aliveUntilTick = this.master.nextAckDeadline;
     switch (this.phase) {
       case 'info':
-        return this.onLearnerInfo(onPacket);
+        return this.onLearnerInfo(packet);
       case 'ack-epoch':
-        return this.ackEpoch(onPacket);
+        return this.ackEpoch(packet);
       case 'ack-new-leader':
       case 'broadcast':
-        return this.fromSyncedLearner(onPacket);
+        return this.fromSyncedLearner(packet);
       default:
         return this.close();
     }
@@ -214,8 +243,7 @@ export class LearnerHandler {
       return this.close();
     }
     if (this.master.isForObserversOnly && type !== PacketType.observerInfo) {
-      const text = `Non observer attempting to connect to ObserverMaster. type = ${type}`;
-      this.warn(text);
+      this.warn(`Non observer attempting to connect to ObserverMaster. type = ${type}`);
       return this.close();
     }
     this.isObserver = type === PacketType.observerInfo;
@@ -241,17 +269,16 @@ export class LearnerHandler {
       case PacketType.request:
         this.stats.requests++;
         return this.request(packet);
-      default:
-        return;
     }
   }
 
   private ack(zxid: bigint): void {
-    if (this.method !== undefined) {
+    const kind = this.syncKind;
+    if (kind !== undefined) {
       // The learner need not send anything while the leader waits for a quorum.
       this.deadline.stop();
-      this.metrics.syncEnds(this.method);
-      this.method = undefined;
+      this.parts.metrics[`inflight_${kind}_count`].add(--this.parts.syncsInFlight[kind]);
+      this.syncKind = undefined;
       return this.master.newLeaderAcked(this, zxid);
     }
     if (zxid === this.unacked[0]?.zxid) this.unacked = this.unacked.slice(1).slice(-1);
@@ -264,7 +291,7 @@ export class LearnerHandler {
   }
 
   private revalidate(data: Uint8Array): void {
-    this.metrics.revalidation();
+    this.parts.metrics.revalidate_count.add();
     const input = new JuteReader(data);
     const session = input.long();
     this.master.revalidate(session, input.int(), this);

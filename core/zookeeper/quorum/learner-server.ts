@@ -4,6 +4,7 @@
  */
 
 import { Exit } from '../exit-codes.ts';
+import { addLatency } from '../metrics/latency.ts';
 import { mutant } from '../mutants.ts';
 import { JuteWriter } from '../protocol/jute.ts';
 import { Op } from '../protocol/opcodes.ts';
@@ -14,9 +15,6 @@ import { Request } from '../server/request.ts';
 import { type LearnerReports, ZooKeeperServer } from '../server/server.ts';
 import { sessionUpgradeFor } from '../server/session-upgrade.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
-import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
-import { LearnerMetrics } from './learner-metrics.ts';
-import type { Membership } from './membership.ts';
 import type { ObserverMaster } from './observer-master.ts';
 import type { PeerContext } from './role.ts';
 
@@ -27,8 +25,6 @@ interface PendingSync {
 }
 
 export class LearnerServer extends ZooKeeperServer {
-  readonly counts: LearnerMetrics;
-  private readonly members: Membership;
   /** Proposed but not committed, oldest first. */
   private readonly proposals: Request[] = [];
   private readonly syncs: PendingSync[] = [];
@@ -41,20 +37,11 @@ export class LearnerServer extends ZooKeeperServer {
 
   constructor(
     parts: PeerContext,
-    readonly mode: 'follower' | 'observer',
+    mode: 'follower' | 'observer',
     private readonly send: (packet: Uint8Array) => void,
   ) {
-    super(parts, {
-      serverId: parts.sid,
-      expiresGlobal: false,
-      syncWaits: true,
-      isInEnsemble: true,
-      hasCommitProcessor: true,
-    });
-
-    this.members = parts.membership;
-
-    this.counts = new LearnerMetrics(parts.sys, parts.metrics);
+    super(parts, mode, parts.sid);
+    this.sampleRequestQueue();
   }
 
   /** Queues a proposal of the leader until its COMMIT. */
@@ -80,8 +67,8 @@ export class LearnerServer extends ZooKeeperServer {
       this.logger.error('FollowerZooKeeperServer', text);
       this.sys.exit(Exit.unmatchedCommit);
     }
-    if (this.mode === 'follower') this.counts.committed(request as Request);
-    this.queue.commit(request as Request);
+    if (this.mode === 'follower') this.measureCommit(request);
+    this.queue.commit(request);
   }
 
   /** Called when a transaction is logged. Does nothing unless the mutant `deliver-before-commit` is enabled. */
@@ -94,8 +81,12 @@ export class LearnerServer extends ZooKeeperServer {
   /** INFORM: proposal and commit in one packet, for observers. */
   informed(entry: LogEntry): void {
     const request = Request.fromEntry(entry);
-    this.counts.committed(request);
+    this.measureCommit(request);
     this.queue.commit(request);
+  }
+
+  private measureCommit({ header }: Request): void {
+    if (header) addLatency(this.metrics.commit_propagation_latency, this.sys, header.time);
   }
 
   /** SYNC: the leader's reply, in order with the commits. */
@@ -111,31 +102,32 @@ export class LearnerServer extends ZooKeeperServer {
     if (at >= 0) this.revalidations.splice(at, 1)[0]?.done(valid);
   }
 
-  override get self(): ServerSpec | undefined {
-    return this.members.self;
+  /** PING: replies with the sessions that were active since the last reply. */
+  pinged(zxid: bigint): void {
+    const touched = this.sessions.takeUnreported();
+    const data = new JuteWriter(12 * touched.size);
+    for (const [session, timeoutMs] of touched) {
+      data.long(session);
+      data.int(timeoutMs);
+    }
+    this.send(encodePacket(PacketType.ping, zxid, data.finish()));
   }
 
-  override membership(): string {
-    return this.members.current.text;
-  }
-
-  stop(): void {
+  override stop(): void {
     this.observerMaster?.stop();
-    this.sessions.stop();
-    this.queue.clear();
+    super.stop();
   }
 
   /** Queues a client's request, and forwards it to the leader if it is a write or a sync. */
   protected accept(request: Request): void {
-    const { localSessionsUpgradingEnabled } = this.config;
-    const upgrade = sessionUpgradeFor(request, this.sessions, localSessionsUpgradingEnabled);
+    const upgrade = sessionUpgradeFor(request, this.sessions, this.config);
     if (upgrade !== undefined) this.enqueue(upgrade);
     this.enqueue(request);
   }
 
   private enqueue(request: Request): void {
     const isSync = request.type === Op.sync;
-    this.counts.requestDequeued();
+    this.sampleRequestQueue();
     if (isSync && mutant(this.sys, 'sync-at-once')) return this.finish(request);
     if (isSync) this.syncs.push({ request });
     this.queue.enqueue(request);
@@ -173,19 +165,24 @@ export class LearnerServer extends ZooKeeperServer {
 
   /** Forwards a write of an observer's client to the leader. */
   forwardFromObserver(request: Request): void {
-    this.counts.requestDequeued();
+    this.sampleRequestQueue();
     if (isWrite(request.type)) this.forward(request);
   }
 
   /** Forwards a sync of an observer's client. `answered` runs when the leader replies. */
   syncFor(request: Request, answered: () => void): void {
-    this.counts.requestDequeued();
+    this.sampleRequestQueue();
     this.syncs.push({ request, answered });
     this.forward(request);
   }
 
   override get learners(): LearnerReports | undefined {
     return this.observerMaster;
+  }
+
+  /** The request queue of a learner is always empty here. */
+  private sampleRequestQueue(): void {
+    this.metrics.learner_request_processor_queue_size.add(0);
   }
 
   private forward(request: Request): void {

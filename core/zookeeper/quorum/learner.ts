@@ -5,8 +5,9 @@
 
 import { assert } from '../../kernel/assert.ts';
 import { type Connection, SystemError } from '../../machine/system.ts';
+import { addLatency, readPreparedTimeMs } from '../metrics/latency.ts';
 import { mutant } from '../mutants.ts';
-import { encode, JuteError } from '../protocol/jute.ts';
+import { encode, JuteError, JuteReader, NO_BYTES } from '../protocol/jute.ts';
 import {
   encodePacket,
   LearnerInfo,
@@ -16,20 +17,23 @@ import {
   QuorumPacketReader,
 } from '../protocol/quorum-packet.ts';
 import { int } from '../protocol/record.ts';
+import { readTxnEntry, zxidOfEntry } from '../protocol/txn.ts';
 import { javaError } from '../server/logger.ts';
+import type { LogEntry } from '../storage/txn-log.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
 import { HistorySync } from './history-sync.ts';
 import { type LeaderAddress, LeaderConnector } from './leader-connector.ts';
-import { toValidatedLogEntry } from './leader-entry.ts';
 import { LearnerMembership } from './learner-membership.ts';
 import { LearnerServer } from './learner-server.ts';
 import { ObserverMaster } from './observer-master.ts';
 import { ProposalLogger } from './proposal-logger.ts';
 import { ReadTimeout } from './read-timeout.ts';
 import { type DiskStep, type PeerContext, Role } from './role.ts';
-import { RECONFIG_STOP_REASON, ServingLearner } from './serving-learner.ts';
 
-type Phase = 'leader-info' | 'method' | 'catching-up' | 'up-to-date' | 'serving';
+type Phase = 'leader-info' | 'method' | 'catching-up';
+
+/** The reason for ending a role when a reconfiguration changes the role or the leader. */
+const RECONFIG_STOP_REASON = 'changes proposed in reconfig';
 
 export class Learner extends Role {
   private readonly reader: QuorumPacketReader;
@@ -41,7 +45,8 @@ export class Learner extends Role {
   private readonly historySync: HistorySync;
   private readonly incoming: ProposalLogger;
   private readonly membership: LearnerMembership;
-  private serving: ServingLearner | undefined;
+  /** Set on UPTODATE, which ends the last phase. */
+  private server: LearnerServer | undefined;
 
   /** `master` is the leader, or for an observer possibly a follower that serves observers. */
   constructor(
@@ -66,7 +71,7 @@ export class Learner extends Role {
         this.phase = 'catching-up';
       },
       blocking: (start, next) => this.blocking(start, next),
-      blockingSnapshot: (next) => this.blockingSnapshot(next),
+      blockingSnapshot: (next) => this.blocking((done) => this.takeSnapshot(done), next),
       stop: (why) => this.stop(why),
       fatal: (exit, message) => this.fatal(exit, message),
     });
@@ -105,7 +110,7 @@ export class Learner extends Role {
     this.reader.end();
     this.tcp?.close();
     if (this.tcp !== undefined) this.parts.metrics.socket_closing_time.add(0);
-    this.serving?.stop();
+    this.server?.stop();
     this.incoming.finishFlush();
   }
 
@@ -152,26 +157,12 @@ export class Learner extends Role {
     );
   }
 
-  private blockingSnapshot(next: () => void): void {
-    this.reader.hold();
-    this.snapshotStep(() => {
-      next();
-      this.catchMalformed(() => this.reader.release());
-    });
-  }
-
-  private onPacket(onPacket: QuorumPacket): void {
+  private onPacket(packet: QuorumPacket): void {
     if (this.stopped) return;
-    switch (this.phase) {
-      case 'leader-info':
-        return this.leaderInfo(onPacket);
-      case 'method':
-        return this.historySync.start(onPacket);
-      case 'serving':
-        return this.serving?.packet(onPacket);
-      default:
-        return this.catchUp(onPacket);
-    }
+    if (this.server !== undefined) this.serve(packet, this.server);
+    else if (this.phase === 'leader-info') this.leaderInfo(packet);
+    else if (this.phase === 'method') this.historySync.start(packet);
+    else this.catchUp(packet);
   }
 
   // Discovery: accept the leader's epoch.
@@ -189,9 +180,8 @@ export class Learner extends Role {
         `Leaders epoch, ${epoch} is less than accepted epoch, ${epochs.accepted}`,
       );
     }
-    if (epoch === epochs.accepted || ignoresPromise) {
-      return this.ackEpoch(epoch === epochs.accepted && !ignoresPromise ? -1 : epochs.current);
-    }
+    if (ignoresPromise) return this.ackEpoch(epochs.current);
+    if (epoch === epochs.accepted) return this.ackEpoch(-1);
     this.blocking(
       (done) => epochs.setAccepted(epoch, done),
       () => {
@@ -237,8 +227,6 @@ export class Learner extends Role {
         return this.membership.storeFromLeader(data, () => this.newLeader(zxid));
       case PacketType.upToDate:
         return this.upToDate();
-      default:
-        return;
     }
   }
 
@@ -267,7 +255,6 @@ export class Learner extends Role {
       (done) => epochs.commitCurrent(this.epoch, done),
       () => {
         if (this.tcp) this.deadline.set(this.syncLimit('no packet from the leader'), this.tcp);
-        this.phase = 'up-to-date';
         this.send(encodePacket(PacketType.ack, newLeaderZxid));
         this.incoming.releaseAcks();
         if (mutant(sys, 'serve-before-uptodate')) this.upToDate();
@@ -281,15 +268,8 @@ export class Learner extends Role {
     const mode = this.isObserver ? 'observer' : 'follower';
     this.send(encodePacket(PacketType.ack, BigInt(this.epoch) << 32n));
     const server = new LearnerServer(this.parts, mode, (packet) => this.send(packet));
-    this.phase = 'serving';
     this.incoming.replayInto(server);
-    this.serving = new ServingLearner({
-      server,
-      incoming: this.incoming,
-      membership: this.membership,
-      send: (bytes) => this.send(bytes),
-      stop: (why) => this.stop(why),
-    });
+    this.server = server;
     this.parts.voteEpochChanged(this.epoch);
     this.serveObservers(server);
     if (this.stopped) return;
@@ -313,4 +293,68 @@ export class Learner extends Role {
       this.stop(error.message);
     }
   }
+
+  // Broadcast: log and apply the leader's transactions while serving clients.
+
+  private serve(packet: QuorumPacket, server: LearnerServer): void {
+    const { zxid, data } = packet;
+    const { sys, metrics } = this.parts;
+    switch (packet.type) {
+      case PacketType.ping:
+        return server.pinged(zxid);
+      case PacketType.proposal: {
+        const entry = toLogEntry(data);
+        return this.membership.storeProposed(entry, () => {
+          server.proposed(entry);
+          this.incoming.write(entry);
+          metrics.learner_proposal_received_count.add();
+          addLatency(metrics.proposal_latency, sys, readPreparedTimeMs(entry.bytes));
+          if (server.observerMaster) metrics.om_proposal_process_time_ms.add(0);
+        });
+      }
+      case PacketType.commitAndActivate: {
+        const entry = server.nextProposal;
+        const isOver = this.membership.activate(entry, packet);
+        server.committed(zxid);
+        if (entry !== undefined) server.observerMaster?.activated(entry, data ?? NO_BYTES);
+        return isOver ? this.stop(RECONFIG_STOP_REASON) : undefined;
+      }
+      case PacketType.informAndActivate: {
+        const entry = toValidatedLogEntry(data?.subarray(8));
+        const isOver = this.membership.activate(entry, packet);
+        this.incoming.write(entry);
+        server.informed(entry);
+        return isOver ? this.stop(RECONFIG_STOP_REASON) : undefined;
+      }
+      case PacketType.commit: {
+        const entry = server.nextProposal;
+        metrics.learner_commit_received_count.add();
+        server.committed(zxid);
+        return entry && server.observerMaster?.committed(entry);
+      }
+      case PacketType.inform: {
+        const entry = toValidatedLogEntry(data);
+        metrics.learner_commit_received_count.add();
+        this.incoming.write(entry);
+        return server.informed(entry);
+      }
+      case PacketType.sync:
+        return server.synced();
+      case PacketType.revalidate: {
+        const input = new JuteReader(data ?? NO_BYTES);
+        return server.revalidated(input.long(), input.bool());
+      }
+    }
+  }
+}
+
+/** Reads only the zxid. The caller must validate the rest before logging it. @throws JuteError */
+function toLogEntry(bytes: Uint8Array | null | undefined): LogEntry {
+  return { zxid: zxidOfEntry(bytes ?? NO_BYTES), bytes: bytes ?? NO_BYTES };
+}
+
+/** Like {@link toLogEntry}, but checks that the whole transaction can be decoded. @throws JuteError */
+function toValidatedLogEntry(bytes: Uint8Array | null | undefined): LogEntry {
+  readTxnEntry(bytes ?? NO_BYTES);
+  return toLogEntry(bytes);
 }

@@ -7,7 +7,7 @@ import type { Connection, Listener, Timer } from '../../machine/system.ts';
 import { JuteWriter } from '../protocol/jute.ts';
 import { encodePacket, PacketType } from '../protocol/quorum-packet.ts';
 import type { Request } from '../server/request.ts';
-import type { LearnerInfo, LearnerReports } from '../server/server.ts';
+import type { LearnerReports } from '../server/server.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
 import { LearnerHandler } from './learner-handler.ts';
 import type { LearnerMaster, StateSummary } from './learner-master.ts';
@@ -53,13 +53,11 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
   /** @param limit read time-out for an observer until it is synchronized. @throws SystemError */
   start(limit: TimeLimit): void {
     const { net, config, membership } = this.parts;
-    const address = membership.self?.host;
-    const listensOnAll = config.quorumListenOnAllIPs || address === undefined;
+    const address = config.quorumListenOnAllIPs ? undefined : membership.self?.host;
     const accept = (tcp: Connection) => {
       this.handlers.add(new LearnerHandler(this, this.parts, tcp, limit, 0));
     };
-    const options = listensOnAll ? {} : { address };
-    this.listener = net.listen(config.observerMasterPort, accept, options);
+    this.listener = net.listen(config.observerMasterPort, accept, { address });
     this.armPinger();
   }
 
@@ -72,12 +70,12 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
   private armPinger(): void {
     const { sys, config } = this.parts;
     this.pinger = sys.timer(config.tickTimeMs / 2, () => {
-      for (const handler of this.active()) handler.ping(this.lastCommitted);
+      for (const handler of this.observers()) handler.ping(this.lastCommitted);
       this.armPinger();
     });
   }
 
-  private active(): LearnerHandler[] {
+  observers(): LearnerHandler[] {
     return [...this.handlers].filter((handler) => handler.isForwarding);
   }
 
@@ -100,7 +98,7 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
 
   private relay(zxid: bigint, { length }: Uint8Array, packet: Uint8Array): void {
     this.addToCache({ zxid, packet, bytes: PACKET_BYTES + length });
-    for (const handler of this.active()) handler.send(packet);
+    for (const handler of this.observers()) handler.send(packet);
     this.lastCommitted = zxid;
   }
 
@@ -170,15 +168,7 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
     this.server.forwardFromObserver(request);
   }
 
-  observers(): readonly LearnerInfo[] {
-    return this.active().map((handler) => handler.stats.toInfo(handler));
-  }
-
-  resetObserverStats(): void {
-    for (const handler of this.active()) handler.stats.reset();
-  }
-
   gauges(): readonly (readonly [string, number])[] {
-    return [['synced_observers', this.active().length]];
+    return [['synced_observers', this.observers().length]];
   }
 }

@@ -113,7 +113,6 @@ export class ProposalLogger {
     if (this.heldAcks !== undefined) this.heldAcks.push(entry.zxid);
     else this.acknowledge?.(entry.zxid);
     this.server?.logged(entry.zxid);
-    if (this.unlogged > 0 || this.onFlushed === undefined) return;
-    this.finishFlush();
+    if (this.unlogged === 0) this.finishFlush();
   }
 }

@@ -19,7 +19,6 @@ import { StorageError } from '../storage/files.ts';
 import { schedulePurges } from '../storage/purge-task.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { ConfigFiles } from './config-files.ts';
-import { HandlerMetrics } from './handler-metrics.ts';
 import { Leader } from './leader.ts';
 import { Learner } from './learner.ts';
 import { Membership, traceMembership } from './membership.ts';
@@ -195,13 +194,10 @@ export class QuorumPeer {
       return this.leader.start();
     }
     this.state = isObserver ? 'OBSERVING' : 'FOLLOWING';
+    const { current } = this.membership;
     if (!isObserver)
-      return new Learner(
-        this.parts,
-        quorumAddressOf(this.membership.current, leader),
-        false,
-      ).start();
-    const { source, delayMs } = this.nextSource(this.membership.current, leader);
+      return new Learner(this.parts, quorumAddressOf(current, leader), false).start();
+    const { source, delayMs } = this.nextSource(current, leader);
     this.leaderId = source.sid;
     this.afterRandomDelay(delayMs, () => new Learner(this.parts, source, true).start());
   }
@@ -252,7 +248,7 @@ export class QuorumPeer {
       logger: this.logger,
       metrics: this.db.metrics,
       times: this.times,
-      handlerMetrics: new HandlerMetrics(this.db.metrics),
+      syncsInFlight: { snap: 0, diff: 0 },
       net: peerNetwork(this.sys, this.config, this.logger),
       sid: this.sid,
       epochs: this.epochs,

@@ -47,14 +47,11 @@ export class ReadTimeout {
       return;
     }
     this.isArmed = true;
-    this.timer = this.sys.timer(
-      Math.max(this.limitMs - silentMs, 0),
-      () => {
-        this.timer = undefined;
-        this.isArmed = false;
-        this.expired();
-      },
-      { ...this.origin, limitMs: this.limitMs },
-    );
+    const origin = { ...this.origin, limitMs: this.limitMs };
+    const expire = () => {
+      this.stop();
+      this.expired();
+    };
+    this.timer = this.sys.timer(Math.max(this.limitMs - silentMs, 0), expire, origin);
   }
 }

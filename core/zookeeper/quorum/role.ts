@@ -10,7 +10,6 @@ import type { ConnectedClients } from '../server/connected-clients.ts';
 import type { LogWriter } from '../server/log-writer.ts';
 import type { ServerContext } from '../server/server-context.ts';
 import type { Epochs } from '../storage/epochs.ts';
-import type { HandlerMetrics } from './handler-metrics.ts';
 import type { Membership } from './membership.ts';
 import type { PeerNetwork } from './peer-network.ts';
 import type { DesignatedLeader } from './reconfiguration.ts';
@@ -22,7 +21,8 @@ export interface PeerContext extends ServerContext {
   readonly epochs: Epochs;
   readonly membership: Membership;
   readonly times: RoleMetrics;
-  readonly handlerMetrics: HandlerMetrics;
+  /** The number of learners that are being synchronized. TRUNC counts as a diff. */
+  readonly syncsInFlight: { snap: number; diff: number };
   /** Connections to other servers. */
   readonly net: PeerNetwork;
   /** Applies a committed membership. @returns whether this server's role or leader changes */
@@ -63,18 +63,14 @@ export abstract class Role {
 
   protected abstract release(): void;
 
-  protected ticks(count: number): number {
-    return count * this.parts.config.tickTimeMs;
-  }
-
   protected initLimit(label: string): TimeLimit {
-    const ms = this.ticks(this.parts.config.initLimit);
-    return { ms, origin: { label, key: 'initLimit * tickTime' } };
+    const { initLimit, tickTimeMs } = this.parts.config;
+    return { ms: initLimit * tickTimeMs, origin: { label, key: 'initLimit * tickTime' } };
   }
 
   protected syncLimit(label: string): TimeLimit {
-    const ms = this.ticks(this.parts.config.syncLimit);
-    return { ms, origin: { label, key: 'syncLimit * tickTime' } };
+    const { syncLimit, tickTimeMs } = this.parts.config;
+    return { ms: syncLimit * tickTimeMs, origin: { label, key: 'syncLimit * tickTime' } };
   }
 
   /** Ends the role. Clients are disconnected at once; the peer is notified after the log is flushed. */
@@ -113,37 +109,23 @@ export abstract class Role {
     }
   }
 
-  /** {@link step} for a snapshot. An error ends the process. */
-  protected snapshotStep(next: () => void): void {
-    const written = (then: () => void) => (error?: SystemError) => {
-      if (error !== undefined) this.fatal(Exit.snapshotFailed, error.message);
-      then();
-    };
-    this.step(
-      (done) =>
-        this.exitOnDiskError(Exit.snapshotFailed, () => this.parts.db.takeSnapshot(written(done))),
-      next,
-    );
-  }
-
-  /** Takes a snapshot in the background. */
+  /** Logs that a snapshot begins, and takes it in the background. */
   protected snapshot(): void {
     const { db, logger } = this.parts;
     logger.info('FileTxnSnapLog', `Snapshotting: 0x${db.lastZxid.toString(16)}`);
-    this.exitOnDiskError(Exit.snapshotFailed, () =>
-      db.takeSnapshot((error) => {
-        if (error !== undefined) this.fatal(Exit.snapshotFailed, error.message);
-      }),
-    );
+    this.takeSnapshot();
   }
 
-  /** Runs `access`, and exits the process with code `exit` on a disk error. */
-  private exitOnDiskError(exit: number, access: () => void): void {
+  /** A disk error ends the process. */
+  protected takeSnapshot(done?: () => void): void {
     try {
-      access();
+      this.parts.db.takeSnapshot((error) => {
+        if (error !== undefined) this.fatal(Exit.snapshotFailed, error.message);
+        done?.();
+      });
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
-      this.fatal(exit, `Severe unrecoverable error, exiting: ${error.message}`);
+      this.fatal(Exit.snapshotFailed, `Severe unrecoverable error, exiting: ${error.message}`);
     }
   }
 

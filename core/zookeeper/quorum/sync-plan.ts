@@ -42,7 +42,7 @@ export function planLearnerSync(
 ): SyncPlan {
   const history = {
     lastProcessed: db.lastZxid,
-    committed: db.committed.list(),
+    committed: db.committed,
     fromLog: (from: bigint) => db.proposalsFromLog(from),
   };
   const plan = planSync(history, zxid);
@@ -77,6 +77,7 @@ function historySince(history: LeaderHistory, zxid: bigint): readonly LogEntry[]
   return length === 0 ? undefined : [...logged.slice(0, length), ...committed.slice(1)];
 }
 
+/** The last zxid that the learner, which is at `peer`, has in common with the leader, which is at `end`. */
 function lastSharedZxid(known: readonly LogEntry[], peer: bigint, end: bigint): bigint | undefined {
   // No transaction has the first zxid of an epoch, so there is nothing to truncate.
   if (isEpochStart(peer)) return peer <= end ? peer : undefined;

@@ -1,10 +1,10 @@
 /** The client's side of a SASL login, with DIGEST-MD5 or simulated Kerberos. */
 
 import type { System } from '../../machine/system.ts';
-import { digestResponse, parseDirectives } from './digest-md5.ts';
-import { JAAS_KEY, type Login, LoginError, logIn, readJaas } from './login.ts';
+import { encodeUtf8 } from '../protocol/jute.ts';
+import { digestResponse, newNonce, parseDirectives } from './digest-md5.ts';
+import { JAAS_KEY, LoginError, logIn, readJaas } from './login.ts';
 import type { SaslMechanism } from './mechanism.ts';
-import { newNonce } from './nonce.ts';
 import { clientToken } from './simulated-kerberos.ts';
 
 /** The client's side of one login. */
@@ -29,12 +29,10 @@ export function clientLogin(
     const text = `No JAAS configuration section named '${name}' was found in specified JAAS configuration file: '${path}'.`;
     throw new LoginError(text);
   }
-  return clientOf(logIn(sys, section), () => newNonce(sys.random('sasl client')));
-}
-
-function clientOf(login: Login, nonce: () => string): SaslClient {
+  const login = logIn(sys, section);
   if (login.mechanism === 'GSSAPI') return new KerberosClient(login.principal);
   const { options } = login;
+  const nonce = () => newNonce(sys.random('sasl client'));
   return new DigestClient(options.get('username') ?? '', options.get('password') ?? '', nonce);
 }
 
@@ -53,9 +51,7 @@ class DigestClient implements SaslClient {
     this.isComplete = directives.has('rspauth');
     if (this.isComplete) return undefined;
     const { user: username, password } = this;
-    return new TextEncoder().encode(
-      digestResponse({ username, password }, directives, this.nonce()),
-    );
+    return encodeUtf8(digestResponse({ username, password }, directives, this.nonce()));
   }
 }
 

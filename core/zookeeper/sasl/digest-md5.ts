@@ -1,6 +1,7 @@
 /** The SASL mechanism DIGEST-MD5 (RFC 2831), for authentication only: no integrity or encryption. */
 
 import { createHash } from 'node:crypto';
+import type { Random } from '../../machine/system.ts';
 import { SaslError } from './mechanism.ts';
 
 /** ZooKeeper's clients and servers hard-code this realm. */
@@ -8,6 +9,8 @@ export const REALM = 'zk-sasl-md5';
 export const DIGEST_URI = `zookeeper/${REALM}`;
 /** Each nonce is used once. */
 const NONCE_COUNT = '00000001';
+const NONCE_LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'];
+const NONCE_LENGTH = 40;
 
 const VIOLATION = 'DIGEST-MD5: digest response format violation.';
 
@@ -22,6 +25,10 @@ export function parseDirectives(token: Uint8Array): Directives {
       return [key.toLowerCase(), quoted?.replace(/\\(.)/g, '$1') ?? plain];
     }),
   );
+}
+
+export function newNonce(random: Random): string {
+  return Array.from({ length: NONCE_LENGTH }, () => random.pick(NONCE_LETTERS)).join('');
 }
 
 export function digestChallenge(nonce: string): string {

@@ -8,10 +8,7 @@ import { readTicket } from '../../machine/ticket-cache.ts';
 import { type JaasConfig, JaasError, type LoginModule, parseJaas } from './jaas.ts';
 
 export type Login =
-  | {
-      readonly mechanism: 'DIGEST-MD5';
-      readonly options: ReadonlyMap<string, string>;
-    }
+  | { readonly mechanism: 'DIGEST-MD5'; readonly options: ReadonlyMap<string, string> }
   | { readonly mechanism: 'GSSAPI'; readonly principal: string };
 
 /** A failed login. The message matches Java's `LoginException`. */
@@ -33,10 +30,8 @@ export function readJaas(
   try {
     const own = [['user.name', sys.user] as const, ...properties];
     const file = path.replace(/^=?(file:\/*(?=\/))?/, '');
-    return parseJaas(
-      sys.disk.readText(file.startsWith('/') ? file : `${sys.cwd}/${file}`),
-      new Map(own),
-    );
+    const text = sys.disk.readText(file.startsWith('/') ? file : `${sys.cwd}/${file}`);
+    return parseJaas(text, new Map(own));
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
     throw new JaasError(`${path} (${ERRNO_TEXT[error.code]})`);

@@ -1,14 +1,14 @@
 /** The server's side of SASL: its own login at start-up, and the authentication of clients. */
 
 import type { Random, System } from '../../machine/system.ts';
+import { encodeUtf8 } from '../protocol/jute.ts';
 import type { Logger } from '../server/logger.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
-import { digestChallenge, parseDirectives, verifyDigestResponse } from './digest-md5.ts';
+import { digestChallenge, newNonce, parseDirectives, verifyDigestResponse } from './digest-md5.ts';
 import { JaasError, type LoginModule } from './jaas.ts';
 import { authorizedId, kerberosName } from './kerberos-name.ts';
 import { JAAS_KEY, type Login, LoginError, logIn, readJaas } from './login.ts';
 import { SaslError, type SaslMechanism } from './mechanism.ts';
-import { newNonce } from './nonce.ts';
 import { parseClientPrincipal, SERVER_OFFER } from './simulated-kerberos.ts';
 
 /** The server's side of one login. `user` is known when it is complete. */
@@ -118,16 +118,13 @@ class DigestServer implements SaslServer {
     if (!this.hasSentChallenge) {
       if (token.length > 0) throw new SaslError('DIGEST-MD5 must not have an initial response');
       this.hasSentChallenge = true;
-      return utf8(digestChallenge(this.nonce));
+      return encodeUtf8(digestChallenge(this.nonce));
     }
-    const { username, proof } = verifyDigestResponse(
-      parseDirectives(token),
-      this.nonce,
-      this.users.password,
-    );
+    const directives = parseDirectives(token);
+    const { username, proof } = verifyDigestResponse(directives, this.nonce, this.users.password);
     this.user = this.users.authorize(username);
     this.isComplete = true;
-    return utf8(proof);
+    return encodeUtf8(proof);
   }
 }
 
@@ -148,5 +145,3 @@ class KerberosServer implements SaslServer {
     return undefined;
   }
 }
-
-const utf8 = (text: string) => new TextEncoder().encode(text);

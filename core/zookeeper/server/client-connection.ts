@@ -6,8 +6,8 @@
 import type { Connection, SocketAddress } from '../../machine/system.ts';
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
-import { beginFrame, endFrame } from '../protocol/frame.ts';
-import { JuteError, JuteReader, JuteWriter, NULL_FIELD } from '../protocol/jute.ts';
+import { beginFrame, encodeFrame, endFrame } from '../protocol/frame.ts';
+import { JuteError, JuteReader, type JuteWriter, NULL_FIELD } from '../protocol/jute.ts';
 import { KeeperState, Op, Perm, Xid } from '../protocol/opcodes.ts';
 import type { ValueOf } from '../protocol/record.ts';
 import { type Acl, ConnectRequest, ConnectResponse, type Id } from '../protocol/records.ts';
@@ -63,7 +63,7 @@ export class ClientConnection implements ConnectedClient {
       frame: (bytes: Uint8Array) => this.frame(bytes),
       unreadable: (error: JuteError) => this.unreadable(error),
       badLength: (length: number) => this.badLength(length),
-      firstWord: (word: number, rest: Uint8Array) => this.fourLetter(word, rest),
+      firstWord: (word: number, rest: Uint8Array) => this.firstWord(word, rest),
     };
     this.intake = new PacketReader(clients.sys, tcp, handlers, clients.config.maxBufferBytes);
     tcp.onEnd = () => this.dropped();
@@ -121,17 +121,14 @@ export class ClientConnection implements ConnectedClient {
 
   established(valid: boolean): void {
     if (this.closed) return;
-    const output = new JuteWriter(64);
-    const frame = beginFrame(output);
-    ConnectResponse.write(output, {
+    const response = {
       protocolVersion: 0,
       timeoutMs: valid ? this.timeoutMs : 0,
       sessionId: valid ? this.session : 0n,
       password: valid ? sessionPassword(this.session) : NO_PASSWORD,
       readOnly: this.sendsReadOnly ? (this.clients.server?.readOnly ?? false) : undefined,
-    });
-    endFrame(output, frame);
-    this.send(output.finish());
+    };
+    this.send(encodeFrame(this.clients.output, (out) => ConnectResponse.write(out, response)));
     if (valid) return this.intake.resume();
     this.log.invalidSession(this.session);
     this.close();
@@ -161,19 +158,14 @@ export class ClientConnection implements ConnectedClient {
     this.close();
   }
 
-  private fourLetter(code: number, rest: Uint8Array): boolean {
+  /** Handles the first four bytes. @returns false if they start a packet that this server can read */
+  private firstWord(code: number, rest: Uint8Array): boolean {
     const word = decodeFourLetterWord(code);
-    if (word === undefined) return this.closeIfNotServing();
-    const answer = runFourLetterWord(word, { clients: this.clients, client: this }, rest);
-    if (answer !== undefined) this.tcp.write(new TextEncoder().encode(answer));
-    this.close();
-    return true;
-  }
-
-  /** Closes the connection and returns true if the server is not serving. Not called for four-letter words. */
-  private closeIfNotServing(): boolean {
-    if (this.clients.server !== undefined) return false;
-    this.log.notRunning(this.session);
+    if (word !== undefined) {
+      const answer = runFourLetterWord(word, { clients: this.clients, client: this }, rest);
+      if (answer !== undefined) this.tcp.write(new TextEncoder().encode(answer));
+    } else if (this.clients.server === undefined) this.log.notRunning(this.session);
+    else return false;
     this.close();
     return true;
   }

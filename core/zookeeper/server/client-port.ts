@@ -36,8 +36,7 @@ export class ClientPort {
     if (clientPort !== 0) this.moveTo(clientPort, clientPortAddress);
     const { secureClientPort: port, secureClientPortAddress: address } = secure;
     if (port === 0) return;
-    const accept = (tcp: Connection) => this.secure(tcp, false);
-    this.clients.sys.net.listen(port, accept, address === undefined ? {} : { address });
+    this.clients.sys.net.listen(port, (tcp) => this.secure(tcp, false), { address });
   }
 
   /** Moves the listener to this address. Open connections stay. @throws SystemError EADDRINUSE */
@@ -45,18 +44,15 @@ export class ClientPort {
     if (this.boundAddress === `${address}:${port}`) return;
     const options = address === '0.0.0.0' ? {} : { address };
     const before = this.listener;
-    const accept = (tcp: Connection) => {
-      if (this.isUnified) this.secure(tcp, true);
-      else this.accept(tcp);
-    };
+    const accept = (tcp: Connection) =>
+      this.isUnified ? this.secure(tcp, true) : this.accept(tcp);
     this.listener = this.clients.sys.net.listen(port, accept, options);
     this.boundAddress = `${address}:${port}`;
     before?.close();
   }
 
   private secure(tcp: Connection, allowsPlain: boolean): void {
-    const isSecure = !allowsPlain;
-    this.tls!.begin(tcp, allowsPlain, (secured, ids) => this.accept(secured, ids, isSecure));
+    this.tls!.begin(tcp, allowsPlain, (secured, ids) => this.accept(secured, ids, !allowsPlain));
   }
 
   private accept(tcp: Connection, ids: readonly Id[] = [], isSecure = false): void {

@@ -56,14 +56,8 @@ export class ConnectedClients {
       metrics.sessionless_connections_expired.add();
       client.close();
     };
-    const { sessionlessTimeoutMs } = config;
-    this.idleConnections = new ExpiryQueue(
-      sys,
-      sessionlessTimeoutMs,
-      origin,
-      ({ tcp }) => tcp,
-      expire,
-    );
+    const { sessionlessTimeoutMs: intervalMs } = config;
+    this.idleConnections = new ExpiryQueue(sys, intervalMs, origin, ({ tcp }) => tcp, expire);
   }
 
   /** The server of the current role; undefined while this process does not serve. */

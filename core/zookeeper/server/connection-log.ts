@@ -7,16 +7,14 @@ import type { Logger } from './logger.ts';
 import { javaException } from './request-log.ts';
 
 export class ConnectionLog {
-  private readonly address: string;
   /** `/10.0.0.1:40322`. */
   private readonly remote: string;
 
   constructor(
     private readonly logger: Logger,
-    remote: { readonly address: string; readonly port: number },
+    private readonly peer: { readonly address: string; readonly port: number },
   ) {
-    this.address = remote.address;
-    this.remote = `/${remote.address}:${remote.port}`;
+    this.remote = `/${peer.address}:${peer.port}`;
   }
 
   badLength(session: bigint, length: number, limit: number): void {
@@ -94,7 +92,7 @@ export class ConnectionLog {
   }
 
   wrongEnsemble(name: Uint8Array): void {
-    const text = `Unexpected ensemble name: ensemble name: ${decodeUtf8(name)} client ip: ${this.address}`;
+    const text = `Unexpected ensemble name: ensemble name: ${decodeUtf8(name)} client ip: ${this.peer.address}`;
     this.logger.warn('EnsembleAuthenticationProvider', text);
   }
 

@@ -15,6 +15,8 @@ interface SaslReply {
   readonly ids: readonly Id[];
 }
 
+const EMPTY_REPLY: SaslReply = { token: null, ids: [] };
+
 export class ConnectionLogin {
   private readonly server: SaslServer | undefined;
 
@@ -28,7 +30,10 @@ export class ConnectionLogin {
   /** @returns the reply to a SASL token, or an error code after which the connection is closed */
   answer(token: Uint8Array, session: bigint): SaslReply | number {
     const { server } = this;
-    if (!server) return this.emptyReply();
+    if (!server) {
+      this.log.noLogin();
+      return EMPTY_REPLY;
+    }
     try {
       const answer = server.answer(token) ?? null;
       if (!server.isComplete) return { token: answer, ids: [] };
@@ -36,11 +41,11 @@ export class ConnectionLogin {
       return { token: answer, ids: this.idsOf(server.user, session) };
     } catch (error) {
       if (!(error instanceof SaslError)) throw error;
-      const { enforced } = this.clients.config.auth;
+      const { auth, jvmProperties } = this.clients.config;
       this.log.loginFailed(error.message);
-      if (enforced.includes('sasl')) return Code.sessionClosedRequireSaslAuth;
-      const keeps = this.property('allowSaslFailedClients')?.toLowerCase() === 'true';
-      return keeps ? { token: null, ids: [] } : Code.authFailed;
+      if (auth.enforced.includes('sasl')) return Code.sessionClosedRequireSaslAuth;
+      const keeps = jvmProperties.get('zookeeper.allowSaslFailedClients')?.toLowerCase() === 'true';
+      return keeps ? EMPTY_REPLY : Code.authFailed;
     }
   }
 
@@ -52,12 +57,6 @@ export class ConnectionLogin {
     return Code.sessionClosedRequireSaslAuth;
   }
 
-  /** A server without SASL configuration replies with an empty token. */
-  private emptyReply(): SaslReply {
-    this.log.noLogin();
-    return { token: null, ids: [] };
-  }
-
   private idsOf(user: string, session: bigint): readonly Id[] {
     const id = { scheme: 'sasl', id: user };
     const isSuper = [...this.clients.config.jvmProperties].some(
@@ -66,9 +65,5 @@ export class ConnectionLogin {
     if (!isSuper) return [id];
     this.log.superUser(session, user);
     return [id, { scheme: 'super', id: '' }];
-  }
-
-  private property(name: string): string | undefined {
-    return this.clients.config.jvmProperties.get(`zookeeper.${name}`);
   }
 }

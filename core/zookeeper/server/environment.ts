@@ -35,13 +35,6 @@ export function environment(sys: System): readonly (readonly [string, string])[]
   ];
 }
 
-/** `key=value` lines. */
-export function environmentText(sys: System): string {
-  return environment(sys)
-    .map(([key, value]) => `${key}=${value}\n`)
-    .join('');
-}
-
 /** The commonly read JVM properties, and those that the server was started with. */
 export function systemProperties(
   sys: System,

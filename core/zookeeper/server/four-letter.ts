@@ -1,10 +1,11 @@
 /** The four-letter words (`command/*Command.java`): the whitelist, and the answer to each word. */
 
 import { hexId } from '../../java/index.ts';
+import { JuteReader } from '../protocol/jute.ts';
 import { FULL_VERSION } from '../version.ts';
 import type { ConnectedClient } from './connected-client.ts';
 import type { ConnectedClients } from './connected-clients.ts';
-import { environmentText } from './environment.ts';
+import { environment } from './environment.ts';
 import { monitorLines } from './monitor.ts';
 import {
   configurationText,
@@ -74,7 +75,10 @@ const SERVER_WORDS: Readonly<Record<string, WordHandler>> = {
 
 /** Responses that need no running server. */
 const SERVERLESS_WORDS: Readonly<Record<string, (clients: ConnectedClients) => string>> = {
-  envi: ({ sys }) => `Environment:\n${environmentText(sys)}`,
+  envi: ({ sys }) =>
+    `Environment:\n${environment(sys)
+      .map(([key, value]) => `${key}=${value}\n`)
+      .join('')}`,
   gtmk: (clients) => `${clients.traceMask}`,
   isro: ({ server }) => (server === undefined ? 'null' : server.readOnly ? 'ro' : 'rw'),
   ruok: () => 'imok',
@@ -128,8 +132,7 @@ function execute(word: string, context: WordContext, rest: Uint8Array): string |
 /** Handles `stmk`. As in the real server, the mask must arrive in the same packet as the word. */
 function setTraceMask(clients: ConnectedClients, rest: Uint8Array): string | undefined {
   if (rest.length < 8) return undefined;
-  const view = new DataView(rest.buffer, rest.byteOffset, 8);
-  clients.traceMask = view.getBigInt64(0);
+  clients.traceMask = new JuteReader(rest).long();
   return `${clients.traceMask}`;
 }
 

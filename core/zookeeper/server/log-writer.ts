@@ -103,8 +103,10 @@ export class LogWriter {
       return;
     }
     this.db.log.sync((error) => {
-      if (error !== undefined && this.onWriteError) this.sys.caveat(KNOWN_BUGS.failedFsync);
-      if (error !== undefined) this.fail(error);
+      if (error !== undefined) {
+        if (this.onWriteError) this.sys.caveat(KNOWN_BUGS.failedFsync);
+        this.fail(error);
+      }
       this.measureFsync(Math.floor(this.sys.clock.monotonic() - batch.flushedMs));
       this.synced(batch);
     });
@@ -123,14 +125,9 @@ export class LogWriter {
   private takeBatch(): Batch {
     const entries = this.queue.splice(0, MAX_BATCH);
     const queuedMs = this.queuedMs.splice(0, MAX_BATCH);
-    const batch = { entries, queuedMs, flushedMs: this.sys.clock.monotonic() };
-    this.countTaken(batch);
-    return batch;
-  }
-
-  /** Records the queue metrics once per request, because the real server dequeues requests one at a time. */
-  private countTaken({ queuedMs, flushedMs }: Batch): void {
+    // The real server dequeues requests one at a time, so these metrics have a sample for each.
     const { metrics } = this.db;
+    const flushedMs = this.sys.clock.monotonic();
     let left = queuedMs.length + this.queue.length;
     for (const sinceMs of queuedMs) {
       metrics.sync_processor_queue_time_ms.add(flushedMs - sinceMs);
@@ -138,20 +135,16 @@ export class LogWriter {
       metrics.sync_process_time.add(0);
     }
     metrics.sync_processor_batch_size.add(queuedMs.length);
+    return { entries, queuedMs, flushedMs };
   }
 
-  private countSynced({ queuedMs, flushedMs }: Batch): void {
+  private synced({ entries, queuedMs, flushedMs }: Batch): void {
     const { metrics } = this.db;
     const nowMs = this.sys.clock.monotonic();
     metrics.sync_processor_queue_flush_time_ms.add(nowMs - flushedMs);
     for (const sinceMs of queuedMs) {
       metrics.sync_processor_queue_and_flush_time_ms.add(nowMs - sinceMs);
     }
-  }
-
-  private synced(batch: Batch): void {
-    const { entries } = batch;
-    this.countSynced(batch);
     const { txnLogSizeLimitBytes } = this.config;
     if (txnLogSizeLimitBytes > 0 && this.db.log.size > txnLogSizeLimitBytes) {
       this.db.log.roll();

@@ -1,63 +1,70 @@
-/** Helpers for validating writes: existence, path, ACL and version checks. */
+/** The state of one write while it is validated, and the checks that its operations share. */
 
-import type { System } from '../../machine/system.ts';
+import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
-import type { Acl, Id } from '../protocol/records.ts';
+import type { Acl } from '../protocol/records.ts';
 import type { TxnHeader } from '../protocol/txn.ts';
 import { isAllowed, normalizeAcl } from '../tree/acl.ts';
 import { pathProblem } from '../tree/path.ts';
-import type { AuthProviders } from '../zoo-cfg/auth-providers.ts';
 import type { Draft, PendingNode } from './pending-tree.ts';
-import { KeeperError } from './request.ts';
+import type { QuotaCheck } from './quota-check.ts';
+import { KeeperError, type Request } from './request.ts';
+import { logInvalidPath } from './request-log.ts';
+import type { ServerContext } from './server-context.ts';
+import type { Sessions } from './sessions.ts';
 
-export interface PrepContext {
-  readonly sys: System;
-  readonly draft: Draft;
-  readonly header: TxnHeader;
-  readonly ids: readonly Id[];
-  readonly auth: AuthProviders;
-  readonly skipAcl: boolean;
-  readonly extendedTypes: boolean;
-  /** @throws KeeperError */
-  checkSession(): void;
-  /** Only a global session may own an ephemeral node. @throws KeeperError */
-  checkGlobalSession(): void;
-  /** `bytes` and `count` (of nodes) are the growth of the subtree. @throws KeeperError */
-  checkQuota(path: string, bytes: number, count: number): void;
-  invalidPath(path: string, reason?: string): void;
-}
+/** Each check throws a {@link KeeperError} with the error for the client. */
+export class PrepContext {
+  constructor(
+    readonly parts: ServerContext,
+    private readonly sessions: Sessions,
+    private readonly quotas: QuotaCheck | undefined,
+    private readonly request: Request,
+    readonly header: TxnHeader,
+    readonly draft: Draft,
+  ) {}
 
-export function requireNode(context: PrepContext, path: string): PendingNode {
-  const record = context.draft.find(path);
-  if (record === undefined) throw new KeeperError(Code.noNode, path);
-  return record;
-}
+  /** Only a global session may own an ephemeral node. */
+  checkSession(mustBeGlobal = false): void {
+    const { session, owner, upgradeError } = this.request;
+    if (mustBeGlobal && upgradeError !== Code.ok) throw new KeeperError(upgradeError);
+    const code = this.sessions.check(session, owner, mustBeGlobal);
+    if (code !== Code.ok) throw new KeeperError(code);
+  }
 
-export function checkPath(context: PrepContext, path: string): void {
-  const problem = pathProblem(path);
-  if (problem === undefined) return;
-  context.invalidPath(path, problem);
-  throw new KeeperError(Code.badArguments, path);
-}
+  /** `bytes` and `count` (of nodes) are the growth of the subtree. */
+  checkQuota(path: string, bytes: number, count: number): void {
+    if (!mutant(this.parts.sys, 'ignore-quota')) this.quotas?.(path, { bytes, count });
+  }
 
-export function resolveAcl(
-  context: PrepContext,
-  acl: readonly Acl[] | null,
-  path: string,
-): readonly Acl[] {
-  const stored = normalizeAcl(context.ids, acl, context.auth);
-  if (stored === undefined) throw new KeeperError(Code.invalidAcl, path);
-  return stored;
-}
+  checkPath(path: string): void {
+    const problem = pathProblem(path);
+    if (problem !== undefined) this.rejectPath(path, problem);
+  }
 
-export function requirePermission(
-  context: PrepContext,
-  acl: readonly Acl[],
-  perm: number,
-  path: string,
-): void {
-  if (context.skipAcl || isAllowed(acl, perm, context.ids, context.auth)) return;
-  throw new KeeperError(Code.noAuth, path);
+  rejectPath(path: string, reason?: string): never {
+    logInvalidPath(this.parts.logger, this.request, path, reason);
+    throw new KeeperError(Code.badArguments, path);
+  }
+
+  requireNode(path: string): PendingNode {
+    const node = this.draft.find(path);
+    if (node === undefined) throw new KeeperError(Code.noNode, path);
+    return node;
+  }
+
+  resolveAcl(acl: readonly Acl[] | null, path: string): readonly Acl[] {
+    const stored = normalizeAcl(this.request.ids, acl, this.parts.config.auth);
+    if (stored === undefined) throw new KeeperError(Code.invalidAcl, path);
+    return stored;
+  }
+
+  requirePermission(acl: readonly Acl[], perm: number, path?: string): void {
+    const { sys, config } = this.parts;
+    if (config.skipACL || mutant(sys, 'write-without-permission')) return;
+    if (!isAllowed(acl, perm, this.request.ids, config.auth))
+      throw new KeeperError(Code.noAuth, path);
+  }
 }
 
 /** Versions overflow like a Java int. */

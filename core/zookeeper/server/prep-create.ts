@@ -2,26 +2,17 @@
 
 import { KNOWN_BUGS } from '../known-bugs.ts';
 import { Code } from '../protocol/codes.ts';
+import type { MultiOperation } from '../protocol/multi.ts';
 import { CreateMode, Op, Perm } from '../protocol/opcodes.ts';
 import type { CreateRequest } from '../protocol/requests.ts';
 import type { SingleTxn } from '../protocol/txn.ts';
 import { CONTAINER_OWNER, MAX_TTL_MS, ownerKind, ttlOwner } from '../tree/ephemeral-owner.ts';
 import { newStat } from '../tree/node.ts';
 import { parentOf } from '../tree/path.ts';
-import {
-  checkPath,
-  type PrepContext,
-  requireNode,
-  requirePermission,
-  resolveAcl,
-} from './prep-context.ts';
+import type { PrepContext } from './prep-context.ts';
 import { KeeperError } from './request.ts';
 
-type CreateType =
-  | typeof Op.create
-  | typeof Op.create2
-  | typeof Op.createContainer
-  | typeof Op.createTTL;
+type Create = Extract<MultiOperation, { request: CreateRequest }>;
 
 interface Mode {
   readonly ephemeral: boolean;
@@ -30,25 +21,21 @@ interface Mode {
   readonly ttl: boolean;
 }
 
-/** @param ttlMs undefined for operations without a TTL @throws KeeperError */
-export function prepareCreate(
-  context: PrepContext,
-  type: CreateType,
-  request: CreateRequest,
-  ttlMs: bigint | undefined,
-): SingleTxn {
+/** @throws KeeperError */
+export function prepareCreate(context: PrepContext, operation: Create): SingleTxn {
+  const { type, request } = operation;
+  const ttlMs = type === Op.createTTL ? request.ttlMs : undefined;
   const { draft, header } = context;
   const { data } = request;
   const mode = modeOf(request.flags);
   checkTtl(context, mode, request.path, ttlMs);
-  if (mode.ephemeral) context.checkGlobalSession();
-  else context.checkSession();
-  const parentPath = parentForCreate(context, request.path);
-  const acl = resolveAcl(context, request.acl, request.path);
-  const parent = requireNode(context, parentPath);
-  requirePermission(context, parent.acl, Perm.create, request.path);
+  context.checkSession(mode.ephemeral);
+  if (!request.path.includes('/') || request.path.includes('\0')) context.rejectPath(request.path);
+  const acl = context.resolveAcl(request.acl, request.path);
+  const parent = context.requireNode(parentOf(request.path));
+  context.requirePermission(parent.acl, Perm.create, request.path);
   const path = mode.sequential ? request.path + sequence(parent.stat.cversion) : request.path;
-  checkPath(context, path);
+  context.checkPath(path);
   if (draft.find(path) !== undefined) throw new KeeperError(Code.nodeExists, path);
   if (ownerKind(parent.stat.ephemeralOwner) === 'session') {
     throw new KeeperError(Code.noChildrenForEphemerals, path);
@@ -90,22 +77,14 @@ function ownerOf(mode: Mode, session: bigint, ttlMs: bigint | undefined): bigint
  */
 function checkTtl(context: PrepContext, mode: Mode, path: string, ttlMs: bigint | undefined): void {
   if (!mode.ttl) {
-    if (ttlMs !== undefined && ttlMs < 0n) context.sys.caveat(KNOWN_BUGS.negativeTtl);
+    if (ttlMs !== undefined && ttlMs < 0n) context.parts.sys.caveat(KNOWN_BUGS.negativeTtl);
     if (ttlMs !== undefined) throw new KeeperError(Code.badArguments, path);
     return;
   }
-  if (!context.extendedTypes) throw new KeeperError(Code.unimplemented);
+  if (!context.parts.config.extendedTypesEnabled) throw new KeeperError(Code.unimplemented);
   if (ttlMs === undefined || ttlMs <= 0n || ttlMs > MAX_TTL_MS) {
     throw new KeeperError(Code.badArguments, path);
   }
-}
-
-function parentForCreate(context: PrepContext, path: string): string {
-  if (!path.includes('/') || path.includes('\0')) {
-    context.invalidPath(path);
-    throw new KeeperError(Code.badArguments, path);
-  }
-  return parentOf(path);
 }
 
 /** The suffix of a sequential node: ten characters, including a minus sign. */

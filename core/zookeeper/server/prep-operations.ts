@@ -16,14 +16,7 @@ import type { SingleTxn } from '../protocol/txn.ts';
 import { ownerKind } from '../tree/ephemeral-owner.ts';
 import { isSpecialPath, parentOf } from '../tree/path.ts';
 import type { PendingNode } from './pending-tree.ts';
-import {
-  checkPath,
-  nextVersion,
-  type PrepContext,
-  requireNode,
-  requirePermission,
-  resolveAcl,
-} from './prep-context.ts';
+import { nextVersion, type PrepContext } from './prep-context.ts';
 import { prepareCreate } from './prep-create.ts';
 import { KeeperError } from './request.ts';
 
@@ -46,9 +39,8 @@ export function prepareOperation(context: PrepContext, operation: Operation): Si
     case Op.create:
     case Op.create2:
     case Op.createContainer:
-      return prepareCreate(context, operation.type, operation.request, undefined);
     case Op.createTTL:
-      return prepareCreate(context, operation.type, operation.request, operation.request.ttlMs);
+      return prepareCreate(context, operation);
     case Op.delete:
       return prepareDelete(context, operation.request);
     case Op.setData:
@@ -64,13 +56,12 @@ export function prepareOperation(context: PrepContext, operation: Operation): Si
   }
 }
 
-function prepareDelete(context: PrepContext, request: PathVersionRequest): SingleTxn {
-  const { path } = request;
+function prepareDelete(context: PrepContext, { path, version }: PathVersionRequest): SingleTxn {
   context.checkSession();
   const parent = parentForDelete(context, path);
-  requirePermission(context, parent.acl, Perm.delete, path);
-  const node = requireNode(context, path);
-  nextVersion(node.stat.version, request.version, path);
+  context.requirePermission(parent.acl, Perm.delete, path);
+  const node = context.requireNode(path);
+  nextVersion(node.stat.version, version, path);
   if (node.childCount > 0) throw new KeeperError(Code.notEmpty, path);
   context.draft.delete(path);
   return { type: Op.delete, path };
@@ -80,7 +71,7 @@ function prepareDelete(context: PrepContext, request: PathVersionRequest): Singl
 function prepareDeleteContainer(context: PrepContext, path: string): SingleTxn {
   if (context.header.clientId !== 0n) throw new KeeperError(Code.badArguments, path);
   parentForDelete(context, path);
-  const node = requireNode(context, path);
+  const node = context.requireNode(path);
   if (node.childCount > 0) throw new KeeperError(Code.notEmpty, path);
   if (ownerKind(node.stat.ephemeralOwner) === 'session') {
     throw new KeeperError(Code.badVersion, path);
@@ -93,15 +84,15 @@ function parentForDelete(context: PrepContext, path: string): PendingNode {
   if (!path.includes('/') || path.includes('\0') || isSpecialPath(path)) {
     throw new KeeperError(Code.badArguments, path);
   }
-  return requireNode(context, parentOf(path));
+  return context.requireNode(parentOf(path));
 }
 
 function prepareSetData(context: PrepContext, request: SetDataRequest): SingleTxn {
   const { path, data } = request;
   context.checkSession();
-  checkPath(context, path);
-  const node = requireNode(context, path);
-  requirePermission(context, node.acl, Perm.write, path);
+  context.checkPath(path);
+  const node = context.requireNode(path);
+  context.requirePermission(node.acl, Perm.write, path);
   context.checkQuota(path, (data?.length ?? 0) - (node.data?.length ?? 0), 0);
   const version = nextVersion(node.stat.version, request.version, path);
   const { zxid, time } = context.header;
@@ -112,20 +103,19 @@ function prepareSetData(context: PrepContext, request: SetDataRequest): SingleTx
 function prepareSetAcl(context: PrepContext, request: SetAclRequest): SingleTxn {
   const { path } = request;
   context.checkSession();
-  checkPath(context, path);
-  const acl = resolveAcl(context, request.acl, path);
-  const node = requireNode(context, path);
-  requirePermission(context, node.acl, Perm.admin, path);
+  context.checkPath(path);
+  const acl = context.resolveAcl(request.acl, path);
+  const node = context.requireNode(path);
+  context.requirePermission(node.acl, Perm.admin, path);
   const version = nextVersion(node.stat.aversion, request.version, path);
   context.draft.change(path, { acl, stat: { aversion: version } });
   return { type: Op.setACL, path, acl, version };
 }
 
-function prepareCheck(context: PrepContext, request: PathVersionRequest): SingleTxn {
-  const { path } = request;
+function prepareCheck(context: PrepContext, { path, version }: PathVersionRequest): SingleTxn {
   context.checkSession();
-  checkPath(context, path);
-  const node = requireNode(context, path);
-  requirePermission(context, node.acl, Perm.read, path);
-  return { type: Op.check, path, version: nextVersion(node.stat.version, request.version, path) };
+  context.checkPath(path);
+  const node = context.requireNode(path);
+  context.requirePermission(node.acl, Perm.read, path);
+  return { type: Op.check, path, version: nextVersion(node.stat.version, version, path) };
 }

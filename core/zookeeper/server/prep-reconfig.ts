@@ -1,67 +1,50 @@
 /** Validates a reconfig and computes its membership. The order of checks decides the error. */
 
-import { lastOfEach, readProperties } from '../../formats/properties.ts';
 import { javaLong } from '../../java/index.ts';
 import { Code } from '../protocol/codes.ts';
 import { encodeUtf8, JuteReader } from '../protocol/jute.ts';
 import { Op, Perm } from '../protocol/opcodes.ts';
 import { ReconfigRequest } from '../protocol/requests.ts';
 import type { SetDataTxn } from '../protocol/txn.ts';
-import { type QuorumVerifier, quorumVerifier } from '../quorum-verifier.ts';
-import { isAllowed } from '../tree/acl.ts';
+import { type QuorumVerifier, quorumVerifier, verifierFromText } from '../quorum-verifier.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
-import { readMembership } from '../zoo-cfg/members.ts';
-import type { QuorumConfig, ServerSpec } from '../zoo-cfg/quorum-config.ts';
+import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import { parseServerLine } from '../zoo-cfg/server-line.ts';
-import { type PrepContext, requireNode } from './prep-context.ts';
+import type { PrepContext } from './prep-context.ts';
 import { KeeperError } from './request.ts';
 
 const CONFIG_NODE = '/zookeeper/config';
 
-export interface EnsembleState {
-  current(): QuorumVerifier;
-  lastSeen(): QuorumVerifier;
-  /** Whether enough voters of this membership follow the leader to form a quorum. */
-  isQuorumSynced(verifier: QuorumVerifier): boolean;
-}
+/** Whether enough voters of a membership follow the leader to form a quorum. */
+export type QuorumCheck = (verifier: QuorumVerifier) => boolean;
 
 /** @throws KeeperError with the error for the client; JuteError for an invalid request */
 export function prepareReconfig(
   context: PrepContext,
-  { reconfigEnabled, standaloneEnabled }: QuorumConfig,
-  ensemble: EnsembleState | undefined,
+  isQuorumSynced: QuorumCheck | undefined,
   body: Uint8Array,
 ): SetDataTxn {
+  const { membership, config } = context.parts;
+  const { reconfigEnabled, standaloneEnabled } = config;
   const request = ReconfigRequest.read(new JuteReader(body));
   if (!reconfigEnabled) throw new KeeperError(Code.reconfigDisabled);
   context.checkSession();
-  if (ensemble === undefined) throw new KeeperError(Code.unimplemented);
-  const lastSeen = ensemble.lastSeen();
-  if (lastSeen.version !== ensemble.current().version) {
-    throw new KeeperError(Code.reconfigInProgress);
-  }
+  if (membership === undefined) throw new KeeperError(Code.unimplemented);
+  const { lastSeen, current } = membership;
+  if (lastSeen.version !== current.version) throw new KeeperError(Code.reconfigInProgress);
   const { curConfigId } = request;
   if (curConfigId !== -1n && curConfigId !== lastSeen.version) {
     throw new KeeperError(Code.badVersion);
   }
-  const next = nextMembership(request, lastSeen, standaloneEnabled);
-  const { zxid } = context.header;
-  const verifier = next.withVersion(zxid);
+  const { zxid, time } = context.header;
+  const verifier = nextMembership(request, lastSeen, standaloneEnabled).withVersion(zxid);
   if (verifier.voters.length < (standaloneEnabled ? 2 : 1)) {
     throw new KeeperError(Code.badArguments);
   }
-  if (!ensemble.isQuorumSynced(verifier)) throw new KeeperError(Code.newConfigNoQuorum);
-  return changeNode(context, encodeUtf8(verifier.text));
-}
-
-function changeNode(context: PrepContext, data: Uint8Array): SetDataTxn {
-  const { draft, header, ids, auth, skipAcl } = context;
-  const { acl } = requireNode(context, CONFIG_NODE);
-  if (!skipAcl && !isAllowed(acl, Perm.write, ids, auth)) throw new KeeperError(Code.noAuth);
-  draft.change(CONFIG_NODE, {
-    data,
-    stat: { version: -1, mtime: header.time, mzxid: header.zxid },
-  });
+  if (!isQuorumSynced?.(verifier)) throw new KeeperError(Code.newConfigNoQuorum);
+  context.requirePermission(context.requireNode(CONFIG_NODE).acl, Perm.write);
+  const data = encodeUtf8(verifier.text);
+  context.draft.change(CONFIG_NODE, { data, stat: { version: -1, mtime: time, mzxid: zxid } });
   return { type: Op.reconfig, path: CONFIG_NODE, data, version: -1 };
 }
 
@@ -73,8 +56,7 @@ function nextMembership(
   const { newMembers, joiningServers, leavingServers } = request;
   try {
     if (newMembers !== null) {
-      const table = lastOfEach(readProperties(newMembers.replaceAll(',', '\n')));
-      return quorumVerifier(readMembership(table, { strict: true, standaloneEnabled, log: [] }));
+      return verifierFromText(newMembers.replaceAll(',', '\n'), standaloneEnabled);
     }
     if (lastSeen.isHierarchical) throw new KeeperError(Code.badArguments);
     return incremental(lastSeen, splitList(joiningServers, ','), splitList(leavingServers, ','));
@@ -99,12 +81,9 @@ function incremental(
     }
     const server = parseServerLine(sidOf(key.slice(key.lastIndexOf('.') + 1)), value);
     if (server.clientPort === undefined) throw new KeeperError(Code.badArguments);
-    for (const other of servers.values()) {
-      if (other.sid !== server.sid && sharesAddress(server, other)) {
-        throw new KeeperError(Code.badArguments);
-      }
-    }
     servers.delete(server.sid);
+    if ([...servers.values()].some((other) => sharesAddress(server, other)))
+      throw new KeeperError(Code.badArguments);
     servers.set(server.sid, server);
   }
   return quorumVerifier({ servers: [...servers.values()].sort((a, b) => a.sid - b.sid) });

@@ -12,12 +12,12 @@ import { CreateMode, Op } from '../protocol/opcodes.ts';
 import { type SingleTxn, type Txn, type TxnHeader, writeTxnEntry } from '../protocol/txn.ts';
 import { DIGEST_VERSION } from '../tree/digest.ts';
 import { Draft, PendingTree } from './pending-tree.ts';
-import type { PrepContext } from './prep-context.ts';
+import { PrepContext } from './prep-context.ts';
 import { prepareOperation, readOperation } from './prep-operations.ts';
-import { type EnsembleState, prepareReconfig } from './prep-reconfig.ts';
+import { prepareReconfig, type QuorumCheck } from './prep-reconfig.ts';
 import { type QuotaCheck, quotaCheck } from './quota-check.ts';
 import { KeeperError, type Request } from './request.ts';
-import { logInvalidPath, logRefusal, logUnreadable } from './request-log.ts';
+import { logRefusal, logUnreadable } from './request-log.ts';
 import type { ServerContext } from './server-context.ts';
 import type { Sessions } from './sessions.ts';
 
@@ -50,8 +50,8 @@ export class WritePreparer {
   constructor(
     private readonly parts: ServerContext,
     private readonly sessions: Sessions,
-    /** The memberships against which a reconfig is validated; undefined if standalone. */
-    private readonly ensemble: EnsembleState | undefined,
+    /** Undefined for a standalone server. */
+    private readonly isQuorumSynced: QuorumCheck | undefined,
     /** The last assigned zxid. */
     public zxid: bigint,
   ) {
@@ -75,8 +75,9 @@ export class WritePreparer {
     const time = this.parts.sys.clock.wall();
     const { session, cxid, type } = request;
     const header = { clientId: session, cxid, zxid: this.zxid, time, type };
+    const context = new PrepContext(this.parts, this.sessions, this.quotas, request, header, draft);
     try {
-      const txn = this.transaction(request, this.context(request, header, draft));
+      const txn = this.transaction(request, context);
       base.keep(draft);
       reportQuotaBugs(this.parts.sys, txn);
       this.finish(request, header, txn);
@@ -112,36 +113,10 @@ export class WritePreparer {
       case Op.closeSession:
         return this.closeSession(request.session, context);
       case Op.reconfig:
-        return prepareReconfig(context, this.parts.config, this.ensemble, request.body);
+        return prepareReconfig(context, this.isQuorumSynced, request.body);
       default:
         return prepareOperation(context, readOperation(request.type, request.body));
     }
-  }
-
-  private context(request: Request, header: TxnHeader, draft: Draft): PrepContext {
-    const { sys, config, logger } = this.parts;
-    return {
-      sys,
-      draft,
-      header,
-      ids: request.ids,
-      auth: config.auth,
-      skipAcl: config.skipACL || mutant(sys, 'write-without-permission'),
-      extendedTypes: config.extendedTypesEnabled,
-      checkSession: () => this.throwUnlessOk(this.sessions.check(request.session, request.owner)),
-      checkGlobalSession: () => {
-        this.throwUnlessOk(request.upgradeError);
-        this.throwUnlessOk(this.sessions.check(request.session, request.owner, true));
-      },
-      checkQuota: (path, bytes, count) => {
-        if (!mutant(sys, 'ignore-quota')) this.quotas?.(path, { bytes, count });
-      },
-      invalidPath: (path, reason) => logInvalidPath(logger, request, path, reason),
-    };
-  }
-
-  private throwUnlessOk(code: number): void {
-    if (code !== Code.ok) throw new KeeperError(code);
   }
 
   /** Prepares a multi. All operations share one zxid, and the first failure undoes the earlier operations. */

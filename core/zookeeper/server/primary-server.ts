@@ -7,7 +7,7 @@ import type { ConnectedClient } from './connected-client.ts';
 import { startContainerCleanup } from './container-cleanup.ts';
 import { traceContents } from './contents.ts';
 import { WritePreparer } from './prep.ts';
-import type { EnsembleState } from './prep-reconfig.ts';
+import type { QuorumCheck } from './prep-reconfig.ts';
 import { Request, THIS_SERVER } from './request.ts';
 import { ZooKeeperServer } from './server.ts';
 import type { ServerContext } from './server-context.ts';
@@ -16,17 +16,16 @@ export abstract class PrimaryServer extends ZooKeeperServer {
   protected readonly prep: WritePreparer;
   private readonly stopSweeping: () => void;
 
-  /** `serverId` becomes part of the session ids. The first write gets `zxid + 1`. */
-  constructor(parts: ServerContext, serverId: number, zxid: bigint, ensemble?: EnsembleState) {
-    const isInEnsemble = ensemble !== undefined;
-    super(parts, {
-      serverId,
-      expiresGlobal: true,
-      syncWaits: false,
-      isInEnsemble,
-      hasCommitProcessor: isInEnsemble,
-    });
-    this.prep = new WritePreparer(parts, this.sessions, ensemble, zxid);
+  /** The first write gets `zxid + 1`. `isQuorumSynced` is called before a membership is proposed. */
+  constructor(
+    parts: ServerContext,
+    mode: 'leader' | 'standalone',
+    serverId: number,
+    zxid: bigint,
+    isQuorumSynced?: QuorumCheck,
+  ) {
+    super(parts, mode, serverId);
+    this.prep = new WritePreparer(parts, this.sessions, isQuorumSynced, zxid);
     this.stopSweeping = startContainerCleanup(parts, (path) =>
       this.accept(new Request(0n, 0, Op.deleteContainer, encodeUtf8(path))),
     );
@@ -53,23 +52,17 @@ export abstract class PrimaryServer extends ZooKeeperServer {
     if (request.header !== undefined) this.prep.pending.applied(request.header.zxid);
   }
 
-  /** For the fault `expire-session`. @returns false if the session is not tracked */
-  expireNow(session: bigint): boolean {
+  /** Implements the fault `expire-session`. Does nothing if the session is not tracked. */
+  expireNow(session: bigint): void {
     const timeoutMs = this.db.sessions.get(session);
-    if (
-      timeoutMs === undefined ||
-      this.sessions.check(session, THIS_SERVER) === Code.sessionExpired
-    ) {
-      return false;
-    }
+    if (timeoutMs === undefined) return;
+    if (this.sessions.check(session, THIS_SERVER) === Code.sessionExpired) return;
     this.sessions.setClosing(session);
     this.expire(session, timeoutMs);
-    return true;
   }
 
-  stop(): void {
-    this.sessions.stop();
+  override stop(): void {
+    super.stop();
     this.stopSweeping();
-    this.queue.clear();
   }
 }

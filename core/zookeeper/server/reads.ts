@@ -15,7 +15,10 @@ import { Stat } from '../protocol/records.ts';
 import {
   GetAclResponse,
   GetDataResponse,
+  PathTypeRequest,
   PathWatchRequest,
+  SetWatches,
+  SetWatches2,
   WhoAmIResponse,
 } from '../protocol/requests.ts';
 import { isAllowed, userName, visibleAcl } from '../tree/acl.ts';
@@ -26,7 +29,7 @@ import type { ConnectedClient } from './connected-client.ts';
 import { KeeperError, type Request } from './request.ts';
 import type { ResponseCache } from './response-cache.ts';
 import type { ServerContext } from './server-context.ts';
-import { type PersistentWatchMode, writeWatchOperation } from './watch-reads.ts';
+import { addWatch, checkWatches, removeWatches, setWatches, setWatches2 } from './watch-reads.ts';
 
 /** A marshalling error whose reply still has a body. */
 export class ErrorWithBody extends JuteError {}
@@ -47,6 +50,7 @@ export class ReadReply {
 
   /** @throws KeeperError, JuteError */
   write(): void {
+    const { tree, client, input } = this;
     switch (this.request.type) {
       case Op.ping:
         return;
@@ -69,25 +73,33 @@ export class ReadReply {
         return this.getAllChildrenNumber();
       case Op.whoAmI:
         return this.whoAmI();
+      case Op.setWatches:
+        if (mutant(this.server.sys, 'forget-watches')) return;
+        return setWatches(tree, client, SetWatches.read(input));
+      case Op.setWatches2:
+        if (mutant(this.server.sys, 'forget-watches')) return;
+        return setWatches2(tree, client, SetWatches2.read(input));
+      case Op.addWatch: {
+        const { path, type } = PathTypeRequest.read(input);
+        addWatch(tree, client, path, this.watchMode(type));
+        return this.output.int(Code.ok);
+      }
+      case Op.checkWatches:
+        return checkWatches(tree, PathTypeRequest.read(input));
+      case Op.removeWatches:
+        return removeWatches(tree, client, PathTypeRequest.read(input));
       default:
-        return this.watchOperation();
+        throw new KeeperError(Code.unimplemented);
     }
   }
 
-  private watchOperation(): void {
-    const { output, tree, client, request, input } = this;
-    const isReconnect = request.type === Op.setWatches || request.type === Op.setWatches2;
-    if (isReconnect && mutant(this.server.sys, 'forget-watches')) return;
-    if (writeWatchOperation(output, tree, client, request.type, input, this.effectiveMode)) return;
-    throw new KeeperError(Code.unimplemented);
-  }
-
-  /** The mode of a persistent watch, which a mutant may change. */
-  private readonly effectiveMode = (mode: PersistentWatchMode): WatchMode => {
+  /** Decodes the mode of addWatch. */
+  private watchMode(type: number): WatchMode {
     const { sys } = this.server;
+    if (type !== 0 && type !== 1) throw new KeeperError(Code.marshallingError);
     if (mutant(sys, 'persistent-fires-once')) return 'standard';
-    return mutant(sys, 'recursive-is-flat') ? 'persistent' : mode;
-  };
+    return type === 0 || mutant(sys, 'recursive-is-flat') ? 'persistent' : 'recursive';
+  }
 
   private get tree() {
     return this.server.db.tree;
@@ -182,13 +194,11 @@ export class ReadReply {
 
   /** Sets no watches. */
   private readOne(operation: MultiOperation): MultiResult {
-    if (operation.type === Op.getData) {
-      const { path } = operation.request;
-      const node = this.readableNode(path);
-      return { type: Op.getData, data: this.dataOf(path, node), stat: node.clientStat() };
-    }
     const { path } = operation.request;
-    return { type: Op.getChildren, children: this.childrenOf(path, this.readableNode(path)) };
+    const node = this.readableNode(path);
+    if (operation.type === Op.getData)
+      return { type: Op.getData, data: this.dataOf(path, node), stat: node.clientStat() };
+    return { type: Op.getChildren, children: this.childrenOf(path, node) };
   }
 
   /** The session's own ephemeral nodes. The prefix is compared as text, not as a path. */

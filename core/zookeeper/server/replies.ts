@@ -22,10 +22,7 @@ export class Replies {
   private readonly body = new JuteWriter(1024);
   private readonly caches: { readonly data: ResponseCache; readonly children: ResponseCache };
 
-  constructor(
-    private readonly parts: ServerContext,
-    private readonly membership: () => string,
-  ) {
+  constructor(private readonly parts: ServerContext) {
     const { metrics } = parts;
     this.caches = {
       data: new ResponseCache(
@@ -79,15 +76,13 @@ export class Replies {
         output.string(result.path ?? null);
         return Stat.write(output, result.stat as Stat);
       case Op.reconfig:
-        output.buffer(encodeUtf8(this.membership()));
+        output.buffer(encodeUtf8(this.parts.membership?.current.text ?? ''));
         return Stat.write(output, result.stat as Stat);
       case Op.setData:
       case Op.setACL:
         return Stat.write(output, result.stat as Stat);
       case Op.multi:
         return MultiResponse.write(output, (result.results ?? []).map(multiResult));
-      default:
-        return;
     }
   }
 }
@@ -115,9 +110,8 @@ function multiResult(result: TxnResult): MultiResult {
     case Op.createTTL:
       return { type: Op.create2, path, stat: stat as Stat };
     case Op.delete:
-      return { type: Op.delete };
     case Op.check:
-      return { type: Op.check };
+      return { type: result.type };
     case Op.setData:
       return { type: Op.setData, stat: stat as Stat };
     default:

@@ -1,7 +1,9 @@
 /** Reports of a running server, for four-letter words and the admin server. */
 
 import { hexId, javaDate } from '../../java/index.ts';
+import type { Database } from '../storage/database.ts';
 import { versionDirectory } from '../storage/files.ts';
+import type { Watcher } from '../tree/watches.ts';
 import type { ConnectedClient } from './connected-client.ts';
 import type { ConnectedClients } from './connected-clients.ts';
 import type { ExpiryQueue } from './expiry-queue.ts';
@@ -13,7 +15,7 @@ export function statusText(server: ZooKeeperServer, clients: ConnectedClients): 
   const { stats } = clients;
   const proposals = server.learners?.proposalStats;
   const lines = [
-    `Latency min/avg/max: ${stats.min}/${stats.average}/${stats.max}`,
+    `Latency min/avg/max: ${stats.latencies.min}/${stats.averageLatency}/${stats.latencies.max}`,
     `Received: ${stats.received}`,
     `Sent: ${stats.sent}`,
     `Connections: ${clients.connections.size}`,
@@ -103,19 +105,15 @@ function queueText<T>(
 }
 
 function ephemeralsText({ db }: ZooKeeperServer): string {
-  const blocks = [...ephemeralsBySession(db)].map(
+  const blocks = ephemeralsBySession(db).map(
     ([session, paths]) => `${hexId(session)}:\n${paths.map((path) => `\t${path}\n`).join('')}`,
   );
   return `Sessions with Ephemerals (${blocks.length}):\n${blocks.join('')}`;
 }
 
 /** Paths by session, without sessions that have none. */
-export function* ephemeralsBySession({
-  tree,
-}: ZooKeeperServer['db']): Generator<readonly [bigint, readonly string[]]> {
-  for (const session of tree.sessionsWithEphemerals()) {
-    yield [session, [...tree.ephemeralsOf(session).list()]];
-  }
+export function ephemeralsBySession({ tree }: Database): [bigint, readonly string[]][] {
+  return [...tree.sessionsWithEphemerals()].map((id) => [id, tree.ephemeralsOf(id).list()]);
 }
 
 /** Counts only data watches, as the real server does. */
@@ -143,16 +141,16 @@ export function watchesByConnection(server: ZooKeeperServer): Map<ConnectedClien
   return byConnection;
 }
 
-export function* watchesByPath(
-  server: ZooKeeperServer,
-): Generator<readonly [string, readonly bigint[]]> {
-  for (const [path, watchers] of server.db.tree.dataWatches.entries()) {
-    yield [path, [...watchers.keys()].map((watcher) => (watcher as ConnectedClient).session)];
-  }
+export function watchesByPath({ db }: ZooKeeperServer): [path: string, sessions: bigint[]][] {
+  const sessionOf = (watcher: Watcher) => (watcher as ConnectedClient).session;
+  return [...db.tree.dataWatches.entries()].map(([path, watchers]) => [
+    path,
+    [...watchers.keys()].map(sessionOf),
+  ]);
 }
 
 export function watchLines(server: ZooKeeperServer): string {
-  return [...watchesByPath(server)]
+  return watchesByPath(server)
     .map(([path, ids]) => `${path}\n${ids.map((id) => `\t${hexId(id)}\n`).join('')}`)
     .join('');
 }
@@ -176,7 +174,7 @@ export function configurationText(server: ZooKeeperServer): string {
     `serverId=${config.standalone ? 0 : config.myid}`,
   ];
   if (config.standalone) return `${lines.join('\n')}\n`;
-  const self = server.self;
+  const self = server.members?.self ?? config.servers.find(({ sid }) => sid === config.myid);
   lines.push(
     `initLimit=${config.initLimit}`,
     `syncLimit=${config.syncLimit}`,
@@ -185,7 +183,7 @@ export function configurationText(server: ZooKeeperServer): string {
     `quorumPort=${self?.quorumPort}`,
     `peerType=${config.peerType === 'observer' ? 1 : 0}`,
     'membership: ',
-    server.membership(),
+    server.members?.current.text ?? '',
   );
   return lines.join('\n');
 }
@@ -193,11 +191,8 @@ export function configurationText(server: ZooKeeperServer): string {
 /** Sizes of both directories in bytes. Without a separate log directory, both are the same. */
 export function directorySizes(server: ZooKeeperServer): { data: number; log: number } {
   const { disk } = server.sys;
-  const sizeOf = (directory: string): number => {
-    let size = 0;
-    for (const name of disk.list(directory)) size += disk.stat(`${directory}/${name}`).size;
-    return size;
-  };
+  const sizeOf = (directory: string): number =>
+    disk.list(directory).reduce((sum, name) => sum + disk.stat(`${directory}/${name}`).size, 0);
   const { snapshotDirectory, logDirectory } = server.db;
   return { data: sizeOf(snapshotDirectory), log: sizeOf(logDirectory) };
 }

@@ -1,8 +1,9 @@
 /** A request as it passes through a server, and the error with which it can fail. */
 
 import { codeMessage } from '../protocol/codes.ts';
-import { JuteWriter, NO_BYTES } from '../protocol/jute.ts';
+import { encode, NO_BYTES } from '../protocol/jute.ts';
 import { Op } from '../protocol/opcodes.ts';
+import { int } from '../protocol/record.ts';
 import type { Id } from '../protocol/records.ts';
 import { readTxnEntry, type Txn, type TxnDigest, type TxnHeader } from '../protocol/txn.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
@@ -47,10 +48,8 @@ export class Request {
 
   /** @param connection the client's connection, if the client is connected to this server */
   static ofNewSession(session: bigint, timeoutMs: number, connection?: ConnectedClient): Request {
-    const body = new JuteWriter(4);
-    body.int(timeoutMs);
-    const ids = connection?.ids ?? [];
-    return new Request(session, 0, Op.createSession, body.finish(), ids, connection);
+    const body = encode(int, timeoutMs);
+    return new Request(session, 0, Op.createSession, body, connection?.ids, connection);
   }
 
   static fromEntry(entry: LogEntry): Request {
@@ -63,13 +62,13 @@ export class Request {
     return request;
   }
 
-  /** Copies the transaction and error code from `decided`, the prepared copy of this request. */
-  adopt(decided: Request): void {
-    this.header = decided.header;
-    this.txn = decided.txn;
-    this.digest = decided.digest;
-    this.entry = decided.entry;
-    this.error = decided.error;
+  /** Copies the transaction and the error code from the prepared copy of this request. */
+  adopt(prepared: Request): void {
+    this.header = prepared.header;
+    this.txn = prepared.txn;
+    this.digest = prepared.digest;
+    this.entry = prepared.entry;
+    this.error = prepared.error;
   }
 }
 

@@ -1,9 +1,10 @@
-/** The dependencies that all server roles share, and the options that differ by role. */
+/** The dependencies that all server roles share. */
 
 import type { System } from '../../machine/system.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
+import type { QuorumVerifier } from '../quorum-verifier.ts';
 import type { Database } from '../storage/database.ts';
-import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
+import type { QuorumConfig, ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import type { ConnectedClient } from './connected-client.ts';
 import type { Logger } from './logger.ts';
 import type { ServerStats } from './server-stats.ts';
@@ -16,6 +17,8 @@ export interface ServerContext {
   readonly clients: ClientRegistry;
   readonly logger: Logger;
   readonly metrics: ServerMetrics;
+  /** Undefined for a standalone server. */
+  readonly membership?: MembershipView;
 }
 
 /** The server's view of its client connections. */
@@ -28,14 +31,10 @@ export interface ClientRegistry {
   closeSession(session: bigint): boolean;
 }
 
-export interface RoleOptions {
-  /** The top byte of this server's session ids. */
-  readonly serverId: number;
-  /** False for a server that leaves the expiry of global sessions to the leader. */
-  readonly expiresGlobal: boolean;
-  /** Whether a sync waits for the leader. */
-  readonly syncWaits: boolean;
-  readonly isInEnsemble: boolean;
-  /** Whether writes wait for a commit by a quorum. */
-  readonly hasCommitProcessor: boolean;
+export interface MembershipView {
+  /** The committed membership. */
+  readonly current: QuorumVerifier;
+  /** The last proposed membership. */
+  readonly lastSeen: QuorumVerifier;
+  readonly self: ServerSpec | undefined;
 }

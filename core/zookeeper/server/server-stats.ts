@@ -5,65 +5,34 @@
 
 import type { RawJson } from '../../java/index.ts';
 import type { System } from '../../machine/system.ts';
-import { roundedAverage } from '../metrics/summary.ts';
-
-class Latencies {
-  count = 0;
-  total = 0;
-  private smallest = Number.MAX_SAFE_INTEGER;
-  max = 0;
-
-  add(ms: number): void {
-    this.count++;
-    this.total += ms;
-    if (ms < this.smallest) this.smallest = ms;
-    if (ms > this.max) this.max = ms;
-  }
-
-  get min(): number {
-    return this.count === 0 ? 0 : this.smallest;
-  }
-}
+import { roundedAverage, Summary } from '../metrics/summary.ts';
 
 export class ServerStats {
   received = 0;
   sent = 0;
   authFailed = 0;
-  responses = new SizeStats();
-  private latencies = new Latencies();
+  readonly responses = new SizeStats();
+  readonly latencies = new Summary('latency');
   private readonly startedMs: number;
 
   constructor(sys: System) {
     this.startedMs = sys.clock.monotonic();
   }
 
-  latency(ms: number): void {
-    this.latencies.add(ms);
-  }
-
   /** Implements the four-letter word `srst`. */
   reset(): void {
     this.received = 0;
     this.sent = 0;
-    this.latencies = new Latencies();
-    this.responses = new SizeStats();
+    this.latencies.reset();
+    this.responses.reset();
   }
 
   uptimeMs(sys: System): number {
     return Math.floor(sys.clock.monotonic() - this.startedMs);
   }
 
-  get min(): number {
-    return this.latencies.min;
-  }
-
-  get max(): number {
-    return this.latencies.max;
-  }
-
-  get average(): RawJson {
-    const { count, total } = this.latencies;
-    return roundedAverage(total, count);
+  get averageLatency(): RawJson {
+    return roundedAverage(this.latencies.sum, this.latencies.count);
   }
 }
 
@@ -77,7 +46,7 @@ export class ConnectionStats {
   lastZxid = -1n;
   lastResponseMs = 0;
   lastLatencyMs = 0;
-  readonly latencies = new Latencies();
+  readonly latencies = new Summary('latency');
 
   constructor(/** Wall clock. */ readonly establishedMs: number) {}
 
@@ -93,8 +62,8 @@ export class ConnectionStats {
 
   /** Rounded down, as in the real server. */
   get averageLatencyMs(): number {
-    const { count, total } = this.latencies;
-    return count === 0 ? 0 : Math.floor(total / count);
+    const { count, sum } = this.latencies;
+    return count === 0 ? 0 : Math.floor(sum / count);
   }
 }
 

@@ -6,14 +6,15 @@
 import { hexId } from '../../java/index.ts';
 import type { System } from '../../machine/system.ts';
 import { KNOWN_BUGS } from '../known-bugs.ts';
+import { addLatency } from '../metrics/latency.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
-import { OP_NAMES, Op } from '../protocol/opcodes.ts';
+import { LAST_OPERATIONS, OP_NAMES, Op } from '../protocol/opcodes.ts';
 import type { Database } from '../storage/database.ts';
 import { shortDigest } from '../tree/checksum.ts';
 import type { TxnResult } from '../tree/data-tree.ts';
-import type { QuorumConfig, ServerSpec } from '../zoo-cfg/quorum-config.ts';
+import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { CommitMetrics } from './commit-metrics.ts';
 import { CommitQueue } from './commit-queue.ts';
 import type { ConnectedClient } from './connected-client.ts';
@@ -21,21 +22,22 @@ import type { ConnectionLog } from './connection-log.ts';
 import type { Logger } from './logger.ts';
 import { isSessionMoved, Replies } from './replies.ts';
 import { Request } from './request.ts';
-import { RequestMetrics } from './request-metrics.ts';
-import type { ClientRegistry, RoleOptions, ServerContext } from './server-context.ts';
+import type { ClientRegistry, MembershipView, ServerContext } from './server-context.ts';
 import type { SizeStats } from './server-stats.ts';
 import { isSessionPassword } from './session-id.ts';
 import { Sessions } from './sessions.ts';
 
-/** The fields of one learner in the admin server's `observers` command. */
-export type LearnerInfo = readonly (readonly [string, string | number | bigint])[];
+/** An observer, as the admin server's commands `observers` and `orst` see it. */
+interface ConnectedObserver {
+  info(): object;
+  resetStats(): void;
+}
 
 /** Statistics about the learners that are connected to a server. */
 export interface LearnerReports {
   /** Sizes of proposals; undefined unless leading. */
   readonly proposalStats?: SizeStats;
-  observers(): readonly LearnerInfo[];
-  resetObserverStats(): void;
+  observers(): readonly ConnectedObserver[];
   /** Additional `mntr` lines of the role. */
   gauges(): readonly (readonly [string, string | number])[];
 }
@@ -43,28 +45,25 @@ export interface LearnerReports {
 export type ServerMode = 'standalone' | 'leader' | 'follower' | 'observer' | 'read-only';
 
 /**
- * The opcodes accepted from clients, including internal ones. `check` is valid only inside a multi:
- * the real server accepts it alone, but then cannot read its own log.
+ * Opcodes that are not accepted from clients. `check` is valid only inside a multi: the real server
+ * accepts it alone, but then cannot read its own log.
  */
-const ACCEPTED_OPS: ReadonlySet<number> = new Set(
-  [...OP_NAMES.keys()].filter(
-    (type) =>
-      type !== Op.notification &&
-      type !== Op.error &&
-      type !== Op.check &&
-      type !== Op.auth &&
-      type !== Op.sasl,
-  ),
-);
+const REJECTED_OPS: ReadonlySet<number> = new Set([
+  Op.notification,
+  Op.error,
+  Op.check,
+  Op.auth,
+  Op.sasl,
+]);
 
 export abstract class ZooKeeperServer {
-  abstract readonly mode: ServerMode;
   readonly sessions: Sessions;
   readonly sys: System;
   readonly config: QuorumConfig;
   readonly db: Database;
+  /** Undefined for a standalone or read-only server. */
+  readonly members: MembershipView | undefined;
   protected readonly metrics: ServerMetrics;
-  protected readonly requests: RequestMetrics;
   protected readonly clients: ClientRegistry;
   protected readonly logger: Logger;
   protected readonly queue: CommitQueue;
@@ -72,23 +71,27 @@ export abstract class ZooKeeperServer {
   inProcess = 0;
   private readonly replies: Replies;
 
-  constructor(parts: ServerContext, pipeline: RoleOptions) {
-    const { syncWaits, isInEnsemble, hasCommitProcessor, serverId, expiresGlobal } = pipeline;
+  /** @param serverId the top byte of this server's session ids */
+  constructor(
+    parts: ServerContext,
+    readonly mode: ServerMode,
+    serverId: number,
+  ) {
     this.sys = parts.sys;
     this.config = parts.config;
     this.db = parts.db;
     this.clients = parts.clients;
     this.logger = parts.logger;
     this.metrics = parts.metrics;
-    this.requests = new RequestMetrics(parts.sys, parts.metrics);
-    this.replies = new Replies(parts, () => this.membership());
-    const commits = hasCommitProcessor ? new CommitMetrics(parts.sys, parts.metrics) : undefined;
-    this.queue = new CommitQueue((request) => this.finish(request), syncWaits, commits);
+    this.members = this.readOnly ? undefined : parts.membership;
+    this.replies = new Replies(parts);
+    const commits = this.members && new CommitMetrics(parts.sys, parts.metrics);
+    this.queue = new CommitQueue((request) => this.finish(request), this.isLearner, commits);
     this.sessions = new Sessions(parts.sys, {
       serverId,
-      expiresGlobal,
+      expiresGlobal: mode === 'standalone' || mode === 'leader',
       tickTimeMs: parts.config.tickTimeMs,
-      hasLocal: isInEnsemble && parts.config.localSessionsEnabled,
+      hasLocal: mode !== 'standalone' && parts.config.localSessionsEnabled,
       known: () => parts.db.sessions,
       expire: (session, timeoutMs) => this.expire(session, timeoutMs),
     });
@@ -100,6 +103,11 @@ export abstract class ZooKeeperServer {
   /** Checks whether a client's existing session is alive. Replies through {@link sessionReady}. */
   protected abstract revalidate(connection: ConnectedClient): void;
 
+  stop(): void {
+    this.sessions.stop();
+    this.queue.clear();
+  }
+
   /** Handles the client's handshake, which creates or resumes a session. */
   openSession(
     connection: ConnectedClient,
@@ -110,7 +118,7 @@ export abstract class ZooKeeperServer {
     if (session === 0n) {
       const { timeoutMs } = connection;
       connection.session = this.sessions.open(timeoutMs);
-      this.requests.arrived();
+      this.countArrival();
       return this.start(Request.ofNewSession(connection.session, timeoutMs, connection));
     }
     connection.session = session;
@@ -150,10 +158,10 @@ export abstract class ZooKeeperServer {
   submit(request: Request): void {
     const { connection } = request;
     if (connection === undefined) return;
-    this.requests.arrived();
+    this.countArrival();
     // No reply if the leader has expired the session. Its connection will be closed.
     if (!this.sessions.touch(request.session, connection.timeoutMs)) return;
-    if (!ACCEPTED_OPS.has(request.type)) {
+    if (!OP_NAMES.has(request.type) || REJECTED_OPS.has(request.type)) {
       if (request.type === Op.check) this.sys.caveat(KNOWN_BUGS.loneCheck);
       const text = `Received packet at server of unknown type ${request.type}`;
       this.logger.warn('ZooKeeperServer', text);
@@ -162,6 +170,11 @@ export abstract class ZooKeeperServer {
       return;
     }
     this.start(request);
+  }
+
+  /** Requests are never throttled here, so the queue time is 0. */
+  private countArrival(): void {
+    this.metrics.request_throttle_queue_time_ms.add(0);
   }
 
   private start(request: Request): void {
@@ -179,27 +192,34 @@ export abstract class ZooKeeperServer {
   /** Applies a committed request, and replies if its client is connected to this server. */
   protected finish(request: Request): void {
     const result = request.entry === undefined ? undefined : this.apply(request);
-    const { connection } = request;
-    if (request.isLocal && request.type === Op.closeSession) this.closeLocal(request.session);
-    if (connection === undefined) return this.finishRemote(request);
-    this.requests.applied(request);
+    const { connection, header } = request;
+    const isClose = request.type === Op.closeSession;
+    if (request.isLocal && isClose) this.closeLocal(request.session);
+    // A session that expired, or was closed through another server, may be connected here.
+    if (connection === undefined && isClose && this.clients.closeSession(request.session)) return;
+    if (header !== undefined) addLatency(this.metrics.propagation_latency, this.sys, header.time);
+    if (connection === undefined) return;
     if (isSessionMoved(request, result)) return connection.close();
+    const isRefused = result?.type === Op.error || request.error !== Code.ok;
     if (!connection.closed) {
       this.inProcess--;
       connection.outstanding--;
-    } else this.requests.staleReply(request, result);
-    this.requests.answered(request, connection, this.clients.stats, this.db.lastZxid);
+    } else if (!isRefused && !isClose) this.metrics.stale_replies.add();
+    this.recordLatency(request, connection);
     if (request.type === Op.createSession && (request.isLocal || result?.err === Code.ok)) {
       return this.sessionReady(connection, true, true);
     }
     this.replies.send(connection, request, result);
   }
 
-  /** Finishes a request of another server's client. */
-  private finishRemote(request: Request): void {
-    const isEnd = request.type === Op.closeSession;
-    const endsHere = isEnd && this.clients.closeSession(request.session);
-    if (!endsHere) this.requests.applied(request);
+  private recordLatency(request: Request, connection: ConnectedClient): void {
+    const { type, cxid, error, createdMs, header } = request;
+    const nowMs = this.sys.clock.monotonic();
+    const operation = error === Code.ok ? (LAST_OPERATIONS.get(type) ?? 'NA') : 'NA';
+    const { readlatency, updatelatency } = this.metrics;
+    (header === undefined ? readlatency : updatelatency).add(nowMs - createdMs);
+    this.clients.stats.latencies.add(nowMs - createdMs);
+    connection.stats.answered(operation, cxid, this.db.lastZxid, createdMs, nowMs);
   }
 
   protected expire(session: bigint, timeoutMs: number): void {
@@ -208,7 +228,7 @@ export abstract class ZooKeeperServer {
     this.metrics.stale_sessions_expired.add();
     this.sys.observe('zookeeper/session-expired', { session, timeoutMs });
     if (mutant(this.sys, 'expire-without-closing')) return this.sessions.closed(session);
-    this.requests.arrived();
+    this.countArrival();
     this.start(new Request(session, 0, Op.closeSession));
   }
 
@@ -229,7 +249,7 @@ export abstract class ZooKeeperServer {
       digest: shortDigest(entry.bytes),
       tree: this.db.tree.digest,
     });
-    if (txn.type === Op.closeSession && this.mode !== 'follower' && this.mode !== 'observer') {
+    if (txn.type === Op.closeSession && !this.isLearner) {
       const data = { session: header.clientId, ephemerals: txn.paths.length };
       this.sys.observe('zookeeper/session-closed', data);
     }
@@ -246,14 +266,8 @@ export abstract class ZooKeeperServer {
     return undefined;
   }
 
-  /** This server's addresses in the ensemble; undefined if standalone. */
-  get self(): ServerSpec | undefined {
-    return this.config.servers.find(({ sid }) => sid === this.config.myid);
-  }
-
-  /** The servers of the ensemble, one per line. */
-  membership(): string {
-    return '';
+  private get isLearner(): boolean {
+    return this.mode === 'follower' || this.mode === 'observer';
   }
 
   /** Called after a transaction is applied to the tree. */

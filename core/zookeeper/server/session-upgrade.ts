@@ -5,6 +5,7 @@ import { JuteError, JuteReader } from '../protocol/jute.ts';
 import { MultiRequest } from '../protocol/multi.ts';
 import { CreateMode, Op } from '../protocol/opcodes.ts';
 import { CreateRequest } from '../protocol/requests.ts';
+import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { Request } from './request.ts';
 import type { Sessions } from './sessions.ts';
 
@@ -15,12 +16,10 @@ import type { Sessions } from './sessions.ts';
 export function sessionUpgradeFor(
   request: Request,
   sessions: Sessions,
-  isEnabled: boolean,
+  config: QuorumConfig,
 ): Request | undefined {
-  if (sessions.scopeOf(request.session) !== 'local' || !makesEphemeral(request)) {
-    return undefined;
-  }
-  if (!isEnabled) {
+  if (sessions.scopeOf(request.session) !== 'local' || !makesEphemeral(request)) return undefined;
+  if (!config.localSessionsUpgradingEnabled) {
     request.upgradeError = Code.ephemeralOnLocalSession;
     return undefined;
   }
@@ -41,17 +40,9 @@ function makesEphemeral(request: Request): boolean {
 
 function flagsOf({ type, body }: Request): number[] {
   const input = new JuteReader(body);
-  switch (type) {
-    case Op.create:
-    case Op.create2:
-      return [CreateRequest.read(input).flags];
-    case Op.multi:
-      return MultiRequest.read(input).flatMap((operation) =>
-        operation.type === Op.create || operation.type === Op.create2
-          ? [operation.request.flags]
-          : [],
-      );
-    default:
-      return [];
-  }
+  if (type === Op.create || type === Op.create2) return [CreateRequest.read(input).flags];
+  if (type !== Op.multi) return [];
+  return MultiRequest.read(input).flatMap((operation) =>
+    operation.type === Op.create || operation.type === Op.create2 ? [operation.request.flags] : [],
+  );
 }

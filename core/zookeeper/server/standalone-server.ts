@@ -10,13 +10,12 @@ import type { ServerContext } from './server-context.ts';
 const SERVER_ID = 1;
 
 export class StandaloneServer extends PrimaryServer {
-  readonly mode = 'standalone';
   private readonly log: LogWriter;
   /** Requests being logged. They are committed in this order. */
   private readonly pending: Request[] = [];
 
   constructor(parts: ServerContext) {
-    super(parts, SERVER_ID, parts.db.lastZxid);
+    super(parts, 'standalone', SERVER_ID, parts.db.lastZxid);
     const { sys, db, config, logger } = parts;
     this.log = new LogWriter(sys, db, config, logger, (entry) => {
       const request = this.pending.shift();

@@ -25,13 +25,12 @@ function znodeView(db: Database, clients: ConnectedClients, path: string): Trace
     ...node.clientStat(),
     data: node.data,
     acl: node.acl.map(({ perms, scheme, id }) => ({ perms, scheme, id })),
-    children: [...node.children()].sort((a, b) => (a < b ? -1 : 1)),
+    children: node.children().toSorted(),
   };
 }
 
 function sessionsView(db: Database, clients: ConnectedClients): TraceValue {
-  const connected = new Set<bigint>();
-  for (const connection of clients.connections) connected.add(connection.session);
+  const connected = new Set([...clients.connections].map(({ session }) => session));
   return {
     serving: clients.server !== undefined,
     sessions: [...db.sessions].map(([session, timeoutMs]) => ({

@@ -14,13 +14,13 @@ import type { CreateTxn, Txn, TxnDigest, TxnHeader } from '../protocol/txn.ts';
 import type { Logger } from '../server/logger.ts';
 import { DataTree, type TxnResult } from '../tree/data-tree.ts';
 import { DigestCheck } from '../tree/digest-check.ts';
-import { CommittedLog } from './committed-log.ts';
 import {
   LOG_PREFIX,
   replaceFile,
   SNAPSHOT_PREFIX,
   StorageError,
   versionDirectory,
+  type ZxidFile,
   zxidFileName,
   zxidFiles,
 } from './files.ts';
@@ -56,29 +56,23 @@ export class Database {
   tree = DataTree.fresh();
   /** Negotiated time-outs in ms, by session id. */
   sessions = new Map<bigint, number>();
-  readonly committed: CommittedLog;
+  /** The last `commitLogCount` committed transactions, kept in memory to synchronize learners. */
+  committed: LogEntry[] = [];
   /** True if the server started with an empty disk and was allowed to. The caller must write a first snapshot. */
   isNew = false;
   readonly log: TxnLog;
   readonly snapshotDirectory: string;
   readonly logDirectory: string;
-  readonly metrics: ServerMetrics;
   readonly treeMetrics: TreeMetrics;
-  private readonly autoCreate: boolean;
-  private readonly trustEmptySnapshot: boolean;
-  private readonly maxFieldBytes: number | undefined;
   private readonly digests: DigestCheck;
   private snapshotsWritten = 0;
 
   constructor(
     private readonly sys: System,
-    options: DatabaseOptions,
-    metrics = serverMetrics(),
-    private readonly logger: Logger | undefined = undefined,
+    private readonly options: DatabaseOptions,
+    readonly metrics: ServerMetrics = serverMetrics(),
+    private readonly logger?: Logger,
   ) {
-    this.autoCreate = options.autoCreateDb;
-    this.trustEmptySnapshot = options.trustEmptySnapshot ?? false;
-    this.metrics = metrics;
     this.treeMetrics = new TreeMetrics(metrics);
     this.digests = new DigestCheck(metrics.digest_mismatches_count);
     this.snapshotDirectory = versionDirectory(options.dataDir);
@@ -86,8 +80,6 @@ export class Database {
     for (const path of [this.snapshotDirectory, this.logDirectory]) {
       if (!sys.disk.exists(path)) sys.disk.mkdir(path, { parents: true });
     }
-    this.committed = new CommittedLog(options.commitLogCount);
-    this.maxFieldBytes = options.maxFieldBytes;
     this.log = new TxnLog(sys.disk, this.logDirectory, {
       maxFieldBytes: options.maxFieldBytes,
       skipped: () => sys.caveat(KNOWN_BUGS.emptyLog),
@@ -100,7 +92,7 @@ export class Database {
 
   /** True if `snapshot.trust.empty` is set and no snapshot exists. A learner then writes one when it syncs. */
   get lacksSnapshot(): boolean {
-    return this.trustEmptySnapshot && this.snapshots().length === 0;
+    return this.options.trustEmptySnapshot === true && this.snapshots().length === 0;
   }
 
   /**
@@ -109,21 +101,22 @@ export class Database {
    */
   load(): number {
     const snapshot = this.newestSnapshot();
-    const isEmptyTrusted = this.consumeInitializeFile() || this.autoCreate;
+    const isEmptyTrusted = this.consumeInitializeFile() || this.options.autoCreateDb;
     if (snapshot === undefined && this.snapshots().some(({ path }) => this.isComplete(path))) {
       throw new StorageError(`Not able to find valid snapshots in ${this.snapshotDirectory}`);
     }
     const isEmpty = snapshot === undefined && this.log.isNew;
     if (snapshot === undefined && !isEmpty) {
       const warning = 'No snapshot found, but there are log entries.';
-      if (!this.trustEmptySnapshot) throw new StorageError(`${warning} Something is broken!`);
+      if (!this.options.trustEmptySnapshot)
+        throw new StorageError(`${warning} Something is broken!`);
       const when = 'This should only be allowed during upgrading.';
       this.logger?.warn('FileTxnSnapLog', `${warning} ${when}`);
     }
     this.tree = snapshot?.tree ?? DataTree.fresh();
     this.tree.countIn(this.treeMetrics);
     this.sessions = snapshot?.sessions ?? new Map();
-    this.committed.clear();
+    this.committed = [];
     this.isNew = isEmpty && isEmptyTrusted;
     if (isEmpty && !isEmptyTrusted) {
       this.logger?.warn('FileTxnSnapLog', 'Unexpected empty data tree, setting zxid to -1');
@@ -171,7 +164,8 @@ export class Database {
     if (txn.type === Op.createSession) this.sessions.set(header.clientId, txn.timeoutMs);
     else if (txn.type === Op.closeSession) this.sessions.delete(header.clientId);
     else if (txn.type === Op.create && mutant(this.sys, 'count-data-twice')) this.countAgain(txn);
-    this.committed.add({ zxid: header.zxid, bytes });
+    if (this.committed.push({ zxid: header.zxid, bytes }) > this.options.commitLogCount)
+      this.committed.shift();
     return result;
   }
 
@@ -187,7 +181,7 @@ export class Database {
     this.sessions = snapshot.sessions;
     this.tree.lastProcessedZxid = zxid;
     this.digests.loaded(this.tree, undefined);
-    this.committed.clear();
+    this.committed = [];
   }
 
   /**
@@ -230,7 +224,8 @@ export class Database {
 
   /** The transactions from `zxid` on. Empty if some are missing or they exceed a third of a snapshot. */
   proposalsFromLog(zxid: bigint): LogEntry[] {
-    const limit = this.snapshotSize() * SNAPSHOT_SIZE_FACTOR;
+    const newest = this.snapshots().at(-1);
+    const limit = newest ? this.sys.disk.stat(newest.path).size * SNAPSHOT_SIZE_FACTOR : 0;
     const first = this.log.firstZxid();
     if (first === undefined || first > zxid) return [];
     const entries: LogEntry[] = [];
@@ -243,11 +238,6 @@ export class Database {
     return entries;
   }
 
-  private snapshotSize(): number {
-    const newest = this.snapshots().at(-1);
-    return newest === undefined ? 0 : this.sys.disk.stat(newest.path).size;
-  }
-
   /**
    * Removes files older than the `retained` newest snapshots, except the log needed to replay from the oldest
    * retained snapshot. Calls `removing` before each removal. @throws SystemError
@@ -258,7 +248,7 @@ export class Database {
     const oldest = whole.slice(-retained)[0];
     if (oldest === undefined) return;
     const logs = zxidFiles(disk, this.logDirectory, LOG_PREFIX);
-    const needed = logs.filter(({ zxid }) => zxid <= oldest.zxid).at(-1);
+    const needed = logs.findLast(({ zxid }) => zxid <= oldest.zxid);
     const candidates = [...logs.filter((file) => file !== needed), ...this.snapshots()];
     for (const { path, zxid } of candidates) {
       if (zxid >= oldest.zxid) continue;
@@ -273,23 +263,22 @@ export class Database {
     return end.length === 5 && end.every((byte, i) => byte === END_MARK[i]);
   }
 
-  private snapshots() {
+  /** The snapshot files, oldest first. */
+  snapshots(): ZxidFile[] {
     return zxidFiles(this.sys.disk, this.snapshotDirectory, SNAPSHOT_PREFIX);
   }
 
   private newestSnapshot(): Snapshot | undefined {
-    for (const file of this.snapshots().reverse().slice(0, MAX_SNAPSHOTS_TRIED)) {
+    for (const { path, zxid } of this.snapshots().reverse().slice(0, MAX_SNAPSHOTS_TRIED)) {
       try {
-        return decodeSnapshotFile(this.sys.disk.read(file.path), file.zxid, this.maxFieldBytes);
+        return decodeSnapshotFile(this.sys.disk.read(path), zxid, this.options.maxFieldBytes);
       } catch (error) {
         if (!(error instanceof JuteError)) throw error;
         if (error.message === NO_ROOT_MESSAGE) this.sys.caveat(KNOWN_BUGS.rootlessSnapshot);
-        else if (this.isComplete(file.path))
-          this.logger?.warn(
-            'FileSnap',
-            `problem reading snap file ${file.path}`,
-            `java.io.IOException: ${error.message}`,
-          );
+        else if (this.isComplete(path)) {
+          const cause = `java.io.IOException: ${error.message}`;
+          this.logger?.warn('FileSnap', `problem reading snap file ${path}`, cause);
+        }
       }
     }
     return undefined;

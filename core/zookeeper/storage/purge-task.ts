@@ -3,15 +3,10 @@
 import { mediumDate } from '../../java/index.ts';
 import { type System, SystemError } from '../../machine/system.ts';
 import type { Logger } from '../server/logger.ts';
+import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { Database } from './database.ts';
 
 const HOUR_MS = 3_600_000;
-
-export interface PurgeOptions {
-  /** Hours; 0 or less: never. */
-  readonly autopurgePurgeInterval: number;
-  readonly autopurgeSnapRetainCount: number;
-}
 
 /**
  * Deletes files older than the `retained` newest snapshots. `removing` receives the real server's
@@ -35,10 +30,10 @@ function removalMessage(sys: System, path: string): string {
 export function schedulePurges(
   sys: System,
   db: Database,
-  options: PurgeOptions,
+  config: QuorumConfig,
   logger: Logger,
 ): void {
-  const { autopurgePurgeInterval: hours, autopurgeSnapRetainCount: retained } = options;
+  const { autopurgePurgeInterval: hours, autopurgeSnapRetainCount: retained } = config;
   if (hours <= 0) return;
   const logInfo = (text: string) => logger.info('DatadirCleanupManager', text);
   logInfo(`autopurge.snapRetainCount set to ${retained}`);

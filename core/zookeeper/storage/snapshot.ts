@@ -34,14 +34,11 @@ export function writeSnapshotBody(output: JuteWriter, snapshot: Snapshot): void 
     output.long(id);
     output.int(timeoutMs);
   }
-  // ACLs precede the nodes in the format, so collect them in a first pass over the tree.
-  const ids = new AclIds();
-  eachNode(snapshot.tree, (_path, { acl }) => ids.of(acl));
-  ids.write(output);
+  const aclIds = writeAcls(output, snapshot.tree);
   eachNode(snapshot.tree, (path, { data, acl, stat }) => {
     output.string(path);
     output.buffer(data);
-    output.long(ids.of(acl));
+    output.long(aclIds.get(acl)!);
     StatPersisted.write(output, stat);
   });
   output.string('/');
@@ -55,39 +52,22 @@ function eachNode(tree: DataTree, visit: (path: string, node: ZNode) => void, pa
   for (const name of node.children()) eachNode(tree, visit, `${path}/${name}`);
 }
 
-class AclIds {
-  private readonly numbers = new Map<string, bigint>();
-  private readonly lists: (readonly Acl[])[] = [];
-  private readonly known = new Map<readonly Acl[], bigint>();
-
-  of(acl: readonly Acl[]): bigint {
-    let id = this.known.get(acl);
-    if (id === undefined) {
-      id = this.number(acl);
-      this.known.set(acl, id);
-    }
-    return id;
-  }
-
-  write(output: JuteWriter): void {
-    output.int(this.lists.length);
-    this.lists.forEach((acl, i) => {
-      output.long(BigInt(i + 1));
-      acls.write(output, acl);
-    });
-  }
-
-  private number(acl: readonly Acl[]): bigint {
+/** Writes the distinct ACLs of a tree, numbered from 1. @returns the number of each node's ACL */
+function writeAcls(output: JuteWriter, tree: DataTree): Map<readonly Acl[], bigint> {
+  const ids = new Map<readonly Acl[], bigint>();
+  const idsByContent = new Map([[OPEN_ACL_KEY, OPEN_ACL_ID]]);
+  const distinct: (readonly Acl[])[] = [];
+  eachNode(tree, (_path, { acl }) => {
+    if (ids.has(acl)) return;
     const key = JSON.stringify(acl.map((entry) => [entry.perms, entry.scheme, entry.id]));
-    if (key === OPEN_ACL_KEY) return OPEN_ACL_ID;
-    let id = this.numbers.get(key);
-    if (id === undefined) {
-      this.lists.push(acl);
-      id = BigInt(this.lists.length);
-      this.numbers.set(key, id);
-    }
-    return id;
-  }
+    if (!idsByContent.has(key)) idsByContent.set(key, BigInt(distinct.push(acl)));
+    ids.set(acl, idsByContent.get(key)!);
+  });
+  output.vector(distinct, (_, acl) => {
+    output.long(ids.get(acl)!);
+    acls.write(output, acl);
+  });
+  return ids;
 }
 
 const OPEN_ACL_KEY = JSON.stringify([[31, 'world', 'anyone']]);

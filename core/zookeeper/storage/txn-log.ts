@@ -7,7 +7,14 @@ import { assert } from '../../kernel/assert.ts';
 import type { Disk, SystemError } from '../../machine/system.ts';
 import { JuteError, JuteReader, JuteUnderflow, JuteWriter } from '../protocol/jute.ts';
 import { readTxnEntry, type TxnEntry, zxidOfEntry } from '../protocol/txn.ts';
-import { LOG_PREFIX, replaceFile, StorageError, zxidFileName, zxidFiles } from './files.ts';
+import {
+  LOG_PREFIX,
+  replaceFile,
+  StorageError,
+  type ZxidFile,
+  zxidFileName,
+  zxidFiles,
+} from './files.ts';
 import {
   isSound,
   LOG_HEADER_LENGTH,
@@ -25,11 +32,8 @@ export interface LogEntry {
   readonly bytes: Uint8Array;
 }
 
-export interface DecodedLogEntry extends LogEntry {
+interface DecodedLogEntry extends LogEntry {
   readonly content: TxnEntry;
-}
-
-interface EntryWithOffset extends DecodedLogEntry {
   /** Offset of the record's end in its file. */
   readonly end: number;
 }
@@ -89,15 +93,20 @@ export class TxnLog {
    * kernel considers pages clean that were never written.
    */
   syncExisting(done: (error?: SystemError) => void): void {
-    const newest = zxidFiles(this.disk, this.directory, LOG_PREFIX).at(-1)?.path;
+    const newest = this.files().at(-1)?.path;
     if (newest === undefined) return done();
     replaceFile(this.disk, newest, this.disk.read(newest), done);
   }
 
   /** Yields the transactions from `zxid` on, in order. @throws StorageError for a bad record */
   *from(zxid: bigint): Generator<DecodedLogEntry> {
-    for (const file of this.filesFrom(zxid)) {
-      for (const entry of this.entriesOf(file)) if (entry.zxid >= zxid) yield entry;
+    const files = this.files();
+    const start = Math.max(
+      0,
+      files.findLastIndex((file) => file.zxid <= zxid),
+    );
+    for (const { path } of files.slice(start)) {
+      for (const entry of this.entriesOf(path)) if (entry.zxid >= zxid) yield entry;
     }
   }
 
@@ -108,7 +117,7 @@ export class TxnLog {
 
   /** True if there is no log file. Even an empty log file shows that a server has run here. */
   get isNew(): boolean {
-    return zxidFiles(this.disk, this.directory, LOG_PREFIX).length === 0;
+    return this.files().length === 0;
   }
 
   /**
@@ -117,8 +126,7 @@ export class TxnLog {
    */
   truncate(zxid: bigint, done: (error?: SystemError) => void): void {
     this.roll();
-    const files = zxidFiles(this.disk, this.directory, LOG_PREFIX).reverse();
-    for (const file of files) {
+    for (const file of this.files().reverse()) {
       let keep = 0;
       for (const entry of this.entriesOf(file.path)) if (entry.zxid <= zxid) keep = entry.end;
       if (keep === 0) {
@@ -134,18 +142,15 @@ export class TxnLog {
 
   removeAll(): void {
     this.roll();
-    for (const file of zxidFiles(this.disk, this.directory, LOG_PREFIX))
-      this.disk.remove(file.path);
+    for (const { path } of this.files()) this.disk.remove(path);
   }
 
-  private filesFrom(zxid: bigint): string[] {
-    const files = zxidFiles(this.disk, this.directory, LOG_PREFIX);
-    let start = 0;
-    for (let i = 0; i < files.length; i++) if ((files[i]?.zxid ?? 0n) <= zxid) start = i;
-    return files.slice(start).map((file) => file.path);
+  /** The log files, oldest first. */
+  private files(): ZxidFile[] {
+    return zxidFiles(this.disk, this.directory, LOG_PREFIX);
   }
 
-  private *entriesOf(path: string): Generator<EntryWithOffset> {
+  private *entriesOf(path: string): Generator<DecodedLogEntry> {
     const bytes = this.disk.read(path);
     if (bytes.length < LOG_HEADER_LENGTH) return this.reading.skipped?.(path);
     const input = new JuteReader(bytes, 0, this.reading.maxFieldBytes);
@@ -160,7 +165,7 @@ export class TxnLog {
 }
 
 /** An incomplete record counts as the end of the file (`EOFException`). @throws StorageError */
-function nextEntry(input: JuteReader): EntryWithOffset | undefined {
+function nextEntry(input: JuteReader): DecodedLogEntry | undefined {
   try {
     const { checksum = 0n, bytes = null } = readRecord(input) ?? {};
     if (bytes === null || !readEndOfRecord(input)) return undefined;

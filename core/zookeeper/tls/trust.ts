@@ -20,14 +20,13 @@ export function refusalOf(
   const [own] = chain;
   if (own && trusted.some((certificate) => isSameCertificate(certificate, own))) return undefined;
   const path: Certificate[] = [];
-  for (let last: Certificate | undefined = own; last !== undefined; ) {
-    const below: Certificate = last;
-    path.push(below);
-    if (trusted.some((certificate) => hasSigned(certificate, below))) return expiryOf(path, nowMs);
-    last = chain.find(
-      (certificate) =>
-        !path.includes(certificate) && certificate.isAuthority && hasSigned(certificate, below),
+  const issuerInChain = (signed: Certificate) =>
+    chain.find(
+      (issuer) => !path.includes(issuer) && issuer.isAuthority && hasSigned(issuer, signed),
     );
+  for (let last = own; last !== undefined; last = issuerInChain(last)) {
+    path.push(last);
+    if (trusted.some((issuer) => hasSigned(issuer, last))) return expiryOf(path, nowMs);
   }
   return {
     alert: 'certificate_unknown',

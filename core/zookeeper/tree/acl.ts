@@ -54,9 +54,7 @@ const WELL_FORMED = new Map<string, (id: string) => unknown>([
 
 function covers({ scheme, id }: Id, ids: readonly Id[], auth: AuthProviders): boolean {
   if (scheme === 'world') return id === 'anyone';
-  const own = ids
-    .filter((candidate) => candidate.scheme === scheme)
-    .map((candidate) => candidate.id);
+  const own = ids.filter((other) => other.scheme === scheme).map((other) => other.id);
   if (scheme === 'ip') return own.some((address) => isInRange(address, id));
   if (own.length === 0 || !authenticates(scheme, auth)) return false;
   // A SASL client that logged in as the JAAS user `super` matches every `sasl` id.
@@ -92,10 +90,8 @@ export function authenticate(
   if (scheme === 'ip' || (scheme === 'ensemble' && auth.ensemble !== undefined)) return [];
   if (scheme !== 'digest' || auth.digest === undefined || data === null) return undefined;
   const id = digestId(data, auth.digest);
-  const ids: Id[] = [];
-  if (id === auth.superDigest) ids.push({ scheme: 'super', id: '' });
-  ids.push({ scheme: 'digest', id });
-  return ids;
+  const ids = [{ scheme: 'digest', id }];
+  return id === auth.superDigest ? [{ scheme: 'super', id: '' }, ...ids] : ids;
 }
 
 /** Checks the ensemble name in an auth packet. Undefined if the packet has another scheme or this one is off. */

@@ -2,17 +2,11 @@
 
 import { encodeUtf8 } from '../protocol/jute.ts';
 
-const CRC_TABLE = makeCrcTable();
-
-function makeCrcTable(): Int32Array {
-  const table = new Int32Array(256);
-  for (let n = 0; n < 256; n++) {
-    let value = n;
-    for (let bit = 0; bit < 8; bit++) value = value & 1 ? (value >>> 1) ^ 0xedb88320 : value >>> 1;
-    table[n] = value;
-  }
-  return table;
-}
+const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
+  let value = byte;
+  for (let bit = 0; bit < 8; bit++) value = value & 1 ? (value >>> 1) ^ 0xedb88320 : value >>> 1;
+  return value;
+});
 
 /** Updates a CRC. Start with {@link CRC_START} and finish with {@link crcEnd}. */
 export function crcUpdate(crc: number, bytes: Uint8Array): number {

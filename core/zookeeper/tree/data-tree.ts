@@ -269,11 +269,8 @@ export class DataTree {
     if (kind === 'container') this.containers.add(path);
     else if (kind === 'ttl') this.ttls.add(path);
     else if (kind === 'session') {
-      let paths = this.ephemerals.get(owner);
-      if (paths === undefined) {
-        paths = new JavaStringSet();
-        this.ephemerals.set(owner, paths);
-      }
+      const paths = this.ephemerals.get(owner) ?? new JavaStringSet();
+      this.ephemerals.set(owner, paths);
       paths.add(path);
     }
   }

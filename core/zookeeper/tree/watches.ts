@@ -39,17 +39,11 @@ export class WatchTable {
   /** Repeated registration has no effect, but a new mode replaces the old one, as in 3.8. */
   add(path: string, watcher: Watcher, mode: WatchMode = 'standard'): void {
     if (watcher.closed) return;
-    let watchers = this.byPath.get(path);
-    if (watchers === undefined) {
-      watchers = new Map();
-      this.byPath.set(path, watchers);
-    }
+    const watchers = this.byPath.get(path) ?? new Map<Watcher, WatchMode>();
     if (watchers.get(watcher) === 'recursive') this.recursive--;
     if (mode === 'recursive') this.recursive++;
-    watchers.set(watcher, mode);
-    const paths = this.byWatcher.get(watcher);
-    if (paths === undefined) this.byWatcher.set(watcher, new Set([path]));
-    else paths.add(path);
+    this.byPath.set(path, watchers.set(watcher, mode));
+    this.byWatcher.set(watcher, (this.byWatcher.get(watcher) ?? new Set<string>()).add(path));
   }
 
   isWatched(path: string): boolean {
@@ -64,7 +58,9 @@ export class WatchTable {
     if (mode === 'recursive') this.recursive--;
     watchers.delete(watcher);
     if (watchers.size === 0) this.byPath.delete(path);
-    this.forget(watcher, path);
+    const paths = this.byWatcher.get(watcher);
+    paths?.delete(path);
+    if (paths?.size === 0) this.byWatcher.delete(watcher);
     return true;
   }
 
@@ -85,12 +81,13 @@ export class WatchTable {
   ): ReadonlySet<Watcher> | undefined {
     if (this.byPath.size === 0) return undefined;
     const targets = new Set<Watcher>();
-    this.collect(path, targets);
-    if (this.recursive > 0 && type !== EventType.nodeChildrenChanged) {
-      this.collectRecursive(path, targets);
-    } else if (this.recursive > 0) {
-      this.dropRecursive(path, targets);
+    const isChildEvent = type === EventType.nodeChildrenChanged;
+    for (const [watcher, mode] of this.byPath.get(path) ?? []) {
+      // Recursive watchers get no events for changed children.
+      if (mode !== 'recursive' || !isChildEvent) targets.add(watcher);
+      if (mode === 'standard') this.remove(path, watcher);
     }
+    if (this.recursive > 0 && !isChildEvent) this.collectRecursive(path, targets);
     for (const watcher of targets) {
       if (!notified?.has(watcher)) watcher.notify(type, path, acl);
     }
@@ -104,18 +101,6 @@ export class WatchTable {
     return this.byPath.entries();
   }
 
-  private collect(path: string, targets: Set<Watcher>): void {
-    const watchers = this.byPath.get(path);
-    if (watchers === undefined) return;
-    for (const [watcher, mode] of watchers) {
-      targets.add(watcher);
-      if (mode !== 'standard') continue;
-      watchers.delete(watcher);
-      this.forget(watcher, path);
-    }
-    if (watchers.size === 0) this.byPath.delete(path);
-  }
-
   private collectRecursive(path: string, targets: Set<Watcher>): void {
     for (let at = path; at !== '/'; ) {
       at = at.slice(0, at.lastIndexOf('/')) || '/';
@@ -123,18 +108,5 @@ export class WatchTable {
         if (mode === 'recursive') targets.add(watcher);
       }
     }
-  }
-
-  /** Recursive watchers get no events for changed children. */
-  private dropRecursive(path: string, targets: Set<Watcher>): void {
-    for (const [watcher, mode] of this.byPath.get(path) ?? []) {
-      if (mode === 'recursive') targets.delete(watcher);
-    }
-  }
-
-  private forget(watcher: Watcher, path: string): void {
-    const paths = this.byWatcher.get(watcher);
-    paths?.delete(path);
-    if (paths?.size === 0) this.byWatcher.delete(watcher);
   }
 }

@@ -20,12 +20,8 @@ export function readBasicConfig(keys: ConfigKeys, log: ConfigLogLine[]) {
   for (const path of [dataDir, dataLogDir]) warnIfRelative(path, log);
   checkSasl(keys);
   const retain = keys.int('autopurge.snapRetainCount');
-  if (retain < 3) {
-    log.push({
-      level: 'WARN',
-      text: `Invalid autopurge.snapRetainCount: ${retain}. Defaulting to 3`,
-    });
-  }
+  const tooFew = `Invalid autopurge.snapRetainCount: ${retain}. Defaulting to 3`;
+  if (retain < 3) log.push({ level: 'WARN', text: tooFew });
   if (dataDir === undefined) throw keys.errorAt('dataDir', 'dataDir is not set', ILLEGAL_ARGUMENT);
   checkPort(keys, 'clientPort', 'clientPortAddress', log);
   checkPort(keys, 'secureClientPort', 'secureClientPortAddress', log);
@@ -82,11 +78,8 @@ function checkPort(
   if (port === 0) {
     log.push({ level: 'INFO', text: `${portKey} is not set` });
     if (address === undefined) return;
-    throw keys.errorAt(
-      addressKey,
-      `${addressKey} is set but ${portKey} is not set`,
-      ILLEGAL_ARGUMENT,
-    );
+    const text = `${addressKey} is set but ${portKey} is not set`;
+    throw keys.errorAt(addressKey, text, ILLEGAL_ARGUMENT);
   }
   if (port < 0 || port > 65535)
     throw keys.errorAt(portKey, `port out of range:${port}`, ILLEGAL_ARGUMENT);
@@ -101,7 +94,7 @@ function warnIfRelative(path: string | undefined, log: ConfigLogLine[]): void {
 
 /** Rejects a configuration that requires quorum SASL without enabling it. */
 function checkSasl(keys: ConfigKeys): void {
-  const requires = (key: SaslKey, needed: SaslKey): void => {
+  const requires = (key: ZooKeyName, needed: ZooKeyName): void => {
     if (!keys.bool(key) || keys.bool(needed)) return;
     const text = `${needed} is disabled, so cannot enable ${key}`;
     throw keys.errorAt(key, text, ILLEGAL_ARGUMENT);
@@ -110,8 +103,3 @@ function checkSasl(keys: ConfigKeys): void {
   requires('quorum.auth.learnerRequireSasl', 'quorum.auth.enableSasl');
   requires('quorum.auth.serverRequireSasl', 'quorum.auth.learnerRequireSasl');
 }
-
-type SaslKey =
-  | 'quorum.auth.enableSasl'
-  | 'quorum.auth.serverRequireSasl'
-  | 'quorum.auth.learnerRequireSasl';

@@ -1,6 +1,7 @@
 /** Reads the membership: the lines `server.N`, `group.N` and `weight.N`. */
 
 import type { Property } from '../../formats/properties.ts';
+import { lastOfEach, readProperties } from '../../formats/properties.ts';
 import { javaLong, notANumber } from '../../java/index.ts';
 import { ConfigError, ILLEGAL_ARGUMENT, NUMBER_FORMAT, withPosition } from './config-error.ts';
 import type { QuorumConfig, ServerSpec } from './quorum-config.ts';
@@ -44,6 +45,12 @@ export function readMembership(table: ReadonlyMap<string, Property>, options: Op
   if (hierarchical) checkGroups(sorted, grouped);
   checkCount(sorted, options);
   return { servers: sorted, version, ...(hierarchical && { groups, weights }) };
+}
+
+/** Parses a text that has only membership lines. @throws ConfigError */
+export function parseMembership(text: string, standaloneEnabled: boolean): Membership {
+  const table = lastOfEach(readProperties(text));
+  return readMembership(table, { strict: true, standaloneEnabled, log: [] });
 }
 
 /** Whether the servers form an ensemble, as opposed to a standalone server. */

@@ -10,7 +10,7 @@ import { type BasicConfig, type ConfigLogLine, readBasicConfig } from './basics.
 import { ConfigError, ILLEGAL_ARGUMENT, NUMBER_FORMAT } from './config-error.ts';
 import { ConfigKeys } from './key-reader.ts';
 import { ZOO_KEY_FAMILIES, ZOO_KEYS, type ZooKeyName } from './keys.ts';
-import { isDistributed, type Membership, readMembership } from './members.ts';
+import { isDistributed, type Membership, parseMembership, readMembership } from './members.ts';
 import { PROMETHEUS, type QuorumConfig, type ServerSpec } from './quorum-config.ts';
 import { learnerType } from './server-line.ts';
 import { readSystemProperties } from './tunables.ts';
@@ -56,14 +56,12 @@ export function parseZooCfg(text: string, options: ZooCfgOptions): ZooCfgResult 
     const standaloneEnabled = keys.bool('standaloneEnabled');
     const strict = dynamicFile !== undefined;
     const members = readMembership(source, { strict, standaloneEnabled, log });
-    const config = assemble(keys, basics, members, options, log);
-    if (!strict) return { ok: true, config: { ...config, initialConfig: text }, log };
-    const nextMembers = readNextMembers(options, standaloneEnabled);
-    return {
-      ok: true,
-      config: { ...config, initialConfig: text, ...(nextMembers && { nextMembers }) },
-      log,
-    };
+    const config = { ...assemble(keys, basics, members, options, log), initialConfig: text };
+    // A membership that was proposed but not committed when the server ended.
+    const next = strict ? options.readFile(`${options.path}.dynamic.next`) : undefined;
+    if (next === undefined) return { ok: true, config, log };
+    const nextMembers = parseMembership(next, standaloneEnabled);
+    return { ok: true, config: { ...config, nextMembers }, log };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     return { ok: false, log, error: failure(error, processing) };
@@ -91,14 +89,6 @@ function readDynamicFile(path: string, options: ZooCfgOptions): ReadonlyMap<stri
   const value = path.slice(path.lastIndexOf('.') + 1);
   if (/\.[0-9a-fA-F]{1,16}$/.test(path)) table.set('version', { key: 'version', value, line: 0 });
   return table;
-}
-
-/** Reads a membership that was proposed but not committed when the server ended. */
-function readNextMembers(options: ZooCfgOptions, standaloneEnabled: boolean) {
-  const text = options.readFile(`${options.path}.dynamic.next`);
-  if (text === undefined) return undefined;
-  const table = lastOfEach(readProperties(text));
-  return readMembership(table, { strict: true, standaloneEnabled, log: [] });
 }
 
 /** Undefined if there is no `myid` file. @throws ConfigError if it contains no number */

@@ -67,13 +67,7 @@ export class DoubleBarrier {
   async enter(data: Data = null, waitMs?: number): Promise<Inside | undefined> {
     const deadline = new Deadline(this.#zk.sys, waitMs);
     for (;;) {
-      const own = await createProtected(
-        this.#zk,
-        this.#path,
-        'member',
-        data,
-        'ephemeralSequential',
-      );
+      const own = await createProtected(this.#zk, this.#path, 'member', data);
       const lost = this.#zk.lost(own.path);
       const opened = await this.#waitUntilReady(own, deadline);
       if (opened === 'open') {

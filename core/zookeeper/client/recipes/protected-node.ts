@@ -53,7 +53,7 @@ export async function createProtected(
   parent: string,
   kind: string,
   data: Data,
-  mode: 'ephemeralSequential' | 'persistentSequential',
+  mode: 'ephemeralSequential' | 'persistentSequential' = 'ephemeralSequential',
 ): Promise<ProtectedNode> {
   const id = hexOf(zk.sys.random('zookeeper recipes').bytes(16));
   const prefix = `_c_${id}-${kind}-`;

@@ -14,81 +14,73 @@ import {
 } from './protected-node.ts';
 
 export class WaitQueue {
-  readonly #zk: Client;
-  readonly #path: string;
-  readonly #kind: string;
-  /** Whether a znode of this kind blocks the sessions behind it. */
-  readonly #blocks: (kind: string) => boolean;
-
-  constructor(zk: Client, path: string, kind: string, blocks = (_kind: string) => true) {
-    this.#zk = zk;
-    this.#path = path;
-    this.#kind = kind;
-    this.#blocks = blocks;
-  }
+  constructor(
+    private readonly zk: Client,
+    private readonly path: string,
+    private readonly kind: string,
+    /** Whether a znode of this kind blocks the sessions behind it. */
+    private readonly blocks = (_kind: string) => true,
+  ) {}
 
   /** Waits until no blocking znode is ahead. Undefined if that takes longer than `waitMs`. */
   async acquire(data: Data, waitMs?: number): Promise<Held | undefined> {
-    const deadline = new Deadline(this.#zk.sys, waitMs);
+    const deadline = new Deadline(this.zk.sys, waitMs);
     for (;;) {
-      const own = await createProtected(
-        this.#zk,
-        this.#path,
-        this.#kind,
-        data,
-        'ephemeralSequential',
-      );
-      const turn = await this.#waitForTurn(own, deadline);
+      const own = await createProtected(this.zk, this.path, this.kind, data);
+      const turn = await this.waitForTurn(own, deadline);
       if (turn === 'come') {
-        const held = await this.#hold(own);
+        const held = await this.hold(own);
         if (held) return held;
       } else if (turn === 'late') {
-        await deleteOwnEphemeral(this.#zk, own.path, own.session);
+        await deleteOwnEphemeral(this.zk, own.path, own.session);
         return undefined;
       }
     }
   }
 
   waiting(): Promise<readonly SequentialNode[]> {
-    return listNodes(this.#zk, this.#path);
+    return listNodes(this.zk, this.path);
   }
 
   async first(): Promise<(NodeData & { readonly path: string }) | undefined> {
     for (;;) {
       const [place] = await this.waiting();
       if (!place) return undefined;
-      const path = `${this.#path}/${place.name}`;
-      const node = await retrying(this.#zk, () => this.#zk.tryGet(path));
+      const path = `${this.path}/${place.name}`;
+      const node = await retrying(this.zk, () => this.zk.tryGet(path));
       if (node) return { ...node, path };
     }
   }
 
-  async #waitForTurn(own: ProtectedNode, deadline: Deadline): Promise<'come' | 'late' | 'gone'> {
+  private async waitForTurn(
+    own: ProtectedNode,
+    deadline: Deadline,
+  ): Promise<'come' | 'late' | 'gone'> {
     for (;;) {
       const line = await this.waiting();
-      const at = line.findIndex(({ name }) => own.path === `${this.#path}/${name}`);
+      const at = line.findIndex(({ name }) => own.path === `${this.path}/${name}`);
       if (at < 0) return 'gone';
-      const ahead = line.slice(0, at).findLast(({ kind }) => this.#blocks(kind));
+      const ahead = line.slice(0, at).findLast(({ kind }) => this.blocks(kind));
       if (!ahead) return 'come';
       if (deadline.isOver) return 'late';
-      const changed = new WatchPromise(this.#zk.sys);
-      const path = `${this.#path}/${ahead.name}`;
-      const stat = await retrying(this.#zk, () => this.#zk.exists(path, changed.watcher));
+      const changed = new WatchPromise(this.zk.sys);
+      const path = `${this.path}/${ahead.name}`;
+      const stat = await retrying(this.zk, () => this.zk.exists(path, changed.watcher));
       if (stat) await deadline.wait(changed);
     }
   }
 
   /** Starts to monitor the session, then returns the held lock, or undefined if its znode is gone. */
-  async #hold(own: ProtectedNode): Promise<Held | undefined> {
+  private async hold(own: ProtectedNode): Promise<Held | undefined> {
     for (;;) {
-      const lost = this.#zk.lost(own.path);
-      const stat = await retrying(this.#zk, () => this.#zk.exists(own.path));
+      const lost = this.zk.lost(own.path);
+      const stat = await retrying(this.zk, () => this.zk.exists(own.path));
       if (stat?.ephemeralOwner !== own.session) {
         lost.settle('it never was held');
         return undefined;
       }
-      const isShared = !this.#blocks(this.#kind);
-      if (!lost.settled) return new Held(this.#zk, own, lost, isShared ? own.path : this.#path);
+      const isShared = !this.blocks(this.kind);
+      if (!lost.settled) return new Held(this.zk, own, lost, isShared ? own.path : this.path);
     }
   }
 }
