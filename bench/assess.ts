@@ -1,4 +1,4 @@
-/** `quorate assess` on the files of `clusters/full-stack`, as a user waits for it. */
+/** Times `quorate assess` on the files of `clusters/full-stack`. */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,7 +10,7 @@ import { CLUSTERS } from './play.ts';
 
 export interface AssessFigures {
   readonly firstRowMs: number;
-  /** Until each row has its verdict. Long outages are waited for, and changes tried, after it. */
+  /** Time until every row has a verdict. It excludes waiting out long outages and testing changes. */
   readonly rowsMs: number;
   readonly endMs: number;
   readonly cpuMs: number;

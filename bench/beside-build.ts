@@ -1,6 +1,6 @@
 /**
- * This build beside another one, such as that of the last release: the same commands in turns, by CPU
- * time and peak memory. Other work on the machine changes CPU time too, by a tenth and more.
+ * Compares the CPU time and peak memory of this build with another, such as the last release, by running
+ * the same commands alternately. Other load on the machine changes CPU time by 10 % or more.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -39,7 +39,7 @@ const sweep = (name: string, yaml: string, seeds: number): Command => ({
   ...{ flags: ['--seeds', `1..${seeds}`], repeats: 1 },
 });
 
-/** Those that docs/performance.md shows too. */
+/** The commands that docs/performance.md lists. */
 export const SHOWN_COMMANDS: readonly Command[] = [
   sweep('failover.yaml', 'ha-hdfs/failover.yaml', 200),
   sweep('random-faults.yaml', 'full-stack/random-faults.yaml', 10),
@@ -73,8 +73,8 @@ export function wordsOf({ yaml, flags }: Command, clusters = CLUSTERS): string[]
   return ['run', file, ...flags];
 }
 
-/** @param dist the folder `dist` of the other build. Both play the `clusters` beside it, if any. */
-export function besideBuild(dist: string, only: RegExp, tell: (row: BesideBuild) => void): void {
+/** @param dist the `dist` folder of the other build. Both builds run the `clusters` next to it, if any. */
+export function besideBuild(dist: string, only: RegExp, report: (row: BesideBuild) => void): void {
   const theirs = resolve(dist, '../clusters');
   for (const command of COMMANDS.filter(({ name }) => only.test(name))) {
     const words = wordsOf(command, existsSync(theirs) ? theirs : CLUSTERS);
@@ -84,11 +84,11 @@ export function besideBuild(dist: string, only: RegExp, tell: (row: BesideBuild)
       try {
         before.push(measure(resolve(dist), words));
       } catch {
-        // An older build may refuse what this one can do.
+        // An older build may reject a scenario that uses newer features.
       }
       after.push(measure(BUILD, words));
     }
-    tell({ name: command.name, before: before[0] && medians(before), after: medians(after) });
+    report({ name: command.name, before: before[0] && medians(before), after: medians(after) });
   }
 }
 
@@ -104,7 +104,7 @@ const REPORT = `process.on('exit', () => {
   console.error('used', (userCPUTime + systemCPUTime) / 1000, maxRSS / 1024);
 });`;
 
-/** Runs a command of a build, which reports its own use of the machine. */
+/** Runs a command of a build. The process reports its own CPU time and memory. */
 export function measure(build: string, words: readonly string[]): Measured {
   const report = `data:text/javascript,${encodeURIComponent(REPORT)}`;
   const given = ['--import', report, join(build, 'core/cli/main.js'), ...words];

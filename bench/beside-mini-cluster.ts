@@ -42,7 +42,7 @@ const POM = `<project>
 `;
 
 /** @throws Error if there is no Maven or Java, or the test cluster cannot be fetched */
-export function besideMiniCluster(tell: (row: CpuBeside) => void): void {
+export function besideMiniCluster(report: (row: CpuBeside) => void): void {
   const folder = join(tmpdir(), 'quorate-bench-mini-cluster');
   const path = join(folder, 'class-path');
   mkdirSync(folder, { recursive: true });
@@ -51,7 +51,7 @@ export function besideMiniCluster(tell: (row: CpuBeside) => void): void {
     run('mvn', ['-q', '-B', `${PLUGIN}:build-classpath`, `-Dmdep.outputFile=${path}`], folder);
   }
   const classPath = readFileSync(path, 'utf8').trim();
-  tell({
+  report({
     name: 'HDFS starts, takes 100 files and fails over, MiniQJMHACluster',
     oursMs: run(process.execPath, [CLI, 'run', fileOf(miniCluster()), '--executor', 'inline']),
     theirsMs: run('java', ['-cp', classPath, THEIRS], folder),

@@ -1,6 +1,6 @@
 /**
- * `quorate serve` beside Apache's server: the same client asks both on this machine, in turns, and
- * each figure is the median of what it saw. Ratios say how much better we are; below 1 we are worse.
+ * Compares `quorate serve` with Apache's server. One client measures both alternately, and each figure
+ * is a median. A ratio above 1 means that Quorate is better.
  */
 
 import { type ChildProcess, fork } from 'node:child_process';
@@ -24,12 +24,12 @@ const LOADS = 3;
 const WARM_UP_MS = 2_500;
 const LOAD_MS = 2_000;
 const IN_FLIGHT = 100;
-/** Memory is looked at this long after the first answer. */
+/** Memory is sampled this long after the first reply. */
 const IDLE_MS = 1_000;
 const SERVERS = [1, 3] as const;
 
-/** What the real server was asked, or why it could not be. */
-export async function besideReal(tell: (compared: Compared) => void): Promise<string | undefined> {
+/** Runs the comparison. Returns the reason if the real server is not available. */
+export async function besideReal(report: (compared: Compared) => void): Promise<string | undefined> {
   let real: Side;
   try {
     real = realSide();
@@ -39,22 +39,22 @@ export async function besideReal(tell: (compared: Compared) => void): Promise<st
   const client = new Client();
   try {
     const sides = [real, SERVED];
-    for (const servers of SERVERS) tellAll(tell, await starts(client, sides, servers));
-    for (const servers of SERVERS) tellAll(tell, await loads(client, sides, servers));
+    for (const servers of SERVERS) tellAll(report, await starts(client, sides, servers));
+    for (const servers of SERVERS) tellAll(report, await loads(client, sides, servers));
   } finally {
     client.end();
   }
   return undefined;
 }
 
-function tellAll(tell: (compared: Compared) => void, rows: Rows): void {
+function tellAll(report: (compared: Compared) => void, rows: Rows): void {
   for (const { name, unit, more, values } of rows.all()) {
     const [theirs, ours] = values.map(median) as [number, number];
-    tell({ name, unit, more, ours, theirs });
+    report({ name, unit, more, ours, theirs });
   }
 }
 
-/** What was measured: by figure, and by side. */
+/** The samples of each figure, for both servers. */
 class Rows {
   private readonly rows = new Map<string, { unit: string; more: boolean; values: number[][] }>();
 
@@ -69,7 +69,7 @@ class Rows {
   }
 }
 
-/** Cold start, memory at rest and, with three servers, the leader's death; new servers each time. */
+/** Measures cold start, idle memory and leader failover, with new servers for each sample. */
 async function starts(client: Client, sides: readonly Side[], servers: number): Promise<Rows> {
   const rows = new Rows();
   for (let at = 0; at < STARTS; at++) {
@@ -105,7 +105,7 @@ async function leaderDies(client: Client, standing: Standing, rows: Rows, side: 
   rows.add('fail-over, an established session', 'ms', side, established! - begun);
 }
 
-/** Reads and writes a second, with both sides up, in turns. */
+/** Measures reads and writes per second, alternating between both running servers. */
 async function loads(client: Client, sides: readonly Side[], servers: number): Promise<Rows> {
   const rows = new Rows();
   const standing: Standing[] = [];
@@ -157,7 +157,7 @@ function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)]!;
 }
 
-/** The process of the client. */
+/** Controls the child process in `raw-client.ts`. */
 class Client {
   private readonly process: ChildProcess;
 
@@ -165,7 +165,7 @@ class Client {
     this.process = fork(join(BUILD, 'bench/raw-client.js'));
   }
 
-  /** @throws Error what the client says went wrong */
+  /** @throws Error if the client reports one */
   ask(task: Task): Promise<readonly number[]> {
     return new Promise((resolve, reject) => {
       this.process.once('message', (answer: Answer) => {

@@ -40,7 +40,7 @@ export interface CpuBeside {
 }
 
 /** @throws Error if there is no Cargo, or it cannot build */
-export function besideTurmoil(tell: (row: CpuBeside) => void): void {
+export function besideTurmoil(report: (row: CpuBeside) => void): void {
   const folder = join(tmpdir(), 'quorate-bench-turmoil');
   mkdirSync(join(folder, 'src'), { recursive: true });
   writeFileSync(join(folder, 'Cargo.toml'), CARGO);
@@ -48,7 +48,7 @@ export function besideTurmoil(tell: (row: CpuBeside) => void): void {
   run('cargo', ['build', '--release', '--quiet'], folder);
   for (const { hosts, tickMs } of CASES) {
     const tick = tickMs === 0 ? 'the default tick' : `a tick of ${tickMs} ms`;
-    tell({
+    report({
       name: `a mesh of ${hosts} hosts elects twice, turmoil with ${tick}`,
       oursMs: run(process.execPath, [OURS, `${hosts}`, `${SECONDS}`]),
       theirsMs: run(join(folder, 'target/release/mesh'), [hosts, SECONDS, tickMs].map(String)),

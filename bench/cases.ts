@@ -1,6 +1,6 @@
 /**
- * What is measured, each as one number per run of the case. A case does its own work and returns
- * how much it did in how long; the runner repeats, takes medians and compares.
+ * The benchmark cases. Each run of a case yields one number; `main.ts` repeats the runs, takes medians
+ * and compares them.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -176,7 +176,7 @@ async function cli(...parameters: string[]): Promise<number> {
   return performance.now() - started;
 }
 
-/** Peak resident memory of a command, from the kernel's own account of it. */
+/** Peak resident memory of a command, as reported by the kernel. */
 async function memoryOf(...parameters: string[]): Promise<number> {
   const told = "process.on('exit',()=>console.error('peak',process.resourceUsage().maxRSS))";
   const given = [

@@ -132,7 +132,7 @@ function optionOf(name: string): string | undefined {
   return at === -1 ? undefined : process.argv[at + 1];
 }
 
-/** Keeps a figure; returns its ratio to the one of the file, as text. */
+/** Stores a figure, and formats its ratio to the saved one. */
 function keep(name: string, more: boolean, value: number): string {
   figures[name] = Math.round(value * 10) / 10;
   const kept = before?.figures[name];

@@ -1,6 +1,6 @@
 /**
- * Hosts send heartbeats to each other, and each takes the first host that it hears for the leader. The
- * leader dies in the middle. `mesh.rs` is the same program on turmoil. Arguments: hosts, virtual seconds.
+ * Hosts exchange heartbeats, and each treats the first live host as the leader, which dies halfway
+ * through. `mesh.rs` is the same program on turmoil. Arguments: hosts, virtual seconds.
  */
 
 import { SECOND } from '../core/kernel/time.ts';
@@ -51,8 +51,8 @@ function connect(sys: System, host: string, id: number): void {
   peer.onError = () => sys.timer(RETRY_MS, () => connect(sys, host, id));
 }
 
-/** @throws Error if the hosts have not elected whom they should */
-async function playMesh(count: number, seconds: number): Promise<void> {
+/** @throws Error if the hosts elect the wrong leader */
+async function runMesh(count: number, seconds: number): Promise<void> {
   const hosts = Array.from({ length: count }, (_, at) => `h${at}`);
   const leaders = hosts.map(() => -1);
   const expect = (leader: number) => {
@@ -75,4 +75,4 @@ async function playMesh(count: number, seconds: number): Promise<void> {
 }
 
 const [count = 5, seconds = 60] = process.argv.slice(2).map(Number);
-void playMesh(count, seconds);
+void runMesh(count, seconds);

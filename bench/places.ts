@@ -1,4 +1,4 @@
-/** Where the bench finds the build that it is part of, and the sources. */
+/** Paths of the build and the sources that the benchmark uses. */
 
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

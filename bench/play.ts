@@ -1,4 +1,4 @@
-/** Plays a scenario's text once, in this process, for the cases that are no commands. */
+/** Runs a scenario once in this process, for the cases that do not start the command line. */
 
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +19,7 @@ interface Hooks {
   readonly onStep?: (step: StepResult) => void;
 }
 
-/** Writes a scenario to a folder of its own. */
+/** Writes a scenario to a temporary folder. */
 export function fileOf(yaml: string): string {
   const file = `${mkdtempSync(`${tmpdir()}/quorate-bench-`)}/bench.yaml`;
   writeFileSync(file, yaml.replaceAll('$CLUSTERS', CLUSTERS));

@@ -1,4 +1,4 @@
-/** CPU time of other processes, from the kernel's account of this one's children. */
+/** Measures the CPU time of child processes. */
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 /** `sysconf(_SC_CLK_TCK)` of Linux. */
 const TICK_MS = 10;
 
-/** @throws Error if the command fails or is missing, with the end of what it wrote */
+/** @throws Error with the end of its output, if the command fails or is missing */
 export function run(command: string, words: readonly string[], folder?: string): number {
   const before = childrenMs();
   const { status, error, stdout, stderr } = spawnSync(command, words, {

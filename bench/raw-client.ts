@@ -1,7 +1,6 @@
 /**
- * The client that both sides are measured with, in a process of its own so that it disturbs neither:
- * frames of the protocol without a library. It is told by messages of its parent what to do, one
- * task at a time, and answers each by one message.
+ * A minimal ZooKeeper client that measures both servers. It runs in a child process, so that it slows
+ * down neither. The parent sends one task at a time, and gets one reply for each.
  */
 
 import { connect, type Socket } from 'node:net';
@@ -10,10 +9,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 export const PATH = '/bench';
 const DATA = Buffer.alloc(100, 'x');
 const SESSION_TIMEOUT_MS = 30_000;
-/** Between two attempts of somebody who waits for a server. */
+/** The delay between two attempts to connect. */
 const PROBE_MS = 10;
-/** Whoever does not answer by then is asked anew. */
-const PATIENCE_MS = 1_000;
+/** A request without a reply is retried after this time. */
+const TIMEOUT_MS = 1_000;
 const OP = { create: 1, getData: 4, setData: 5 } as const;
 const NO_NODE = -101;
 const NODE_EXISTS = -110;
@@ -27,7 +26,7 @@ export type Task =
   | { readonly task: 'establish'; readonly port: number }
   /** The first write of a new session, and that of the established one. */
   | { readonly task: 'survive'; readonly ports: readonly number[] }
-  /** Operations a second, with so many in flight on a connection to each of the ports. */
+  /** Measures operations per second, with a fixed number in flight on a connection to each port. */
   | {
       readonly task: 'load';
       readonly ports: readonly number[];
@@ -36,7 +35,7 @@ export type Task =
       readonly ms: number;
     };
 
-/** Moments ({@link moment}) in the order of the task's words; of a load, operations a second. */
+/** Timestamps ({@link moment}) in the order that the task describes, or operations per second for a load. */
 export type Answer = { readonly values: readonly number[] } | { readonly error: string };
 
 /** Milliseconds on a clock that all processes of this machine share. */
@@ -62,7 +61,7 @@ class Connection {
     this.session = session;
   }
 
-  /** @throws Error when nobody is there, or the session is not taken */
+  /** @throws Error if the connection or the session is refused */
   static async open(port: number, { id, password }: Session = NO_SESSION): Promise<Connection> {
     const socket = connect({ host: '127.0.0.1', port, noDelay: true });
     socket.on('error', () => {});
@@ -79,13 +78,13 @@ class Connection {
     return new Connection(socket, session);
   }
 
-  /** Sends a request alone; returns its error code. */
+  /** Sends one request, and returns the error code of its reply. */
   async ask(request: Buffer): Promise<number> {
     this.socket.write(request);
     return (await eventOf(this.socket, 'data')).readInt32BE(16);
   }
 
-  /** Counts the replies that are whole by now. @throws Error for one that tells of an error */
+  /** Counts the complete replies received so far. @throws Error if a reply has an error code */
   repliesIn(bytes: Buffer): number {
     const input = this.rest.length === 0 ? bytes : Buffer.concat([this.rest, bytes]);
     let at = 0;
@@ -108,12 +107,12 @@ function framed(body: Buffer): Buffer {
   return Buffer.concat([length, body]);
 }
 
-/** @throws Error when the connection ends, or nothing comes */
+/** @throws Error if the connection ends or times out */
 function eventOf(socket: Socket, event: 'connect' | 'data'): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const over = () => done(() => reject(new Error('the connection ended')));
     const came = (bytes: Buffer) => done(() => resolve(bytes));
-    const timer = setTimeout(() => socket.destroy(), PATIENCE_MS);
+    const timer = setTimeout(() => socket.destroy(), TIMEOUT_MS);
     const done = (settle: () => void) => {
       clearTimeout(timer);
       socket.off('close', over);
@@ -143,7 +142,7 @@ const REQUEST = {
   setData: framed(Buffer.concat([head(OP.setData), text(DATA), int(-1)])),
 } as const;
 
-/** Until a write of this session, or of a new one, is acknowledged by one of the servers. */
+/** Retries until a server acknowledges a write in the given session, or in a new one. */
 async function write(ports: readonly number[], session?: Session): Promise<number> {
   for (let attempt = 0; ; attempt++) {
     const port = ports[attempt % ports.length]!;

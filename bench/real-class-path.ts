@@ -8,7 +8,7 @@ const DEBIAN_JARS = ['zookeeper.jar', 'slf4j-simple.jar', 'servlet-api.jar'].map
   (jar) => `/usr/share/java/${jar}`,
 );
 
-/** The class path of the server that is installed. @throws a sentence that says what is missing */
+/** The class path of the installed server. @throws a text that names what is missing */
 export function realClassPath(): string {
   if (spawnSync('java', ['-version']).error !== undefined) {
     throw new Error('Java is missing: no program `java` is on the PATH.');

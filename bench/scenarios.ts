@@ -1,4 +1,4 @@
-/** The scenarios that the benchmark plays, as a user would write them. */
+/** The scenarios of the benchmark, as YAML. */
 
 export function idleHour(): string {
   return `name: an idle hour
@@ -9,7 +9,7 @@ timeline:
 `;
 }
 
-/** As many servers as hosts, all voting. */
+/** An ensemble with one voting server on each host. */
 export function ensembleOf(count: number): string {
   const names = Array.from({ length: count }, (_, at) => `h${at + 1}`);
   const servers = names.map((name, at) => `      server.${at + 1}: ${name}:2888:3888\n`).join('');
@@ -91,7 +91,7 @@ timeline:
 `;
 }
 
-/** A whole HDFS with so many DataNodes, each on a host of its own. */
+/** An HDFS cluster with `count` DataNodes, one per host. */
 export function withDataNodes(count: number): string {
   const names = Array.from({ length: count }, (_, at) => `d${at + 1}`);
   return `name: ${count} DataNodes

@@ -13,11 +13,11 @@ import { join } from 'node:path';
 import { CLI } from './places.ts';
 import { realClassPath } from './real-class-path.ts';
 
-/** Servers that run, whichever they are. */
+/** A running ensemble, real or simulated. */
 export interface Standing {
   /** Where clients connect, by server. */
   readonly ports: readonly number[];
-  /** `kill -9` of the server with this place among {@link ports}. */
+  /** Sends SIGKILL to the server at this index of {@link ports}. */
   kill(server: number): Promise<void>;
   /** Resident memory of all processes together, MB. */
   memory(): number;
@@ -26,7 +26,7 @@ export interface Standing {
 
 export interface Side {
   readonly name: string;
-  /** Launches; returns at once, while the processes still start. */
+  /** Starts the servers, without waiting until they serve. */
   launch(ports: readonly number[]): Promise<Standing>;
 }
 
@@ -100,7 +100,7 @@ async function launchServed(ports: readonly number[]): Promise<Standing> {
   };
 }
 
-/** The network and the disk are as loopback and the disk of a virtual machine are. */
+/** A cluster whose latencies are those of loopback and of a virtual machine's disk. */
 function clusterFile(servers: number): string {
   const names = Array.from({ length: servers }, (_, at) => `m${at + 1}`);
   const members =
@@ -127,7 +127,7 @@ function step(control: number, step: object): Promise<void> {
   });
 }
 
-/** The place of the leader among the ports, asked by `srvr`; undefined while there is none. */
+/** The index of the leader's port according to `srvr`, or undefined if there is no leader. */
 export async function leaderOf(ports: readonly number[]): Promise<number | undefined> {
   const answers = await Promise.all(ports.map((port) => fourLetter(port, 'srvr')));
   const at = answers.findIndex((text) => /^Mode: leader$/m.test(text));

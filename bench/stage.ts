@@ -1,4 +1,4 @@
-/** Plays programs on bare hosts in this thread, without a scenario: the speed of the engine alone. */
+/** Runs programs on bare hosts in this thread, without a scenario, to measure the simulator alone. */
 
 import { performance } from 'node:perf_hooks';
 import { InlineExecutor } from '../core/executor/inline.ts';
@@ -16,7 +16,7 @@ export interface Stage {
   readonly programs: readonly Program[];
   /** The files of a host. */
   readonly image?: (host: string, at: number) => FileTree;
-  /** What happens; it ends the timeline. */
+  /** The script of the run. It must end the timeline. */
   readonly play: (timeline: TimelineHost) => void;
 }
 

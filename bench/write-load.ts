@@ -1,4 +1,4 @@
-/** Servers inline, and a client that keeps a hundred writes on the way: the engine's speed. */
+/** Measures ZooKeeper's write throughput inline, with 100 requests in flight. */
 
 import type { Program } from '../core/machine/system.ts';
 import { connect } from '../core/plugin/zookeeper.ts';

@@ -37,7 +37,7 @@ import {
   SYSTEMS,
 } from './explore-page.ts';
 
-/** Quorate has it unless its hook is open. */
+/** This bug is on by default. Its hook turns it off. */
 const USUAL = 'yarn-11870';
 /** Release 3.3.6 has these bugs, so a known cause describes each. Other known causes do not count as finds. */
 const KNOWN_AS: Readonly<Record<string, string>> = {
@@ -98,7 +98,7 @@ function play(storm: Storm, errors: readonly string[]): Promise<Trial> {
   return trials.run({ ...storm, actions });
 }
 
-/** The one of these errors with which alone the storm fails. */
+/** Finds the error that makes the storm fail by itself. */
 async function culpritOf(
   storm: Storm,
   failed: Trial,
@@ -107,7 +107,7 @@ async function culpritOf(
   if (!failed.symptom) return undefined;
   const [only, more] = errors;
   if (more === undefined) {
-    // Other timing may bring out a cause that the cluster has anyway.
+    // The changed timing may expose a failure that the cluster has without the error too.
     const diagnoses = await diagnose(failed, trials);
     const own = diagnoses.find(({ cause }) => !cause || cause.id === KNOWN_AS[only!]);
     return own && { error: only!, trial: own.trial };
@@ -121,7 +121,7 @@ async function culpritOf(
 }
 
 /** Draws and judges storms as core/explore/explore.ts does, without shrinking. */
-async function hunt(errors: readonly string[]): Promise<void> {
+async function search(errors: readonly string[]): Promise<void> {
   const guide = new StormGenerator(subject);
   const draw = (number: number) =>
     guide.next(new RandomStream(Number(flags.seed), `storm/${number}`), !flags.unguided);
@@ -162,7 +162,7 @@ function keep(name: string, first: number, trial: Trial): void {
   process.stdout.write(`${name}: storm ${first}: ${title}\n`);
 }
 
-/** After each storm, so that a hunt can be ended at any time. */
+/** Called after each storm, so that the search can be interrupted at any time. */
 function save(errors: readonly string[], hunt: Hunt): void {
   if (flags.seed !== '1') return;
   const all = JSON.parse(readFileSync(BLIND_FIGURES, 'utf8')) as BlindFigures;
@@ -170,5 +170,5 @@ function save(errors: readonly string[], hunt: Hunt): void {
   writeFileSync(BLIND_FIGURES, `${JSON.stringify({ ...all, [way]: hunts }, undefined, 2)}\n`);
 }
 
-for (const errors of flags.together ? [chosen] : chosen.map((one) => [one])) await hunt(errors);
+for (const errors of flags.together ? [chosen] : chosen.map((one) => [one])) await search(errors);
 await pool.close();

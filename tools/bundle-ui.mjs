@@ -11,7 +11,7 @@ import { licencesIn } from './licences.mjs';
 
 const folder = 'dist/ui';
 
-/** Modules of Node in code that the page shares with the simulator. */
+/** Browser replacements for the Node modules that the page imports through the simulator's code. */
 const INSTEAD = {
   'node:crypto': resolve('ui/engine/node/crypto.ts'),
   'node:path': 'pathe',

@@ -1,8 +1,7 @@
 /**
- * Bundles the sources into few files, for a quick start: a thread that loads three hundred modules
- * spends most of its life on that. The code stands in scripts in core/shared, which core/executor/
- * scripts.ts loads with their bytecode. Entries keep their places in the tree (threads, the command line
- * and `quorate/plugin` are found there) and export what their script does.
+ * Bundles the sources into a few scripts in core/shared, because a thread that loads 300 modules spends
+ * most of its time on that. core/executor/scripts.ts loads them with cached bytecode. Each entry point
+ * keeps its path in the tree, and re-exports its script.
  * `node tools/bundle.mjs [folder]`, `dist` by default.
  */
 
@@ -34,7 +33,7 @@ const ENTRIES = [
   'ui/engine/worker.ts',
   'bench/main.ts',
   'bench/mesh.ts',
-  // For tests, which play many scenarios.
+  // For tests, which run many scenarios.
   'core/scenario/run/run.ts',
   'core/scenario/load-scenarios.ts',
   'core/import/index.ts',
@@ -44,17 +43,17 @@ const ENTRIES = [
 ];
 const SCRIPTS = 'core/shared';
 const LOADER = `${SCRIPTS}/scripts.cjs`;
-/** Node starts the loader of ES modules, which takes a while, only in threads that need it. */
+/** These entries are CommonJS, so that a thread starts Node's slow ES module loader only if it needs it. */
 const THREADS = ['core/pool/run-worker', 'core/executor/host-thread', 'core/serve/serve-worker'];
 const IMPORTS = /(?<![.\w])import\((?!\))/g;
 
-/** Packages that start threads from files of their own, or that few commands load. */
-const APART = ['ajv', 'chokidar', 'cosmiconfig', 'jiti', 'piscina', 'string-width'];
+/** Not bundled: packages that start threads from their own files, or that few commands load. */
+const EXTERNAL = ['ajv', 'chokidar', 'cosmiconfig', 'jiti', 'piscina', 'string-width'];
 
 const bundle = await rolldown({
   input: Object.fromEntries(ENTRIES.map((file) => [file.replace(/\.ts$/, ''), file])),
   platform: 'node',
-  external: new RegExp(`^(node:|(${APART.join('|')})(/|$))`),
+  external: new RegExp(`^(node:|(${EXTERNAL.join('|')})(/|$))`),
 });
 const { output } = await bundle.write({
   dir: folder,
@@ -63,19 +62,19 @@ const { output } = await bundle.write({
   sourcemap: true,
   entryFileNames: ({ name }) => `${SCRIPTS}/${name.replaceAll('/', '-')}-[hash].cjs`,
   chunkFileNames: `${SCRIPTS}/[name]-[hash].cjs`,
-  // Every thread holds the text of what it loads: two bytes a character where one is not of ASCII.
+  // Every thread keeps the source in memory, at two bytes per character unless it is all ASCII.
   minify: true,
   charset: 'ascii',
-  // The declarations have them.
+  // The type declarations keep the comments.
   comments: false,
 });
 
 for (const { fileName, code, isEntry, name, exports } of output) {
-  if (code) writeFileSync(join(folder, fileName), importing(code));
+  if (code) writeFileSync(join(folder, fileName), rewriteDynamicImports(code));
   if (isEntry) writeEntry(name, basename(fileName), exports);
 }
 
-// Pages carry this file, and so the notice.
+// HTML pages embed this file, so it must include the notice.
 const notice = readFileSync('NOTICE', 'utf8');
 writeFileSync(join(folder, 'third-party.txt'), `${notice}\n\n${licencesIn(output)}`);
 
@@ -89,13 +88,13 @@ const loader = await rolldown({
 });
 await loader.write({ file: join(folder, LOADER), format: 'cjs', comments: false });
 
-// Real hosts see single files: their agent, and the scripts of each plugin's real side.
+// Real hosts run standalone files: the agent, and the scripts in each plugin's real/ folder.
 const agent = await rolldown({ input: 'core/real/agent/main.ts', platform: 'node' });
 await agent.write({ file: join(folder, 'core/real/agent.cjs'), format: 'cjs', comments: false });
 for (const file of globSync(['plugins/*/real/**', '!**/*.ts'])) cpSync(file, join(folder, file));
 
-/** Functions from bytecode cannot import modules themselves: the loader does it for them. */
-function importing(code) {
+/** Code that is loaded from bytecode cannot use `import()`, so it calls the loader instead. */
+function rewriteDynamicImports(code) {
   if (!code.match(IMPORTS)) return code;
   const own = 'const $import = require.importModule ?? ((url) => import(url)); ';
   return own + code.replace(IMPORTS, '$import(');
@@ -104,7 +103,7 @@ function importing(code) {
 function writeEntry(name, script, names) {
   const isThread = THREADS.includes(name);
   const file = join(folder, `${name}.${isThread ? 'cjs' : 'js'}`);
-  // It becomes a string in code, so it has `/` on every system.
+  // The path is written into code, so it needs `/` on every system.
   const path = posix.relative(posix.dirname(name), LOADER);
   const values = names.filter((name) => name !== 'default');
   const isProgram = name === 'core/cli/main';
@@ -123,17 +122,17 @@ function writeEntry(name, script, names) {
   writeFileSync(file, `${lines.filter(Boolean).join('\n')}\n`);
 }
 
-// npx makes it executable once; a build into an empty folder after that would take it back.
+// npx sets this mode only once, so a clean rebuild would lose it.
 chmodSync(join(folder, 'core/cli/main.js'), 0o755);
 
-// What an earlier build shared under other names would only be shipped along.
+// Remove the chunks of earlier builds, which would otherwise be packed.
 const written = new Set([LOADER, ...output.map(({ fileName }) => fileName)]);
 for (const file of globSync(`${SCRIPTS}/*.{js,cjs,map}`, { cwd: folder })) {
   if (!written.has(file)) rmSync(join(folder, file));
 }
 rmSync(join(folder, 'bytecode'), { recursive: true, force: true });
 
-// Recordings name the build that made them: the same build replays them to the same trace.
+// Recordings store this hash, because only the same build is sure to replay them to the same trace.
 const build = createHash('sha256');
 for (const { code } of output) if (code) build.update(code);
 writeFileSync(join(folder, 'build.json'), `{ "build": "${build.digest('hex').slice(0, 16)}" }\n`);

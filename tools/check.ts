@@ -1,6 +1,5 @@
 /**
- * `npm run check`: everything that keeps the tree honest and needs no run, two at a time. Prints
- * what failed, and how long each took.
+ * `npm run check`: runs the static checks, two at a time, and prints their failures and times.
  */
 
 import { spawn } from 'node:child_process';
@@ -25,7 +24,7 @@ const CHECKS: readonly Check[] = [
   { name: 'lint', command: 'biome check --error-on-warnings .' },
   { name: 'generated', command: 'jiti tools/generate-docs.ts --check' },
 ];
-const AT_ONCE = 2;
+const CONCURRENCY = 2;
 
 interface Outcome {
   readonly name: string;
@@ -53,7 +52,7 @@ function run({ name, command }: Check): Promise<Outcome> {
   });
 }
 
-function tell({ name, passed, output, seconds }: Outcome): void {
+function printOutcome({ name, passed, output, seconds }: Outcome): void {
   const mark = passed ? '✓' : '✗';
   process.stdout.write(`${mark} ${name.padEnd(12)} ${seconds.toFixed(1)} s\n`);
   if (!passed) process.stdout.write(`${output.trimEnd()}\n\n`);
@@ -65,11 +64,11 @@ let failed = 0;
 async function worker(): Promise<void> {
   for (let check = waiting.shift(); check; check = waiting.shift()) {
     const outcome = await run(check);
-    tell(outcome);
+    printOutcome(outcome);
     if (!outcome.passed) failed++;
   }
 }
 
-await Promise.all(Array.from({ length: AT_ONCE }, worker));
+await Promise.all(Array.from({ length: CONCURRENCY }, worker));
 process.stdout.write(failed === 0 ? 'all checks passed\n' : `${failed} of the checks failed\n`);
 process.exitCode = failed === 0 ? 0 : 1;

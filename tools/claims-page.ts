@@ -18,25 +18,24 @@ interface Claim {
   readonly unplayed?: string;
 }
 
-/** A step that is about a row. */
+/** A scenario step that demonstrates a claim. */
 export interface Showing {
   readonly row: string;
   readonly file: string;
   readonly line: number;
 }
 
-/** The page as it should be. */
 export async function claimsPage(): Promise<string> {
   const shown = await showings();
   return filledIn('docs/claims.md', { lab: rows('A', shown), theory: rows('B', shown) });
 }
 
-/** Row -> the claim, in the order of the book. */
+/** The claims by id, in the order of the book. */
 export function claims(): Readonly<Record<string, Claim>> {
   return parse(readFileSync('docs/claims.yaml', 'utf8')) as Readonly<Record<string, Claim>>;
 }
 
-/** Every step of the scenarios that names a row. */
+/** Finds the steps that refer to a claim. */
 export async function showings(): Promise<Showing[]> {
   const found = scenarios.flatMap(({ file, timeline }) =>
     allSteps(timeline).flatMap(({ at, shows, differs }): Showing[] => {
@@ -44,15 +43,15 @@ export async function showings(): Promise<Showing[]> {
       return rows.map((row) => ({ row, file, line: at.line }));
     }),
   );
-  // One file can be many scenarios, of a matrix.
-  const seen = new Map(found.map((one) => [`${one.row} ${one.file} ${one.line}`, one]));
+  // A matrix expands one file into many scenarios with the same steps.
+  const seen = new Map(found.map((showing) => [`${showing.row} ${showing.file} ${showing.line}`, showing]));
   return [...seen.values()];
 }
 
 function rows(chapter: string, shown: readonly Showing[]): string {
   const own = Object.entries(claims()).filter(([row]) => row.startsWith(chapter));
   const cells = own.map(([row, { says, so, unplayed }]) => {
-    const steps = shown.filter((one) => one.row === row);
+    const steps = shown.filter((showing) => showing.row === row);
     const places = new Set(
       steps.map(({ file, line }) => `[${file.slice(9)}:${line}](../${file}#L${line})`),
     );

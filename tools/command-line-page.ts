@@ -136,7 +136,7 @@ function row(option: Option): string {
   return `| ${cells.map(cell).join(' | ')} |`;
 }
 
-/** What the help says below its options: examples, and more. */
+/** The text that `--help` prints below the options. */
 function afterOptions(command: Command): string {
   let help = '';
   const { writeOut = () => {} } = command.configureOutput();

@@ -1,6 +1,6 @@
 /**
- * Plays a few scenarios in threads under each Node that is named, and inline under the first, and compares
- * the hashes of their traces.
+ * Checks that a few scenarios have the same trace hash in threads under each given Node, and inline
+ * under the first.
  * Plain JavaScript, so that any Node runs it: `node tools/compare-nodes.mjs node path/to/node22`.
  */
 
@@ -10,7 +10,7 @@ import { join } from 'node:path';
 
 const MAIN = 'dist/core/cli/main.js';
 const LAB = 'clusters/ha-hdfs/lab.yaml';
-/** They run on the streams and the `http` of each Node. */
+/** These scenarios use the streams and the `http` module of the Node that runs them. */
 const NODE_PROGRAMS = 'test/fixtures/node/every-node.yaml';
 /** The first scenarios of this folder, in order of their names. */
 const FOLDER = 'clusters/zk-ensemble';
@@ -23,7 +23,7 @@ const files = readdirSync(FOLDER)
   .map((name) => join(FOLDER, name))
   .concat(LAB, NODE_PROGRAMS);
 
-/** Name of each scenario -> hash, as this Node finds them. */
+/** The trace hash of each scenario under this Node, by name. */
 function hashes(node, executor) {
   const parameters = [MAIN, 'run', ...files, '--executor', executor, '--reporter', 'json'];
   let stdout;

@@ -23,15 +23,15 @@ import { modeOf, spreadOver } from '../test/core/zookeeper/conformance/spread.ts
 
 const FOLDER = 'test/core/zookeeper/conformance';
 const CASE_STEPS = 80;
-/** How often a case may be played to make it smaller. */
-const SHRINKING = 150;
+/** The maximum number of runs that shrinking a case may take. */
+const MAX_SHRINK_RUNS = 150;
 
 interface GeneratedCase {
   readonly root: string;
   readonly steps: readonly string[];
 }
 
-/** Servers of one kind, and where the log of their comparison lies. */
+/** A standalone server or an ensemble, and the path of its comparison log. */
 interface Compared {
   readonly setup: ServerSetup;
   readonly log: string;
@@ -78,7 +78,7 @@ function cases(seed: number, operations: number, servers: number): GeneratedCase
   return list;
 }
 
-/** Leaves out steps, a half at a time and then fewer, as long as a difference stays. */
+/** Removes steps in ever smaller chunks, as long as the difference remains. */
 async function shrink(
   setup: ServerSetup,
   real: Network,
@@ -97,7 +97,7 @@ async function shrink(
     size >= 1;
     size = size === 1 ? 0 : Math.ceil(size / 2)
   ) {
-    for (let at = 0; at < steps.length && attempt < SHRINKING; ) {
+    for (let at = 0; at < steps.length && attempt < MAX_SHRINK_RUNS; ) {
       const fewer = [...steps.slice(0, at), ...steps.slice(at + size)];
       if (await differs(fewer)) steps = fewer;
       else at += size;
@@ -106,14 +106,14 @@ async function shrink(
   return steps;
 }
 
-/** The first word of an answer; whether a multi was done stands in its results. */
+/** The first word of a reply. For a multi, success is read from the results of its operations. */
 function resultOf(request: string, reply = ''): string {
   const [, result = 'no answer'] = /^\w+: (\w+)/.exec(reply) ?? [];
   const refused = request.startsWith('multi ') && /\[(ok|[A-Z])/.test(reply);
   return refused ? 'rolled back' : result;
 }
 
-/** What was asked and what came of it. */
+/** Counts requests by operation and result. */
 class Counts {
   private readonly counts = new Map<string, Map<string, number>>();
 
@@ -149,7 +149,7 @@ class Counts {
   }
 }
 
-/** The line that says which server does what. */
+/** Describes the role of each server, for the log. */
 async function spreadIn({ members }: ServerSetup, network: Network): Promise<string[]> {
   if (members === 1) return [];
   const servers = Array.from({ length: members }, (_, at) => at + 1);

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 
 export interface Daemon {
-  /** As its start script calls it. */
+  /** The name that its start script takes. */
   readonly name: string;
   /** `heir` for those that also run on `first`. */
   readonly host: 'heir' | 'third';
@@ -14,17 +14,17 @@ export interface Daemon {
 
 export interface System {
   readonly name: string;
-  /** How many damages of a round it gets. */
+  /** The number of damages that this system gets in a round. */
   readonly share: number;
   readonly conf: readonly string[];
-  /** The first one fails over. */
+  /** The first daemon is the one that fails over. */
   readonly daemons: readonly Daemon[];
-  /** The first one has the others below it. */
+  /** The first znode is the parent of the others. */
   readonly znodes: readonly string[];
   /** Long enough for a start or a failover. */
   readonly seconds: number;
   readonly refresh?: string;
-  /** Makes the first znode again. */
+  /** The command that recreates the first znode. */
   readonly format?: string;
   /** All hosts run the first daemon, and start without this folder, because old copies of it are unsound. */
   readonly forgets?: string;

@@ -1,8 +1,7 @@
 /**
- * Looks for false greens by machine. `npm run damages -- ROUND` draws 30 small damages to working clusters,
- * and writes one scenario for each system: it does a damage, tries a failover, repairs the cluster, and goes
- * on to the next. It compares them with the real software, and prints the score. Outcomes that are saved
- * already are not played again.
+ * Searches for false passes. `npm run damages -- ROUND` draws 30 small damages to working clusters, and
+ * writes one scenario per system that applies each, tries a failover and repairs the cluster. It compares
+ * the scenarios with the real software, reusing saved outcomes, and prints the score.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -40,7 +39,7 @@ const folder = `test/real/damages/round-${round}`;
 const random = new RandomStream(round, 'damages');
 const pick = <T>(some: readonly T[]): T => some[random.int(0, some.length - 1)]!;
 
-/** A round that exists stays as it is, although the keys to draw from change. */
+// Keep an existing round, because the keys that it was drawn from change over time.
 if (!existsSync(folder)) for (const system of SYSTEMS) await writeScenario(system);
 if (!process.argv.includes('--write-only')) await printScore();
 
@@ -70,7 +69,7 @@ async function writeScenario(system: System): Promise<void> {
   write(groups, [...registry.invariants.keys()]);
 }
 
-/** By kind, so that the many keys do not crowd out the few files. */
+/** All possible damages, grouped by kind so that the many keys do not crowd out the few files. */
 function damagesOf(system: System, scenario: ScenarioModel, registry: Registry): Damage[][] {
   const [removed, outOfRange]: [Damage[], Damage[]] = [[], []];
   for (const name of system.conf) {
@@ -100,7 +99,7 @@ function damagesOf(system: System, scenario: ScenarioModel, registry: Registry):
   return kinds.filter((some) => some.length > 0);
 }
 
-/** Root may read whatever the mode says, so an unreadable file has text that its reader cannot parse. */
+/** Root ignores file modes, so "unreadable" files get content that cannot be parsed. */
 function ofFiles({ daemons }: System): Damage[] {
   return daemons.flatMap((daemon) =>
     daemon.files.flatMap((path) => {

@@ -37,7 +37,7 @@ export function errorsPage(): string {
   return `${HEAD}\n${parts.filter((part) => part !== '').join('\n')}\n${warnings()}`;
 }
 
-/** What is told and changes no exit code; the advice of plugins stands on their own page. */
+/** The table of warnings, which do not change the exit code. Plugins' advice is on the plugins' pages. */
 function warnings(): string {
   const rows = Object.entries(WARNINGS).map(
     ([code, { message, hint }]) => `| \`${code}\` | ${cell(message)} | ${cell(hint)} |`,

@@ -1,4 +1,4 @@
-/** docs/explore.md: written by hand, but for the keys of `nemesis` and the figures of `npm run blind`. */
+/** Fills the generated parts of docs/explore.md: the keys of `nemesis`, and the figures of `npm run blind`. */
 
 import { readFileSync } from 'node:fs';
 import { NEMESIS_OPTIONS } from '../core/scenario/nemesis.ts';
@@ -22,11 +22,11 @@ export const SYSTEMS: Readonly<Record<string, { name: string; bugs?: RegExp; err
 };
 
 export interface Hunt {
-  /** Until the find, or all that were played. */
+  /** The storms until the error was found, or all storms if it was not. */
   readonly storms: number;
   /** Other errors were on in the same storms. */
   readonly together: boolean;
-  /** Only the storms with this text were played. */
+  /** Only the storms with this text were run. */
   readonly with?: string | undefined;
   /** The symptom. */
   readonly found?: string;

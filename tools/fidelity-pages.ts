@@ -1,4 +1,4 @@
-/** The lists of what is not modelled in docs/fidelity, from the declarations by which it is refused. */
+/** Generates the lists of unmodelled features in docs/fidelity from the plugins' declarations. */
 
 import { splitList, type UnmodelledOptions } from '../core/plugin/internal.ts';
 import { type AbsentRoutes, fullPath } from '../plugins/hadoop-common/http/absent-routes.ts';

@@ -24,7 +24,7 @@ import { rolePages } from './role-pages.ts';
 import { schemaPages } from './schema-pages.ts';
 import { troublesPages } from './troubles-pages.ts';
 
-/** File -> what it must hold. */
+/** The generator of each file. */
 const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'README.md': readmePage,
   'docs/claims.md': claimsPage,

@@ -1,4 +1,4 @@
-/** docs/historical-bugs.md: every bug that the model can have again, its story, and its scenario. */
+/** docs/historical-bugs.md: every historical bug that can be switched on, with its scenario. */
 
 import { compareVersions } from '../core/machine/release.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
@@ -19,7 +19,6 @@ export const BUGS: Readonly<Record<string, HistoricalBug>> = {
 
 const HEAD = ['Bug', 'What happened', 'Cause', 'Fix', 'Fixed in', 'Scenario'];
 
-/** The page as it should be. */
 export async function historicalBugsPage(): Promise<string> {
   const { scenarios: all } = await import('./scenarios.ts');
   const scenarios = scenariosOf(all);

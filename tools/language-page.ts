@@ -1,4 +1,4 @@
-/** docs/language.md: written by hand, but for the words, which are those of the grammar's tables. */
+/** Fills the keyword lists of docs/language.md from the grammar. */
 
 import type { Type } from '../core/plugin/types.ts';
 import {
@@ -25,7 +25,7 @@ import { code, entry, filledIn, optionList, table, typeWords, yaml } from './mar
 import { pieceLink } from './plugins-page.ts';
 import { builtInRegistry } from './schema-pages.ts';
 
-/** What a word takes, with the section that says more. */
+/** Describes each kind of value, with a link to its section. */
 const SHAPES: Readonly<Record<string, string>> = {
   text: 'text',
   texts: 'text or list of texts',
@@ -78,7 +78,6 @@ const SHAPES: Readonly<Record<string, string>> = {
   fails: 'map with `by`, `at` and `when`',
 };
 
-/** The page as it should be. */
 export async function languagePage(): Promise<string> {
   const { expectations } = await builtInRegistry();
   const checks = [...expectations].map(([name, { plugin, definition }]) => [

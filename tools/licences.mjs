@@ -1,4 +1,4 @@
-/** The licences of packages whose code the build contains: they go wherever that code goes. */
+/** Collects the licences of bundled packages, which must be shipped with their code. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Small pieces of Markdown that read well as they are, and pages of which a part is generated. */
+/** Helpers that write Markdown, and that fill the generated blocks of a page. */
 
 import { readFileSync } from 'node:fs';
 import type { Type } from '../core/plugin/types.ts';
@@ -29,7 +29,7 @@ export function filledIn(
   return page;
 }
 
-/** One entry of a list: what it is, what it takes, what it means, how it looks. */
+/** A list item with a name, a type, a description and an example. */
 export function entry(
   name: string,
   takes: string,
@@ -41,7 +41,7 @@ export function entry(
   return `- **\`${name}\`**, ${takes}: ${asSentence(about)}${more}${shown}`;
 }
 
-/** Inline code, whatever it holds. */
+/** Inline code, also for text that contains backticks. */
 export function code(text: string): string {
   return text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``;
 }
@@ -77,7 +77,7 @@ const KINDS: Readonly<Record<string, string>> = {
   map: 'map',
 };
 
-/** What an option takes, in a few words. */
+/** A short description of an option's type. */
 export function typeWords(type: Type<unknown>): string {
   const schema = type.schema() as { $ref?: string; anyOf?: readonly { enum?: unknown[] }[] };
   if (type.kind === 'matcher') {

@@ -13,7 +13,7 @@ import {
   interfaceOf,
 } from './plugin-api.ts';
 
-/** What an author meets, in the order in which they meet it. */
+/** The interfaces of a plugin definition, in reading order. */
 const INTERFACES: readonly string[] = [
   'PluginDefinition',
   'ConfigurationFile',
@@ -56,7 +56,7 @@ const INTERFACES: readonly string[] = [
   'ClusterView',
 ];
 
-/** What a program gets, from the whole to its parts. */
+/** `System` and its parts. */
 const SYSTEM: readonly string[] = [
   ...['System', 'HostIdentity', 'Clock', 'Timer', 'TimerOrigin', 'Random', 'Thread', 'Lock'],
   ...['InputStream', 'OutputStream', 'SpawnOptions', 'Child', 'ExitStatus', 'ProcessInfo'],
@@ -79,7 +79,6 @@ const HISTORY: readonly string[] = [
 ];
 const CLIENTS: readonly string[] = ['http', 'rpc', 'elector', 'hdfs', 'hbase', 'yarn'];
 
-/** The page as it should be. */
 export function pluginApiPage(): string {
   return filledIn('docs/plugin-api.md', {
     types: types(),
@@ -121,7 +120,7 @@ function members({ about, members }: DescribedInterface): string {
 
 function line({ name, optional, type, about }: Described): string {
   const said = about === '' ? '.' : `: ${asSentence(about)}`;
-  // The text of a mapped type says less than its sentence.
+  // A mapped type is unreadable, so show only its description.
   const shown = type.includes(' in keyof ') ? '' : ` ${code(type)}`;
   return `- **\`${name}${optional ? '?' : ''}\`**${shown}${said}`;
 }

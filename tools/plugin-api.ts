@@ -29,7 +29,7 @@ const sourceOf = (file: string) =>
 
 const SOURCES = FILES.map(sourceOf);
 
-/** The interface of this name, wherever in the API it stands. @throws Error when it is gone. */
+/** Finds an interface of the API by name. @throws Error if there is none */
 export function interfaceOf(name: string): DescribedInterface {
   for (const source of SOURCES) {
     for (const node of source.statements) {
@@ -102,7 +102,7 @@ function parameterOf(parameter: ts.ParameterDeclaration, source: ts.SourceFile):
   return `${name}?: ${parameter.type.getText(source)}`;
 }
 
-/** Functions, declared or assigned, by name with their docstrings: what `t.*` is made of. */
+/** The doc comments of these functions, such as the types in `t`. */
 export function functionsNamed(names: readonly string[]): readonly Described[] {
   const found = new Map<string, Described>();
   for (const source of SOURCES) {
@@ -119,7 +119,7 @@ export function functionsNamed(names: readonly string[]): readonly Described[] {
   return names.flatMap((name) => found.get(name) ?? []);
 }
 
-/** What may be said about any option: the members of an interface in one file, with their words. */
+/** The doc comment of a declaration. */
 function docOf(node: ts.Node): string {
   const docs = ts.getJSDocCommentsAndTags(node).filter(ts.isJSDoc);
   const thrown = ({ tags }: ts.JSDoc) =>

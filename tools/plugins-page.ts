@@ -37,7 +37,7 @@ const INDEXED = {
   configurationFiles: ['Configuration files', 'file'],
 } as const;
 
-/** File -> the page as it should be. */
+/** The generator of each page, by path. */
 export async function pluginPages(): Promise<Readonly<Record<string, () => string>>> {
   const registry = await builtInRegistry();
   const pages = registry.plugins.map(
@@ -73,7 +73,7 @@ function pieceTable(registry: Registry): string {
   const rows = Object.entries(INDEXED).map(([kind, [title, anchor]]) => {
     const pieces = [...registry[kind as keyof typeof INDEXED]];
     const links = pieces.map(([name, { plugin }]) => {
-      // A piece of a part has the name of the whole, and stands on the page of the part.
+      // A sub-plugin's entries carry its parent's name, but are listed on the sub-plugin's page.
       const part = registry.plugins.find(
         ({ name: own, configuration, workloads }) =>
           subPluginsOf(plugin).includes(own) &&

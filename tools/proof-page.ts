@@ -6,7 +6,6 @@ import { CLIENT_INVARIANTS } from '../plugins/zookeeper/invariants/index.ts';
 import { code, filledIn, table } from './markdown.ts';
 import { comparedTables } from './real-pages.ts';
 
-/** The page as it should be. */
 export function proofPage(): string {
   const invariants = Object.entries(CLIENT_INVARIANTS).map(([name, { summary }]) => [
     code(name),

@@ -1,8 +1,7 @@
 /**
- * Records the conformance cases: plays each against Apache's server and writes down what it
- * answers. `npm run record:zookeeper` does all files, or those that are named; with `--follower` it
- * plays those for a standalone server through a follower of three, and keeps the cases that a
- * follower answers otherwise; with `--metrics` it records what servers count.
+ * Records the replies of Apache's server to the conformance cases. `npm run record:zookeeper` does all
+ * files, or the named ones. `--follower` runs the standalone cases against a follower, and keeps those
+ * whose replies differ. `--metrics` records the servers' counters.
  */
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -62,7 +61,7 @@ async function record(file: CaseFile, setup: ServerSetup, through = FIRST_SERVER
   return by;
 }
 
-/** What a follower answers otherwise than a server alone does, in a file of the same name. */
+/** Records the cases in which a follower replies differently from a standalone server. */
 async function recordFollower(path: string, file: CaseFile, setup: ServerSetup): Promise<string> {
   const alone = structuredClone(file);
   const version = await record(file, asEnsemble(setup), (network) => atFollower(network, 3));
@@ -83,7 +82,7 @@ async function recordAlone(path: string, file: CaseFile, setup: ServerSetup): Pr
   return `${basename(path)}: ${file.cases.length} cases by ${version}`;
 }
 
-/** Twice: what the real server does not count the same way again, ours cannot be held to. */
+/** Records each case twice, and fails if the real server counts differently the second time. */
 async function recordMetrics(path: string): Promise<string> {
   const file = parseCases(readFileSync(path, 'utf8'));
   for (const { name, steps } of file.cases) {

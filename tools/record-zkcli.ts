@@ -12,7 +12,7 @@ import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as rest } from 'node:timers/promises';
 
-/** A command has its answer, and its watch event, by then. */
+/** Long enough for the reply to a command and for its watch event. */
 const PAUSE_MS = 250;
 const START_MS = 1500;
 

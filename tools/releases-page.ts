@@ -14,7 +14,6 @@ import { code, filledIn, table } from './markdown.ts';
 
 const PLUGINS = [hadoopCommon, journalnode, hdfs, yarn, zookeeper, hbase] as PluginDefinition[];
 
-/** The page as it should be. */
 export function releasesPage(): string {
   const products = productsOf(PLUGINS).map(({ name, modelled, covered }) => [
     code(name),

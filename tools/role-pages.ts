@@ -1,7 +1,6 @@
 /**
- * docs/roles/: a page for each role of HDFS, YARN and HBase, written by hand but for its tables. Which keys a
- * role reads, and which events it tells, is looked up in its sources: a declaration counts for a role
- * when a file of that role names it. A key that no page would show is an error.
+ * Fills the tables in docs/roles/, which has a page for each role of HDFS, YARN and HBase. A key or event
+ * belongs to a role if one of the role's source files names it. A key that is on no page is an error.
  */
 
 import { readFileSync } from 'node:fs';
@@ -31,7 +30,7 @@ const KEYS: readonly HadoopKey<unknown>[] = Object.values({
 interface RolePage {
   /** The role, as `jps` prints it; clients are no role. */
   readonly role?: string;
-  /** Where its program lies. */
+  /** The folders of its source. */
   readonly sources: readonly string[];
 }
 
@@ -108,7 +107,7 @@ const PAGES: Readonly<Record<string, RolePage>> = {
   },
 };
 
-/** What every process of Hadoop reads, through RPC and the like. */
+/** The code that all Hadoop processes share, such as RPC. */
 const OVERVIEW: RolePage = { sources: SHARED.map((name) => `${COMMON}/${name}`) };
 
 /** The page of a role, from docs/roles/. */
@@ -117,7 +116,7 @@ export function pageOfRole(role: string): string {
   return file;
 }
 
-/** File -> the page as it should be. */
+/** The generator of each page, by path. */
 export async function rolePages(): Promise<Readonly<Record<string, () => string>>> {
   const registry = await builtInRegistry();
   const pages = Object.entries(PAGES).map(([name, page]) => {
@@ -175,7 +174,7 @@ function keysIn(page: RolePage): HadoopKey<unknown>[] {
   return named.filter((key) => !key.inert).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Keys of all of Hadoop that the defaults of others are made of: `${hadoop.tmp.dir}`. */
+/** The keys that other keys' defaults refer to, such as `${hadoop.tmp.dir}`. */
 function inDefaults(): HadoopKey<unknown>[] {
   const defaults = KEYS.map((key) => key.default ?? '').join(' ');
   const names = [...defaults.matchAll(/\$\{((?:hadoop|yarn)[\w.-]+)\}/g)].map(
@@ -213,7 +212,7 @@ function takes({ kind, choices, unit, bare }: HadoopKey<unknown>): string {
   return bare ? UNIT_NAMES[unit] : `time, as \`30s\`, or ${UNIT_NAMES[unit]}`;
 }
 
-/** Keys that no role reads, because nothing here could follow from them. */
+/** The keys that no role reads, because they have no effect in the simulation. */
 function inertTable(): string {
   const shown = new Set([...Object.values(PAGES), OVERVIEW].flatMap(keysIn));
   const rest = KEYS.filter((key) => !shown.has(key));
@@ -226,7 +225,7 @@ function inertTable(): string {
 
 type Event = readonly [kind: string, definition: EventDefinition];
 
-/** Events that a source of the role names, where it observes any; with or without their plugin. */
+/** The events that the role's sources emit. They may be named with or without the plugin prefix. */
 function eventsIn(page: RolePage, registry: Registry): Event[] {
   const kinds = new Set<string>();
   for (const file of filesOf(page)) {

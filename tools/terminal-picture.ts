@@ -1,5 +1,5 @@
 /**
- * Draws a real run for the README: `npm run picture` plays a scenario with colours on and turns
+ * Draws a real run for the README: `npm run picture` runs a scenario with colours on and turns
  * what it printed into docs/run.svg, and its last part over time into docs/failover.svg. Nothing is
  * drawn by hand; other arguments of `quorate run` may follow, as in `npm run picture --
  * clusters/zk-ensemble/lab.yaml --seed 7`.
@@ -14,7 +14,7 @@ import { drawTerminal } from './terminal-svg.ts';
 const FILE = 'docs/run.svg';
 const CHART = 'docs/failover.svg';
 const DEFAULT = ['clusters/ha-hdfs/lab.yaml'];
-/** A picture for a README is no scroll: of a long run the beginning and the end are shown. */
+/** Of a long run, only the first and last lines are shown. */
 const FIRST_LINES = 34;
 const LAST_LINES = 14;
 const COLUMNS = 110;

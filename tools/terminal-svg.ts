@@ -38,7 +38,7 @@ interface Piece {
 
 const PLAIN: Look = { colour: undefined, bold: false, dim: false, inverse: false };
 
-/** One picture of all lines; the title is for those who cannot see it. */
+/** Draws the lines as one SVG. The title is for screen readers. */
 export function drawTerminal(lines: readonly string[], title: string): string {
   const broken = lines.flatMap((line) => wrapped(piecesOf(line)));
   const columns = Math.max(MIN_COLUMNS, ...broken.map(columnsOf));
@@ -64,7 +64,7 @@ function columnsOf(line: readonly Piece[]): number {
   return line.reduce((columns, { text }) => columns + displayWidth(text), 0);
 }
 
-/** As a terminal breaks a line: wherever it is full. */
+/** Wraps at the last column, as a terminal does. */
 function wrapped(line: readonly Piece[]): Piece[][] {
   const rows: Piece[][] = [[]];
   let column = 0;
@@ -107,7 +107,7 @@ function drawPiece({ text, look }: Piece, x: number, top: number, width: number)
   return `${box}<text xml:space="preserve" ${place} fill="${fill}"${more}>${escaped(text)}</text>`;
 }
 
-/** Cuts a line where its look changes. */
+/** Splits a line at its colour codes. */
 function piecesOf(line: string): Piece[] {
   const pieces: Piece[] = [];
   let look = PLAIN;

@@ -12,7 +12,7 @@ import type * as CommandLine from '../../core/cli/command-line.ts';
 const MAIN = resolve('dist/core/cli/main.js');
 const COMMAND_LINE = resolve('dist/core/cli/command-line.js');
 
-/** What the machine of the tests may set, and their output must not show. */
+/** Clears the environment variables that would change the output. */
 const PLAIN = {
   NO_COLOR: '1',
   FORCE_COLOR: undefined,
@@ -30,7 +30,7 @@ export interface Ended {
 export interface Started {
   readonly child: ChildProcess;
   readonly ended: Promise<Ended>;
-  /** Settles once this text has come on stderr. */
+  /** Resolves when stderr contains this text. */
   heard(text: string): Promise<void>;
 }
 
@@ -58,14 +58,14 @@ export function start(
   });
   const heard = (text: string) =>
     new Promise<void>((resolve, reject) => {
-      const look = () => {
+      const check = () => {
         if (stderr.includes(text)) resolve();
       };
-      child.stderr.on('data', look);
+      child.stderr.on('data', check);
       child.on('close', () =>
         reject(new Error(`it ended without \`${text}\`:\n${stdout}${stderr}`)),
       );
-      look();
+      check();
     });
   return { child, ended, heard };
 }
@@ -73,8 +73,8 @@ export function start(
 let last: Promise<unknown> = Promise.resolve();
 
 /**
- * Runs `quorate` to its end, with this on stdin; one after another, since they share the process. All
- * hosts run in one thread, which takes half of the time; `QUORATE_EXECUTOR: undefined` gives each its own.
+ * Runs `quorate` in this process, one call at a time. Hosts run inline, which takes half the time;
+ * `QUORATE_EXECUTOR: undefined` gives each host a thread.
  */
 export function quorate(
   parameters: readonly string[],
@@ -93,11 +93,11 @@ async function inProcess(
   cwd: string,
   input: string,
 ): Promise<Ended> {
-  const stdout = new Heard();
-  const stderr = new Heard();
+  const stdout = new CapturedStream();
+  const stderr = new CapturedStream();
   const home = process.cwd();
   const before = signalListeners();
-  const takeBack = setEnvironment({ ...PLAIN, QUORATE_EXECUTOR: 'inline', ...environment });
+  const restoreEnvironment = setEnvironment({ ...PLAIN, QUORATE_EXECUTOR: 'inline', ...environment });
   const streams = [
     vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([input]) as never),
     vi.spyOn(process, 'stdout', 'get').mockReturnValue(stdout as never),
@@ -111,15 +111,15 @@ async function inProcess(
   } finally {
     process.chdir(home);
     for (const stream of streams) stream.mockRestore();
-    takeBack();
+    restoreEnvironment();
     for (const [signal, listener] of signalListeners()) {
       if (!before.some(([, known]) => known === listener)) process.off(signal, listener);
     }
   }
 }
 
-/** A stream that keeps what is written. */
-class Heard extends Writable {
+/** A stream that collects its output. */
+class CapturedStream extends Writable {
   text = '';
 
   override _write(chunk: Buffer, _: string, done: () => void): void {
@@ -128,7 +128,7 @@ class Heard extends Writable {
   }
 }
 
-/** Sets variables, or deletes those that are undefined; returns what undoes it. */
+/** Sets variables, or deletes those that are undefined. Returns a function that restores them. */
 function setEnvironment(variables: NodeJS.ProcessEnv): () => void {
   const before = Object.fromEntries(
     Object.keys(variables).map((name) => [name, process.env[name]] as const),
@@ -140,7 +140,7 @@ function setEnvironment(variables: NodeJS.ProcessEnv): () => void {
   return () => void setEnvironment(before);
 }
 
-/** Commands that can be stopped listen for signals; nobody ends this process for them. */
+/** Commands install signal listeners and never remove them, because their process normally exits. */
 function signalListeners(): (readonly [NodeJS.Signals, () => void])[] {
   const signals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM'];
   return signals.flatMap((signal) =>
@@ -148,7 +148,7 @@ function signalListeners(): (readonly [NodeJS.Signals, () => void])[] {
   );
 }
 
-/** What of an output is the same on every machine and after every change of the trace. */
+/** Masks times, hashes and stack traces, which differ between machines and versions. */
 export function steady(text: string): string {
   return text
     .replace(/ in \d[\w. ]*? s(?=\s)/g, ' in <time>')

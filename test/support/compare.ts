@@ -1,6 +1,5 @@
 /**
- * The ways of running a scenario whose traces must be equal: executors, packing, windows, processes.
- * `inline` is what the others are compared with.
+ * Checks that a scenario has the same trace as inline with other executors, window sizes and processes.
  */
 
 import { expect } from 'vitest';
@@ -25,16 +24,16 @@ export type Mode = (typeof MODES)[number];
 export class Comparison {
   /** How often each mode was compared. */
   readonly counts = new Map<Mode, number>();
-  /** Lives on, so that what is played in it comes after something else. */
+  /** A reused process, to detect state that leaks from earlier runs. */
   private readonly used = new OtherProcess();
   private readonly processes: 'fresh processes' | 'one process';
 
-  /** Whether `a second process` is a new one each time, or the one that has been used. */
+  /** `processes` says whether the mode `a second process` starts a new process for each run. */
   constructor(processes: 'fresh processes' | 'one process' = 'fresh processes') {
     this.processes = processes;
   }
 
-  /** Plays inline, then in these modes, and demands one trace; returns the inline result. */
+  /** Runs inline and then in these modes, and asserts that the traces are equal. Returns the inline result. */
   async compare(
     scenario: ScenarioModel,
     seed: number,

@@ -1,4 +1,4 @@
-/** Which fault, on what, how long: the dice of `random-faults.ts`. */
+/** Draws the kind, target and duration of each fault for `random-faults.ts`. */
 
 import { RandomStream } from '../../core/kernel/random.ts';
 import type { Selector } from '../../core/plugin/selector.ts';
@@ -17,7 +17,7 @@ export const ROLE = 'QuorumPeerMain';
 
 export const hostOf = (name: string): Selector => ({ kind: 'host', name });
 
-/** Servers in the words of a selector. */
+/** Builds a selector for ZooKeeper servers. */
 export function processes(
   quantifier: 'one' | 'each' | 'any' | 'majority',
   state?: string,
@@ -91,7 +91,7 @@ export class FaultDice {
     return { fault: 'kill', options: { process: this.process() }, armed };
   }
 
-  /** The leader more often than not. */
+  /** Picks a server, usually the leader. */
   private process(): Selector {
     return this.random.pick([
       processes('one', 'leader'),
@@ -109,7 +109,7 @@ export class FaultDice {
     ]);
   }
 
-  /** A side against the rest or another, both ways or one, all ports or some of ZooKeeper's. */
+  /** Picks the links to break: two groups of hosts, one or both directions, all ports or some. */
   private links(): Record<string, unknown> {
     const { random } = this;
     const rest: Selector = { kind: 'rest' };

@@ -1,4 +1,4 @@
-/** The least of a ZooKeeper client, by the bytes: it opens a session over a real socket, or joins one. */
+/** A minimal ZooKeeper client that opens or resumes a session over a real socket. */
 
 import { connect, type Socket } from 'node:net';
 
@@ -14,8 +14,8 @@ export interface Session {
 const NEW = { id: 0n, password: Buffer.alloc(16) };
 
 /**
- * Connects and shakes hands; an id of 0 in the answer says that there is no such session. `socket` is one
- * with TLS.
+ * Connects and sends the handshake. A session id of 0 in the reply means that the session has expired.
+ * Pass `socket` to use TLS.
  */
 export function openSession(
   address: string,

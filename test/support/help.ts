@@ -5,7 +5,7 @@
 
 const MARK = '<help>';
 
-/** `seen`, with the recorded text for each text in it that differs only at the marks. */
+/** Returns `seen`, with the recorded text in place of each string that differs from it only at `<help>`. */
 export function apartFromHelp(seen: unknown, recorded: unknown): unknown {
   if (typeof seen === 'string' && typeof recorded === 'string' && recorded.includes(MARK)) {
     const parts = recorded.split(MARK).map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
@@ -17,7 +17,7 @@ export function apartFromHelp(seen: unknown, recorded: unknown): unknown {
   return Object.fromEntries(Object.entries(seen).map(([key, one]) => [key, inside(one, key)]));
 }
 
-/** For the recorder of ZooKeeper's tools: marks their help. */
+/** Replaces the help prose in the output of ZooKeeper's tools with `<help>`. */
 export function withoutHelp(text: string): string {
   return text
     .replace(/^( -\w,--\S+(?: <\w+>)?(?= {3})| {7}-(?:d|json) ).*/gm, `$1${MARK}`)

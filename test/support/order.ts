@@ -1,6 +1,6 @@
 /**
- * The files that take longest begin first. One that began last would run alone, while the other cores are
- * idle; Vitest knows only how large files are, unless it has run them before.
+ * Starts the slowest test files first, so that no core idles at the end. Without the times of an
+ * earlier run, Vitest would sort by file size.
  */
 
 import { BaseSequencer, type TestSpecification } from 'vitest/node';

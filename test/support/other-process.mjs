@@ -1,6 +1,6 @@
 /**
- * Plays scenarios from the compiled code, in a process of its own, for tests that compare. A message
- * is a list of runs, played one after another; the answer says what each left.
+ * The child process of `other-process.ts`. It receives a list of runs, executes them in order with the
+ * compiled code, and replies with their outcomes.
  */
 
 import { MessageChannel } from 'node:worker_threads';
@@ -8,7 +8,7 @@ import worker from '../../dist/core/pool/run-worker.cjs';
 
 const runWorker = worker.default;
 
-/** More than a host's slot on the watchdog's board. */
+/** Larger than a host's slot in the watchdog's shared memory. */
 const SLOT_BYTES = 4_096;
 
 async function outcome({ scenario, seed }) {

@@ -1,4 +1,4 @@
-/** A process beside this one that plays scenarios from the compiled code. */
+/** Runs scenarios in a child process, with the compiled code. */
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +9,7 @@ export interface Run {
   readonly seed: number;
 }
 
-/** What must be the same wherever a scenario is played. */
+/** The parts of a result that must be equal in every process. */
 export interface Outcome {
   readonly traceHash: string;
   readonly failure: string | undefined;
@@ -23,7 +23,7 @@ export class OtherProcess {
     this.child = fork(script, { execArgv: [], serialization: 'advanced' });
   }
 
-  /** Plays one after another; answers what the last one left. */
+  /** Executes the runs in order, and returns the outcome of the last. */
   play(...runs: readonly Run[]): Promise<Outcome> {
     const { child } = this;
     return new Promise((resolve, reject) => {

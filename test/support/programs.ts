@@ -26,7 +26,7 @@ export function report(sys: System, connection: Connection): void {
   connection.onError = (error) => say('error', error.code);
 }
 
-/** Listens on 80, greets each connection with its argument, reports what it hears. */
+/** Listens on port 80, sends its argument to each client, and reports what it receives. */
 export const greeter = program('greeter', (sys) => {
   sys.net.listen(80, (connection) => {
     report(sys, connection);

@@ -1,8 +1,7 @@
 /**
- * Random faults for tests: from a seed, a timeline that breaks an ensemble in every way there is
- * while clients write, repairs it, and looks whether it serves again. It is put behind a scenario's
- * own timeline, or beside it. What to break is drawn when the timeline is made, whom it hits is
- * found when it is played; a fault that finds nothing to break is a recorded skip.
+ * Generates a timeline from a seed that injects faults into an ensemble while clients write, repairs
+ * it, and checks that it serves again. The faults are drawn in advance and their targets are resolved
+ * during the run. A fault without a target is recorded as skipped.
  */
 
 import type { Selector } from '../../core/plugin/selector.ts';
@@ -19,7 +18,7 @@ import {
 
 export interface RandomFaultsOptions {
   readonly rounds: number;
-  /** How long a writer rests at most between two bursts, milliseconds. */
+  /** The longest pause of a writer between two bursts. */
   readonly restMs: number;
   /**
    * `behind`: after the scenario's own timeline. `beside`: at the same time, which breaks most of
@@ -28,7 +27,7 @@ export interface RandomFaultsOptions {
   readonly place: 'behind' | 'beside' | 'instead';
   /** Names of the faults to draw from; all by default. */
   readonly only?: readonly string[];
-  /** A deliberate error that is opened in every server as soon as it has started. */
+  /** A deliberate error that is enabled in every server right after its start. */
   readonly mutant?: string;
 }
 
@@ -86,7 +85,7 @@ function baseOf(scenario: ScenarioModel, title: string) {
   };
 }
 
-/** Opens a deliberate error in all servers that run. */
+/** Enables a deliberate error in all running servers. */
 export function mutantStep(scenario: ScenarioModel, error: string): Step<'fault'> {
   return {
     ...baseOf(scenario, `deliberate error: ${error}`),
@@ -111,7 +110,7 @@ class Maker {
     this.options = options;
     const { hosts } = scenario.cluster;
     this.servers = hosts.filter(({ roles }) => roles.includes(ROLE)).map(({ name }) => name);
-    // What was written by hand a moment ago is not on the platter yet: power loss would take it.
+    // Files that the timeline has just written are not synced yet, so a power loss would lose them.
     const isFragile = options.place !== 'instead' && scenario.timeline.some(writesFiles);
     this.dice = new FaultDice(seed, this.servers, (fault) => {
       if (isFragile && fault === 'power-off') return false;
@@ -139,8 +138,8 @@ class Maker {
   base = (title: string) => baseOf(this.scenario, title);
 
   /**
-   * All faults end by themselves; whoever is down is started, and what is written then is everywhere.
-   * A scenario may leave a server that cannot start: behind one, it is enough that a quorum serves.
+   * Waits for all faults to end, restarts stopped servers, and checks that a write reaches all of them.
+   * After a scenario's own timeline a quorum is enough, because it may leave a server that cannot start.
    */
   private repair(): Step[] {
     const path = '/after-all';
@@ -151,7 +150,7 @@ class Maker {
     const views = whole ? servers.map((name) => ({ 'seen-from': hostOf(name) })) : [{}];
     return [
       this.wait(LONGEST_FAULT + SECOND),
-      // An armed fault may still lie in wait for one of them.
+      // A fault with a trigger may still be armed in one of the servers.
       this.faultStep({ fault: 'kill', options: { process: processes('each') } }),
       this.wait(SECOND),
       ...this.start(),
@@ -172,7 +171,7 @@ class Maker {
     ];
   }
 
-  /** How many servers of each kind there are when all is well. */
+  /** The number of servers in each state in a healthy ensemble. */
   private states(): [state: string, count: number][] {
     const { servers } = this;
     if (servers.length === 1) return [['standalone', 1]];
@@ -219,7 +218,7 @@ class Maker {
     return [start, mutantStep(this.scenario, mutant)];
   }
 
-  /** A writer that runs in the background, and dies with the power of its host. */
+  /** A background writer. It dies when its host loses power. */
   private churn(): Step {
     const host = this.dice.random.pick(this.scenario.cluster.hosts).name;
     const { connect } = this;

@@ -1,4 +1,4 @@
-/** A real TCP client that speaks in frames: what a test needs to look at a served port from outside. */
+/** A real TCP client that sends and reads ZooKeeper frames, for tests of served ports. */
 
 import { connect, type Socket } from 'node:net';
 
@@ -69,7 +69,7 @@ export class RawClient {
     }
   }
 
-  /** A new session, or one that goes on here; an id of 0 in the answer says that it is over. */
+  /** Opens or resumes a session. An id of 0 in the reply means that it has expired. */
   async session(timeoutMs = 10_000, { id, password }: SessionKey = NEW): Promise<SessionAnswer> {
     this.send(int(0), long(0n), int(timeoutMs), long(id), buffer(password), NO);
     const answer = await this.frame();
@@ -80,7 +80,7 @@ export class RawClient {
     };
   }
 
-  /** A request, and its answer: the error's number, and what follows. */
+  /** Sends a request, and returns the error code and the body of its reply. */
   async call(xid: number, type: number, ...body: Uint8Array[]): Promise<Answer> {
     this.send(int(xid), int(type), ...body);
     const answer = await this.frame();
@@ -97,7 +97,7 @@ export class RawClient {
     return this.call(xid, 4, text(path), NO);
   }
 
-  /** What the leader has committed by now, this server has when it answers. */
+  /** Waits until this server has applied everything that the leader has committed. */
   sync(xid: number, path: string): Promise<Answer> {
     return this.call(xid, 9, text(path));
   }
@@ -118,7 +118,7 @@ export class RawClient {
   }
 }
 
-/** What a client must know to go on with a session. */
+/** The id and password that resume a session. */
 export interface SessionKey {
   readonly id: bigint;
   readonly password: Uint8Array;

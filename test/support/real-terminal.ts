@@ -1,6 +1,6 @@
 /**
- * A real terminal for tests: a pane of tmux, typed into and read as a person would. Everything
- * waits for what is to be seen, never for a time.
+ * A real terminal for tests, in a tmux pane. Every method waits for text on the screen, never for a
+ * fixed time.
  */
 
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -11,7 +11,7 @@ const ROWS = 50;
 const LOOK_EVERY_MS = 30;
 const PATIENCE_MS = 60_000;
 
-/** A prompt, a shell's or that of zkCli.sh, with nothing behind it. */
+/** Matches a prompt of the shell or of zkCli.sh at the end of the screen. */
 const PROMPT = /(root@\w+:\S*#|\[zk: .*\]|\(ended\)|q quits:|\n>)$/;
 
 /** Why terminals cannot be tested here, or undefined. */
@@ -26,8 +26,8 @@ export class RealTerminal {
   private readonly socket = `quorate-test-${process.pid}-${++terminals}`;
 
   /**
-   * Runs a command line of `quorate`; `ENDED <code>` stands behind its end. `settings`: variables of its
-   * environment, such as `EDITOR=cat`. It keeps no history, unless they say where.
+   * Runs `quorate`, and prints `ENDED <code>` when it exits. `settings` are environment variables such as
+   * `EDITOR=cat`. No history file is written unless they name one.
    */
   constructor(parameters: readonly string[], cwd = process.cwd(), settings = '') {
     const words = [process.execPath, resolve('dist/core/cli/main.js'), ...parameters];
@@ -82,7 +82,7 @@ export class RealTerminal {
     await this.prompted(`the prompt behind \`${line}\``, before);
   }
 
-  /** Settles at a prompt that was not there. */
+  /** Waits for a new prompt. */
   async prompted(what = 'a prompt', before = ''): Promise<void> {
     await this.until(what, (screen) => screen !== before && PROMPT.test(screen));
   }

@@ -1,4 +1,4 @@
-/** Hand-made results for tests of reporters: what a run may leave, without running one. */
+/** Builds results for tests of reporters, without running a scenario. */
 
 import type {
   Reporter,
@@ -96,7 +96,7 @@ export function scenario(parts: Partial<ScenarioReport>): ScenarioReport {
   };
 }
 
-/** Plays the life of a run to one reporter and returns what it wrote. */
+/** Sends the events of a run to a reporter, and returns its output. */
 export async function told(
   make: (options: ReporterOptions) => Reporter,
   scenarios: readonly ScenarioReport[],

@@ -21,7 +21,7 @@ export interface Serving extends Started {
   end(signal?: NodeJS.Signals): Promise<Ended>;
 }
 
-/** Serves with `--json`; whoever calls ends it. */
+/** Starts `quorate serve --json`. The caller must stop it. */
 export async function serveFor(parameters: readonly string[]): Promise<Serving> {
   const started = start(['serve', '--json', ...parameters]);
   await said(started, /\n/);
@@ -32,7 +32,7 @@ export async function serveFor(parameters: readonly string[]): Promise<Serving> 
   return { ...started, ready: JSON.parse(await said(started, /\n/)), end };
 }
 
-/** The same, until the test has ended. */
+/** Like {@link serveFor}, but stops the process when the test ends. */
 export async function served(parameters: readonly string[] = [CLUSTER]): Promise<Serving> {
   const serving = await serveFor(parameters);
   onTestFinished(async () => {
@@ -43,7 +43,7 @@ export async function served(parameters: readonly string[] = [CLUSTER]): Promise
 
 const heard = new WeakMap<Started, { text: string }>();
 
-/** What it has said on stdout once this is in it. */
+/** Waits until stdout matches the pattern, and returns it. */
 export function said(started: Started, pattern: RegExp): Promise<string> {
   const { child, ended } = started;
   const all = heard.get(started) ?? { text: '' };

@@ -1,11 +1,11 @@
-/** `quorate shell` without a terminal: lines through a pipe, and what comes of them. */
+/** Runs `quorate shell` with its input from a pipe. */
 
 import { type Ended, quorate } from './cli.ts';
 
 export const CLUSTER = 'clusters/zk-ensemble/cluster.yaml';
 
 export interface SessionEnd extends Ended {
-  /** That of the last line. */
+  /** The trace hash in the last line of the output. */
   readonly trace: string | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * A small stage for tests of programs: real machines on the real kernel, and a script in place of a
- * scenario. `simulate` runs inline by default.
+ * A harness for tests of programs: simulated hosts, driven by a script instead of a scenario.
+ * `simulate` runs inline by default.
  */
 
 import { InlineExecutor } from '../../core/executor/inline.ts';
@@ -24,7 +24,7 @@ export interface SimulateOptions {
   readonly windows?: WindowMode;
   readonly latency?: number;
   readonly unreachable?: 'silent' | 'neighbour';
-  /** Events at one instant. */
+  /** The maximum number of events at one virtual time. */
   readonly instantLimit?: number;
   readonly bytesLimit?: number;
   readonly fsync?: number;
@@ -39,7 +39,7 @@ export interface Typed {
 
 export interface Simulation extends RunOutcome {
   readonly trace: readonly TraceRecord[];
-  /** The first failure of code, as a user would see it. */
+  /** The first exception of a program, as a user would see it. */
   readonly failure: Error | undefined;
 }
 
@@ -82,7 +82,7 @@ export class Stage {
     return this.seen.filter((record) => record.kind === kind);
   }
 
-  /** Waits until `ask` answers. @throws when it has not within the virtual time given. */
+  /** Polls `ask` until it returns a value. @throws after `ms` of virtual time */
   async until<T>(ask: () => T | undefined, ms = 60_000): Promise<T> {
     const found = await this.timeline.until(ask, this.now + ms * 1_000);
     if (found === undefined) throw new Error(`not within ${ms} ms of virtual time`);
@@ -102,12 +102,12 @@ export class Stage {
     return living.at(-1)?.pid;
   }
 
-  /** What is on the screen of a line that has not ended. */
+  /** The output so far of a command that is still running. */
   screen(id: number): string {
     return this.lines.get(id)?.output ?? '';
   }
 
-  /** Types a line that goes on; see {@link screen}. */
+  /** Types a command without waiting for its end; see {@link screen}. */
   typeOnly(host: string, text: string, terminal = 'main'): number {
     const id = this.nextLine++;
     this.lines.set(id, { stdout: '', stderr: '', output: '' });

@@ -1,4 +1,4 @@
-/** All the ways there are to run a scenario in this process; the trace must be the same in each. */
+/** The execution modes that run in this process. Each must give the same trace. */
 
 import { ProgressBoard } from '../../core/executor/watch.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
@@ -13,7 +13,7 @@ export type Way = Pick<
 
 export const INLINE: Way = { executor: 'inline', perThread: 1, windows: 'reach' };
 
-/** By name; `part` of the look-ahead makes the length of a window. */
+/** The modes by name. `part` is the window size as a fraction of the look-ahead. */
 export function waysOf(scenario: ScenarioModel): Readonly<Record<string, Way>> {
   const { lookahead } = createRunSpecification(scenario, 1);
   const windows = (part: number): Way => ({
@@ -30,7 +30,7 @@ export function waysOf(scenario: ScenarioModel): Readonly<Record<string, Way>> {
   };
 }
 
-/** Plays a scenario once. */
+/** Runs a scenario once. */
 export function play(
   scenario: ScenarioModel,
   seed: number,

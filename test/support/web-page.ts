@@ -1,4 +1,4 @@
-/** Reads what a page has in its HTML, as its own script does. */
+/** Reads the data that is embedded in an HTML page. */
 
 import { gunzipSync } from 'node:zlib';
 import type { PageData } from '../../core/report/web/embedded.ts';

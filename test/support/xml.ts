@@ -1,7 +1,6 @@
 /**
- * A strict reader of the XML that reports consist of: elements, attributes, text and the entities
- * of XML itself. Whatever a conforming parser must refuse, it refuses; it knows no CDATA, comments
- * or document types, since the writer makes none.
+ * A strict parser for the XML of reports: elements, attributes, text and the predefined entities. It
+ * rejects malformed input, and also CDATA, comments and document types, which reports never have.
  */
 
 export interface XmlNode {
@@ -60,7 +59,7 @@ function read(attributes: string): Record<string, string> {
   const found: Record<string, string> = {};
   for (const [, name = '', value = ''] of attributes.matchAll(ATTRIBUTE)) {
     if (name in found) throw new Error(`two attributes ${name}`);
-    // A parser makes blanks of what is not written as a reference.
+    // XML normalizes literal tabs and line ends in an attribute to spaces.
     found[name] = decoded(value.replace(/[\t\n\r]/g, ' '));
   }
   return found;
