@@ -23,7 +23,8 @@ const built: Plugin = {
   name: 'built',
   enforce: 'pre',
   resolveId(name, importer = '') {
-    const isTest = importer.includes('/test/') && !importer.includes('/test/core/scenario/check/');
+    const isTest =
+      /\/(test|tools)\//.test(importer) && !importer.includes('/test/core/scenario/check/');
     const entry = isTest ? ENTRY.exec(name)?.[1] : undefined;
     return entry && resolve(`dist/${entry}.js`);
   },

@@ -29,7 +29,9 @@ const IDLE_MS = 1_000;
 const SERVERS = [1, 3] as const;
 
 /** Runs the comparison. Returns the reason if the real server is not available. */
-export async function besideReal(report: (compared: Compared) => void): Promise<string | undefined> {
+export async function besideReal(
+  report: (compared: Compared) => void,
+): Promise<string | undefined> {
   let real: Side;
   try {
     real = realSide();

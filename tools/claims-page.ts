@@ -44,7 +44,9 @@ export async function showings(): Promise<Showing[]> {
     }),
   );
   // A matrix expands one file into many scenarios with the same steps.
-  const seen = new Map(found.map((showing) => [`${showing.row} ${showing.file} ${showing.line}`, showing]));
+  const seen = new Map(
+    found.map((showing) => [`${showing.row} ${showing.file} ${showing.line}`, showing]),
+  );
   return [...seen.values()];
 }
 

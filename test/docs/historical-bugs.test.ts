@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { bugHookName } from '../../plugins/hadoop-common/historical-bugs.ts';
 import { BUGS, scenariosOf } from '../../tools/historical-bugs-page.ts';
-import { builtInRegistry } from '../../tools/schema-pages.ts';
 import { scenarios as all } from '../clusters/scenarios.ts';
+import { builtInRegistry } from '../support/built-in.ts';
 
 test('every historical bug has a scenario named after it', () => {
   const scenarios = scenariosOf(all);

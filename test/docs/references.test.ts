@@ -25,7 +25,8 @@ import { MODIFIERS, VERB_NAMES, VERBS } from '../../core/scenario/verbs/index.ts
 import { CORE_SITE } from '../../plugins/hadoop-common/conf/hadoop-site.ts';
 import { HDFS_SITE } from '../../plugins/hdfs-ha/keys/index.ts';
 import { slugs } from '../../tools/slugs.ts';
-import { builtIn, kindOf, said, validators, yamlOf } from '../core/scenario/schema/validator.ts';
+import { kindOf, said, validators, yamlOf } from '../core/scenario/schema/validator.ts';
+import { builtInRegistry } from '../support/built-in.ts';
 
 const PAGES = ['README.md', 'CONTRIBUTING.md', ...globSync('docs/**/*.md').sort()];
 const language = readFileSync('docs/language.md', 'utf8');
@@ -39,7 +40,7 @@ const plugins = [...read('docs/plugin{s-reference,-api}.md'), ...read('docs/plug
 );
 /** Events and keys of daemons with a page of their own are on that page. */
 const everything = [plugins, ...roles].join('\n');
-const registry = await builtIn();
+const registry = await builtInRegistry();
 
 describe('links', () => {
   test.each(PAGES)('in %s lead to files and headings that exist', (page) => {

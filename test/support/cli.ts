@@ -97,7 +97,11 @@ async function inProcess(
   const stderr = new CapturedStream();
   const home = process.cwd();
   const before = signalListeners();
-  const restoreEnvironment = setEnvironment({ ...PLAIN, QUORATE_EXECUTOR: 'inline', ...environment });
+  const restoreEnvironment = setEnvironment({
+    ...PLAIN,
+    QUORATE_EXECUTOR: 'inline',
+    ...environment,
+  });
   const streams = [
     vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([input]) as never),
     vi.spyOn(process, 'stdout', 'get').mockReturnValue(stdout as never),

@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { formatAnswer, readAnswer } from '../../../core/interactive/exercise/answer.ts';
 import { parseSubmission } from '../../../core/interactive/exercise/submission.ts';
 import { isUnfinished } from '../../../core/interactive/shell/continuation.ts';
-import { builtIn } from '../scenario/schema/validator.ts';
+import { builtInRegistry } from '../../support/built-in.ts';
 
-const registry = await builtIn();
+const registry = await builtInRegistry();
 const linesOf = (text: string, encoding: BufferEncoding = 'utf8') =>
   parseSubmission(Buffer.from(text, encoding), [registry]).lines;
 

@@ -26,10 +26,11 @@ import {
   VERBS,
   type Verb,
 } from '../../../../core/scenario/verbs/index.ts';
-import { builtIn, kindOf, said, validators, yamlOf } from './validator.ts';
+import { builtInRegistry } from '../../../support/built-in.ts';
+import { kindOf, said, validators, yamlOf } from './validator.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-examples-'));
-const registry = await builtIn();
+const registry = await builtInRegistry();
 const validate = validators(registry);
 
 const PLUGINS = `plugins: [${BUILT_IN_PLUGINS.join(', ')}]`;

@@ -10,9 +10,9 @@ import { describe, expect, test } from 'vitest';
 import { makeRegistry } from '../../../../core/plugin/registry.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { SCHEMA_KINDS, schemaOf } from '../../../../core/scenario/schema/index.ts';
+import { builtInRegistry } from '../../../support/built-in.ts';
 import { linux, scheduler, zookeeper } from '../check/plugins.ts';
 import {
-  builtIn,
   kindOf,
   packagedValidator,
   readValue,
@@ -65,7 +65,7 @@ function textOf(file: string): string {
 const small = validators(makeRegistry([linux, zookeeper, scheduler]));
 
 test('each schema is valid JSON Schema', async () => {
-  const registry = await builtIn();
+  const registry = await builtInRegistry();
   for (const kind of SCHEMA_KINDS) {
     expect(() => validatorOf(schemaOf(kind, registry))).not.toThrow();
   }

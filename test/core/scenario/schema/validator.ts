@@ -3,8 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
 import { parseDocument } from 'yaml';
-import { loadPlugins } from '../../../../core/plugin/loader.ts';
-import { BUILT_IN_PLUGINS, makeRegistry, type Registry } from '../../../../core/plugin/registry.ts';
+import type { Registry } from '../../../../core/plugin/registry.ts';
 import { type SchemaKind, schemaOf } from '../../../../core/scenario/schema/index.ts';
 
 /** What the YAML language server adds to the standard. */
@@ -52,10 +51,6 @@ export function packagedValidator(name: string): ValidateFunction {
     }
   }
   return packaged.getSchema(name)!;
-}
-
-export async function builtIn(): Promise<Registry> {
-  return makeRegistry(await loadPlugins(BUILT_IN_PLUGINS, process.cwd()));
 }
 
 export function validators(registry: Registry): Readonly<Record<SchemaKind, ValidateFunction>> {

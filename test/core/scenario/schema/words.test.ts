@@ -19,7 +19,7 @@ import type { Keyword, Keywords } from '../../../../core/scenario/grammar/word.t
 import { shapesWithoutDefinition } from '../../../../core/scenario/schema/index.ts';
 import { modifiersOf, VERB_NAMES, VERBS } from '../../../../core/scenario/verbs/index.ts';
 import { TRIGGER_WORDS } from '../../../../core/scenario/verbs/trigger.ts';
-import { builtIn } from './validator.ts';
+import { builtInRegistry } from '../../../support/built-in.ts';
 
 const TABLES: Readonly<Record<string, Keywords>> = {
   scenario: SCENARIO_WORDS,
@@ -38,7 +38,7 @@ const words = Object.entries(TABLES).flatMap(([table, entries]) =>
   Object.entries<Keyword>(entries).map(([name, word]) => ({ of: table, name, ...word })),
 );
 
-const registry = await builtIn();
+const registry = await builtInRegistry();
 
 test('the value type of every keyword has a definition in the schemas', () => {
   const shapes = words.flatMap(({ takes }) => (typeof takes === 'string' ? [takes] : []));
