@@ -5,6 +5,7 @@ import {
   delayedBy,
   faultIs,
   HBASE_GUIDE,
+  hostsOf,
   KeyChanges,
   logsMatch,
   lowerLimits,
@@ -13,6 +14,7 @@ import {
 import { hbaseKeys } from './conf/keys.ts';
 
 const DAEMONS = ['HMaster', 'HRegionServer'];
+const READ_BY_DAEMONS = { readers: 'daemons', restart: DAEMONS } as const;
 const ROWS = 'hbase/rows';
 const MAX_EXCLUDED = hbaseKeys['hbase.regionserver.async.wal.max.exclude.datanode.count'];
 /** Matches the log line of a pipeline that goes from two DataNodes to one. */
@@ -31,11 +33,10 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
     why: 'The logs of a server avoid up to three DataNodes that have failed, for six hours (HBASE-26347). When no other DataNode is left, the server aborts.',
     fix: 'With three DataNodes or fewer, let the logs exclude none.',
     cost: 'A log tries a slow or dead DataNode again at each roll.',
-    change: (cluster) => {
-      const dataNodes = cluster.hosts.filter(({ roles }) => roles.includes('DataNode'));
-      const readBy = { readers: 'daemons', restart: DAEMONS } as const;
-      return dataNodes.length > 3 ? [] : new KeyChanges(cluster).to(MAX_EXCLUDED, '0', readBy);
-    },
+    change: (cluster) =>
+      hostsOf(cluster, 'DataNode').length > 3
+        ? []
+        : new KeyChanges(cluster).to(MAX_EXCLUDED, '0', READ_BY_DAEMONS),
   },
   'log-with-one-replica': {
     matches: (facts) =>
@@ -53,10 +54,7 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
     fix: 'Sync the write-ahead log.',
     cost: 'Each write waits for the disks.',
     change: (cluster) =>
-      new KeyChanges(cluster).to(hbaseKeys['hbase.wal.hsync'], 'true', {
-        readers: 'daemons',
-        restart: DAEMONS,
-      }),
+      new KeyChanges(cluster).to(hbaseKeys['hbase.wal.hsync'], 'true', READ_BY_DAEMONS),
   },
   'long-session': {
     matches: delayedBy('zookeeper.session.timeout'),

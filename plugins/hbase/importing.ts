@@ -105,11 +105,10 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
   ];
 }
 
-/** Client files lack `hbase.cluster.distributed`, so it is assumed, unless the source has servers: then it is an error. */
+/** Assumes `hbase.cluster.distributed`, which client files lack. If the source has servers, it is left unset. */
 function distributedMode(host: HostPlan, { isManaged, listed }: ImportSource): MissingConf[] {
   const hasServers =
-    hostsIn(host.conf.regionservers?.text ?? '').some((name) => !isLocal(name)) ||
-    listed.some(({ shown }) => shown.includes('HRegionServer'));
+    listsRegionServers(host) || listed.some(({ shown }) => shown.includes('HRegionServer'));
   if (isManaged || hasServers) return [];
   return assumed(
     `\`${SITE}\` lacks \`hbase.cluster.distributed\`, as the files of clients do. HBase is taken to be a cluster.`,
@@ -138,13 +137,10 @@ function ownZooKeeper(host: HostPlan, { texts, listsHosts }: ImportSource): Miss
     new Map(assignmentsOf(host)).get('HBASE_MANAGES_ZK') !== 'false';
   if (!isManaging || texts.has('zoo.cfg') || listsHosts) return [];
   const keys = plannedKeys(host);
-  const own = ['tickTime', 'initLimit', 'syncLimit'].flatMap(
-    (key) =>
-      keys
-        .get(PROPERTY + key)
-        ?.match(/\d+/)
-        ?.map((value) => [key, value]) ?? [],
-  );
+  const own = ['tickTime', 'initLimit', 'syncLimit'].flatMap((key) => {
+    const value = keys.get(PROPERTY + key)?.match(/\d+/)?.[0];
+    return value === undefined ? [] : [[key, value]];
+  });
   const zooCfg = {
     tickTime: '3000',
     ...Object.fromEntries(own),
@@ -156,17 +152,15 @@ function ownZooKeeper(host: HostPlan, { texts, listsHosts }: ImportSource): Miss
   );
 }
 
+function listsRegionServers(host: Pick<HostPlan, 'conf'> | undefined): boolean {
+  return hostsIn(host?.conf.regionservers?.text ?? '').some((name) => !isLocal(name));
+}
+
 function regionServers(cluster: DraftCluster): Placement | undefined {
-  const listed = hostsIn(cluster.hosts[0]?.conf.regionservers?.text ?? '').some(
-    (name) => !isLocal(name),
-  );
-  if (listed && running(cluster, 'HRegionServer').length > 0) return undefined;
-  return placeWorkers(
-    cluster,
-    'HRegionServer',
-    running(cluster, 'DataNode'),
-    'beside the DataNodes',
-  );
+  const isListed = listsRegionServers(cluster.hosts[0]);
+  if (isListed && running(cluster, 'HRegionServer').length > 0) return undefined;
+  const dataNodes = running(cluster, 'DataNode');
+  return placeWorkers(cluster, 'HRegionServer', dataNodes, 'beside the DataNodes');
 }
 
 function masters(cluster: DraftCluster): Placement | undefined {

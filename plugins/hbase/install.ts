@@ -6,7 +6,14 @@ import {
   type HostPlan,
   programHeader,
 } from '../../core/plugin/index.ts';
-import { JAVA_HOME, plannedKeys, runOnEach, userOfPrincipal } from '../hadoop-common/api.ts';
+import {
+  hostsOf,
+  hostsWith,
+  JAVA_HOME,
+  plannedKeys,
+  runOnEach,
+  userOfPrincipal,
+} from '../hadoop-common/api.ts';
 import { asSuperuser, isSecured, superuserOf } from '../hdfs-ha/api.ts';
 import { HBASE_CONF_DIR, HBASE_HOME, HBASE_VERSION } from './conf/places.ts';
 
@@ -49,12 +56,12 @@ export const archives = {
 };
 
 /** The installation, with a `regionservers` file that lists all hosts with that role. */
-export function configured({ hosts }: ClusterPlan): FileTree {
-  const servers = hosts.filter(({ roles }) => roles.includes('HRegionServer'));
+export function configured(cluster: ClusterPlan): FileTree {
+  const servers = hostsOf(cluster, 'HRegionServer');
   return {
     ...filesOf(HBASE_HOME),
     '/etc/profile.d/hbase.sh': PROFILE,
-    [`${HBASE_CONF_DIR}/regionservers`]: servers.map(({ name }) => `${name}\n`).join(''),
+    [`${HBASE_CONF_DIR}/regionservers`]: servers.map((name) => `${name}\n`).join(''),
   };
 }
 
@@ -83,26 +90,20 @@ function createRootDirSteps(cluster: ClusterPlan, master: HostPlan): readonly un
  * Starts the first master of each cluster, then everything else, and waits until they are ready.
  * Clusters on one ensemble differ in `zookeeper.znode.parent`.
  */
-export function running({ name, hosts }: ClusterPlan): readonly unknown[] {
-  const on = (role: string) => hosts.filter(({ roles }) => roles.includes(role));
-  const masters = on('HMaster');
+export function running(cluster: ClusterPlan): readonly unknown[] {
+  const masters = hostsWith('HMaster', cluster);
+  if (masters.length === 0) return [];
   const parentOf = (host: HostPlan) => plannedKeys(host).get('zookeeper.znode.parent');
   const isFirst = (host: HostPlan) =>
     masters.find((master) => parentOf(master) === parentOf(host)) === host;
-  const first = masters.filter(isFirst);
-  const backups = masters.filter((host) => !isFirst(host));
-  const servers = on('HRegionServer');
-  const start = (where: readonly HostPlan[], what: string) =>
-    runOnEach(
-      where.map(({ name }) => name),
-      `hbase-daemon.sh start ${what}`,
-    );
-  if (masters.length === 0) return [];
+  const first = masters.filter(isFirst).map(({ name }) => name);
+  const backups = hostsOf(cluster, 'HMaster').filter((name) => !first.includes(name));
+  const servers = hostsOf(cluster, 'HRegionServer');
   return [
-    ...createRootDirSteps({ name, hosts }, masters[0]!),
-    ...start(first, 'master'),
-    ...start(servers, 'regionserver'),
-    ...start(backups, 'master --backup'),
+    ...createRootDirSteps(cluster, masters[0]!),
+    ...runOnEach(first, 'hbase-daemon.sh start master'),
+    ...runOnEach(servers, 'hbase-daemon.sh start regionserver'),
+    ...runOnEach(backups, 'hbase-daemon.sh start master --backup'),
     {
       expect: [
         { count: 'active HMaster', is: first.length },

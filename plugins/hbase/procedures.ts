@@ -55,10 +55,8 @@ function gracefully(is: 'restart' | 'stop', host: HostPlan, { cluster }: Rollout
 }
 
 function start({ name }: HostPlan, role: string, rollout: Rollout): void {
-  rollout.step(`Start ${role} on ${name}`, [
-    rollout.start(name, role),
-    ...rollout.checks(name, role),
-  ]);
+  const commands = [rollout.start(name, role), ...rollout.checks(name, role)];
+  rollout.step(`Start ${role} on ${name}`, commands);
 }
 
 function shellPrints(command: string, pattern: string, host: HostPlan, cluster: ClusterPlan) {

@@ -1,4 +1,4 @@
-/** The releases of HBase. Those that are covered differ only in the client of HDFS that they bundle. */
+/** The releases of HBase. The covered releases differ only in the HDFS client that they bundle. */
 
 import { compareVersions, type ReleaseTable, type Versions } from '../../core/plugin/internal.ts';
 import { ZOOKEEPER } from '../zookeeper/api.ts';

@@ -1,12 +1,13 @@
 /** `HBaseAdmin`: what administrators do with tables, regions and servers. */
 
-import { JAVA, JavaException, type Remote } from '../../hadoop-common/api.ts';
-import type { AdminService } from '../protocols/admin-service.ts';
+import { illegalArgument } from '../../../core/java/index.ts';
+import { JavaException, type Remote } from '../../hadoop-common/api.ts';
 import { type Bytes, toStringBinary } from '../protocols/bytes.ts';
+import type { ClusterStatus } from '../protocols/cluster-status.ts';
 import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
 import type { MasterService } from '../protocols/master-service.ts';
 import { compareRows } from '../protocols/names.ts';
-import type { RegionInfo, TableName } from '../protocols/regions.ts';
+import type { TableName } from '../protocols/regions.ts';
 import type { TableDescriptor, TableState } from '../protocols/tables.ts';
 import type { Cluster } from './cluster.ts';
 import { runProcedure } from './procedures.ts';
@@ -20,7 +21,7 @@ export class Admin {
     this.snapshots = new Snapshots(cluster);
   }
 
-  /** Any call of `MasterService`, repeated as the real client does. */
+  /** Calls the active master, with the retries of the real client. */
   ask<T>(send: (master: Remote<MasterService>) => Promise<T>): Promise<T> {
     return this.cluster.master.call(send);
   }
@@ -36,18 +37,34 @@ export class Admin {
   createTable(descriptor: TableDescriptor, splits: readonly Bytes[] = []): Promise<void> {
     const splitKeys = splits.toSorted(compareRows);
     const equal = splitKeys.find((key, at) => key === splitKeys[at + 1]);
-    const refuse = (message: string) => new JavaException(JAVA.illegalArgument, message);
-    if (splitKeys[0] === '') throw refuse('Empty split key must not be passed in the split keys.');
+    if (splitKeys[0] === '') {
+      throw illegalArgument('Empty split key must not be passed in the split keys.');
+    }
     if (equal !== undefined) {
       const key = toStringBinary(equal);
-      throw refuse(`All split keys must be unique, found duplicate: ${key}, ${key}`);
+      throw illegalArgument(`All split keys must be unique, found duplicate: ${key}, ${key}`);
     }
     return this.run((master) => master.createTable({ descriptor, splitKeys }));
   }
 
-  /** From `hbase:meta`; undefined if there is no such table. */
+  /** Reads the state from `hbase:meta`. Undefined if there is no such table. */
   tableState(table: TableName): Promise<TableState | undefined> {
     return this.cluster.locator.tableState(table);
+  }
+
+  /** Returns the state of a table. @throws JavaException TableNotFoundException */
+  async requireTable(table: TableName): Promise<TableState> {
+    const state = await this.tableState(table);
+    if (state) return state;
+    throw new JavaException(HBASE_EXCEPTION.tableNotFound, table);
+  }
+
+  clusterStatus(): Promise<ClusterStatus> {
+    return this.ask((master) => master.getClusterStatus({}));
+  }
+
+  descriptors(includeSysTables = false): Promise<readonly TableDescriptor[]> {
+    return this.ask((master) => master.getTableDescriptors({ includeSysTables }));
   }
 
   /** @throws JavaException TableNotFoundException */
@@ -67,19 +84,5 @@ export class Admin {
   async region(name: Bytes): Promise<RegionLocation | undefined> {
     const { caller, locator } = this.cluster;
     return caller.call(() => locator.byName(name));
-  }
-
-  /** Calls the server of a region, once. */
-  onServer<T>(
-    { serverName }: RegionLocation,
-    send: (server: Remote<AdminService>) => Promise<T>,
-  ): Promise<T> {
-    return send(this.cluster.servers.admin(serverName));
-  }
-
-  /** Does not wait for the end of the split. */
-  async split(regionInfo: RegionInfo, splitRow?: Bytes): Promise<void> {
-    const params = splitRow === undefined ? { regionInfo } : { regionInfo, splitRow };
-    await this.ask((master) => master.splitRegion(params));
   }
 }

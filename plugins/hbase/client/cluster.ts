@@ -1,4 +1,4 @@
-/** What the tables and the admin of one client share: where everything is, and how calls are repeated. */
+/** The parts of a connection that its tables and its admin share: locations, RPC clients and retries. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';

@@ -3,6 +3,7 @@
 import { JavaException, type Remote } from '../../hadoop-common/api.ts';
 import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
 import type { MasterService } from '../protocols/master-service.ts';
+import { ignoreJava } from '../server/remote-error.ts';
 import type { ZooKeeperRegistry } from './registry.ts';
 import type { RetryingCaller } from './retrying-caller.ts';
 import type { Servers } from './servers.ts';
@@ -20,9 +21,9 @@ export class MasterCalls {
     return this.caller.call(async () => send(await this.master()));
   }
 
-  /** Asks the known master whether it still runs, else ZooKeeper for another one. */
+  /** Returns the cached master if it still runs, or else the one that ZooKeeper names. */
   private async master(): Promise<Remote<MasterService>> {
-    if (this.known && (await isRunning(this.known))) return this.known;
+    if (await this.known?.isMasterRunning({}).catch(ignoreJava)) return this.known!;
     this.known = undefined;
     const server = await this.registry.activeMaster();
     if (server === undefined) {
@@ -33,14 +34,5 @@ export class MasterCalls {
     await master.isMasterRunning({});
     this.known = master;
     return master;
-  }
-}
-
-async function isRunning(master: Remote<MasterService>): Promise<boolean> {
-  try {
-    return await master.isMasterRunning({});
-  } catch (error) {
-    if (error instanceof JavaException) return false;
-    throw error;
   }
 }

@@ -44,7 +44,7 @@ export class RegionLocations {
     this.tables.delete(table);
   }
 
-  /** The number of regions that start at the row or before it. */
+  /** Binary search: the number of regions that start at or before the row. */
   private positionAfter(known: readonly RegionLocation[], row: Bytes): number {
     let low = 0;
     let high = known.length;

@@ -1,5 +1,5 @@
 /**
- * Finds the server of a row: in the cache, else in `hbase:meta`, whose server ZooKeeper names.
+ * Finds the server of a row: in the cache, or else in `hbase:meta`, which is located through ZooKeeper.
  */
 
 import { isJava, JavaException } from '../../hadoop-common/api.ts';
@@ -20,9 +20,9 @@ import type { Servers } from './servers.ts';
 const CATALOG = [{ family: 'info' }];
 /** Higher than all region ids (`HConstants.NINES`). */
 const HIGHEST_ID = '99999999999999';
-/** A split parent can stand between a row and its daughter. */
+/** A reverse scan may meet the rows of split parents before that of the daughter. */
 const ROWS_PER_LOOKUP = 5;
-/** Answers after which a region is still where it was. */
+/** Errors that do not mean that the region has moved. */
 const BUSY: readonly string[] = [X.regionTooBusy, X.callQueueTooBig];
 
 export class RegionLocator {
@@ -38,7 +38,7 @@ export class RegionLocator {
   async locate(table: TableName, row: Bytes): Promise<RegionLocation> {
     const known = this.cache.find(table, row);
     if (known) return known;
-    // A look-up has attempts of its own, as in HBase: a call whose region is found late still succeeds.
+    // As in HBase, the look-up has its own retries, in addition to those of the call.
     const found =
       table === META_TABLE
         ? await this.locateMeta()
@@ -51,13 +51,13 @@ export class RegionLocator {
   async all(table: TableName): Promise<readonly RegionLocation[]> {
     if (table === META_TABLE) return [await this.locate(table, '')];
     const name = bytesOfText(table);
-    // A blank follows the name and precedes all characters of longer names.
+    // The blank sorts before every character of a longer table name.
     const rows = await this.readMeta({ startRow: `${name},,`, stopRow: `${name} ,,` });
     const locations = rows.flatMap((row) => {
       const location = locationOf(row);
       return location && !location.region.split ? [location] : [];
     });
-    if (locations.length === 0) throw notFound(table);
+    if (locations.length === 0) throw new JavaException(X.tableNotFound, table);
     this.cache.forget(table);
     for (const location of locations) this.cache.add(location);
     return locations;
@@ -74,7 +74,7 @@ export class RegionLocator {
     return locations.find((found) => found && (isFull || found.region.encodedName === name));
   }
 
-  /** `MetaTableAccessor.getTableState`, with attempts of its own. Undefined if there is no such table. */
+  /** `MetaTableAccessor.getTableState`, with its own retries. Undefined if there is no such table. */
   async tableState(table: TableName): Promise<TableState | undefined> {
     if (table === META_TABLE) return 'ENABLED';
     const get = getRow(bytesOfText(table), { columns: [{ family: 'table', qualifier: 'state' }] });
@@ -113,7 +113,7 @@ export class RegionLocator {
       reversed: true,
     };
     const results = await this.readMeta(scan, ROWS_PER_LOOKUP);
-    if (results.length === 0) throw notFound(table);
+    if (results.length === 0) throw new JavaException(X.tableNotFound, table);
     const regions = results.map((result) => ({ result, region: regionOf(result) }));
     const found = regions.find(({ region }) => region && !region.split);
     if (!found?.region || !containsRow(found.region, row)) {
@@ -161,10 +161,6 @@ function locationOf(result: Result): RegionLocation | undefined {
   const startCode = longOfBytes(valueIn(result, 'info', 'serverstartcode') ?? '');
   if (!region || !server || startCode === undefined) return undefined;
   return { region, serverName: `${server.replace(':', ',')},${startCode}` };
-}
-
-function notFound(table: TableName): JavaException {
-  return new JavaException(X.tableNotFound, table);
 }
 
 /** Reads the message of a `RegionMovedException`. */

@@ -31,7 +31,7 @@ export class RegionScan {
     return answer.results;
   }
 
-  /** Needed only before the last row. */
+  /** The server closes the scanner by itself after the last row. */
   async close(): Promise<void> {
     const { scannerId } = this;
     if (scannerId === undefined || this.isOver) return;

@@ -1,6 +1,6 @@
 /**
- * `ZKConnectionRegistry`: where the active master and `hbase:meta` are. The session ends after a minute
- * without questions, so that clients do not burden ZooKeeper.
+ * `ZKConnectionRegistry`: reads the locations of the active master and of `hbase:meta` from ZooKeeper.
+ * The session is closed after a minute without requests.
  */
 
 import type { System, Timer } from '../../../core/plugin/index.ts';
@@ -48,9 +48,9 @@ export class ZooKeeperRegistry {
     return readMaster(znodeContent(await this.read('master')));
   }
 
-  /** Undefined while it is being moved. @throws JavaException */
+  /** Undefined while `hbase:meta` is being moved. @throws JavaException */
   async metaLocation(): Promise<ServerName | undefined> {
-    // The list tells a wrong `zookeeper.znode.parent` from a cluster that never ran.
+    // Listing the parent distinguishes a wrong `zookeeper.znode.parent` from a cluster that never ran.
     const names = await this.ask((zk) => zk.childNames(this.baseZNode));
     if (!names.includes(META)) throw new NoMetaZnode();
     return readMetaLocation(znodeContent(await this.read(META)));

@@ -1,42 +1,20 @@
 /**
- * How a client repeats a call. Its pauses grow along a fixed scale. It gives up when the error would come
- * again, when it has no pause left, or when the next pause would end after the time limit.
+ * Retries the calls of a client with backoff. It gives up if the error is permanent, if no retry is left,
+ * or if the next pause would end after the time limit.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { type Configuration, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
-import { HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
+import { DO_NOT_RETRY, HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
 
-/** The scale, in units of `hbase.client.pause`. */
+/** The pauses, in units of `hbase.client.pause`. */
 const BACKOFF = [1, 2, 3, 5, 10, 20, 40, 100, 100, 100, 100, 200, 200];
 
-/** `DoNotRetryIOException` and its subclasses, and the end of other retries. */
+/** Errors that this caller does not retry. The scanner errors are handled by `TableScanner`. */
 const FINAL: readonly string[] = [
-  X.doNotRetry,
-  X.tableNotFound,
-  X.tableExists,
-  X.tableNotEnabled,
-  X.tableNotDisabled,
-  X.namespaceNotFound,
-  X.namespaceExists,
-  X.constraint,
-  X.noSuchColumnFamily,
-  X.unknownRegion,
-  X.doNotRetryRegion,
-  X.mergeRegion,
-  X.invalidFamilyOperation,
-  X.snapshot,
-  X.snapshotExists,
-  X.snapshotMissing,
-  X.snapshotUnknown,
-  X.snapshotCreation,
-  X.snapshotCorrupted,
-  X.snapshotExpired,
-  X.snapshotRestore,
-  X.quotaExceeded,
+  ...Object.values(DO_NOT_RETRY),
   X.retriesExhausted,
-  X.peerNotFound,
   X.unknownScanner,
   X.scannerReset,
   X.outOfOrderScannerNext,
@@ -68,7 +46,7 @@ export class RetryingCaller {
     return attempt(false).catch(repeat);
   }
 
-  /** In ms, each up to 1% longer by chance. */
+  /** Yields the pauses in ms, each with up to 1% of jitter. */
   *pauses(count = Infinity): Generator<number> {
     const unitMs = this.conf.read(hbaseKeys['hbase.client.pause']);
     for (let at = 0; at < count; at++) {

@@ -1,4 +1,4 @@
-/** `AbstractRpcClient`: calls to masters and RegionServers. One that failed is left alone for a while. */
+/** `AbstractRpcClient`: calls to masters and RegionServers. An unreachable server is skipped for a while. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import {
@@ -107,7 +107,7 @@ export class Servers {
       if (UNREACHABLE.includes(error.javaClass)) {
         this.failed.set(name, this.sys.clock.monotonic() + FAILED_SERVER_EXPIRY_MS);
       }
-      // HBase's messages have no details of Hadoop's.
+      // HBase's message lacks the details that Hadoop's RPC adds.
       throw error.javaClass === JAVA.connect
         ? new JavaException(JAVA.connect, 'Connection refused')
         : error;

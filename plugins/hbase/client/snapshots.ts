@@ -1,9 +1,10 @@
 /**
- * What a client does with snapshots. It waits for the end of each. A restore needs a disabled table, or
- * none; a table that exists is saved in a snapshot first, to which a failed restore goes back.
+ * The snapshot operations of a client. Each waits for its end. Before an existing table is restored, it is
+ * saved in a failsafe snapshot, to which a failed restore rolls back.
  */
 
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { illegalArgument } from '../../../core/java/index.ts';
+import { JavaException } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
 import { nameProblem, SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
@@ -19,7 +20,7 @@ export class Snapshots {
     return this.cluster.master.call((master) => master.getCompletedSnapshots({}));
   }
 
-  /** @param options a TTL of undefined is that of the master */
+  /** Without `ttlSeconds`, the master's default applies. */
   async take(
     name: string,
     table: TableName,
@@ -29,18 +30,16 @@ export class Snapshots {
       (name === '' && 'Snapshot qualifier must not be empty') ||
       nameProblem('Snapshot', name) ||
       (tableParts(table)[0] === SYSTEM_NAMESPACE && 'System table snapshots are not allowed');
-    if (problem) throw new JavaException(JAVA.illegalArgument, problem);
-    const { sys, caller } = this.cluster;
+    if (problem) throw illegalArgument(problem);
+    const { sys, caller, master } = this.cluster;
     const { isFlushed = true, ttlSeconds = -1 } = options;
     const type = isFlushed ? 'FLUSH' : 'SKIPFLUSH';
     const snapshot = { name, table, type, creationTime: 0, ttlSeconds } as const;
-    const { expectedTimeoutMs } = await this.cluster.master.call((master) =>
-      master.snapshot({ snapshot }),
-    );
+    const { expectedTimeoutMs } = await master.call((remote) => remote.snapshot({ snapshot }));
     const endMs = sys.clock.monotonic() + expectedTimeoutMs;
     for (const pauses = caller.pauses(); sys.clock.monotonic() < endMs; ) {
       await sys.sleep(pauses.next().value);
-      if (await this.cluster.master.call((master) => master.isSnapshotDone({ name }))) return;
+      if (await master.call((remote) => remote.isSnapshotDone({ name }))) return;
     }
     const text = `Snapshot '${name}' wasn't completed in expectedTime:${expectedTimeoutMs} ms`;
     throw new JavaException(X.snapshotCreation, text);
@@ -58,8 +57,11 @@ export class Snapshots {
 
   async restore(name: string): Promise<void> {
     const { locator, conf } = this.cluster;
-    const { table = notFound(name) } =
-      (await this.list()).find((description) => description.name === name) ?? {};
+    const table = (await this.list()).find((snapshot) => snapshot.name === name)?.table;
+    if (table === undefined) {
+      const text = `Unable to find the table name for snapshot=${name}`;
+      throw new JavaException(X.snapshotRestore, text);
+    }
     const state = await locator.tableState(table);
     if (!state) return this.clone(name, table);
     if (state !== 'DISABLED') throw new JavaException(X.tableNotDisabled, table);
@@ -92,8 +94,4 @@ export class Snapshots {
     });
     await this.delete(before);
   }
-}
-
-function notFound(name: string): never {
-  throw new JavaException(X.snapshotRestore, `Unable to find the table name for snapshot=${name}`);
 }

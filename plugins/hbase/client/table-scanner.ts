@@ -1,4 +1,4 @@
-/** `ClientScanner`: reads rows region by region, and goes on behind the last row after a failure. */
+/** `ClientScanner`: reads rows region by region. After a failure, it resumes after the last row. */
 
 import { isJava, type Remote } from '../../hadoop-common/api.ts';
 import type { Bytes } from '../protocols/bytes.ts';
@@ -9,9 +9,9 @@ import type { RegionInfo } from '../protocols/regions.ts';
 import type { RegionLocation } from './region-locations.ts';
 import { RegionScan } from './region-scan.ts';
 
-/** Higher than all rows that people use (`ConnectionUtils.MAX_BYTE_ARRAY`). */
+/** Sorts after all realistic row keys (`ConnectionUtils.MAX_BYTE_ARRAY`). */
 const HIGHEST = '\xff'.repeat(9);
-/** The server has forgotten the scanner; a new one goes on. */
+/** Errors after which the client opens a new scanner. */
 const LOST_SCANNER: readonly string[] = [X.unknownScanner, X.scannerReset, X.outOfOrderScannerNext];
 
 /** A call to the server of a region. */
@@ -22,26 +22,24 @@ export type RegionCall<T> = (
 ) => Promise<T>;
 
 export class TableScanner {
-  /** What is left to read; undefined at the end. */
+  /** The range that is left to read; undefined at the end. */
   private rest: Scan | undefined;
   private open: { readonly scan: RegionScan; readonly region: RegionInfo } | undefined;
-  private left: number;
 
   constructor(
     private readonly onRegion: <T>(row: Bytes, call: RegionCall<T>) => Promise<T>,
     scan: Scan,
-    limit = Number.POSITIVE_INFINITY,
+    private rowsLeft = Number.POSITIVE_INFINITY,
   ) {
     this.rest = scan;
-    this.left = limit;
   }
 
   /** The next rows; none at the end. */
   async next(): Promise<readonly Result[]> {
-    while (this.rest && this.left > 0) {
+    while (this.rest && this.rowsLeft > 0) {
       const rows = await this.read(this.rest);
       if (rows.length === 0) continue;
-      this.left -= rows.length;
+      this.rowsLeft -= rows.length;
       return rows;
     }
     await this.close();
@@ -68,7 +66,7 @@ export class TableScanner {
     const rows = await this.onRegion(row, async (server, regionName, { region }) => {
       this.open ??= { scan: new RegionScan(server, regionName, rest), region };
       try {
-        return await this.open.scan.next(this.left);
+        return await this.open.scan.next(this.rowsLeft);
       } catch (error) {
         this.open = undefined;
         if (LOST_SCANNER.some((javaClass) => isJava(error, javaClass))) return [];
@@ -78,15 +76,15 @@ export class TableScanner {
     const last = rows.at(-1);
     if (last) this.rest = { ...rest, startRow: last.row, includeStartRow: false };
     if (this.open?.scan.isOver) {
-      this.rest = behind(rest, this.open.region);
+      this.rest = scanAfter(rest, this.open.region);
       this.open = undefined;
     }
     return rows;
   }
 }
 
-/** The scan of the next region; undefined behind the last one. */
-function behind(rest: Scan, { startKey, endKey }: RegionInfo): Scan | undefined {
+/** Returns the part of the scan that follows this region; undefined after the last region. */
+function scanAfter(rest: Scan, { startKey, endKey }: RegionInfo): Scan | undefined {
   const { stopRow, includeStopRow, reversed } = rest;
   if (reversed) {
     const isLast = startKey === '' || (stopRow !== '' && startKey <= stopRow);

@@ -10,8 +10,8 @@ import type { RegionLocation } from './region-locations.ts';
 import { NoMetaZnode } from './registry.ts';
 import { type RegionCall, TableScanner } from './table-scanner.ts';
 
-/** Mutations that must not happen twice when an answer is lost. */
-const COUNTED: readonly Mutation['kind'][] = ['INCREMENT', 'APPEND'];
+/** Mutations that are not idempotent, and so carry a nonce. */
+const NEEDS_NONCE: readonly Mutation['kind'][] = ['INCREMENT', 'APPEND'];
 
 export class Table {
   constructor(
@@ -26,7 +26,7 @@ export class Table {
 
   /** Returns the new cells of an increment or append. */
   mutate(mutation: Mutation): Promise<Result> {
-    const nonce = COUNTED.includes(mutation.kind) ? this.cluster.nextNonce() : undefined;
+    const nonce = NEEDS_NONCE.includes(mutation.kind) ? this.cluster.nextNonce() : undefined;
     const sent = nonce === undefined ? mutation : { ...mutation, nonce };
     return this.onRegion(mutation.row, (server, regionName) =>
       server.mutate({ regionName, mutation: sent }),
@@ -53,7 +53,7 @@ export class Table {
     });
   }
 
-  /** A scanner does not repeat a look-up that has found no znode, so it gives up sooner than other calls. */
+  /** A scanner does not retry if the znode of `hbase:meta` is missing, so it fails sooner than other calls. */
   private async locateForScan(row: Bytes): Promise<RegionLocation> {
     try {
       return await this.cluster.locator.locate(this.name, row);

@@ -14,18 +14,18 @@ export const HBASE_SITE = hadoopSite('hbase-site.xml', hbaseKeys, known, (env) =
   return env.get('HBASE_CONF_DIR') ?? `${home}/conf`;
 });
 
-const inHBase = (file: ConfigurationFile, name: string): ConfigurationFile => ({
-  ...file,
+const hbaseTextFile = (name: string): ConfigurationFile => ({
+  ...textFile(name),
   path: `${HBASE_CONF_DIR}/${name}`,
 });
 
 /** `regionservers` and `backup-masters` list hosts, one a line. */
 export const hbaseFiles: Readonly<Record<string, ConfigurationFile>> = {
-  'hbase-site.xml': inHBase(
-    siteFile(HBASE_SITE, ['core-site.xml', 'hdfs-site.xml']),
-    'hbase-site.xml',
-  ),
-  'hbase-env.sh': inHBase(textFile('hbase-env.sh'), 'hbase-env.sh'),
-  regionservers: inHBase(textFile('regionservers'), 'regionservers'),
-  'backup-masters': inHBase(textFile('backup-masters'), 'backup-masters'),
+  'hbase-site.xml': {
+    ...siteFile(HBASE_SITE, ['core-site.xml', 'hdfs-site.xml']),
+    path: `${HBASE_CONF_DIR}/hbase-site.xml`,
+  },
+  'hbase-env.sh': hbaseTextFile('hbase-env.sh'),
+  regionservers: hbaseTextFile('regionservers'),
+  'backup-masters': hbaseTextFile('backup-masters'),
 };

@@ -2,6 +2,7 @@
 
 import { defineExpectation, t } from '../../../core/plugin/index.ts';
 import { matcherText, msg, render, term } from '../../../core/plugin/internal.ts';
+import { hostsOf } from '../../hadoop-common/api.ts';
 
 /** Column -> its newest value. */
 type RowView = Readonly<Record<string, string>>;
@@ -18,12 +19,10 @@ export const row = defineExpectation({
   example: { row: 'anna', table: 'orders', column: 'item:name', is: 'tea' },
   kinds: () => [],
   probes: ({ row, table }, { cluster }) =>
-    cluster.hosts
-      .filter(({ roles }) => roles.includes('HRegionServer'))
-      .map(({ name: host }) => {
-        const argument = `${table.replace(/^default:/, '')} ${row}`;
-        return { kind: 'view', host, program: 'HRegionServer', view: 'row', argument };
-      }),
+    hostsOf(cluster, 'HRegionServer').map((host) => {
+      const argument = `${table.replace(/^default:/, '')} ${row}`;
+      return { kind: 'view', host, program: 'HRegionServer', view: 'row', argument };
+    }),
   check({ row, table, column, exists, is }, world, answers) {
     const view = answers.find((answer) => answer !== null) as RowView | undefined;
     if (!view) {

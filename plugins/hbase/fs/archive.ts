@@ -1,16 +1,20 @@
 /**
- * `HFileArchiver`: store files that a table does not need any more move to `/hbase/archive`, because
- * snapshots and clones may need them. The master deletes the others after a while.
+ * `HFileArchiver`: store files that a table no longer needs move to `/hbase/archive`, because snapshots
+ * and clones may still refer to them. The master deletes unreferenced files there after a while.
  */
 
 import type { RegionInfo } from '../protocols/regions.ts';
 import type { HBaseFileSystem } from './hbase-file-system.ts';
 
+/** Whether an entry in the folder of a region is a column family. */
+export function isFamilyFolder(name: string): boolean {
+  return !name.startsWith('.') && name !== 'recovered.edits';
+}
+
 /** Archives all files of a region, and deletes its folder. */
 export async function archiveRegion(fs: HBaseFileSystem, region: RegionInfo): Promise<void> {
   const folder = fs.layout.region(region);
-  const isFamily = (name: string) => !name.startsWith('.') && name !== 'recovered.edits';
-  for (const family of (await fs.names(folder)).filter(isFamily)) {
+  for (const family of (await fs.names(folder)).filter(isFamilyFolder)) {
     await archiveFiles(fs, region, family, await fs.names(`${folder}/${family}`));
   }
   await fs.delete(folder);

@@ -7,7 +7,7 @@ import { type TableSchema, TableSchemaSchema } from '../proto/hbase_pb.ts';
 import { rawBytes } from '../protocols/bytes.ts';
 import { regionInfoContent } from '../protocols/messages.ts';
 import { tableNameOf, tableParts } from '../protocols/names.ts';
-import type { RegionInfo, TableName } from '../protocols/regions.ts';
+import type { RegionInfo } from '../protocols/regions.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 
 const utf8 = new TextEncoder();
@@ -24,14 +24,10 @@ const pairs = (values: Attributes) =>
 const settings = (values: Attributes) =>
   Object.entries(values).map(([name, value]) => ({ name, value }));
 
-function nameMessage(table: TableName) {
-  const [namespace, qualifier] = tableParts(table);
-  return { namespace: utf8.encode(namespace), qualifier: utf8.encode(qualifier) };
-}
-
 export function tableSchema({ tableName, values, families }: TableDescriptor): TableSchema {
+  const [namespace, qualifier] = tableParts(tableName);
   return create(TableSchemaSchema, {
-    tableName: nameMessage(tableName),
+    tableName: { namespace: utf8.encode(namespace), qualifier: utf8.encode(qualifier) },
     attributes: pairs(values),
     columnFamilies: families.map((family) => ({
       name: utf8.encode(family.name),
@@ -70,7 +66,7 @@ export function descriptorOf(schema: TableSchema): TableDescriptor {
   };
 }
 
-/** The message of `info:regioninfo`, after its length. */
+/** The content of `.regioninfo`: the message of `info:regioninfo` with a length prefix. */
 export function regionInfoFile(region: RegionInfo): Uint8Array {
   const message = rawBytes(regionInfoContent(region)).subarray(MAGIC.length);
   const length = new BinaryWriter().uint32(message.length).finish();

@@ -6,6 +6,7 @@
 import type { Lock, System } from '../../../core/plugin/index.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import type { DFSOutputStream } from '../../hdfs-ha/api.ts';
+import { ignoreJava } from '../server/remote-error.ts';
 import type { HBaseFileSystem } from './hbase-file-system.ts';
 
 const utf8 = new TextEncoder();
@@ -19,7 +20,7 @@ interface Entry {
 }
 
 export class EditLog {
-  /** Of the current file. */
+  /** Path and size of the current file. */
   path = '';
   bytes = 0;
   private file: DFSOutputStream | undefined;
@@ -28,9 +29,9 @@ export class EditLog {
   private readonly lock: Lock;
 
   /**
-   * @param name of the lock that keeps writing and rolling apart
-   * @param nextPath names a new file
-   * @param failed the log cannot go on: the process must end
+   * @param name of the lock that serializes writing and rolling
+   * @param nextPath returns the path of a new file
+   * @param failed called if the log cannot be written any more; must end the process
    */
   constructor(
     private readonly sys: System,
@@ -74,12 +75,8 @@ export class EditLog {
     this.path = path;
     // The real roller replaces a log that has lost a replica, and does not wait for the next edit.
     file.onBroken?.(({ message }) => {
-      if (
-        this.file === file &&
-        !this.isWriting &&
-        message.includes('Failed to replace a bad datanode')
-      )
-        void this.mark();
+      const isIdle = this.file === file && !this.isWriting;
+      if (isIdle && message.includes('Failed to replace a bad datanode')) void this.mark();
     });
     this.file = file;
     this.bytes = 0;
@@ -98,7 +95,7 @@ export class EditLog {
 
   private enqueue(line: string): Promise<void> {
     return this.sys.promise((resolve) => {
-      this.queue.push({ line, done: () => resolve() });
+      this.queue.push({ line, done: resolve });
       if (!this.isWriting) void this.write();
     });
   }
@@ -123,7 +120,7 @@ export class EditLog {
     this.isWriting = false;
   }
 
-  /** HDFS replaces a failed DataNode by any other. The real writer would have rolled, without these. */
+  /** HDFS replaces a failed DataNode by any other, even an excluded one. The real writer would have rolled. */
   private hasOnlyExcludedNodes(): boolean {
     const nodes = this.file?.dataNodeUuids?.() ?? [];
     const excluded = this.fs.excludedFromLogs.uuids;
@@ -158,8 +155,4 @@ export class EditLog {
       return false;
     }
   }
-}
-
-function ignoreJava(error: unknown): void {
-  if (!(error instanceof JavaException)) throw error;
 }

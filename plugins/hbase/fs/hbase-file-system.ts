@@ -11,7 +11,7 @@ import {
 import { type DFSOutputStream, DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { ExcludedDataNodes } from './excluded-datanodes.ts';
-import { Layout } from './layout.ts';
+import { type Layout, layoutBelow } from './layout.ts';
 
 /** `hbase.lease.recovery.first.pause` and the pause between the later checks. */
 const FIRST_PAUSE_MS = 4_000;
@@ -22,11 +22,11 @@ const fromUtf8 = new TextDecoder();
 
 export class HBaseFileSystem {
   readonly layout: Layout;
-  /** Logs wait for the disks of the DataNodes. */
+  /** Whether a log waits for the disks of the DataNodes (`hsync`). */
   readonly syncsLogs: boolean;
   readonly excludedFromLogs: ExcludedDataNodes;
 
-  /** @param hdfs undefined if the folder is elsewhere, which a backup master does not notice */
+  /** @param hdfs undefined if the root is not in HDFS. Only using it fails, so a backup master starts */
   private constructor(
     private readonly sys: System,
     private readonly log: Logger,
@@ -34,7 +34,7 @@ export class HBaseFileSystem {
     readonly root: string,
     conf: Configuration,
   ) {
-    this.layout = new Layout(root);
+    this.layout = layoutBelow(root);
     this.syncsLogs = conf.read(hbaseKeys['hbase.wal.hsync']);
     this.excludedFromLogs = new ExcludedDataNodes(sys, log, conf);
   }
@@ -79,7 +79,7 @@ export class HBaseFileSystem {
     }
   }
 
-  /** Names of files that were last written before a time, and whether these are all. */
+  /** Names of the files that were last written before `limitMs`, and whether the folder has no others. */
   async olderThan(
     path: string,
     limitMs: number,
@@ -93,7 +93,7 @@ export class HBaseFileSystem {
     await this.fs.mkdirs(path);
   }
 
-  /** @returns whether there was something to move, and room for it */
+  /** @returns false if the source is missing or the target exists */
   move(from: string, to: string): Promise<boolean> {
     return this.fs.rename(from, to);
   }
@@ -109,7 +109,7 @@ export class HBaseFileSystem {
     await file.close();
   }
 
-  /** Writes to a new file that has no parents to create: a folder that was renamed is a fence. */
+  /** Creates a file but not its parents, so that renaming the folder fences the writer. */
   create(path: string): Promise<DFSOutputStream> {
     return this.fs.create(path, { createParent: false });
   }

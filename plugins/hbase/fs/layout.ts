@@ -3,7 +3,7 @@
 import { tableParts } from '../protocols/names.ts';
 import type { RegionInfo, ServerName, TableName } from '../protocols/regions.ts';
 
-/** What the master appends to the folder of a dead server's logs. */
+/** The suffix that the master adds to the log folder of a dead server. */
 export const SPLITTING = '-splitting';
 
 /** `URLEncoder.encode`, for the names of logs. */
@@ -11,82 +11,44 @@ export function urlEncoded(text: string): string {
   return encodeURIComponent(text).replaceAll('%20', '+');
 }
 
-export class Layout {
-  get archive(): string {
-    return `${this.root}/archive`;
-  }
+/** The last part of a path. */
+export function fileName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
 
-  get oldWals(): string {
-    return `${this.root}/oldWALs`;
-  }
+/** The folders that the first master creates. */
+const FOLDERS = ['.tmp', 'data', 'archive', '.hbck', 'mobdir', 'WALs', 'oldWALs', 'corrupt'];
 
-  get wals(): string {
-    return `${this.root}/WALs`;
-  }
+export type Layout = Readonly<ReturnType<typeof layoutBelow>>;
 
-  get version(): string {
-    return `${this.root}/hbase.version`;
-  }
-
-  get clusterId(): string {
-    return `${this.root}/hbase.id`;
-  }
-
-  get temporary(): string {
-    return `${this.root}/.tmp`;
-  }
-
-  get masterData(): string {
-    return `${this.root}/MasterData`;
-  }
-
-  get masterWals(): string {
-    return `${this.masterData}/WALs`;
-  }
-
-  constructor(readonly root: string) {}
-
-  /** Created by the first master. */
-  get folders(): readonly string[] {
-    const names = ['.tmp', 'data', 'archive', '.hbck', 'mobdir', 'WALs', 'oldWALs', 'corrupt'];
-    return [...names, 'staging', 'MasterData/oldWALs'].map((name) => `${this.root}/${name}`);
-  }
-
-  walFolder(server: ServerName): string {
-    return `${this.wals}/${server}`;
-  }
-
-  splittingFolder(server: ServerName): string {
-    return this.walFolder(server) + SPLITTING;
-  }
-
-  namespace(name: string): string {
-    return `${this.root}/data/${name}`;
-  }
-
-  table(table: TableName, top = this.root): string {
-    const [namespace, qualifier] = tableParts(table);
+export function layoutBelow(root: string) {
+  const archive = `${root}/archive`;
+  const wals = `${root}/WALs`;
+  const table = (name: TableName, top = root): string => {
+    const [namespace, qualifier] = tableParts(name);
     return `${top}/data/${namespace}/${qualifier}`;
-  }
-
-  region({ tableName, encodedName }: RegionInfo): string {
-    return `${this.table(tableName)}/${encodedName}`;
-  }
-
-  family(region: RegionInfo, family: string): string {
-    return `${this.region(region)}/${family}`;
-  }
-
-  /** @param region its encoded name */
-  familyOf(table: TableName, region: string, family: string, top = this.root): string {
-    return `${this.table(table, top)}/${region}/${family}`;
-  }
-
-  recoveredEdits(region: RegionInfo): string {
-    return `${this.region(region)}/recovered.edits`;
-  }
-
-  archivedFamily({ tableName, encodedName }: RegionInfo, family: string): string {
-    return this.familyOf(tableName, encodedName, family, this.archive);
-  }
+  };
+  const region = (info: RegionInfo): string => `${table(info.tableName)}/${info.encodedName}`;
+  const familyOf = (name: TableName, encodedRegion: string, family: string, top = root): string =>
+    `${table(name, top)}/${encodedRegion}/${family}`;
+  return {
+    archive,
+    wals,
+    oldWals: `${root}/oldWALs`,
+    version: `${root}/hbase.version`,
+    clusterId: `${root}/hbase.id`,
+    temporary: `${root}/.tmp`,
+    masterWals: `${root}/MasterData/WALs`,
+    folders: [...FOLDERS, 'staging', 'MasterData/oldWALs'].map((name) => `${root}/${name}`),
+    walFolder: (server: ServerName) => `${wals}/${server}`,
+    splittingFolder: (server: ServerName) => `${wals}/${server}${SPLITTING}`,
+    namespace: (name: string) => `${root}/data/${name}`,
+    table,
+    region,
+    familyOf,
+    family: (info: RegionInfo, family: string) => `${region(info)}/${family}`,
+    recoveredEdits: (info: RegionInfo) => `${region(info)}/recovered.edits`,
+    archivedFamily: ({ tableName, encodedName }: RegionInfo, family: string) =>
+      familyOf(tableName, encodedName, family, archive),
+  };
 }

@@ -72,15 +72,14 @@ export class SnapshotFiles {
   }
 
   async info(name: string): Promise<SnapshotDescription> {
-    const content = await this.fs.readBytes(`${this.folder(name)}/${INFO}`);
-    return readSnapshotFile(content);
+    return readSnapshotFile(await this.fs.readBytes(`${this.folder(name)}/${INFO}`));
   }
 
   async begin(snapshot: SnapshotDescription): Promise<void> {
     await this.fs.write(`${this.working(snapshot.name)}/${INFO}`, snapshotFile(snapshot));
   }
 
-  /** What a RegionServer adds for each region that it serves. */
+  /** Writes the manifest of one region into a snapshot that is being taken. */
   async addRegion(name: string, manifest: RegionManifest): Promise<void> {
     const content = toBinary(SnapshotRegionManifestSchema, regionMessage(manifest));
     await this.fs.write(`${this.working(name)}/${REGION}${manifest.region.encodedName}`, content);
@@ -112,12 +111,10 @@ export class SnapshotFiles {
 
   async manifest(name: string): Promise<SnapshotManifest> {
     const content = await this.fs.readBytes(`${this.folder(name)}/${MANIFEST}`);
-    const { tableSchema: schema, regionManifests } = fromBinary(
-      SnapshotDataManifestSchema,
-      content,
-    );
-    if (!schema) throw new Error(`the manifest of ${name} has no table`);
-    return { descriptor: descriptorOf(schema), regions: regionManifests.map(regionOf) };
+    const message = fromBinary(SnapshotDataManifestSchema, content);
+    if (!message.tableSchema) throw new Error(`the manifest of ${name} has no table`);
+    const descriptor = descriptorOf(message.tableSchema);
+    return { descriptor, regions: message.regionManifests.map(regionOf) };
   }
 }
 

@@ -1,7 +1,7 @@
 /**
- * `HFileLink`: an empty file whose name, `table=region-file`, stands for a store file of another region.
+ * `HFileLink`: an empty file whose name, `table=region-file`, refers to a store file of another region.
  * Cloned and restored regions begin with links, so no data is copied. The file may have moved to the
- * archive, where a folder `.links-file` names the regions that need it.
+ * archive, where a folder `.links-file` lists the regions that link to it.
  */
 
 import type { RegionInfo, TableName } from '../protocols/regions.ts';
@@ -22,14 +22,14 @@ export function isReference(name: string): boolean {
   return REFERENCE.test(name);
 }
 
-/** Undefined for the name of another file. */
+/** Parses the name of a link. Undefined if the name is not that of a link. */
 export function linkTarget(name: string): LinkTarget | undefined {
   const [, namespace, qualifier, region, file] = LINK.exec(name) ?? [];
   if (!qualifier || !region || !file) return undefined;
   return { table: namespace ? `${namespace}:${qualifier}` : qualifier, region, file };
 }
 
-/** The name that stands for a file of a region. A link to a link is the same link. */
+/** Returns the name of a link to a file of a region. A link to a link is the same link. */
 export function linkName(
   { tableName, encodedName }: Pick<RegionInfo, 'tableName' | 'encodedName'>,
   file: string,
@@ -37,7 +37,7 @@ export function linkName(
   return linkTarget(file) ? file : `${tableName.replace(':', '=')}=${encodedName}-${file}`;
 }
 
-/** Adds a link to a region, and tells the archive who needs the file. */
+/** Adds a link to a region, and a back reference to the archive. */
 export async function createLink(
   fs: HBaseFileSystem,
   region: RegionInfo,
@@ -53,7 +53,7 @@ export async function createLink(
   await fs.write(`${fs.layout.family(region, family)}/${name}`, '');
 }
 
-/** Where the data of a link is: in the table, or in the archive. */
+/** Returns the path of the file behind a link: in its table, or in the archive. */
 export async function followLink(
   fs: HBaseFileSystem,
   { table, region, file }: LinkTarget,

@@ -5,7 +5,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 
 export const metaWherePublished = defineInvariant({
   summary: 'ZooKeeper names the server on which hbase:meta is open',
-  /** Master -> where it has opened the region. */
+  /** Master process -> the server on which it has opened `hbase:meta`. */
   start: () => new Map<string, string>(),
   on: {
     'region-state': (servers, { host, pid, data }) => {

@@ -5,7 +5,7 @@ import { english, joinTexts, msg, type Text } from '../../../core/plugin/interna
 
 export const oneRegionPerKey = defineInvariant({
   summary: 'after a split or merge, each key belongs to one region',
-  /** Regions that others have replaced. */
+  /** Parent regions of splits and merges. */
   start: () => new Set<string>(),
   on: {
     'regions-replaced': (replaced, { data }, fail) => {

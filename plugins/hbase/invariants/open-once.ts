@@ -1,4 +1,4 @@
-/** A region is writable on one server only. Another may believe that it has it, if that one is fenced. */
+/** A region is writable on one server only. A fenced server may still believe that it has the region. */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';

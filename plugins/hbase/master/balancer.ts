@@ -5,11 +5,9 @@ import type { RegionNode } from './assignment/region-states.ts';
 import type { MasterContext } from './context.ts';
 import type { ProcedureExecutor } from './procedure-executor.ts';
 import { transit } from './procedures/transit-region.ts';
-import type { Switches } from './switches.ts';
 
-interface Needs extends MasterContext {
+interface BalancerContext extends MasterContext {
   readonly executor: ProcedureExecutor;
-  readonly switches: Switches;
 }
 
 interface Move {
@@ -18,21 +16,12 @@ interface Move {
 }
 
 export class Balancer {
-  constructor(private readonly master: Needs) {}
+  constructor(private readonly master: BalancerContext) {}
 
-  async run(): Promise<void> {
-    const { server } = this.master;
-    const periodMs = server.read('hbase.balancer.period');
-    while (!server.isStopping) {
-      await server.sys.sleep(periodMs, server.stopped);
-      if (!server.isStopping) await this.balance();
-    }
-  }
-
-  /** @returns whether it ran: not while it is off, or while regions move */
+  /** @returns false if the balancer is switched off, or regions are in transition */
   async balance(force = false): Promise<boolean> {
     const { assignment, executor, switches, server } = this.master;
-    const isMoving = assignment.states.all().some(({ procedure }) => procedure !== undefined);
+    const isMoving = assignment.states.inTransition().length > 0;
     if (!switches.isOn('balancer') || (isMoving && !force)) return false;
     const moves = this.plan();
     for (const { node, to } of moves) await executor.submit(transit(node, 'MOVE', to));
@@ -40,7 +29,7 @@ export class Balancer {
     return true;
   }
 
-  /** Only if a server is further from the average than `hbase.regions.slop`. */
+  /** Plans no moves unless a server is further from the average than `hbase.regions.slop`. */
   private plan(): readonly Move[] {
     const { assignment, servers, server } = this.master;
     const counts = servers

@@ -46,10 +46,7 @@ function serverAttributes({ server, servers, assignment, clusterId, times }: HMa
 
 function assignmentAttributes({ server, assignment }: HMaster) {
   const { sys } = server;
-  const ages = assignment.states
-    .all()
-    .filter(({ procedure }) => procedure !== undefined)
-    .map(({ sinceMs }) => sys.clock.wall() - sinceMs);
+  const ages = assignment.states.inTransition().map(({ sinceMs }) => sys.clock.wall() - sinceMs);
   return {
     'tag.Context': 'master',
     'tag.Hostname': sys.host.name,

@@ -1,6 +1,7 @@
-/** The chores that delete what nobody needs: parents of splits, old logs, old store files, old snapshots. */
+/** Periodic clean-up: parents of splits, old logs, archived store files and expired snapshots. */
 
 import { archiveRegion } from '../fs/archive.ts';
+import { containsRow } from '../protocols/names.ts';
 import { javaError } from '../server/remote-error.ts';
 import type { MasterContext } from './context.ts';
 import { HFileCleaner } from './hfile-cleaner.ts';
@@ -9,7 +10,7 @@ import type { SnapshotManager } from './snapshots/snapshot-manager.ts';
 /** `hbase.catalogjanitor.interval` */
 const PERIOD_MS = 300_000;
 
-interface Needs extends MasterContext {
+interface JanitorContext extends MasterContext {
   readonly snapshots: SnapshotManager;
 }
 
@@ -18,7 +19,7 @@ export class CatalogJanitor {
   /** `cleaner_chore_switch` */
   isCleaning = true;
 
-  constructor(private readonly master: Needs) {}
+  constructor(private readonly master: JanitorContext) {}
 
   run(): void {
     const { server } = this.master;
@@ -33,18 +34,14 @@ export class CatalogJanitor {
     );
   }
 
-  private async every(periodMs: number, work: () => Promise<void>): Promise<void> {
-    const { sys, stopped } = this.master.server;
-    while (!this.master.server.isStopping) {
-      await sys.sleep(periodMs, stopped);
-      if (this.master.server.isStopping) return;
-      await work().catch((error: unknown) =>
-        this.master.server.log.error('hbase.ScheduledChore', 'Caught error', javaError(error)),
-      );
-    }
+  private every(periodMs: number, work: () => Promise<void>): Promise<void> {
+    const { server } = this.master;
+    const report = (error: unknown) =>
+      server.log.error('hbase.ScheduledChore', 'Caught error', javaError(error));
+    return server.every(periodMs, () => work().catch(report));
   }
 
-  /** `LogCleaner` and `HFileCleaner` @returns whether nothing is left */
+  /** Runs `LogCleaner` and `HFileCleaner`. @returns whether no file is left */
   async clean(): Promise<boolean> {
     const hasNoLogs = await this.cleanLogs();
     // A snapshot that is being taken may need any file.
@@ -52,15 +49,15 @@ export class CatalogJanitor {
     return (await new HFileCleaner(this.master).clean()) && hasNoLogs;
   }
 
-  /** Regions compact when they open after a split, so their parents are free then. */
+  /** Removes split parents whose daughters are open: these have compacted their references away. */
   async scan(): Promise<number> {
     const { assignment, server } = this.master;
     const { states, meta } = assignment;
     let removed = 0;
     for (const node of states.all().filter(({ info }) => info.split)) {
-      const { startKey, endKey, tableName } = node.info;
-      const isInside = (key: string) => key >= startKey && (endKey === '' || key < endKey);
-      const children = states.ofTable(tableName).filter(({ info }) => isInside(info.startKey));
+      const children = states
+        .ofTable(node.info.tableName)
+        .filter(({ info }) => containsRow(node.info, info.startKey));
       if (children.some(({ state }) => state !== 'OPEN')) continue;
       await archiveRegion(server.fs, node.info);
       await meta.deleteRow(node.info.regionName);

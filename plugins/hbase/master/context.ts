@@ -1,4 +1,4 @@
-/** What procedures and chores use of the active master. */
+/** The parts of the active master that procedures and chores use. */
 
 import type { JavaException } from '../../hadoop-common/api.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';

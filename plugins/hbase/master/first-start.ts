@@ -1,6 +1,6 @@
 /** `MasterFileSystem`: the folders of a new cluster, and its id. */
 
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { JAVA, JavaException, randomUuid } from '../../hadoop-common/api.ts';
 import { bytesOf, rawBytes } from '../protocols/bytes.ts';
 import { META_REGION } from '../protocols/names.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
@@ -12,14 +12,14 @@ const LAYOUT_VERSION = '8';
 /** `hbase.server.versionfile.writeattempts` */
 const VERSION_RETRIES = 3;
 
-/** @returns the id of the cluster. @throws JavaException for a folder that is not as HBase left it */
+/** @returns the id of the cluster. @throws JavaException if `hbase.version` is missing or wrong */
 export async function createLayout(server: HBaseServer): Promise<string> {
   const { fs, zk } = server;
   const { layout } = fs;
   await fs.waitOnSafeMode(server.read('hbase.server.thread.wakefrequency'));
   await checkVersion(server);
   if (!(await fs.exists(layout.clusterId))) {
-    await publish(server, 'hbase.id', newId(server), Infinity);
+    await publish(server, 'hbase.id', randomUuid(server.sys, 'cluster id'), Infinity);
     for (const folder of layout.folders) await fs.makeFolder(folder);
   }
   await fs.makeFolder(layout.oldWals);
@@ -44,7 +44,7 @@ async function checkVersion(server: HBaseServer): Promise<void> {
   throw new JavaException('org.apache.hadoop.hbase.util.FileSystemVersionException', text);
 }
 
-/** Writes a small file of the root folder. DataNodes may be a little late. */
+/** Writes a small file into the root folder, with retries because DataNodes may not be up yet. */
 async function publish(
   server: HBaseServer,
   name: string,
@@ -63,13 +63,4 @@ async function publish(
     await sys.sleep(server.read('hbase.server.thread.wakefrequency'));
     return publish(server, name, text, retries - 1);
   }
-}
-
-/** A random UUID. */
-function newId({ sys }: HBaseServer): string {
-  const bytes = sys.random('cluster id').bytes(16);
-  bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
-  bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
-  const digits = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-  return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
 }

@@ -70,8 +70,7 @@ export class HFileCleaner {
   /** `HFileLinkCleaner`: whether a region that was cloned with the file still has its link. */
   private async isLinked(path: string, file: string): Promise<boolean> {
     const { fs } = this.master.server;
-    const [region = '', family = ''] = path.split('/').slice(-2);
-    const [namespace = '', qualifier = ''] = path.split('/').slice(-4);
+    const [namespace = '', qualifier = '', region = '', family = ''] = path.split('/').slice(-4);
     const owner = { tableName: tableNameOf(namespace, qualifier), encodedName: region };
     const link = linkName(owner, file);
     for (const user of await fs.names(`${path}/${LINKS}${file}`)) {

@@ -1,7 +1,6 @@
 /**
- * A RegionServer lives as long as it has a znode in `/hbase/rs`. The master has a roll of servers that it
- * expects there, and declares dead whoever is absent. At its start, it expects the servers that have
- * logs or are in its store.
+ * A RegionServer is alive as long as it has a znode in `/hbase/rs`. The master declares a known server dead
+ * when its znode is missing. At its start, it knows the servers that have logs or are in its store.
  */
 
 import { SPLITTING } from '../fs/layout.ts';
@@ -16,20 +15,20 @@ export async function followLiveServers(
   servers: ServerManager,
   stored: Iterable<ServerName>,
 ): Promise<void> {
-  let roll: readonly ServerName[] = [];
+  let known: readonly ServerName[] = [];
   zk.register({
     name: 'RegionServerTracker',
     async nodeChildrenChanged(path) {
       if (path !== zk.paths.servers) return;
       const present = await zk.children(path);
-      for (const name of new Set([...roll, ...present])) {
-        if (!roll.includes(name))
+      for (const name of new Set([...known, ...present])) {
+        if (!known.includes(name))
           log.info(LOG, `RegionServer ephemeral node created, adding [${name}]`);
         if (present.includes(name)) continue;
         log.info(LOG, `RegionServer ephemeral node deleted, processing expiration [${name}]`);
         servers.expire(name);
       }
-      roll = present;
+      known = present;
     },
   });
   const present = await zk.children(zk.paths.servers);
@@ -39,7 +38,7 @@ export async function followLiveServers(
     LOG,
     `Upgrading RegionServerTracker to active master mode; ${present.length} possibly 'live' servers, and ${splitting} 'splitting'.`,
   );
-  roll = present;
+  known = present;
   for (const name of present) servers.register(name);
   for (const name of [...folders.map((folder) => folder.replace(SPLITTING, '')), ...stored]) {
     if (!present.includes(name)) servers.expire(name);

@@ -1,4 +1,4 @@
-/** `MasterRpcServices`: what administrators ask the active master. */
+/** `MasterRpcServices`: the calls of administrators to the active master. */
 
 import { JavaException, type Served } from '../../hadoop-common/api.ts';
 import type { Bytes } from '../protocols/bytes.ts';
@@ -6,43 +6,32 @@ import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
 import type { MasterService } from '../protocols/master-service.ts';
 import { SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
 import { EXECUTE_PROCEDURES, type ExecuteProcedures } from '../protocols/servers.ts';
-import type { RegionNode } from './assignment/region-states.ts';
 import { clusterStatus } from './cluster-status.ts';
 import type { HMaster } from './master.ts';
 import { isRunning } from './procedure-executor.ts';
+import type { NewProcedure } from './procedure-record.ts';
 import { transit } from './procedures/transit-region.ts';
-import { quotaService } from './quota-service.ts';
-import { replicationService } from './replication-service.ts';
 import { serverService } from './server-service.ts';
-import { snapshotService } from './snapshots/snapshot-service.ts';
 import { checkServing } from './status-service.ts';
 import { TABLE_VALUES } from './system-tables.ts';
 import { checkTable } from './table-checks.ts';
 
 export function masterService(master: HMaster): Served<MasterService> {
-  const { tables, executor, namespaces, switches, assignment, server, quotas } = master;
+  const { tables, executor, namespaces, switches, assignment, server } = master;
+  const { quotas, snapshots, peers, janitor } = master;
+  const { states } = assignment;
   const submitted = async (id: Promise<number>) => ({ procId: await id });
-  const regionOf = (name: Bytes): RegionNode => {
-    const node = assignment.states.find(name);
-    if (node) return node;
-    throw new JavaException(HBASE_EXCEPTION.unknownRegion, name);
-  };
-  const run = async (type: string, data: object): Promise<null> => {
-    await executor.result(await executor.submit({ type, data: { ...data } }));
-    return null;
-  };
+  const submit = (type: string, data: NewProcedure['data']) =>
+    submitted(executor.submit({ type, data }));
+  const run = async (procedure: NewProcedure) => executor.result(await executor.submit(procedure));
   const methods: Served<MasterService> = {
     isMasterRunning: () => !server.isStopping,
     getClusterStatus: () => clusterStatus(master),
-    stopMaster: () => {
-      server.stop('Stopped by RpcServer');
-      return null;
-    },
+    stopMaster: () => server.stop('Stopped by RpcServer'),
     shutdown: async () => {
       server.log.info('master.ServerManager', 'Cluster shutdown requested');
       await server.zk.delete(server.zk.paths.running);
       void stopAfterServers(master);
-      return null;
     },
 
     getTableDescriptors: ({ tableNames, namespace, includeSysTables }) =>
@@ -54,10 +43,6 @@ export function masterService(master: HMaster): Served<MasterService> {
           return includeSysTables || own !== SYSTEM_NAMESPACE;
         })
         .sort((a, b) => (a.tableName < b.tableName ? -1 : 1)),
-    getTableState: ({ tableName }) => {
-      tables.descriptor(tableName);
-      return tables.states.get(tableName) ?? 'ENABLED';
-    },
     createTable: ({ descriptor, splitKeys }) => {
       namespaces.find(tableParts(descriptor.tableName)[0]);
       checkTable(server, descriptor);
@@ -68,53 +53,43 @@ export function masterService(master: HMaster): Served<MasterService> {
       quotas.checkNewTable(descriptor.tableName, splitKeys.length + 1);
       return submitted(master.create({ ...descriptor, values }, splitKeys));
     },
-    modifyTable: ({ tableName, descriptor }) => {
+    modifyTable: ({ tableName: table, descriptor }) => {
       checkTable(server, descriptor);
       const values = { ...TABLE_VALUES, ...descriptor.values };
-      const data = { descriptor: { ...descriptor, values } };
-      return submitted(master.onTable('ModifyTableProcedure', tableName, data));
+      return submit('ModifyTableProcedure', { table, descriptor: { ...descriptor, values } });
     },
-    deleteTable: ({ tableName }) => submitted(master.onTable('DeleteTableProcedure', tableName)),
-    truncateTable: ({ tableName, preserveSplits }) =>
-      submitted(master.onTable('TruncateTableProcedure', tableName, { preserveSplits })),
-    enableTable: ({ tableName }) => submitted(master.onTable('EnableTableProcedure', tableName)),
-    disableTable: ({ tableName }) => submitted(master.onTable('DisableTableProcedure', tableName)),
+    deleteTable: ({ tableName: table }) => submit('DeleteTableProcedure', { table }),
+    truncateTable: ({ tableName: table, preserveSplits }) =>
+      submit('TruncateTableProcedure', { table, preserveSplits }),
+    enableTable: ({ tableName: table }) => submit('EnableTableProcedure', { table }),
+    disableTable: ({ tableName: table }) => submit('DisableTableProcedure', { table }),
 
-    listNamespaceDescriptors: () => [...namespaces.all.values()].sort(byName),
-    createNamespace: ({ descriptor }) =>
-      submitted(executor.submit({ type: 'CreateNamespaceProcedure', data: { descriptor } })),
-    modifyNamespace: ({ descriptor }) =>
-      submitted(executor.submit({ type: 'ModifyNamespaceProcedure', data: { descriptor } })),
-    deleteNamespace: ({ namespaceName: name }) =>
-      submitted(executor.submit({ type: 'DeleteNamespaceProcedure', data: { name } })),
+    listNamespaceDescriptors: () =>
+      [...namespaces.all.values()].sort((a, b) => (a.name < b.name ? -1 : 1)),
+    createNamespace: ({ descriptor }) => submit('CreateNamespaceProcedure', { descriptor }),
+    modifyNamespace: ({ descriptor }) => submit('ModifyNamespaceProcedure', { descriptor }),
+    deleteNamespace: ({ namespaceName: name }) => submit('DeleteNamespaceProcedure', { name }),
 
     moveRegion: ({ region, destServerName }) => {
-      const node = regionOf(region);
-      if (destServerName !== undefined && destServerName === node.server) return null;
-      const { type, data } = transit(node, 'MOVE', destServerName);
-      return run(type, data);
+      const node = states.get(region);
+      if (destServerName !== undefined && destServerName === node.server) return;
+      return run(transit(node, 'MOVE', destServerName));
     },
-    assignRegion: async ({ region }) => {
-      await executor.result(await executor.submit(transit(regionOf(region), 'ASSIGN')));
-      return null;
-    },
-    unassignRegion: ({ region }) => {
-      const { type, data } = transit(regionOf(region), 'UNASSIGN');
-      return run(type, data);
-    },
+    assignRegion: ({ region }) => run(transit(states.get(region), 'ASSIGN')),
+    unassignRegion: ({ region }) => run(transit(states.get(region), 'UNASSIGN')),
     splitRegion: async ({ regionInfo, splitRow }) => {
-      const { info } = regionOf(regionInfo.encodedName);
+      const { info } = states.get(regionInfo.encodedName);
       const row = splitRow ?? (await bestSplitRow(master, info.encodedName));
       if (row === undefined || row === info.startKey || info.split) {
         const text = `${info.encodedName} NOT splittable`;
         throw new JavaException(HBASE_EXCEPTION.doNotRetry, text);
       }
       const data = { table: info.tableName, region: info.encodedName, splitRow: row };
-      return submitted(executor.submit({ type: 'SplitTableRegionProcedure', data }));
+      return submit('SplitTableRegionProcedure', data);
     },
     mergeTableRegions: ({ regions, forcible }) => {
       const nodes = regions
-        .map(regionOf)
+        .map((name) => states.get(name))
         .sort((a, b) => (a.info.startKey < b.info.startKey ? -1 : 1));
       const areNeighbours = nodes.every((node, at) => {
         const next = nodes[at + 1];
@@ -127,7 +102,7 @@ export function masterService(master: HMaster): Served<MasterService> {
         throw new JavaException(HBASE_EXCEPTION.mergeRegion, text);
       }
       const data = { table: nodes[0]?.info.tableName, regions: names, forcible };
-      return submitted(executor.submit({ type: 'MergeTableRegionsProcedure', data }));
+      return submit('MergeTableRegionsProcedure', data);
     },
 
     balance: async ({ force }) => ({ balancerRan: await master.balancer.balance(force) }),
@@ -140,17 +115,35 @@ export function masterService(master: HMaster): Served<MasterService> {
     setNormalizerRunning: ({ on }) => switches.set('region_normalizer', on),
     isNormalizerEnabled: () => switches.read('region_normalizer'),
     enableCatalogJanitor: ({ enable }) => {
-      const old = master.janitor.isEnabled;
-      master.janitor.isEnabled = enable;
+      const old = janitor.isEnabled;
+      janitor.isEnabled = enable;
       return old;
     },
-    isCatalogJanitorEnabled: () => master.janitor.isEnabled,
-    runCatalogScan: () => master.janitor.scan(),
+    isCatalogJanitorEnabled: () => janitor.isEnabled,
+    runCatalogScan: () => janitor.scan(),
 
-    ...snapshotService(master),
+    snapshot: async ({ snapshot }) => {
+      await snapshots.take(snapshot);
+      return { expectedTimeoutMs: server.read('hbase.snapshot.master.timeout.millis') };
+    },
+    isSnapshotDone: ({ name }) => snapshots.isDone(name),
+    getCompletedSnapshots: () => snapshots.files.list(),
+    deleteSnapshot: ({ name }) => snapshots.delete(name),
+    restoreSnapshot: ({ name, tableName }) => submitted(snapshots.restore(name, tableName)),
+    switchSnapshotCleanup: ({ enabled }) => switches.set('snapshot-cleanup', enabled),
+    isSnapshotCleanupEnabled: () => switches.read('snapshot-cleanup'),
+
+    setQuota: ({ owner, throttle }) => quotas.set(owner, throttle),
+    removeQuota: ({ owner, type }) => quotas.remove(owner, type),
+    switchRpcThrottle: ({ enabled }) => quotas.isEnabled && switches.set('rpc-throttle', enabled),
+
+    listReplicationPeers: () => peers.all(),
+    getReplicationPeer: ({ id }) => peers.find(id),
+    addReplicationPeer: ({ peer }) => peers.add(peer),
+    updateReplicationPeer: ({ id, change }) => peers.update(id, change),
+    removeReplicationPeer: ({ id }) => peers.remove(id),
+
     ...serverService(master),
-    ...quotaService(master),
-    ...replicationService(master),
 
     getProcedureResult: ({ procId }) => {
       const record = executor.find(procId);
@@ -164,7 +157,7 @@ export function masterService(master: HMaster): Served<MasterService> {
   return guarded(master, methods);
 }
 
-/** Status can be asked for during the initialization, everything else only after it. */
+/** While the master initializes, it answers only calls for its status and those that stop it. */
 function guarded(master: HMaster, methods: Served<MasterService>): Served<MasterService> {
   const open: readonly string[] = ['isMasterRunning', 'getClusterStatus', 'stopMaster', 'shutdown'];
   const wrapped = Object.entries(methods).map(([name, method]) => {
@@ -180,7 +173,7 @@ function guarded(master: HMaster, methods: Served<MasterService>): Served<Master
   return Object.fromEntries(wrapped) as Served<MasterService>;
 }
 
-/** A row in the middle of the region, which only its server knows. */
+/** Asks the server of the region for a row in its middle. */
 async function bestSplitRow(
   { assignment, server }: HMaster,
   region: string,
@@ -191,13 +184,9 @@ async function bestSplitRow(
   return (await remote.getSplitRow({ regionName: node.info.regionName })).row;
 }
 
-/** The last process of a cluster that shuts down is its master. */
+/** In a shutdown of the cluster, the master stops after all RegionServers. */
 async function stopAfterServers({ server }: HMaster): Promise<void> {
   const { zk, sys } = server;
   while ((await zk.children(zk.paths.servers, false)).length > 0) await sys.sleep(500);
   server.stop('Cluster shutdown');
-}
-
-function byName(a: { readonly name: string }, b: { readonly name: string }): number {
-  return a.name < b.name ? -1 : 1;
 }

@@ -1,6 +1,6 @@
 /**
- * `MasterRegion`: the master's own region, with its procedures and the place of `hbase:meta`. A new
- * active master takes over the log of the old one, which cannot write any more.
+ * `MasterRegion`: the master's own store, with its procedures and the location of `hbase:meta`. A new
+ * active master takes over the log of the previous one, and so fences it.
  */
 
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
@@ -87,17 +87,12 @@ export class MasterStore {
     });
   }
 
-  async remove(removed: readonly number[]): Promise<void> {
-    for (const id of removed) this.procedures.delete(id);
-    await this.append({ removed, lastId: this.lastId });
+  remove(removed: readonly number[]): Promise<void> {
+    return this.update({ removed, lastId: this.lastId });
   }
 
-  async saveMeta(meta: MetaLocation): Promise<void> {
-    this.meta = meta;
-    await this.append({ meta });
-  }
-
-  async saveServer(change: Pick<Entry, 'started' | 'expired'>): Promise<void> {
+  /** Applies a change at once. It is durable when the promise resolves. */
+  async update(change: Entry): Promise<void> {
     this.apply(change);
     await this.append(change);
   }
@@ -113,16 +108,6 @@ export class MasterStore {
     this.server.abort('IOE in log roller', why);
   }
 
-  async saveDraining(draining: readonly ServerName[]): Promise<void> {
-    this.draining = draining;
-    await this.append({ draining });
-  }
-
-  async savePeers(peers: readonly ReplicationPeer[]): Promise<void> {
-    this.peers = peers;
-    await this.append({ peers });
-  }
-
   private append(entry: Entry): Promise<void> {
     this.entries += 1;
     return this.log.append(entry);
@@ -136,7 +121,7 @@ export class MasterStore {
     return `${this.server.fs.layout.masterWals}/${master}`;
   }
 
-  /** The new name of the folder keeps its master from opening another file. */
+  /** Replays the log of an earlier master. Renaming its folder keeps that master from opening another file. */
   private async read(name: string, isFencing: boolean): Promise<void> {
     const { fs, log, sys } = this.server;
     let folder = this.folder(name);
@@ -159,23 +144,14 @@ export class MasterStore {
   }
 
   private apply(entry: Entry): void {
-    const {
-      procedures = [],
-      removed = [],
-      started = [],
-      expired = '',
-      meta,
-      draining,
-      peers,
-      lastId = 0,
-    } = entry;
+    const { procedures = [], removed = [], started = [], expired = '', lastId = 0 } = entry;
     for (const name of started) this.servers.add(name);
     this.servers.delete(expired);
     for (const procedure of procedures) this.procedures.set(procedure.id, procedure);
     for (const id of removed) this.procedures.delete(id);
-    this.meta = meta ?? this.meta;
-    this.draining = draining ?? this.draining;
-    this.peers = peers ?? this.peers;
+    this.meta = entry.meta ?? this.meta;
+    this.draining = entry.draining ?? this.draining;
+    this.peers = entry.peers ?? this.peers;
     this.lastId = Math.max(this.lastId, lastId, ...procedures.map(({ id }) => id));
   }
 }

@@ -8,7 +8,7 @@ import { isOld } from '../history/bugs.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import { readMetaLocation } from '../protocols/messages.ts';
 import { META_REGION, META_TABLE, SYSTEM_NAMESPACE } from '../protocols/names.ts';
-import type { ServerName, TableName } from '../protocols/regions.ts';
+import type { ServerName } from '../protocols/regions.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 import { HBaseServer } from '../server/hbase-server.ts';
 import { javaError, remoteError } from '../server/remote-error.ts';
@@ -23,8 +23,7 @@ import { createLayout } from './first-start.ts';
 import { followLiveServers } from './live-servers.ts';
 import { MasterStore } from './master-store.ts';
 import { Namespaces } from './namespaces.ts';
-import { ProcedureExecutor } from './procedure-executor.ts';
-import { archiveWal } from './procedures/server-crash.ts';
+import { isRunning, ProcedureExecutor } from './procedure-executor.ts';
 import { transit } from './procedures/transit-region.ts';
 import { Quotas } from './quotas.ts';
 import { ReplicationPeers } from './replication-peers.ts';
@@ -60,9 +59,9 @@ export class HMaster {
   /** Settles when `hbase:meta` has been read. */
   readonly metaLoaded: Promise<void>;
   clusterId = '';
-  /** When it became active and when it was ready, as wall-clock times; 0 before. */
+  /** Wall-clock times at which it became active and finished its initialization; 0 until then. */
   times = { active: 0, initialized: 0 };
-  /** Before, only RegionServers are answered; after {@link isInitialized} everybody. */
+  /** From now on RegionServers are answered. Clients must wait for {@link isInitialized}. */
   isServing = false;
   isInitialized = false;
   readonly store: MasterStore;
@@ -86,18 +85,16 @@ export class HMaster {
     this.quotas = new Quotas(this);
     const limit = server.read('hbase.regionserver.wal.max.splitters');
     this.splitWorkers = new SplitWorkers(sys, this.servers, limit);
-    this.splitLogManager = new SplitLogManager(server, this.servers, (path) =>
-      archiveWal(this, path),
-    );
+    this.splitLogManager = new SplitLogManager(server, this.servers);
     this.switches = new Switches(server);
     this.balancer = new Balancer(this);
     this.janitor = new CatalogJanitor(this);
     this.metaLoaded = sys.promise((resolve) => {
-      this.resolveMetaLoaded = () => resolve();
+      this.resolveMetaLoaded = resolve;
     });
   }
 
-  /** @returns when this master stops */
+  /** Resolves when this master has stopped. */
   async run(): Promise<void> {
     const { server } = this;
     await server.zk.createBaseNodes();
@@ -145,9 +142,9 @@ export class HMaster {
     for (const name of store.draining) servers.draining.add(name);
     await executor.recover();
     this.restoreMetaLocation();
-    for (const { type, data, status } of store.procedures.values()) {
-      const isOpen = status === 'RUNNABLE' || status === 'WAITING';
-      if (type === 'ServerCrashProcedure' && isOpen) servers.resumeRecovery(String(data.server));
+    for (const record of store.procedures.values()) {
+      if (record.type !== 'ServerCrashProcedure' || !isRunning(record)) continue;
+      servers.resumeRecovery(String(record.data.server));
     }
     await zk.ensure(zk.paths.in('switch'));
     if (server.read('hbase.split.wal.zk.coordinated')) this.splitLogManager.start();
@@ -187,7 +184,7 @@ export class HMaster {
     log.info(MASTER_LOG, `Master has completed initialization ${seconds}sec`);
     sys.state('active', store.lastId);
     sys.observe('master-active', { master: serverName });
-    void this.balancer.run();
+    void server.every(server.read('hbase.balancer.period'), () => this.balancer.balance());
     this.janitor.run();
   }
 
@@ -195,10 +192,11 @@ export class HMaster {
   private async adoptMetaLocation(): Promise<void> {
     const { zk } = this.server;
     const server = readMetaLocation((await zk.read(zk.paths.metaServer)) ?? '');
-    if (server !== undefined) await this.store.saveMeta({ state: 'OPEN', server, openSeqNum: -1 });
+    if (server === undefined) return;
+    await this.store.update({ meta: { state: 'OPEN', server, openSeqNum: -1 } });
   }
 
-  /** The servers have `hbase:meta`, but this master may look into another folder than they do. */
+  /** Fails if `hbase:meta` is online but not in this master's `hbase.rootdir`. */
   private async checkMetaFolder(): Promise<void> {
     const { fs } = this.server;
     if (await fs.exists(fs.layout.region(META_REGION))) return;
@@ -282,13 +280,9 @@ export class HMaster {
     return this.executor.submit({ type: 'CreateTableProcedure', data });
   }
 
-  onTable(type: string, table: TableName, more: Readonly<Record<string, unknown>> = {}) {
-    return this.executor.submit({ type, data: { table, ...more } });
-  }
-
-  /** Nothing can be recovered without HDFS. */
+  /** Aborts if the error came from HDFS and HDFS is unavailable: nothing can be recovered without it. */
   async checkFileSystem(error: JavaException): Promise<void> {
-    if (OF_HDFS.test(error.javaClass) && !(await this.server.fs.isAvailable()))
+    if (HDFS_EXCEPTIONS.test(error.javaClass) && !(await this.server.fs.isAvailable()))
       this.server.abort('Shutting down HBase cluster: file system not available', error);
   }
 
@@ -298,13 +292,13 @@ export class HMaster {
     const carriedMeta = metaRegion.server === server;
     const data = { server, carriedMeta };
     const id = await this.executor.submit({ type: 'ServerCrashProcedure', data });
-    void this.store.saveServer({ expired: server });
+    void this.store.update({ expired: server });
     const text = `Scheduled ServerCrashProcedure pid=${id} for ${server} (carryingMeta=${carriedMeta})`;
     this.server.log.info('assignment.AssignmentManager', text);
   }
 }
 
-const OF_HDFS = /^(java\.(io|net)|org\.apache\.hadoop\.(hdfs|ipc|net))\./;
+const HDFS_EXCEPTIONS = /^(java\.(io|net)|org\.apache\.hadoop\.(hdfs|ipc|net))\./;
 
 /** Snapshots and flushes of whole tables are coordinated below these znodes. */
 async function createProcedureNodes({ zk }: HBaseServer): Promise<void> {

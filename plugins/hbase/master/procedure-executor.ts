@@ -1,4 +1,4 @@
-/** `ProcedureExecutor`: runs procedures, and goes on with those that an earlier master began. */
+/** `ProcedureExecutor`: runs procedures, and resumes those that an earlier master began. */
 
 import { JavaException } from '../../hadoop-common/api.ts';
 import type { RemoteError } from '../protocols/client-service.ts';
@@ -14,7 +14,7 @@ import { PROCEDURES } from './procedures/index.ts';
 
 /** How long the result of a finished procedure is kept. */
 const KEPT_MS = 900_000;
-/** Before a step is repeated. The real master repeats some steps without any pause. */
+/** The pause before a failed step is retried. The real master retries some steps without any pause. */
 const FIRST_PAUSE_MS = 1_000;
 const MAX_PAUSE_MS = 8_000;
 /** The state of a parent that only waits for its children. */
@@ -29,7 +29,7 @@ interface Family {
 
 export class ProcedureExecutor {
   private readonly locks: ProcedureLocks;
-  /** What an earlier master left. */
+  /** Ids of the procedures that an earlier master left. */
   private inherited: readonly number[] = [];
   private readonly families = new Map<number, Family>();
   private readonly listeners = new Map<number, (() => void)[]>();
@@ -41,26 +41,23 @@ export class ProcedureExecutor {
     this.locks = new ProcedureLocks(master.server.sys, (id) => this.find(id));
   }
 
-  /** Reads what an earlier master left. Nothing runs yet. */
+  /** Restores the children and locks of stored procedures. Nothing runs yet. */
   async recover(): Promise<void> {
     const all = [...this.store.procedures.values()];
     this.inherited = all.map(({ id }) => id);
-    for (const { id, parent, status, error } of all) {
-      if (parent !== undefined) this.addChild(parent, id, status, error);
-    }
-    for (const procedureRecord of all)
-      if (procedureRecord.status === 'WAITING') await this.lock(procedureRecord);
+    for (const record of all) this.addChild(record);
+    for (const record of all) if (record.status === 'WAITING') await this.lock(record);
   }
 
-  /** Continues recovered procedures. @param isMetaLoaded selects which */
+  /** Resumes the recovered procedures that need `hbase:meta`, or those that do not. */
   resume(isMetaLoaded: boolean): void {
-    for (const procedureRecord of this.inherited.flatMap((id) => this.find(id) ?? [])) {
-      const needsMeta = !(typeOf(procedureRecord).needsNoMeta?.(procedureRecord.data) ?? false);
+    for (const record of this.inherited.flatMap((id) => this.find(id) ?? [])) {
+      const needsMeta = !typeOf(record).needsNoMeta?.(record.data);
       if (needsMeta !== isMetaLoaded) continue;
-      if (procedureRecord.status === 'RUNNABLE') void this.run(procedureRecord);
+      if (record.status === 'RUNNABLE') void this.run(record);
       // The earlier master died after the last child had ended.
-      if (procedureRecord.status === 'WAITING' && !this.families.get(procedureRecord.id)?.left)
-        void this.goOn(procedureRecord);
+      if (record.status === 'WAITING' && !this.families.get(record.id)?.left)
+        void this.resumeParent(record);
     }
   }
 
@@ -77,7 +74,7 @@ export class ProcedureExecutor {
     const record = this.find(id);
     if (record && isRunning(record)) {
       await this.master.server.sys.promise<void>((resolve) => {
-        this.listeners.set(id, [...(this.listeners.get(id) ?? []), () => resolve()]);
+        this.listeners.set(id, [...(this.listeners.get(id) ?? []), resolve]);
       });
     }
     const error = this.find(id)?.error;
@@ -92,7 +89,7 @@ export class ProcedureExecutor {
   }
 
   private async step(before: ProcedureRecord, pauseMs = FIRST_PAUSE_MS): Promise<ProcedureRecord> {
-    const { steps, insists } = typeOf(before);
+    const { steps, retryMessage } = typeOf(before);
     const { state, id, data } = before;
     const begun = { ...before, trail: [...before.trail, state] };
     this.store.procedures.set(id, begun);
@@ -103,9 +100,9 @@ export class ProcedureExecutor {
       if (!(error instanceof JavaException)) throw error;
       await this.master.checkFileSystem(error);
       const { javaClass, message } = error;
-      if (insists && !javaClass.startsWith('java.lang.')) {
+      if (retryMessage && !javaClass.startsWith('java.lang.')) {
         const { log, sys } = this.master.server;
-        log.warn(typeOf(before).javaClass, insists(state, pauseMs), error);
+        log.warn(typeOf(before).javaClass, retryMessage(state, pauseMs), error);
         await sys.sleep(pauseMs);
         return this.step(before, Math.min(2 * pauseMs, MAX_PAUSE_MS));
       }
@@ -119,9 +116,9 @@ export class ProcedureExecutor {
     const changed = outcome.data ? { ...data, ...outcome.data } : data;
     const after: ProcedureRecord = { ...begun, state: next, status, data: changed, updatedMs };
     this.store.procedures.set(id, after);
-    // Steps can run again, so only what they have decided must be stored.
+    // Steps are idempotent, so the record is stored only if a step has added data or children.
     if (children.length > 0 || outcome.data) await this.store.save([after, ...children]);
-    for (const child of children) this.addChild(id, child.id, 'RUNNABLE', undefined);
+    for (const child of children) this.addChild(child);
     for (const child of children) void this.run(child);
     return after;
   }
@@ -139,23 +136,23 @@ export class ProcedureExecutor {
     const text = `Finished pid=${id}, state=${status}; ${type} ${seconds}`;
     log.info('procedure2.ProcedureExecutor', text);
     sys.observe('procedure-finished', { procedure: type, id, status });
-    for (const tell of this.listeners.get(id) ?? []) tell();
+    for (const listener of this.listeners.get(id) ?? []) listener();
     this.listeners.delete(id);
     if (parent === undefined) sys.timer(KEPT_MS, () => void this.store.remove([id]));
     else await this.childEnded(parent, error);
   }
 
-  /** A parent goes on after its last child, or ends with the error of the first that failed. */
+  /** A parent resumes after its last child, or ends with the error of the first child that failed. */
   private async childEnded(id: number, failure: RemoteError | undefined): Promise<void> {
     const family = this.families.get(id);
     const parent = this.find(id);
     if (!family || !parent) return;
     family.left -= 1;
     family.error ??= failure;
-    if (family.left === 0) await this.goOn(parent);
+    if (family.left === 0) await this.resumeParent(parent);
   }
 
-  private async goOn(parent: ProcedureRecord): Promise<void> {
+  private async resumeParent(parent: ProcedureRecord): Promise<void> {
     const { ids = [], error } = this.families.get(parent.id) ?? {};
     this.families.delete(parent.id);
     const status = error ? 'ROLLEDBACK' : parent.state === END ? 'SUCCESS' : 'RUNNABLE';
@@ -165,17 +162,14 @@ export class ProcedureExecutor {
     await this.run(after);
   }
 
-  private addChild(
-    parent: number,
-    id: number,
-    status: ProcedureRecord['status'],
-    error: RemoteError | undefined,
-  ): void {
-    const family = this.families.get(parent) ?? { ids: [], left: 0, error: undefined };
-    this.families.set(parent, family);
-    family.ids.push(id);
-    family.error ??= error;
-    if (status === 'RUNNABLE' || status === 'WAITING') family.left += 1;
+  /** Counts a procedure as a child of its parent, if it has one. */
+  private addChild(child: ProcedureRecord): void {
+    if (child.parent === undefined) return;
+    const family = this.families.get(child.parent) ?? { ids: [], left: 0, error: undefined };
+    this.families.set(child.parent, family);
+    family.ids.push(child.id);
+    family.error ??= child.error;
+    if (isRunning(child)) family.left += 1;
   }
 
   private newRecord({ type, data, state }: NewProcedure, parent?: number): ProcedureRecord {
@@ -209,22 +203,20 @@ export class ProcedureExecutor {
     }
   }
 
-  /** Whether a procedure takes care of the region, or of its whole table. */
+  /** Whether a procedure has locked the region, or its whole table. */
   isBusy({ encodedName, tableName }: RegionInfo): boolean {
     const { held } = this.locks;
     return held.has(`REGION ${encodedName}`) || held.get(`TABLE ${tableName}`)?.owner !== undefined;
   }
 
-  // --- what administrators see ---------------------------------------------------------------
+  // --- for list_procedures and list_locks ----------------------------------------------------
 
   find(id: number): ProcedureRecord | undefined {
     return this.store.procedures.get(id);
   }
 
   infos(): readonly ProcedureInfo[] {
-    return [...this.store.procedures.values()].map((procedure) =>
-      procedureInfo(procedure, typeOf(procedure)),
-    );
+    return [...this.store.procedures.values()].map(describe);
   }
 
   lockInfos(): readonly LockInfo[] {
@@ -235,12 +227,9 @@ export class ProcedureExecutor {
         resourceType: resourceType as LockInfo['resourceType'],
         resourceName: name.join(' '),
         lockType: record ? 'EXCLUSIVE' : 'SHARED',
-        ...(record && { exclusiveLockOwnerProcedure: procedureInfo(record, typeOf(record)) }),
+        ...(record && { exclusiveLockOwnerProcedure: describe(record) }),
         sharedLockCount: sharers.size,
-        waitingProcedures: waiting.flatMap(({ id }) => {
-          const procedureRecord = this.find(id);
-          return procedureRecord ? [procedureInfo(procedureRecord, typeOf(procedureRecord))] : [];
-        }),
+        waitingProcedures: waiting.flatMap(({ id }) => this.find(id) ?? []).map(describe),
       };
     });
   }
@@ -249,6 +238,8 @@ export class ProcedureExecutor {
 export function isRunning({ status }: ProcedureRecord): boolean {
   return status === 'RUNNABLE' || status === 'WAITING';
 }
+
+const describe = (record: ProcedureRecord): ProcedureInfo => procedureInfo(record, typeOf(record));
 
 function typeOf({ type }: ProcedureRecord): ProcedureType<object> {
   const found = PROCEDURES[type];

@@ -1,6 +1,6 @@
 /**
  * `MasterProcedureScheduler`: procedures on the same table, region or server wait for each other. A
- * procedure on a table keeps out all that move single regions of it, and these share the table.
+ * procedure on a table locks it exclusively, and a procedure on one of its regions takes a shared lock.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
@@ -26,7 +26,7 @@ export class ProcedureLocks {
     this.held.set(key, lock);
     if (this.isOwnedBy(lock, record)) return;
     const granted = this.sys.promise<void>((resolve) =>
-      lock.waiting.push({ id: record.id, isShared, go: () => resolve() }),
+      lock.waiting.push({ id: record.id, isShared, go: resolve }),
     );
     this.grant(key, lock);
     await granted;
@@ -40,7 +40,7 @@ export class ProcedureLocks {
     this.grant(key, lock);
   }
 
-  /** In the order of the requests. */
+  /** Grants the lock to waiting procedures, first come first served. */
   private grant(key: string, lock: Lock): void {
     for (let next = lock.waiting[0]; next && lock.owner === undefined; next = lock.waiting[0]) {
       if (!next.isShared && lock.sharers.size > 0) break;
@@ -53,13 +53,10 @@ export class ProcedureLocks {
     if (isFree && lock.waiting.length === 0) this.held.delete(key);
   }
 
-  /** Children may do what their parents have locked. */
-  private isOwnedBy({ owner }: Lock, record: ProcedureRecord): boolean {
-    for (let procedureRecord: ProcedureRecord | undefined = record; procedureRecord; ) {
-      if (procedureRecord.id === owner) return true;
-      procedureRecord =
-        procedureRecord.parent === undefined ? undefined : this.find(procedureRecord.parent);
-    }
-    return false;
+  /** Whether the procedure or one of its ancestors holds the lock. */
+  private isOwnedBy(lock: Lock, { id, parent }: ProcedureRecord): boolean {
+    if (id === lock.owner) return true;
+    const record = parent === undefined ? undefined : this.find(parent);
+    return record !== undefined && this.isOwnedBy(lock, record);
   }
 }

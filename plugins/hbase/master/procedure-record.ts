@@ -4,7 +4,6 @@ import type { RemoteError } from '../protocols/client-service.ts';
 
 type ProcedureStatus = 'RUNNABLE' | 'WAITING' | 'SUCCESS' | 'ROLLEDBACK';
 
-/** Plain data, as stored. */
 export interface ProcedureRecord {
   readonly id: number;
   readonly parent?: number;
@@ -22,7 +21,7 @@ export interface ProcedureRecord {
 
 export interface NewProcedure {
   readonly type: string;
-  /** By default the first one. */
+  /** The step to begin with; by default the first. */
   readonly state?: string;
   readonly data: Readonly<Record<string, unknown>>;
 }

@@ -59,7 +59,7 @@ export function procedureInfo(record: ProcedureRecord, type: ProcedureType<objec
 function numberOf(state: string, place: number): number {
   const known = NUMBERS[state];
   if (known !== undefined) return known;
-  // A later release has put a state behind the third one, with the last number.
+  // A later release inserted a fourth state and gave it the highest number.
   return state.startsWith('SPLIT_TABLE_REGION_') && place > 3 ? place - 1 : place;
 }
 

@@ -1,14 +1,14 @@
 /**
- * Procedures: work of the master in steps that survive it. A step may run again after a crash, so each
- * must be repeatable.
+ * Procedures: operations of the master in persisted steps, which a new master can resume. A step may run
+ * again after a crash, so each must be idempotent.
  */
 
 import type { MasterContext } from './context.ts';
 import type { NewProcedure } from './procedure-record.ts';
 
-/** What follows a step; by default the next one in the order of the definition. */
+/** The result of a step. By default, the next step of the definition follows. */
 export interface Outcome<D> {
-  /** Run to their ends before the next step. */
+  /** Child procedures, which must end before the next step. */
   readonly children?: readonly NewProcedure[];
   /** Replaces these fields. */
   readonly data?: Partial<D>;
@@ -27,12 +27,12 @@ export interface ProcedureType<D> {
   readonly javaClass: string;
   /** Procedures with the same key wait for each other. Children share the locks of their parents. */
   lock?(data: D): string | undefined;
-  /** Many procedures can share this lock; one that has it for itself keeps them out. */
+  /** The key of a shared lock. */
   share?(data: D): string | undefined;
-  /** Runs before `hbase:meta` has been read. */
+  /** Whether it may run before `hbase:meta` has been read. */
   needsNoMeta?(data: D): boolean;
-  /** What it logs before it repeats a step that has failed. Without this, a failure ends it. */
-  insists?(state: string, pauseMs: number): string;
+  /** If present, a failed step is retried after this warning. Otherwise the procedure is rolled back. */
+  retryMessage?(state: string, pauseMs: number): string;
   readonly steps: Readonly<Record<string, Step<D>>>;
 }
 

@@ -34,7 +34,7 @@ export class Quotas {
     return this.master.server.read('hbase.quota.enabled');
   }
 
-  /** @param create a new table */
+  /** Creates `hbase:quota` if it is needed and missing. */
   async start(create: (descriptor: TableDescriptor) => Promise<void>): Promise<void> {
     if (this.isEnabled && !this.master.tables.descriptors.has(QUOTA_TABLE))
       await create(DESCRIPTOR);

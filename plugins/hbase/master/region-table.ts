@@ -4,6 +4,7 @@
  */
 
 import { JavaException, type Remote } from '../../hadoop-common/api.ts';
+import { scanRows } from '../client/operations.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type { CellType, Mutation, Result } from '../protocols/cells.ts';
 import { CLIENT_SERVICE, type ClientService } from '../protocols/client-service.ts';
@@ -27,7 +28,7 @@ export type Columns = Readonly<Record<string, Bytes>>;
 export class RegionTable {
   private queue: Change[] = [];
   private isWriting = false;
-  /** Cached as by any client: only a failed call makes the master look again, though it moved the region. */
+  /** Cached as in any client: it is refreshed only after a failed call, even if this master moved the region. */
   private location: ServerName | undefined;
 
   constructor(
@@ -63,16 +64,7 @@ export class RegionTable {
   async *rows(): AsyncIterable<Result> {
     let startRow = '';
     for (;;) {
-      const scan = {
-        startRow,
-        includeStartRow: startRow === '',
-        stopRow: '',
-        includeStopRow: false,
-        columns: [],
-        maxVersions: 1,
-        reversed: false,
-        raw: false,
-      };
+      const scan = scanRows({ startRow, includeStartRow: startRow === '' });
       const { regionName } = this.region.info;
       const request = { regionName, scan, numberOfRows: BATCH, closeScanner: true };
       const { results, moreResultsInRegion } = await this.retrying((meta) => meta.scan(request));
@@ -84,7 +76,7 @@ export class RegionTable {
 
   private change(mutation: Mutation): Promise<void> {
     return this.server.sys.promise((resolve) => {
-      this.queue.push({ mutation, done: () => resolve() });
+      this.queue.push({ mutation, done: resolve });
       if (!this.isWriting) void this.write();
     });
   }
@@ -105,7 +97,7 @@ export class RegionTable {
     this.isWriting = false;
   }
 
-  /** Waits while the region moves. */
+  /** Retries the call until the region is open and answers. */
   private async retrying<T>(call: (meta: Remote<ClientService>) => Promise<T>): Promise<T> {
     const { sys } = this.server;
     for (let attempt = 1; ; attempt++) {

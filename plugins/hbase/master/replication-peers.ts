@@ -1,16 +1,13 @@
-/** `ReplicationPeerManager`: the clusters to which this one sends its edits. RegionServers do the work. */
+/** `ReplicationPeerManager`: the clusters to which this one sends its edits. RegionServers do the sending. */
 
 import { msg } from '../../../core/plugin/internal.ts';
-import { JavaException, type Remote } from '../../hadoop-common/api.ts';
+import { JavaException } from '../../hadoop-common/api.ts';
 import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import { clusterAddress, type ReplicationPeer } from '../protocols/replication.ts';
-import { EXECUTE_PROCEDURES, type ExecuteProcedures } from '../protocols/servers.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import type { MasterStore } from './master-store.ts';
 import type { ServerManager } from './server-manager.ts';
-
-const RETRY_MS = 1_000;
 
 export class ReplicationPeers {
   constructor(
@@ -32,7 +29,7 @@ export class ReplicationPeers {
 
   async add(peer: ReplicationPeer): Promise<void> {
     const refuse = (text: string) => new JavaException(HBASE_EXCEPTION.doNotRetry, text);
-    // Names of queues have a dash behind the peer.
+    // In the names of queues, a dash ends the id of the peer.
     if (peer.id.includes('-')) throw refuse(`Found invalid peer name: ${peer.id}`);
     if (this.store.peers.some(({ id }) => id === peer.id)) {
       throw refuse(`Replication peer ${peer.id} already exists`);
@@ -68,30 +65,32 @@ export class ReplicationPeers {
     await zk.delete(`${zk.paths.in('replication/peers')}/${id}`);
   }
 
-  /** Every RegionServer hears of the change before the command ends. */
+  /** Stores the peers, and waits until every RegionServer has them. */
   private async save(peers: readonly ReplicationPeer[]): Promise<void> {
     const { zk } = this.server;
-    await this.store.savePeers(peers);
+    await this.store.update({ peers });
     for (const path of ['replication', 'replication/peers']) await zk.ensure(zk.paths.in(path));
     for (const { id } of peers) await zk.ensure(`${zk.paths.in('replication/peers')}/${id}`);
-    const tell = (server: ServerName): Promise<void> =>
-      this.ask(server, (remote) => remote.setReplicationPeers({ peers }));
-    await Promise.all(this.servers.online().map(tell));
+    const notify = (server: ServerName): Promise<void> =>
+      this.servers.callWhileOnline(server, (remote) => remote.setReplicationPeers({ peers }));
+    await Promise.all(this.servers.online().map(notify));
   }
 
-  /** Another server sends what a dead one has not sent yet. */
+  /** Hands the replication queues of a dead server to a live one. */
   async claimQueues(dead: ServerName): Promise<void> {
     if (this.store.peers.length === 0) return;
     for (;;) {
       const [heir] = this.server.sys.random('replication').shuffle(this.servers.online());
       if (!heir) return;
-      await this.ask(heir, (remote) => remote.claimReplicationQueues({ server: dead }));
-      // One that dies meanwhile may have left a part.
+      await this.servers.callWhileOnline(heir, (remote) =>
+        remote.claimReplicationQueues({ server: dead }),
+      );
+      // If this server has died too, it may have left some queues unclaimed.
       if (this.servers.isOnline(heir)) return;
     }
   }
 
-  /** Names of logs that some server has to read yet. */
+  /** Names of the logs that are still in a replication queue. */
   async neededLogs(): Promise<ReadonlySet<string>> {
     const names = new Set<string>();
     if (this.store.peers.length === 0) return names;
@@ -103,20 +102,5 @@ export class ReplicationPeers {
       }
     }
     return names;
-  }
-
-  private async ask(
-    server: ServerName,
-    call: (remote: Remote<ExecuteProcedures>) => Promise<null>,
-  ): Promise<void> {
-    while (this.servers.isOnline(server)) {
-      try {
-        await call(this.server.remote<ExecuteProcedures>(EXECUTE_PROCEDURES, server));
-        return;
-      } catch (error) {
-        if (!(error instanceof JavaException)) throw error;
-        await this.server.sys.sleep(RETRY_MS);
-      }
-    }
   }
 }

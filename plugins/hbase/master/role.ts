@@ -86,7 +86,7 @@ export const master = daemon({
   },
 });
 
-/** Unless it is distributed, a master starts a ZooKeeper and a RegionServer in its own process. */
+/** Refuses local mode, in which a real master starts a ZooKeeper and a RegionServer in its own process. */
 function refuseLocalMode(sys: System, conf: Configuration): void {
   if (conf.read(hbaseKeys['hbase.cluster.distributed'])) return;
   const { length } = conf.read(hbaseKeys['hbase.zookeeper.quorum']).split(',');

@@ -1,38 +1,41 @@
 /** `ServerManager`: the RegionServers that are online, and those that have died. */
 
+import type { Remote } from '../../hadoop-common/api.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import type { ServerLoad } from '../protocols/cluster-status.ts';
 import { isSameAddress, serverAddress } from '../protocols/names.ts';
 import type { ServerName } from '../protocols/regions.ts';
-import { YOU_ARE_DEAD } from '../protocols/servers.ts';
+import { EXECUTE_PROCEDURES, type ExecuteProcedures, YOU_ARE_DEAD } from '../protocols/servers.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
+import { ignoreJava } from '../server/remote-error.ts';
 import type { MasterStore } from './master-store.ts';
 
 const LOG = 'master.ServerManager';
 const CLOCK_SKEW = 'org.apache.hadoop.hbase.ClockOutOfSyncException';
+const RETRY_MS = 1_000;
 
 export class ServerManager {
-  readonly dead: ServerName[] = [];
+  dead: readonly ServerName[] = [];
   private readonly loads = new Map<ServerName, ServerLoad>();
-  /** All that this master has declared dead. */
+  /** All servers that this master has declared dead. */
   private readonly expired = new Set<ServerName>();
-  /** Of dead servers, until their logs are split. */
+  /** The last reports of dead servers, until their logs are split. */
   private readonly lastLoads = new Map<ServerName, ServerLoad>();
-  /** Dead servers whose regions are not free yet. */
+  /** Dead servers whose regions cannot be reassigned yet. */
   private readonly crashing = new Set<ServerName>();
   /** Dead servers whose recovery an earlier master began. */
   readonly inherited = new Set<ServerName>();
   /** Decommissioned servers, which get no regions. */
   readonly draining = new Set<ServerName>();
   /**
-   * Encoded names of restored regions. A server that does not carry one any more may still have edits in
-   * its log that are newer than the snapshot, which must not come back.
+   * Encoded names of regions restored from a snapshot. Their former servers may still have newer edits
+   * in their logs, which must not be replayed.
    */
   readonly restored = new Set<string>();
   /** `host:port` -> the server that runs there. */
   private readonly byAddress = new Map<string, ServerName>();
-  /** Online servers in order; undefined after a change. */
+  /** Caches {@link online}; undefined after a change. */
   private names: readonly ServerName[] | undefined;
 
   /** @param crashed starts the recovery of a server */
@@ -53,12 +56,10 @@ export class ServerManager {
     return this.draining.size === 0 ? all : all.filter((name) => !this.draining.has(name));
   }
 
-  /** `clearDeadServers` @returns those that are not recovered yet */
+  /** `clearDeadServers` @returns the servers that are still being recovered */
   forget(names: readonly ServerName[]): readonly ServerName[] {
-    const left = names.filter((name) => this.crashing.has(name));
-    const isForgotten = (name: ServerName) => names.includes(name) && !this.crashing.has(name);
-    this.dead.splice(0, Infinity, ...this.dead.filter((name) => !isForgotten(name)));
-    return left;
+    this.dead = this.dead.filter((name) => !names.includes(name) || this.crashing.has(name));
+    return names.filter((name) => this.crashing.has(name));
   }
 
   /** Encoded region name -> the last edit that a dead server had flushed, by its last report. */
@@ -85,12 +86,27 @@ export class ServerManager {
     return this.loads.has(server);
   }
 
-  /** Dead, and its regions can open elsewhere. */
+  /** Retries a call until it succeeds or the server is no longer online. */
+  async callWhileOnline(
+    server: ServerName,
+    call: (remote: Remote<ExecuteProcedures>) => Promise<void>,
+  ): Promise<void> {
+    while (this.isOnline(server)) {
+      try {
+        return await call(this.server.remote<ExecuteProcedures>(EXECUTE_PROCEDURES, server));
+      } catch (error) {
+        ignoreJava(error);
+        await this.server.sys.sleep(RETRY_MS);
+      }
+    }
+  }
+
+  /** Whether the server is dead and its regions can open elsewhere. */
   isGone(server: ServerName): boolean {
     return !this.isOnline(server) && !this.crashing.has(server);
   }
 
-  /** Neither online nor declared dead: no list of this master has it, so nobody frees its regions. */
+  /** Whether the server is neither online nor declared dead, so that nothing reassigns its regions. */
   isUnknown(server: ServerName): boolean {
     return !this.isOnline(server) && !this.expired.has(server);
   }
@@ -124,18 +140,18 @@ export class ServerManager {
       log.info(LOG, text);
       this.expire(old);
     }
-    this.dead.splice(0, Infinity, ...this.dead.filter((name) => !isSameAddress(name, server)));
+    this.dead = this.dead.filter((name) => !isSameAddress(name, server));
     log.info(LOG, `Registering regionserver=${server}`);
     this.byAddress.set(`${host}:${port}`, server);
     this.setLoad(server, emptyLoad(server));
     sys.observe('server-registered', { server });
-    if (!this.store.servers.has(server)) void this.store.saveServer({ started: [server] });
+    if (!this.store.servers.has(server)) void this.store.update({ started: [server] });
   }
 
   /** Handles the periodic report of a RegionServer. @throws YouAreDeadException */
   report(server: ServerName, load: ServerLoad | null): void {
     this.checkAlive(server, 'REPORT');
-    if (!this.isOnline(server)) this.register(server);
+    this.register(server);
     if (!this.isOnline(server)) return;
     if (load) this.setLoad(server, load);
     this.server.sys.observe('report-accepted', { server });
@@ -154,8 +170,8 @@ export class ServerManager {
     if (this.expired.has(server)) return;
     const { log, serverName, sys } = this.server;
     log.info(LOG, `Processing expiration of ${server} on ${serverName}`);
-    // One that died before the time of this master is recovered, but not listed.
-    if (this.isOnline(server)) this.dead.push(server);
+    // A server that died before this master became active is recovered, but not listed.
+    if (this.isOnline(server)) this.dead = [...this.dead, server];
     this.recovering(server);
     sys.observe('server-expired', { server });
     this.crashed(server);
@@ -174,7 +190,7 @@ export class ServerManager {
   resumeRecovery(server: ServerName): void {
     this.recovering(server);
     this.inherited.add(server);
-    this.dead.push(server);
+    this.dead = [...this.dead, server];
   }
 
   /** The logs of the server are split. */
@@ -183,25 +199,25 @@ export class ServerManager {
     this.lastLoads.delete(server);
   }
 
-  /** Looks at intervals until the least time has passed and enough servers are online. */
+  /** Polls until the minimum time has passed and enough servers are online. */
   async waitForServers(): Promise<void> {
     const { server } = this;
-    const least = server.read('hbase.master.wait.on.regionservers.mintostart');
-    const leastMs = server.read('hbase.master.wait.on.regionservers.timeout');
+    const minServers = server.read('hbase.master.wait.on.regionservers.mintostart');
+    const minWaitMs = server.read('hbase.master.wait.on.regionservers.timeout');
     const intervalMs = server.read('hbase.master.wait.on.regionservers.interval');
-    const range = `min=${least} server(s), max=NO_LIMIT server(s)`;
-    let looks = 0;
-    const standing = (): string => `count=${this.loads.size}; waited=${looks * intervalMs}ms`;
+    const range = `min=${minServers} server(s), max=NO_LIMIT server(s)`;
+    let polls = 0;
+    const progress = (): string => `count=${this.loads.size}; waited=${polls * intervalMs}ms`;
     do {
       server.log.info(
         LOG,
-        `Waiting on regionserver ${standing()}, expecting ${range}, timeout=${leastMs}ms`,
+        `Waiting on regionserver ${progress()}, expecting ${range}, timeout=${minWaitMs}ms`,
       );
       await server.sys.sleep(intervalMs);
-    } while (++looks * intervalMs < leastMs || this.loads.size < least);
+    } while (++polls * intervalMs < minWaitMs || this.loads.size < minServers);
     server.log.info(
       LOG,
-      `Finished waiting on RegionServer ${standing()}, expected ${range}, master is running`,
+      `Finished waiting on RegionServer ${progress()}, expected ${range}, master is running`,
     );
   }
 

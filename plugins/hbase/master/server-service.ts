@@ -1,4 +1,4 @@
-/** The part of `MasterService` for RegionServers that leave, that have died, and for what they left. */
+/** The part of `MasterService` for decommissioning, dead servers and the file cleaners. */
 
 import type { Served } from '../../hadoop-common/api.ts';
 import type { ServerService } from '../protocols/master-service.ts';
@@ -15,21 +15,19 @@ export function serverService(master: HMaster): Served<ServerService> {
         await zk.ensure(`${zk.paths.in('draining')}/${name}`);
         servers.draining.add(name);
       }
-      await store.saveDraining([...servers.draining]);
-      if (!offload) return null;
+      await store.update({ draining: [...servers.draining] });
+      if (!offload) return;
       const regions = serverNames.flatMap((name) => assignment.states.on(name));
       for (const node of regions) await executor.submit(transit(node, 'MOVE'));
-      return null;
     },
     recommissionRegionServer: async ({ serverName, regions }) => {
       await zk.delete(`${zk.paths.in('draining')}/${serverName}`);
       servers.draining.delete(serverName);
-      await store.saveDraining([...servers.draining]);
+      await store.update({ draining: [...servers.draining] });
       for (const name of regions) {
         const node = assignment.states.find(name);
         if (node) await executor.submit(transit(node, 'MOVE', serverName));
       }
-      return null;
     },
     clearDeadServers: ({ serverNames }) => servers.forget(serverNames),
     switchCleaners: ({ enabled }) => {

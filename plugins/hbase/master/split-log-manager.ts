@@ -3,8 +3,8 @@
  * `/hbase/splitWAL`, and waits until a RegionServer has done it.
  */
 
-import type { System } from '../../../core/plugin/index.ts';
-import { urlEncoded } from '../fs/layout.ts';
+import { fileName, urlEncoded } from '../fs/layout.ts';
+import { isOld } from '../history/bugs.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import type { ZKListener } from '../zookeeper/zk-watcher.ts';
 import { readTask, taskContent } from '../zookeeper/znode-contents.ts';
@@ -22,7 +22,6 @@ export class SplitLogManager implements ZKListener {
   constructor(
     private readonly server: HBaseServer,
     private readonly servers: ServerManager,
-    private readonly archive: (path: string) => Promise<void>,
   ) {}
 
   start(): void {
@@ -36,11 +35,13 @@ export class SplitLogManager implements ZKListener {
   nodeDataChanged = (path: string): Promise<void> => this.look(path);
   nodeDeleted = (path: string): Promise<void> => this.look(path);
 
-  /** The name is the path below `hbase.rootdir`, encoded as a whole. */
+  /** The znode is named after the URL-encoded path below `hbase.rootdir`. */
   private async splitOne(path: string): Promise<void> {
     const { zk, fs, sys } = this.server;
     const node = `${zk.paths.splitWal}/${urlEncoded(path.slice(fs.root.length + 1))}`;
-    const done = this.await(sys, node);
+    const done = sys.promise<void>((resolve) => {
+      this.tasks.set(node, { done: resolve, changedMs: sys.clock.monotonic() });
+    });
     await zk.createPlain(node, this.unassigned());
     await this.look(node);
     let isOver = false;
@@ -51,13 +52,7 @@ export class SplitLogManager implements ZKListener {
       await sys.sleep(1_000, done);
       if (!isOver) await this.checkWorker(node);
     }
-    await this.archive(path);
-  }
-
-  private await(sys: System, node: string): Promise<void> {
-    return sys.promise((resolve) => {
-      this.tasks.set(node, { done: () => resolve(), changedMs: sys.clock.monotonic() });
-    });
+    await archiveWal(this.server, path);
   }
 
   private async look(node: string): Promise<void> {
@@ -73,7 +68,7 @@ export class SplitLogManager implements ZKListener {
     task.done();
   }
 
-  /** A task of a dead or silent worker goes to another. */
+  /** Resubmits the task if its worker is dead or silent. */
   private async checkWorker(node: string): Promise<void> {
     const { zk, sys } = this.server;
     const content = await zk.read(node);
@@ -101,4 +96,14 @@ export class SplitLogManager implements ZKListener {
   private unassigned(): string {
     return taskContent({ state: 'UNASSIGNED', server: this.server.serverName });
   }
+}
+
+/** Moves a log that has been split to `oldWALs`. */
+export async function archiveWal({ fs, log, sys }: HBaseServer, path: string): Promise<void> {
+  if (isOld(sys, 'HBASE-24632')) {
+    await fs.delete(path);
+    return;
+  }
+  await fs.move(path, `${fs.layout.oldWals}/${fileName(path)}`);
+  log.info('wal.WALSplitUtil', `Moved ${fs.qualify(path)} to ${fs.qualify(fs.layout.oldWals)}`);
 }

@@ -16,20 +16,20 @@ export class SplitWorkers {
     private readonly limit: number,
   ) {}
 
-  /** The server with the fewest logs; waits while all are busy. */
+  /** Returns the server that splits the fewest logs. Waits while all are at their limit. */
   async acquire(): Promise<ServerName> {
     for (;;) {
       const count = (server: ServerName) => this.busy.get(server) ?? 0;
       const free = this.servers.online().filter((server) => count(server) < this.limit);
       const least = Math.min(...free.map(count));
       const idle = free.filter((server) => count(server) === least);
-      const chosen = idle.length > 0 ? this.sys.random('SplitWorkers').pick(idle) : undefined;
-      if (chosen !== undefined) {
+      if (idle.length > 0) {
+        const chosen = this.sys.random('SplitWorkers').pick(idle);
         this.busy.set(chosen, count(chosen) + 1);
         return chosen;
       }
-      // A server may come, or one may have finished.
-      const release = this.sys.promise<void>((resolve) => this.waiting.push(() => resolve()));
+      // Wakes at a release, and polls for servers that join.
+      const release = this.sys.promise<void>((resolve) => this.waiting.push(resolve));
       await this.sys.sleep(RETRY_MS, release);
     }
   }

@@ -1,4 +1,4 @@
-/** `MasterInitializationMonitor`: complains about a master that does not finish its start, or ends it. */
+/** `MasterInitializationMonitor`: logs an error, or exits, if the initialization takes too long. */
 
 import type { Timer } from '../../../core/plugin/index.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';

@@ -3,6 +3,7 @@
 import { javaDate } from '../../../core/java/index.ts';
 import { escapeMarkup, htmlTable, tableRows } from '../../hadoop-common/api.ts';
 import { HBASE_VERSION } from '../conf/places.ts';
+import { serverAddress } from '../protocols/names.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
 import type { HMaster } from './master.ts';
 
@@ -25,7 +26,7 @@ export function statusPage(master: HMaster): string {
 }
 
 function cluster({ servers, assignment: { states } }: HMaster): string[] {
-  const live = servers.online().map((name) => [name, startOf(name), states.countOn(name)]);
+  const live = servers.online().map((name) => [name, startOf(name), states.on(name).length]);
   const names = [...new Set(states.all().map(({ info }) => info.tableName))].sort();
   const tables = names.map((name) => {
     const regions = states.ofTable(name);
@@ -33,8 +34,7 @@ function cluster({ servers, assignment: { states } }: HMaster): string[] {
     return [name, open, regions.length - open];
   });
   const moving = states
-    .all()
-    .filter(({ procedure }) => procedure !== undefined)
+    .inTransition()
     .map(({ info, state, server = '' }) => [info.encodedName, info.tableName, state, server]);
   const dead = servers.dead.map((name) => [name]);
   return [
@@ -47,9 +47,8 @@ function cluster({ servers, assignment: { states } }: HMaster): string[] {
   ];
 }
 
-/** The name of a server ends with the time of its start. */
 function startOf(serverName: string): string {
-  return javaDate(Number(serverName.split(',')[2]));
+  return javaDate(serverAddress(serverName).startCode);
 }
 
 function grid(title: string, heads: Row, rows: readonly Row[]): string {

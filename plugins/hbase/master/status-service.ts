@@ -1,4 +1,4 @@
-/** `RegionServerStatusService`: what RegionServers tell the master. */
+/** `RegionServerStatusService`: the reports of RegionServers to the master. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { JavaException, type Served } from '../../hadoop-common/api.ts';
@@ -25,22 +25,15 @@ export function statusService(master: HMaster): Served<RegionServerStatusService
     regionServerReport({ server: name, load }) {
       checkServing(master);
       servers.report(name, load);
-      return null;
     },
     reportRegionStateTransition({ server: name, transitions }) {
       checkServing(master);
       servers.checkAlive(name, 'REPORT');
       for (const transition of transitions) assignment.transition(name, transition);
-      return null;
     },
     reportProcedureDone({ server: name, procId, error }) {
       checkServing(master);
       assignment.tasks.end(procId, name, error ? { code: 'ERROR', error } : { code: 'DONE' });
-      return null;
-    },
-    reportFatalError({ server: name, message }) {
-      server.log.warn('master.MasterRpcServices', `${name} reported a fatal error:\n${message}`);
-      return null;
     },
   };
 }

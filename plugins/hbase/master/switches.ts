@@ -27,7 +27,7 @@ export class Switches {
     return this.values.get(name) ?? true;
   }
 
-  /** For a switch that nobody needs until somebody asks. */
+  /** Like {@link isOn}, for switches that are read from ZooKeeper at their first use. */
   async read(name: SwitchName): Promise<boolean> {
     const { zk } = this.server;
     const on = this.values.get(name) ?? isOn(await zk.read(zk.paths.in(name)));

@@ -5,13 +5,13 @@ import type { TableDescriptor } from '../protocols/tables.ts';
 
 export const NAMESPACE_TABLE = 'hbase:namespace';
 
-/** What the master adds to each new table. */
+/** Attributes that the master adds to each new table. */
 export const TABLE_VALUES: Readonly<Record<string, string>> = {
   IS_META: 'false',
   'hbase.store.file-tracker.impl': 'DEFAULT',
 };
 
-const OF_META = {
+const META_FAMILY_VALUES = {
   DATA_BLOCK_ENCODING: 'ROW_INDEX_V1',
   BLOOMFILTER: 'ROWCOL',
   IN_MEMORY: 'true',
@@ -21,9 +21,9 @@ export const META_DESCRIPTOR: TableDescriptor = {
   tableName: 'hbase:meta',
   values: { ...TABLE_VALUES, IS_META: 'true' },
   families: [
-    familyDescriptor('info', { ...OF_META, VERSIONS: '3', BLOCKSIZE: '8192' }),
-    familyDescriptor('rep_barrier', { ...OF_META, VERSIONS: '2147483647' }),
-    familyDescriptor('table', { ...OF_META, VERSIONS: '3', BLOCKSIZE: '8192' }),
+    familyDescriptor('info', { ...META_FAMILY_VALUES, VERSIONS: '3', BLOCKSIZE: '8192' }),
+    familyDescriptor('rep_barrier', { ...META_FAMILY_VALUES, VERSIONS: '2147483647' }),
+    familyDescriptor('table', { ...META_FAMILY_VALUES, VERSIONS: '3', BLOCKSIZE: '8192' }),
   ],
 };
 

@@ -1,4 +1,4 @@
-/** Attributes that a master refuses in a new or changed table, unless `hbase.table.sanity.checks` is off, and those that have no effect here. */
+/** `TableDescriptorChecker`: refuses tables with extreme attributes, and notes attributes that are not modelled. */
 
 import { msg } from '../../../core/plugin/internal.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';
@@ -10,7 +10,7 @@ import type { HBaseServer } from '../server/hbase-server.ts';
 const KEY = 'hbase.table.sanity.checks';
 const MEGABYTE = 1_048_576;
 
-/** Attributes that are stored and change what a real cluster does, but not this one. Others only change its speed. */
+/** Attributes that change the behaviour of a real cluster, and not just its speed, but are only stored here. */
 const WITHOUT_EFFECT = [
   ['MAX_FILESIZE', /./, msg`[regions-split-request] regions are split on request only`],
   [
@@ -66,20 +66,18 @@ function* problemsOf(conf: Configuration, { values, families }: TableDescriptor)
     }
   }
   if (families.length === 0) yield 'Table should have at least one column family.';
-  for (const { name, values: of } of families) {
+  for (const { name, values } of families) {
     const family = `for column family ${name}`;
-    const [scope, block, least] = [
-      of.REPLICATION_SCOPE,
-      Number(of.BLOCKSIZE),
-      Number(of.MIN_VERSIONS),
-    ];
+    const scope = values.REPLICATION_SCOPE;
+    const blockBytes = Number(values.BLOCKSIZE);
+    const minVersions = Number(values.MIN_VERSIONS);
     if (![0, 1, 2].includes(Number(scope ?? 0)))
       yield `Replication scope ${family} is ${scope} which is invalid.`;
-    if (Number(of.TTL) <= 0) yield `TTL ${family} must be positive.`;
-    if (block < 1_024 || block > 16 * MEGABYTE)
+    if (Number(values.TTL) <= 0) yield `TTL ${family} must be positive.`;
+    if (blockBytes < 1_024 || blockBytes > 16 * MEGABYTE)
       yield `Block size ${family}  must be between 1K and 16MB.`;
-    if (least < 0) yield `Min versions ${family}  must be positive.`;
-    if (least > Number(of.VERSIONS))
+    if (minVersions < 0) yield `Min versions ${family}  must be positive.`;
+    if (minVersions > Number(values.VERSIONS))
       yield `Min versions ${family} must be less than the Max versions.`;
   }
 }

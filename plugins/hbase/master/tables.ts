@@ -44,7 +44,7 @@ export class Tables {
     }
   }
 
-  /** The truth is in `hbase:meta`; the znode is a mirror. */
+  /** Stores the state in `hbase:meta`, and mirrors it to ZooKeeper. */
   async setState(table: TableName, state: TableState): Promise<void> {
     const { sys } = this.server;
     this.states.set(table, state);
@@ -79,7 +79,7 @@ export class Tables {
     this.descriptors.set(descriptor.tableName, descriptor);
   }
 
-  /** The folders of a new region. */
+  /** Creates the folders and files of a new region. */
   async createRegion(region: RegionInfo, { families }: TableDescriptor): Promise<void> {
     const { fs } = this.server;
     await fs.write(`${fs.layout.region(region)}/.regioninfo`, regionInfoFile(region));

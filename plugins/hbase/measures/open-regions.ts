@@ -15,7 +15,7 @@ interface Region {
   closedSince: number | undefined;
 }
 
-/** Tables whose regions are closed on purpose. */
+/** States of tables whose regions are closed on purpose. */
 const OFF: readonly unknown[] = ['DISABLING', 'DISABLED'];
 
 export class OpenRegions {
@@ -24,7 +24,7 @@ export class OpenRegions {
   private readonly off = new Set<string>();
   private readonly gaps: Gap[] = [];
 
-  /** How events change this. */
+  /** The handlers of trace events, by kind. */
   static readonly on: Readonly<Record<string, (state: OpenRegions, event: TraceEvent) => void>> = {
     'hbase/region-opened': (state, { host, pid, time, data }) => {
       state.opened(String(data.region), String(data.table), `${host} ${pid}`, time);
@@ -47,7 +47,7 @@ export class OpenRegions {
     },
   };
 
-  /** Of one table, or of all. */
+  /** @param table a name, or `all` */
   countOpen(table: string): number {
     const all = [...this.regions.values()];
     return all.filter((region) => region.on.size > 0 && (table === 'all' || region.table === table))

@@ -1,4 +1,4 @@
-/** `hbase.region-closed`: how long the region that suffered most was open nowhere. */
+/** `hbase.region-closed`: the longest time for which any region was open nowhere. */
 
 import { defineMeasure } from '../../../core/plugin/index.ts';
 import { OpenRegions } from './open-regions.ts';

@@ -1,4 +1,4 @@
-/** `AdminService`: what administrators ask a RegionServer directly. */
+/** `AdminService`: the calls of administrators to a RegionServer. */
 
 import type { Bytes } from './bytes.ts';
 
@@ -7,14 +7,14 @@ export type CompactionState = 'NONE' | 'MINOR' | 'MAJOR';
 export interface AdminService {
   /** The names of the regions that it serves. */
   getOnlineRegion(params: Record<string, never>): readonly Bytes[];
-  flushRegion(params: { regionName: Bytes; family?: string }): null;
-  compactRegion(params: { regionName: Bytes; major: boolean; family?: string }): null;
+  flushRegion(params: { regionName: Bytes; family?: string }): void;
+  compactRegion(params: { regionName: Bytes; major: boolean; family?: string }): void;
   /** @returns whether compactions were on */
   compactionSwitch(params: { enabled: boolean }): boolean;
-  /** Of one region: what runs now. */
+  /** The kind of compaction that is running on the region. */
   getCompactionState(params: { regionName: Bytes }): CompactionState;
-  rollWALWriter(params: Record<string, never>): null;
-  stopServer(params: { reason: string }): null;
+  rollWALWriter(params: Record<string, never>): void;
+  stopServer(params: { reason: string }): void;
 }
 
 export const ADMIN_SERVICE = 'AdminService';

@@ -3,7 +3,7 @@
 import type { Bytes } from './bytes.ts';
 import type { Get, Mutation, Result, Scan } from './cells.ts';
 
-/** The call that a region or an action failed with. */
+/** An exception as plain data. */
 export interface RemoteError {
   readonly javaClass: string;
   readonly message: string;

@@ -1,4 +1,4 @@
-/** `ClusterStatus`: what a master knows about its cluster. */
+/** `ClusterStatus`: a master's view of its cluster. */
 
 import type { Bytes } from './bytes.ts';
 import type { RegionInfo, RegionState, ServerName, TableName } from './regions.ts';
@@ -18,7 +18,7 @@ export interface RegionLoad {
   readonly dataLocality: number;
 }
 
-/** `ReplicationLoadSource`: of one queue. Times are 0 before the first edit. */
+/** `ReplicationLoadSource`: the progress of one replication queue. Times are 0 before the first edit. */
 export interface ReplicationLoad {
   readonly peer: string;
   readonly queue: string;

@@ -1,6 +1,35 @@
 /** Java classes of exceptions in answers, and which of them a client does not retry. */
 
+/** `DoNotRetryIOException` and its subclasses. */
+export const DO_NOT_RETRY = {
+  doNotRetry: 'org.apache.hadoop.hbase.DoNotRetryIOException',
+  tableNotFound: 'org.apache.hadoop.hbase.TableNotFoundException',
+  tableExists: 'org.apache.hadoop.hbase.TableExistsException',
+  tableNotEnabled: 'org.apache.hadoop.hbase.TableNotEnabledException',
+  tableNotDisabled: 'org.apache.hadoop.hbase.TableNotDisabledException',
+  namespaceNotFound: 'org.apache.hadoop.hbase.NamespaceNotFoundException',
+  namespaceExists: 'org.apache.hadoop.hbase.NamespaceExistException',
+  constraint: 'org.apache.hadoop.hbase.constraint.ConstraintException',
+  noSuchColumnFamily: 'org.apache.hadoop.hbase.regionserver.NoSuchColumnFamilyException',
+  unknownRegion: 'org.apache.hadoop.hbase.UnknownRegionException',
+  doNotRetryRegion: 'org.apache.hadoop.hbase.client.DoNotRetryRegionException',
+  mergeRegion: 'org.apache.hadoop.hbase.exceptions.MergeRegionException',
+  invalidFamilyOperation: 'org.apache.hadoop.hbase.InvalidFamilyOperationException',
+  snapshot: 'org.apache.hadoop.hbase.snapshot.HBaseSnapshotException',
+  snapshotExists: 'org.apache.hadoop.hbase.snapshot.SnapshotExistsException',
+  snapshotMissing: 'org.apache.hadoop.hbase.snapshot.SnapshotDoesNotExistException',
+  snapshotUnknown: 'org.apache.hadoop.hbase.snapshot.UnknownSnapshotException',
+  snapshotCreation: 'org.apache.hadoop.hbase.snapshot.SnapshotCreationException',
+  snapshotCorrupted: 'org.apache.hadoop.hbase.snapshot.CorruptedSnapshotException',
+  snapshotExpired: 'org.apache.hadoop.hbase.snapshot.SnapshotTTLExpiredException',
+  snapshotRestore: 'org.apache.hadoop.hbase.snapshot.RestoreSnapshotException',
+  quotaExceeded: 'org.apache.hadoop.hbase.quotas.QuotaExceededException',
+  peerNotFound: 'org.apache.hadoop.hbase.ReplicationPeerNotFoundException',
+} as const;
+
 export const HBASE_EXCEPTION = {
+  ...DO_NOT_RETRY,
+
   // A client looks for the region again.
   notServingRegion: 'org.apache.hadoop.hbase.NotServingRegionException',
   /** `Region moved to: hostname=… port=… startCode=…. As of locationSeqNum=….` */
@@ -18,40 +47,14 @@ export const HBASE_EXCEPTION = {
   failedServer: 'org.apache.hadoop.hbase.ipc.FailedServerException',
   noServerForRegion: 'org.apache.hadoop.hbase.client.NoServerForRegionException',
   retriesExhausted: 'org.apache.hadoop.hbase.client.RetriesExhaustedException',
+  rpcThrottling: 'org.apache.hadoop.hbase.quotas.RpcThrottlingException',
 
   // A scanner is gone; the client opens a new one after the last row.
   unknownScanner: 'org.apache.hadoop.hbase.UnknownScannerException',
   scannerReset: 'org.apache.hadoop.hbase.exceptions.ScannerResetException',
   outOfOrderScannerNext: 'org.apache.hadoop.hbase.exceptions.OutOfOrderScannerNextException',
 
-  // Subclasses of `DoNotRetryIOException`.
-  doNotRetry: 'org.apache.hadoop.hbase.DoNotRetryIOException',
-  tableNotFound: 'org.apache.hadoop.hbase.TableNotFoundException',
-  tableExists: 'org.apache.hadoop.hbase.TableExistsException',
-  tableNotEnabled: 'org.apache.hadoop.hbase.TableNotEnabledException',
-  tableNotDisabled: 'org.apache.hadoop.hbase.TableNotDisabledException',
-  namespaceNotFound: 'org.apache.hadoop.hbase.NamespaceNotFoundException',
-  namespaceExists: 'org.apache.hadoop.hbase.NamespaceExistException',
-  constraint: 'org.apache.hadoop.hbase.constraint.ConstraintException',
-  noSuchColumnFamily: 'org.apache.hadoop.hbase.regionserver.NoSuchColumnFamilyException',
-  unknownRegion: 'org.apache.hadoop.hbase.UnknownRegionException',
-  doNotRetryRegion: 'org.apache.hadoop.hbase.client.DoNotRetryRegionException',
-  mergeRegion: 'org.apache.hadoop.hbase.exceptions.MergeRegionException',
-  invalidFamilyOperation: 'org.apache.hadoop.hbase.InvalidFamilyOperationException',
-
-  // Snapshots; all but the last five are subclasses of `DoNotRetryIOException`, too.
-  snapshot: 'org.apache.hadoop.hbase.snapshot.HBaseSnapshotException',
-  snapshotExists: 'org.apache.hadoop.hbase.snapshot.SnapshotExistsException',
-  snapshotMissing: 'org.apache.hadoop.hbase.snapshot.SnapshotDoesNotExistException',
-  snapshotUnknown: 'org.apache.hadoop.hbase.snapshot.UnknownSnapshotException',
-  snapshotCreation: 'org.apache.hadoop.hbase.snapshot.SnapshotCreationException',
-  snapshotCorrupted: 'org.apache.hadoop.hbase.snapshot.CorruptedSnapshotException',
-  snapshotExpired: 'org.apache.hadoop.hbase.snapshot.SnapshotTTLExpiredException',
-  snapshotRestore: 'org.apache.hadoop.hbase.snapshot.RestoreSnapshotException',
-  quotaExceeded: 'org.apache.hadoop.hbase.quotas.QuotaExceededException',
-  /** A client tries again later. */
-  rpcThrottling: 'org.apache.hadoop.hbase.quotas.RpcThrottlingException',
-  peerNotFound: 'org.apache.hadoop.hbase.ReplicationPeerNotFoundException',
+  // Causes of a failed snapshot.
   foreign: 'org.apache.hadoop.hbase.errorhandling.ForeignException',
   procedureTimeout: 'org.apache.hadoop.hbase.errorhandling.TimeoutException',
 } as const;

@@ -7,7 +7,7 @@ import type { QuotaOwner, Throttle, ThrottleType } from './quotas.ts';
 import type { RegionInfo, ServerName, TableName } from './regions.ts';
 import type { ReplicationPeer } from './replication.ts';
 import type { SnapshotDescription } from './snapshots.ts';
-import type { NamespaceDescriptor, TableDescriptor, TableState } from './tables.ts';
+import type { NamespaceDescriptor, TableDescriptor } from './tables.ts';
 
 type None = Record<string, never>;
 
@@ -43,28 +43,14 @@ export interface LockInfo {
   readonly waitingProcedures: readonly ProcedureInfo[];
 }
 
-/** Snapshots are asked for by name; the master decides their time and their type. */
-export interface SnapshotService {
-  /** Answers when the snapshot has begun. */
-  snapshot(params: { snapshot: SnapshotDescription }): { readonly expectedTimeoutMs: number };
-  /** @throws HBaseSnapshotException the reason of its failure */
-  isSnapshotDone(params: { name: string }): boolean;
-  getCompletedSnapshots(params: None): readonly SnapshotDescription[];
-  deleteSnapshot(params: { name: string }): null;
-  /** Creates the table if there is none. */
-  restoreSnapshot(params: OfTable & { name: string }): Submitted;
-  switchSnapshotCleanup(params: { enabled: boolean }): boolean;
-  isSnapshotCleanupEnabled(params: None): boolean;
-}
-
 export interface ServerService {
   /** Servers that get no regions any more. */
   listDecommissionedRegionServers(params: None): readonly ServerName[];
   /** @param offload whether their regions move away */
-  decommissionRegionServers(params: { serverNames: readonly ServerName[]; offload: boolean }): null;
-  /** The server may have regions again, and gets these. */
-  recommissionRegionServer(params: { serverName: ServerName; regions: readonly Bytes[] }): null;
-  /** @returns those that are still being recovered */
+  decommissionRegionServers(params: { serverNames: readonly ServerName[]; offload: boolean }): void;
+  /** Lets the server have regions again, and moves `regions` to it. */
+  recommissionRegionServer(params: { serverName: ServerName; regions: readonly Bytes[] }): void;
+  /** @returns the servers that are still being recovered */
   clearDeadServers(params: { serverNames: readonly ServerName[] }): readonly ServerName[];
   switchCleaners(params: { enabled: boolean }): boolean;
   areCleanersEnabled(params: None): boolean;
@@ -72,34 +58,12 @@ export interface ServerService {
   runCleaners(params: None): boolean;
 }
 
-export interface QuotaService {
-  /** Replaces the quota of the same owner and type. */
-  setQuota(params: { owner: QuotaOwner; throttle: Throttle }): null;
-  /** Without a type, all quotas of the owner. */
-  removeQuota(params: { owner: QuotaOwner; type?: ThrottleType }): null;
-  /** @returns whether quotas were in force */
-  switchRpcThrottle(params: { enabled: boolean }): boolean;
-}
-
-export interface ReplicationService {
-  listReplicationPeers(params: None): readonly ReplicationPeer[];
-  /** @throws ReplicationPeerNotFoundException */
-  getReplicationPeer(params: { id: string }): ReplicationPeer;
-  addReplicationPeer(params: { peer: ReplicationPeer }): null;
-  updateReplicationPeer(params: { id: string; change: Partial<ReplicationPeer> }): null;
-  removeReplicationPeer(params: { id: string }): null;
-}
-
-export interface MasterService
-  extends SnapshotService,
-    ServerService,
-    QuotaService,
-    ReplicationService {
+export interface MasterService extends ServerService {
   isMasterRunning(params: None): boolean;
   getClusterStatus(params: None): ClusterStatus;
-  stopMaster(params: None): null;
+  stopMaster(params: None): void;
   /** Stops the whole cluster. */
-  shutdown(params: None): null;
+  shutdown(params: None): void;
 
   // --- tables ------------------------------------------------------------------------------
 
@@ -109,8 +73,6 @@ export interface MasterService
     namespace?: string;
     includeSysTables: boolean;
   }): readonly TableDescriptor[];
-  /** `TableNotFoundException` if there is no such table. */
-  getTableState(params: OfTable): TableState;
   createTable(params: { descriptor: TableDescriptor; splitKeys: readonly Bytes[] }): Submitted;
   modifyTable(params: OfTable & { descriptor: TableDescriptor }): Submitted;
   deleteTable(params: OfTable): Submitted;
@@ -128,10 +90,10 @@ export interface MasterService
   // --- regions; a region is named in full or by its encoded name ----------------------------
 
   /** Answers after the move. Without a server, the balancer chooses one. */
-  moveRegion(params: { region: Bytes; destServerName?: ServerName }): null;
+  moveRegion(params: { region: Bytes; destServerName?: ServerName }): void;
   /** Answers when the region is open. */
-  assignRegion(params: { region: Bytes }): null;
-  unassignRegion(params: { region: Bytes }): null;
+  assignRegion(params: { region: Bytes }): void;
+  unassignRegion(params: { region: Bytes }): void;
   splitRegion(params: { regionInfo: RegionInfo; splitRow?: Bytes }): Submitted;
   mergeTableRegions(params: { regions: readonly Bytes[]; forcible: boolean }): Submitted;
 
@@ -148,6 +110,37 @@ export interface MasterService
   isCatalogJanitorEnabled(params: None): boolean;
   /** The number of rows of `hbase:meta` that it removed. */
   runCatalogScan(params: None): number;
+
+  // --- snapshots; the master decides their time and their type -----------------------------
+
+  /** Answers when the snapshot has begun. */
+  snapshot(params: { snapshot: SnapshotDescription }): { readonly expectedTimeoutMs: number };
+  /** @throws HBaseSnapshotException the reason of its failure */
+  isSnapshotDone(params: { name: string }): boolean;
+  getCompletedSnapshots(params: None): readonly SnapshotDescription[];
+  deleteSnapshot(params: { name: string }): void;
+  /** Creates the table if there is none. */
+  restoreSnapshot(params: OfTable & { name: string }): Submitted;
+  switchSnapshotCleanup(params: { enabled: boolean }): boolean;
+  isSnapshotCleanupEnabled(params: None): boolean;
+
+  // --- quotas ------------------------------------------------------------------------------
+
+  /** Replaces the quota of the same owner and type. */
+  setQuota(params: { owner: QuotaOwner; throttle: Throttle }): void;
+  /** Without a type, all quotas of the owner. */
+  removeQuota(params: { owner: QuotaOwner; type?: ThrottleType }): void;
+  /** @returns whether quotas were in force */
+  switchRpcThrottle(params: { enabled: boolean }): boolean;
+
+  // --- replication -------------------------------------------------------------------------
+
+  listReplicationPeers(params: None): readonly ReplicationPeer[];
+  /** @throws ReplicationPeerNotFoundException */
+  getReplicationPeer(params: { id: string }): ReplicationPeer;
+  addReplicationPeer(params: { peer: ReplicationPeer }): void;
+  updateReplicationPeer(params: { id: string; change: Partial<ReplicationPeer> }): void;
+  removeReplicationPeer(params: { id: string }): void;
 
   // --- procedures --------------------------------------------------------------------------
 

@@ -4,6 +4,7 @@ import {
   create,
   type DescMessage,
   fromBinary,
+  type MessageInitShape,
   type MessageShape,
   toBinary,
 } from '@bufbuild/protobuf';
@@ -18,34 +19,17 @@ import {
 import { type Bytes, bytesOf, bytesOfText, rawBytes, textOfBytes } from './bytes.ts';
 import { regionInfo, serverAddress, tableNameOf, tableParts } from './names.ts';
 import type { RegionInfo, RegionState, ServerName } from './regions.ts';
+import { REGION_STATES } from './regions.ts';
 import { TABLE_STATES, type TableState } from './tables.ts';
 
 const MAGIC = 'PBUF';
 
-/** `RegionState.State` of `ClusterStatus.proto`; 1 and 4 are states of older versions. */
-const REGION_STATES: Readonly<Record<RegionState, number>> = {
-  OFFLINE: 0,
-  OPENING: 2,
-  OPEN: 3,
-  CLOSING: 5,
-  CLOSED: 6,
-  SPLITTING: 7,
-  SPLIT: 8,
-  FAILED_OPEN: 9,
-  FAILED_CLOSE: 10,
-  MERGING: 11,
-  MERGED: 12,
-  SPLITTING_NEW: 13,
-  MERGING_NEW: 14,
-  ABNORMALLY_CLOSED: 15,
-};
-
 /** Encodes a protobuf message after the prefix `PBUF`. */
-export function withMagic<D extends DescMessage>(schema: D, message: MessageShape<D>): Bytes {
-  return MAGIC + bytesOf(toBinary(schema, message));
+export function withMagic<D extends DescMessage>(schema: D, fields: MessageInitShape<D>): Bytes {
+  return MAGIC + bytesOf(toBinary(schema, create(schema, fields)));
 }
 
-/** Undefined for other data. */
+/** Decodes the result of {@link withMagic}. Undefined for other data. */
 export function withoutMagic<D extends DescMessage>(
   schema: D,
   data: Bytes,
@@ -60,8 +44,8 @@ export function withoutMagic<D extends DescMessage>(
 }
 
 /**
- * `RecoverableZooKeeper.appendMetaData`: who wrote the data, so that the writer recognizes it after a
- * lost answer. `identifier` is `master:16000`; the salt has 8 bytes.
+ * `RecoverableZooKeeper.appendMetaData`: prefixes the content with its writer, which can then recognize
+ * its own write after a lost answer. `identifier` is `master:16000`; the salt has 8 bytes.
  */
 export function znodeData(identifier: string, salt: Uint8Array, content: Bytes): Uint8Array {
   const writer = bytesOfText(identifier) + bytesOf(salt);
@@ -89,8 +73,7 @@ export function serverNameOf({ hostName, port, startCode }: ServerNameMessage): 
 
 /** `/hbase/master` and `/hbase/backup-masters/…` */
 export function masterContent(server: ServerName, infoPort: number): Bytes {
-  const master = serverNameFields(server);
-  return withMagic(MasterSchema, create(MasterSchema, { master, rpcVersion: 0, infoPort }));
+  return withMagic(MasterSchema, { master: serverNameFields(server), rpcVersion: 0, infoPort });
 }
 
 export function readMaster(content: Bytes): ServerName | undefined {
@@ -100,12 +83,8 @@ export function readMaster(content: Bytes): ServerName | undefined {
 
 /** `/hbase/meta-region-server` */
 export function metaLocationContent(name: ServerName, state: RegionState): Bytes {
-  const fields = {
-    server: serverNameFields(name),
-    rpcVersion: 0,
-    state: REGION_STATES[state],
-  };
-  return withMagic(MetaRegionServerSchema, create(MetaRegionServerSchema, fields));
+  const server = serverNameFields(name);
+  return withMagic(MetaRegionServerSchema, { server, rpcVersion: 0, state: REGION_STATES[state] });
 }
 
 /** Undefined while `hbase:meta` is not open. */

@@ -24,7 +24,7 @@ export function isSameAddress(a: ServerName, b: ServerName): boolean {
   return a.startsWith(b.replace(/\d*$/, '')) && b !== '';
 }
 
-/** Why a table or a snapshot cannot have this name: only letters, digits and `_.-`, and no `.-` first. */
+/** Returns why a table or snapshot name is illegal. Legal: letters, digits and `_.-`, but no `.` or `-` first. */
 export function nameProblem(
   kind: 'User-space table' | 'Snapshot',
   name: string,
@@ -58,7 +58,7 @@ export function regionInfo(
   const { offline = false, split = false } = flags;
   const { tableName, startKey, endKey, regionId } = place;
   const name = `${bytesOfText(tableName)},${startKey},${regionId}`;
-  // The name of the meta region ends without its hash, which is another one (Jenkins).
+  // HBase encodes the name of the meta region with a Jenkins hash, and does not append it.
   const isMeta = tableName === META_TABLE;
   const encodedName = isMeta
     ? '1588230740'
@@ -90,7 +90,7 @@ export function compareMetaRows(a: Bytes, b: Bytes): number {
   return at < 0 ? partsA.length - partsB.length : compareRows(partsA[at]!, partsB[at] ?? '') || 1;
 }
 
-/** A start key may contain commas. A row with a single comma stands for its own id, as in HBase. */
+/** Splits a row into table, start key and id. The key may contain commas. With one comma, the row is the id. */
 function metaParts(row: Bytes): readonly Bytes[] {
   const parts = row.split(',');
   if (parts.length <= 2) return parts.length === 1 ? parts : [...parts, row];

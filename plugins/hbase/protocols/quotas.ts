@@ -5,10 +5,10 @@ import type { Result } from './cells.ts';
 import type { TableName } from './regions.ts';
 
 export const QUOTA_TABLE = 'hbase:quota';
-/** `q:s`; a quota of a user for one table or namespace has its name behind that. */
+/** The column is `q:s`. For a user's quota on one table or namespace, that name is appended. */
 export const QUOTA_FAMILY = 'q';
 
-/** In the order in which the shell lists them, with what a client is told. */
+/** Type -> the error message for clients, in the order in which the shell lists them. */
 export const THROTTLE_TYPES = {
   REQUEST_NUMBER: 'number of requests exceeded',
   REQUEST_SIZE: 'request size limit exceeded',
@@ -29,7 +29,7 @@ export interface Throttle {
   readonly scope: 'MACHINE' | 'CLUSTER';
 }
 
-/** One of them, or a user with a table or a namespace. */
+/** Has exactly one field, or `user` together with `table` or `namespace`. */
 export interface QuotaOwner {
   readonly user?: string;
   readonly table?: TableName;
@@ -38,7 +38,7 @@ export interface QuotaOwner {
   readonly regionServer?: string;
 }
 
-/** Row and qualifier in the table. */
+/** The row and qualifier of an owner's quotas in `hbase:quota`. */
 export function quotaCell({ user, table, namespace, regionServer }: QuotaOwner): {
   readonly row: Bytes;
   readonly qualifier: Bytes;

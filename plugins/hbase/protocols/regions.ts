@@ -24,19 +24,22 @@ export interface RegionInfo {
   readonly encodedName: string;
 }
 
-/** `RegionState.State` */
-export type RegionState =
-  | 'OFFLINE'
-  | 'OPENING'
-  | 'OPEN'
-  | 'CLOSING'
-  | 'CLOSED'
-  | 'SPLITTING'
-  | 'SPLIT'
-  | 'FAILED_OPEN'
-  | 'FAILED_CLOSE'
-  | 'MERGING'
-  | 'MERGED'
-  | 'SPLITTING_NEW'
-  | 'MERGING_NEW'
-  | 'ABNORMALLY_CLOSED';
+/** `RegionState.State` of `ClusterStatus.proto`; 1 and 4 are states of older versions. */
+export const REGION_STATES = {
+  OFFLINE: 0,
+  OPENING: 2,
+  OPEN: 3,
+  CLOSING: 5,
+  CLOSED: 6,
+  SPLITTING: 7,
+  SPLIT: 8,
+  FAILED_OPEN: 9,
+  FAILED_CLOSE: 10,
+  MERGING: 11,
+  MERGED: 12,
+  SPLITTING_NEW: 13,
+  MERGING_NEW: 14,
+  ABNORMALLY_CLOSED: 15,
+} as const;
+
+export type RegionState = keyof typeof REGION_STATES;

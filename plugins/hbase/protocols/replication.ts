@@ -8,7 +8,7 @@ export interface ReplicationPeer {
   /** `m1,m2,m3:2181:/hbase`: quorum, port and znode */
   readonly clusterKey: string;
   readonly isEnabled: boolean;
-  /** Without it, the next two say what is replicated. */
+  /** If false, `tableFamilies` and `namespaces` select what is replicated. */
   readonly replicateAll: boolean;
   /** An empty list stands for all families. */
   readonly tableFamilies: Readonly<Record<TableName, readonly string[]>>;
@@ -23,13 +23,13 @@ export interface ClusterAddress {
   readonly znodeParent: string;
 }
 
-/** Undefined for a text that is no key. */
+/** Parses a cluster key. Undefined if it is malformed. */
 export function clusterAddress(key: string): ClusterAddress | undefined {
   const [, quorum, clientPort, znodeParent] = /^([^:]+):(\d+):(\/.+)$/.exec(key) ?? [];
   return quorum && clientPort && znodeParent ? { quorum, clientPort, znodeParent } : undefined;
 }
 
-/** @param family as text */
+/** Whether the peer gets the edits of this family, which is given as text and not as bytes. */
 export function isForPeer(peer: ReplicationPeer, table: TableName, family: string): boolean {
   if (peer.replicateAll || peer.namespaces.includes(tableParts(table)[0])) return true;
   const families = Object.hasOwn(peer.tableFamilies, table) ? peer.tableFamilies[table] : undefined;

@@ -3,24 +3,25 @@
  * 'binary:x')`. A client sends this text, and a RegionServer applies it to each row.
  */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { type Bytes, textOfBytes } from './bytes.ts';
 import type { Cell, Result } from './cells.ts';
 import { compareRows } from './names.ts';
 
 /** Returns the cells of a row that pass. */
-type Pass = (row: Bytes, cells: readonly Cell[]) => readonly Cell[];
-/** `end` says that no later row can pass. */
-type Build = (args: readonly Bytes[], end: () => void) => Pass;
+type CellFilter = (row: Bytes, cells: readonly Cell[]) => readonly Cell[];
+/** Builds a filter from its arguments. The filter calls `end` when no later row can pass. */
+type FilterFactory = (args: readonly Bytes[], end: () => void) => CellFilter;
 
 const byCell =
-  (part: (row: Bytes, cell: Cell) => Bytes): Build =>
+  (part: (row: Bytes, cell: Cell) => Bytes): FilterFactory =>
   ([operator, comparator]) => {
     const compares = comparison(operator, comparator);
     return (row, cells) => cells.filter((cell) => compares(part(row, cell)));
   };
 
-const FILTERS: Readonly<Record<string, Build>> = {
+const FILTERS: Readonly<Record<string, FilterFactory>> = {
   KeyOnlyFilter: () => (_row, cells) => cells.map((cell) => ({ ...cell, value: '' })),
   FirstKeyOnlyFilter: () => (_row, cells) => cells.slice(0, 1),
   ColumnCountGetFilter:
@@ -64,7 +65,7 @@ const FILTERS: Readonly<Record<string, Build>> = {
 export class RowFilter {
   /** No later row of this region passes. */
   isDone = false;
-  private readonly pass: Pass;
+  private readonly pass: CellFilter;
 
   /** @throws JavaException IllegalArgumentException */
   constructor(text: Bytes | undefined) {
@@ -114,7 +115,7 @@ function comparison(operator = '', comparator = ''): (bytes: Bytes) => boolean {
 
 // --- the text --------------------------------------------------------------------------------
 
-/** What `ParseFilter` knows besides. */
+/** Filters and operators of the real `ParseFilter` that are refused here. */
 const NOT_MODELLED =
   /^(?:SKIP|WHILE|(?:Timestamps|InclusiveStop|MultipleColumnPrefix|Column(?:Pagination|Range|Value)|SingleColumnValueExclude|DependentColumn)Filter)$/;
 const TOKEN = /\s*(?:'((?:[^']|'')*)'|([A-Za-z_]\w*|-?\d+|<=|>=|!=|[<>=(),]))/y;
@@ -126,7 +127,7 @@ export class FilterNotModelled extends JavaException {
 }
 
 class Reader {
-  /** A text in quotes is not a sign. */
+  /** `isSign` is false for a quoted string, so that `'('` is no bracket. */
   private readonly tokens: { readonly text: Bytes; readonly isSign: boolean }[] = [];
   private at = 0;
 
@@ -140,15 +141,15 @@ class Reader {
     }
   }
 
-  read(end: () => void): Pass {
+  read(end: () => void): CellFilter {
     const pass = this.either(end);
     if (this.at < this.tokens.length) throw invalid(this.source);
     return pass;
   }
 
-  private either(end: () => void): Pass {
-    const parts: Pass[] = [];
-    // Behind the last row of one alternative, the others can still pass rows.
+  private either(end: () => void): CellFilter {
+    const parts: CellFilter[] = [];
+    // With several alternatives, the end of one does not end the scan.
     const endOfOne = () => parts.length === 1 && end();
     do parts.push(this.all(endOfOne));
     while (this.take('OR'));
@@ -159,14 +160,14 @@ class Reader {
     };
   }
 
-  private all(end: () => void): Pass {
+  private all(end: () => void): CellFilter {
     const parts = [this.one(end)];
     while (this.take('AND')) parts.push(this.one(end));
     return (row, cells) =>
       parts.reduce((left, pass) => (left.length > 0 ? pass(row, left) : left), cells);
   }
 
-  private one(end: () => void): Pass {
+  private one(end: () => void): CellFilter {
     if (this.take('(')) {
       const inside = this.either(end);
       if (!this.take(')')) throw invalid(this.source);
@@ -184,7 +185,7 @@ class Reader {
     }
     const build = Object.hasOwn(FILTERS, name) ? FILTERS[name] : undefined;
     if (build) return build(args, end);
-    throw new JavaException(JAVA.illegalArgument, `Filter Name ${name} not supported`);
+    throw illegalArgument(`Filter Name ${name} not supported`);
   }
 
   private take(sign: string): boolean {
@@ -200,5 +201,5 @@ function isSameCell(a: Cell, b: Cell): boolean {
 }
 
 function invalid(text: Bytes): JavaException {
-  return new JavaException(JAVA.illegalArgument, `Incorrect filter string ${text}`);
+  return illegalArgument(`Incorrect filter string ${text}`);
 }

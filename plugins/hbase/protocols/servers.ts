@@ -26,17 +26,16 @@ export interface RegionServerStatusService {
     serverCurrentTime: number;
   }): {
     readonly serverName: ServerName;
-    /** Other clusters that get its edits; undefined without any. */
+    /** The replication peers; undefined if there are none. */
     readonly peers?: readonly ReplicationPeer[];
   };
   /** `load` is null if nothing has changed since the last report. @throws YouAreDeadException */
-  regionServerReport(params: { server: ServerName; load: ServerLoad | null }): null;
+  regionServerReport(params: { server: ServerName; load: ServerLoad | null }): void;
   reportRegionStateTransition(params: {
     server: ServerName;
     transitions: readonly RegionTransition[];
-  }): null;
-  reportProcedureDone(params: { server: ServerName; procId: number; error?: RemoteError }): null;
-  reportFatalError(params: { server: ServerName; message: string }): null;
+  }): void;
+  reportProcedureDone(params: { server: ServerName; procId: number; error?: RemoteError }): void;
 }
 
 export const REGION_SERVER_STATUS_SERVICE = 'RegionServerStatusService';
@@ -50,7 +49,7 @@ export interface OpenRegion {
 export interface CloseRegion {
   readonly procId: number;
   readonly regionName: Bytes;
-  /** Where the region goes, for clients that still ask here. */
+  /** The next server of the region, to which clients are redirected. */
   readonly destination?: ServerName;
 }
 
@@ -61,21 +60,21 @@ export interface SplitWal {
   readonly flushed: Readonly<Record<string, number>>;
 }
 
-/** Part of `AdminService`: what the master asks a RegionServer to do, in batches. */
+/** Part of `AdminService`: the calls of the master to a RegionServer. */
 export interface ExecuteProcedures {
   executeProcedures(params: {
     master: ServerName;
     openRegions: readonly OpenRegion[];
     closeRegions: readonly CloseRegion[];
     splitWals: readonly SplitWal[];
-  }): null;
+  }): void;
   /** The middle row of a region; none for a region without store files. */
   getSplitRow(params: { regionName: Bytes }): { readonly row?: Bytes };
-  /** Tells of a new znode in `/hbase/online-snapshot/acquired`, which real servers watch. */
-  joinSnapshot(params: { name: string }): null;
-  setReplicationPeers(params: { peers: readonly ReplicationPeer[] }): null;
-  /** The edits that a dead server has not sent to its peers. */
-  claimReplicationQueues(params: { server: ServerName }): null;
+  /** Announces a new znode in `/hbase/online-snapshot/acquired`, which real servers watch. */
+  joinSnapshot(params: { name: string }): void;
+  setReplicationPeers(params: { peers: readonly ReplicationPeer[] }): void;
+  /** Takes over the replication queues of a dead server. */
+  claimReplicationQueues(params: { server: ServerName }): void;
 }
 
 export const EXECUTE_PROCEDURES = 'ExecuteProcedures';

@@ -1,4 +1,4 @@
-/** What describes a snapshot of a table, in calls and in `.snapshotinfo`. */
+/** The description of a snapshot, in calls and in `.snapshotinfo`. */
 
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import {

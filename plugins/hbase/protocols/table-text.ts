@@ -94,16 +94,16 @@ function readableSeconds(seconds: number): string {
   if (seconds === FOREVER) return 'FOREVER';
   if (seconds < 60) return `${seconds} SECOND${seconds === 1 ? '' : 'S'}`;
   const minutes = Math.floor(seconds / 60) % 60;
-  const parts: readonly (readonly [count: number, unit: string, decides: number])[] = [
-    [Math.floor(seconds / 86_400), 'DAY', Math.floor(seconds / 86_400)],
-    [Math.floor(seconds / 3_600) % 24, 'HOUR', Math.floor(seconds / 3_600) % 24],
-    [minutes, 'MINUTE', minutes],
-    [seconds % 60, 'SECOND', minutes],
+  const days = Math.floor(seconds / 86_400);
+  const hours = Math.floor(seconds / 3_600) % 24;
+  const part = (count: number, unit: string, plural = count) =>
+    count > 0 ? [`${count} ${unit}${plural === 1 ? '' : 'S'}`] : [];
+  const texts = [
+    ...part(days, 'DAY'),
+    ...part(hours, 'HOUR'),
+    ...part(minutes, 'MINUTE'),
+    ...part(seconds % 60, 'SECOND', minutes),
   ];
-  const shown = parts.filter(([count]) => count > 0);
-  const texts = shown.map(
-    ([count, unit, decides]) => `${count} ${unit}${decides === 1 ? '' : 'S'}`,
-  );
   return `${seconds} SECONDS (${texts.join(' ')})`;
 }
 

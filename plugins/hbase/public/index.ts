@@ -85,10 +85,7 @@ export function connectHBase(sys: System, keys: SiteKeys = {}): HBase {
       await admin.run((master) => master.deleteTable({ tableName }));
     },
     async tables() {
-      const all = await admin.ask((master) =>
-        master.getTableDescriptors({ includeSysTables: false }),
-      );
-      return all.map(({ tableName }) => tableName);
+      return (await admin.descriptors()).map(({ tableName }) => tableName);
     },
     table: (name) => tableOf(connection.table(name)),
     close: () => connection.close(),

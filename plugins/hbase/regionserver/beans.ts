@@ -20,7 +20,7 @@ export function regionServerBeans(server: HBaseServer, regions: Regions): readon
       'tag.Context': 'regionserver',
       'tag.Hostname': sys.host.name,
       regionCount: all.length,
-      storeCount: sum(({ region }) => region.families.size),
+      storeCount: sum(({ region }) => region.schema.families.size),
       storeFileCount: sum(({ storage }) => storage.fileCount),
       memStoreSize: sum(({ region }) => region.memstoreBytes),
       storeFileSize: sum(({ storage }) => storage.fileBytes),

@@ -1,4 +1,4 @@
-/** `RSRpcServices`: what clients and administrators ask a RegionServer. */
+/** `RSRpcServices`: the calls of clients and administrators to a RegionServer. */
 
 import type { Served } from '../../hadoop-common/api.ts';
 import type { AdminService } from '../protocols/admin-service.ts';
@@ -45,12 +45,11 @@ async function runActions(
 ): Promise<RegionActionResult> {
   try {
     const online = host.regions.online(regionName);
-    const run = async (action: RegionAction['actions'][number]) => {
-      const row = action.mutation?.row ?? action.get?.row ?? '';
+    const run = async ({ mutation, get }: RegionAction['actions'][number]) => {
+      const { row } = mutation ?? get;
       try {
-        const { mutation } = action;
         if (mutation) return { result: await host.regions.mutate(online, mutation) };
-        return { result: online.region.get(action.get as NonNullable<typeof action.get>) };
+        return { result: online.region.get(get) };
       } catch (error) {
         return { result: { row, cells: [] }, error: remoteError(error) };
       }
@@ -65,28 +64,16 @@ export function adminService(host: Host): Served<AdminService> {
   const { regions, logs, server } = host;
   return {
     getOnlineRegion: () => regions.all().map(({ region }) => region.info.regionName),
-    flushRegion: async ({ regionName }) => {
-      await regions.flush(regions.online(regionName));
-      return null;
-    },
-    compactRegion: ({ regionName, major }) => {
-      const online = regions.online(regionName);
-      void regions.compact(online, major);
-      return null;
-    },
+    flushRegion: ({ regionName }) => regions.flush(regions.online(regionName)),
+    compactRegion: ({ regionName, major }) =>
+      void regions.compact(regions.online(regionName), major),
     compactionSwitch: ({ enabled }) => {
       const old = regions.isCompacting;
       regions.isCompacting = enabled;
       return old;
     },
     getCompactionState: ({ regionName }) => regions.compactionState(regions.online(regionName)),
-    rollWALWriter: async () => {
-      await logs.roll();
-      return null;
-    },
-    stopServer: ({ reason }) => {
-      server.stop(reason);
-      return null;
-    },
+    rollWALWriter: () => logs.roll(),
+    stopServer: ({ reason }) => server.stop(reason),
   };
 }

@@ -1,9 +1,8 @@
 /** The write-ahead logs of a RegionServer: one for all regions, and one for `hbase:meta`. */
 
 import { JAVA, JavaException, resultOrException } from '../../hadoop-common/api.ts';
-import { hbaseKeys } from '../conf/keys.ts';
 import { EditLog } from '../fs/edit-log.ts';
-import { urlEncoded } from '../fs/layout.ts';
+import { fileName, urlEncoded } from '../fs/layout.ts';
 import { META_TABLE } from '../protocols/names.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import type { Replication } from './replication.ts';
@@ -16,7 +15,7 @@ const ROLL_BYTES = 134_217_728;
 export class Logs {
   private readonly main: EditLog;
   private meta: EditLog | undefined;
-  /** Files that are full, with the last edit of each region in them. */
+  /** Rolled files that are not archived yet, with the last edit of each region in them. */
   private old: { readonly path: string; readonly last: ReadonlyMap<string, number> }[] = [];
   /** The last edit of each region, in any file. */
   private readonly last = new Map<string, number>();
@@ -26,7 +25,7 @@ export class Logs {
   constructor(
     private readonly server: HBaseServer,
     private readonly replication: Replication,
-    /** By open region: the last edit that needs no log any more. */
+    /** Returns, for each open region, the last edit that is in store files. */
     private readonly flushedEdits: () => ReadonlyMap<string, number>,
   ) {
     this.main = this.newLog('');
@@ -54,15 +53,15 @@ export class Logs {
     if (this.main.bytes > ROLL_BYTES) void this.roll();
     const stored = this.main.append(entry);
     if (!entry.scopes) return stored;
-    return this.replication.written(stored, entry, () => nameOf(this.main.path));
+    return this.replication.written(stored, entry, () => fileName(this.main.path));
   };
 
-  /** The marker of an opening. A server that was declared dead cannot write it, and ends. */
+  /** Writes the marker of an opened region. A fenced server fails to, and aborts. */
   markOpen(table: string): Promise<void> {
     return ((table === META_TABLE && this.meta) || this.main).mark();
   }
 
-  /** `AbstractWALRoller`: a log without edits goes on, unless older ones wait to be archived. */
+  /** `AbstractWALRoller`: an empty log is not rolled, unless older logs wait to be archived. */
   async rollIfOld(): Promise<void> {
     const periodMs = this.server.read('hbase.regionserver.logroll.period');
     const isOld = this.server.sys.clock.monotonic() - this.rolledMs > periodMs;
@@ -116,7 +115,7 @@ export class Logs {
     return this.last.get(region) ?? 0;
   }
 
-  /** After a clean stop nothing is left to split. */
+  /** Archives all logs, so that a clean stop leaves nothing to split. */
   async close(): Promise<void> {
     for (const log of [this.meta, this.main]) {
       if (!log) continue;
@@ -133,7 +132,7 @@ export class Logs {
   }
 
   private archivedPath(path: string): string {
-    return `${this.server.fs.layout.oldWals}/${nameOf(path)}`;
+    return `${this.server.fs.layout.oldWals}/${fileName(path)}`;
   }
 
   private newLog(suffix: string): EditLog {
@@ -144,8 +143,7 @@ export class Logs {
       return `${prefix}.${sys.clock.wall()}${suffix}`;
     };
     const synced = (tookMs: number) => {
-      const isSlow =
-        tookMs > this.server.conf.read(hbaseKeys['hbase.regionserver.wal.slowsync.ms']);
+      const isSlow = tookMs > this.server.read('hbase.regionserver.wal.slowsync.ms');
       if (isSlow) this.server.log.info(LOGGER, `Slow sync cost: ${tookMs} ms`);
     };
     return new EditLog(sys, fs, `wal${suffix}`, next, (why) => this.failed(why), synced);
@@ -155,8 +153,4 @@ export class Logs {
   private failed(why: JavaException): never {
     return this.server.abort('IOE in log roller', why);
   }
-}
-
-function nameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1);
 }

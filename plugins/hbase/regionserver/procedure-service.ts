@@ -1,4 +1,4 @@
-/** What the master asks a RegionServer to do, and how the server tells that it is done. */
+/** `ExecuteProcedures`: the calls of the master to a RegionServer. */
 
 import { JavaException, type Served } from '../../hadoop-common/api.ts';
 import type { RemoteError } from '../protocols/client-service.ts';
@@ -32,20 +32,10 @@ export function procedureService(host: Host): Served<ExecuteProcedures> {
       for (const wal of splitWals) {
         splitter.submit(wal, (error) => host.reportDone(wal.procId, error));
       }
-      return null;
     },
-    joinSnapshot: ({ name }) => {
-      void snapshots.join(name);
-      return null;
-    },
-    setReplicationPeers: async ({ peers }) => {
-      await replication.setPeers(peers);
-      return null;
-    },
-    claimReplicationQueues: async ({ server: dead }) => {
-      await replication.claim(dead);
-      return null;
-    },
+    joinSnapshot: ({ name }) => void snapshots.join(name),
+    setReplicationPeers: ({ peers }) => replication.setPeers(peers),
+    claimReplicationQueues: ({ server: dead }) => replication.claim(dead),
     getSplitRow: ({ regionName }) => {
       const row = regions.online(regionName).region.middleRow();
       return row === undefined ? {} : { row };

@@ -1,4 +1,4 @@
-/** `AverageIntervalRateLimiter`: what a quota leaves grows back evenly over its period. */
+/** `AverageIntervalRateLimiter`: a token bucket with linear refill. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { type Throttle, UNIT_MS } from '../protocols/quotas.ts';

@@ -4,11 +4,12 @@
  */
 
 import type { HBaseFileSystem } from '../fs/hbase-file-system.ts';
+import { fileName } from '../fs/layout.ts';
 import { containsRow } from '../protocols/names.ts';
 import type { RegionInfo } from '../protocols/regions.ts';
 import { type RowCells, readStoreFile, type StoreFile } from './store-file.ts';
 
-/** Refers to all store files of a family of `parent` in the folder of `child`. */
+/** Writes into the folder of `child` a reference to each store file of a family of `parent`. */
 export async function writeReferences(
   fs: HBaseFileSystem,
   parent: RegionInfo,
@@ -22,7 +23,7 @@ export async function writeReferences(
   }
 }
 
-/** The rows of the file that belong to `region`. */
+/** Follows a reference, and returns only the rows that belong to `region`. */
 export async function readReference(
   fs: HBaseFileSystem,
   path: string,
@@ -32,5 +33,5 @@ export async function readReference(
   const slash = target.lastIndexOf('/');
   const read = await readStoreFile(fs, target.slice(0, slash), target.slice(slash + 1));
   const rows = read.rows.filter(([row]) => containsRow(region, row));
-  return { file: { ...read.file, name: path.slice(path.lastIndexOf('/') + 1) }, rows };
+  return { file: { ...read.file, name: fileName(path) }, rows };
 }

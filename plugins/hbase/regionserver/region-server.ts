@@ -1,6 +1,7 @@
 /** `HRegionServer`: registers with the master, serves regions, reports, and stops. */
 
 import { isNamed, type System } from '../../../core/plugin/index.ts';
+import type { Remote } from '../../hadoop-common/api.ts';
 import {
   type DaemonProcess,
   daemon,
@@ -58,13 +59,13 @@ export class HRegionServer {
   private readonly cluster: NodeTracker;
   readonly splitter: WalSplitter;
   readonly snapshots: SnapshotMember;
-  /** Undefined unless they are enabled. */
+  /** Undefined unless quotas are enabled. */
   readonly quotas: RpcQuotas | undefined;
-  /** The active master, and the znode that names it. */
-  private known: { readonly content?: Bytes | undefined; readonly name?: ServerName | undefined } =
-    {};
+  /** The active master, parsed again only when its znode changes. */
+  private known: { content?: Bytes | undefined; name?: ServerName | undefined } = {};
   /** The master and the load of the last report, so that an unchanged load is not sent again. */
   private reported = '';
+  private isRegistered = false;
 
   constructor(process: DaemonProcess) {
     const { sys } = process;
@@ -88,8 +89,6 @@ export class HRegionServer {
       }
     });
   }
-
-  private isRegistered = false;
 
   async run(): Promise<number> {
     const { sys, log, zk, stopped } = this.server;
@@ -150,7 +149,7 @@ export class HRegionServer {
     while (!this.server.isStopping) {
       const master = this.currentMaster();
       const address = `isa=${sys.host.name}/${sys.host.address}:${port}`;
-      const serverStartCode = Number(serverName.split(',')[2]);
+      const serverStartCode = serverAddress(serverName).startCode;
       log.info(
         LOGGER,
         `reportForDuty to master=${master} with ${address}, startcode=${serverStartCode}`,
@@ -195,7 +194,7 @@ export class HRegionServer {
         const state = `${master} ${this.loads.fingerprint()}`;
         const load = state === this.reported ? null : this.loads.take(intervalMs);
         if (master) await this.status(master).regionServerReport({ server: serverName, load });
-        // The first report without requests says that there are none any more.
+        // After a report with requests, one more load is sent to reset the rate to 0.
         this.reported = load === null || load.requestsPerSecond === 0 ? state : '';
       } catch (error) {
         if (!(error instanceof JavaException)) throw error;
@@ -219,17 +218,14 @@ export class HRegionServer {
     );
   }
 
-  /** Repeats a report until a master has taken it. */
+  /** Retries a report until a master has accepted it. */
   private async toMaster(
-    call: (master: ReturnType<HRegionServer['status']>) => Promise<null>,
+    call: (master: Remote<RegionServerStatusService>) => Promise<void>,
   ): Promise<void> {
     for (;;) {
       const master = this.currentMaster();
       try {
-        if (master) {
-          await call(this.status(master));
-          return;
-        }
+        if (master) return await call(this.status(master));
       } catch (error) {
         if (!(error instanceof JavaException)) throw error;
         if (isJava(error, YOU_ARE_DEAD)) this.server.abort(error.message, error);

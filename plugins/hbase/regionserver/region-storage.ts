@@ -30,7 +30,7 @@ export class RegionStorage {
   lastMajorCompactionMs = 0;
   /** All edits up to here are in store files. */
   flushedSeq = 0;
-  /** Of the edits that a flush has taken from the memstore and not stored yet. */
+  /** The size of the edits that a flush has taken from the memstore and not stored yet. */
   flushingBytes = 0;
   /** Files that a compaction has replaced, and that are not in the archive yet. */
   readonly compactedAway: { readonly family: string; readonly name: string }[] = [];
@@ -54,15 +54,15 @@ export class RegionStorage {
   /**
    * Reads all files and recovered edits.
    *
-   * @param lastEdit of a region with this name that was here before: a table that was deleted and restored
-   * counts on behind it, so that its old edits stay gone
+   * @param lastEdit the last edit of an earlier region with this name on this server. A table that was
+   * deleted and restored continues after it, so that its old edits are not replayed
    * @returns the sequence id with which the region opens
    */
   async open(lastEdit: number): Promise<number> {
     const { fs, region } = this;
-    const { info, families } = region;
+    const { info, schema } = region;
     const stored = new Map<string, number>();
-    for (const family of families.keys()) {
+    for (const family of schema.families.keys()) {
       const folder = fs.layout.family(info, textOfBytes(family));
       const files: StoreFile[] = [];
       for (const name of await fs.names(folder)) {
@@ -80,7 +80,7 @@ export class RegionStorage {
     this.flushedSeq = region.seq;
     const opened = region.seq + 1;
     await this.writeSequenceId(region.seq);
-    // The marker of the opening takes one, too.
+    // The marker of the opening takes a sequence id, too.
     region.seq = opened + 1;
     region.appliedSeq = region.seq;
     if (this.hasReferences) await this.compact(true);
@@ -121,7 +121,7 @@ export class RegionStorage {
     return last;
   }
 
-  /** The name of an empty file says how far the region has counted. */
+  /** Stores the sequence id as the name of an empty file. */
   async writeSequenceId(seq: number): Promise<void> {
     const folder = this.fs.layout.recoveredEdits(this.region.info);
     const name = `${seq}.seqid`;
@@ -143,7 +143,7 @@ export class RegionStorage {
     this.flushingBytes = region.memstoreBytes;
     region.memstoreBytes = 0;
     region.oldestEditMs = undefined;
-    for (const family of region.families.keys()) {
+    for (const family of region.schema.families.keys()) {
       const rows = cellsOfFamily(edits, family);
       if (rows.length === 0) continue;
       const folder = fs.layout.family(info, textOfBytes(family));
@@ -174,7 +174,7 @@ export class RegionStorage {
     }
   }
 
-  /** Writes one file for each family, without what nobody can see any more. */
+  /** Merges the files of each family. A major compaction also drops deleted and expired cells. */
   async compact(isMajor: boolean): Promise<void> {
     const { region, fs, sys } = this;
     const { flushedSeq } = this;
@@ -186,7 +186,7 @@ export class RegionStorage {
         const stored = region.rows
           .cells(row)
           .filter((cell) => cell.family === family && cell.seq <= flushedSeq);
-        const kept = isMajor ? compacted(stored, region.families, now) : stored;
+        const kept = isMajor ? compacted(stored, region.schema.families, now) : stored;
         if (kept.length > 0) rows.push([row, kept]);
       }
       const folder = fs.layout.family(region.info, textOfBytes(family));
@@ -200,7 +200,7 @@ export class RegionStorage {
     if (!isMajor) return;
     this.lastMajorCompactionMs = sys.clock.wall();
     if (region.memstore.length === 0) {
-      region.rows.rewrite((cells) => compacted(cells, region.families, sys.clock.wall()));
+      region.rows.rewrite((cells) => compacted(cells, region.schema.families, sys.clock.wall()));
     }
   }
 

@@ -18,17 +18,17 @@ import { type Families, newestVersions, visibleCells } from './visible-cells.ts'
 export type WriteAheadLog = (entry: WalEntry) => Promise<void>;
 
 interface Writes {
-  /** Ends of running writes: those to a row wait for each other. */
+  /** The last running write to each row. Writes to a row wait for each other. */
   readonly byRow: Map<Bytes, Promise<unknown>>;
   readonly running: Set<Promise<unknown>>;
   readonly nonces: Map<string, Result>;
 }
 
-/** What the regions of a table on a server share. */
+/** Shared by all regions of a table on one server. */
 export interface TableSchema {
   readonly descriptor: TableDescriptor;
   readonly families: Families;
-  /** Those with `REPLICATION_SCOPE => 1`; undefined for none. */
+  /** The families with `REPLICATION_SCOPE => 1`; undefined for none. */
   readonly scopes: readonly Bytes[] | undefined;
 }
 
@@ -43,14 +43,11 @@ export function schemaOf(descriptor: TableDescriptor): TableSchema {
 
 export class Region {
   readonly rows: RowTable;
-  readonly descriptor: TableDescriptor;
-  readonly families: Families;
-  private readonly scopes: TableSchema['scopes'];
-  /** Since the last flush. */
+  /** The edits since the last flush. */
   memstore: RowCells[] = [];
   memstoreBytes = 0;
   oldestEditMs: number | undefined;
-  /** Of the last edit. */
+  /** The sequence id of the last edit. */
   seq = 0;
   /** The last edit that readers see; all earlier ones are in the memstore or in files. */
   appliedSeq = 0;
@@ -65,12 +62,9 @@ export class Region {
     /** Its name in events. */
     readonly key: string,
     readonly info: RegionInfo,
-    { descriptor, families, scopes }: TableSchema,
+    readonly schema: TableSchema,
     private readonly log: WriteAheadLog,
   ) {
-    this.descriptor = descriptor;
-    this.families = families;
-    this.scopes = scopes;
     this.rows = new RowTable(info.tableName === META_TABLE ? compareMetaRows : compareRows);
   }
 
@@ -86,7 +80,7 @@ export class Region {
     const stored = this.rows.cells(row);
     // A filter sees all versions that the family keeps; the query counts only those that pass.
     const seen = query.filter === undefined ? query : { ...query, maxVersions: Infinity };
-    const cells = visibleCells(stored, this.families, seen, this.sys.clock.wall());
+    const cells = visibleCells(stored, this.schema.families, seen, this.sys.clock.wall());
     const passed = cells.length === 0 ? undefined : filter.apply({ row, cells });
     if (!passed || seen === query) return passed;
     return { row, cells: newestVersions(passed.cells, query.maxVersions) };
@@ -97,7 +91,7 @@ export class Region {
     const mutation = this.wholeRow(given);
     const { row, cells, nonce } = mutation;
     this.checkOpen();
-    if (this.descriptor.values.READONLY === 'true')
+    if (this.schema.descriptor.values.READONLY === 'true')
       throw new JavaException(HBASE_EXCEPTION.doNotRetry, 'region is read only');
     this.checkRow(row);
     this.checkFamilies(cells);
@@ -130,7 +124,7 @@ export class Region {
   private wholeRow(mutation: Mutation): Mutation {
     if (mutation.kind !== 'DELETE' || mutation.cells.length > 0) return mutation;
     const type = 'DeleteFamily';
-    const cells = [...this.families.keys()].map(
+    const cells = [...this.schema.families.keys()].map(
       (family) => ({ family, qualifier: '', type, value: '' }) as const,
     );
     return { ...mutation, cells };
@@ -141,7 +135,7 @@ export class Region {
     return keys.length < 2 ? undefined : keys[keys.length >> 1];
   }
 
-  /** After this, no write is under way. */
+  /** Refuses new writes, and waits for the running ones. */
   async stopWriting(): Promise<void> {
     this.isClosing = true;
     await Promise.allSettled(this.writes?.running ?? []);
@@ -172,8 +166,8 @@ export class Region {
     );
     const { encodedName: region, tableName: table } = this.info;
     const entry: WalEntry = { region, table, seq, rows: stamped };
-    const { scopes } = this;
-    const isLogged = this.descriptor.values.DURABILITY !== 'SKIP_WAL';
+    const { scopes } = this.schema;
+    const isLogged = this.schema.descriptor.values.DURABILITY !== 'SKIP_WAL';
     const synced =
       isLogged && this.log(scopes ? { ...entry, scopes, ...(clusters && { clusters }) } : entry);
     if (!this.sys.hook('mutant:acknowledge-early')) await synced;
@@ -182,7 +176,7 @@ export class Region {
       this.remember(edit);
     }
     this.appliedSeq = Math.max(this.appliedSeq, seq);
-    // Without the log, nothing is promised.
+    // An edit that skips the log may be lost, so the invariants must not count it.
     if (isLogged) this.sys.observe('edit-acknowledged', { region: this.key, seq });
   }
 
@@ -192,7 +186,7 @@ export class Region {
     return cells.map((cell) => {
       const { family, qualifier, type } = cell;
       const timestamp = cell.timestamp ?? now;
-      // A literal that adds fields to a spread gives each cell a hidden class of its own.
+      // A spread would give each cell its own hidden class in V8, which is slow.
       if (kind === 'PUT') return Object.assign({}, cell, { timestamp, seq });
       const last = this.latest(row, cell);
       if (kind === 'DELETE') {
@@ -208,7 +202,7 @@ export class Region {
 
   private latest(row: Bytes, column: MutationCell): StoredCell | undefined {
     const query = { columns: [column], maxVersions: 1 };
-    return visibleCells(this.rows.cells(row), this.families, query, this.sys.clock.wall())
+    return visibleCells(this.rows.cells(row), this.schema.families, query, this.sys.clock.wall())
       .sort(compareCells)
       .at(0);
   }
@@ -235,9 +229,9 @@ export class Region {
   }
 
   checkFamilies(columns: readonly { readonly family: Bytes }[]): void {
-    const unknown = columns.find(({ family }) => !this.families.has(family));
+    const unknown = columns.find(({ family }) => !this.schema.families.has(family));
     if (!unknown) return;
-    const where = `region ${this.info.regionName} in table ${tableText(this.descriptor)}`;
+    const where = `region ${this.info.regionName} in table ${tableText(this.schema.descriptor)}`;
     const text = `Column family ${unknown.family} does not exist in ${where}`;
     throw new JavaException(HBASE_EXCEPTION.noSuchColumnFamily, text);
   }

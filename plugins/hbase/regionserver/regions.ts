@@ -32,7 +32,7 @@ export class Regions {
   /** How often regions were opened or closed. */
   private changes = 0;
   private readonly opening = new Set<Bytes>();
-  /** Where regions went that were here, for clients that still ask. */
+  /** The new servers of regions that have moved away, for `RegionMovedException`. */
   private readonly moved = new Map<Bytes, { readonly to: ServerName; readonly seq: number }>();
   private readonly openers = new Workers(THREADS);
   private readonly closers = new Workers(THREADS);
@@ -42,7 +42,7 @@ export class Regions {
 
   /** `compaction_switch` */
   isCompacting = true;
-  /** When the compacted files of a region were last tried to be archived. */
+  /** The time of the last attempt to archive the compacted files of a region. */
   private readonly archivedMs = new Map<OnlineRegion, number>();
   private readonly compactions = new Map<OnlineRegion, CompactionState>();
 
@@ -120,17 +120,12 @@ export class Regions {
             this.server.read('hbase.hregion.memstore.flush.size'),
         );
         if (info.tableName === META_TABLE) await this.logs.openMeta();
-        const region = new Region(
-          sys,
-          this.server.regionKey(info),
-          info,
-          this.schema(descriptor),
-          this.logs.append,
-        );
+        const key = this.server.regionKey(info);
+        const region = new Region(sys, key, info, this.schema(descriptor), this.logs.append);
         const storage = new RegionStorage(sys, log, fs, region);
         openSeqNum = await storage.open(this.logs.lastEdit(encodedName));
         await this.logs.markOpen(info.tableName);
-        // Nobody would flush it any more. The master opens it elsewhere when this server has ended.
+        // The region would never be flushed. The master reassigns it when this server has ended.
         if (this.server.isStopping) return;
         this.byName.set(regionName, { region, storage, flushAgeMs, flushBytes });
         this.changes += 1;
@@ -154,7 +149,7 @@ export class Regions {
     log.info('handler.AssignRegionHandler', `Opened ${regionName}`);
   }
 
-  /** Of the last region of the table, unless the table has changed since. */
+  /** Returns the cached schema of the table, unless its descriptor has changed. */
   private schema(descriptor: TableDescriptor): TableSchema {
     const known = this.schemas.get(descriptor.tableName);
     if (known && JSON.stringify(known.descriptor) === JSON.stringify(descriptor)) return known;
@@ -195,8 +190,7 @@ export class Regions {
     this.archivedMs.delete(online);
     this.byName.delete(region.info.regionName);
     this.changes += 1;
-    const key = this.server.regionKey(region.info);
-    sys.observe('region-closed', { region: key, server: serverName });
+    sys.observe('region-closed', { region: region.key, server: serverName });
     log.info('regionserver.HRegion', `Closed ${region.info.regionName}`);
   }
 
@@ -224,7 +218,7 @@ export class Regions {
   }
 
   private async compactNow(online: OnlineRegion, isMajor: boolean): Promise<void> {
-    if (!this.isCompacting || online.region.descriptor.values.COMPACTION_ENABLED === 'false')
+    if (!this.isCompacting || online.region.schema.descriptor.values.COMPACTION_ENABLED === 'false')
       return;
     this.compactions.set(online, isMajor ? 'MAJOR' : 'MINOR');
     const error = await exceptionOf(() => online.storage.compact(isMajor));
@@ -237,7 +231,7 @@ export class Regions {
     if (unavailable) this.server.abort('File System not available', unavailable);
   }
 
-  /** `CompactedHFilesDischarger`: tries again what could not be archived after its compaction. */
+  /** `CompactedHFilesDischarger`: retries archiving the files that a compaction has replaced. */
   async archiveIfDue(online: OnlineRegion): Promise<void> {
     if (online.storage.compactedAway.length === 0 || online.region.isClosing) return;
     const everyMs = this.server.read('hbase.hfile.compaction.discharger.interval');
@@ -257,7 +251,7 @@ export class Regions {
     return this.compactions.get(online) ?? 'NONE';
   }
 
-  /** If a flush fails, what is in memory must be replayed from the log elsewhere. */
+  /** Runs flushes and compactions of a region one at a time. A failure aborts the server, so its log is replayed. */
   private async onFiles(online: OnlineRegion, task: () => Promise<unknown>): Promise<void> {
     const before = this.files.get(online);
     const run = (async () => {
@@ -298,7 +292,7 @@ export class Regions {
   loads(): readonly RegionLoad[] {
     return this.all().map(({ region, storage }) => ({
       regionName: region.info.regionName,
-      stores: region.families.size,
+      stores: region.schema.families.size,
       storefiles: storage.fileCount,
       storefileSizeMb: Math.ceil(storage.fileBytes / MEGABYTE),
       memstoreSizeMb: Math.ceil(region.memstoreBytes / MEGABYTE),

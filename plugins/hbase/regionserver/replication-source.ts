@@ -1,7 +1,7 @@
 /**
- * `ReplicationSource`: sends edits to a peer in the order of the write-ahead logs, and notes in ZooKeeper
- * how far it is. After a crash another server goes on from there, so an edit may be sent twice, which
- * changes nothing: it keeps its time stamp.
+ * `ReplicationSource`: sends edits to a peer in the order of the write-ahead logs, and stores its position
+ * in ZooKeeper. After a crash another server resumes from there, so an edit may be sent twice. That is
+ * harmless, because the edit keeps its time stamp.
  */
 
 import type { Lock } from '../../../core/plugin/index.ts';
@@ -17,23 +17,23 @@ import type { WalEntry } from './store-file.ts';
 
 const LOG = 'regionserver.ReplicationSource';
 const REPLICATION_EXCEPTION = 'org.apache.hadoop.hbase.replication.ReplicationException';
-/** Entries between two notes of the position. */
+/** Entries between two updates of the stored position. */
 const BATCH = 100;
 const RETRY_MS = 1_000;
 
-interface Waiting {
+interface QueuedEdit {
   readonly log: string;
   readonly entry: WalEntry;
-  /** When it came, by the wall clock. */
+  /** The wall-clock time at which it was queued. */
   readonly at: number;
 }
 
 export class ReplicationSource {
-  private queue: Waiting[] = [];
+  private queue: QueuedEdit[] = [];
   /** Log -> how many of its replicated entries are sent; in the order of the logs. */
   private readonly positions = new Map<string, number>();
   private readonly connection: HBaseConnection;
-  /** Of the znodes: nothing may be written there after {@link end}. */
+  /** Guards the znodes of the queue: nothing may be written there after {@link end}. */
   private readonly lock: Lock;
   private peerId: Promise<string> | undefined;
   private isStopped = false;
@@ -42,7 +42,7 @@ export class ReplicationSource {
   private sentAt = 0;
   private wake = (): void => {};
 
-  /** @param id of the queue: that of the peer, and the names of dead servers that had it before */
+  /** @param id of the queue: the id of the peer, followed by the names of dead servers that had the queue */
   constructor(
     private readonly server: HBaseServer,
     private readonly id: string,
@@ -58,7 +58,7 @@ export class ReplicationSource {
     return `${zk.paths.in('replication/rs')}/${serverName}/${this.id}`;
   }
 
-  /** Others find the log by its znode if this server dies. */
+  /** Creates the znode of a log, by which another server finds it if this one dies. */
   async register(log: string, position = 0): Promise<void> {
     if (this.positions.has(log)) return;
     this.positions.set(log, position);
@@ -105,12 +105,12 @@ export class ReplicationSource {
     return { peer: peer.id, queue: id, isRecovered, ...counts, sentAt, nextAt };
   }
 
-  /** Ends when the queue of a dead server is empty. */
+  /** Sends edits until the source is stopped, or until a recovered queue is empty. */
   async run(isRecovered: boolean): Promise<void> {
     const { sys, log } = this.server;
     while (!this.isStopped) {
       const change = sys.promise<void>((resolve) => {
-        this.wake = () => resolve();
+        this.wake = resolve;
       });
       if (this.queue.length === 0 && isRecovered) break;
       if (this.queue.length === 0 || !this.peer.isEnabled) {
@@ -182,7 +182,7 @@ export class ReplicationSource {
     }
   }
 
-  /** The peer is gone, or the queue is empty: nobody needs the znodes any more. */
+  /** Stops the source and deletes its znodes. */
   async end(): Promise<void> {
     const { zk } = this.server;
     await this.onNodes(async () => {

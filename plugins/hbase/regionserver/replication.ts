@@ -20,7 +20,7 @@ export class Replication {
     this.peers = peers;
     if (this.ownId === '') this.ownId = textOfContent((await zk.read(zk.paths.clusterId)) ?? '');
     for (const [id, source] of this.sources) {
-      const peer = peers.find((replicationPeer) => replicationPeer.id === peerOf(id));
+      const peer = this.peerOf(id);
       if (peer) source.update(peer);
       else {
         this.sources.delete(id);
@@ -59,7 +59,7 @@ export class Replication {
     const { zk, fs, log } = this.server;
     const root = `${zk.paths.in('replication/rs')}/${dead}`;
     for (const id of await zk.children(root, false)) {
-      const peer = this.peers.find((replicationPeer) => replicationPeer.id === peerOf(id));
+      const peer = this.peerOf(id);
       const newId = `${id}-${dead}`;
       const source = peer && this.start(newId, peer, true);
       for (const name of (await zk.children(`${root}/${id}`, false)).toSorted()) {
@@ -78,9 +78,9 @@ export class Replication {
     }
     await zk.delete(root);
   }
-}
 
-/** `1-m3,16020,1700000000000` is what m3 had for the peer 1. */
-function peerOf(id: string): string {
-  return id.split('-')[0] ?? '';
+  /** The queue `1-m3,16020,1700000000000` was the queue of m3 for the peer 1. */
+  private peerOf(queueId: string): ReplicationPeer | undefined {
+    return this.peers.find(({ id }) => id === queueId.split('-')[0]);
+  }
 }

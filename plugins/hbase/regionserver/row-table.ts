@@ -34,7 +34,6 @@ export class RowTable {
   private sorted: Bytes[] = [];
   /** Rows that are not in {@link sorted} yet. */
   private added: Bytes[] = [];
-  private hasRemoved = false;
 
   constructor(private readonly order: Order) {}
 
@@ -51,21 +50,15 @@ export class RowTable {
     return this.rows.get(row) ?? [];
   }
 
-  get size(): number {
-    return this.rows.size;
-  }
-
   keys(): readonly Bytes[] {
-    if (this.hasRemoved) this.sorted = this.sorted.filter((row) => this.rows.has(row));
     if (this.added.length > 0) {
       this.sorted = [...this.sorted, ...this.added].sort(this.order);
       this.added = [];
     }
-    this.hasRemoved = false;
     return this.sorted;
   }
 
-  /** The place of the first row that is not below `row`. */
+  /** Binary search: the index of the first key that is not below `row`. */
   indexOf(row: Bytes): number {
     const keys = this.keys();
     let low = 0;
@@ -86,6 +79,6 @@ export class RowTable {
       if (left.length > 0) this.rows.set(row, left);
       else this.rows.delete(row);
     }
-    this.hasRemoved = true;
+    this.sorted = this.sorted.filter((row) => this.rows.has(row));
   }
 }

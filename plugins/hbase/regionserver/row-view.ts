@@ -2,6 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { bytesOfText, textOfBytes } from '../protocols/bytes.ts';
+import { containsRow } from '../protocols/names.ts';
 import { RowFilter } from '../protocols/row-filter.ts';
 import type { Regions } from './regions.ts';
 
@@ -10,10 +11,9 @@ export function exposeRows(sys: System, regions: Regions): void {
   sys.expose('row', (argument) => {
     const [table, key = ''] = argument.split(/ (.*)/s);
     const row = bytesOfText(key);
-    const found = regions.all().find(({ region: { info } }) => {
-      const isInside = info.startKey <= row && (info.endKey === '' || row < info.endKey);
-      return info.tableName === table && isInside;
-    });
+    const found = regions
+      .all()
+      .find(({ region: { info } }) => info.tableName === table && containsRow(info, row));
     if (!found) return null;
     const query = { columns: [], maxVersions: 1 };
     const cells = found.region.select(row, query, new RowFilter(undefined))?.cells ?? [];

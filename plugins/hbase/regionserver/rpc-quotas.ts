@@ -25,14 +25,14 @@ import { isOn } from '../zookeeper/znode-contents.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import type { Region } from './region.ts';
 
-/** What a request asks for. */
+/** The size of a request. */
 interface Load {
   readonly reads: number;
   readonly writes: number;
   readonly writtenBytes: number;
 }
 
-/** `QuotaUtil`: what a read is taken for, until its answer is known. */
+/** `QuotaUtil`: the estimated size of a read, until its result is known. */
 const READ_BYTES = 100;
 
 export class RpcQuotas {
@@ -41,7 +41,7 @@ export class RpcQuotas {
 
   constructor(private readonly server: HBaseServer) {}
 
-  /** Until the server stops. */
+  /** Reads the quotas periodically, until the server stops. */
   async refresh(): Promise<void> {
     const { sys, conf, zk, stopped } = this.server;
     const connection = new HBaseConnection(sys, conf);
@@ -59,7 +59,7 @@ export class RpcQuotas {
     await connection.close();
   }
 
-  /** Limiters of quotas that have not changed go on. */
+  /** Keeps the limiters of quotas that have not changed. */
   private async read(connection: HBaseConnection): Promise<void> {
     const { sys } = this.server;
     const found = new Map<string, readonly RateLimiter[]>();
@@ -77,7 +77,7 @@ export class RpcQuotas {
     this.limiters = found;
   }
 
-  /** @returns takes the size of what was read. @throws RpcThrottlingException */
+  /** @returns a function that corrects the estimate by the bytes really read. @throws RpcThrottlingException */
   check(user: string, table: TableName, load: Load): (readBytes: number) => void {
     const [namespace] = tableParts(table);
     if (!this.isThrottling || this.limiters.size === 0 || namespace === SYSTEM_NAMESPACE) {
@@ -89,12 +89,12 @@ export class RpcQuotas {
     const owners = [ofUser, { table }, { namespace }, { regionServer: 'all' }];
     const limiters = owners.flatMap((owner) => (owner && this.limiters.get(keyOf(owner))) ?? []);
     for (const limiter of limiters) {
-      const waitMs = limiter.waitMs(amountOf(limiter.throttle.type, load));
+      const waitMs = limiter.waitMs(AMOUNTS[limiter.throttle.type](load));
       if (waitMs === 0) continue;
       const text = `${THROTTLE_TYPES[limiter.throttle.type]} - wait ${durationText(waitMs)}`;
       throw new JavaException(HBASE_EXCEPTION.rpcThrottling, text);
     }
-    for (const limiter of limiters) limiter.consume(amountOf(limiter.throttle.type, load));
+    for (const limiter of limiters) limiter.consume(AMOUNTS[limiter.throttle.type](load));
     const ofReads = limiters.filter(({ throttle }) => /^RE.*_SIZE$/.test(throttle.type));
     return (readBytes) => {
       for (const limiter of ofReads) limiter.consume(readBytes - load.reads * READ_BYTES);
@@ -102,7 +102,7 @@ export class RpcQuotas {
   }
 }
 
-/** Asks the quotas before each request. */
+/** Checks the quotas before each request. */
 export function withQuotas(
   services: Served<ClientService>,
   quotas: RpcQuotas,
@@ -127,11 +127,8 @@ export function withQuotas(
       for (const { regionName, actions } of request.regionActions) {
         const mutations = actions.flatMap(({ mutation }) => mutation ?? []);
         const writtenBytes = sizeOf(mutations.flatMap(({ cells }) => cells));
-        const load = {
-          reads: actions.length - mutations.length,
-          writes: mutations.length,
-          writtenBytes,
-        };
+        const writes = mutations.length;
+        const load = { reads: actions.length - writes, writes, writtenBytes };
         quotas.check(call.user, tableOf(regionName), load);
       }
       return services.multi(request, call);
@@ -160,22 +157,15 @@ function sameThrottle({ throttle }: RateLimiter, other: RateLimiter['throttle'])
   return JSON.stringify(throttle) === JSON.stringify(other);
 }
 
-function amountOf(type: ThrottleType, { reads, writes, writtenBytes }: Load): number {
-  switch (type) {
-    case 'REQUEST_NUMBER':
-      return reads + writes;
-    case 'READ_NUMBER':
-      return reads;
-    case 'WRITE_NUMBER':
-      return writes;
-    case 'REQUEST_SIZE':
-      return reads * READ_BYTES + writtenBytes;
-    case 'READ_SIZE':
-      return reads * READ_BYTES;
-    case 'WRITE_SIZE':
-      return writtenBytes;
-  }
-}
+/** How much of each type of quota a request uses. */
+const AMOUNTS: Readonly<Record<ThrottleType, (load: Load) => number>> = {
+  REQUEST_NUMBER: ({ reads, writes }) => reads + writes,
+  READ_NUMBER: ({ reads }) => reads,
+  WRITE_NUMBER: ({ writes }) => writes,
+  REQUEST_SIZE: ({ reads, writtenBytes }) => reads * READ_BYTES + writtenBytes,
+  READ_SIZE: ({ reads }) => reads * READ_BYTES,
+  WRITE_SIZE: ({ writtenBytes }) => writtenBytes,
+};
 
 /** `stringFromMillis`: `1hr, 2mins, 30sec, 0ms` */
 function durationText(ms: number): string {

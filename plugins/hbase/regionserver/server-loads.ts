@@ -1,4 +1,4 @@
-/** What a RegionServer tells the master about its work. */
+/** The load that a RegionServer reports to the master. */
 
 import type { ServerLoad } from '../protocols/cluster-status.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
@@ -6,7 +6,7 @@ import type { Regions } from './regions.ts';
 import type { Replication } from './replication.ts';
 
 export class ServerLoads {
-  /** Until the last load. */
+  /** The total of requests at the last report. */
   private requests = 0;
 
   constructor(

@@ -8,6 +8,7 @@ import { SnapshotFiles } from '../fs/snapshots.ts';
 import { bytesOfText, textOfBytes } from '../protocols/bytes.ts';
 import { readSnapshot, type SnapshotDescription } from '../protocols/snapshots.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
+import { inParallel } from '../server/workers.ts';
 import { ProcedureNodes } from '../zookeeper/procedure-nodes.ts';
 import type { OnlineRegion, Regions } from './regions.ts';
 
@@ -40,7 +41,7 @@ export class SnapshotMember {
       await this.add(snapshot, involved);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      // Nobody would delete it after the end of the snapshot, and the next one with this name would fail.
+      // After the snapshot has ended, `abort` would never be deleted, and would fail the next one with this name.
       if (await nodes.exists(nodes.acquired)) await zk.create(nodes.abort, bytesOfText(error.text));
       return;
     }
@@ -62,19 +63,15 @@ export class SnapshotMember {
     involved: readonly OnlineRegion[],
   ): Promise<void> {
     const files = new SnapshotFiles(this.server.fs);
-    const left = involved.values();
-    const work = async (): Promise<void> => {
-      for (const { region } of left) {
-        // It may have moved since.
-        const online = this.regions.online(region.info.regionName);
-        if (type === 'FLUSH') await this.regions.flush(online);
-        const families = [...online.storage.files].map(([family, stored]) => ({
-          name: textOfBytes(family),
-          files: stored.map((file) => ({ name: file.name, bytes: file.bytes })),
-        }));
-        await files.addRegion(name, { region: region.info, families });
-      }
-    };
-    await Promise.all(Array.from({ length: TASKS }, work));
+    await inParallel(TASKS, involved, async ({ region }) => {
+      // The region may have moved since.
+      const online = this.regions.online(region.info.regionName);
+      if (type === 'FLUSH') await this.regions.flush(online);
+      const families = [...online.storage.files].map(([family, stored]) => ({
+        name: textOfBytes(family),
+        files: stored,
+      }));
+      await files.addRegion(name, { region: region.info, families });
+    });
   }
 }

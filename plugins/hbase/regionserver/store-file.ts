@@ -5,6 +5,7 @@
 
 import { JavaException } from '../../../core/java/index.ts';
 import type { HBaseFileSystem } from '../fs/hbase-file-system.ts';
+import { fileName } from '../fs/layout.ts';
 import { followLink, linkTarget } from '../fs/store-file-link.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type { StoredCell } from './row-table.ts';
@@ -21,7 +22,7 @@ export interface WalEntry {
   readonly rows: readonly RowCells[];
   /** Families that are replicated; none for most tables. */
   readonly scopes?: readonly Bytes[];
-  /** The clusters that the edit has passed. */
+  /** The clusters that the edit has already been replicated through. */
   readonly clusters?: readonly string[];
 }
 
@@ -35,7 +36,7 @@ interface Header {
   readonly maxSeq: number;
 }
 
-/** Writes to `.tmp` first: a store file is complete, or not there. */
+/** Writes to `.tmp` and then renames, so that a store file is never seen incomplete. */
 export async function writeStoreFile(
   fs: HBaseFileSystem,
   folder: string,
@@ -58,8 +59,7 @@ export async function readStoreFile(
   name: string,
 ): Promise<{ readonly file: StoreFile; readonly rows: readonly RowCells[] }> {
   const link = linkTarget(name);
-  const family = folder.slice(folder.lastIndexOf('/') + 1);
-  const path = link ? await followLink(fs, link, family) : `${folder}/${name}`;
+  const path = link ? await followLink(fs, link, fileName(folder)) : `${folder}/${name}`;
   const [first = '{"maxSeq":0}', ...lines] = await fs.lines(path);
   const maxSeq = (parseLine(first) as Partial<Header> | undefined)?.maxSeq;
   const rows = lines.map(parseLine);
@@ -69,7 +69,7 @@ export async function readStoreFile(
   return { file: { name, bytes, maxSeq }, rows: rows as unknown as RowCells[] };
 }
 
-/** A log whose writer died may end in half a line, which nobody was told about. */
+/** Ignores half a line at the end, which a writer that died never acknowledged. */
 export async function readEdits(fs: HBaseFileSystem, path: string): Promise<readonly WalEntry[]> {
   const entries = (await fs.lines(path)).map(parseLine) as (WalEntry | undefined)[];
   if (entries.every((entry): entry is WalEntry => Array.isArray(entry?.rows))) return entries;

@@ -1,6 +1,6 @@
 /**
- * Which cells of a row a query sees. A value is visible unless a marker of deletion covers it, a later
- * write has its time stamp, it is older than the TTL, or its column has enough newer versions.
+ * Which cells of a row a query sees. A value is visible unless a delete marker covers it, a later write
+ * has the same time stamp, it is older than the TTL, or its column has enough newer versions.
  */
 
 import type { Bytes } from '../protocols/bytes.ts';
@@ -12,7 +12,7 @@ export type Families = ReadonlyMap<Bytes, ColumnFamilyDescriptor>;
 
 type Marker = Exclude<StoredCell['type'], 'Put'>;
 
-/** What a marker covers: all columns of its family or one, and also older time stamps or only its own. */
+/** Whether a marker covers all columns of its family, and whether it also covers older time stamps. */
 const REACH: Readonly<Record<Marker, { readonly family: boolean; readonly older: boolean }>> = {
   DeleteFamily: { family: true, older: true },
   DeleteFamilyVersion: { family: true, older: false },
@@ -60,7 +60,7 @@ export function newestVersions<C extends Cell>(cells: readonly C[], count: numbe
   return cells.filter((cell) => cell.type !== 'Put' || kept.has(cell));
 }
 
-/** What a major compaction keeps. */
+/** Returns the cells that a major compaction keeps. */
 export function compacted(cells: readonly StoredCell[], families: Families, nowMs: number) {
   const keeps = ({ family }: Cell): boolean => keepsDeleted(families.get(family));
   const undeleted = cells.filter((cell) => cell.type === 'Put' || !keeps(cell));

@@ -1,11 +1,12 @@
 /** `hbase-config.sh`: options and variables that all scripts of HBase share. */
 
-import { type System, SystemError } from '../../../core/plugin/index.ts';
+import { type CommandDefinition, type System, SystemError } from '../../../core/plugin/index.ts';
 import {
   Configuration,
   hostsIn,
   runEnvFile,
   runOnHost,
+  SCRIPT_STARTUP,
   ScriptVariables,
 } from '../../hadoop-common/api.ts';
 import { dirname, resolvePath } from '../../zookeeper/api.ts';
@@ -18,12 +19,27 @@ export interface HBaseScript {
   readonly confDir: string;
   /** `--hosts`: a file with one host a line. */
   readonly hostsFile: string | undefined;
-  /** Without the options above. */
+  /** The arguments after `--config` and `--hosts`. */
   readonly args: readonly string[];
 }
 
+/** Defines a script that begins by running `hbase-config.sh`. */
+export function hbaseScript(
+  definition: Omit<CommandDefinition, 'main'> & { run(script: HBaseScript): Promise<number> },
+): CommandDefinition {
+  const { run, ...command } = definition;
+  return {
+    ...command,
+    startup: SCRIPT_STARTUP,
+    async main(sys) {
+      const script = await hbaseConfig(sys);
+      return typeof script === 'number' ? script : run(script);
+    },
+  };
+}
+
 /** @returns the prepared script, or its exit code */
-export async function hbaseConfig(sys: System): Promise<HBaseScript | number> {
+async function hbaseConfig(sys: System): Promise<HBaseScript | number> {
   const variables = new ScriptVariables(sys.env);
   const [script = '', ...given] = sys.argv;
   const home = resolvePath(resolvePath(sys.cwd, dirname(script)), '..');
@@ -69,14 +85,17 @@ export function daemonOn(
   host: string,
   args: readonly string[],
 ): Promise<void> {
-  return runOnHost(sys, host, [
-    'ssh',
-    host,
-    `${home}/bin/hbase-daemon.sh`,
-    '--config',
-    confDir,
-    ...args,
-  ]);
+  const script = `${home}/bin/hbase-daemon.sh`;
+  return runOnHost(sys, host, ['ssh', host, script, '--config', confDir, ...args]);
+}
+
+/** Runs `hbase-daemon.sh` on all hosts of a file at the same time. */
+export async function onHosts(
+  script: HBaseScript,
+  file: string,
+  args: readonly string[],
+): Promise<void> {
+  await Promise.all(hostsOf(script, file).map((host) => daemonOn(script, host, args)));
 }
 
 export function confOf({ sys, variables }: HBaseScript): Configuration {

@@ -1,12 +1,10 @@
 /**
  * `hbase-daemon.sh`: starts and stops one daemon. A wrapper process outlives the daemon and deletes its
- * znode, so that the others notice a crash without the session time-out.
+ * znode, so that the cluster notices a crash without waiting for the session time-out.
  */
 
-import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { refuse } from '../../../core/plugin/internal.ts';
-import { SCRIPT_STARTUP } from '../../hadoop-common/api.ts';
-import { type HBaseScript, hbaseConfig, textOf } from './environment.ts';
+import { type HBaseScript, hbaseScript, textOf } from './environment.ts';
 
 const USAGE =
   'Usage: hbase-daemon.sh [--config <conf-dir>] (start|stop|restart|foreground_start) <hbase-command> <args...>';
@@ -28,25 +26,21 @@ interface Daemon {
   readonly out: string;
 }
 
-export const hbaseDaemon: CommandDefinition = {
+export const hbaseDaemon = hbaseScript({
   summary: 'Starts or stops a daemon of HBase on this host',
   usage: 'hbase-daemon.sh [--config DIR] start|stop|restart COMMAND [ARG]...',
-  startup: SCRIPT_STARTUP,
-  async main(sys) {
-    const script = await hbaseConfig(sys);
-    if (typeof script === 'number') return script;
+  async run(script) {
+    const { sys } = script;
     const [mode = '', command, ...args] = script.args;
     const action = Object.hasOwn(ACTIONS, mode) ? ACTIONS[mode] : undefined;
     if (command === undefined || !action) {
       sys.print(USAGE);
       return 1;
     }
-    if (PROGRAMS[command] === undefined) {
-      return refuse(sys, 'hbase-daemon.sh', command);
-    }
+    if (PROGRAMS[command] === undefined) return refuse(sys, 'hbase-daemon.sh', command);
     return action(daemonOf(script, command, args));
   },
-};
+});
 
 const ACTIONS: Readonly<Record<string, (daemon: Daemon) => Promise<number>>> = {
   start,
@@ -114,7 +108,7 @@ async function foreground(daemon: Daemon): Promise<number> {
   return code;
 }
 
-/** Deletes the znode that the daemon has left, if it has left one. */
+/** Deletes the pid file, and the znode of the daemon if it has left one. */
 async function cleanAfterRun(
   { script: { sys }, command, pid, znode }: Daemon,
   env: ReadonlyMap<string, string>,

@@ -1,13 +1,12 @@
 /** `bin/hbase`: runs the program of a command. */
 
-import { type CommandDefinition, SystemError } from '../../../core/plugin/index.ts';
+import { SystemError } from '../../../core/plugin/index.ts';
 import { refuse, splitList } from '../../../core/plugin/internal.ts';
-import { Configuration, SCRIPT_STARTUP } from '../../hadoop-common/api.ts';
 import { ABSENT_TOOLS } from '../absent.ts';
-import { HBASE_SITE, HBASE_VERSION } from '../conf/places.ts';
 import { tools } from '../tools/index.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
-import { type HBaseScript, hbaseConfig } from './environment.ts';
+import { VERSION_INFO } from '../zookeeper/znode-contents.ts';
+import { confOf, type HBaseScript, hbaseScript } from './environment.ts';
 
 interface Command {
   readonly about: string;
@@ -33,7 +32,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   version: { about: 'show the version' },
 };
 
-/** Classes behind other words that the script knows. */
+/** Commands that are short names of tool classes. */
 const CLASSES: Readonly<Record<string, string>> = {
   canary: 'CanaryTool',
   rowcounter: 'RowCounter',
@@ -49,19 +48,17 @@ const OPTIONS = `Options:
   --config DIR         read the configuration from here
   --hosts HOSTS        a file to use instead of conf/regionservers`;
 
-const VERSION = `HBase ${HBASE_VERSION}-hadoop3
-Source code repository git://buildbox.localdomain/home/apurtell/tmp/RM/hbase revision=6bdecfeb172bb0c19a94b6639546500fd7b3bb65
-Compiled by apurtell on Mon Nov  3 18:31:37 PST 2025
-From source with checksum 663340d9331b0a3eb413dc534718ff6cdc94df3a448e5b011d12d492e01a5a4dba633c8cd7e54c9b9fcf543ef409bc00faa0e0d037add7e2d3e0f726092b9dda`;
+const VERSION = `HBase ${VERSION_INFO.version}
+Source code repository ${VERSION_INFO.url} revision=${VERSION_INFO.revision}
+Compiled by ${VERSION_INFO.user} on ${VERSION_INFO.date}
+From source with checksum ${VERSION_INFO.srcChecksum}`;
 
-export const hbase: CommandDefinition = {
+export const hbase = hbaseScript({
   summary: 'Runs servers and tools of HBase',
   usage: 'hbase [--config DIR] COMMAND [ARG]...',
   repl: { prompt: /hbase(\(main\))?:\d+:\d+[>*]/, opensWith: /^shell$/ },
-  startup: SCRIPT_STARTUP,
-  async main(sys) {
-    const script = await hbaseConfig(sys);
-    if (typeof script === 'number') return script;
+  async run(script) {
+    const { sys } = script;
     const [name, ...args] = script.args;
     if (name === undefined) {
       sys.print(usage());
@@ -79,15 +76,16 @@ export const hbase: CommandDefinition = {
       name.startsWith('org.apache.hadoop.') || splitList(ABSENT_TOOLS).includes(name);
     if (isAbsent) return refuse(sys, 'hbase', name);
     if (!command) return sys.fail(1, `Error: Could not find or load main class ${name}`);
-    // `hbase master stop` and `clear` run in the class of the master, but are no master.
+    // `hbase master stop` and `clear` use the master's command line, but do not start a master.
     const isTool = name === 'master' && args[0] !== 'start';
     const program = isTool ? 'HMasterCommandLine' : command.program;
     if (program === undefined) return refuse(sys, 'hbase', name);
-    return runProgram(script, program, name === 'zkcli' ? [...zkServer(script), ...args] : args);
+    const server = name === 'zkcli' ? ['-server', quorumOf(confOf(script))] : [];
+    return runProgram(script, program, [...server, ...args]);
   },
-};
+});
 
-/** By the word of the script, or by the full name of the class. */
+/** Finds a tool by its short name or by the full name of its class. */
 function toolNamed(name: string): string | undefined {
   if (Object.hasOwn(CLASSES, name)) return CLASSES[name];
   const [, simpleName = ''] = /^org\.apache\.hadoop\.hbase\.(?:[a-z]+\.)*(\w+)$/.exec(name) ?? [];
@@ -107,12 +105,7 @@ function snapshotTool(script: HBaseScript, [name = '', ...args]: readonly string
   return 1;
 }
 
-function zkServer({ sys, variables }: HBaseScript): readonly string[] {
-  for (const [name, value] of variables.environment()) sys.env.set(name, value);
-  return ['-server', quorumOf(Configuration.load(sys, HBASE_SITE))];
-}
-
-/** The script becomes the program, so it passes signals on. */
+/** The real script uses `exec`. This one forwards signals instead. */
 async function runProgram(
   { sys, variables }: HBaseScript,
   program: string,

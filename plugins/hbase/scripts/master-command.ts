@@ -44,13 +44,12 @@ export const masterCommand: CommandDefinition = {
   },
 };
 
-/** Ends with the master. */
+/** Shuts the cluster down, and waits until the master is gone. */
 async function shutDown({ sys, rpc, log }: HadoopProcess, zk: ZKWatcher): Promise<number> {
   const active = await activeMaster(zk);
   if (active === undefined) return sys.fail(1, 'Failed to stop master: there is none');
   try {
-    const { host, port } = serverAddress(active);
-    await rpc.proxy<MasterService>(MASTER_SERVICE, { host, port }).shutdown({});
+    await rpc.proxy<MasterService>(MASTER_SERVICE, serverAddress(active)).shutdown({});
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     log.error('master.HMasterCommandLine', 'Failed to stop master', error);
@@ -61,6 +60,5 @@ async function shutDown({ sys, rpc, log }: HadoopProcess, zk: ZKWatcher): Promis
 }
 
 async function activeMaster(zk: ZKWatcher): Promise<string | undefined> {
-  const content = await zk.read(zk.paths.master);
-  return content === undefined ? undefined : readMaster(content);
+  return readMaster((await zk.read(zk.paths.master)) ?? '');
 }

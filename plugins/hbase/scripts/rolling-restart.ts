@@ -1,15 +1,14 @@
 /**
  * Restarts without an outage. `graceful_stop.sh` empties one RegionServer before it stops it, and can
  * start it again and give it its regions back. `rolling-restart.sh` restarts the masters and then each
- * RegionServer, or, with `--graceful`, does the first for each RegionServer. The balancer is off meanwhile.
+ * RegionServer; with `--graceful`, it runs `graceful_stop.sh` on each instead. The balancer is off meanwhile.
  */
 
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
-import { SCRIPT_STARTUP } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { bytesOf } from '../protocols/bytes.ts';
 import type { HBaseScript } from './environment.ts';
-import { confOf, daemonOn, hbaseConfig, hostsOf } from './environment.ts';
+import { confOf, daemonOn, hbaseScript, hostsOf, onHosts } from './environment.ts';
 
 const GRACEFUL_USAGE =
   'graceful_stop.sh [--config <conf-dir>] [-e] [--restart [--reload]] [-nob |--nobalancer] [--noack] [--maxthreads <n>] [--movetimeout <s>] [-d |--designatedfile <file>] [-x |--excludefile <file>] <hostname>';
@@ -32,7 +31,7 @@ const FOR_MOVER: Readonly<Record<string, string>> = {
 };
 const MASTER_PAUSE_MS = 60_000;
 
-interface Call extends HBaseScript {
+interface ScriptCall extends HBaseScript {
   readonly flags: readonly string[];
   readonly forMover: readonly string[];
 }
@@ -41,15 +40,12 @@ function script(
   summary: string,
   usage: string,
   known: readonly string[],
-  main: (call: Call) => Promise<number | undefined>,
+  main: (call: ScriptCall) => Promise<number | undefined>,
 ): CommandDefinition {
-  return {
+  return hbaseScript({
     summary,
     usage,
-    startup: SCRIPT_STARTUP,
-    async main(sys) {
-      const prepared = await hbaseConfig(sys);
-      if (typeof prepared === 'number') return prepared;
+    async run(prepared) {
       const args = [...prepared.args];
       const flags: string[] = [];
       const forMover: string[] = [];
@@ -61,10 +57,10 @@ function script(
       }
       const isKnown = flags.every((flag) => flag === '--noack' || known.includes(flag));
       const code = isKnown ? await main({ ...prepared, args, flags, forMover }) : undefined;
-      if (code === undefined) sys.print(`Usage: ${usage}`);
+      if (code === undefined) prepared.sys.print(`Usage: ${usage}`);
       return code ?? 1;
     },
-  };
+  });
 }
 
 export const gracefulStop = script(
@@ -89,12 +85,13 @@ export const rollingRestart = script(
     const { sys, args, flags } = call;
     if (args.length > 0) return undefined;
     const only = flags.findLast((flag) => flag !== '--noack');
-    if (only === '--graceful')
+    if (only === '--graceful') {
       return withoutBalancer(
         call,
         (text) => sys.print(text),
         () => restartAllGently(call),
       );
+    }
     if (only !== '--rs-only') await restartMasters(call);
     if (only === '--master-only') return 0;
     for (const host of hostsOf(call, 'regionservers'))
@@ -103,7 +100,7 @@ export const rollingRestart = script(
   },
 );
 
-async function stopGently(call: Call, host: string): Promise<number> {
+async function stopGently(call: ScriptCall, host: string): Promise<number> {
   const { sys, flags, forMover } = call;
   const daemon = (action: string) => async () => {
     const words = [action, 'regionserver'];
@@ -141,7 +138,7 @@ async function stopGently(call: Call, host: string): Promise<number> {
   return 0;
 }
 
-async function restartAllGently(call: Call): Promise<number> {
+async function restartAllGently(call: ScriptCall): Promise<number> {
   const { sys } = call;
   const { output } = await bin(call, 'hbase', ['zkcli', 'ls', `${parentZnode(call)}/rs`], '');
   for (const [, host = ''] of output.matchAll(/([\w.-]+),\d+,\d+/g)) {
@@ -152,16 +149,12 @@ async function restartAllGently(call: Call): Promise<number> {
   return 0;
 }
 
-/** All stop before the first one starts. */
-async function restartMasters(call: Call): Promise<void> {
+/** Stops all masters before it starts the first. */
+async function restartMasters(call: ScriptCall): Promise<void> {
   const { sys } = call;
   const all = async (action: string): Promise<void> => {
     await bin(call, 'hbase-daemon.sh', [action, 'master']);
-    await Promise.all(
-      hostsOf(call, 'backup-masters').map((host) =>
-        daemonOn(call, host, [action, 'master', '--backup']),
-      ),
-    );
+    await onHosts(call, 'backup-masters', [action, 'master', '--backup']);
   };
   await all('stop');
   const znode = `${parentZnode(call)}/master`;
@@ -178,27 +171,27 @@ async function restartMasters(call: Call): Promise<void> {
   await sys.sleep(MASTER_PAUSE_MS);
 }
 
-/** Work that fails leaves the balancer off. */
+/** Runs `work` with the balancer off. If `work` fails, the balancer stays off. */
 async function withoutBalancer(
-  call: Call,
-  tell: (text: string) => void,
+  call: ScriptCall,
+  print: (text: string) => void,
   work: () => Promise<number>,
 ): Promise<number> {
   const switchTo = (on: boolean) => bin(call, 'hbase', ['shell', '-n'], `balance_switch ${on}\n`);
-  tell('Disabling load balancer');
+  print('Disabling load balancer');
   const [, before = ''] =
     /Previous balancer state : (\w+)/.exec((await switchTo(false)).output) ?? [];
-  tell(`Previous balancer state was ${before}`);
+  print(`Previous balancer state was ${before}`);
   const code = await work();
   if (code !== 0 || before !== 'true') return code;
-  tell(`Restoring balancer state to ${before}`);
+  print(`Restoring balancer state to ${before}`);
   await switchTo(true);
   return 0;
 }
 
-/** Runs a script of HBase. With `input`, its output is kept and not shown. */
+/** Runs a script of HBase. With `input`, its output is returned instead of printed. */
 async function bin(
-  { sys, home, confDir, variables }: Call,
+  { sys, home, confDir, variables }: ScriptCall,
   name: string,
   args: readonly string[],
   input?: string,
@@ -215,10 +208,10 @@ async function bin(
   return { code, output };
 }
 
-function parentZnode(call: Call): string {
+function parentZnode(call: ScriptCall): string {
   return confOf(call).read(hbaseKeys['zookeeper.znode.parent']);
 }
 
-function say({ sys }: Call, text: string): void {
+function say({ sys }: ScriptCall, text: string): void {
   sys.print(`${new Date(sys.clock.wall()).toISOString().slice(0, 19)} ${text}`);
 }

@@ -1,21 +1,16 @@
 /** `start-hbase.sh`, `stop-hbase.sh` and `hbase-daemons.sh`, which reach other hosts over ssh. */
 
-import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../core/plugin/internal.ts';
-
-import { SCRIPT_STARTUP } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
-import { confOf, daemonOn, type HBaseScript, hbaseConfig, hostsOf } from './environment.ts';
+import { confOf, type HBaseScript, hbaseScript, onHosts } from './environment.ts';
 
 const POLL_MS = 1_000;
 
-export const startHBase: CommandDefinition = {
+export const startHBase = hbaseScript({
   summary: 'Starts a master on this host, and all RegionServers and backup masters',
   usage: 'start-hbase.sh',
-  startup: SCRIPT_STARTUP,
-  async main(sys) {
-    const script = await hbaseConfig(sys);
-    if (typeof script === 'number') return script;
+  async run(script) {
+    const { sys } = script;
     const refused = refusedSetup(script);
     if (refused !== undefined) return sys.fail(2, refused);
     const command = [`${script.home}/bin/hbase-daemon.sh`, '--config', script.confDir];
@@ -25,18 +20,15 @@ export const startHBase: CommandDefinition = {
     await onHosts(script, 'backup-masters', ['start', 'master', '--backup']);
     return 0;
   },
-};
+});
 
-export const stopHBase: CommandDefinition = {
+export const stopHBase = hbaseScript({
   summary: 'Stops all masters and RegionServers',
   usage: 'stop-hbase.sh',
-  startup: SCRIPT_STARTUP,
-  async main(sys) {
-    const script = await hbaseConfig(sys);
-    if (typeof script === 'number') return script;
+  async run({ sys, home, variables }) {
     sys.stdout.write('stopping hbase');
-    const child = sys.spawn([`${script.home}/bin/hbase`, 'master', 'stop', '--shutDownCluster'], {
-      env: script.variables.environment(),
+    const child = sys.spawn([`${home}/bin/hbase`, 'master', 'stop', '--shutDownCluster'], {
+      env: variables.environment(),
       stdout: 'null',
       stderr: 'null',
     });
@@ -51,37 +43,26 @@ export const stopHBase: CommandDefinition = {
     sys.print('');
     return 0;
   },
-};
+});
 
-export const hbaseDaemons: CommandDefinition = {
+export const hbaseDaemons = hbaseScript({
   summary: 'Runs `hbase-daemon.sh` on all hosts of `regionservers`',
   usage: 'hbase-daemons.sh [--config DIR] [--hosts FILE] start|stop COMMAND [ARG]...',
-  startup: SCRIPT_STARTUP,
-  async main(sys) {
-    const script = await hbaseConfig(sys);
-    if (typeof script === 'number') return script;
-    if (script.args.length > 0) {
-      const [action = '', what, ...more] = script.args;
-      if (what === 'master-backup')
-        await onHosts(script, script.hostsFile ?? 'backup-masters', [
-          action,
-          'master',
-          '--backup',
-          ...more,
-        ]);
-      else await onHosts(script, script.hostsFile ?? 'regionservers', script.args);
-      return 0;
+  async run(script) {
+    const { sys, args, hostsFile } = script;
+    const [action, what, ...more] = args;
+    if (action === undefined) {
+      const usage =
+        'Usage: hbase-daemons.sh [--config <hbase-confdir>]  [--hosts regionserversfile]';
+      sys.print(`${usage} [start|stop] command args...`);
+      return 1;
     }
-    const usage = 'Usage: hbase-daemons.sh [--config <hbase-confdir>]  [--hosts regionserversfile]';
-    sys.print(`${usage} [start|stop] command args...`);
-    return 1;
+    if (what === 'master-backup') {
+      await onHosts(script, hostsFile ?? 'backup-masters', [action, 'master', '--backup', ...more]);
+    } else await onHosts(script, hostsFile ?? 'regionservers', args);
+    return 0;
   },
-};
-
-/** All at the same time. */
-async function onHosts(script: HBaseScript, file: string, args: readonly string[]): Promise<void> {
-  await Promise.all(hostsOf(script, file).map((host) => daemonOn(script, host, args)));
-}
+});
 
 /** @returns the message, if HBase is set up in a way that is not modelled */
 function refusedSetup(script: HBaseScript): string | undefined {

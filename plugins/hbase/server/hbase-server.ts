@@ -1,4 +1,4 @@
-/** What masters and RegionServers have in common: a name, a ZooKeeper session, HDFS, and an end. */
+/** The parts that masters and RegionServers share: name, ZooKeeper session, HDFS, stop and abort. */
 
 import { type System, SystemError } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
@@ -36,7 +36,7 @@ export class HBaseServer {
   readonly conf: Configuration;
   readonly log: Logger;
   readonly port: number;
-  /** That of a RegionServer can change once, when it registers. */
+  /** The master may give a RegionServer another name when it registers. */
   serverName: ServerName;
   readonly zk: ZKWatcher;
   readonly fs: HBaseFileSystem;
@@ -60,7 +60,7 @@ export class HBaseServer {
     this.serverName = `${sys.host.name},${this.port},${sys.clock.wall()}`;
     this.fs = HBaseFileSystem.open(sys, conf, log);
     this.stopped = sys.promise((resolve) => {
-      this.resolveStopped = () => resolve();
+      this.resolveStopped = resolve;
     });
     this.zk = new ZKWatcher({
       sys,
@@ -85,6 +85,14 @@ export class HBaseServer {
     return this.conf.read(hbaseKeys[name] as HadoopKey<unknown>) as ValueOf<HBaseKeys[K]>;
   }
 
+  /** `ScheduledChore`: runs `work` after each period, until the server stops. */
+  async every(periodMs: number, work: () => Promise<unknown>): Promise<void> {
+    while (!this.isStopping) {
+      await this.sys.sleep(periodMs, this.stopped);
+      if (!this.isStopping) await work();
+    }
+  }
+
   /** The proxy of a service on another server. */
   remote<P>(protocol: string, server: ServerName): Remote<P> {
     const key = `${protocol} ${server}`;
@@ -98,7 +106,7 @@ export class HBaseServer {
     return this.process.rpc.proxy(protocol, { host, port }, proxyOptions(this.conf));
   }
 
-  /** Names a region in events. That of `hbase:meta` is the same in all clusters. */
+  /** The name of a region in events. `hbase:meta` has one encoded name in all clusters, so its znode is added. */
   regionKey({ encodedName, tableName }: RegionInfo): string {
     const { base } = this.zk.paths;
     return tableName === META_TABLE && base !== '/hbase'
@@ -134,7 +142,7 @@ export class HBaseServer {
   }
 }
 
-/** A server that is given another name than its host's must at least resolve it. */
+/** Fails if the configured host name cannot be resolved. */
 function checkHostName(sys: System, conf: Configuration, { name }: Kind, port: number): void {
   const key = name === 'master' ? 'hbase.master.hostname' : 'hbase.unsafe.regionserver.hostname';
   const host = conf.get(key)?.trim();
@@ -151,7 +159,7 @@ function checkHostName(sys: System, conf: Configuration, { name }: Kind, port: n
   });
 }
 
-/** The first lines of a server's log, in place of Hadoop's. */
+/** Logs HBase's start-up lines instead of Hadoop's. */
 export function announce({ log }: DaemonProcess, logger: string, service: string): void {
   log.info(logger, `STARTING service ${service}`);
   log.info('util.VersionInfo', `HBase ${HBASE_VERSION}-hadoop3`);

@@ -1,4 +1,4 @@
-/** No master and no RegionServer starts whose block cache and memstores leave less than a fifth of the heap. */
+/** A server refuses to start if its block cache and memstores leave less than a fifth of the heap. */
 
 import type { Configuration } from '../../hadoop-common/api.ts';
 import { JavaException } from '../../hadoop-common/api.ts';

@@ -11,7 +11,7 @@ import {
 import { ABSENT_ROUTES } from '../absent.ts';
 import type { HBaseServer } from './hbase-server.ts';
 
-/** The page for people, and its title. */
+/** The HTML status page of each kind of server. */
 const HOME = {
   master: { home: 'master-status', title: 'Master', daemon: 'HMaster' },
   regionserver: { home: 'rs-status', title: 'HBase Region Server', daemon: 'HRegionServer' },
@@ -19,7 +19,7 @@ const HOME = {
 
 /**
  * @param port -1 for none. Without a free port, the server runs without the pages
- * @param body of the page for people; by default, the beans
+ * @param body of the status page; by default, the beans as tables
  */
 export function startInfoServer(
   server: HBaseServer,

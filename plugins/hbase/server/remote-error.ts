@@ -1,17 +1,21 @@
-/** Exceptions as plain data, for answers that have some results and some errors. */
+/** Converts or ignores caught errors. Each function rethrows errors that are bugs of the simulation. */
 
 import { KeeperException } from '../../../core/plugin/zookeeper.ts';
 import { JavaException, javaOf } from '../../hadoop-common/api.ts';
 import type { RemoteError } from '../protocols/client-service.ts';
 
-/** Rethrows everything but exceptions of the simulated software. */
+/** Converts an exception to plain data, for answers that mix results and errors. */
 export function remoteError(error: unknown): RemoteError {
   if (!(error instanceof JavaException)) throw error;
   return { javaClass: error.javaClass, message: error.message };
 }
 
-/** An exception of HDFS or ZooKeeper, as Java has it. Rethrows all others. */
+/** Converts an exception of HDFS or ZooKeeper to its Java form. */
 export function javaError(error: unknown): JavaException {
   if (error instanceof JavaException || error instanceof KeeperException) return javaOf(error);
   throw error;
+}
+
+export function ignoreJava(error: unknown): void {
+  if (!(error instanceof JavaException)) throw error;
 }

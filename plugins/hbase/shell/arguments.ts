@@ -1,11 +1,11 @@
 /** Reads arguments of commands, with the errors of the real shell. */
 
-import { type Bytes, bytesOfText, textOfBytes } from '../protocols/bytes.ts';
+import { type Bytes, textOfBytes } from '../protocols/bytes.ts';
 import type { Column } from '../protocols/cells.ts';
 import { nameProblem, tableParts } from '../protocols/names.ts';
 import type { TableName } from '../protocols/regions.ts';
 import { notModelled, RubyError } from './ruby/errors.ts';
-import { type Hash, inspect, isHash, isList, textOf, toBytes, type Value } from './ruby/values.ts';
+import { type Hash, inspect, isHash, isList, toBytes, type Value } from './ruby/values.ts';
 
 export function argumentError(message: string): RubyError {
   return new RubyError('ArgumentError', message);
@@ -23,7 +23,7 @@ export function tableName(value: Value | undefined): TableName {
   return name;
 }
 
-/** Options at the end of a command: `{LIMIT => 5}`, or `LIMIT => 5` without braces. */
+/** Reads the options at the end of a command: `{LIMIT => 5}`, or `LIMIT => 5` without braces. */
 export function optionsOf(value: Value | undefined): Hash {
   if (value === undefined || value === null) return new Map();
   if (isHash(value)) return value;
@@ -31,7 +31,7 @@ export function optionsOf(value: Value | undefined): Hash {
 }
 
 export function integer(value: Value | undefined, name: string): number {
-  // Texts are taken as numbers, as `to_i` and `valueOf` do.
+  // Strings of digits count as numbers, as with `to_i` and `valueOf`.
   const digits = typeof value === 'string' && /^-?\d+$/.test(value);
   if (typeof value === 'bigint' || digits) return Number(value);
   throw argumentError(`${name} must be an integer, but is ${inspect(value ?? null)}`);
@@ -91,5 +91,5 @@ export function fromStringBinary(value: Value): Bytes {
 }
 
 export function rowOf(value: Value | undefined): Bytes {
-  return typeof value === 'string' ? value : bytesOfText(textOf(value ?? null));
+  return toBytes(value ?? null);
 }

@@ -29,9 +29,7 @@ function valueText(cell: Cell, table: TableName, columns: readonly ShownColumn[]
     }
     if (qualifier === 'serverstartcode') return String(longOfBytes(value) ?? '');
   }
-  const column = columns.find(
-    (shownColumn) => shownColumn.family === family && shownColumn.qualifier === qualifier,
-  );
+  const column = columns.find((shown) => shown.family === family && shown.qualifier === qualifier);
   return converted(value, column?.conversion);
 }
 
@@ -58,7 +56,7 @@ export function regionText(region: RegionInfo): string {
   return `{${parts.join(', ')}}`;
 }
 
-/** `java.time.LocalDateTime.toString`, which leaves out what is zero at the end. */
+/** `java.time.LocalDateTime.toString`, which omits trailing zero seconds and milliseconds. */
 function localDateTime(ms: number): string {
   const date = new Date(ms);
   if (Number.isNaN(date.getTime())) return String(ms);

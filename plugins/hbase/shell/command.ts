@@ -1,9 +1,10 @@
-/** What a command of the shell is, and what it can use. */
+/** The interface of a shell command, and of the session in which it runs. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';
 import type { Admin } from '../client/admin.ts';
 import type { HBaseConnection } from '../client/connection.ts';
+import type { ClusterStatus } from '../protocols/cluster-status.ts';
 import type { Console } from './console.ts';
 import type { Value } from './ruby/values.ts';
 
@@ -17,15 +18,16 @@ export interface Shell {
   ask: Admin['ask'];
   /** Submits a procedure to the master, and waits for its end. */
   change: Admin['run'];
+  clusterStatus(): Promise<ClusterStatus>;
   find(name: string): ShellCommand | undefined;
   /** Runs a command and says how long it took. @throws RubyError with `-n` */
   run(name: string, command: ShellCommand, args: readonly Value[]): Promise<Value>;
 }
 
 export interface ShellCommand {
-  /** The fewest and the most arguments. */
+  /** The minimum and maximum number of arguments. */
   readonly takes: readonly [least: number, most: number];
-  /** What `help 'NAME'` prints: what it does, and lines to copy. */
+  /** `help 'NAME'` prints this text, followed by the examples. */
   readonly about: string;
   readonly examples: readonly string[];
   readonly run: (shell: Shell, ...args: Value[]) => Promise<Value | void> | Value | void;

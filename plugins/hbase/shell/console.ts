@@ -32,6 +32,12 @@ export class Console {
     this.rows += 1;
   }
 
+  /** Prints one row for each text, and the footer. */
+  list(texts: readonly string[]): void {
+    for (const text of texts) this.row(text);
+    this.footer(texts.length);
+  }
+
   /** `3 row(s)` */
   footer(rows = this.rows): void {
     this.line(`${rows} row(s)`);

@@ -1,4 +1,4 @@
-/** `translate_hbase_exceptions`: what the shell says about the exceptions of HBase. */
+/** `translate_hbase_exceptions`: the shell's messages for the exceptions of HBase. */
 
 import { JavaException } from '../../hadoop-common/api.ts';
 import { HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';

@@ -9,7 +9,7 @@ import { HBaseConnection } from '../client/connection.ts';
 import type { RegionLocation } from '../client/region-locations.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { HBASE_SITE } from '../conf/places.ts';
-import { Layout } from '../fs/layout.ts';
+import { layoutBelow } from '../fs/layout.ts';
 import { type Bytes, toStringBinary } from '../protocols/bytes.ts';
 import type { ClusterStatus } from '../protocols/cluster-status.ts';
 import { META_TABLE, SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
@@ -56,11 +56,11 @@ export const hbaseFsck: CommandDefinition = {
 
 class Check {
   private errors = 0;
-  /** Region -> the servers that say they serve it. */
+  /** Region -> the servers that report it as online. */
   private readonly deployed = new Map<Bytes, ServerName[]>();
   private readonly isDetailed: boolean;
   private readonly isSummary: boolean;
-  /** None stands for all. */
+  /** The tables to check; empty for all. */
   private readonly chosen: readonly TableName[];
 
   constructor(
@@ -77,25 +77,24 @@ class Check {
   async run(): Promise<number> {
     const { admin } = this.connection;
     for (const table of this.chosen) this.sys.print(`Allow checking/fixes for table: ${table}`);
-    const status = await admin.ask((master) => master.getClusterStatus({}));
-    const params = { includeSysTables: true };
-    const descriptors = await admin.ask((master) => master.getTableDescriptors(params));
+    const status = await admin.clusterStatus();
+    const descriptors = await admin.descriptors(true);
     const names = new Set([META_TABLE, ...descriptors.map(({ tableName }) => tableName)]);
     const users = [...names].filter((name) => tableParts(name)[0] !== SYSTEM_NAMESPACE);
-    this.tell(`HBaseFsck command line options: ${this.args.join(' ')}`);
-    this.tell(`${clusterText(status, this.isDetailed)}\nNumber of Tables: ${users.length}\n`);
+    this.print(`HBaseFsck command line options: ${this.args.join(' ')}`);
+    this.print(`${clusterText(status, this.isDetailed)}\nNumber of Tables: ${users.length}\n`);
     for (const { serverName } of status.liveServers) await this.readServer(serverName);
     const isChecked = (name: TableName): boolean =>
       this.chosen.length === 0 || name === META_TABLE || this.chosen.includes(name);
     const tables: (readonly [TableName, readonly RegionLocation[]])[] = [];
     for (const name of [...names].filter(isChecked)) tables.push([name, await admin.regions(name)]);
-    if (this.isDetailed) for (const table of tables) this.tellSplits(...table);
-    this.tell('Summary:');
+    if (this.isDetailed) for (const table of tables) this.printSplits(...table);
+    this.print('Summary:');
     for (const table of tables) await this.checkTable(...table);
     return this.errors;
   }
 
-  private tell(text: string): void {
+  private print(text: string): void {
     if (!this.isSummary) this.sys.print(text);
   }
 
@@ -110,9 +109,9 @@ class Check {
     }
   }
 
-  private tellSplits(name: TableName, regions: readonly RegionLocation[]): void {
-    const layout = new Layout(this.connection.conf.read(hbaseKeys['hbase.rootdir']) ?? '');
-    this.tell(`---- Table '${name}': region split map`);
+  private printSplits(name: TableName, regions: readonly RegionLocation[]): void {
+    const layout = layoutBelow(this.connection.conf.read(hbaseKeys['hbase.rootdir']) ?? '');
+    this.print(`---- Table '${name}': region split map`);
     for (const { region } of regions) {
       const regionName = toStringBinary(region.regionName);
       const on = this.deployed.get(region.regionName) ?? [];
@@ -120,10 +119,10 @@ class Check {
       const where = `hdfs => ${layout.region(region)}, deployed => ${deployed}`;
       const info = `{ meta => ${regionName}, ${where}, replicaId => 0 }`;
       const [start, end] = [region.startKey, region.endKey].map(toStringBinary);
-      this.tell(`${start}:\t[ ${info}, ${end}]\t`);
+      this.print(`${start}:\t[ ${info}, ${end}]\t`);
     }
-    this.tell(`null:\t\n---- Table '${name}': overlap groups`);
-    this.tell('There are 0 overlap groups with 0 overlapping regions');
+    this.print(`null:\t\n---- Table '${name}': overlap groups`);
+    this.print('There are 0 overlap groups with 0 overlapping regions');
   }
 
   private async checkTable(name: TableName, regions: readonly RegionLocation[]): Promise<void> {
@@ -137,15 +136,15 @@ class Check {
       if (on.length > 1) this.error(`${which} is served by ${on.join(' and ')}`);
       if (on.length === 0 && isEnabled) this.error(`${which} not deployed on any region server.`);
     }
-    this.tell(`Table ${name} is ${this.errors === before ? 'okay' : 'inconsistent'}.`);
+    this.print(`Table ${name} is ${this.errors === before ? 'okay' : 'inconsistent'}.`);
     // Regions of a disabled table are not counted.
-    this.tell(`    Number of regions: ${isEnabled ? regions.length : 0}`);
-    this.tell(`    Deployed on:  ${[...servers].sort().join(' ')}`);
+    this.print(`    Number of regions: ${isEnabled ? regions.length : 0}`);
+    this.print(`    Deployed on:  ${[...servers].sort().join(' ')}`);
   }
 
   private error(text: string): void {
     this.errors += 1;
-    this.tell(`ERROR: ${text}`);
+    this.print(`ERROR: ${text}`);
   }
 }
 

@@ -24,7 +24,7 @@ Use "exit" to quit this interactive shell.
 For Reference, please visit: http://hbase.apache.org/2.0/book.html#shell
 Version`;
 
-/** People do not want to wait for as many attempts as programs. */
+/** The shell retries less often than other clients, because a user waits. */
 const RETRIES = '7';
 
 interface Options {

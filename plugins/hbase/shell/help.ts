@@ -27,9 +27,9 @@ export function printHelp(shell: Shell, topic: string | undefined): void {
     return;
   }
   if (topic !== undefined) console.line(`ERROR: Invalid command or command group name: ${topic}\n`);
-  const groups = Object.entries(GROUPS).map(([name, members]) => {
-    return `  Group name: ${name}\n  Commands: ${members.join(', ')}\n`;
-  });
+  const groups = Object.entries(GROUPS).map(
+    ([name, members]) => `  Group name: ${name}\n  Commands: ${members.join(', ')}\n`,
+  );
   console.line(`HBase Shell, version ${versionText()}\n${HEADER}\n${groups.join('\n')}`);
   if (topic === undefined) console.line(USAGE);
 }

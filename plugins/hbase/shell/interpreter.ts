@@ -1,8 +1,10 @@
-/** Runs what people type: statements, commands, and a few functions of Ruby. */
+/** Runs the statements that users type: shell commands, and a few functions of Ruby. */
 
+import { distance } from 'fastest-levenshtein';
 import type { Shell } from './command.ts';
 import { GROUPS } from './groups.ts';
 import { printHelp } from './help.ts';
+import { objectAddress } from './results.ts';
 import { notModelled, RubyError } from './ruby/errors.ts';
 import { Evaluator } from './ruby/evaluator.ts';
 import { parse } from './ruby/parser.ts';
@@ -28,11 +30,7 @@ export class Interpreter {
   private readonly receiver: string;
 
   constructor(private readonly shell: Shell) {
-    const address = shell.sys
-      .random('HBaseReceiver')
-      .int(2 ** 24, 2 ** 31 - 1)
-      .toString(16);
-    this.receiver = `#<HBaseReceiver:0x${address}>`;
+    this.receiver = `#<HBaseReceiver:${objectAddress(shell, 'HBaseReceiver')}>`;
     this.evaluator = new Evaluator({
       constant: (name) => this.constant(name),
       call: (name, args) => this.call(name, args),
@@ -107,24 +105,10 @@ function linesOf(values: readonly Value[]): readonly string[] {
   return values.flatMap((value) => (isList(value) ? linesOf(value) : [textOf(value)]));
 }
 
-/** A command with at most two letters added, left out or changed. */
+/** Finds the closest command, within an edit distance of two. */
 function similarCommand(name: string): string | undefined {
   const limit = Math.min(2, Math.floor(name.length / 3));
   const names = Object.values(GROUPS).flat();
   const close = names.map((known) => [distance(name, known), known] as const);
   return close.filter(([letters]) => letters <= limit).sort(([a], [b]) => a - b)[0]?.[1];
-}
-
-/** Levenshtein */
-function distance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, at) => at);
-  for (const [i, letter] of [...a].entries()) {
-    const next = [i + 1];
-    for (const [j, other] of [...b].entries()) {
-      const changed = row[j]! + (letter === other ? 0 : 1);
-      next.push(Math.min(changed, row[j + 1]! + 1, next[j]! + 1));
-    }
-    row = next;
-  }
-  return row.at(-1)!;
 }

@@ -8,7 +8,7 @@ import { argumentError, columnsOf, integer, isTrue, refuse, rowOf } from './argu
 import { notModelled } from './ruby/errors.ts';
 import { type Hash, isList } from './ruby/values.ts';
 
-/** Options such as `CACHE` change only how fast the answer comes. */
+/** Options that would change the result. Those that affect only speed, such as `CACHE`, are ignored. */
 const REFUSED = [
   'ATTRIBUTES',
   'AUTHORIZATIONS',
@@ -30,7 +30,7 @@ function queryOf(options: Hash): Query {
   const timeRange = timeRangeOf(options);
   const filter = options.get('FILTER') ?? '';
   if (typeof filter !== 'string') throw notModelled('A FILTER that is no text is');
-  // The real client reads the text, too, so that a mistake reaches no server.
+  // As in the real client, the filter is parsed here, so that a mistake reaches no server.
   if (filter !== '') new RowFilter(filter);
   return {
     columns,
@@ -66,7 +66,7 @@ function timeRangeOf(options: Hash): readonly [number, number] | undefined {
   throw argumentError('maxStamp is smaller than minStamp');
 }
 
-/** `Scan.setRowPrefixFilter`: the first row behind all rows with the prefix. */
+/** `Scan.setRowPrefixFilter`: the first key after all keys with the prefix. */
 function behindPrefix(prefix: Bytes): Bytes {
   const significant = prefix.replace(/\xff+$/, '');
   const last = significant.length - 1;

@@ -8,7 +8,7 @@ import { inspect } from './ruby/values.ts';
 export interface Lines {
   /** Undefined at the end. */
   next(): Promise<string | undefined> | string | undefined;
-  /** Whether the reader sees each line already, as in a terminal. */
+  /** Whether the user already sees each line, as in a terminal. */
   readonly isEchoed: boolean;
 }
 
@@ -57,7 +57,7 @@ export class Repl {
     }
   }
 
-  /** `hbase:001:0> `; inside brackets without a comma or operator there is none. */
+  /** `hbase:001:0> `. Inside brackets there is no prompt, unless the line ended with a comma or operator. */
   private prompt(waitsFor: Unfinished | undefined): string {
     const number = `hbase:${String(this.line).padStart(3, '0')}`;
     if (!waitsFor) return `${number}:0> `;

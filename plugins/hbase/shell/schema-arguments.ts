@@ -1,7 +1,7 @@
 /** Reads column families, table attributes and split points, as `create` and `alter` take them. */
 
 import { pastLimit } from '../../../core/plugin/index.ts';
-import { type Bytes, bytesOf, textOfBytes } from '../protocols/bytes.ts';
+import { type Bytes, bytesOfLong, textOfBytes } from '../protocols/bytes.ts';
 import { familyDescriptor } from '../protocols/table-text.ts';
 import type { ColumnFamilyDescriptor } from '../protocols/tables.ts';
 import { argumentError, fromStringBinary, integer, isTrue } from './arguments.ts';
@@ -32,7 +32,7 @@ const TABLE = kinds({
 });
 const REFUSED =
   /^(?:IS_MOB|MOB_.*|ENCRYPTION.*|COMPRESSION_COMPACT|REGION_REPLICATION|.*coprocessor.*)$/;
-/** Values of which HBase knows only some. */
+/** Attribute -> its name in errors, and its legal values. */
 const CHOICES: Readonly<Record<string, readonly [what: string, ...choices: string[]]>> = {
   BLOOMFILTER: ['BloomFilter type', 'NONE', 'ROW', 'ROWCOL', 'ROWPREFIX_FIXED_LENGTH'],
   DURABILITY: ['Durability', 'USE_DEFAULT', 'SKIP_WAL', 'ASYNC_WAL', 'SYNC_WAL', 'FSYNC_WAL'],
@@ -98,9 +98,9 @@ function attributesOf(
   const values: Record<string, string> = {};
   const unknown: string[] = [];
   for (const [key, value] of options) {
-    if (REFUSED.test(key)) throw notModelled(`The attribute ${key} is`);
-    if (key === 'NEW_VERSION_BEHAVIOR' && isTrue(value))
+    if (REFUSED.test(key) || (key === 'NEW_VERSION_BEHAVIOR' && isTrue(value))) {
       throw notModelled(`The attribute ${key} is`);
+    }
     const kind = known.get(key);
     if (kind) values[key] = attribute(key, value, kind);
     else if (!/^(?:METADATA|CONFIGURATION)$/.test(key) && !others.includes(key)) unknown.push(key);
@@ -135,12 +135,7 @@ function textsIn(options: Hash, key: string): Readonly<Record<string, string>> {
 
 // --- split points ----------------------------------------------------------------------------
 
-export const SPLIT_OPTIONS: readonly string[] = [
-  'SPLITS',
-  'SPLITS_FILE',
-  'NUMREGIONS',
-  'SPLITALGO',
-];
+export const SPLIT_OPTIONS = ['SPLITS', 'SPLITS_FILE', 'NUMREGIONS', 'SPLITALGO'] as const;
 
 /** @param lines reads a file of the host */
 export function splitKeys(
@@ -174,11 +169,7 @@ function evenSplits(algorithm: string, regions: number): readonly Bytes[] {
     case 'DecimalStringSplit':
       return numbers.map((n) => ((10n ** 8n / count) * n).toString().padStart(8, '0'));
     case 'UniformSplit':
-      return numbers.map((n) => {
-        const raw = new Uint8Array(8);
-        new DataView(raw.buffer).setBigUint64(0, (2n ** 64n / count) * n);
-        return bytesOf(raw);
-      });
+      return numbers.map((n) => bytesOfLong((2n ** 64n / count) * n));
     default:
       throw notModelled(`The split algorithm ${algorithm} is`);
   }

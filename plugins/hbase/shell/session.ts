@@ -37,6 +37,9 @@ export class ShellSession implements Shell {
 
   readonly change: Shell['change'] = async (submit) => (await this.admin()).run(submit);
 
+  readonly clusterStatus: Shell['clusterStatus'] = () =>
+    this.ask((master) => master.getClusterStatus({}));
+
   find(name: string): ShellCommand | undefined {
     return Object.hasOwn(this.commands, name) ? this.commands[name] : undefined;
   }

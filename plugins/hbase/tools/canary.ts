@@ -3,46 +3,40 @@
  * ZooKeeper server, and says how long it took.
  */
 
-import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { Code, KeeperException, ZooKeeper } from '../../../core/plugin/zookeeper.ts';
-import { COMMAND_STARTUP, JavaException } from '../../hadoop-common/api.ts';
+import { JavaException } from '../../hadoop-common/api.ts';
 import { HBaseConnection } from '../client/connection.ts';
 import { scanRows } from '../client/operations.ts';
 import type { RegionLocation } from '../client/region-locations.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { toStringBinary } from '../protocols/bytes.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
 import { serverAddress } from '../protocols/names.ts';
+import { inParallel } from '../server/workers.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
-import { runTool, type Tool } from './options.ts';
+import { defineTool, type Tool } from './options.ts';
 
 const LOG = 'tool.Canary';
 const THREADS = 16;
-/** `TIMEOUT_ERROR_EXIT_CODE` and the others */
+/** The exit codes of the real tool. */
 const EXIT = { timeout: 3, error: 4, failure: 5 } as const;
 
-export const canary: CommandDefinition = {
+export const canary = defineTool({
   summary: 'Reads a row of each region of HBase, and tells how long it took',
   usage: 'hbase canary [-regionserver | -zookeeper] [-t MILLISECONDS] [NAME]...',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: (sys, given) =>
-    runTool(sys, given, {
-      usage: 'canary [OPTIONS] [<TABLE1> [<TABLE2]...] | [<REGIONSERVER1> [<REGIONSERVER2]..]',
-      options: {
-        '-regionserver': 'read one region of each RegionServer',
-        '-allRegions': 'with -regionserver: read all its regions',
-        '-zookeeper': 'ask each ZooKeeper server for the znode of HBase',
-        '-daemon': 'repeat the check',
-        '-interval <N>': 'seconds between two checks',
-        '-e': 'take the names as regular expressions',
-        '-f <B>': 'whether the first error ends a repeated check',
-        '-failureAsError': 'fail if something cannot be read',
-        '-t <N>': 'time limit of a check in milliseconds',
-      },
-      run: (tool) => new Canary(tool).run(),
-    }),
-};
+  synopsis: 'canary [OPTIONS] [<TABLE1> [<TABLE2]...] | [<REGIONSERVER1> [<REGIONSERVER2]..]',
+  options: {
+    '-regionserver': 'read one region of each RegionServer',
+    '-allRegions': 'with -regionserver: read all its regions',
+    '-zookeeper': 'ask each ZooKeeper server for the znode of HBase',
+    '-daemon': 'repeat the check',
+    '-interval <N>': 'seconds between two checks',
+    '-e': 'take the names as regular expressions',
+    '-f <B>': 'whether the first error ends a repeated check',
+    '-failureAsError': 'fail if something cannot be read',
+    '-t <N>': 'time limit of a check in milliseconds',
+  },
+  run: (tool) => new Canary(tool).run(),
+});
 
 class Canary {
   private readonly connection: HBaseConnection;
@@ -54,7 +48,8 @@ class Canary {
 
   async run(): Promise<number> {
     const { log, options, sys } = this.tool;
-    const mode = options.has('regionserver') ? 'RegionServer' : 'Region';
+    const serverMode = options.has('regionserver') ? 'RegionServer' : 'Region';
+    const mode = options.has('zookeeper') ? 'ZooKeeper' : serverMode;
     for (const name of ['interval', 't']) {
       if (Number.isNaN(Number(options.get(name) ?? 0))) {
         return this.tool.fail(`-${name} needs a numeric value argument.`);
@@ -63,10 +58,7 @@ class Canary {
     const intervalMs = 1_000 * Number(options.get('interval') ?? 60);
     const isRepeated = options.has('daemon') || options.has('interval');
     log.info(LOG, `Execution thread count=${THREADS}`);
-    log.info(
-      LOG,
-      `Canary tool is running in ${options.has('zookeeper') ? 'ZooKeeper' : mode} mode`,
-    );
+    log.info(LOG, `Canary tool is running in ${mode} mode`);
     for (;;) {
       const code = await this.checkInTime();
       const endsOnError = options.get('f')?.toLowerCase() !== 'false';
@@ -108,21 +100,17 @@ class Canary {
     return EXIT.failure;
   }
 
-  /** Enabled tables, with their regions. */
+  /** The regions of the chosen tables that are enabled. */
   private async regions(): Promise<readonly RegionLocation[]> {
     const { args, options } = this.tool;
     const { admin } = this.connection;
     const isServers = options.has('regionserver');
-    const params = { includeSysTables: true };
-    const all = (await admin.ask((master) => master.getTableDescriptors(params))).map(
-      ({ tableName }) => tableName,
-    );
+    const all = (await admin.descriptors(true)).map(({ tableName }) => tableName);
     const named = isServers || args.length === 0 ? all : this.chosen(all);
     const found: RegionLocation[] = [];
     for (const table of named) {
-      const state = await admin.tableState(table);
-      if (!state) throw new JavaException(HBASE_EXCEPTION.tableNotFound, table);
-      if (state === 'ENABLED') found.push(...(await admin.regions(table)));
+      if ((await admin.requireTable(table)) === 'ENABLED')
+        found.push(...(await admin.regions(table)));
     }
     return found;
   }
@@ -137,7 +125,7 @@ class Canary {
   private async checkRegions(): Promise<void> {
     const { log } = this.tool;
     const { admin } = this.connection;
-    await inParallel(await this.regions(), async ({ region, serverName }) => {
+    await inParallel(THREADS, await this.regions(), async ({ region, serverName }) => {
       const name = toStringBinary(region.regionName);
       for (const { name: family } of (await admin.descriptor(region.tableName)).families) {
         const ms = await this.read(region, family);
@@ -153,17 +141,13 @@ class Canary {
 
   private async checkServers(): Promise<void> {
     const { log, sys, args, options } = this.tool;
-    const { admin } = this.connection;
-    const { liveServers } = await admin.ask((master) => master.getClusterStatus({}));
+    const { liveServers } = await this.connection.admin.clusterStatus();
     const regions = await this.regions();
     const all = liveServers.map(({ serverName }) => serverAddress(serverName).host);
     const hosts = args.length === 0 ? all : this.chosen(all);
-    await inParallel(hosts, async (host) => {
+    await inParallel(THREADS, hosts, async (host) => {
       const own = regions.filter(({ serverName }) => serverAddress(serverName).host === host);
-      if (own.length === 0) {
-        log.error(LOG, `Regionserver not serving any regions - ${host}`);
-        return;
-      }
+      if (own.length === 0) return log.error(LOG, `Regionserver not serving any regions - ${host}`);
       const some = options.has('allRegions') ? own : [sys.random('canary').pick(own)];
       for (const { region } of some) {
         const ms = await this.read(region);
@@ -195,7 +179,7 @@ class Canary {
     const { sys, conf, log } = this.tool;
     const znode = conf.read(hbaseKeys['zookeeper.znode.parent']);
     const timeoutMs = conf.read(hbaseKeys['zookeeper.session.timeout']);
-    await inParallel(quorumOf(conf).split(','), async (server) => {
+    await inParallel(THREADS, quorumOf(conf).split(','), async (server) => {
       const startMs = sys.clock.monotonic();
       const zk = new ZooKeeper(sys, server, { timeoutMs });
       try {
@@ -219,12 +203,4 @@ function patternOf(text: string): RegExp {
   } catch {
     throw new JavaException('java.util.regex.PatternSyntaxException', text);
   }
-}
-
-async function inParallel<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
-  const left = items.values();
-  const worker = async (): Promise<void> => {
-    for (const item of left) await work(item);
-  };
-  await Promise.all(Array.from({ length: THREADS }, worker));
 }

@@ -1,48 +1,37 @@
-/**
- * `hbase snapshot export`: copies a snapshot with its files to another folder of HDFS, for example the
- * root of a second cluster. Real HBase copies with a MapReduce job.
- */
-
-import type { CommandDefinition } from '../../../core/plugin/index.ts';
-import { COMMAND_STARTUP, JavaException, type Logger } from '../../hadoop-common/api.ts';
+import { JavaException, type Logger } from '../../hadoop-common/api.ts';
 import { binaryPrefix } from '../../hdfs-ha/api.ts';
 import type { HBaseFileSystem } from '../fs/hbase-file-system.ts';
 import { SnapshotFiles } from '../fs/snapshots.ts';
 import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
 import { isExpired } from '../protocols/snapshots.ts';
-import { runTool, type Tool } from './options.ts';
+import { defineTool, type Tool } from './options.ts';
 import { type FoundFile, filesOf, openRoot } from './snapshot-contents.ts';
 
 const LOG = 'snapshot.ExportSnapshot';
 
-export const exportSnapshot: CommandDefinition = {
+export const exportSnapshot = defineTool({
   summary: 'Copies a snapshot of an HBase table to another folder of HDFS',
   usage: 'hbase snapshot export -snapshot NAME -copy-to hdfs://…',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: (sys, given) =>
-    runTool(sys, given, {
-      usage: 'hbase org.apache.hadoop.hbase.snapshot.ExportSnapshot <options>',
-      options: {
-        '--snapshot <arg>': 'the snapshot to copy',
-        '--copy-to <arg>': 'the new place: hdfs://…',
-        '--copy-from <arg>': 'the old place; by default hbase.rootdir',
-        '--target <arg>': 'another name for the copy',
-        '--overwrite': 'replace a snapshot with this name',
-        '--reset-ttl': 'keep the copy for ever',
-        '--no-checksum-verify': 'accept files that are there already by their sizes',
-        '--no-source-verify': 'do not check the snapshot first',
-        '--no-target-verify': 'do not check the copy',
-        '--mappers <arg>': 'number of processes; without effect',
-        '--bandwidth <arg>': 'MB per second; without effect',
-        '--chuser <arg>': 'not modelled',
-        '--chgroup <arg>': 'not modelled',
-        '--chmod <arg>': 'not modelled',
-      },
-      required: ['snapshot', 'copy-to'],
-      run,
-    }),
-};
+  synopsis: 'hbase org.apache.hadoop.hbase.snapshot.ExportSnapshot <options>',
+  options: {
+    '--snapshot <arg>': 'the snapshot to copy',
+    '--copy-to <arg>': 'the new place: hdfs://…',
+    '--copy-from <arg>': 'the old place; by default hbase.rootdir',
+    '--target <arg>': 'another name for the copy',
+    '--overwrite': 'replace a snapshot with this name',
+    '--reset-ttl': 'keep the copy for ever',
+    '--no-checksum-verify': 'accept files that are there already by their sizes',
+    '--no-source-verify': 'do not check the snapshot first',
+    '--no-target-verify': 'do not check the copy',
+    '--mappers <arg>': 'number of processes; without effect',
+    '--bandwidth <arg>': 'MB per second; without effect',
+    '--chuser <arg>': 'not modelled',
+    '--chgroup <arg>': 'not modelled',
+    '--chmod <arg>': 'not modelled',
+  },
+  required: ['snapshot', 'copy-to'],
+  run,
+});
 
 async function run(tool: Tool): Promise<number> {
   const { sys, log, options } = tool;
@@ -93,24 +82,14 @@ async function run(tool: Tool): Promise<number> {
 
 const EXPORT_EXCEPTION = 'org.apache.hadoop.hbase.snapshot.ExportSnapshotException';
 
-type Counts = Record<
-  | 'BYTES_COPIED'
-  | 'BYTES_EXPECTED'
-  | 'BYTES_SKIPPED'
-  | 'FILES_COPIED'
-  | 'FILES_SKIPPED'
-  | 'MISSING_FILES',
-  number
->;
-
-/** The copies go to the archive of the new place: no table has them yet. */
+/** Copies into the archive of the destination, where no table has the files yet. @returns the job's counters */
 async function copyFiles(
   log: Logger,
   from: HBaseFileSystem,
   to: HBaseFileSystem,
   files: readonly FoundFile[],
-): Promise<Counts> {
-  const counts: Counts = {
+) {
+  const counts = {
     BYTES_COPIED: 0,
     BYTES_EXPECTED: files.reduce((sum, { bytes }) => sum + bytes, 0),
     BYTES_SKIPPED: 0,
@@ -137,7 +116,7 @@ async function copyFiles(
   return counts;
 }
 
-function countersText(counts: Counts): string {
+function countersText(counts: Readonly<Record<string, number>>): string {
   const lines = Object.entries(counts).map(([name, count]) => `\t\t${name}=${count}`);
   return `\torg.apache.hadoop.hbase.snapshot.ExportSnapshot$Counter\n${lines.join('\n')}`;
 }

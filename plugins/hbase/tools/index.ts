@@ -1,4 +1,4 @@
-/** Programs of HBase that are no servers, by the simple names of their Java classes. */
+/** The programs of HBase other than its servers, by the simple names of their Java classes. */
 
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { hbaseFsck } from '../shell/hbase-fsck.ts';

@@ -1,4 +1,4 @@
-/** `AbstractHBaseTool`: the options of a program, with one dash or two, and what is said about mistakes. */
+/** `AbstractHBaseTool`: parses the options of a tool, with one dash or two, and reports mistakes. */
 
 import {
   type CommandLine,
@@ -7,9 +7,10 @@ import {
   optionHelp,
   parseCommandLine,
 } from '../../../core/java/index.ts';
-import type { System } from '../../../core/plugin/index.ts';
+import type { CommandDefinition, System } from '../../../core/plugin/index.ts';
 import {
   applyGenericOptions,
+  COMMAND_STARTUP,
   Configuration,
   JavaException,
   type Logger,
@@ -19,9 +20,9 @@ import { HBASE_SITE } from '../conf/places.ts';
 
 const LOG = 'util.AbstractHBaseTool';
 
-interface ToolDefinition {
-  /** `hbase snapshot info [options]` */
-  readonly usage: string;
+interface ToolDefinition extends Pick<CommandDefinition, 'summary' | 'usage'> {
+  /** The first line of `--help`: `hbase snapshot info [options]` */
+  readonly synopsis: string;
   readonly options: OptionTable;
   readonly required?: readonly string[];
   run(tool: Tool): Promise<number>;
@@ -32,13 +33,19 @@ export interface Tool {
   readonly conf: Configuration;
   readonly log: Logger;
   readonly options: CommandLine;
-  /** The words that are no options. */
+  /** The arguments that are not options. */
   readonly args: readonly string[];
   /** Ends the program with an error. */
   fail(text: string): number;
 }
 
-export async function runTool(
+export function defineTool(definition: ToolDefinition): CommandDefinition {
+  const { summary, usage } = definition;
+  const main = (sys: System, given: readonly string[]) => runTool(sys, given, definition);
+  return { summary, usage, jvm: true, startup: COMMAND_STARTUP, main };
+}
+
+async function runTool(
   sys: System,
   given: readonly string[],
   definition: ToolDefinition,
@@ -52,7 +59,7 @@ export async function runTool(
   };
   const words = applyGenericOptions(sys, conf, given);
   if (words.some((word) => /^--?h(elp)?$/.test(word))) {
-    sys.stdout.write(`usage: ${definition.usage}\nOptions:\n${optionHelp(definition.options)}`);
+    sys.stdout.write(`usage: ${definition.synopsis}\nOptions:\n${optionHelp(definition.options)}`);
     return 0;
   }
   try {

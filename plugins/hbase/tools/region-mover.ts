@@ -3,9 +3,8 @@
  * regions of that file back. The regions move one at a time, and go to the other servers in turn.
  */
 
-import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { refuse } from '../../../core/plugin/internal.ts';
-import { COMMAND_STARTUP, hostsIn, isJava, userOf } from '../../hadoop-common/api.ts';
+import { hostsIn, isJava, userOf } from '../../hadoop-common/api.ts';
 import { resolvePath } from '../../zookeeper/api.ts';
 import { HBaseConnection } from '../client/connection.ts';
 import { hbaseKeys } from '../conf/keys.ts';
@@ -14,46 +13,38 @@ import { META_REGION } from '../protocols/names.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import { textOf } from '../scripts/environment.ts';
 import type { Tool } from './options.ts';
-import { runTool } from './options.ts';
+import { defineTool } from './options.ts';
 
 const LOG = 'util.RegionMover';
 /** `hbase.serverstart.wait.max` */
 const SERVER_WAIT_MS = 180_000;
 const POLL_MS = 500;
 
-export const regionMover: CommandDefinition = {
+export const regionMover = defineTool({
   summary: 'Moves all regions off a RegionServer of HBase, or back to it',
   usage: 'hbase org.apache.hadoop.hbase.util.RegionMover -r HOST[:PORT] -o unload|load [-f FILE]',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: (sys, given) =>
-    runTool(sys, given, {
-      usage: 'hbase org.apache.hadoop.hbase.util.RegionMover <options>',
-      options: {
-        '-r,--regionserverhost <arg>': 'the server: HOST or HOST:PORT',
-        '-o,--operation <arg>': 'unload or load',
-        '-f,--filename <arg>': 'the file with the moved regions',
-        '-x,--excludefile <arg>': 'a file with servers that get no regions, as HOST:PORT',
-        '-d,--designatedfile <arg>': 'a file with the only servers that get regions',
-        '-m,--maxthreads <arg>': 'without effect: one region moves at a time',
-        '-n,--noack': 'without effect: each move is awaited',
-        '-t,--timeout <arg>': 'seconds after which it gives up',
-      },
-      required: ['r', 'o'],
-      run,
-    }),
-};
+  synopsis: 'hbase org.apache.hadoop.hbase.util.RegionMover <options>',
+  options: {
+    '-r,--regionserverhost <arg>': 'the server: HOST or HOST:PORT',
+    '-o,--operation <arg>': 'unload or load',
+    '-f,--filename <arg>': 'the file with the moved regions',
+    '-x,--excludefile <arg>': 'a file with servers that get no regions, as HOST:PORT',
+    '-d,--designatedfile <arg>': 'a file with the only servers that get regions',
+    '-m,--maxthreads <arg>': 'without effect: one region moves at a time',
+    '-n,--noack': 'without effect: each move is awaited',
+    '-t,--timeout <arg>': 'seconds after which it gives up',
+  },
+  required: ['r', 'o'],
+  run,
+});
 
 async function run(tool: Tool): Promise<number> {
   const { sys, conf, log, options } = tool;
   const operation = options.get('o')?.toLowerCase();
   if (operation !== 'load' && operation !== 'unload')
     return refuse(sys, 'RegionMover', `the operation ${operation}`);
-  const [host = '', port = conf.read(hbaseKeys['hbase.regionserver.port'])] = (
-    options.get('r') ?? ''
-  )
-    .toLowerCase()
-    .split(':');
+  const address = (options.get('r') ?? '').toLowerCase();
+  const [host = '', port = conf.read(hbaseKeys['hbase.regionserver.port'])] = address.split(':');
   const file = resolvePath(sys.cwd, options.get('f') ?? `/tmp/${userOf(sys)}${host}:${port}`);
   const connection = new HBaseConnection(sys, conf);
   const mover = new Mover(tool, connection, `${host}:${port}`, file);
@@ -69,7 +60,7 @@ async function run(tool: Tool): Promise<number> {
 
 const addressOf = (server: ServerName): string => server.split(',', 2).join(':');
 
-/** Its operations return what went wrong. */
+/** `load` and `unload` return an error message, or undefined on success. */
 class Mover {
   constructor(
     private readonly tool: Tool,
@@ -89,19 +80,13 @@ class Mover {
     );
     const [excluded, designated] = [this.listed('x'), this.listed('d')];
     const targets = live
-      .filter(
-        (server) =>
-          server !== source && !draining.includes(server) && !excluded.includes(addressOf(server)),
-      )
+      .filter((server) => server !== source && !draining.includes(server))
+      .filter((server) => !excluded.includes(addressOf(server)))
       .filter((server) => designated.length === 0 || designated.includes(addressOf(server)));
     if (targets.length === 0) return 'No Regions were moved - no servers available';
     const regions = await this.regionsOn(source);
-    if (regions.length === 0) log.info(LOG, 'No Regions to move....Quitting now');
-    else
-      log.info(
-        LOG,
-        `Moving ${regions.length} regions from ${source} to ${targets.length} servers using 1 threads .Ack Mode: true`,
-      );
+    const plan = `Moving ${regions.length} regions from ${source} to ${targets.length} servers using 1 threads .Ack Mode: true`;
+    log.info(LOG, regions.length === 0 ? 'No Regions to move....Quitting now' : plan);
     sys.disk.write(this.file, regions.map((name) => `${name}\n`).join(''));
     for (const [at, region] of regions.entries())
       await this.move(region, targets[at % targets.length]!);
@@ -113,9 +98,8 @@ class Mover {
     const regions = hostsIn(textOf(sys, this.file) ?? '');
     if (regions.length === 0) return void log.info(LOG, 'No regions to load.Exiting');
     for (const endMs = sys.clock.monotonic() + SERVER_WAIT_MS; sys.clock.monotonic() < endMs; ) {
-      const target = (await this.liveServers()).find(
-        (server) => addressOf(server) === this.address,
-      );
+      const live = await this.liveServers();
+      const target = live.find((server) => addressOf(server) === this.address);
       if (target) {
         log.info(
           LOG,
@@ -131,13 +115,11 @@ class Mover {
   }
 
   private async liveServers(): Promise<readonly ServerName[]> {
-    const { liveServers } = await this.connection.admin.ask((master) =>
-      master.getClusterStatus({}),
-    );
+    const { liveServers } = await this.connection.admin.clusterStatus();
     return liveServers.map(({ serverName }) => serverName);
   }
 
-  /** Their encoded names. */
+  /** The encoded names of the regions on a server. */
   private async regionsOn(server: ServerName): Promise<readonly string[]> {
     const names = await this.connection.servers.admin(server).getOnlineRegion({});
     return names.map((name) =>

@@ -1,30 +1,21 @@
-/** `hbase rowcounter`: counts the rows of a table, region by region. Real HBase uses a MapReduce job. */
-
-import type { CommandDefinition } from '../../../core/plugin/index.ts';
-import { COMMAND_STARTUP } from '../../hadoop-common/api.ts';
 import { HBaseConnection } from '../client/connection.ts';
 import { scanRows } from '../client/operations.ts';
 import { bytesOfText } from '../protocols/bytes.ts';
 import type { Column, Scan } from '../protocols/cells.ts';
-import { runTool, type Tool } from './options.ts';
+import { defineTool, type Tool } from './options.ts';
 
-export const rowCounter: CommandDefinition = {
+export const rowCounter = defineTool({
   summary: 'Counts the rows of an HBase table',
   usage: 'hbase rowcounter TABLE [--range=FROM,TO] [COLUMN]...',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: (sys, given) =>
-    runTool(sys, given, {
-      usage: 'hbase rowcounter <tablename> [options] [<column1> <column2>...]',
-      options: {
-        '--starttime <arg>': 'count only rows with cells from this time on',
-        '--endtime <arg>': 'count only rows with cells before this time',
-        '--range <arg>': '[startKey],[endKey][;[startKey],[endKey]...]',
-        '--expectedCount <arg>': 'fail if there are more rows, or fewer',
-      },
-      run,
-    }),
-};
+  synopsis: 'hbase rowcounter <tablename> [options] [<column1> <column2>...]',
+  options: {
+    '--starttime <arg>': 'count only rows with cells from this time on',
+    '--endtime <arg>': 'count only rows with cells before this time',
+    '--range <arg>': '[startKey],[endKey][;[startKey],[endKey]...]',
+    '--expectedCount <arg>': 'fail if there are more rows, or fewer',
+  },
+  run,
+});
 
 async function run({ sys, conf, log, options, args, fail }: Tool): Promise<number> {
   const [table, ...columns] = args;
@@ -40,12 +31,7 @@ async function run({ sys, conf, log, options, args, fail }: Tool): Promise<numbe
     const regions = (await connection.admin.regions(table)).length;
     log.info('mapreduce.JobSubmitter', `number of splits:${regions}`);
     let rows = 0;
-    for (const scan of scans) {
-      const scanner = connection.table(table).scan(scan);
-      for (let some = await scanner.next(); some.length > 0; some = await scanner.next()) {
-        rows += some.length;
-      }
-    }
+    for (const scan of scans) rows += (await connection.table(table).scan(scan).all()).length;
     log.info('mapreduce.Job', ' map 100% reduce 0%');
     const counters = `\tHBaseCounters
 \t\tREGIONS_SCANNED=${regions}
@@ -63,7 +49,7 @@ async function run({ sys, conf, log, options, args, fail }: Tool): Promise<numbe
   }
 }
 
-/** One for each range, or what is wrong. */
+/** Returns one scan for each range, or an error message. */
 function scansOf(options: Tool['options'], names: readonly string[]): readonly Scan[] | string {
   for (const name of ['starttime', 'endtime', 'expectedCount']) {
     const value = options.get(name) ?? '0';

@@ -1,4 +1,4 @@
-/** Where the store files of a snapshot are now: in their table, or in the archive. */
+/** Locates the store files of a snapshot: in their table, or in the archive. */
 
 import { commonKeys } from '../../hadoop-common/api.ts';
 import { HBaseFileSystem } from '../fs/hbase-file-system.ts';

@@ -1,36 +1,27 @@
-/** `hbase snapshot info`: reads the files of snapshots in HDFS, also while HBase does not run. */
-
-import type { CommandDefinition } from '../../../core/plugin/index.ts';
-import { COMMAND_STARTUP } from '../../hadoop-common/api.ts';
 import { binaryPrefix } from '../../hdfs-ha/api.ts';
 import { SnapshotFiles } from '../fs/snapshots.ts';
 import type { SnapshotDescription } from '../protocols/snapshots.ts';
 import { tableText } from '../protocols/table-text.ts';
-import { runTool, type Tool } from './options.ts';
+import { defineTool, type Tool } from './options.ts';
 import { type FoundFile, filesOf, openRoot } from './snapshot-contents.ts';
 
 const RULE = '-'.repeat(40);
 
-export const snapshotInfo: CommandDefinition = {
+export const snapshotInfo = defineTool({
   summary: 'Shows what a snapshot of an HBase table contains',
   usage: 'hbase snapshot info [-list-snapshots] [-snapshot NAME [-files] [-stats] [-schema]]',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: (sys, given) =>
-    runTool(sys, given, {
-      usage: 'hbase snapshot info [options]',
-      options: {
-        '--snapshot <arg>': 'the snapshot to show',
-        '--remote-dir <arg>': 'another root directory with snapshots',
-        '--list-snapshots': 'list all snapshots',
-        '--files': 'list the files that the snapshot keeps',
-        '--stats': 'count these files',
-        '--schema': 'show the descriptor of the table',
-        '--size-in-bytes': 'print sizes in bytes',
-      },
-      run,
-    }),
-};
+  synopsis: 'hbase snapshot info [options]',
+  options: {
+    '--snapshot <arg>': 'the snapshot to show',
+    '--remote-dir <arg>': 'another root directory with snapshots',
+    '--list-snapshots': 'list all snapshots',
+    '--files': 'list the files that the snapshot keeps',
+    '--stats': 'count these files',
+    '--schema': 'show the descriptor of the table',
+    '--size-in-bytes': 'print sizes in bytes',
+  },
+  run,
+});
 
 async function run(tool: Tool): Promise<number> {
   const { sys, options, fail } = tool;

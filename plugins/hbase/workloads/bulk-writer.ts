@@ -1,6 +1,6 @@
 /**
- * The client of `hbase/rows` that makes a RegionServer need the NameNode, as any busy one does. A log that
- * is open takes small writes without it. The table's flush size is tiny, so that few bytes do.
+ * The client of `hbase/rows` that forces flushes and log rolls, so that a RegionServer needs the NameNode as
+ * a busy one does. The flush size of its table is tiny, so that few bytes are enough.
  */
 
 import type { Operations, System } from '../../../core/plugin/index.ts';
@@ -8,8 +8,9 @@ import { Configuration, JavaException } from '../../hadoop-common/api.ts';
 import { HBaseConnection } from '../client/connection.ts';
 import { HBASE_SITE } from '../conf/places.ts';
 import { familyDescriptor } from '../protocols/table-text.ts';
+import { ignoreJava } from '../server/remote-error.ts';
 
-/** Every other write causes a flush. While that hangs, the seventh is refused. */
+/** Every second write causes a flush. While a flush hangs, the seventh write is refused. */
 const FLUSH_BYTES = 8_192;
 const VALUE_BYTES = 6_000;
 const WRITES_PER_ROLL = 8;
@@ -40,21 +41,17 @@ export class BulkWriter {
     try {
       await this.connection.table(this.tableName).mutate({ kind: 'PUT', row: ROW, cells });
       operation.acknowledged();
-      if (++this.writes % WRITES_PER_ROLL === 0) void this.rollLog();
+      if (++this.writes % WRITES_PER_ROLL === 0) this.rollLog().catch(ignoreJava);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       operation.unknown(error.message);
     }
   }
 
-  /** The size of a log is no attribute of a table, so the client asks for the roll. */
+  /** No table attribute sets the size of a log, so the client requests the roll. */
   private async rollLog(): Promise<void> {
-    try {
-      const { serverName } = await this.connection.locator.locate(this.tableName, ROW);
-      await this.connection.servers.admin(serverName).rollWALWriter({});
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-    }
+    const { serverName } = await this.connection.locator.locate(this.tableName, ROW);
+    await this.connection.servers.admin(serverName).rollWALWriter({});
   }
 
   close(): Promise<void> {

@@ -1,6 +1,6 @@
 /**
- * `hbase/rows`: one client for each region writes and reads rows, and judges each answer. A row counts
- * up, so a read must find the last acknowledged number, or one that was sent later.
+ * `hbase/rows`: one client for each region writes and reads rows, and checks each answer. Each row holds a
+ * counter, so a read must find the last acknowledged number, or one that was sent later.
  */
 
 import {
@@ -87,8 +87,7 @@ function prefixOf(region: number, regions: number): string {
 async function untilCreated(sys: System, createTable: () => Promise<void>): Promise<void> {
   for (;;) {
     try {
-      await createTable();
-      return;
+      return await createTable();
     } catch (error) {
       if (isJava(error, HBASE_EXCEPTION.tableExists)) return;
       if (!(error instanceof JavaException)) throw error;
@@ -97,7 +96,7 @@ async function untilCreated(sys: System, createTable: () => Promise<void>): Prom
   }
 }
 
-/** Rows need no master, so only this client notices when there is none. */
+/** Reads and writes need no master, so only this client notices when there is none. */
 async function askMaster(hbase: HBase, operations: Operations): Promise<void> {
   const operation = operations.begin('list', 'a client of the master');
   try {

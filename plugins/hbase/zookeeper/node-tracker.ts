@@ -29,7 +29,7 @@ export class NodeTracker implements ZKListener {
       isOver = true;
     });
     while (this.content === undefined && !isOver) {
-      const change = this.sys.promise<void>((resolve) => this.changed.push(() => resolve()));
+      const change = this.sys.promise<void>((resolve) => this.changed.push(resolve));
       await Promise.race([change, end]);
     }
   }
@@ -43,7 +43,7 @@ export class NodeTracker implements ZKListener {
     this.content = await this.zk.read(path, true);
     // A watch on a missing znode fires when it is created.
     if (this.content === undefined && (await this.zk.exists(path))) return this.refresh(path);
-    for (const tell of this.changed.splice(0)) tell();
+    for (const resolve of this.changed.splice(0)) resolve();
     this.onChange();
   }
 }

@@ -1,7 +1,7 @@
 /**
- * `ZKProcedureUtil`: the znodes with which a master and RegionServers do something together. The master
- * creates `acquired/NAME`; each member adds a child when it is ready. When all are, the master creates
- * `reached/NAME`, and each member adds a child there when it has done its part. `abort/NAME` ends it all.
+ * `ZKProcedureUtil`: a two-phase barrier between a master and RegionServers. The master creates
+ * `acquired/NAME`, and each member adds a child when it is ready. Then the master creates `reached/NAME`,
+ * and each member adds a child there when it has done its part. `abort/NAME` cancels the procedure.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
@@ -13,7 +13,8 @@ export class ProcedureNodes {
   readonly acquired: string;
   readonly reached: string;
   readonly abort: string;
-  private wake = (): void => {};
+  /** Resolves {@link changed}. Also for changes that no watch reports, such as a time-out. */
+  wake = (): void => {};
 
   /** @param kind `online-snapshot` */
   constructor(
@@ -44,7 +45,7 @@ export class ProcedureNodes {
     }
   }
 
-  /** Why somebody has given up; undefined if nobody has. */
+  /** The reason for which a member has aborted; undefined if none has. */
   async failure(): Promise<Bytes | undefined> {
     return (await this.exists(this.abort)) ? this.zk.read(this.abort) : undefined;
   }
@@ -53,16 +54,11 @@ export class ProcedureNodes {
     return this.zk.retrying(async (zk) => (await zk.exists(path, () => this.wake())) !== undefined);
   }
 
-  /** Take the promise before you look, so that no change is missed. */
+  /** Resolves at the next change. Call it before reading the znodes, so that no change is missed. */
   changed(): Promise<void> {
     return this.sys.promise((resolve) => {
-      this.wake = () => resolve();
+      this.wake = resolve;
     });
-  }
-
-  /** For changes that no watch reports, such as a time-out. */
-  look(): void {
-    this.wake();
   }
 
   /** Deletes all znodes. `abort` is created first, which wakes members that still wait. */

@@ -19,7 +19,7 @@ import { hbaseKeys } from '../conf/keys.ts';
 import { type Bytes, rawBytes } from '../protocols/bytes.ts';
 import { znodeContent, znodeData } from '../protocols/messages.ts';
 import { clientProperties } from './client-properties.ts';
-import { ZNodePaths } from './znode-paths.ts';
+import { type ZNodePaths, znodePathsBelow } from './znode-paths.ts';
 
 const SALT_BYTES = 8;
 /** How long a listener takes while the fault `hbase/slow-listener` lasts. */
@@ -59,7 +59,7 @@ export class ZKWatcher {
 
   constructor(private readonly options: WatcherOptions) {
     const { sys, conf, log, identifier } = options;
-    this.paths = new ZNodePaths(conf.read(hbaseKeys['zookeeper.znode.parent']));
+    this.paths = znodePathsBelow(conf.read(hbaseKeys['zookeeper.znode.parent']));
     const quorum = quorumOf(conf);
     const process = `Process identifier=${identifier}`;
     log.info(
@@ -78,7 +78,6 @@ export class ZKWatcher {
     return this.zk.sessionId;
   }
 
-  /** Listeners hear events in the order in which they were registered. */
   register(listener: ZKListener): void {
     this.listeners.push(listener);
   }

@@ -15,16 +15,14 @@ import type { ServerName } from '../protocols/regions.ts';
 import type { NamespaceDescriptor } from '../protocols/tables.ts';
 
 /** `/hbase/hbaseid`, `/hbase/running`, `hbase.id`, `hbase.version` */
-export const textContent = (text: string): Bytes =>
-  withMagic(SingleTextSchema, create(SingleTextSchema, { text }));
+export const textContent = (text: string): Bytes => withMagic(SingleTextSchema, { text });
 
 export function textOfContent(content: Bytes): string {
   return withoutMagic(SingleTextSchema, content)?.text ?? '';
 }
 
 /** `/hbase/balancer`, `/hbase/switch/…` */
-export const switchContent = (on: boolean): Bytes =>
-  withMagic(SwitchSchema, create(SwitchSchema, { on }));
+export const switchContent = (on: boolean): Bytes => withMagic(SwitchSchema, { on });
 
 export function isOn(content: Bytes | undefined): boolean {
   return withoutMagic(SwitchSchema, content ?? '')?.on ?? true;
@@ -45,10 +43,7 @@ export const VERSION_INFO = {
 
 /** `/hbase/rs/…` */
 export const regionServerContent = (infoPort: number): Bytes =>
-  withMagic(
-    RegionServerInfoSchema,
-    create(RegionServerInfoSchema, { infoPort, versionInfo: VERSION_INFO }),
-  );
+  withMagic(RegionServerInfoSchema, { infoPort, versionInfo: VERSION_INFO });
 
 /** `/hbase/namespace/…`, which has no `PBUF`. */
 export function namespaceContent({ name, configuration }: NamespaceDescriptor): Bytes {
@@ -78,7 +73,7 @@ export interface SplitTask {
 
 export function taskContent({ state, server }: SplitTask): Bytes {
   const fields = { state: TASK_STATES.indexOf(state), serverName: serverNameFields(server) };
-  return withMagic(SplitLogTaskSchema, create(SplitLogTaskSchema, fields));
+  return withMagic(SplitLogTaskSchema, fields);
 }
 
 export function readTask(content: Bytes): SplitTask {

@@ -1,5 +1,6 @@
 /** `AssignmentManager`: keeps region states in memory and in `hbase:meta`, and picks servers for regions. */
 
+import { valueIn } from '../../client/operations.ts';
 import { type Bytes, bytesOfLong, longOfBytes } from '../../protocols/bytes.ts';
 import type { Result } from '../../protocols/cells.ts';
 import {
@@ -29,7 +30,7 @@ export class AssignmentManager {
   readonly tasks: RemoteTasks;
   private turn = 0;
   private lastMetaServer: ServerName | undefined;
-  /** `info:regioninfo`, which every change writes again. */
+  /** Caches the encoded `info:regioninfo`, which every change of state writes again. */
   private readonly contents = new WeakMap<RegionInfo, Bytes>();
 
   constructor(
@@ -42,7 +43,7 @@ export class AssignmentManager {
     this.tasks = new RemoteTasks(server, servers);
   }
 
-  /** The server where the region was last, or else each in turn. @param from is left out if possible */
+  /** Chooses the last server of the region, or else one round-robin. Avoids `from` if there is another. */
   async candidate(node: RegionNode, from?: ServerName): Promise<ServerName> {
     const { sys, log } = this.server;
     for (;;) {
@@ -84,9 +85,11 @@ export class AssignmentManager {
     return content;
   }
 
-  /** Of `hbase:meta` itself: in the master's store, and in ZooKeeper for clients. */
+  /** The location of `hbase:meta` is kept in the master's store, and in ZooKeeper for clients. */
   private async changeMeta({ state, server, openSeqNum }: RegionNode): Promise<void> {
-    await this.store.saveMeta({ state, openSeqNum, ...(server !== undefined && { server }) });
+    await this.store.update({
+      meta: { state, openSeqNum, ...(server !== undefined && { server }) },
+    });
     if (state === 'CLOSED' || server === undefined) return;
     await this.publishMeta(server, state);
   }
@@ -102,7 +105,7 @@ export class AssignmentManager {
     sys.observe('meta-published', { server: shown, state });
   }
 
-  /** A report of a RegionServer. */
+  /** Handles a RegionServer's report that it has opened or closed a region. */
   transition(server: ServerName, transition: RegionTransition): void {
     const isAwaited = this.tasks.end(transition.procId, server, transition);
     if (isAwaited) return;
@@ -113,21 +116,21 @@ export class AssignmentManager {
   /** Restores the states of tables and regions from `hbase:meta`. */
   async load(tables: Tables): Promise<void> {
     for await (const row of this.meta.rows()) {
-      const state = columnOf(row, 'table', 'state');
+      const state = valueIn(row, 'table', 'state');
       if (state !== undefined) {
         tables.states.set(row.row, readTableState(state) ?? 'ENABLED');
         continue;
       }
-      const info = readRegionInfo(columnOf(row, 'info', 'regioninfo') ?? '');
+      const info = readRegionInfo(valueIn(row, 'info', 'regioninfo') ?? '');
       if (info) this.restore(info, row);
     }
   }
 
   private restore(info: RegionInfo, row: Result): void {
-    const state = (columnOf(row, 'info', 'state') ?? 'OFFLINE') as RegionState;
+    const state = (valueIn(row, 'info', 'state') ?? 'OFFLINE') as RegionState;
     const node = this.states.add(info, state, this.server.sys.clock.wall());
-    node.openSeqNum = Number(longOfBytes(columnOf(row, 'info', 'seqnumDuringOpen') ?? '') ?? -1);
-    this.states.place(node, columnOf(row, 'info', 'sn'));
+    node.openSeqNum = Number(longOfBytes(valueIn(row, 'info', 'seqnumDuringOpen') ?? '') ?? -1);
+    this.states.place(node, valueIn(row, 'info', 'sn'));
     if (state === 'CLOSED' || state === 'OFFLINE') this.states.place(node, undefined);
   }
 }
@@ -135,17 +138,10 @@ export class AssignmentManager {
 function columnsOf({ state, server, openSeqNum }: RegionNode, content: Bytes): Columns {
   const columns: Record<string, Bytes> = { 'info:regioninfo': content, 'info:state': state };
   if (server === undefined || state === 'CLOSED') return columns;
-  if (state !== 'OPEN') {
-    columns['info:sn'] = server;
-    return columns;
-  }
+  if (state !== 'OPEN') return { ...columns, 'info:sn': server };
   const { host, port, startCode } = serverAddress(server);
   columns['info:server'] = `${host}:${port}`;
   columns['info:serverstartcode'] = bytesOfLong(BigInt(startCode));
   columns['info:seqnumDuringOpen'] = bytesOfLong(BigInt(openSeqNum));
   return columns;
-}
-
-function columnOf({ cells }: Result, family: string, qualifier: string): string | undefined {
-  return cells.find((cell) => cell.family === family && cell.qualifier === qualifier)?.value;
 }

@@ -1,6 +1,8 @@
-/** `RegionStates`: what the master knows of each region, also by server and by table. */
+/** `RegionStates`: the master's record of each region, indexed by name, server and table. */
 
+import { JavaException } from '../../../../core/java/index.ts';
 import type { Bytes } from '../../protocols/bytes.ts';
+import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import type { RegionInfo, RegionState, ServerName, TableName } from '../../protocols/regions.ts';
 
 /** `RegionStateNode` */
@@ -9,7 +11,7 @@ export interface RegionNode {
   state: RegionState;
   /** Where the region is, or is about to be. */
   server: ServerName | undefined;
-  /** Where it was last, to go back there. */
+  /** The previous server, which is preferred for the next assignment. */
   lastServer: ServerName | undefined;
   openSeqNum: number;
   sinceMs: number;
@@ -27,17 +29,24 @@ export class RegionStates {
     return [...this.nodes.values()];
   }
 
-  /** By encoded name, or by the full one. */
+  inTransition(): readonly RegionNode[] {
+    return this.all().filter(({ procedure }) => procedure !== undefined);
+  }
+
+  /** Finds a region by its encoded or full name. */
   find(name: Bytes): RegionNode | undefined {
     return this.nodes.get(name) ?? this.names.get(name);
   }
 
-  on(server: ServerName): readonly RegionNode[] {
-    return [...(this.servers.get(server) ?? [])];
+  /** @throws UnknownRegionException */
+  get(name: Bytes): RegionNode {
+    const node = this.find(name);
+    if (node) return node;
+    throw new JavaException(HBASE_EXCEPTION.unknownRegion, name);
   }
 
-  countOn(server: ServerName): number {
-    return this.servers.get(server)?.size ?? 0;
+  on(server: ServerName): readonly RegionNode[] {
+    return [...(this.servers.get(server) ?? [])];
   }
 
   /** In the order of their start keys, without parents of splits. */

@@ -1,41 +1,37 @@
-/** `RemoteProcedureDispatcher`: sends work to RegionServers in batches, and hears how it ended. */
+/** `RemoteProcedureDispatcher`: sends tasks to RegionServers in batches, and waits for their results. */
 
-import { JavaException } from '../../../hadoop-common/api.ts';
 import type { RemoteError } from '../../protocols/client-service.ts';
 import type { ServerName } from '../../protocols/regions.ts';
-import {
-  type CloseRegion,
-  EXECUTE_PROCEDURES,
-  type ExecuteProcedures,
-  type OpenRegion,
-  type RegionTransition,
-  type SplitWal,
+import type {
+  CloseRegion,
+  OpenRegion,
+  RegionTransition,
+  SplitWal,
 } from '../../protocols/servers.ts';
 import type { HBaseServer } from '../../server/hbase-server.ts';
 import type { ServerManager } from '../server-manager.ts';
 
 /** `hbase.procedure.remote.dispatcher.delay.msec` */
 const DELAY_MS = 150;
-const RETRY_MS = 1_000;
 
 export type Task =
   | ({ readonly kind: 'open' } & OpenRegion)
   | ({ readonly kind: 'close' } & CloseRegion)
   | ({ readonly kind: 'split' } & SplitWal);
 
-/** `crashed`: the server died, and its logs have been split where that matters. */
+/** `CRASHED`: the server died. For a task on a region, its logs have been split, too. */
 export type Ended =
   | RegionTransition
   | { readonly code: 'DONE' | 'CRASHED' | 'ERROR'; readonly error?: RemoteError };
 
-interface Waiting {
+interface PendingTask {
   readonly kind: Task['kind'];
   readonly end: (how: Ended) => void;
 }
 
 export class RemoteTasks {
   private readonly queues = new Map<ServerName, Task[]>();
-  private readonly waiting = new Map<ServerName, Map<number, Waiting>>();
+  private readonly waiting = new Map<ServerName, Map<number, PendingTask>>();
 
   constructor(
     private readonly server: HBaseServer,
@@ -44,7 +40,7 @@ export class RemoteTasks {
 
   run(server: ServerName, task: Task): Promise<Ended> {
     const { sys } = this.server;
-    // Nobody would tell of the end of a server that has died before.
+    // No report would ever come from a server that is already dead.
     const hasEnded =
       task.kind === 'split' ? !this.servers.isOnline(server) : this.servers.isGone(server);
     if (hasEnded) return Promise.resolve({ code: 'CRASHED' });
@@ -55,7 +51,7 @@ export class RemoteTasks {
       sys.timer(DELAY_MS, () => void this.send(server));
     }
     return sys.promise((resolve) => {
-      const tasks = this.waiting.get(server) ?? new Map<number, Waiting>();
+      const tasks = this.waiting.get(server) ?? new Map<number, PendingTask>();
       this.waiting.set(server, tasks.set(task.procId, { kind: task.kind, end: resolve }));
     });
   }
@@ -69,7 +65,7 @@ export class RemoteTasks {
     return true;
   }
 
-  /** Others can split the logs of a dead server at once, but open its regions only after that. */
+  /** Ends the tasks of a dead server with `CRASHED`. Splits can end at once, others only after its logs are split. */
   serverDied(server: ServerName, kinds: readonly Task['kind'][]): void {
     for (const [id, { kind }] of [...(this.waiting.get(server) ?? [])]) {
       if (kinds.includes(kind)) this.end(id, server, { code: 'CRASHED' });
@@ -85,16 +81,6 @@ export class RemoteTasks {
       closeRegions: tasks.filter((task) => task.kind === 'close'),
       splitWals: tasks.filter((task) => task.kind === 'split'),
     };
-    while (this.servers.isOnline(server)) {
-      try {
-        await this.server
-          .remote<ExecuteProcedures>(EXECUTE_PROCEDURES, server)
-          .executeProcedures(params);
-        return;
-      } catch (error) {
-        if (!(error instanceof JavaException)) throw error;
-        await this.server.sys.sleep(RETRY_MS);
-      }
-    }
+    await this.servers.callWhileOnline(server, (remote) => remote.executeProcedures(params));
   }
 }

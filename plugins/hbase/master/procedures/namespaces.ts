@@ -20,8 +20,7 @@ export const createNamespace = procedureType<Namespace>({
       if (master.namespaces.all.has(name))
         throw new JavaException(HBASE_EXCEPTION.namespaceExists, name);
     },
-    async CREATE_NAMESPACE_CREATE_DIRECTORY(master, { descriptor: { name } }) {
-      const { fs } = master.server;
+    async CREATE_NAMESPACE_CREATE_DIRECTORY({ server: { fs } }, { descriptor: { name } }) {
       await fs.makeFolder(fs.layout.namespace(name));
     },
     CREATE_NAMESPACE_INSERT_INTO_NS_TABLE: (master, { descriptor }) =>
@@ -59,12 +58,9 @@ export const deleteNamespace = procedureType<{ readonly name: string }>({
       throw new JavaException(HBASE_EXCEPTION.constraint, text);
     },
     DELETE_NAMESPACE_DELETE_FROM_NS_TABLE: (master, { name }) => master.namespaces.delete(name),
-    async DELETE_NAMESPACE_REMOVE_FROM_ZK(master, { name }) {
-      const { zk } = master.server;
-      await zk.delete(`${zk.paths.namespaces}/${name}`);
-    },
-    async DELETE_NAMESPACE_DELETE_DIRECTORIES(master, { name }) {
-      const { fs } = master.server;
+    DELETE_NAMESPACE_REMOVE_FROM_ZK: ({ server: { zk } }, { name }) =>
+      zk.delete(`${zk.paths.namespaces}/${name}`),
+    async DELETE_NAMESPACE_DELETE_DIRECTORIES({ server: { fs } }, { name }) {
       await fs.delete(fs.layout.namespace(name));
     },
     DELETE_NAMESPACE_REMOVE_NAMESPACE_QUOTA: () => {},
@@ -75,7 +71,7 @@ export const initMeta = procedureType<object>({
   javaClass: 'procedure.InitMetaProcedure',
   lock: () => 'META hbase:meta',
   needsNoMeta: () => true,
-  insists: (_state, pauseMs) => `Failed to init meta, suspend ${pauseMs}secs`,
+  retryMessage: (_state, pauseMs) => `Failed to init meta, suspend ${pauseMs}secs`,
   steps: {
     async INIT_META_WRITE_FS_LAYOUT({ server, tables }) {
       server.log.info('procedure.InitMetaProcedure', 'BOOTSTRAP: creating hbase:meta region');

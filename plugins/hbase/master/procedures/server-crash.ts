@@ -1,15 +1,17 @@
 /**
- * `ServerCrashProcedure`: takes the logs of a dead server away, sorts their edits by region, and opens
- * the regions elsewhere. `hbase:meta` comes first, because everything else needs it.
+ * `ServerCrashProcedure`: fences the logs of a dead server, sorts their edits by region, and opens the
+ * regions elsewhere. `hbase:meta` comes first, because everything else needs it.
  */
 
 import { JavaException } from '../../../hadoop-common/api.ts';
 import { SPLITTING } from '../../fs/layout.ts';
 import { isOld } from '../../history/bugs.ts';
 import type { ServerName } from '../../protocols/regions.ts';
+import type { RegionNode } from '../assignment/region-states.ts';
 import type { MasterContext } from '../context.ts';
 import { procedureType } from '../procedure.ts';
 import type { NewProcedure } from '../procedure-record.ts';
+import { archiveWal } from '../split-log-manager.ts';
 import { transit } from './transit-region.ts';
 
 const LOG = 'procedure.ServerCrashProcedure';
@@ -23,7 +25,7 @@ export const serverCrash = procedureType<Crash>({
   javaClass: 'procedure.ServerCrashProcedure',
   lock: ({ server }) => `SERVER ${server}`,
   needsNoMeta: ({ carriedMeta }) => carriedMeta,
-  insists: (state) => `Failed state=${state}, retry`,
+  retryMessage: (state) => `Failed state=${state}, retry`,
   steps: {
     SERVER_CRASH_START(master, { server, carriedMeta }, id) {
       const text = `Start pid=${id}; ServerCrashProcedure ${server}, splitWal=true, meta=${carriedMeta}`;
@@ -34,7 +36,7 @@ export const serverCrash = procedureType<Crash>({
     SERVER_CRASH_DELETE_SPLIT_META_WALS_DIR: () => {},
     async SERVER_CRASH_ASSIGN_META(master, { server }) {
       const { metaRegion, tasks } = master.assignment;
-      // A procedure that was about to move the region goes on by itself.
+      // A procedure that was already moving the region assigns it.
       if (metaRegion.procedure !== undefined) {
         tasks.serverDied(server, ['open', 'close']);
         return;
@@ -64,11 +66,9 @@ export const serverCrash = procedureType<Crash>({
       const { states, tasks } = master.assignment;
       master.servers.recovered(server);
       const regions = states.on(server);
-      // Regions on their way here or away from here have a procedure, which hears of the crash.
+      // Regions in transition already have a procedure, which this call notifies of the crash.
       tasks.serverDied(server, ['open', 'close']);
-      const free = regions.filter((node) =>
-        mustAssign(master, node.procedure, node.info.tableName),
-      );
+      const free = regions.filter((node) => mustAssign(master, node));
       return { children: free.map((node) => transit(node, 'ASSIGN')) };
     },
     SERVER_CRASH_CLAIM_REPLICATION_QUEUES: (master, { server }) => master.peers.claimQueues(server),
@@ -79,22 +79,18 @@ export const serverCrash = procedureType<Crash>({
   },
 });
 
-/** Without the fix, a master has no entry for servers that died before its time. */
+/** HBASE-28659: without the fix, a master has no entry for a server that died before it became active. */
 function setServerState({ server, servers }: MasterContext, name: ServerName): void {
   if (!isOld(server.sys, 'HBASE-28659') || !servers.inherited.has(name)) return;
   throw new JavaException('java.lang.NullPointerException', 'null');
 }
 
-function mustAssign(
-  { tables }: MasterContext,
-  procedure: number | undefined,
-  table: string,
-): boolean {
-  const state = tables.states.get(table) ?? 'ENABLED';
+function mustAssign({ tables }: MasterContext, { procedure, info }: RegionNode): boolean {
+  const state = tables.states.get(info.tableName) ?? 'ENABLED';
   return procedure === undefined && state !== 'DISABLED' && state !== 'DISABLING';
 }
 
-/** The new name of the folder is the fence: the old server can neither roll its log nor open another. */
+/** Renaming the folder fences the old server: it can neither roll its log nor open another. */
 async function splitLogs(
   master: MasterContext,
   server: ServerName,
@@ -129,7 +125,7 @@ interface SplitWal {
 export const splitWal = procedureType<SplitWal>({
   javaClass: 'procedure.SplitWALProcedure',
   needsNoMeta: () => true,
-  insists: (state) => `Failed state=${state}, retry`,
+  retryMessage: (state) => `Failed state=${state}, retry`,
   steps: {
     ACQUIRE_SPLIT_WAL_WORKER: () => {},
     async DISPATCH_WAL_TO_WORKER(master, { path, server }, id) {
@@ -142,18 +138,6 @@ export const splitWal = procedureType<SplitWal>({
       master.splitWorkers.release(worker);
       return code === 'DONE' ? undefined : { next: 'ACQUIRE_SPLIT_WAL_WORKER' };
     },
-    async RELEASE_SPLIT_WORKER(master, { path }) {
-      await archiveWal(master, path);
-    },
+    RELEASE_SPLIT_WORKER: ({ server }, { path }) => archiveWal(server, path),
   },
 });
-
-export async function archiveWal({ server }: MasterContext, path: string): Promise<void> {
-  const { fs, log, sys } = server;
-  if (isOld(sys, 'HBASE-24632')) {
-    await fs.delete(path);
-    return;
-  }
-  await fs.move(path, `${fs.layout.oldWals}/${path.slice(path.lastIndexOf('/') + 1)}`);
-  log.info('wal.WALSplitUtil', `Moved ${fs.qualify(path)} to ${fs.qualify(fs.layout.oldWals)}`);
-}

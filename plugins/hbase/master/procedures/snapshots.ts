@@ -11,37 +11,37 @@ import { procedureType } from '../procedure.ts';
 import { regionsFor, restoreRegions } from '../snapshots/restore-regions.ts';
 import { addToMeta, assignAll, requireDisabled } from './tables.ts';
 
-interface Held {
+interface TableLock {
   readonly lockType: 'EXCLUSIVE' | 'SHARED';
   readonly table: TableName;
-  /** Who needs the lock, and why. */
+  /** Names the handler and the snapshot that need the lock. */
   readonly description: string;
 }
 
 /** Keeps other procedures away from a table while the master takes a snapshot of it. */
-export const lockTable = procedureType<Held>({
+export const lockTable = procedureType<TableLock>({
   javaClass: 'locking.LockProcedure',
   lock: ({ lockType, table }) => (lockType === 'EXCLUSIVE' ? `TABLE ${table}` : undefined),
   share: ({ lockType, table }) => (lockType === 'SHARED' ? `TABLE ${table}` : undefined),
   steps: { HOLD: ({ snapshots }, { description }) => snapshots.whileLocked(description) },
 });
 
-interface Copy {
+interface RestoreData {
   readonly table: TableName;
   readonly snapshot: string;
 }
 
-const lock = ({ table }: Copy): string => `TABLE ${table}`;
+const lock = ({ table }: RestoreData): string => `TABLE ${table}`;
 
 async function read(
   { server }: MasterContext,
-  { table, snapshot }: Copy,
+  { table, snapshot }: RestoreData,
 ): Promise<{ readonly manifest: SnapshotManifest; readonly descriptor: TableDescriptor }> {
   const manifest = await new SnapshotFiles(server.fs).manifest(snapshot);
   return { manifest, descriptor: { ...manifest.descriptor, tableName: table } };
 }
 
-export const cloneSnapshot = procedureType<Copy>({
+export const cloneSnapshot = procedureType<RestoreData>({
   javaClass: 'procedure.CloneSnapshotProcedure',
   lock,
   steps: {
@@ -70,7 +70,7 @@ export const cloneSnapshot = procedureType<Copy>({
   },
 });
 
-export const restoreSnapshot = procedureType<Copy>({
+export const restoreSnapshot = procedureType<RestoreData>({
   javaClass: 'procedure.RestoreSnapshotProcedure',
   lock,
   steps: {
@@ -90,7 +90,7 @@ export const restoreSnapshot = procedureType<Copy>({
       const present = assignment.states.all().filter(({ info }) => info.tableName === data.table);
       for (const node of present) {
         const isWanted = names.has(node.info.encodedName);
-        // A region that was split since is one region again.
+        // A region that was split after the snapshot is restored as one region.
         if (isWanted && !node.info.split) continue;
         if (!isWanted) await archiveRegion(server.fs, node.info);
         await assignment.meta.deleteRow(node.info.regionName);

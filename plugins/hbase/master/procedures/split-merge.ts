@@ -9,7 +9,7 @@ import type { RegionInfo, TableName } from '../../protocols/regions.ts';
 import { writeReferences } from '../../regionserver/reference.ts';
 import type { RegionNode } from '../assignment/region-states.ts';
 import type { MasterContext } from '../context.ts';
-import { procedureType } from '../procedure.ts';
+import { type Outcome, procedureType } from '../procedure.ts';
 import { transit } from './transit-region.ts';
 
 interface Split {
@@ -41,18 +41,18 @@ export const splitRegion = procedureType<Split>({
       return { data: { daughters } };
     },
     SPLIT_TABLE_REGION_PRE_OPERATION: () => {},
-    SPLIT_TABLE_REGION_CLOSE_PARENT_REGION(master, { region }) {
-      return { children: [transit(nodeOf(master, region), 'UNASSIGN')] };
-    },
+    SPLIT_TABLE_REGION_CLOSE_PARENT_REGION: ({ assignment }, { region }) => ({
+      children: [transit(assignment.states.get(region), 'UNASSIGN')],
+    }),
     SPLIT_TABLE_REGIONS_CHECK_CLOSED_REGIONS: () => {},
     SPLIT_TABLE_REGION_CREATE_DAUGHTER_REGIONS: (master, { region, daughters = [] }) =>
-      createChildren(master, [nodeOf(master, region).info], daughters),
+      createChildren(master, [master.assignment.states.get(region).info], daughters),
     SPLIT_TABLE_REGION_WRITE_MAX_SEQUENCE_ID_FILE: (master, { region, daughters = [] }) =>
-      copySequenceId(master, [nodeOf(master, region).info], daughters),
+      copySequenceId(master, [master.assignment.states.get(region).info], daughters),
     SPLIT_TABLE_REGION_PRE_OPERATION_BEFORE_META: () => {},
     async SPLIT_TABLE_REGION_UPDATE_META(master, { region, daughters = [] }) {
       const { assignment, server } = master;
-      const parent = nodeOf(master, region);
+      const parent = assignment.states.get(region);
       parent.info = { ...parent.info, offline: true, split: true };
       const [a, b] = daughters.map(regionInfoContent);
       await assignment.meta.put(parent.info.regionName, {
@@ -65,12 +65,8 @@ export const splitRegion = procedureType<Split>({
       observeReplaced(master, [parent.info], known);
     },
     SPLIT_TABLE_REGION_PRE_OPERATION_AFTER_META: () => {},
-    SPLIT_TABLE_REGION_OPEN_CHILD_REGIONS(master, { daughters = [] }) {
-      const nodes = daughters.flatMap(
-        ({ encodedName }) => master.assignment.states.find(encodedName) ?? [],
-      );
-      return { children: nodes.map((node) => transit(node, 'ASSIGN')) };
-    },
+    SPLIT_TABLE_REGION_OPEN_CHILD_REGIONS: (master, { daughters = [] }) =>
+      assign(master, daughters),
     SPLIT_TABLE_REGION_POST_OPERATION: () => {},
   },
 });
@@ -101,8 +97,8 @@ export const mergeRegions = procedureType<Merge>({
       return { data: { merged: regionInfo({ tableName: table, startKey, endKey, regionId }) } };
     },
     MERGE_TABLE_REGIONS_PRE_MERGE_OPERATION: () => {},
-    MERGE_TABLE_REGIONS_CLOSE_REGIONS: (master, { regions }) => ({
-      children: regions.map((region) => transit(nodeOf(master, region), 'UNASSIGN')),
+    MERGE_TABLE_REGIONS_CLOSE_REGIONS: ({ assignment }, { regions }) => ({
+      children: regions.map((region) => transit(assignment.states.get(region), 'UNASSIGN')),
     }),
     MERGE_TABLE_REGIONS_CHECK_CLOSED_REGIONS: () => {},
     MERGE_TABLE_REGIONS_CREATE_MERGED_REGION: (master, { regions, merged }) =>
@@ -125,18 +121,15 @@ export const mergeRegions = procedureType<Merge>({
       observeReplaced(master, parents, [merged]);
     },
     MERGE_TABLE_REGIONS_POST_MERGE_COMMIT_OPERATION: () => {},
-    MERGE_TABLE_REGIONS_OPEN_MERGED_REGION(master, { merged }) {
-      const node = merged && master.assignment.states.find(merged.encodedName);
-      return { children: node ? [transit(node, 'ASSIGN')] : [] };
-    },
+    MERGE_TABLE_REGIONS_OPEN_MERGED_REGION: (master, { merged }) =>
+      merged && assign(master, [merged]),
     MERGE_TABLE_REGIONS_POST_OPERATION: () => {},
   },
 });
 
-function nodeOf({ assignment }: MasterContext, region: string): RegionNode {
-  const node = assignment.states.find(region);
-  if (node) return node;
-  throw new JavaException(HBASE_EXCEPTION.unknownRegion, region);
+function assign({ assignment }: MasterContext, regions: readonly RegionInfo[]): Outcome<object> {
+  const nodes = regions.flatMap(({ encodedName }) => assignment.states.find(encodedName) ?? []);
+  return { children: nodes.map((node) => transit(node, 'ASSIGN')) };
 }
 
 function infosOf(master: MasterContext, regions: readonly string[]): readonly RegionInfo[] {
@@ -146,7 +139,7 @@ function infosOf(master: MasterContext, regions: readonly string[]): readonly Re
 }
 
 function openRegion(master: MasterContext, region: string, what: string): RegionNode {
-  const node = nodeOf(master, region);
+  const node = master.assignment.states.get(region);
   if (node.state === 'OPEN') return node;
   const text = `${region} is not OPEN; state=${node.state}, not ${what}`;
   throw new JavaException(HBASE_EXCEPTION.doNotRetryRegion, text);
@@ -168,7 +161,7 @@ async function createChildren(
   }
 }
 
-/** New regions count on where their parents ended. */
+/** New regions continue the sequence ids of their parents. */
 async function copySequenceId(
   { server: { fs } }: MasterContext,
   parents: readonly RegionInfo[],

@@ -7,6 +7,7 @@ import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import { META_TABLE, regionInfo } from '../../protocols/names.ts';
 import type { RegionInfo, TableName } from '../../protocols/regions.ts';
 import type { TableDescriptor } from '../../protocols/tables.ts';
+import { inParallel } from '../../server/workers.ts';
 import type { RegionNode } from '../assignment/region-states.ts';
 import type { MasterContext } from '../context.ts';
 import { type Outcome, procedureType } from '../procedure.ts';
@@ -21,7 +22,7 @@ interface Create {
   readonly table: TableName;
   readonly descriptor: TableDescriptor;
   readonly splitKeys: readonly Bytes[];
-  /** Decided at the beginning: the names of regions contain it. */
+  /** Stored by the first step, because the names of the regions contain it. */
   readonly regionId?: number;
 }
 
@@ -90,9 +91,7 @@ export const truncateTable = procedureType<Truncate>({
       const splitKeys = regions.map(({ info }) => info.startKey).filter((key) => key !== '');
       return { data: { splitKeys, regionId: master.server.sys.clock.wall() } };
     },
-    async TRUNCATE_TABLE_CLEAR_FS_LAYOUT(master, { table }) {
-      await archiveRegions(master, table);
-    },
+    TRUNCATE_TABLE_CLEAR_FS_LAYOUT: (master, { table }) => archiveRegions(master, table),
     TRUNCATE_TABLE_REMOVE_FROM_META: (master, { table }) => removeRegions(master, table),
     TRUNCATE_TABLE_CREATE_FS_LAYOUT: (master, data) =>
       createFolders(master, newRegions(data), master.tables.descriptor(data.table)),
@@ -212,22 +211,12 @@ function createFolders(
   regions: readonly RegionInfo[],
   descriptor: TableDescriptor,
 ): Promise<void> {
-  return inParallel(regions, (region) => tables.createRegion(region, descriptor));
+  return inParallel(THREADS, regions, (region) => tables.createRegion(region, descriptor));
 }
 
 function archiveRegions(master: MasterContext, table: TableName): Promise<void> {
-  return inParallel(regionsOf(master, table), ({ info }) => archiveRegion(master.server.fs, info));
-}
-
-async function inParallel<T>(
-  items: readonly T[],
-  work: (value: T) => Promise<void>,
-): Promise<void> {
-  const left = items.values();
-  const worker = async (): Promise<void> => {
-    for (const value of left) await work(value);
-  };
-  await Promise.all(Array.from({ length: THREADS }, worker));
+  const { fs } = master.server;
+  return inParallel(THREADS, regionsOf(master, table), ({ info }) => archiveRegion(fs, info));
 }
 
 /** New regions begin as CLOSED. */
@@ -253,7 +242,7 @@ async function removeRegions(master: MasterContext, table: TableName): Promise<v
   for (const node of nodes) assignment.states.remove(node);
 }
 
-/** With parents of splits. */
+/** All regions of a table, including the parents of splits. */
 function regionsOf({ assignment }: MasterContext, table: TableName): readonly RegionNode[] {
   return assignment.states.all().filter(({ info }) => info.tableName === table);
 }

@@ -1,6 +1,6 @@
 /**
- * `TransitRegionStateProcedure`: opens, closes, moves or reopens one region. It also does what HBase
- * gives to an OpenRegionProcedure or a CloseRegionProcedure.
+ * `TransitRegionStateProcedure`: opens, closes, moves or reopens one region. It includes the work of
+ * HBase's OpenRegionProcedure and CloseRegionProcedure.
  */
 
 import { isOld } from '../../history/bugs.ts';
@@ -49,7 +49,7 @@ export const transitRegion = procedureType<Transit>({
   javaClass: 'assignment.TransitRegionStateProcedure',
   lock: ({ region }) => `REGION ${region}`,
   share: ({ table }) => `TABLE ${table}`,
-  insists: (_state, pauseMs) => `Failed transition, suspend ${pauseMs / 1_000}secs`,
+  retryMessage: (_state, pauseMs) => `Failed transition, suspend ${pauseMs / 1_000}secs`,
   needsNoMeta: ({ region }) => region === META_REGION.encodedName,
   steps: {
     async REGION_STATE_TRANSITION_CLOSE(master, data, id) {
@@ -83,7 +83,7 @@ export const transitRegion = procedureType<Transit>({
     REGION_STATE_TRANSITION_GET_ASSIGN_CANDIDATE(master, data, id) {
       const node = findRegion(master, data);
       if (!node) return { isOver: true };
-      // After a change of masters, the recovery of a server may ask for what a resumed procedure has done.
+      // After a master failover, a resumed procedure may already have opened the region.
       const { state, server = '' } = node;
       if (data.kind === 'ASSIGN' && state === 'OPEN' && master.servers.isOnline(server))
         return { isOver: true };
@@ -117,7 +117,7 @@ export const transitRegion = procedureType<Transit>({
   },
 });
 
-/** Undefined if the region was split or deleted, or its table disabled, since somebody asked. */
+/** Undefined if the region was split or deleted, or its table disabled, since the procedure was submitted. */
 function findRegion(
   { assignment, tables, server }: MasterContext,
   { region, table, kind, mustReopen }: Transit,
@@ -128,7 +128,7 @@ function findRegion(
   return isOff || isReplaced ? undefined : node;
 }
 
-/** An attempt that an earlier master began goes on with the same server. */
+/** An attempt that an earlier master began continues with the same server. */
 function chooseServer(
   { assignment, servers }: MasterContext,
   node: RegionNode,

@@ -1,6 +1,6 @@
 /**
  * `ProcedureCoordinator`: lets RegionServers take their parts of a snapshot at the same time. A member
- * that dies is not replaced: the coordinator waits for it until the time is over.
+ * that dies is not replaced: the coordinator waits for it until the time-out.
  */
 
 import { JavaException } from '../../../hadoop-common/api.ts';
@@ -10,6 +10,7 @@ import type { ServerName } from '../../protocols/regions.ts';
 import { EXECUTE_PROCEDURES, type ExecuteProcedures } from '../../protocols/servers.ts';
 import { type SnapshotDescription, snapshotContent } from '../../protocols/snapshots.ts';
 import type { HBaseServer } from '../../server/hbase-server.ts';
+import { ignoreJava } from '../../server/remote-error.ts';
 import { ProcedureNodes } from '../../zookeeper/procedure-nodes.ts';
 
 const TIMEOUT_KEY = 'hbase.snapshot.master.timeout.millis';
@@ -46,13 +47,13 @@ export class Coordinator {
     const timeoutMs = server.read(TIMEOUT_KEY);
     const late = (): void => {
       this.isLate = true;
-      nodes.look();
+      nodes.wake();
     };
     const label = `not all RegionServers take part in the snapshot ${snapshot.name}`;
     const timer = sys.timer(timeoutMs, late, { label, key: TIMEOUT_KEY });
     try {
       log.info('procedure.Procedure', `Starting procedure '${snapshot.name}'`);
-      // What a master has left that died meanwhile.
+      // Znodes left by a master that died during a snapshot with this name.
       if (await nodes.exists(nodes.acquired)) await nodes.clear();
       await zk.create(nodes.acquired, snapshotContent(snapshot));
       for (const member of members) void this.invite(member);
@@ -76,14 +77,10 @@ export class Coordinator {
     }
   }
 
-  /** Real RegionServers watch the parent of `acquired`. A server that does not answer does not join. */
+  /** Replaces the watch that real RegionServers have on the parent of `acquired`. Errors are ignored. */
   private async invite(member: ServerName): Promise<void> {
-    try {
-      const remote = this.server.remote<ExecuteProcedures>(EXECUTE_PROCEDURES, member);
-      await remote.joinSnapshot({ name: this.snapshot.name });
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-    }
+    const remote = this.server.remote<ExecuteProcedures>(EXECUTE_PROCEDURES, member);
+    await remote.joinSnapshot({ name: this.snapshot.name }).catch(ignoreJava);
   }
 
   private async until(

@@ -1,9 +1,9 @@
 /**
- * `RestoreSnapshotHelper`: gives regions the store files of a snapshot. Files that a region still has
- * stay; links stand for the others; files that are newer than the snapshot move to the archive.
+ * `RestoreSnapshotHelper`: gives regions the store files of a snapshot. Files that a region still has stay,
+ * missing files become links, and files that are newer than the snapshot move to the archive.
  */
 
-import { archiveFamily, archiveFiles } from '../../fs/archive.ts';
+import { archiveFamily, archiveFiles, isFamilyFolder } from '../../fs/archive.ts';
 import type { RegionManifest, SnapshotManifest } from '../../fs/snapshots.ts';
 import { createLink, linkName } from '../../fs/store-file-link.ts';
 import { regionInfo } from '../../protocols/names.ts';
@@ -65,7 +65,6 @@ async function restoreFiles(
     for (const name of wanted) if (!present.has(name)) await createLink(fs, target, family, name);
   }
   const kept = new Set(families.map(({ name }) => name));
-  const isFamily = (name: string) => !name.startsWith('.') && name !== 'recovered.edits';
-  const others = (await fs.names(fs.layout.region(target))).filter(isFamily);
+  const others = (await fs.names(fs.layout.region(target))).filter(isFamilyFolder);
   for (const family of others) if (!kept.has(family)) await archiveFamily(fs, target, family);
 }

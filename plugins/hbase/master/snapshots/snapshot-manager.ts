@@ -9,25 +9,23 @@ import { isExpired, type SnapshotDescription, snapshotText } from '../../protoco
 import type { MasterContext } from '../context.ts';
 import type { ProcedureExecutor } from '../procedure-executor.ts';
 import type { Quotas } from '../quotas.ts';
-import type { Switches } from '../switches.ts';
 import { TakeSnapshot } from './take-snapshot.ts';
 
 const LOG = 'snapshot.SnapshotManager';
 
-interface Needs extends MasterContext {
+interface SnapshotContext extends MasterContext {
   readonly executor: ProcedureExecutor;
   readonly quotas: Quotas;
-  readonly switches: Switches;
 }
 
 export class SnapshotManager {
   readonly files: SnapshotFiles;
-  /** The last one of each table. */
+  /** The latest snapshot of each table. */
   private readonly taken = new Map<TableName, TakeSnapshot>();
-  /** What to do while a `LockProcedure` keeps others away, by its description. */
+  /** The description of a `LockProcedure` -> the work to do while it holds its lock. */
   private readonly underLock = new Map<string, () => Promise<void>>();
 
-  constructor(private readonly master: Needs) {
+  constructor(private readonly master: SnapshotContext) {
     this.files = new SnapshotFiles(master.server.fs);
   }
 
@@ -47,7 +45,7 @@ export class SnapshotManager {
     if (!this.master.server.read('hbase.snapshot.enabled')) throw notEnabled();
   }
 
-  /** Begins a snapshot. {@link isDone} tells how it ends. */
+  /** Begins a snapshot. Clients poll {@link isDone} for the result. */
   async take(given: SnapshotDescription): Promise<void> {
     this.requireEnabled();
     const { tables, server } = this.master;
@@ -95,7 +93,7 @@ export class SnapshotManager {
     await executor.submit({ type, data: { lockType, table, description } });
   }
 
-  /** A master that takes the lock over knows nothing of the work, and frees the table. */
+  /** Runs the work of a `LockProcedure`. After a master failover there is none, so the lock is released. */
   async whileLocked(description: string): Promise<void> {
     const work = this.underLock.get(description);
     this.underLock.delete(description);
@@ -113,7 +111,7 @@ export class SnapshotManager {
     throw new JavaException(X.snapshotCreation, text);
   }
 
-  /** @throws JavaException if the snapshot has failed, or if nobody knows it */
+  /** @throws JavaException if the snapshot has failed or is unknown */
   async isDone(name: string): Promise<boolean> {
     const taking = [...this.taken.values()].find(({ snapshot }) => snapshot.name === name);
     if (taking?.error) {

@@ -1,6 +1,6 @@
 /**
- * `TakeSnapshotHandler`: writes the manifest of a table. RegionServers write down the files of an
- * enabled table, the master those of a disabled one. A snapshot is complete, or it is not there.
+ * `TakeSnapshotHandler`: writes the manifest of a table. RegionServers list the files of an enabled table,
+ * and the master lists those of a disabled table. A failed snapshot leaves no files.
  */
 
 import { JavaException } from '../../../hadoop-common/api.ts';
@@ -10,6 +10,7 @@ import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import type { RegionInfo } from '../../protocols/regions.ts';
 import { type SnapshotDescription, snapshotText } from '../../protocols/snapshots.ts';
 import type { TableDescriptor } from '../../protocols/tables.ts';
+import { ignoreJava } from '../../server/remote-error.ts';
 import type { MasterContext } from '../context.ts';
 import { Coordinator } from './coordinator.ts';
 
@@ -25,7 +26,7 @@ export class TakeSnapshot {
     readonly snapshot: SnapshotDescription,
   ) {}
 
-  /** Of the servers that take part. */
+  /** The progress of the RegionServers that take part. */
   get status(): string {
     return this.coordinator?.status ?? '';
   }
@@ -104,8 +105,4 @@ async function regionOnDisk(
     files: await fs.files(fs.layout.family(region, name)),
   }));
   return { region, families: await Promise.all(read) };
-}
-
-function ignoreJava(error: unknown): void {
-  if (!(error instanceof JavaException)) throw error;
 }

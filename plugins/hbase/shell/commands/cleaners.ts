@@ -1,7 +1,8 @@
-/** Commands for what the master deletes: old logs, store files in the archive, and names of dead servers. */
+/** Commands for the master's clean-up of old logs, archived store files and names of dead servers. */
 
 import { isTrue } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup } from '../command.ts';
+import { printAnswer } from '../results.ts';
 import { textOf, type Value } from '../ruby/values.ts';
 
 export const cleaners: CommandGroup = {
@@ -16,38 +17,29 @@ export const cleaners: CommandGroup = {
     takes: [1, 1],
     about: 'Switch the deletion of old files on or off. Returns what it was.',
     examples: ['cleaner_chore_switch false'],
-    async run(shell, value) {
-      const enabled = isTrue(value);
-      const was = await shell.ask((master) => master.switchCleaners({ enabled }));
-      shell.console.row(String(was));
-      return was;
-    },
+    run: (shell, value) =>
+      printAnswer(shell, (master) => master.switchCleaners({ enabled: isTrue(value) })),
   },
   cleaner_chore_enabled: {
     takes: [0, 0],
     about: 'Tell whether the master deletes old files.',
     examples: ['cleaner_chore_enabled'],
-    async run(shell) {
-      const isOn = await shell.ask((master) => master.areCleanersEnabled({}));
-      shell.console.row(String(isOn));
-      return isOn;
-    },
+    run: (shell) => printAnswer(shell, (master) => master.areCleanersEnabled({})),
   },
   clear_deadservers: {
     takes: [0, ANY_NUMBER],
     about: 'Forget dead RegionServers that will not come back, all or these.',
     examples: ['clear_deadservers', "clear_deadservers 'm3,16020,1700000000000'"],
     async run(shell, ...given) {
-      const { deadServers } = await shell.ask((master) => master.getClusterStatus({}));
+      const { deadServers } = await shell.clusterStatus();
       const named = (given.flat() as Value[]).map(textOf);
       const serverNames = named.length > 0 ? named : deadServers;
       const left = await shell.ask((master) => master.clearDeadServers({ serverNames }));
       if (left.length === 0) shell.console.row('true');
       else {
-        for (const text of ['Some dead server clear failed', 'SERVERNAME', ...left]) {
-          shell.console.row(text);
-        }
-        shell.console.footer(left.length);
+        shell.console.row('Some dead server clear failed');
+        shell.console.row('SERVERNAME');
+        shell.console.list(left);
       }
       return left;
     },

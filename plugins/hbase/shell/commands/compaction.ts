@@ -1,7 +1,3 @@
-/** Commands for compactions of whole tables and servers; `compact` and `major_compact` are with regions. */
-
-import { JavaException } from '../../../hadoop-common/api.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import { isTrue, tableName } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup } from '../command.ts';
 import type { Value } from '../ruby/values.ts';
@@ -15,15 +11,11 @@ export const compaction: CommandGroup = {
     async run(shell, table) {
       const name = tableName(table);
       const admin = await shell.admin();
-      if (!(await admin.tableState(name))) {
-        throw new JavaException(HBASE_EXCEPTION.tableNotFound, name);
-      }
+      await admin.requireTable(name);
       const states = new Set<string>();
-      for (const location of await admin.regions(name)) {
-        const { regionName } = location.region;
-        states.add(
-          await admin.onServer(location, (remote) => remote.getCompactionState({ regionName })),
-        );
+      for (const { region, serverName } of await admin.regions(name)) {
+        const server = shell.connection.servers.admin(serverName);
+        states.add(await server.getCompactionState({ regionName: region.regionName }));
       }
       states.delete('NONE');
       const state = states.size > 1 ? 'MAJOR_AND_MINOR' : ([...states][0] ?? 'NONE');
@@ -37,7 +29,7 @@ export const compaction: CommandGroup = {
     examples: ['compaction_switch false', "compaction_switch true, 'm1,16020,1700000000000'"],
     async run(shell, value, ...servers) {
       const enabled = isTrue(value);
-      const { liveServers } = await shell.ask((master) => master.getClusterStatus({}));
+      const { liveServers } = await shell.clusterStatus();
       const all = liveServers.map(({ serverName }) => serverName);
       const names = servers.length > 0 ? await serversNamed(shell, servers) : all;
       shell.console.line("['SERVER'  'PREV_STATE']");

@@ -1,9 +1,7 @@
 /** Commands for tables. */
 
-import { JavaException } from '../../../hadoop-common/api.ts';
 import { hostAndPort } from '../../client/region-locations.ts';
 import { toStringBinary } from '../../protocols/bytes.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import { familyText, tableAttributesText } from '../../protocols/table-text.ts';
 import type { TableState } from '../../protocols/tables.ts';
 import { argumentError, fromStringBinary, tableName } from '../arguments.ts';
@@ -99,8 +97,7 @@ export const ddl: CommandGroup = {
     async run(shell, pattern?: Value) {
       shell.console.header('TABLE');
       const names = await userTables(shell, pattern);
-      for (const name of names) shell.console.row(name);
-      shell.console.footer(names.length);
+      shell.console.list(names);
       return names;
     },
   },
@@ -140,36 +137,31 @@ async function existing(shell: Shell, table: string): Promise<TableState> {
 }
 
 async function userTables(shell: Shell, pattern?: Value): Promise<readonly string[]> {
-  const tables = await shell.ask((master) =>
-    master.getTableDescriptors({ includeSysTables: false }),
-  );
+  const tables = await (await shell.admin()).descriptors();
   const matches = matching(pattern);
   return tables
     .map(({ tableName: name }) => name)
     .filter((name) => matches(name) || (!name.includes(':') && matches(`default:${name}`)));
 }
 
-async function disable(shell: Shell, name: string): Promise<null> {
-  if ((await existing(shell, name)) === 'DISABLED') return null;
+async function disable(shell: Shell, name: string): Promise<void> {
+  if ((await existing(shell, name)) === 'DISABLED') return;
   await shell.change((master) => master.disableTable({ tableName: name }));
-  return null;
 }
 
-async function enable(shell: Shell, name: string): Promise<null> {
-  if ((await existing(shell, name)) === 'ENABLED') return null;
+async function enable(shell: Shell, name: string): Promise<void> {
+  if ((await existing(shell, name)) === 'ENABLED') return;
   await shell.change((master) => master.enableTable({ tableName: name }));
-  return null;
 }
 
-async function drop(shell: Shell, name: string): Promise<null> {
+async function drop(shell: Shell, name: string): Promise<void> {
   if ((await existing(shell, name)) === 'ENABLED') {
     throw argumentError(`Table ${name} is enabled. Disable it first.`);
   }
   await shell.change((master) => master.deleteTable({ tableName: name }));
-  return null;
 }
 
-async function truncate(shell: Shell, name: string, preserveSplits: boolean): Promise<null> {
+async function truncate(shell: Shell, name: string, preserveSplits: boolean): Promise<void> {
   shell.console.line(`Truncating '${name}' table (it may take a while):`);
   const admin = await shell.admin();
   if ((await admin.tableState(name)) === 'ENABLED') {
@@ -178,24 +170,21 @@ async function truncate(shell: Shell, name: string, preserveSplits: boolean): Pr
   }
   shell.console.line('Truncating table...');
   await admin.run((master) => master.truncateTable({ tableName: name, preserveSplits }));
-  return null;
 }
 
 async function isIn(shell: Shell, table: Value, state: TableState): Promise<boolean> {
   const name = tableName(table);
   const admin = await shell.admin();
-  const found = await admin.tableState(name);
-  if (!found) throw new JavaException(HBASE_EXCEPTION.tableNotFound, name);
-  const isSo = found === state;
+  const isSo = (await admin.requireTable(name)) === state;
   shell.console.row(String(isSo));
   return isSo;
 }
 
-/** `disable_all` and others, which ask before they begin. */
+/** Creates a command such as `disable_all`, which asks for confirmation and then acts on each matching table. */
 function onAll(
   verb: string,
   done: string,
-  act: (shell: Shell, table: string) => Promise<null>,
+  act: (shell: Shell, table: string) => Promise<void>,
 ): CommandGroup[string] {
   return {
     takes: [1, 1],
@@ -205,15 +194,13 @@ function onAll(
       const names = await userTables(shell, pattern);
       for (const name of names) shell.console.row(name);
       if (names.length === 0) {
-        shell.console.line(`No tables matched the regex ${toStringBinary(String(pattern))}`);
-        return null;
+        return shell.console.line(`No tables matched the regex ${toStringBinary(String(pattern))}`);
       }
       shell.console.line(`\n${verb} the above ${names.length} tables (y/n)?`);
       const answer = await shell.sys.stdin.readLine();
-      if (!/y/i.test(answer ?? '')) return null;
+      if (!/y/i.test(answer ?? '')) return;
       for (const name of names) await act(shell, name);
       shell.console.line(`${names.length} tables successfully ${done}`);
-      return null;
     },
   };
 }

@@ -2,7 +2,7 @@
 
 import { putCell } from '../../client/operations.ts';
 import { type Bytes, bytesOfLong, longOfBytes, toStringBinary } from '../../protocols/bytes.ts';
-import type { CellType, Mutation, MutationCell, Result } from '../../protocols/cells.ts';
+import type { Cell, CellType, Mutation, MutationCell, Result } from '../../protocols/cells.ts';
 import {
   argumentError,
   cellColumn,
@@ -21,8 +21,8 @@ import { getOf, scanOf } from '../query-options.ts';
 import { type Hash, isHash, type Value } from '../ruby/values.ts';
 
 const WRITE_OPTIONS = ['ATTRIBUTES', 'VISIBILITY', 'TTL'];
-/** `Integer::MAX`, which cuts nothing. */
-const WHOLE = 2 ** 31;
+/** The default of `MAXLENGTH`, which truncates nothing. */
+const NO_MAX_LENGTH = 2 ** 31;
 
 export const dml: CommandGroup = {
   put: {
@@ -52,12 +52,8 @@ export const dml: CommandGroup = {
         ? wanted[0]
         : new Map(wanted.length > 0 ? [['COLUMNS', wanted.flat()]] : []);
       const result = await shell.connection.table(name).get(getOf(rowOf(row), options));
-      for (const cell of result.cells) {
-        shell.console.row(
-          columnText(cell),
-          cellText(cell, name, columnsOf(options)).slice(0, lengthOf(options)),
-        );
-      }
+      for (const cell of result.cells)
+        shell.console.row(columnText(cell), shownCell(cell, name, options));
       shell.console.footer(result.cells.length > 0 ? 1 : 0);
     },
   },
@@ -78,7 +74,7 @@ export const dml: CommandGroup = {
       const name = tableName(table);
       const rows = await eachRow(shell, name, options, (row) => {
         for (const cell of row.cells) {
-          const text = cellText(cell, name, columnsOf(options)).slice(0, lengthOf(options));
+          const text = shownCell(cell, name, options);
           shell.console.row(toStringBinary(row.row), `column=${columnText(cell)}, ${text}`);
         }
       });
@@ -171,8 +167,9 @@ function stamp(timestamp: Value | undefined): { readonly timestamp?: number } {
   return isGiven ? { timestamp: integer(timestamp, 'The timestamp') } : {};
 }
 
-function lengthOf(options: Hash): number {
-  return integer(options.get('MAXLENGTH') ?? BigInt(WHOLE), 'MAXLENGTH');
+function shownCell(cell: Cell, table: string, options: Hash): string {
+  const text = cellText(cell, table, columnsOf(options));
+  return text.slice(0, integer(options.get('MAXLENGTH') ?? BigInt(NO_MAX_LENGTH), 'MAXLENGTH'));
 }
 
 /** Scans with `LIMIT`. Returns the number of rows. */
@@ -182,11 +179,9 @@ async function eachRow(
   options: Hash,
   visit: (row: Result) => void,
 ): Promise<number> {
-  const written = options.get('LIMIT');
-  const limit = written === undefined ? -1 : integer(written, 'LIMIT');
-  const scanner = shell.connection
-    .table(table)
-    .scan(scanOf(options), limit > 0 ? limit : undefined);
+  const limit = options.has('LIMIT') ? integer(options.get('LIMIT'), 'LIMIT') : -1;
+  const target = shell.connection.table(table);
+  const scanner = target.scan(scanOf(options), limit > 0 ? limit : undefined);
   let count = 0;
   for (let rows = await scanner.next(); rows.length > 0; rows = await scanner.next()) {
     rows.forEach(visit);
@@ -217,14 +212,13 @@ function counterIn({ cells: [cell] }: Result): bigint | undefined {
   );
 }
 
-/** @param types of a deletion of one column, and of a family */
+/** The last parameter has the types of the delete marker for one column and for a whole family. */
 async function deleteCells(
   shell: Shell,
   [table, row, column, timestamp]: readonly (Value | undefined)[],
   [ofColumn, ofFamily]: readonly [CellType, CellType],
-): Promise<null> {
-  const name = tableName(table);
-  const target = shell.connection.table(name);
+): Promise<void> {
+  const target = shell.connection.table(tableName(table));
   const deletion = (at: Bytes): Mutation => {
     if (!column) return { kind: 'DELETE', row: at, cells: [] };
     const { family, qualifier } = columnOf(column);
@@ -234,10 +228,9 @@ async function deleteCells(
   };
   if (!isHash(row)) {
     await target.mutate(deletion(rowOf(row)));
-    return null;
+    return;
   }
   if (!row.has('ROWPREFIXFILTER')) throw argumentError('ROWPREFIXFILTER is missing');
   const rows = await target.scan(scanOf(row)).all();
   for (const found of rows) await target.mutate(deletion(found.row));
-  return null;
 }

@@ -1,4 +1,4 @@
-/** `status`, `version` and `whoami`. */
+/** `status`, `version`, `whoami`, and the help for filters and table objects. */
 
 import { doubleText } from '../../../../core/java/index.ts';
 import { userOf } from '../../../hadoop-common/api.ts';
@@ -12,6 +12,20 @@ import { javaObject } from '../results.ts';
 import { textOf, type Value } from '../ruby/values.ts';
 import { replicationText } from './replication-status.ts';
 
+/** In the order of a real shell. */
+const FILTERS = `DependentColumn KeyOnly ColumnCountGet SingleColumnValue Prefix
+  SingleColumnValueExclude FirstKeyOnly ColumnRange ColumnValue Timestamps Family Qualifier
+  ColumnPrefix Row MultipleColumnPrefix InclusiveStop Page Value ColumnPagination`.split(/\s+/);
+
+const TABLE_HELP = `\`create\` and \`get_table\` return a table, which has the commands for tables as methods:
+
+  hbase> t = get_table 't'
+  hbase> t.put 'r', 'cf:q', 'v'
+  hbase> t.scan
+  hbase> t.flush
+  hbase> t.disable
+  hbase> t.drop`;
+
 export const general: CommandGroup = {
   status: {
     takes: [0, 2],
@@ -19,7 +33,7 @@ export const general: CommandGroup = {
     examples: ['status', "status 'simple'", "status 'summary'", "status 'detailed'"],
     async run(shell, format?: Value) {
       const wanted = textOf(format ?? 'summary');
-      const status = await shell.ask((master) => master.getClusterStatus({}));
+      const status = await shell.clusterStatus();
       if (wanted === 'simple') shell.console.line(simpleText(status));
       else if (wanted === 'replication') {
         shell.console.line(replicationText(status, shell.sys.clock.wall()));
@@ -34,9 +48,7 @@ export const general: CommandGroup = {
     takes: [0, 0],
     about: 'Show the version.',
     examples: [],
-    run: (shell) => {
-      shell.console.line(versionText());
-    },
+    run: (shell) => shell.console.line(versionText()),
   },
   whoami: {
     takes: [0, 0],
@@ -46,6 +58,21 @@ export const general: CommandGroup = {
       const user = userOf(shell.sys);
       shell.console.line(`${user} (auth:SIMPLE)\n    groups: ${user}`);
     },
+  },
+  show_filters: {
+    takes: [0, 0],
+    about: 'List the names of filters.',
+    examples: ['show_filters'],
+    run(shell) {
+      for (const name of FILTERS) shell.console.line(`${name}Filter`);
+      return javaObject(shell, 'JavaUtil::HashMap::KeySet');
+    },
+  },
+  table_help: {
+    takes: [0, 0],
+    about: 'Help for commands on a table that a variable holds.',
+    examples: ['table_help'],
+    run: (shell) => shell.console.line(TABLE_HELP),
   },
 };
 
@@ -128,7 +155,7 @@ type Field = readonly [name: string, value: string | number];
 const fieldsText = (fields: readonly Field[]): string =>
   fields.map(([name, value]) => `${name}=${value}`).join(', ');
 
-/** Figures that nothing here changes. */
+/** Figures that are constant in the simulation. */
 const INDEXES: readonly Field[] = [
   ['rootIndexSizeKB', 0],
   ['totalStaticIndexSizeKB', 0],

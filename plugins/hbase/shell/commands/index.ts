@@ -4,7 +4,6 @@ import { ANY_NUMBER, type CommandGroup, type ShellCommand } from '../command.ts'
 import { GROUPS } from '../groups.ts';
 import { notModelled } from '../ruby/errors.ts';
 import { cleaners } from './cleaners.ts';
-import { cloneTableSchema } from './clone-table-schema.ts';
 import { compaction } from './compaction.ts';
 import { ddl } from './ddl.ts';
 import { decommission } from './decommission.ts';
@@ -16,10 +15,8 @@ import { peers } from './peers.ts';
 import { procedures } from './procedures.ts';
 import { quotas } from './quotas.ts';
 import { regions } from './regions.ts';
-import { showFilters } from './show-filters.ts';
-import { snapshots } from './snapshots/index.ts';
+import { snapshots } from './snapshots.ts';
 import { switchedOff } from './switched-off.ts';
-import { tableHelp } from './table-help.ts';
 import { tableReplication } from './table-replication.ts';
 import { tools } from './tools.ts';
 
@@ -36,17 +33,14 @@ export const modelled: CommandGroup = {
   ...decommission,
   ...compaction,
   ...cleaners,
-  clone_table_schema: cloneTableSchema,
   ...switchedOff,
   ...quotas,
   ...peers,
   ...tableReplication,
   ...normalizer,
-  show_filters: showFilters,
-  table_help: tableHelp,
 };
 
-/** What the commands of a group would need. */
+/** The subject of the refusal for groups of commands that lack a whole feature. */
 const NEEDS: Readonly<Record<string, string>> = {
   quotas: 'Quotas for space are',
   rsgroup: 'Groups of RegionServers are',

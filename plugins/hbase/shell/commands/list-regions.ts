@@ -35,7 +35,7 @@ export const listRegions: ShellCommand = {
     }
     const server = textOf((isHash(options) ? options.get('SERVER_NAME') : options) ?? null);
     const threshold = isHash(options) ? Number(options.get('LOCALITY_THRESHOLD') ?? 1) : 1;
-    const { liveServers } = await admin.ask((master) => master.getClusterStatus({}));
+    const { liveServers } = await admin.clusterStatus();
     const loads = new Map(
       liveServers.flatMap(({ serverName, regions }) =>
         regions.map((load) => [`${serverName} ${load.regionName}`, load] as const),
@@ -69,7 +69,6 @@ export const listRegions: ShellCommand = {
     line(widths.map((width) => '-'.repeat(width)));
     for (const row of rows) line(columns.map((column) => row[column] ?? ''));
     shell.console.line(` ${rows.length} rows`);
-    return null;
   },
 };
 

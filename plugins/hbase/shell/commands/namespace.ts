@@ -25,7 +25,7 @@ export const namespace: CommandGroup = {
     async run(shell, name, options) {
       const { METHOD: method, NAME: unset = '', ...changes } = textsOf(options);
       if (method !== 'set' && method !== 'unset') throw argumentError(`Unknown method ${method}`);
-      const before = await described(shell, namespaceName(name));
+      const before = await findNamespace(shell, namespaceName(name));
       const { [unset]: _removed, ...kept } = before.configuration;
       const configuration = method === 'unset' ? kept : { ...before.configuration, ...changes };
       const descriptor = { name: before.name, configuration };
@@ -36,18 +36,15 @@ export const namespace: CommandGroup = {
     takes: [1, 1],
     about: 'Delete a namespace that has no tables.',
     examples: ["drop_namespace 'ns1'"],
-    async run(shell, name) {
-      await shell.change((master) =>
-        master.deleteNamespace({ namespaceName: namespaceName(name) }),
-      );
-    },
+    run: (shell, name) =>
+      shell.change((master) => master.deleteNamespace({ namespaceName: namespaceName(name) })),
   },
   describe_namespace: {
     takes: [1, 1],
     about: 'Show the properties of a namespace.',
     examples: ["describe_namespace 'ns1'"],
     async run(shell, name) {
-      const descriptor = await described(shell, namespaceName(name));
+      const descriptor = await findNamespace(shell, namespaceName(name));
       const parts = Object.entries(descriptor.configuration).map(
         ([key, value]) => `, ${key} => '${value}'`,
       );
@@ -62,9 +59,9 @@ export const namespace: CommandGroup = {
     examples: ['list_namespace', "list_namespace 'abc.*'"],
     async run(shell, pattern?: Value) {
       shell.console.header('NAMESPACE');
-      const names = (await all(shell)).map(({ name }) => name).filter(matching(pattern));
-      for (const name of names) shell.console.row(name);
-      shell.console.footer(names.length);
+      shell.console.list(
+        (await allNamespaces(shell)).map(({ name }) => name).filter(matching(pattern)),
+      );
     },
   },
   list_namespace_tables: {
@@ -76,8 +73,7 @@ export const namespace: CommandGroup = {
       const params = { namespace: namespaceName(name), includeSysTables: true };
       const tables = await shell.ask((master) => master.getTableDescriptors(params));
       const names = tables.map(({ tableName }) => tableParts(tableName)[1]);
-      for (const tableName of names) shell.console.row(tableName);
-      shell.console.footer(names.length);
+      shell.console.list(names);
       return names;
     },
   },
@@ -95,12 +91,12 @@ function textsOf(options: Value | undefined): Readonly<Record<string, string>> {
   return Object.fromEntries([...optionsOf(options)].map(([key, value]) => [key, textOf(value)]));
 }
 
-async function all(shell: Shell): Promise<readonly NamespaceDescriptor[]> {
+async function allNamespaces(shell: Shell): Promise<readonly NamespaceDescriptor[]> {
   return shell.ask((master) => master.listNamespaceDescriptors({}));
 }
 
-async function described(shell: Shell, name: string): Promise<NamespaceDescriptor> {
-  const found = (await all(shell)).find((descriptor) => descriptor.name === name);
+async function findNamespace(shell: Shell, name: string): Promise<NamespaceDescriptor> {
+  const found = (await allNamespaces(shell)).find((descriptor) => descriptor.name === name);
   if (found) return found;
   throw argumentError(`Unknown namespace ${name}!`);
 }

@@ -3,11 +3,11 @@
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { TableName } from '../../protocols/regions.ts';
 import type { ReplicationPeer } from '../../protocols/replication.ts';
-import { argumentError, integer, isTrue, optionsOf, tableName } from '../arguments.ts';
+import { argumentError, integer, isTrue, optionsOf, refuse, tableName } from '../arguments.ts';
 import type { CommandGroup, Shell, ShellCommand } from '../command.ts';
 import { javaObject } from '../results.ts';
-import { notModelled, RubyError } from '../ruby/errors.ts';
-import { type Hash, isHash, isList, textOf, type Value } from '../ruby/values.ts';
+import { RubyError } from '../ruby/errors.ts';
+import { isHash, isList, textOf, type Value } from '../ruby/values.ts';
 
 const REFUSED = ['ENDPOINT_CLASSNAME', 'CONFIG', 'DATA', 'SERIAL'];
 const COLUMNS = [
@@ -33,8 +33,7 @@ export const peers: CommandGroup = {
     ],
     async run(shell, id, given?: Value) {
       const options = optionsOf(given);
-      const refused = REFUSED.find((name) => options.has(name));
-      if (refused) throw notModelled(`The option ${refused} is`);
+      refuse(options, REFUSED);
       if (!options.has('CLUSTER_KEY')) {
         throw argumentError('Either ENDPOINT_CLASSNAME or CLUSTER_KEY must be specified.');
       }
@@ -48,16 +47,15 @@ export const peers: CommandGroup = {
         namespaces: textsOf(options.get('NAMESPACES')),
         bandwidth: 0,
       };
-      await changing(() => shell.ask((master) => master.addReplicationPeer({ peer })));
+      await changePeers(shell, (master) => master.addReplicationPeer({ peer }));
     },
   },
   remove_peer: {
     takes: [1, 1],
     about: 'Stop replicating to a peer, and forget what it has not got yet.',
     examples: ["remove_peer '1'"],
-    async run(shell, id) {
-      await changing(() => shell.ask((master) => master.removeReplicationPeer({ id: textOf(id) })));
-    },
+    run: (shell, id) =>
+      changePeers(shell, (master) => master.removeReplicationPeer({ id: textOf(id) })),
   },
   enable_peer: change('Send edits to a peer again, with all that it has missed.', 1, () => ({
     isEnabled: true,
@@ -68,9 +66,7 @@ export const peers: CommandGroup = {
   set_peer_replicate_all: change(
     'Replicate all tables to a peer, or only chosen ones.',
     2,
-    (all) => ({
-      replicateAll: isTrue(all),
-    }),
+    (all) => ({ replicateAll: isTrue(all) }),
   ),
   set_peer_tableCFs: change('Choose the tables and families that a peer gets.', 2, (tables) => ({
     tableFamilies: familiesOf(tables),
@@ -81,9 +77,7 @@ export const peers: CommandGroup = {
   set_peer_bandwidth: change(
     'Note a limit in bytes per second. It has no effect here.',
     2,
-    (bytes) => ({
-      bandwidth: integer(bytes, 'The bandwidth'),
-    }),
+    (bytes) => ({ bandwidth: integer(bytes, 'The bandwidth') }),
   ),
   list_peers: {
     takes: [0, 0],
@@ -136,15 +130,15 @@ function change(
     examples: [],
     async run(shell: Shell, id: Value, value: Value = null) {
       const params = { id: textOf(id), change: read(value) };
-      await changing(() => shell.ask((master) => master.updateReplicationPeer(params)));
+      await changePeers(shell, (master) => master.updateReplicationPeer(params));
     },
   };
 }
 
-/** The real master answers these calls with procedures, whose errors have no class. */
-async function changing(call: () => Promise<null>): Promise<void> {
+/** The real master runs these calls as procedures, so the shell prints their errors without a class. */
+async function changePeers(shell: Shell, send: Parameters<Shell['ask']>[0]): Promise<void> {
   try {
-    await call();
+    await shell.ask(send);
   } catch (error) {
     if (!(error instanceof JavaException) || !error.remote) throw error;
     throw new RubyError('RuntimeError', error.message);
@@ -155,10 +149,9 @@ async function changing(call: () => Promise<null>): Promise<void> {
 function familiesOf(value: Value | undefined): Readonly<Record<TableName, readonly string[]>> {
   if (value === undefined || value === null) return {};
   if (!isHash(value)) throw argumentError('TABLE_CFS must be a Hash');
-  const entries = [...(value as Hash)].map(([table, families]) => {
-    return [tableName(table), textsOf(families)] as const;
-  });
-  return Object.fromEntries(entries);
+  return Object.fromEntries(
+    [...value].map(([table, families]) => [tableName(table), textsOf(families)]),
+  );
 }
 
 function textsOf(value: Value | undefined): readonly string[] {

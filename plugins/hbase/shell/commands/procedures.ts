@@ -35,8 +35,7 @@ export const procedures: CommandGroup = {
         shell.console.line(`Lock type: ${lock.lockType}, ${held}`);
         if (waiting.length > 0) {
           shell.console.header('Waiting procedures');
-          for (const procedure of waiting) shell.console.row(inspect(hashOf(procedure)));
-          shell.console.footer(waiting.length);
+          shell.console.list(waiting.map((procedure) => inspect(hashOf(procedure))));
         }
         shell.console.line();
       }
@@ -45,7 +44,7 @@ export const procedures: CommandGroup = {
   },
 };
 
-/** A procedure as the master's JSON has it. */
+/** A procedure with the fields of the master's JSON. */
 function hashOf(procedure: ProcedureInfo): Hash {
   return new Map<string, string | { inspected: string }>([
     ['className', procedure.className],

@@ -11,7 +11,7 @@ import {
   type Throttle,
   type ThrottleType,
 } from '../../protocols/quotas.ts';
-import { argumentError, integer, optionsOf, tableName } from '../arguments.ts';
+import { argumentError, integer, optionsOf, refuse, tableName } from '../arguments.ts';
 import type { CommandGroup, Shell, ShellCommand } from '../command.ts';
 import { matching } from '../results.ts';
 import { notModelled, RubyError } from '../ruby/errors.ts';
@@ -31,7 +31,7 @@ export const quotas: CommandGroup = {
     ],
     async run(shell, given?: Value) {
       const options = optionsOf(given);
-      if (options.has('GLOBAL_BYPASS')) throw notModelled('The option GLOBAL_BYPASS is');
+      refuse(options, ['GLOBAL_BYPASS']);
       const type = options.get('TYPE');
       if (type === undefined) throw new RubyError('RuntimeError', 'Expected TYPE argument');
       if (textOf(type) === 'SPACE') throw notModelled('Quotas for space are');
@@ -43,8 +43,7 @@ export const quotas: CommandGroup = {
       const limit = textOf(options.get('LIMIT') ?? null);
       if (limit === 'NONE') {
         const only = kind === undefined ? {} : { type: throttleType(textOf(kind)) };
-        await shell.ask((master) => master.removeQuota({ owner, ...only }));
-        return;
+        return shell.ask((master) => master.removeQuota({ owner, ...only }));
       }
       const throttle = throttleOf(limit, textOf(kind ?? 'REQUEST'), options);
       await shell.ask((master) => master.setQuota({ owner, throttle }));
@@ -57,11 +56,9 @@ export const quotas: CommandGroup = {
     async run(shell, given?: Value) {
       const options = optionsOf(given);
       shell.console.header('OWNER', 'QUOTAS');
-      const [isUser, isTable, isNamespace] = [
-        matching(options.get('USER')),
-        matching(options.get('TABLE')),
-        matching(options.get('NAMESPACE')),
-      ];
+      const isUser = matching(options.get('USER'));
+      const isTable = matching(options.get('TABLE'));
+      const isNamespace = matching(options.get('NAMESPACE'));
       const found = (await allQuotas(shell)).filter(
         ({ owner }) =>
           isUser(owner.user ?? '') &&
@@ -93,25 +90,17 @@ function throttleSwitch(enabled: boolean): ShellCommand {
   };
 }
 
-/** None if there is no table of quotas: they are off then. */
-export async function allQuotas(shell: Shell): Promise<readonly StoredQuota[]> {
+/** Empty if quotas are disabled, in which case their table is missing. */
+async function allQuotas(shell: Shell): Promise<readonly StoredQuota[]> {
   const admin = await shell.admin();
   if (!(await admin.tableState(QUOTA_TABLE))) return [];
-  const found: StoredQuota[] = [];
-  const scanner = shell.connection.table(QUOTA_TABLE).scan(scanRows());
-  for (let rows = await scanner.next(); rows.length > 0; rows = await scanner.next()) {
-    found.push(...rows.flatMap(quotasIn));
-  }
-  return found;
+  return (await shell.connection.table(QUOTA_TABLE).scan(scanRows()).all()).flatMap(quotasIn);
 }
 
-/** What `describe` and `describe_namespace` print at their end. */
+/** Prints the last part of `describe` and `describe_namespace`. */
 export async function printQuotasOf(shell: Shell, owner: QuotaOwner): Promise<void> {
   const admin = await shell.admin();
-  if (!(await admin.tableState(QUOTA_TABLE))) {
-    shell.console.line('Quota is disabled');
-    return;
-  }
+  if (!(await admin.tableState(QUOTA_TABLE))) return shell.console.line('Quota is disabled');
   const own = (await allQuotas(shell)).filter(
     (quota) => JSON.stringify(quota.owner) === JSON.stringify(owner),
   );

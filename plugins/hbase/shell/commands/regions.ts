@@ -4,11 +4,9 @@ import { JAVA, JavaException, type Remote } from '../../../hadoop-common/api.ts'
 import type { RegionLocation } from '../../client/region-locations.ts';
 import type { AdminService } from '../../protocols/admin-service.ts';
 import type { Bytes } from '../../protocols/bytes.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
-import type { MasterService } from '../../protocols/master-service.ts';
 import { containsRow } from '../../protocols/names.ts';
 import { argumentError, rowOf, tableName } from '../arguments.ts';
-import { ANY_NUMBER, type CommandGroup, type Shell, type ShellCommand } from '../command.ts';
+import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
 import { inspect, textOf, toBytes, type Value } from '../ruby/values.ts';
 
 export const regions: CommandGroup = {
@@ -44,10 +42,12 @@ export const regions: CommandGroup = {
       const splitRow = key ? rowOf(key) : undefined;
       const admin = await shell.admin();
       const location = await regionNamed(shell, name);
-      const candidates = location ? [location] : await requireTable(shell, name);
+      const candidates = location ? [location] : await regionsOfTable(shell, name);
       for (const { region } of candidates) {
         if (location || splitRow === undefined || containsRow(region, splitRow)) {
-          await admin.split(region, splitRow);
+          await admin.ask((master) =>
+            master.splitRegion({ regionInfo: region, ...(splitRow !== undefined && { splitRow }) }),
+          );
         }
       }
     },
@@ -77,75 +77,59 @@ export const regions: CommandGroup = {
       return shell.ask((master) => master.moveRegion({ region: toBytes(region), ...destination }));
     },
   },
-  assign: onMaster(
-    'Assign a region that is closed, by its full or encoded name.',
-    'assign',
-    1,
-    (master, region) => master.assignRegion({ region }),
-  ),
-  unassign: onMaster(
-    'Unassign a region that is open. Nobody serves it then.',
-    'unassign',
-    2,
-    (master, region) => master.unassignRegion({ region }),
-  ),
+  assign: {
+    takes: [1, 1],
+    about: 'Assign a region that is closed, by its full or encoded name.',
+    examples: ["assign 'REGIONNAME'", "assign 'ENCODED_REGIONNAME'"],
+    run: (shell, region) => shell.ask((master) => master.assignRegion({ region: toBytes(region) })),
+  },
+  unassign: {
+    takes: [1, 2],
+    about: 'Unassign a region that is open. Nobody serves it then.',
+    examples: ["unassign 'REGIONNAME'", "unassign 'ENCODED_REGIONNAME'"],
+    run: (shell, region) =>
+      shell.ask((master) => master.unassignRegion({ region: toBytes(region) })),
+  },
 };
-
-function onMaster(
-  about: string,
-  name: string,
-  most: number,
-  send: (master: Remote<MasterService>, region: Bytes) => Promise<null>,
-): ShellCommand {
-  return {
-    takes: [1, most],
-    about,
-    examples: [`${name} 'REGIONNAME'`, `${name} 'ENCODED_REGIONNAME'`],
-    async run(shell, region) {
-      return shell.ask((master) => send(master, toBytes(region)));
-    },
-  };
-}
 
 const ENCODED = /^[\da-f]{32}$|^1588230740$/;
 
-/** Undefined if the text can only be a table. */
+/** Looks up a region by its full or encoded name. Undefined if there is none, as for the name of a table. */
 async function regionNamed(shell: Shell, name: Value): Promise<RegionLocation | undefined> {
   const text = toBytes(name);
   return text.includes(',') || ENCODED.test(text) ? shell.connection.admin.region(text) : undefined;
 }
 
-async function requireTable(shell: Shell, name: Value): Promise<readonly RegionLocation[]> {
+async function regionsOfTable(shell: Shell, name: Value): Promise<readonly RegionLocation[]> {
   const { admin } = shell.connection;
   const table = tableName(name);
-  if (await admin.tableState(table)) return admin.regions(table);
-  throw new JavaException(HBASE_EXCEPTION.tableNotFound, table);
+  await admin.requireTable(table);
+  return admin.regions(table);
 }
 
 /** Calls the server of a region, or of each region of a table. */
 async function onRegions(
   shell: Shell,
   name: Value,
-  call: (server: Remote<AdminService>, regionName: Bytes) => Promise<null>,
+  call: (server: Remote<AdminService>, regionName: Bytes) => Promise<void>,
 ): Promise<void> {
-  const admin = await shell.admin();
-  const regionLocation = await regionNamed(shell, name);
-  for (const location of regionLocation ? [regionLocation] : await requireTable(shell, name)) {
-    await admin.onServer(location, (server) => call(server, location.region.regionName));
+  await shell.admin();
+  const location = await regionNamed(shell, name);
+  for (const { serverName, region } of location ? [location] : await regionsOfTable(shell, name)) {
+    await call(shell.connection.servers.admin(serverName), region.regionName);
   }
 }
 
-async function compact(
+function compact(
   shell: Shell,
   name: Value,
   family: Value | undefined,
   major: boolean,
-): Promise<null> {
+): Promise<void> {
   const options = { major, ...(family && { family: textOf(family) }) };
-  await onRegions(shell, name, (server, regionName) =>
+  return onRegions(shell, name, (server, regionName) =>
     server.compactRegion({ regionName, ...options }),
   );
-  return null;
 }
 
 /** `RegionInfo.encodeRegionName`: the hash at the end of a full name. */

@@ -1,4 +1,4 @@
-/** `status 'replication'`: what each RegionServer has sent to the peers, and what waits. */
+/** `status 'replication'`: the progress of each RegionServer's replication queues. */
 
 import { javaDate } from '../../../../core/plugin/zookeeper.ts';
 import type { ClusterStatus, ReplicationLoad } from '../../protocols/cluster-status.ts';

@@ -1,15 +1,14 @@
-/** `create` and `alter`. */
+/** Commands that create tables and change their schemas. */
 
+import { JavaException } from '../../../../core/java/index.ts';
 import { resolvePath } from '../../../zookeeper/api.ts';
+import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import type { ColumnFamilyDescriptor, TableDescriptor } from '../../protocols/tables.ts';
-import { argumentError, tableName } from '../arguments.ts';
+import { argumentError, isTrue, tableName } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
 import { classOf, type Hash, inspect, isHash, textOf, type Value } from '../ruby/values.ts';
 import { familyOf, SPLIT_OPTIONS, splitKeys, tableAttributes } from '../schema-arguments.ts';
 import { TableReference } from '../table-reference.ts';
-
-/** Every new table gets it. */
-const IS_META = { IS_META: 'false' };
 
 export const schema: CommandGroup = {
   create: {
@@ -25,12 +24,12 @@ export const schema: CommandGroup = {
     async run(shell, table, ...given) {
       const name = tableName(table);
       let families: readonly ColumnFamilyDescriptor[] = [];
-      let descriptor: TableDescriptor = { tableName: name, values: IS_META, families };
+      let values: TableDescriptor['values'] = { IS_META: 'false' };
       let splits: readonly string[] = [];
       for (const argument of given.flat().filter((item) => item !== null) as Value[]) {
         const options = optionsIn(argument);
         if (options.has('NAME')) {
-          const { family } = readFamily(shell, options);
+          const family = readFamily(shell, options);
           if (families.some((known) => known.name === family.name)) {
             shell.console.line(
               `Family '${family.name}' already exists, the old one will be replaced`,
@@ -40,21 +39,32 @@ export const schema: CommandGroup = {
           continue;
         }
         splits = splitKeys(options, (path) => linesOf(shell, path)) ?? splits;
-        const { values, configuration, unknown } = tableAttributes(options, SPLIT_OPTIONS);
-        descriptor = {
-          ...descriptor,
-          values: { ...descriptor.values, ...values, ...configuration },
-        };
-        for (const key of unknown) {
+        const attributes = tableAttributes(options, SPLIT_OPTIONS);
+        values = { ...values, ...attributes.values, ...attributes.configuration };
+        for (const key of attributes.unknown) {
           shell.console.line(`An argument ignored (unknown or overridden): ${key}`);
         }
       }
       if (families.length === 0) throw argumentError('Table must have at least one column family');
-      descriptor = { ...descriptor, families };
       const admin = await shell.admin();
-      await admin.createTable(descriptor, splits);
+      await admin.createTable({ tableName: name, values, families }, splits);
       shell.console.line(`Created table ${name}`);
       return new TableReference(name, shell);
+    },
+  },
+  clone_table_schema: {
+    takes: [2, 3],
+    about:
+      'Create an empty table with the families, attributes and regions of another one; with false\nas third parameter, with one region.',
+    examples: ["clone_table_schema 't1', 't2'", "clone_table_schema 't1', 't2', false"],
+    async run(shell, table, newTable, preserveSplits: Value = true) {
+      const [source, name] = [tableName(table), tableName(newTable)];
+      const admin = await shell.admin();
+      const descriptor = await admin.descriptor(source);
+      if (await admin.tableState(name)) throw new JavaException(HBASE_EXCEPTION.tableExists, name);
+      const regions = isTrue(preserveSplits) ? await admin.regions(source) : [];
+      const keys = regions.map(({ region }) => region.startKey).filter((key) => key !== '');
+      await admin.createTable({ ...descriptor, tableName: name }, keys);
     },
   },
   alter: {
@@ -87,9 +97,7 @@ export const schema: CommandGroup = {
     takes: [1, 1],
     about: 'Show how many regions have the new schema.',
     examples: ["alter_status 't1'"],
-    async run(shell, table) {
-      await alterStatus(shell, tableName(table));
-    },
+    run: (shell, table) => alterStatus(shell, tableName(table)),
   },
 };
 
@@ -116,10 +124,7 @@ function changed(shell: Shell, before: TableDescriptor, options: Hash): TableDes
   const name = textOf(deleted ?? options.get('NAME') ?? null);
   if (method === undefined && options.has('NAME')) {
     const known = before.families.find((family) => family.name === name);
-    return {
-      ...before,
-      families: withFamily(before.families, readFamily(shell, options, known).family),
-    };
+    return { ...before, families: withFamily(before.families, readFamily(shell, options, known)) };
   }
   if (method === undefined || method === 'table_att') {
     const { values, configuration, unknown } = tableAttributes(options, ['METHOD']);
@@ -141,7 +146,7 @@ function changed(shell: Shell, before: TableDescriptor, options: Hash): TableDes
 /** Regions are updated when none of them is in transition. */
 async function alterStatus(shell: Shell, table: string): Promise<void> {
   for (;;) {
-    const status = await shell.ask((master) => master.getClusterStatus({}));
+    const status = await shell.clusterStatus();
     const counts = status.tableRegionStates[table];
     const moving = counts?.regionsInTransition ?? 0;
     const total = counts?.totalRegions ?? 0;
@@ -155,7 +160,7 @@ async function alterStatus(shell: Shell, table: string): Promise<void> {
   shell.console.line('Done.');
 }
 
-/** A text is the name of a family. */
+/** A string is short for `{NAME => string}`. */
 function optionsIn(argument: Value): Hash {
   if (typeof argument === 'string') return new Map([['NAME', argument]]);
   if (isHash(argument)) return argument;
@@ -164,12 +169,11 @@ function optionsIn(argument: Value): Hash {
 }
 
 function readFamily(shell: Shell, options: Hash, known?: ColumnFamilyDescriptor) {
-  const read = familyOf(options, known);
-  for (const key of read.unknown) {
-    const name = read.family.name;
-    shell.console.line(`Unknown argument ignored for column family ${name}: ${key}`);
+  const { family, unknown } = familyOf(options, known);
+  for (const key of unknown) {
+    shell.console.line(`Unknown argument ignored for column family ${family.name}: ${key}`);
   }
-  return read;
+  return family;
 }
 
 /** Families are ordered by name. */
@@ -184,8 +188,6 @@ function withFamily(
 function linesOf({ sys }: Shell, path: string): readonly string[] {
   const file = resolvePath(sys.cwd, path);
   if (!sys.disk.exists(file)) throw argumentError(`Splits file ${path} doesn't exist`);
-  return sys.disk
-    .readText(file)
-    .split(/\r?\n/)
-    .filter((line) => line !== '');
+  const lines = sys.disk.readText(file).split(/\r?\n/);
+  return lines.filter((line) => line !== '');
 }

@@ -1,4 +1,4 @@
-/** `getServerNames`: people name a RegionServer by its host, by host and port, or in full. */
+/** `getServerNames`: users name a RegionServer by its host, by host and port, or in full. */
 
 import type { ServerName } from '../../protocols/regions.ts';
 import type { Shell } from '../command.ts';
@@ -6,12 +6,12 @@ import { textOf, type Value } from '../ruby/values.ts';
 
 const FULL = /^[^,]+,\d+,\d+$/;
 
-/** Names that fit no live server are left out. */
+/** Returns the full names. Short names that match no live server are left out. */
 export async function serversNamed(
   shell: Shell,
   given: readonly Value[],
 ): Promise<readonly ServerName[]> {
-  const { liveServers } = await shell.ask((master) => master.getClusterStatus({}));
+  const { liveServers } = await shell.clusterStatus();
   return given.flat().flatMap((value) => {
     const text = textOf(value as Value);
     if (FULL.test(text)) return [text];

@@ -1,4 +1,4 @@
-/** Commands of features that HBase has switched off by default, with what it answers then. */
+/** Commands of features that are disabled by default. They answer as HBase does in that case. */
 
 import { ANY_NUMBER, type CommandGroup, type ShellCommand } from '../command.ts';
 import { notModelled, RubyError } from '../ruby/errors.ts';

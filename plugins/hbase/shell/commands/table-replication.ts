@@ -1,14 +1,13 @@
 /** Commands that choose the tables which are replicated, by the attribute `REPLICATION_SCOPE`. */
 
-import { JavaException } from '../../../hadoop-common/api.ts';
+import { isJava } from '../../../../core/java/index.ts';
 import { connectionTo } from '../../client/connection.ts';
 import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import { isForPeer, type ReplicationPeer } from '../../protocols/replication.ts';
 import type { TableDescriptor } from '../../protocols/tables.ts';
-import { tableName } from '../arguments.ts';
+import { argumentError, tableName } from '../arguments.ts';
 import type { CommandGroup, Shell } from '../command.ts';
 import { matching } from '../results.ts';
-import { RubyError } from '../ruby/errors.ts';
 import type { Value } from '../ruby/values.ts';
 
 const SCOPE = 'REPLICATION_SCOPE';
@@ -23,10 +22,7 @@ export const tableReplication: CommandGroup = {
       const admin = await shell.admin();
       const descriptor = await admin.descriptor(name);
       const all = await shell.ask((master) => master.listReplicationPeers({}));
-      if (all.length === 0) {
-        const text = 'Found no peer cluster for replication.';
-        throw new RubyError('ArgumentError', text);
-      }
+      if (all.length === 0) throw argumentError('Found no peer cluster for replication.');
       const isWanted = (peer: ReplicationPeer): boolean =>
         descriptor.families.some((family) => isForPeer(peer, name, family.name));
       for (const peer of all.filter(isWanted)) await createOn(shell, peer, descriptor);
@@ -51,9 +47,11 @@ export const tableReplication: CommandGroup = {
     examples: ['list_replicated_tables', "list_replicated_tables 'abc.*'"],
     async run(shell, pattern?: Value) {
       shell.console.header('TABLE:COLUMNFAMILY', 'ReplicationType');
-      const params = { includeSysTables: false };
-      const tables = await shell.ask((master) => master.getTableDescriptors(params));
-      for (const { tableName: name, families } of tables.filter(byName(pattern))) {
+      const tables = await (await shell.admin()).descriptors();
+      const matches = matching(pattern);
+      for (const { tableName: name, families } of tables.filter(({ tableName }) =>
+        matches(tableName),
+      )) {
         for (const family of families) {
           if (family.values[SCOPE] === '1') shell.console.row(`${name}:${family.name}`, 'GLOBAL');
         }
@@ -61,11 +59,6 @@ export const tableReplication: CommandGroup = {
       shell.console.footer();
     },
   },
-};
-
-const byName = (pattern: Value | undefined) => {
-  const matches = matching(pattern);
-  return ({ tableName: name }: TableDescriptor): boolean => matches(name);
 };
 
 async function setScope(shell: Shell, before: TableDescriptor, scope: string): Promise<void> {
@@ -90,9 +83,7 @@ async function createOn(
   try {
     await connection.admin.createTable(descriptor, keys);
   } catch (error) {
-    const exists =
-      error instanceof JavaException && error.javaClass === HBASE_EXCEPTION.tableExists;
-    if (!exists) throw error;
+    if (!isJava(error, HBASE_EXCEPTION.tableExists)) throw error;
   } finally {
     await connection.close();
   }

@@ -1,14 +1,12 @@
 /** Switches of the master, lists of servers, and commands that stop servers. */
 
-import type { Remote } from '../../../hadoop-common/api.ts';
-import type { MasterService } from '../../protocols/master-service.ts';
+import type { ClusterStatus } from '../../protocols/cluster-status.ts';
 import type { ServerName } from '../../protocols/regions.ts';
 import { argumentError, isTrue } from '../arguments.ts';
-import type { CommandGroup, Shell, ShellCommand } from '../command.ts';
+import type { CommandGroup, ShellCommand } from '../command.ts';
+import { type MasterQuery, printAnswer } from '../results.ts';
 import { textOf, type Value } from '../ruby/values.ts';
 import { zkDump } from './zk-dump.ts';
-
-type Master = Remote<MasterService>;
 
 export const tools: CommandGroup = {
   balancer: {
@@ -43,7 +41,7 @@ export const tools: CommandGroup = {
     examples: ["splitormerge_switch 'SPLIT', true", "splitormerge_switch 'MERGE', false"],
     async run(shell, type, value) {
       const params = { switchType: switchType(type), enabled: isTrue(value) };
-      return told(shell, (master) => master.setSplitOrMergeEnabled(params));
+      return printAnswer(shell, (master) => master.setSplitOrMergeEnabled(params));
     },
   },
   splitormerge_enabled: {
@@ -51,22 +49,22 @@ export const tools: CommandGroup = {
     about: "Tell whether 'SPLIT' or 'MERGE' is allowed.",
     examples: ["splitormerge_enabled 'SPLIT'"],
     run: (shell, type) =>
-      told(shell, (master) => master.isSplitOrMergeEnabled({ switchType: switchType(type) })),
+      printAnswer(shell, (master) =>
+        master.isSplitOrMergeEnabled({ switchType: switchType(type) }),
+      ),
   },
   catalogjanitor_run: {
     takes: [0, 0],
     about: 'Remove the parents of finished splits from hbase:meta now.',
     examples: ['catalogjanitor_run'],
-    async run(shell) {
-      return BigInt(await shell.ask((master) => master.runCatalogScan({})));
-    },
+    run: async (shell) => BigInt(await shell.ask((master) => master.runCatalogScan({}))),
   },
   catalogjanitor_switch: {
     takes: [1, 1],
     about: 'Switch the janitor of hbase:meta on or off. Returns what it was.',
     examples: ['catalogjanitor_switch true'],
     run: (shell, value) =>
-      told(shell, (master) => master.enableCatalogJanitor({ enable: isTrue(value) })),
+      printAnswer(shell, (master) => master.enableCatalogJanitor({ enable: isTrue(value) })),
   },
   catalogjanitor_enabled: question('Tell whether the janitor is switched on.', (master) =>
     master.isCatalogJanitorEnabled({}),
@@ -83,7 +81,7 @@ export const tools: CommandGroup = {
     about: 'List the regions that are being opened or closed.',
     examples: ['rit'],
     async run(shell) {
-      const { regionsInTransition } = await shell.ask((master) => master.getClusterStatus({}));
+      const { regionsInTransition } = await shell.clusterStatus();
       for (const { region, state, since, serverName } of regionsInTransition) {
         const forSeconds = Math.round((shell.sys.clock.wall() - since) / 1_000);
         const where = `state=${state}, ts=${new Date(since).toUTCString()} (${forSeconds}s ago)`;
@@ -96,9 +94,7 @@ export const tools: CommandGroup = {
     takes: [1, 1],
     about: 'Let a RegionServer begin a new write-ahead log.',
     examples: ["wal_roll 'm1,16020,1700000000000'"],
-    async run(shell, server) {
-      await shell.connection.servers.admin(textOf(server)).rollWALWriter({});
-    },
+    run: (shell, server) => shell.connection.servers.admin(textOf(server)).rollWALWriter({}),
   },
   stop_regionserver: {
     takes: [1, 1],
@@ -106,8 +102,7 @@ export const tools: CommandGroup = {
     examples: ["stop_regionserver 'm1,16020'"],
     async run(shell, server) {
       const wanted = textOf(server).replace(':', ',');
-      const admin = await shell.admin();
-      const { liveServers } = await admin.ask((master) => master.getClusterStatus({}));
+      const { liveServers } = await shell.clusterStatus();
       const found = liveServers.find(({ serverName }) => `${serverName},`.startsWith(`${wanted},`));
       if (!found) throw argumentError(`There is no live regionserver ${wanted}`);
       const reason = 'Called by admin client';
@@ -118,27 +113,18 @@ export const tools: CommandGroup = {
     takes: [0, 0],
     about: 'End the active master.',
     examples: ['stop_master'],
-    async run(shell) {
-      return shell.ask((master) => master.stopMaster({}));
-    },
+    run: (shell) => shell.ask((master) => master.stopMaster({})),
   },
   zk_dump: zkDump,
 };
 
-/** Prints an answer, and returns it. */
-async function told(shell: Shell, ask: (master: Master) => Promise<boolean>): Promise<boolean> {
-  const answer = await shell.ask(ask);
-  shell.console.row(String(answer));
-  return answer;
-}
-
-function question(about: string, ask: (master: Master) => Promise<boolean>): ShellCommand {
-  return { takes: [0, 0], about, examples: [], run: (shell) => told(shell, ask) };
+function question(about: string, query: MasterQuery): ShellCommand {
+  return { takes: [0, 0], about, examples: [], run: (shell) => printAnswer(shell, query) };
 }
 
 function servers(
   about: string,
-  choose: (status: Awaited<ReturnType<Master['getClusterStatus']>>) => readonly ServerName[],
+  choose: (status: ClusterStatus) => readonly ServerName[],
 ): ShellCommand {
   return {
     takes: [0, 0],
@@ -146,9 +132,7 @@ function servers(
     examples: [],
     async run(shell) {
       shell.console.header('SERVERNAME');
-      const names = choose(await shell.ask((master) => master.getClusterStatus({})));
-      for (const name of names) shell.console.row(name);
-      shell.console.footer(names.length);
+      shell.console.list(choose(await shell.clusterStatus()));
     },
   };
 }

@@ -1,4 +1,4 @@
-/** `zk_dump`: the cluster as ZooKeeper sees it, and what the ZooKeeper servers say of themselves. */
+/** `zk_dump`: the znodes of the cluster, and the output of `stat` from each ZooKeeper server. */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { bytesOf, textOfBytes } from '../../protocols/bytes.ts';
@@ -34,7 +34,6 @@ export const zkDump: ShellCommand = {
       lines.push(` ${server}`, ...answer.map((line) => `  ${line}`));
     }
     shell.console.line(lines.join('\n'));
-    return null;
   },
 };
 

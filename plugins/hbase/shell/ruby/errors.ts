@@ -7,20 +7,20 @@ export class RubyError extends Error {
   constructor(
     readonly rubyClass: string,
     message: string,
-    /** What the real shell has and this one lacks, if that is the reason. */
+    /** The feature that is not modelled, if that is the reason. */
     private readonly missing?: string,
   ) {
     super(message);
     this.name = rubyClass;
   }
 
-  /** Called where the error is shown. */
+  /** Records the refusal, if this error is one. Called when the error is shown. */
   record(sys: System): void {
     if (this.missing !== undefined) recordRefusal(sys, 'hbase shell', this.missing);
   }
 }
 
-/** For what the real shell can do and this one cannot. @param what with its verb: `The option TTL is` */
+/** The error for a feature of the real shell that is not modelled. @param what with its verb: `The option TTL is` */
 export function notModelled(what: string): RubyError {
   const missing = what.replace(/ (is|are)$/, '');
   return new RubyError('NotImplementedError', `${what} not modelled in this shell`, missing);

@@ -1,4 +1,4 @@
-/** Runs statements. Names that are no variables are commands of the shell. */
+/** Runs statements. A name that is not a variable is a command of the shell. */
 
 import { SIZE_LIMITS } from '../../../../core/plugin/index.ts';
 import { notModelled, RubyError } from './errors.ts';
@@ -69,9 +69,7 @@ export class Evaluator {
   private async hash(pairs: readonly (readonly [Node, Node])[]): Promise<Hash> {
     const hash: Hash = new Map();
     for (const [key, value] of pairs) {
-      const name = await this.evaluate(key);
-      const text = name instanceof Sym ? `:${name.name}` : toBytes(name);
-      hash.set(text, await this.evaluate(value));
+      hash.set(hashKey(await this.evaluate(key)), await this.evaluate(value));
     }
     return hash;
   }
@@ -152,8 +150,12 @@ function successorOf(text: string): string {
   return (last === '9' ? '1' : wrapped) + wrapped;
 }
 
+function hashKey(key: Value): string {
+  return key instanceof Sym ? `:${key.name}` : toBytes(key);
+}
+
 function elementOf(target: Value, at: Value): Value {
-  if (isHash(target)) return target.get(at instanceof Sym ? `:${at.name}` : toBytes(at)) ?? null;
+  if (isHash(target)) return target.get(hashKey(at)) ?? null;
   if (isList(target) && typeof at === 'bigint') return target.at(Number(at)) ?? null;
   throw notModelled(`The method ${classOf(target)}#[] with ${inspect(at)} is`);
 }

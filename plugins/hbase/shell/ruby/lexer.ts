@@ -15,9 +15,9 @@ export interface Token {
     | 'constant'
     | 'sign'
     | 'end';
-  /** As written; for a text its opening quote. */
+  /** The source of the token; for a string, its opening quote. */
   readonly text: string;
-  /** The contents of a text. An object is the source of `#{…}`. */
+  /** The contents of a string. An object holds the source of a `#{…}`. */
   readonly parts?: readonly (Bytes | { readonly source: string })[];
   readonly line: number;
   readonly afterSpace: boolean;
@@ -71,10 +71,7 @@ export function tokensOf(source: string, firstLine: number): readonly Token[] {
     }
     const words = match(/%[wi]([([{])([^\])}]*)[\])}]/y);
     if (words !== '') {
-      const parts = words
-        .slice(3, -1)
-        .split(/\s+/)
-        .filter((word) => word !== '');
+      const parts = words.slice(3, -1).match(/\S+/g) ?? [];
       add('words', words, afterSpace, parts.map(bytesOfText));
       continue;
     }
@@ -107,7 +104,7 @@ function startsValue(
   return last.kind === 'name' && afterSpace && next !== ' ';
 }
 
-/** Characters of word processors and of Chinese keyboards, and those of Ruby. */
+/** Characters from word processors and Chinese keyboards -> what Ruby expects instead. */
 const LOOKALIKES: Readonly<Record<string, string>> = {
   '‘': "'",
   '’': "'",

@@ -1,4 +1,4 @@
-/** Reads the part of Ruby that people type into the shell. Names the rest. */
+/** Parses the subset of Ruby that users type into the shell, and refuses the rest by name. */
 
 import { notModelled, RubyError, Unfinished } from './errors.ts';
 import { type Token, tokensOf } from './lexer.ts';
@@ -35,7 +35,7 @@ const PRECEDENCE: readonly (readonly string[])[] = [
 
 /**
  * Statements, in order.
- * @param variables names that are assigned already, which are no commands
+ * @param variables names that are already assigned, and so are not commands
  * @param line the number of the first line
  */
 export function parse(source: string, variables: Iterable<string>, line = 1): readonly Node[] {
@@ -152,7 +152,7 @@ class Parser {
     throw this.unexpected(this.at - 1);
   }
 
-  /** Texts that follow each other are one. */
+  /** Adjacent strings are concatenated. */
   private text(first: Token): Node {
     const parts: Node[] = [];
     for (let token: Token | undefined = first; token; ) {

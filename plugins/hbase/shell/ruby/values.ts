@@ -44,9 +44,8 @@ export function inspect(value: Value): string {
   if (value instanceof Sym) return `:${value.name}`;
   if (isList(value)) return `[${value.map(inspect).join(', ')}]`;
   if (isHash(value)) {
-    const pairs = [...value].map(([key, held]) => {
-      return `${key.startsWith(':') ? key : quoted(key)}=>${inspect(held)}`;
-    });
+    const keyText = (key: string) => (key.startsWith(':') ? key : quoted(key));
+    const pairs = [...value].map(([key, item]) => `${keyText(key)}=>${inspect(item)}`);
     return `{${pairs.join(', ')}}`;
   }
   return typeof value === 'object' ? value.inspected : String(value);
@@ -83,7 +82,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\r': '\\r',
   '\x1b': '\\e',
 };
-/** A character of UTF-8, or a byte that belongs to none. `#{` would be code. */
+/** Matches one UTF-8 character, or a byte that belongs to none. */
 const CHARACTER =
   /[\0-\x7f]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}|[\x80-\xff]/g;
 
