@@ -30,14 +30,8 @@ export interface ClusterEntries {
   readonly remarks?: readonly string[];
 }
 
-export function formatClusterFile({
-  plugins,
-  software = {},
-  hosts,
-  conf,
-  without = [],
-  remarks = [],
-}: ClusterEntries): string {
+export function formatClusterFile(entries: ClusterEntries): string {
+  const { plugins, software = {}, hosts, conf, without = [], remarks = [] } = entries;
   return `# yaml-language-server: $schema=./schemas/cluster.json
 #
 # \`npx quorate explain ${CLUSTER_FILE}\` lists the daemons of each host, and says why they run there.

@@ -46,13 +46,8 @@ export class DocumentNode {
 
   get(...steps: readonly Step[]): DocumentNode {
     const node = steps.reduce((parent, step) => childOf(this.document, parent, step), this.node);
-    return new DocumentNode(
-      this.input,
-      this.file,
-      this.document,
-      [...this.keyPath, ...steps],
-      node,
-    );
+    const keyPath = [...this.keyPath, ...steps];
+    return new DocumentNode(this.input, this.file, this.document, keyPath, node);
   }
 
   /** Whether this map has the key, even without a value. */
@@ -74,11 +69,8 @@ export class DocumentNode {
   }
 
   get exists(): boolean {
-    return (
-      this.node !== undefined &&
-      this.node !== null &&
-      !(isScalar(this.node) && this.node.value === null)
-    );
+    const { node } = this;
+    return isScalar(node) ? node.value !== null : node !== undefined && node !== null;
   }
 
   get isMap(): boolean {
@@ -125,7 +117,7 @@ export class DocumentNode {
     const [start, end] = node.range!;
     if (!isBlock(node)) {
       const value = change(node.value === null ? '' : (node.source ?? ''));
-      const written = node.type === Scalar.PLAIN ? this.#scalar(value) : JSON.stringify(value);
+      const written = node.type === Scalar.PLAIN ? this.#format(value) : JSON.stringify(value);
       return replaceRange(text, start, end, start === end ? ` ${written}` : written);
     }
     const body = text.indexOf('\n', start) + 1;
@@ -144,18 +136,15 @@ export class DocumentNode {
     const nested = rest.reduceRight<unknown>((inner, name) => ({ [name]: inner }), value);
     if (typeof nested === 'string' && isScalar(child.node))
       return child.withScalar(text, () => nested);
-    const written = typeof nested === 'string' ? this.#scalar(nested) : JSON.stringify(nested);
+    const written = this.#format(nested);
     if (isScalar(child.node))
       return replaceRange(text, child.node.range![0], child.node.range![1], ` ${written}`);
-    return this.#withFirst(text, `${this.#scalar(key!)}: ${written}`);
+    return this.#withFirst(text, `${this.#format(key)}: ${written}`);
   }
 
   /** Returns `text` with one more item in this list. */
   withItem(text: string, item: string | object): string {
-    return this.#withFirst(
-      text,
-      typeof item === 'string' ? this.#scalar(item) : JSON.stringify(item),
-    );
+    return this.#withFirst(text, this.#format(item));
   }
 
   /** Inserts an entry at the start of the collection, which is easier to find in any layout than the end. */
@@ -165,40 +154,33 @@ export class DocumentNode {
     const [start] = node.range!;
     if (node.flow) {
       const gap = /^\s*/.exec(text.slice(start + 1, start + 200))![0];
-      return replaceRange(
-        text,
-        start + 1,
-        start + 1,
-        node.items.length === 0 ? written : `${gap}${written},`,
-      );
+      return insertAt(text, start + 1, node.items.length === 0 ? written : `${gap}${written},`);
     }
     const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
-    return replaceRange(
-      text,
-      start,
-      start,
-      `${isSeq(node) ? '- ' : ''}${written}${lineEndOf(text)}${indent}`,
-    );
+    return insertAt(text, start, `${isSeq(node) ? '- ' : ''}${written}${lineEndOf(text)}${indent}`);
   }
 
-  #scalar(text: string): string {
+  /** Formats a value as JSON. In a YAML file, a simple word needs no quotes. */
+  #format(value: unknown): string {
+    const { contents } = this.document;
+    if (typeof value !== 'string' || (isMap(contents) && contents.flow))
+      return JSON.stringify(value);
     const isWord =
-      /^[A-Za-z][\w./=-]*$/.test(text) && !/^(true|false|yes|no|on|off|null|y|n)$/i.test(text);
-    return isWord && !this.#isJson ? text : JSON.stringify(text);
-  }
-
-  get #isJson(): boolean {
-    return isMap(this.document.contents) && this.document.contents.flow === true;
+      /^[A-Za-z][\w./=-]*$/.test(value) && !/^(true|false|yes|no|on|off|null|y|n)$/i.test(value);
+    return isWord ? value : JSON.stringify(value);
   }
 
   /** The same node in an edited version of its file. */
   findIn(text: string): DocumentNode {
     const [at, ...steps] = this.keyPath;
     const document = [...parseAllDocuments(text, OPTIONS)][at as number]!;
-    return new DocumentNode(this.input, this.file, document, [at!], document.contents).get(
-      ...steps,
-    );
+    const root = new DocumentNode(this.input, this.file, document, [at!], document.contents);
+    return root.get(...steps);
   }
+}
+
+export function insertAt(text: string, at: number, inserted: string): string {
+  return replaceRange(text, at, at, inserted);
 }
 
 function isBlock(node: unknown): boolean {
@@ -231,10 +213,8 @@ function resolveAlias(document: Document, node: unknown): unknown {
 
 function childOf(document: Document, parent: unknown, step: Step): unknown {
   if (isSeq(parent)) return resolveAlias(document, parent.items[step as number]);
-  return resolveAlias(
-    document,
-    pairsOf(document, parent).findLast((pair) => keyOf(pair) === step)?.value,
-  );
+  const pair = pairsOf(document, parent).findLast((candidate) => keyOf(candidate) === step);
+  return resolveAlias(document, pair?.value);
 }
 
 function keyOf({ key }: Pair): string {

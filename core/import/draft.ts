@@ -8,7 +8,6 @@ import { CLUSTER_FILE, type ImportProblems } from './imported.ts';
 import type { Input } from './input.ts';
 import type { Layers } from './layers.ts';
 import type { PluginChoice } from './plugins.ts';
-import type { PluginCatalog } from './systems.ts';
 
 /** A dummy host, which gets the files that are shared by all hosts. */
 const OTHER_HOST = 'any-other-host';
@@ -37,7 +36,6 @@ type Entries = Omit<ClusterEntries, 'plugins' | 'conf'>;
 export class DraftCompiler {
   constructor(
     private readonly input: Input,
-    private readonly systems: PluginCatalog,
     private readonly choice: PluginChoice,
     readonly layers: Layers,
     private readonly into: string,
@@ -61,7 +59,9 @@ export class DraftCompiler {
     const anywhere = plans[0]!;
     return {
       anywhere,
-      named: plans.flatMap((host) => this.systems.hostsNamedIn(host, this.choice.loaded)),
+      named: plans.flatMap((host) =>
+        this.choice.loaded.flatMap((plugin) => plugin.namedHosts?.(host) ?? []),
+      ),
       of: ({ name, address = '', aliases }) => ({
         ...(plans.find((hostPlan) => hostPlan.name === name) ?? anywhere),
         name,

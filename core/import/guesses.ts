@@ -9,11 +9,8 @@ export function guessesOf(
   placement: Placement,
   assumed: readonly MissingConf[],
 ): Guess[] {
-  return [
-    ...guessedGroupSizes(placement),
-    ...guessedPlaces(plugins, placement),
-    ...keys(placement, assumed),
-  ];
+  const groupSizes = guessedGroupSizes(placement);
+  return [...groupSizes, ...guessedPlaces(plugins, placement), ...guessedKeys(placement, assumed)];
 }
 
 function guessedGroupSizes(placement: Placement): Guess[] {
@@ -39,7 +36,7 @@ function guessedPlaces(plugins: readonly PluginDefinition[], placement: Placemen
   });
 }
 
-function keys(placement: Placement, assumed: readonly MissingConf[]): Guess[] {
+function guessedKeys(placement: Placement, assumed: readonly MissingConf[]): Guess[] {
   return assumed.flatMap(({ guess, conf }): Guess[] => {
     if (!guess) return [];
     const hosts = placement.hosts

@@ -1,18 +1,12 @@
 /** Formats the hosts of an import and their daemons as a table. */
 
-import type { ImportedHost } from './imported.ts';
+import type { ImportedCluster } from './imported.ts';
 
 /** If more hosts than this have the same daemons, they share one row. */
 const MAX_ALIKE = 4;
 
 /** Lines of a table in which a `?` marks each guess. */
-export function hostTable({
-  hosts,
-  client,
-}: {
-  readonly hosts: readonly ImportedHost[];
-  readonly client: string;
-}): string[] {
+export function hostTable({ hosts, client }: Pick<ImportedCluster, 'hosts' | 'client'>): string[] {
   const marked = (name: string, isGuessed: boolean) => (isGuessed ? `${name}?` : name);
   const all = hosts.map(({ name, isGuessed, rack = '', daemons }) => {
     const roles = daemons.map(({ role, isGuessed }) => marked(role, isGuessed)).join(', ');

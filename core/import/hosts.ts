@@ -36,10 +36,8 @@ export function validHostName(name: string): string {
 export function replicaNames(name: string, count: number, first: number): string[] {
   if (count > MAX_REPLICAS)
     throw new QuorateError('import/too-many-hosts', { name, count, most: MAX_REPLICAS });
-  return Array.from(
-    { length: Number.isNaN(count) ? 1 : count },
-    (_, at) => `${name}-${at + first}`,
-  );
+  const length = Number.isNaN(count) ? 1 : count;
+  return Array.from({ length }, (_, at) => `${name}-${at + first}`);
 }
 
 /** Creates the hosts of a group for which the source gives only a size, such as `3`, `1-2` or `1+`. */
@@ -100,7 +98,7 @@ export class Hosts {
   add(name: string): Host {
     const [address = name, ...names] = this.#lines.get(name.toLowerCase()) ?? [];
     const known = [name, ...names, address].map((alias) => this.find(alias)).find((host) => host);
-    const host = known ?? this.#made(isIPv4(name) ? (names[0] ?? name) : name);
+    const host = known ?? this.#create(isIPv4(name) ? (names[0] ?? name) : name);
     for (const alias of [name, address, ...names]) this.addAlias(host, alias);
     return host;
   }
@@ -108,7 +106,7 @@ export class Hosts {
   /** Services that share a network namespace are merged into one host. */
   addMachine(machine: SourceHost): void {
     const existing = this.all.find(({ name }) => name === machine.name);
-    const host = existing ?? this.#made(machine.name);
+    const host = existing ?? this.#create(machine.name);
     const { roles = [], isExact = true } = existing?.machine ?? {};
     host.machine = {
       ...machine,
@@ -134,7 +132,7 @@ export class Hosts {
     this.#index.set(shortName(name), (this.#index.get(shortName(name)) ?? new Set()).add(host));
   }
 
-  #made(name: string): Host {
+  #create(name: string): Host {
     const host = { name: validHostName(name), aliases: new Set<string>() };
     this.all.push(host);
     this.addAlias(host, host.name);

@@ -66,16 +66,13 @@ async function clusterOf(
   const hosts = hostsOf(reading, systems, sourceWithReleases);
   const copies = reading.copies.filter(({ name }) => choice.files.has(name));
   const layers = new Layers(input, systems, into, copies, hosts);
-  const draft = new DraftCompiler(input, systems, choice, layers, into);
+  const draft = new DraftCompiler(input, choice, layers, into);
 
   const written = await draft.files();
   let files = written;
   for (const plugin of loaded) {
-    const missing =
-      plugin.missingConf?.(files.anywhere, sourceWithReleases.texts, {
-        ...sourceWithReleases,
-        named: files.named,
-      }) ?? [];
+    const source = { ...sourceWithReleases, named: files.named };
+    const missing = plugin.missingConf?.(files.anywhere, source.texts, source) ?? [];
     layers.assumed.push(...missing);
     if (missing.some(({ conf }) => Object.keys(conf).length > 0)) files = await draft.files();
   }
@@ -172,14 +169,12 @@ function hostsOf(
   const hosts = new Hosts([texts.get('hosts') ?? '', ...lines].join('\n'));
   for (const machine of machines) hosts.addMachine(machine);
   if (folders.length === 0) return hosts;
-  const names = copies
-    .flatMap((copy) => systems.hostsNamedIn(systems.parseUnchecked([copy])))
-    .map(({ name }) => name);
+  const names = copies.flatMap((copy) => systems.hostNamesIn([copy]));
   for (const name of folders) hosts.add(fullyQualifiedName(name, names));
   return hosts;
 }
 
-/** Throws if the files name the node of a host-network container, since nodes cannot be matched to containers. */
+/** Throws if the files name the node of a host-network container, since it is unknown which container runs there. */
 function checkNodeNames(hosts: Hosts, named: readonly NamedHost[], placement: Placement): void {
   const unknown = named.filter(({ name, role }) => {
     const host = hosts.find(name);

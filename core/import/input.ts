@@ -1,12 +1,13 @@
 /** The files at the path that the user names. Texts are read when they are first needed. */
 
 import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import type { Facts, Text } from '../errors/message.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { ErrorCode } from '../errors/table.ts';
 import { isGeneratedFolder } from '../output/folder.ts';
 import { looksLikeOutput } from '../output/marks.ts';
+import { toPosixPath } from '../plugin/paths.ts';
 import { problem } from '../plugin/problem.ts';
 import type { Problem, Span } from '../plugin/source.ts';
 import { DISK_FILES } from '../scenario/load/disk-files.ts';
@@ -49,9 +50,13 @@ export class Input {
     const added = [...edited.keys()].filter((file) => !DISK_FILES.kindOf(file));
     this.paths = [...paths, ...added];
     this.isPlain = isPlain && added.length === 0;
-    if (this.paths.length > MAX_FILES && !this.file) {
+    if (this.paths.length > MAX_FILES && !this.file)
       throw new QuorateError('import/too-many-files', { path, most: MAX_FILES });
-    }
+  }
+
+  /** The files of the folder that the user named. Empty if the user named a file. */
+  get folderFiles(): readonly string[] {
+    return this.file ? [] : this.paths;
   }
 
   /** The file that the user named, or else the files of the folder whose names match. */
@@ -106,9 +111,13 @@ export class Input {
     return undefined;
   }
 
+  reportUnsupported(field: string, why: string, at: Span, hint?: Text): void {
+    this.report('import/unsupported-field', { field, why }, at, hint);
+  }
+
   /** The path for messages: relative to the input folder. */
   nameOf(path: string): string {
-    return relative(this.folder, path).split(sep).join('/');
+    return toPosixPath(relative(this.folder, path));
   }
 }
 
@@ -148,10 +157,4 @@ function entriesIn(folder: string, seen: Set<string>): Dirent[] | undefined {
     // Skip an unreadable folder, such as one that holds keytabs.
     return undefined;
   }
-}
-
-/** A path for the cluster file: relative, so that the project can move with the files. */
-export function pathFrom(into: string, target: string): string {
-  const path = relative(into, target).split(sep).join('/');
-  return path.startsWith('..') || isAbsolute(path) ? path : `./${path}`;
 }

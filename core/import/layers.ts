@@ -2,10 +2,11 @@
 
 import { basename, posix, resolve } from 'node:path';
 import type { MissingConf } from '../plugin/define.ts';
+import { relativeReference } from '../plugin/paths.ts';
 import type { Problem } from '../plugin/source.ts';
 import { DISK_FILES } from '../scenario/load/disk-files.ts';
 import type { Hosts } from './hosts.ts';
-import { type Input, pathFrom } from './input.ts';
+import type { Input } from './input.ts';
 import type { ConfFile } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
 
@@ -101,7 +102,7 @@ export class Layers {
 
   #listed(copies: readonly ConfFile[], host?: string): Layer {
     const pathOf = (copy: ConfFile) => {
-      if (copy.path) return pathFrom(this.into, copy.path);
+      if (copy.path) return relativeReference(this.into, copy.path);
       const equal = [...this.derived].find(
         ([, { name, text }]) => name === copy.name && text === copy.text,
       );
@@ -127,18 +128,13 @@ export class Layers {
   /** Returns the input folder as a layer, if the loader would find exactly these files in it. */
   #wholeFolder(copies: readonly ConfFile[]): string | undefined {
     const { input, systems } = this;
-    if (
-      input.file ||
-      !input.isPlain ||
-      copies.some(
-        ({ path, name }) => !path || basename(path) !== name || !input.paths.includes(path),
-      )
-    )
-      return undefined;
-    const found = input.paths.filter((path) => systems.files.has(basename(path)));
+    const isInPlace = ({ path, name }: ConfFile) =>
+      path && basename(path) === name && input.paths.includes(path);
+    if (input.file || !input.isPlain || !copies.every(isInPlace)) return undefined;
+    const found = systems.confFilesAmong(input.paths);
     const isSame = found.every(
       (path) => this.#shared.get(basename(path))?.text === input.text(path),
     );
-    return isSame ? pathFrom(this.into, input.folder) : undefined;
+    return isSame ? relativeReference(this.into, input.folder) : undefined;
   }
 }

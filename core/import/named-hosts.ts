@@ -57,10 +57,7 @@ export function fullyQualifiedName(name: string, names: readonly string[]): stri
   const longer = names.filter(
     (candidate) => candidate[name.length] === '.' && shortName(candidate) === shortName(name),
   );
-  return longer.reduce(
-    (best, candidate) => (candidate.length > best.length ? candidate : best),
-    name,
-  );
+  return longer.toSorted((a, b) => b.length - a.length)[0] ?? name;
 }
 
 /** Gives fixed addresses to hosts with racks, so that a rack table does not depend on the order of the hosts. */

@@ -16,7 +16,7 @@ export function buildSourcePatch(
     change: (path, change) =>
       void texts.set(path, change(texts.get(path) ?? input.text(path) ?? '')),
   };
-  const left = edits.flatMap((edit) => {
+  const rejected = edits.flatMap((edit) => {
     const { file, key, value } = edit;
     if (!systems.hasKeys(file)) return [{ edit, why: `\`${file}\` has no keys.` }];
     const own = reading.copies.filter(({ name }) => name === file).map((copy) => copy.edit);
@@ -25,10 +25,9 @@ export function buildSourcePatch(
     const [why] = editors.flatMap((editor) => editor(files, key, value) ?? []);
     return why === undefined ? [] : [{ edit, why }];
   });
-  const changed = [...texts].map(([path, after]) => ({
-    path,
-    before: input.text(path) ?? '',
-    after,
-  }));
-  return { files: changed.filter(({ before, after }) => before !== after), rejected: left };
+  const changed = [...texts].flatMap(([path, after]) => {
+    const before = input.text(path) ?? '';
+    return before === after ? [] : { path, before, after };
+  });
+  return { files: changed, rejected };
 }

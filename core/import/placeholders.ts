@@ -4,7 +4,9 @@
  */
 
 import { basename } from 'node:path';
+import { compact, uniqueBy } from '../plugin/lists.ts';
 import { formatList } from '../plugin/problem.ts';
+import { lineBreaksOf } from '../reduce/text-edits.ts';
 import type { Input } from './input.ts';
 import { type ConfFile, readConfFile, type SourceContents, type SourceHost } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
@@ -50,8 +52,6 @@ export function withoutPlaceholders(
 ): SourceContents {
   const { machines = [] } = reading;
   const scripts = scriptsOf(input, reading);
-  const replacements = scripts.flatMap(replacementsIn);
-  const defaults = defaultsIn(scripts);
   const templates = templatesOf(input, systems, reading, scripts);
   // `${name}` can also stand for another key.
   const texts = new Map(reading.copies.map(({ name, text }) => [text, name]));
@@ -59,15 +59,15 @@ export function withoutPlaceholders(
     [...texts].some(([text, name]) =>
       systems.keysIn(name, text).some(({ key }) => word === `\${${key}}`),
     );
+  const context = {
+    replacements: scripts.flatMap(replacementsIn),
+    defaults: defaultsIn(scripts),
+    isReference,
+  };
   const filledIn = new Set<string>();
   const copies = [...reading.copies, ...templates].flatMap((copy) => {
     if (/\.(sh|env)$/.test(copy.name)) return [copy];
-    const filler = new PlaceholderFiller(
-      systems,
-      copy,
-      { replacements, defaults, isReference },
-      templates.includes(copy),
-    );
+    const filler = new PlaceholderFiller(systems, copy, context, templates.includes(copy));
     const own = machines.filter(({ name, start }) => start && (copy.hosts?.includes(name) ?? true));
     const hostsByText = new Map<string, string[]>();
     for (const machine of own) {
@@ -82,23 +82,21 @@ export function withoutPlaceholders(
     const [left = []] = variants
       .map((text) => filler.leftIn(text))
       .sort((a, b) => a.length - b.length);
-    for (const { placeholder, line } of left)
-      input.report(
-        'import/placeholder',
-        { placeholder, file: copy.name },
-        placeOf(input, copy, line, placeholder),
-      );
+    for (const { placeholder, line } of left) {
+      const at = placeOf(input, copy, line, placeholder);
+      input.report('import/placeholder', { placeholder, file: copy.name }, at);
+    }
     if (complete.length === 1) return [withText(input, copy, complete[0]!)];
     return complete.map((text) => ({
       ...withText(input, copy, text),
       hosts: hostsByText.get(text),
     }));
   });
-  const remarks = [
+  const remarks = compact([
     templates.length > 0 &&
       `These templates are taken to become the files of the hosts: ${formatList(templates.map(({ name }) => name))}.`,
     filledIn.size > 0 && `Start scripts are taken to fill in ${formatList([...filledIn])}.`,
-  ].filter((remark) => remark !== false);
+  ]);
   return { ...reading, copies, assumptions: [...(reading.assumptions ?? []), ...remarks] };
 }
 
@@ -110,7 +108,7 @@ export function templateTarget(systems: PluginCatalog, template: string): string
 
 function scriptsOf(input: Input, { machines = [], texts = new Map() }: SourceContents): string[] {
   const isScript = (name: string) => /\.(sh|bash)$|^Dockerfile|^Vagrantfile|entrypoint/.test(name);
-  const files = input.file ? [] : input.paths.filter((path) => isScript(basename(path)));
+  const files = input.folderFiles.filter((path) => isScript(basename(path)));
   const all = [
     ...files.map((path) => input.text(path) ?? ''),
     ...[...texts].flatMap(([name, text]) => (isScript(name) ? text : [])),
@@ -152,7 +150,7 @@ function templatesOf(
   reading: SourceContents,
   scripts: readonly string[],
 ): ConfFile[] {
-  const files = (input.file ? [] : input.paths).flatMap((path) => {
+  const files = input.folderFiles.flatMap((path) => {
     const name = templateTarget(systems, basename(path));
     return name
       ? readConfFile(input, systems, path, name).map((copy) => ({ template: basename(path), copy }))
@@ -168,19 +166,12 @@ function templatesOf(
     reading.machines?.flatMap(({ start }) => [...(start?.variables.keys() ?? [])]),
   );
   const used = [...files, ...inline].filter(({ template, copy: { name, text } }) => {
-    if (
-      reading.copies.some(
-        (copy) => copy.name === name && systems.keysIn(name, copy.text).length > 0,
-      )
-    )
-      return false;
+    const hasKeys = (copy: ConfFile) => systems.keysIn(name, copy.text).length > 0;
+    if (reading.copies.some((copy) => copy.name === name && hasKeys(copy))) return false;
     const body = withoutComments(text);
     const hasVariable = body.match(/\b[A-Z][A-Z\d_]+\b/g)?.some((word) => variables.has(word));
-    return (
-      hasVariable ||
-      ANY_PLACEHOLDER.test(body) ||
-      scripts.some((script) => script.includes(template))
-    );
+    const isInScript = scripts.some((script) => script.includes(template));
+    return hasVariable || isInScript || ANY_PLACEHOLDER.test(body);
   });
   const longest = used.map(({ copy }) => copy).sort((a, b) => a.text.length - b.text.length);
   return [...new Map(longest.map((copy) => [copy.name, copy])).values()];
@@ -212,13 +203,8 @@ class PlaceholderFiller {
         (name === 'HOSTNAME' ? machine?.name : machine && this.context.defaults.get(name));
       return isXml ? value?.replaceAll('&', '&amp;').replaceAll('<', '&lt;') : value;
     };
-    const fill = (
-      all: string,
-      braced?: string,
-      fallback?: string,
-      bare?: string,
-      action?: string,
-    ) => variable(braced ?? bare ?? action ?? '') ?? fallback ?? all;
+    const fill = (all: string, braced?: string, fallback?: string, bare?: string, go?: string) =>
+      variable(braced ?? bare ?? go ?? '') ?? fallback ?? all;
     let text = this.copy.text.replace(HADOOP_VARIABLE, (all, name, colon) => {
       const value = isXml ? variable(name) : undefined;
       return value === undefined || (colon && value === '') ? all : value;
@@ -257,49 +243,41 @@ class PlaceholderFiller {
   }
 
   #find(text: string): Placeholder[] {
-    const { systems, copy } = this;
     const words = this.#replacements.map(({ word }) => word);
     const body = withoutComments(text);
     if (!ANY_PLACEHOLDER.test(body) && !words.some((word) => body.includes(word))) return [];
-    const keys = systems.keysIn(copy.name, text);
-    const lines = body.split('\n').map((value, at) => ({ value, line: at + 1 }));
-    const needed = keys.filter(
-      ({ key }) => systems.needsValue(copy.name, key) || ANY_PLACEHOLDER.test(key),
-    );
-    const statements = lines.filter(({ value }) => /\{%|<%|^\s*\{\{/.test(value));
-    const isList =
-      !systems.hasKeys(copy.name) &&
-      systems.hostsNamedIn(systems.parseUnchecked([{ name: copy.name, text: 'host' }])).length > 0;
-    const places = isList
-      ? lines
-      : systems.hasKeys(copy.name)
-        ? [
-            ...statements,
-            ...needed.map(({ key, value, line }) => ({ value: `${key} ${value}`, line })),
-          ]
-        : [];
-    const left = places.flatMap(({ value, line }) => {
-      const found = [...value.matchAll(new RegExp(ANY_PLACEHOLDER, 'g'))].map(
-        ([placeholder]) => placeholder,
-      );
+    const found = this.#placesToCheck(text, body).flatMap(({ value, line }) => {
+      const general: string[] = value.match(new RegExp(ANY_PLACEHOLDER, 'g')) ?? [];
       const others = words.filter(
-        (word) => value.includes(word) && !found.some((placeholder) => placeholder.includes(word)),
+        (word) =>
+          value.includes(word) && !general.some((placeholder) => placeholder.includes(word)),
       );
-      return [...found, ...others]
+      return [...general, ...others]
         .filter((word) => !this.context.isReference(word))
         .map((placeholder) => ({ placeholder, line }));
     });
-    return left.filter(
-      ({ placeholder }, at) => left.findIndex((other) => other.placeholder === placeholder) === at,
-    );
+    return uniqueBy(found, ({ placeholder }) => placeholder);
+  }
+
+  /** Returns the lines of a list of hosts, or else the template statements and the keys that need a real value. */
+  #placesToCheck(text: string, body: string): { value: string; line: number }[] {
+    const { systems } = this;
+    const { name } = this.copy;
+    const lines = body.split('\n').map((value, at) => ({ value, line: at + 1 }));
+    if (!systems.hasKeys(name))
+      return systems.hostNamesIn([{ name, text: 'host' }]).length > 0 ? lines : [];
+    const statements = lines.filter(({ value }) => /\{%|<%|^\s*\{\{/.test(value));
+    const needed = systems
+      .keysIn(name, text)
+      .filter(({ key }) => systems.needsValue(name, key) || ANY_PLACEHOLDER.test(key))
+      .map(({ key, value, line }) => ({ value: `${key} ${value}`, line }));
+    return [...statements, ...needed];
   }
 }
 
 /** Removes comments without changing line numbers. */
 function withoutComments(text: string): string {
-  return text
-    .replace(/<!--.*?-->/gs, (comment) => comment.replace(/[^\n]/g, ''))
-    .replace(/^[ \t]*#.*/gm, '');
+  return text.replace(/<!--.*?-->/gs, lineBreaksOf).replace(/^[ \t]*#.*/gm, '');
 }
 
 function withText(input: Input, copy: ConfFile, text: string): ConfFile {

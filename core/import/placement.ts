@@ -24,22 +24,16 @@ export class Placement {
       const read = new Set(this.#implied(role, written));
       const implied = this.#implied(role, completed);
       const shown = known.all.filter(({ machine }) => machine?.roles.includes(role));
-      const likely =
-        implied.length > 0
-          ? []
-          : known.all.filter(({ machine }) => machine?.likely?.includes(role));
-      const inside = [
-        ...shown,
-        ...likely,
-        ...implied.filter(({ machine }) => machine && !machine.isExact),
-      ];
-      // Hosts that only the files name get this role only if none of the source's hosts has it.
+      const likely = known.all.filter(({ machine }) => machine?.likely?.includes(role));
+      const open = implied.filter(({ machine }) => machine && !machine.isExact);
+      const inside = [...shown, ...(implied.length > 0 ? open : likely)];
+      // A host that only the files name gets the role only if no host of the source has it.
       const elsewhere = inside.length > 0 ? [] : implied.filter(({ machine }) => !machine);
       for (const host of [...inside, ...elsewhere])
         this.#roles.get(host)!.set(role, !read.has(host) && !shown.includes(host));
     }
     for (const [role, { place }] of hinted) this.#correct(role, place?.(this.cluster));
-    this.#remark();
+    if (source.listsHosts) this.#describeUnusualHosts();
   }
 
   /** The hosts that have a daemon. */
@@ -100,27 +94,17 @@ export class Placement {
     if (isNew && placed.why !== undefined) this.assumptions.push(placed.why);
   }
 
-  #remark(): void {
-    if (!this.source.listsHosts) return;
-    const hostNames = (isListed: boolean, isIdle: boolean) => {
-      const found = this.known.all.filter(
-        (host) =>
-          (host.machine !== undefined) === isListed && (this.rolesOf(host).size === 0) === isIdle,
-      );
-      return found.map(({ name }) => name);
-    };
-    const remarks = [
-      [hostNames(true, true), 'These hosts run nothing that is simulated, and are left out'],
-      [
-        hostNames(false, false),
-        'The files name hosts that the source does not have. They are taken to exist elsewhere',
-      ],
-      [
-        hostNames(false, true),
-        'The files name hosts that the source does not have. Nothing runs there',
-      ],
-    ] as const;
-    for (const [names, text] of remarks)
+  #describeUnusualHosts(): void {
+    const describe = (text: string, matches: (host: Host) => boolean) => {
+      const names = this.known.all.filter(matches).map(({ name }) => name);
       if (names.length > 0) this.assumptions.push(`${text}: ${formatList(names)}.`);
+    };
+    const isIdle = (host: Host) => this.rolesOf(host).size === 0;
+    const unlisted = 'The files name hosts that the source does not have.';
+    describe('These hosts run nothing that is simulated, and are left out', (host) =>
+      host.machine !== undefined && isIdle(host));
+    describe(`${unlisted} They are taken to exist elsewhere`, (host) =>
+      !host.machine && !isIdle(host));
+    describe(`${unlisted} Nothing runs there`, (host) => !host.machine && isIdle(host));
   }
 }

@@ -44,16 +44,13 @@ export function choosePlugins(
     copies.some(
       ({ name, text }) => filesOf(definition).includes(name) && !systems.isReadable(name, text),
     );
-  const reasons = new Map(
-    found.map((definition) => [
-      definition,
-      isBroken(definition)
-        ? undefined
-        : isExact && !hasDaemon(definition)
-          ? ''
-          : definition.importing?.leftOut?.({ ...sketch, roles: [...shown] }, source),
-    ]),
-  );
+  /** Undefined for a plugin that is used, and empty if the reason is not worth reporting. */
+  const whyLeftOut = (definition: PluginDefinition) => {
+    if (isBroken(definition)) return undefined;
+    if (isExact && !hasDaemon(definition)) return '';
+    return definition.importing?.leftOut?.({ ...sketch, roles: [...shown] }, source);
+  };
+  const reasons = new Map(found.map((definition) => [definition, whyLeftOut(definition)]));
   const listed = found.filter((definition) => reasons.get(definition) === undefined);
   const assumptions = [...reasons.values()].flatMap((why) => why || []);
   if (listed.length === 0) {

@@ -38,26 +38,18 @@ export function readSource(input: Input, systems: PluginCatalog): SourceContents
   );
   for (const source of SOURCES) {
     // Refuse an unrendered Helm chart: its files are templates, even where they look complete.
-    if (
-      chart !== undefined &&
-      SOURCES.indexOf(source) > SOURCES.indexOf(readKubernetes) &&
-      hasOnlyCharts(input, systems)
-    )
-      break;
+    const readsPlainFiles = SOURCES.indexOf(source) > SOURCES.indexOf(readKubernetes);
+    if (chart !== undefined && readsPlainFiles && hasOnlyCharts(input, systems)) break;
     const reading = source(input, systems);
     if (input.problems.length > 0) return undefined;
     if (reading) return reading;
   }
   const manifest = input.candidates(/\.ya?ml$/).find((path) => isTemplate(input.text(path) ?? ''));
-  if (
-    chart !== undefined ||
-    /\.(Values|Release|Chart)\b|include "/.test(input.text(manifest ?? '') ?? '')
-  ) {
+  const usesHelm = /\.(Values|Release|Chart)\b|include "/.test(input.text(manifest ?? '') ?? '');
+  if (chart !== undefined || usesHelm) {
     const near = chart === undefined ? '' : input.sources.nameOf(chart);
-    throw new QuorateError('import/chart-not-rendered', {
-      path: input.path,
-      chart: chart === process.cwd() ? '.' : near || '<chart>',
-    });
+    const folder = chart === process.cwd() ? '.' : near || '<chart>';
+    throw new QuorateError('import/chart-not-rendered', { path: input.path, chart: folder });
   }
   const kind = customResourceIn(input, systems);
   if (kind !== undefined) throw new QuorateError('import/operator', { kind });
@@ -83,8 +75,6 @@ export function readSource(input: Input, systems: PluginCatalog): SourceContents
 
 function hasOnlyCharts(input: Input, systems: PluginCatalog): boolean {
   const charts = chartsOf(input);
-  const known = (input.file ? [input.file] : input.paths).filter((path) =>
-    systems.files.has(basename(path)),
-  );
+  const known = systems.confFilesAmong(input.candidates(/./));
   return known.every((path) => charts.some((chart) => path.startsWith(chart + sep)));
 }

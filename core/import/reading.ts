@@ -1,7 +1,6 @@
 /** The contents of a source, in a form that all formats share. */
 
 import { basename, dirname } from 'node:path';
-import { setKey } from '../formats/edit-keys.ts';
 import type { Span } from '../plugin/source.ts';
 import type { Input } from './input.ts';
 import type { Pod } from './pods.ts';
@@ -86,25 +85,13 @@ export interface EditedFiles {
   change(path: string, change: (text: string) => string): void;
 }
 
-/** Sets a key in the text of a configuration file. */
-export function withKey(
-  systems: PluginCatalog,
-  file: string,
-  text: string,
-  key: string,
-  value: string,
-) {
-  return setKey(text, systems.files.get(file) ?? {}, key, value);
-}
-
 export function keySetterFor(
   systems: PluginCatalog,
   name: string,
   paths: readonly string[],
 ): KeySetter {
   return (files, key, value) => {
-    for (const path of paths)
-      files.change(path, (text) => withKey(systems, name, text, key, value));
+    for (const path of paths) files.change(path, (text) => systems.withKey(name, text, key, value));
     return undefined;
   };
 }
@@ -141,6 +128,16 @@ export function confFileFromKeys(
   return { name, text, edit, locate: (_at, key) => keys.get(key ?? '')?.at?.() };
 }
 
+/** Returns the copies that differ from every shared file. */
+export function withoutShared(
+  copies: readonly ConfFile[],
+  shared: readonly ConfFile[],
+): ConfFile[] {
+  return copies.filter(
+    ({ name, text }) => !shared.some((copy) => copy.name === name && copy.text === text),
+  );
+}
+
 /** In characters. Larger files are not scripts or tables. */
 const MAX_TEXT_LENGTH = 1_000_000;
 
@@ -151,9 +148,9 @@ export function readSmallFiles(
 ): Map<string, string> {
   const usable =
     /^[^.]+$|\.(sh|py|map|data|txt|conf|cfg|env|include|exclude|hosts|table|list|properties|dynamic|\d+)$|^Dockerfile/;
-  const paths = input.file
-    ? []
-    : input.paths.filter((path) => usable.test(basename(path)) && !foreign.includes(dirname(path)));
+  const paths = input.folderFiles.filter(
+    (path) => usable.test(basename(path)) && !foreign.includes(dirname(path)),
+  );
   const found = paths
     .map((path) => [basename(path), input.text(path) ?? ''] as const)
     .filter(([, text]) => text !== '' && text.length < MAX_TEXT_LENGTH);

@@ -1,5 +1,7 @@
 /** The declarations of the built-in plugins that import needs. Core itself knows no product. */
 
+import { basename } from 'node:path';
+import { setKey } from '../formats/edit-keys.ts';
 import {
   addToHadoopXml,
   type NamedValues,
@@ -13,7 +15,6 @@ import type {
   ConfPlan,
   HostPlan,
   ImportHints,
-  NamedHost,
   PluginDefinition,
 } from '../plugin/define.ts';
 import { IMPORT_SOURCE } from '../plugin/loader.ts';
@@ -41,11 +42,8 @@ export class PluginCatalog {
       [...registry.configurationFiles].map(([name, { definition }]) => [name, definition]),
     );
     this.hints = this.plugins.flatMap(({ importing }) => importing ?? []);
-    for (const [role, { names }] of this.hints.flatMap(({ daemons = {} }) =>
-      Object.entries(daemons),
-    )) {
-      for (const name of names) this.#roles.set(name, role);
-    }
+    const daemons = this.hints.flatMap(({ daemons = {} }) => Object.entries(daemons));
+    for (const [role, { names }] of daemons) for (const name of names) this.#roles.set(name, role);
   }
 
   static async load(): Promise<PluginCatalog> {
@@ -81,6 +79,11 @@ export class PluginCatalog {
       }
     }
     return [...roles];
+  }
+
+  /** Returns the paths whose file name a plugin declares. */
+  confFilesAmong(paths: readonly string[]): string[] {
+    return paths.filter((path) => this.files.has(basename(path)));
   }
 
   hasKeys(file: string): boolean {
@@ -135,6 +138,11 @@ export class PluginCatalog {
     );
   }
 
+  /** Sets a key in the text of a configuration file. */
+  withKey(file: string, text: string, key: string, value: string): string {
+    return setKey(text, this.files.get(file) ?? {}, key, value);
+  }
+
   /** Formats a configuration file with these keys, appended to the text `below`. */
   formatFile(file: string, keys: NamedValues, below?: string): string {
     if (this.files.get(file)?.format === 'hadoop-xml') {
@@ -156,8 +164,12 @@ export class PluginCatalog {
     return { name: '', address: '', index: 1, conf, roles: [] };
   }
 
-  hostsNamedIn(host: HostPlan, plugins = this.plugins): NamedHost[] {
-    return plugins.flatMap((plugin) => plugin.namedHosts?.(host) ?? []);
+  /** Returns the host names that occur in these files. */
+  hostNamesIn(files: Iterable<{ readonly name: string; readonly text: string }>): string[] {
+    const host = this.parseUnchecked(files);
+    return this.plugins
+      .flatMap((plugin) => plugin.namedHosts?.(host) ?? [])
+      .map(({ name }) => name);
   }
 }
 

@@ -40,12 +40,8 @@ export async function loadWithRoles(
     if (own.length > 0) claims.set(host, own);
   }
   // Give one host `roles:`. Otherwise a plugin without files would assign its role to all hosts.
-  if (
-    claims.size === 0 &&
-    loaded.some((definition) => definition.conf && !listed.includes(definition))
-  ) {
-    claims.set(hosts[0], rolesOf(placed, hosts[0]).slice(0, 1));
-  }
+  const needsClaim = loaded.some((definition) => definition.conf && !listed.includes(definition));
+  if (claims.size === 0 && needsClaim) claims.set(hosts[0], rolesOf(placed, hosts[0]).slice(0, 1));
   const result = await draft.tryLoad(
     entriesOf(draft, placed, (host) => ({ roles: claims.get(host) })),
   );

@@ -1,4 +1,4 @@
-/** Reduces the files of JAAS and Kerberos to the settings that the simulation reads. */
+/** Removes the settings that the simulation does not read from the files of JAAS and Kerberos. */
 
 import { UNUSED_VALUE } from '../plugin/configuration-keys.ts';
 import type { Secrets } from './secrets.ts';

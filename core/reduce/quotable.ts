@@ -13,7 +13,7 @@ const ABOUT_SECRETS = /pass|pwd|secret|token|key\b|login|credential/i;
 
 /**
  * Returns a test for quotable lines. A line passes if its values are in `reducedText` and its comments are prose.
- * @param reducedText the reduced cluster, which reports show anyway
+ * @param reducedText the cluster's files without their unread values. Reports show this text anyway
  */
 export function createQuotableLineTest(reducedText: string): (line: string) => boolean {
   const known = new Set(reducedText.match(WORD));

@@ -10,7 +10,7 @@ import { DNS_CACHE_PROPERTIES } from '../machine/network/java-dns-cache.ts';
 import type { ConfPlan } from '../plugin/cluster-plan.ts';
 import { typeOfKey, UNUSED_VALUE } from '../plugin/configuration-keys.ts';
 import type { ConfigurationFile } from '../plugin/define.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { uniqueBy } from '../plugin/lists.ts';
 import { nearSpelling } from '../plugin/names.ts';
 import type { Registry } from '../plugin/registry.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/reserved.ts';
@@ -61,9 +61,7 @@ export class ReducedFiles {
     const plans = clusters.flatMap(({ model }) =>
       model.hosts.flatMap(({ conf }) => Object.values(conf)),
     );
-    this.plans = groupBy([...new Set(plans)], (plan) => JSON.stringify(plan)).map(
-      ([plan]) => plan!,
-    );
+    this.plans = uniqueBy([...new Set(plans)], (plan) => JSON.stringify(plan));
     // The user's own programs may read any variable.
     const hasOwnCode = clusters.some(
       ({ model }) =>

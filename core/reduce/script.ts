@@ -1,5 +1,5 @@
 /**
- * Reduces shell scripts and preserves their structure. The values of unread variables and the arguments of
+ * Hides values in shell scripts, and preserves their structure. The values of unread variables and the arguments of
  * programs that are not simulated are replaced by stand-ins such as `hidden-1`.
  */
 
@@ -128,9 +128,8 @@ export class ScriptReducer {
       piece.replace(/[\uE000\uE001]/g, () => this.expansion(others.shift()!, isRead));
     let result = '';
     let rest = 0;
-    for (const { 0: all, 1: head = '', 2: property, 3: value = '', index } of text.matchAll(
-      OPTION,
-    )) {
+    for (const match of text.matchAll(OPTION)) {
+      const { 0: all, 1: head = '', 2: property, 3: value = '', index } = match;
       const isSecret = isSecretName(property ?? head.slice(0, -1));
       const isRead = property !== undefined && this.readers.readsProperty(property);
       if (!isSecret && (isRead || PLAIN_VALUE.test(value))) continue;

@@ -1,5 +1,5 @@
 /**
- * Reduces the files of loaded scenarios for a shared page, preserving file names and line numbers. Steps, and
+ * Removes unread values and secrets from the files of a shared page, preserving file names and line numbers. Steps, and
  * any text that they quote, are unchanged, since the page shows them anyway.
  */
 
@@ -18,7 +18,7 @@ import { type ConfReducer, YamlFile } from './yaml.ts';
 export interface ReducedSources {
   /** Name -> text. Files that no scenario needs are left out. */
   readonly files: ReadonlyMap<string, string>;
-  /** Whether the reduction changed anything that a run could observe, for example by printing a file. */
+  /** Whether anything was removed that a run could observe, for example by printing a file. */
   readonly isChanged: boolean;
   /** Returns a copy of a result from a run on the original files, with the removed text redacted. */
   redact<T>(result: T): T;

@@ -1,4 +1,4 @@
-/** Reduces a file in Hadoop's XML format in place, so that every line keeps its number. */
+/** Removes unread values from a file in Hadoop's XML format, so that every line keeps its number. */
 
 import { parseXml, XmlElement, type XmlNode } from '@rgrove/parse-xml';
 import {
@@ -40,10 +40,8 @@ export function reduceXml(text: string, reducer: XmlReducer): string {
     return [{ start, end, text: `<${node.name}>${escapeXml(value)}</${node.name}>${padding}` }];
   };
   const document = parseXml(text, { includeOffsets: true, preserveComments: true });
-  return applyEdits(
-    text,
-    document.children.flatMap((node) => visit(node)),
-  );
+  const edits = document.children.flatMap((node) => visit(node));
+  return applyEdits(text, edits);
 }
 
 function isPart(node: XmlNode): node is XmlElement {

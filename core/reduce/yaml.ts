@@ -1,4 +1,4 @@
-/** Finds the configuration that a scenario or cluster file has inline, and reduces it in place. */
+/** Removes unread values from the inline configuration of a scenario or cluster file. */
 
 import {
   CST,

@@ -1,5 +1,6 @@
 /** Reads an Ambari blueprint, and the cluster template that assigns hosts to its groups. */
 
+import { compact } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { DocumentNode } from '../document.ts';
 import { hostsOfGroup } from '../hosts.ts';
@@ -11,6 +12,7 @@ import {
   type LocatedValue,
   type SourceHost,
   type SourceReader,
+  withoutShared,
 } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 
@@ -47,13 +49,8 @@ export const readBlueprint: SourceReader = (input, systems) => {
     filesOf(input, systems, owners, hostsOf, templated).map((copy) => ({ ...copy, hosts }));
   const shared = copiesOf(common);
   const own = groups.flatMap((group) => {
-    const all = copiesOf(
-      [...common, group, ...(mapped(group)?.items ?? [])],
-      hostsOf(nameOf(group)),
-    );
-    return all.filter(
-      ({ text, name }) => !shared.some((copy) => copy.name === name && copy.text === text),
-    );
+    const owners = [...common, group, ...(mapped(group)?.items ?? [])];
+    return withoutShared(copiesOf(owners, hostsOf(nameOf(group))), shared);
   });
   const components = groups.flatMap((group) => group.get('components').items.map(nameOf));
   const foreign = components.filter(
@@ -69,23 +66,16 @@ export const readBlueprint: SourceReader = (input, systems) => {
     machines: [...machines.values()].flat(),
     software: [stack],
     isManaged: true,
-    assumptions: [
-      ...(others.length > 0
-        ? [
-            `These blueprints are not read: ${formatList(others.map(({ file }) => input.nameOf(file)))}. Name one to read it instead.`,
-          ]
-        : []),
-      ...(foreign.length > 0
-        ? [`These components are not simulated: ${formatList([...new Set(foreign)])}.`]
-        : []),
-      ...(templated.size > 0
-        ? [
-            `Ambari fills in the templates of ${formatList([...templated])}. They have their defaults here.`,
-          ]
-        : []),
+    assumptions: compact([
+      others.length > 0 &&
+        `These blueprints are not read: ${formatList(others.map(({ file }) => input.nameOf(file)))}. Name one to read it instead.`,
+      foreign.length > 0 &&
+        `These components are not simulated: ${formatList([...new Set(foreign)])}.`,
+      templated.size > 0 &&
+        `Ambari fills in the templates of ${formatList([...templated])}. They have their defaults here.`,
       ...common.flatMap(remarksOn),
       "Keys that the blueprint leaves to Ambari have Apache's defaults, not those of the stack. Its templates of scripts are not read.",
-    ],
+    ]),
     editNew: (name) => (files, key, value) => {
       const item = { [name.replace(/\.xml$/, '')]: { properties: { [key]: value } } };
       const list = plan.get('configurations');
@@ -99,9 +89,9 @@ export const readBlueprint: SourceReader = (input, systems) => {
 function checkFields(input: Input, documents: readonly DocumentNode[]): void {
   for (const strategy of documents.map((root) => root.get('config_recommendation_strategy'))) {
     if (strategy.text !== 'ALWAYS_APPLY') continue;
-    input.report(
-      'import/unsupported-field',
-      { field: 'ALWAYS_APPLY', why: 'lets Ambari replace the values of keys' },
+    input.reportUnsupported(
+      'ALWAYS_APPLY',
+      'lets Ambari replace the values of keys',
       strategy.at(),
       'Export the running cluster with `/api/v1/clusters/NAME?format=blueprint`, or write `NEVER_APPLY` in a copy.',
     );
@@ -116,18 +106,12 @@ function remarksOn(root: DocumentNode): string[] {
     .get('settings')
     .items.flatMap(({ entries }) => entries.flatMap(([, list]) => list.items))
     .some((setting) => setting.get('recovery_enabled').text === 'true');
-  return [
-    ...(isSecured
-      ? [
-          'With `security`, Ambari adds the keys of Kerberos. Only those that the blueprint has count here.',
-        ]
-      : []),
-    ...(restarts
-      ? [
-          'A daemon that ends stays down here, although `recovery_enabled` lets Ambari start it again.',
-        ]
-      : []),
-  ];
+  return compact([
+    isSecured &&
+      'With `security`, Ambari adds the keys of Kerberos. Only those that the blueprint has count here.',
+    restarts &&
+      'A daemon that ends stays down here, although `recovery_enabled` lets Ambari start it again.',
+  ]);
 }
 
 function nameOf(value: DocumentNode): string {
@@ -165,11 +149,8 @@ function machinesOf(
     return name ? [{ name, rack: host.get('rack_info').text, roles, isExact: true }] : [];
   });
   if (named.length > 0) return named;
-  return hostsOfGroup(
-    nameOf(group),
-    mapped?.get('host_count').text ?? group.get('cardinality').text,
-    roles,
-  );
+  const size = mapped?.get('host_count').text ?? group.get('cardinality').text;
+  return hostsOfGroup(nameOf(group), size, roles);
 }
 
 function filesOf(

@@ -1,5 +1,7 @@
 /** Reads the JSON of Cloudera Manager's API: a deployment or a cluster template. */
 
+import { groupBy } from '../../plugin/group-by.ts';
+import { compact, uniqueBy } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { DocumentNode } from '../document.ts';
 import { hostsOfGroup } from '../hosts.ts';
@@ -9,6 +11,7 @@ import {
   type LocatedValue,
   type SourceHost,
   type SourceReader,
+  withoutShared,
 } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { CANNOT_PATCH } from './cloudera.ts';
@@ -44,9 +47,7 @@ export const readClouderaExport: SourceReader = (input, systems) => {
       .items.filter((service) => groupsOf(service, systems).some(({ roles }) => roles.length > 0));
   const cluster = clusters.find((other) => servicesOf(other).length > 0) ?? root;
   // Keep only the first service of each type, since two would give each key two values.
-  const services = servicesOf(cluster).filter(
-    (service, at, all) => all.findIndex((other) => typeOf(other) === typeOf(service)) === at,
-  );
+  const services = uniqueBy(servicesOf(cluster), typeOf);
   const groups = services.flatMap((service) => groupsOf(service, systems));
   const placed = root.get('hostTemplates').exists
     ? ofTemplates(root, groups)
@@ -59,30 +60,24 @@ export const readClouderaExport: SourceReader = (input, systems) => {
   // Groups do not inherit from each other, so a host's group replaces the default group of the same type.
   const filesOf = (own: readonly Group[], overrides: readonly DocumentNode[]) => {
     const others = usual.filter((group) => !own.some((other) => isSameType(other, group)));
-    return settings.files([
-      ...services,
-      ...[...others, ...own].map(({ value }) => value),
-      ...overrides,
-    ]);
+    const groupNodes = [...others, ...own].map(({ value }) => value);
+    return settings.files([...services, ...groupNodes, ...overrides]);
   };
-  const shared = filesOf(
-    usual.filter(({ roles }) => roles.length === 0),
-    [],
-  );
+  const gateways = usual.filter(({ roles }) => roles.length === 0);
+  const shared = filesOf(gateways, []);
+  /** Returns an empty file for each file name that only `all` has. */
+  const emptyFiles = (all: readonly ConfFile[], some: readonly ConfFile[]) =>
+    [...new Set(all.map(({ name }) => name))]
+      .filter((name) => !some.some((copy) => copy.name === name))
+      .map((name) => confFileFromKeys(systems, name, new Map(), () => CANNOT_PATCH));
   const own = placed.flatMap(({ machines, groups, overrides }) => {
     const files = filesOf(groups, overrides);
-    const empty = shared.filter(({ name }) => !files.some((copy) => copy.name === name));
-    return [
-      ...files,
-      ...empty.map(({ name }) => confFileFromKeys(systems, name, new Map(), () => CANNOT_PATCH)),
-    ]
-      .filter(({ name, text }) => !shared.some((copy) => copy.name === name && copy.text === text))
-      .map((copy) => ({ ...copy, hosts: machines.map(({ name }) => name) }));
+    const hosts = machines.map(({ name }) => name);
+    const differing = withoutShared([...files, ...emptyFiles(shared, files)], shared);
+    return differing.map((copy) => ({ ...copy, hosts }));
   });
   // Add an empty shared version of each host-specific file, which would otherwise apply to all hosts.
-  const unshared = [...new Set(own.map(({ name }) => name))]
-    .filter((name) => !shared.some((copy) => copy.name === name))
-    .map((name) => confFileFromKeys(systems, name, new Map(), () => CANNOT_PATCH));
+  const unshared = emptyFiles(own, shared);
   const foreign = cluster
     .get('services')
     .items.filter((service) => !services.some((other) => other.is(service)))
@@ -98,18 +93,13 @@ export const readClouderaExport: SourceReader = (input, systems) => {
     machines: placed.flatMap(({ machines }) => machines),
     software: [`CDH-${version[0] ?? ''}`],
     isManaged: true,
-    assumptions: [
-      ...(clusters.length > 1
-        ? [`The export has several clusters. This is \`${nameOf(cluster)}\`.`]
-        : []),
-      ...(foreign.length > 0 ? [`These services are not simulated: ${formatList(foreign)}.`] : []),
-      ...(settings.unread.size > 0
-        ? [
-            `These settings of Cloudera Manager are no keys or have no value, and are not read: ${formatList([...settings.unread])}.`,
-          ]
-        : []),
+    assumptions: compact([
+      clusters.length > 1 && `The export has several clusters. This is \`${nameOf(cluster)}\`.`,
+      foreign.length > 0 && `These services are not simulated: ${formatList(foreign)}.`,
+      settings.unread.size > 0 &&
+        `These settings of Cloudera Manager are no keys or have no value, and are not read: ${formatList([...settings.unread])}.`,
       "An export has only what was changed. Other keys have Apache's defaults, not Cloudera's; the folders of the processes have all.",
-    ],
+    ]),
     editNew: () => () => CANNOT_PATCH,
   };
 };
@@ -187,13 +177,11 @@ function ofTemplates(root: DocumentNode, all: readonly Group[]): HostGroup[] {
     const named = root
       .get('instantiator', 'hosts')
       .items.filter((host) => host.get('hostTemplateRefName').text === nameOf(template))
-      .flatMap((host) =>
-        hostsInRange(host.get('hostName').text ?? host.get('hostNameRange').text ?? '').map(
-          (name) => {
-            return { name, rack: host.get('rackId').text, roles, isExact: true };
-          },
-        ),
-      );
+      .flatMap((host) => {
+        const range = host.get('hostName').text ?? host.get('hostNameRange').text ?? '';
+        const rack = host.get('rackId').text;
+        return hostsInRange(range).map((name) => ({ name, rack, roles, isExact: true }));
+      });
     // A freshly exported template has the placeholder `<HOST_NAME>` instead of host names.
     const isFilled = named.length > 0 && named.every(({ name }) => /^[\w.-]+$/.test(name));
     const machines = isFilled
@@ -207,11 +195,10 @@ function ofTemplates(root: DocumentNode, all: readonly Group[]): HostGroup[] {
 function hostsInRange(range: string): string[] {
   const [, before, first = '', last, after] = /^(.*)\[(\d{1,4})-(\d{1,4})\](.*)$/.exec(range) ?? [];
   if (last === undefined) return [range];
-  const numbers = Array.from(
+  return Array.from(
     { length: Number(last) - Number(first) + 1 },
-    (_, at) => Number(first) + at,
+    (_, at) => before + `${Number(first) + at}`.padStart(first.length, '0') + after,
   );
-  return numbers.map((number) => before + `${number}`.padStart(first.length, '0') + after);
 }
 
 interface Key extends LocatedValue {
@@ -245,15 +232,11 @@ class Settings {
   /** Later owners override earlier ones, and safety valves override all other settings. */
   files(owners: readonly DocumentNode[]): ConfFile[] {
     const read = owners.map((owner) => this.#keysOf(owner));
-    const files = new Map<string, Map<string, LocatedValue>>();
-    for (const key of [
-      ...read.flatMap(({ plain }) => plain),
-      ...read.flatMap(({ valves }) => valves),
-    ])
-      files.set(key.file, (files.get(key.file) ?? new Map()).set(key.key, key));
-    return [...files].map(([name, keys]) => {
-      const sorted = new Map([...keys].sort(([a], [b]) => (a < b ? -1 : 1)));
-      return confFileFromKeys(this.systems, name, sorted, () => CANNOT_PATCH);
+    const keys = [...read.flatMap(({ plain }) => plain), ...read.flatMap(({ valves }) => valves)];
+    return groupBy(keys, ({ file }) => file).map((ofFile) => {
+      const values = new Map(ofFile.map((entry) => [entry.key, entry]));
+      const sorted = new Map([...values].sort(([a], [b]) => (a < b ? -1 : 1)));
+      return confFileFromKeys(this.systems, ofFile[0]!.file, sorted, () => CANNOT_PATCH);
     });
   }
 

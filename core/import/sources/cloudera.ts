@@ -1,6 +1,7 @@
 /** Reads the folders that Cloudera Manager writes for each process. Its client files are read as a plain folder. */
 
 import { basename, dirname } from 'node:path';
+import { groupBy } from '../../plugin/group-by.ts';
 import { type ConfFile, confFileFromKeys, readConfFile, type SourceReader } from '../reading.ts';
 import { readFolder } from './folder.ts';
 
@@ -11,7 +12,7 @@ export const CANNOT_PATCH =
 
 /** Each process folder has only the keys that its daemon needs, so the files of all are merged. */
 export const readClouderaProcesses: SourceReader = (input, systems) => {
-  const known = input.file ? [] : input.paths.filter((path) => systems.files.has(basename(path)));
+  const known = systems.confFilesAmong(input.folderFiles);
   const all = known.flatMap((path) => {
     const [, number, daemon] = PROCESS.exec(basename(dirname(path))) ?? [];
     return daemon ? [{ path, daemon, number: Number(number) }] : [];
@@ -23,39 +24,28 @@ export const readClouderaProcesses: SourceReader = (input, systems) => {
   const found = latest
     .flatMap(({ path }) => readConfFile(input, systems, path))
     .sort((a, b) => b.text.length - a.text.length);
-  const joined = [...new Set(found.map(({ name }) => name))].map((name): ConfFile => {
-    const [first, ...others] = found.filter((copy) => copy.name === name) as [
-      ConfFile,
-      ...ConfFile[],
-    ];
+  const joined = groupBy(found, ({ name }) => name).map((versions): ConfFile => {
+    const [first, ...others] = versions as [ConfFile, ...ConfFile[]];
+    const { name } = first;
     const own = new Set(systems.keysIn(name, first.text).map(({ key }) => key));
     const more = others
       .toReversed()
       .flatMap(({ text }) => systems.keysIn(name, text))
       .filter(({ key }) => !own.has(key));
     if (more.length === 0) return { ...first, edit: () => CANNOT_PATCH };
-    const copy = confFileFromKeys(
-      systems,
-      name,
-      new Map(more.map((entry) => [entry.key, entry])),
-      () => CANNOT_PATCH,
-      first.text,
-    );
+    const keys = new Map(more.map((entry) => [entry.key, entry]));
+    const copy = confFileFromKeys(systems, name, keys, () => CANNOT_PATCH, first.text);
     const lines = first.text.trimEnd().split('\n').length;
     return {
       ...copy,
       locate: (at) => (at.line < lines ? { ...at, file: input.at(first.path!).file } : undefined),
     };
   });
-  const beside = readFolder(
-    input,
-    systems,
-    known.filter(
-      (path) =>
-        !PROCESS.test(basename(dirname(path))) &&
-        !joined.some(({ name }) => name === basename(path)),
-    ),
+  const otherPaths = known.filter(
+    (path) =>
+      !PROCESS.test(basename(dirname(path))) && !joined.some(({ name }) => name === basename(path)),
   );
+  const beside = readFolder(input, systems, otherPaths);
   return {
     source: 'the process folders of Cloudera Manager',
     copies: [...joined, ...beside.copies],

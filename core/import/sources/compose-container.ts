@@ -3,7 +3,7 @@
 import { basename, dirname, join, posix, resolve, sep } from 'node:path';
 import { DISK_FILES } from '../../scenario/load/disk-files.ts';
 import type { DocumentNode } from '../document.ts';
-import { type ConfFile, readConfFile, withKey } from '../reading.ts';
+import { type ConfFile, readConfFile } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import type { ComposeField, ComposeModel } from './compose-model.ts';
 import type { ContainerSpec, Variable } from './container.ts';
@@ -99,12 +99,8 @@ export class ComposeContainer {
       : parts;
     if (target === undefined) return { target: source };
     const isBind = volume.isMap ? volume.get('type').text === 'bind' : /^([./~]|.:)/.test(source);
-    if (isBind)
-      return this.#bound(
-        resolve(volume.scope.folder, source.replaceAll('\\', '/')),
-        target,
-        volume,
-      );
+    const bound = resolve(volume.scope.folder, source.replaceAll('\\', '/'));
+    if (isBind) return this.#bound(bound, target, volume);
     const options = this.model.root.get('volumes', source, 'driver_opts');
     if (!options.get('o').text?.includes('bind') || !options.get('device').exists)
       return { target };
@@ -143,7 +139,7 @@ export class ComposeContainer {
       locate: (at) => content.locateInFile(at),
       edit: (files, key, value) =>
         void files.change(content.file, (whole) =>
-          content.withScalar(whole, (old) => withKey(this.systems, name, old, key, escaped(value))),
+          content.withScalar(whole, (old) => this.systems.withKey(name, old, key, escaped(value))),
         ),
     };
   }
@@ -165,7 +161,7 @@ export class ComposeContainer {
     // Skips mounts of the node's data and system folders.
     const isOfMachine = dirname(path) === dirname(dirname(path)) || !/conf|etc/.test(target);
     if (input.isOutside(path) && isOfMachine) return { target };
-    const below = input.below(path).filter((other) => systems.files.has(basename(other)));
+    const below = systems.confFilesAmong(input.below(path));
     // Duplicate file names suggest per-host subfolders that a script picks from, so read only the top level.
     const isStore = new Set(below.map((other) => basename(other))).size < below.length;
     const files = below

@@ -31,8 +31,7 @@ const KNOWN = new Set(`${FOLLOWED} ${WITHOUT_EFFECT}`.split(/\s+/));
 export function checkFields(input: Input, service: ComposeField): void {
   for (const [field, value] of service.entries) {
     if (KNOWN.has(field) || field.startsWith('x-')) continue;
-    if (Object.hasOwn(REFUSED, field))
-      input.report('import/unsupported-field', { field, why: REFUSED[field]! }, value.at());
+    if (Object.hasOwn(REFUSED, field)) input.reportUnsupported(field, REFUSED[field]!, value.at());
     else input.report('import/unknown-field', { field }, value.at(), didYouMean(field, KNOWN));
   }
 }

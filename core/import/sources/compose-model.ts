@@ -106,7 +106,7 @@ export class ComposeModel {
   readonly name: string;
   readonly root: ComposeField;
   /** All services, including those of inactive profiles. */
-  readonly services: ReadonlyMap<string, ComposeField>;
+  readonly services = new Map<string, ComposeField>();
   readonly profiles: readonly string[];
   /** All Compose files that were read. */
   readonly files = new Set<string>();
@@ -128,11 +128,8 @@ export class ComposeModel {
     const outer = this.#withEnvFiles(shell, dotEnvs);
     const names = files
       .flatMap((file) => DocumentNode.allIn(input, file, false))
-      .flatMap(
-        (value) =>
-          new ComposeField(this, [{ value, scope: { folder, lookup: outer } }]).get('name').text ||
-          [],
-      );
+      .map((value) => new ComposeField(this, [{ value, scope: { folder, lookup: outer } }]))
+      .flatMap((document) => document.get('name').text || []);
     const name = outer('COMPOSE_PROJECT_NAME') || (names.at(-1) ?? basename(folder));
     this.name = name
       .toLowerCase()
@@ -141,19 +138,12 @@ export class ComposeModel {
     const lookup: VariableLookup = (key) =>
       key === 'COMPOSE_PROJECT_NAME' ? this.name : outer(key);
     this.profiles = (lookup('COMPOSE_PROFILES') ?? '').split(',').map((text) => text.trim());
-    this.root = new ComposeField(
-      this,
-      files.flatMap((file) => this.#load(file, { folder, lookup }, [])),
-    );
-    this.services = new Map(
-      servicesOf(this.root).entries.map(([service, { definitions }]) => [
-        service,
-        new ComposeField(
-          this,
-          definitions.flatMap((definition) => this.#extended(definition, [])),
-        ),
-      ]),
-    );
+    const documents = files.flatMap((file) => this.#load(file, { folder, lookup }, []));
+    this.root = new ComposeField(this, documents);
+    for (const [service, { definitions }] of servicesOf(this.root).entries) {
+      const extended = definitions.flatMap((definition) => this.#extended(definition, []));
+      this.services.set(service, new ComposeField(this, extended));
+    }
   }
 
   #withEnvFiles(outer: VariableLookup, paths: readonly string[]): VariableLookup {

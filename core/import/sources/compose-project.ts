@@ -1,7 +1,7 @@
 /** Reads the hosts of one Compose project. Each service is a host, with its own variables and mounted files. */
 
 import { basename, dirname, sep } from 'node:path';
-import { english } from '../../errors/message.ts';
+import { compact } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { replicaNames, validHostName } from '../hosts.ts';
 import type { ConfFile, SourceContents, SourceHost } from '../reading.ts';
@@ -16,7 +16,7 @@ import {
   editByVariable,
   NO_RESTARTS_NOTE,
   startContextOf,
-  unreadFileNotes,
+  unreadFileNote,
 } from './container.ts';
 import { readFolder } from './folder.ts';
 
@@ -58,9 +58,14 @@ export function readProject(model: ComposeModel, systems: PluginCatalog): Source
   const used = baked.copies.filter(
     ({ name }) => !(isAllStock && copies.some((copy) => copy.name === name)),
   );
-  const remark = (names: readonly string[], text: (list: string) => string) =>
-    names.length > 0 ? [text(english(formatList([...new Set(names)])))] : [];
-  const isGlobal = ({ field }: Service) => field.get('deploy', 'mode').text === 'global';
+  const listed = (names: Iterable<string>) => formatList([...new Set(names)]);
+  const absent = [
+    ...missing,
+    ...started
+      .filter((service) => !hasDaemon(service))
+      .flatMap(({ container }) => container.missing.map(({ path }) => path)),
+  ];
+  const global = ours.filter(({ field }) => field.get('deploy', 'mode').text === 'global');
   const groups = [...machines].map(
     ([{ name }, own]) => [name, own.map((machine) => machine.name)] as const,
   );
@@ -71,34 +76,19 @@ export function readProject(model: ComposeModel, systems: PluginCatalog): Source
     software: specs.map(({ image }) => image),
     groups: new Map(groups.filter(([, hosts]) => hosts.length > 1)),
     addresses: started.flatMap(({ field }) => extraHosts(field)),
-    assumptions: [
+    assumptions: compact([
       ...remarks,
-      ...unreadFileNotes(specs),
-      ...remark(
-        used.map(({ name }) => name),
-        (list) =>
-          `No service mounts ${list}. The images are taken to have the files of the folder.`,
-      ),
+      unreadFileNote(specs),
+      used.length > 0 &&
+        `No service mounts ${listed(used.map(({ name }) => name))}. The images are taken to have the files of the folder.`,
       ...(used.length > 0 ? (baked.assumptions ?? []) : []),
-      ...remark(
-        [
-          ...missing,
-          ...started
-            .filter((service) => !hasDaemon(service))
-            .flatMap(({ container }) => container.missing.map(({ path }) => path)),
-        ],
-        (list) => `The services name files that are not there: ${list}.`,
-      ),
-      ...remark(
-        [...model.unset],
-        (list) => `These variables have no value in \`.env\`, and are empty: ${list}.`,
-      ),
-      ...remark(
-        ours.filter(isGlobal).map(({ name }) => name),
-        (list) => `In a swarm, each node runs ${list}. There is one here, as with Compose.`,
-      ),
-      ...(ours.some(restarts) ? [NO_RESTARTS_NOTE] : []),
-    ],
+      absent.length > 0 && `The services name files that are not there: ${listed(absent)}.`,
+      model.unset.size > 0 &&
+        `These variables have no value in \`.env\`, and are empty: ${listed(model.unset)}.`,
+      global.length > 0 &&
+        `In a swarm, each node runs ${listed(global.map(({ name }) => name))}. There is one here, as with Compose.`,
+      ours.some(restarts) && NO_RESTARTS_NOTE,
+    ]),
     editNew: (file) => editByVariable(specs, systems, file),
   };
 }
@@ -146,15 +136,8 @@ function namesOf(model: ComposeModel, name: string): string[] {
     .flatMap((other) => [...other.get('links').texts, ...other.get('external_links').texts])
     .map((link) => link.split(':'))
     .flatMap(([target, alias]) => (target === name || target === container ? (alias ?? []) : []));
-  const names = [
-    name,
-    host,
-    host && domain && `${host}.${domain}`,
-    container,
-    ...aliases,
-    ...linked,
-  ];
-  return [...new Set(names.flatMap((alias) => alias || []))];
+  const fullName = host && domain && `${host}.${domain}`;
+  return [...new Set(compact([name, host, fullName, container, ...aliases, ...linked]))];
 }
 
 /** The files of the folder that no service mounts, which are assumed to be built into the images. */
@@ -166,17 +149,13 @@ function bakedFiles(
   const specs = all.map(({ container }) => container.spec);
   const mounted = specs.flatMap((spec) => [...spec.mounted, ...(spec.unread ?? [])]);
   const top = dirname(root.definitions.at(-1)?.value.file ?? input.folder) + sep;
-  const known = input.paths.filter((path) => systems.files.has(basename(path)));
+  const known = systems.confFilesAmong(input.paths);
   const near = known.filter((path) => path.startsWith(top));
   const rest = (near.length > 0 ? near : known).filter(
     (path) => !mounted.some((copy) => copy.path === path || copy.name === basename(path)),
   );
-  return readFolder(
-    input,
-    systems,
-    rest,
-    specs.flatMap(({ names }) => names),
-  );
+  const hosts = specs.flatMap(({ names }) => names);
+  return readFolder(input, systems, rest, hosts);
 }
 
 /** @param written the texts of all configuration files */
@@ -222,6 +201,11 @@ function networkMode(field: ComposeField): ComposeField {
   return field.get(field.get('net').exists ? 'net' : 'network_mode');
 }
 
+/** Returns the service or container whose network namespace this service uses. */
+function namespaceOwner(field: ComposeField): string | undefined {
+  return /^(?:service|container):(.*)/.exec(networkMode(field).text ?? '')?.[1];
+}
+
 /** Merges services that share a network namespace, with another service or with the host, into one host. */
 function shareHosts(model: ComposeModel, machines: Map<Service, SourceHost[]>): void {
   const all = [...machines.keys()];
@@ -234,18 +218,16 @@ function shareHosts(model: ComposeModel, machines: Map<Service, SourceHost[]>): 
   // A host runs each role once, so host-network services stay separate hosts if any two share a role.
   const isOneHost = new Set(roles).size === roles.length;
   for (const service of all) {
-    const [, named = ''] =
-      /^(?:service|container):(.*)/.exec(networkMode(service.field).text ?? '') ?? [];
+    const named = namespaceOwner(service.field) ?? '';
     const owner =
       isOneHost && onMachine.includes(service)
         ? onMachine[0]
         : all.find(({ name }) => name === serviceNamed(model, named)?.[0]);
     const [host] = (owner && machines.get(owner)) ?? [];
     const [own] = machines.get(service)!;
-    if (host && own)
-      machines.set(service, [
-        { ...own, name: host.name, aliases: [own.name, ...(own.aliases ?? [])] },
-      ]);
+    if (!host || !own) continue;
+    const aliases = [own.name, ...(own.aliases ?? [])];
+    machines.set(service, [{ ...own, name: host.name, aliases }]);
   }
 }
 
@@ -262,19 +244,15 @@ function extraHosts(service: ComposeField): { name: string; address: string }[] 
   });
 }
 
-/** Reports unsupported fields and missing files. Returns the missing files that have a stand-in in the folder. */
+/** Reports unsupported fields and missing files. Returns the missing files that another file in the folder may replace. */
 function checkService(model: ComposeModel, { field, container }: Service): string[] {
   const { input } = model;
   checkFields(input, field);
   const mode = networkMode(field);
-  const [, other] = /^(?:service|container):(.*)/.exec(mode.text ?? '') ?? [];
+  const other = namespaceOwner(field);
   if (mode.text === 'none' || (other !== undefined && !serviceNamed(model, other))) {
     const why = `takes the service out of the project's networks`;
-    input.report(
-      'import/unsupported-field',
-      { field: `network_mode: ${mode.text}`, why },
-      mode.at(),
-    );
+    input.reportUnsupported(`network_mode: ${mode.text}`, why, mode.at());
   }
   return container.missing.flatMap(({ field, path, named, isExternal }) => {
     const name = basename(path);
@@ -307,17 +285,11 @@ function checkNetworks(
     );
     // Check only fully isolated services: shared files also name hosts that this daemon never calls.
     if (apart.length < attached.length - 1 || apart.length === 0) continue;
-    const named = systems
-      .hostsNamedIn(systems.parseUnchecked(files.get(service)!))
-      .map(({ name }) => name);
+    const named = systems.hostNamesIn(files.get(service)!);
     const other = apart.find(({ container }) =>
       container.spec.names.some((name) => named.includes(name)),
     );
-    if (other)
-      input.report(
-        'import/no-network',
-        { name: service.name, other: other.name },
-        service.field.at(),
-      );
+    const at = service.field.at();
+    if (other) input.report('import/no-network', { name: service.name, other: other.name }, at);
   }
 }

@@ -1,6 +1,7 @@
 /** Docker Compose: finds the projects in a folder, and chooses those that make up the cluster. */
 
 import { basename, dirname, join, resolve } from 'node:path';
+import { compact } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { DISK_FILES } from '../../scenario/load/disk-files.ts';
 import { DocumentNode } from '../document.ts';
@@ -38,15 +39,11 @@ export const readCompose: SourceReader = (input, systems) => {
     return { ...project, model, reading, problems: input.problems.splice(before) };
   });
   // A file that another one includes or extends is not a separate project.
+  const includes = (a: (typeof all)[number], b: Project) => a.model.files.has(b.files[0]!);
   const projects = all.filter(
-    ({ files, isDefault, folder }, at) =>
-      (isDefault && folder === input.folder) ||
-      !all.some(
-        ({ model }, other) =>
-          other !== at &&
-          model.files.has(files[0]!) &&
-          !all[at]!.model.files.has(all[other]!.files[0]!),
-      ),
+    (project) =>
+      (project.isDefault && project.folder === input.folder) ||
+      !all.some((other) => includes(other, project) && !includes(project, other)),
   );
   // Prefers a project with a default name at the top, then the one with the most daemons.
   const weight = ({ reading, isDefault, folder }: (typeof projects)[number]) => {
@@ -56,15 +53,11 @@ export const readCompose: SourceReader = (input, systems) => {
     const isUsual = isDefault && folder === input.folder;
     return daemons > 0 && isUsual ? Number.MAX_SAFE_INTEGER : daemons;
   };
-  const named = new Set(
-    systems
-      .hostsNamedIn(systems.parseUnchecked(projects[0]?.reading.copies ?? []))
-      .map(({ name }) => name.toLowerCase()),
-  );
-  const isNamed = ({ machines = [] }: SourceContents) =>
-    machines.some(({ name, aliases = [] }) =>
-      [name, ...aliases].some((alias) => named.has(alias.toLowerCase())),
-    );
+  const named = systems
+    .hostNamesIn(projects[0]?.reading.copies ?? [])
+    .map((name) => name.toLowerCase());
+  const isNamed = (reading: SourceContents) =>
+    hostNames(reading).some((name) => named.includes(name.toLowerCase()));
   const ours = projects.filter(
     (project) =>
       weight(project) > 0 ||
@@ -90,12 +83,11 @@ export const readCompose: SourceReader = (input, systems) => {
     software: readings.flatMap(({ software = [] }) => software),
     groups: new Map(readings.flatMap(({ groups = [] }) => [...groups])),
     addresses: readings.flatMap(({ addresses = [] }) => addresses),
-    assumptions: [
-      ...(left.length > 0
-        ? [`These Compose files are not read: ${namesOf(left)}. Name one to read it instead.`]
-        : []),
+    assumptions: compact([
+      left.length > 0 &&
+        `These Compose files are not read: ${namesOf(left)}. Name one to read it instead.`,
       ...readings.flatMap(({ assumptions = [] }) => assumptions),
-    ],
+    ]),
   };
 };
 
@@ -107,6 +99,10 @@ function isCompose(path: string, text: string): boolean {
   return new RegExp(`^${indent}(\\{.*)?["']?services["']?\\s*:`, 'm').test(text);
 }
 
+function hostNames({ machines = [] }: SourceContents): string[] {
+  return machines.flatMap(({ name, aliases = [] }) => [name, ...aliases]);
+}
+
 interface ProjectContents {
   readonly files: readonly string[];
   readonly reading: SourceContents;
@@ -114,15 +110,12 @@ interface ProjectContents {
 
 /** Whether two projects form one cluster: one uses hosts of the other, or each describes a single host. */
 function belongTogether(a: ProjectContents, b: ProjectContents, systems: PluginCatalog): boolean {
-  const hostsOf = ({ reading }: ProjectContents) =>
-    (reading.machines ?? []).flatMap(({ name, aliases = [] }) => [name, ...aliases]);
   const folderOf = ({ files }: ProjectContents) => dirname(files[0]!);
-  if (folderOf(a) === folderOf(b) || hostsOf(a).some((name) => hostsOf(b).includes(name)))
-    return false;
+  const hasAny = ({ reading }: ProjectContents, names: readonly string[]) =>
+    hostNames(reading).some((name) => names.includes(name));
+  if (folderOf(a) === folderOf(b) || hasAny(a, hostNames(b.reading))) return false;
   const uses = (a: ProjectContents, b: ProjectContents) =>
-    systems
-      .hostsNamedIn(systems.parseUnchecked(a.reading.copies))
-      .some(({ name }) => hostsOf(b).includes(name));
+    hasAny(b, systems.hostNamesIn(a.reading.copies));
   const stem = (read: ProjectContents) => folderOf(read).replace(/\d+$/, '');
   return uses(a, b) || uses(b, a) || stem(a) === stem(b);
 }

@@ -40,7 +40,7 @@ export const readConfPage: SourceReader = (input, systems) => {
     }
   }
   // Other files, such as the list of workers, can be next to the page. They take precedence over it.
-  const beside = readFolder(input, systems, input.file ? [] : input.paths);
+  const beside = readFolder(input, systems, input.folderFiles);
   const lacking = [...files].filter(([name]) => !beside.copies.some((copy) => copy.name === name));
   if (lacking.length === 0) return undefined;
   return {
@@ -78,22 +78,13 @@ function keysOf(input: Input, path: string): PageKey[] {
         elements(property).find((element) => element.name === name),
       );
       if (!key || !value || !from) return [];
-      return [
-        {
-          key: key.text.trim(),
-          value: value.text,
-          from: from.text.trim(),
-          at: () => input.at(path, value.start),
-        },
-      ];
+      const at = () => input.at(path, value.start);
+      return { key: key.text.trim(), value: value.text, from: from.text.trim(), at };
     });
   } catch (error) {
     const { message, pos } = error as Error & { pos?: number };
-    input.report(
-      'import/syntax',
-      { why: message.replace(/ \(line \d+.*/s, '') },
-      input.at(path, pos),
-    );
+    const why = message.replace(/ \(line \d+.*/s, '');
+    input.report('import/syntax', { why }, input.at(path, pos));
     return [];
   }
 }

@@ -46,6 +46,9 @@ const ONE_DAEMON =
   /^(docker\.io\/)?(library\/)?((apache|bde2020|bitnami|bitnamilegacy|confluentinc)\/|[^/]+$)/;
 const PLAIN_COMMAND =
   /^\s*((exec +)?(\S*\/)?(hdfs|yarn|mapred|hbase|cp|mkdir|chown|chmod|sleep|echo) [^&|]*)?$/;
+/** Commands such as `hdfs namenode -format`, or a wait for `namenode:8020`. */
+const STARTS_NO_DAEMON =
+  / -{1,2}(format|bootstrap|init)|^\s*(echo|until|while|nc|ping|wait|mkdir|chown)/i;
 /** Variables with which users tell their own start scripts which daemon to run. */
 const ROLE_VARIABLE = /(^|_)(ROLES?|TYPE|MODE|DAEMONS?)$/;
 
@@ -89,11 +92,7 @@ function startedBy(command: string, systems: PluginCatalog): string[] {
       .trim()
       .split(/\s+/)
       .map((word) => word.replace(/["']/g, ''));
-    // Skip commands that start no daemon, such as `hdfs namenode -format` or a wait for `namenode:8020`.
-    if (
-      / -{1,2}(format|bootstrap|init)|^\s*(echo|until|while|nc|ping|wait|mkdir|chown)/i.test(part)
-    )
-      return [];
+    if (STARTS_NO_DAEMON.test(part)) return [];
     const daemons = words
       .slice(1)
       .filter((word) => /^[a-z_-]+$/i.test(word))
@@ -106,11 +105,14 @@ function startedBy(command: string, systems: PluginCatalog): string[] {
 
 /** The variables and commands that the start scripts of these containers get. */
 export function startContextOf(specs: readonly ContainerSpec[]): StartContext {
-  const variables = specs.flatMap((spec) => [...spec.variables]);
   return {
-    variables: new Map(variables.map(([name, { value }]) => [name, value])),
+    variables: valuesOf(specs.flatMap((spec) => [...spec.variables])),
     commands: specs.flatMap(({ before = [], command }) => [...before, command.join(' ')]),
   };
+}
+
+function valuesOf(variables: Iterable<[string, Variable]>): Map<string, string> {
+  return new Map([...variables].map(([name, { value }]) => [name, value]));
 }
 
 /** The mounted files, and those that the image writes from variables. `baked`: files that the image has. */
@@ -126,7 +128,7 @@ export function containerFiles(
     names: spec.names,
     command: spec.command,
     roles,
-    variables: new Map([...variables].map(([name, { value }]) => [name, value])),
+    variables: valuesOf(variables),
     mounted: [...mounted, ...baked].map(({ name }) => name),
   };
   const written = systems.hints
@@ -187,10 +189,7 @@ export function editByVariable(
 ): KeySetter {
   return (files, key, value) => {
     const changed = specs.filter((spec) => {
-      const variables = new Map(
-        [...spec.variables].map(([name, variable]) => [name, variable.value]),
-      );
-      const container = { ...spec, roles: [], variables, mounted: [] };
+      const container = { ...spec, roles: [], variables: valuesOf(spec.variables), mounted: [] };
       const [name] = systems.hints.flatMap(
         (hints) => hints.variableFor?.(container, file, key) ?? [],
       );
@@ -204,11 +203,10 @@ export function editByVariable(
   };
 }
 
-export function unreadFileNotes(specs: readonly ContainerSpec[]): string[] {
+export function unreadFileNote(specs: readonly ContainerSpec[]): string | undefined {
   const paths = [...new Set(specs.flatMap(({ unread = [] }) => unread.map(({ path }) => path)))];
-  return paths.length > 0
-    ? [`These files are mounted where their images do not read them: ${formatList(paths)}.`]
-    : [];
+  if (paths.length === 0) return undefined;
+  return `These files are mounted where their images do not read them: ${formatList(paths)}.`;
 }
 
 export const NO_RESTARTS_NOTE =

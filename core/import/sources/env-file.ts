@@ -30,11 +30,8 @@ export function interpolate(text: string, lookup: VariableLookup, unset: OnUnset
   const value = operator.startsWith(':') && found === '' ? undefined : found;
   const argument = () => interpolate(text.slice(from, end), lookup, unset);
   if (value === undefined && !/[-+]/.test(operator)) unset(name, operator.endsWith('?'));
-  const put = operator.endsWith('+')
-    ? value === undefined
-      ? ''
-      : argument()
-    : (value ?? (operator.endsWith('-') ? argument() : ''));
+  const usesArgument = operator.endsWith(value === undefined ? '-' : '+');
+  const put = usesArgument ? argument() : (value ?? '');
   return text.slice(0, start.index) + put + rest;
 }
 
@@ -110,7 +107,7 @@ export const readEnvFiles: SourceReader = (input, systems) => {
   const variables = new Map(
     paths.flatMap((path) => [...readEnvFile(input, path, () => undefined)]),
   );
-  const beside = readFolder(input, systems, input.file ? [] : input.paths);
+  const beside = readFolder(input, systems, input.folderFiles);
   const mounted = beside.copies.filter(({ hosts }) => !hosts);
   const spec = { names: [], image: '', command: [], variables, mounted, setVariable: () => {} };
   const copies = containerFiles(spec, [], systems);

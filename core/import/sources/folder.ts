@@ -1,6 +1,8 @@
 /** Reads folders of configuration files that were copied from the hosts. A folder can belong to one host. */
 
-import { basename, dirname, join, sep } from 'node:path';
+import { dirname, join, sep } from 'node:path';
+import { groupBy } from '../../plugin/group-by.ts';
+import { compact } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { shortName } from '../hosts.ts';
 import type { Input } from '../input.ts';
@@ -14,8 +16,7 @@ import {
 import type { PluginCatalog } from '../systems.ts';
 
 export const readPlainFolder: SourceReader = (input, systems) => {
-  const paths = input.file ? [input.file] : input.paths;
-  const reading = readFolder(input, systems, paths);
+  const reading = readFolder(input, systems, input.candidates(/./));
   return reading.copies.length > 0 ? reading : undefined;
 };
 
@@ -26,7 +27,7 @@ export function readFolder(
   paths: readonly string[],
   hosts: readonly string[] = [],
 ): SourceContents {
-  const known = paths.filter((path) => systems.files.has(basename(path)));
+  const known = systems.confFilesAmong(paths);
   // An empty file is only a placeholder for one that a script writes.
   const found = known
     .flatMap((path) => readConfFile(input, systems, path))
@@ -38,18 +39,12 @@ export function readFolder(
   const own = found.flatMap((copy) =>
     owners.has(copy) ? [{ ...copy, hosts: owners.get(copy)! }] : [],
   );
-  const { copies, assumptions, foreign } = chooseVersions(
-    input,
-    systems,
-    found.filter((copy) => !owners.has(copy)),
-  );
+  const unowned = found.filter((copy) => !owners.has(copy));
+  const { copies, assumptions, foreign } = chooseVersions(input, systems, unowned);
   const first =
     found.find(({ name }) => systems.files.get(name)?.format === 'hadoop-xml') ?? found[0];
   return {
-    source:
-      own.length > 0
-        ? 'a folder of configuration files for each host'
-        : 'a folder of configuration files',
+    source: `a folder of configuration files${own.length > 0 ? ' for each host' : ''}`,
     copies: [...copies, ...own],
     folders: [...new Set([...owners.values()].flat())],
     assumptions,
@@ -60,13 +55,8 @@ export function readFolder(
 }
 
 function namedIn(copies: readonly ConfFile[], systems: PluginCatalog): string[] {
-  const folders = new Set(copies.map(({ path }) => dirname(path!)));
-  const named = [...folders].flatMap((directory) => {
-    return systems.hostsNamedIn(
-      systems.parseUnchecked(copies.filter(({ path }) => dirname(path!) === directory)),
-    );
-  });
-  return [...new Set(named.map(({ name }) => name))];
+  const folders = groupBy(copies, ({ path }) => dirname(path!));
+  return [...new Set(folders.flatMap((files) => systems.hostNamesIn(files)))];
 }
 
 /** Assigns files to hosts by folder name: `m1/` to `m1`, and `worker/` to `worker1`, `worker2` and so on. */
@@ -133,7 +123,7 @@ function chooseVersions(input: Input, systems: PluginCatalog, found: readonly Co
       .length;
   };
   const hasKeys = (copy: ConfFile) => Math.sign(keyCounts.get(copy)!);
-  // A lone file in a subfolder of the main folder ranks lower: it may be for, say, an embedded HBase.
+  // A lone file in a subfolder of the main folder ranks lower, since it may belong to an embedded HBase, for example.
   const isAside = ({ path }: ConfFile) =>
     Number(dirname(path!).startsWith(main + sep) && inFolder(dirname(path!)).length === 1);
   const ranked = all.toSorted(
@@ -145,26 +135,14 @@ function chooseVersions(input: Input, systems: PluginCatalog, found: readonly Co
   );
   const chosen: string[] = [];
   const copies = [...new Set(all.map(({ name }) => name))].map((name) => {
-    const [best, ...others] = ranked.filter((copy) => copy.name === name) as [
-      ConfFile,
-      ...ConfFile[],
-    ];
-    const equal = others.filter(({ text }) => text === best.text);
-    if (equal.length < others.length) chosen.push(input.nameOf(best.path!));
-    return {
-      ...best,
-      edit: keySetterFor(
-        systems,
-        name,
-        [best, ...equal].map(({ path }) => path!),
-      ),
-    };
+    const versions = ranked.filter((copy) => copy.name === name);
+    const best = versions[0]!;
+    const paths = versions.filter(({ text }) => text === best.text).map(({ path }) => path!);
+    if (paths.length < versions.length) chosen.push(input.nameOf(best.path!));
+    return { ...best, edit: keySetterFor(systems, name, paths) };
   });
   const several = `The folder has different files with the same name, and none in the folder of a host. All hosts get ${formatList(chosen)}.`;
   const others = `These folders have the files of other clusters, and are not read: ${formatList(foreign.map((directory) => input.nameOf(directory) || '.'))}.`;
-  return {
-    copies,
-    foreign,
-    assumptions: [...(foreign.length > 0 ? [others] : []), ...(chosen.length > 0 ? [several] : [])],
-  };
+  const assumptions = compact([foreign.length > 0 && others, chosen.length > 0 && several]);
+  return { copies, foreign, assumptions };
 }

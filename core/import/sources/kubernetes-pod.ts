@@ -2,7 +2,7 @@
 
 import { basename, posix } from 'node:path';
 import type { DocumentNode } from '../document.ts';
-import { type ConfFile, withKey } from '../reading.ts';
+import type { ConfFile } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import type { ContainerSpec, Variable } from './container.ts';
 import { type Mount, visibleFiles } from './mounts.ts';
@@ -62,7 +62,7 @@ export function confFileOfEntry(
   const edit: ConfFile['edit'] = (files, key, changed) => {
     if (!data) return `\`${name}\` is in Base64. Set the key in the file that it is made from.`;
     return void files.change(value.file, (whole) =>
-      value.withScalar(whole, (old) => withKey(systems, name, old, key, changed)),
+      value.withScalar(whole, (old) => systems.withKey(name, old, key, changed)),
     );
   };
   const beside = (other: string) => data?.get(other).text;
@@ -149,16 +149,15 @@ export class PodReader {
       const isSecret = source.has('secret');
       const reference = source.get(isSecret ? 'secret' : 'configMap');
       const { items } = reference.get('items');
-      return this.#entries(isSecret ? 'Secret' : 'ConfigMap', reference, isConfiguration).flatMap(
-        (entry) => {
-          const item = items.find((other) => other.get('key').text === entry.key);
-          const inVolume = items.length === 0 ? entry.key : item?.get('path').text;
-          const path = posix.relative(`/${part}`, `/${inVolume}`);
-          if (inVolume === undefined || path.startsWith('..')) return [];
-          const name = basename(posix.join(target, path));
-          return confFileOfEntry(this.systems, name, entry).map((copy) => ({ path, copy }));
-        },
-      );
+      const entries = this.#entries(isSecret ? 'Secret' : 'ConfigMap', reference, isConfiguration);
+      return entries.flatMap((entry) => {
+        const item = items.find((other) => other.get('key').text === entry.key);
+        const inVolume = items.length === 0 ? entry.key : item?.get('path').text;
+        const path = posix.relative(`/${part}`, `/${inVolume}`);
+        if (inVolume === undefined || path.startsWith('..')) return [];
+        const name = basename(posix.join(target, path));
+        return confFileOfEntry(this.systems, name, entry).map((copy) => ({ path, copy }));
+      });
     });
     return { target, files };
   }

@@ -1,6 +1,7 @@
 /** Reads Kubernetes manifests, as from `kubectl get -o yaml` or `helm template`. Each pod is a host. */
 
 import { basename, dirname, sep } from 'node:path';
+import { compact } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { DocumentNode } from '../document.ts';
 import { DEFAULT_GROUP_SIZE, replicaNames } from '../hosts.ts';
@@ -15,7 +16,7 @@ import {
   hasExplicitCommand,
   NO_RESTARTS_NOTE,
   startContextOf,
-  unreadFileNotes,
+  unreadFileNote,
 } from './container.ts';
 import { readFolder } from './folder.ts';
 import {
@@ -104,15 +105,12 @@ export const readKubernetes: SourceReader = (input, systems) => {
   const copies = [...loose, ...mounted];
   if (copies.length === 0 && !ours.some(({ machines }) => machines[0]?.roles.length))
     return undefined;
-  const beside = readFolder(
-    input,
-    systems,
-    (input.file ? [] : input.paths).filter(
-      (path) =>
-        !copies.some(({ name }) => name === basename(path)) &&
-        !charts.some((chart) => path.startsWith(chart + sep)),
-    ),
+  const otherPaths = input.folderFiles.filter(
+    (path) =>
+      !copies.some(({ name }) => name === basename(path)) &&
+      !charts.some((chart) => path.startsWith(chart + sep)),
   );
+  const beside = readFolder(input, systems, otherPaths);
   checkKustomizations(input);
   const missing = ours.flatMap((workload) => workload.missing);
   // Report a missing ConfigMap only if no files lie beside the manifests, since it is often made from those.
@@ -120,16 +118,17 @@ export const readKubernetes: SourceReader = (input, systems) => {
     if (kind === 'ConfigMap' && isConfiguration)
       input.report('import/missing-config-map', { name: name.text ?? '' }, name.at());
   }
-  for (const service of ofKind('Service')) checkPorts(input, service, copies);
+  const allServices = ofKind('Service');
+  for (const service of allServices) checkPorts(input, service, copies);
   const target = (service: DocumentNode) =>
-    ofKind('Service').find((other) => nameOf(other) === externalName(service)) ?? service;
+    allServices.find((other) => nameOf(other) === externalName(service)) ?? service;
   const groups = new Map(
-    ofKind('Service').map((value) => [nameOf(value), hostsBehind(target(value), workloads)]),
+    allServices.map((value) => [nameOf(value), hostsBehind(target(value), workloads)]),
   );
   const words = new Set(copies.flatMap(({ text }) => text.match(/[\w-]+/g) ?? []));
   const machines = workloads.flatMap((workload) =>
     workload.machines.map((machine) => {
-      const services = ofKind('Service').filter((service) =>
+      const services = allServices.filter((service) =>
         groups.get(nameOf(service))!.includes(machine.name),
       );
       const pod = readPod(machine.name, workload, services, words, systems);
@@ -143,34 +142,25 @@ export const readKubernetes: SourceReader = (input, systems) => {
     .filter(({ owner }) => owner.get('kind').text === 'DaemonSet')
     .map(({ owner }) => nameOf(owner));
   const absent = [...new Set(missing.map(({ name }) => name.text ?? ''))];
-  const files = formatList(
-    paths.map((path) => input.nameOf(path)),
-    'and',
-    4,
-  );
+  const files = paths.map((path) => input.nameOf(path));
   return {
-    source: `the manifests of Kubernetes in ${files}`,
+    source: `the manifests of Kubernetes in ${formatList(files, 'and', 4)}`,
     copies: [...beside.copies, ...copies],
     ...(machines.length > 0 && { machines, isManaged: true }),
     texts: new Map(stores.flat().map(({ key, text }) => [key, text])),
     software: specs.map(({ image }) => image),
     groups: new Map([...groups].filter(([, hosts]) => hosts.length > 1)),
     addresses: workloads.flatMap(({ addresses }) => addresses),
-    assumptions: [
+    assumptions: compact([
       ...remarks,
-      ...unreadFileNotes(specs),
-      ...(machines.length > 0
-        ? [`Each pod is a host of its own, although several may share a node. ${NO_RESTARTS_NOTE}`]
-        : []),
-      ...(everywhere.length > 0
-        ? [`${formatList(everywhere)} runs on every node. There are ${DEFAULT_GROUP_SIZE} here.`]
-        : []),
-      ...(absent.length > 0
-        ? [
-            `The manifests lack these ConfigMaps or Secrets: ${formatList(absent)}. Configuration files beside them are read instead.`,
-          ]
-        : []),
-    ],
+      unreadFileNote(specs),
+      machines.length > 0 &&
+        `Each pod is a host of its own, although several may share a node. ${NO_RESTARTS_NOTE}`,
+      everywhere.length > 0 &&
+        `${formatList(everywhere)} runs on every node. There are ${DEFAULT_GROUP_SIZE} here.`,
+      absent.length > 0 &&
+        `The manifests lack these ConfigMaps or Secrets: ${formatList(absent)}. Configuration files beside them are read instead.`,
+    ]),
     editNew: (file) => editByVariable(specs, systems, file),
   };
 };
@@ -192,13 +182,13 @@ function ownersOf(ofKind: OfKind): { owners: DocumentNode[]; remarks: string[] }
   const kept = all.filter((owner) => !left.includes(namespaceOf(owner) ?? ''));
   const owners = [...new Map(kept.map((owner) => [nameOf(owner), owner])).values()];
   const twice = [...new Set(kept.filter((owner) => !owners.includes(owner)).map(nameOf))];
-  const remarks = [
+  const remarks = compact([
     left.length > 0 &&
       `These namespaces repeat the workloads of another, and are not read: ${formatList(left)}.`,
     twice.length > 0 &&
       `The manifests define ${formatList(twice)} more than once. The last counts.`,
-  ];
-  return { owners, remarks: remarks.filter((remark) => remark !== false) };
+  ]);
+  return { owners, remarks };
 }
 
 function podNames(owner: DocumentNode, pod: DocumentNode, ofKind: OfKind): string[] {
@@ -290,11 +280,7 @@ function checkPorts(input: Input, service: DocumentNode, copies: readonly ConfFi
     const address = new RegExp(`(?<![\\w.-])${name}(\\.[\\w.-]+)?:${port}\\b`);
     if (target && target !== port && copies.some(({ text }) => address.test(text))) {
       const why = `forwards port ${port}, which the files use, to ${target}`;
-      input.report(
-        'import/unsupported-field',
-        { field: 'targetPort', why },
-        item.get('targetPort').at(),
-      );
+      input.reportUnsupported('targetPort', why, item.get('targetPort').at());
     }
   }
 }
@@ -303,12 +289,8 @@ function checkKustomizations(input: Input): void {
   for (const path of input.file ? [] : input.candidates(/^kustomization\.ya?ml$/)) {
     const fields = DocumentNode.allIn(input, path, false).flatMap(({ entries }) => entries);
     const [field, value] = fields.find(([key]) => !PLAIN_KUSTOMIZATION.test(key)) ?? [];
-    if (field && value)
-      input.report(
-        'import/kustomization',
-        { field, folder: input.sources.nameOf(dirname(path)) },
-        value.at(),
-      );
+    const folder = input.sources.nameOf(dirname(path));
+    if (field && value) input.report('import/kustomization', { field, folder }, value.at());
   }
 }
 
