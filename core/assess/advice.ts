@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyChange } from '../plugin/failure-mode.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { uniqueBy } from '../plugin/lists.ts';
 import type { KnownMode } from '../trials/failure-modes.ts';
 import type { Assessment, Change, ChangedKey, Decision, Outcome, Row } from './assessment.ts';
 import { type Baseline, withCheckedEdits } from './baseline.ts';
@@ -12,7 +12,7 @@ import type { RowTrial } from './row-trial.ts';
 import { editsOf, FailingRow, outageLengthMs, type Plan, Search, TARGET_SHARE } from './search.ts';
 import { pauseTolerance } from './tolerances.ts';
 
-/** A search samples few runs per row. If the full check finds a run that misses, the next search uses that run. */
+/** A search tries few runs per row. If the full check finds a run over its target, the search is repeated with it. */
 const MAX_SEARCHES = 3;
 const LIMIT_STEP_MS = 10_000;
 
@@ -54,16 +54,9 @@ export async function advise(
           (mode) => !isSafe(mode) && mode.matches(trial.worstSample(at).evidence[at]!),
         ),
     );
-  const unsafe = await solve(
-    latest.filter(needsUnsafeChange),
-    safe.changed,
-    () => true,
-    'unsafe/',
-    {
-      ...options,
-      checksAll: false,
-    },
-  );
+  const unsafeRows = latest.filter(needsUnsafeChange);
+  const unsafeOptions = { ...options, checksAll: false };
+  const unsafe = await solve(unsafeRows, safe.changed, () => true, 'unsafe/', unsafeOptions);
   const modes = [...new Set(safe.plan.map(({ mode }) => mode))];
   const decisions = decisionsOf(unsafe, safe.changed);
   const costOf = costMeter(safe, baseline);
@@ -125,9 +118,7 @@ function withModes(row: Row, solutions: readonly Solution[]): Row {
   const wanted = solutions.flatMap((solution) => matchingModes(row, solution));
   const cells = row.cells.map((cell, at) => {
     const helped = wanted.flatMap(([mode, cells]) => (cells.has(at) ? summaryOf(mode) : []));
-    const modes = groupBy([...helped, ...(cell.modes ?? [])], ({ id }) => id).map(
-      ([first]) => first!,
-    );
+    const modes = uniqueBy([...helped, ...(cell.modes ?? [])], ({ id }) => id);
     return modes.length > 0 && !cell.holds ? { ...cell, modes } : cell;
   });
   return { ...row, cells };
@@ -141,9 +132,8 @@ function withAfter(row: Row, solution: Solution, modes: readonly KnownMode[]): R
   return { ...row, after: { ...outcomeOf(trial), changes } };
 }
 
-function outcomeOf({
-  row: { name: _, alike: __, singlePoints: ___, ...outcome },
-}: RowTrial): Outcome {
+function outcomeOf({ row }: RowTrial): Outcome {
+  const { name: _, alike: __, singlePoints: ___, ...outcome } = row;
   return outcome;
 }
 
@@ -202,21 +192,14 @@ function changedKey(change: KeyChange, mode: KnownMode, { setting }: Baseline): 
 function costMeter({ plan, changed }: Solution, baseline: Baseline) {
   const measured = new Map<string, Promise<NonNullable<Change['pauses']>>>();
   const measure = async (role: string) => {
-    const keys = plan
+    const timeouts = plan
       .flatMap((edit) => edit.keys)
-      .filter(({ floor }) => floor?.pauses?.includes(role));
-    const times = keys.filter(({ floor }) => floor!.unit === 'ms');
+      .filter(({ floor }) => floor?.pauses?.includes(role) && floor.unit === 'ms');
+    const oldTimeoutsMs = timeouts.map(({ floor }) => floor!.present);
+    const newTimeoutsMs = timeouts.map(({ value }) => Number(value));
     const [before, after] = await Promise.all([
-      pauseTolerance(
-        role,
-        baseline,
-        times.map(({ floor }) => floor!.present),
-      ),
-      pauseTolerance(
-        role,
-        changed,
-        times.map(({ value }) => Number(value)),
-      ),
+      pauseTolerance(role, baseline, oldTimeoutsMs),
+      pauseTolerance(role, changed, newTimeoutsMs),
     ]);
     return before && after ? [{ role, before, after }] : [];
   };
@@ -228,7 +211,7 @@ function costMeter({ plan, changed }: Solution, baseline: Baseline) {
   };
 }
 
-/** Returns the lowest outage limit that the rows meet with a margin, or undefined if the user's is met. */
+/** Returns the lowest outage limit that all rows meet with a margin. Undefined if they meet the user's limit. */
 function bestLimitOf(trials: readonly RowTrial[], { setting }: Baseline): number | undefined {
   const cells = trials.flatMap(({ row }) => row.cells.filter(({ unknown }) => !unknown));
   const longestMs = Math.max(0, ...cells.map(outageLengthMs).filter(Number.isFinite));

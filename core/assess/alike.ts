@@ -24,27 +24,20 @@ export class HostEquivalence {
     for (const name of names) {
       // Files without keys, such as `workers`, are already reflected in the roles.
       if (!name.includes(' ') || this.varying.includes(name)) continue;
-      for (const word of new Set(
-        all[0]!
-          .get(name)
-          ?.toLowerCase()
-          .match(/[\w.-]+/g),
-      )) {
+      const value = all[0]!.get(name)?.toLowerCase() ?? '';
+      for (const word of new Set(value.match(/[\w.-]+/g)))
         this.mentions.set(word, (this.mentions.get(word) ?? 0) + 1);
-      }
     }
   }
 
   /** A signature that is equal for hosts whose files differ at most in the host's own name. */
   ofFiles(host: HostPlan, counts = (_file: string) => true): string {
     const own = [...namesOf(host), host.address];
+    const settings = this.settings.get(host)!;
     const values = this.varying
       .filter((name) => counts(name.split(' ')[0]!))
       .map((name) =>
-        this.settings
-          .get(host)!
-          .get(name)
-          ?.replace(/[\w.-]+/g, (word) => (own.includes(word) ? '' : word)),
+        settings.get(name)?.replace(/[\w.-]+/g, (word) => (own.includes(word) ? '' : word)),
       );
     return JSON.stringify(values);
   }

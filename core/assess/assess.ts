@@ -4,16 +4,19 @@
  */
 
 import { QuorateError } from '../errors/quorate-error.ts';
+import type { PluginDefinition } from '../plugin/define.ts';
 import { groupBy } from '../plugin/group-by.ts';
 import { formatList } from '../plugin/problem.ts';
 import { OrderedScheduler } from '../pool/ordered-scheduler.ts';
 import { Secrets } from '../reduce/secrets.ts';
+import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import { masterRolesOf } from '../scenario/single-points.ts';
 import { ensureClientHost } from '../trials/client-host.ts';
 import type { ClusterDraft } from '../trials/cluster-files.ts';
 import { isPluginDeployed, serviceNameOf, servicesOf } from '../trials/services.ts';
-import { describeStartTimeAssumption, type StartTimes } from '../trials/start-times.ts';
+import { describeStartTimes, type StartTimes } from '../trials/start-times.ts';
 import type { DetectedCluster, Target } from '../trials/target.ts';
+import { requireDaemons } from '../trials/target.ts';
 import { type AdviceOptions, advise } from './advice.ts';
 import { HostEquivalence, pickRepresentatives } from './alike.ts';
 import type { Assessment, Row } from './assessment.ts';
@@ -26,6 +29,8 @@ import { createTrials, type RowTrial } from './row-trial.ts';
 import { marginsOf } from './tolerances.ts';
 import { ignoredKeys, otherWarnings } from './user-keys.ts';
 import { Interrupted, type RunContext } from './variant.ts';
+
+const SYSTEMD_REMARK = ' That counts in an outage only if `systemd` restarts them.';
 
 export interface AssessOptions
   extends Omit<BaselineOptions, 'client' | 'guesses' | 'ignoredKeys'>,
@@ -60,8 +65,7 @@ export async function assess(
 ): Promise<AssessResult> {
   const { cluster: original, path, source } = target;
   const { model, registry } = original;
-  if (!model.hosts.some(({ roles }) => roles.length > 0))
-    throw new QuorateError('assess/no-daemons', { path });
+  requireDaemons(target);
   const rackOf = (host: string) => target.hosts.find(({ name }) => name === host)?.rack;
   const { client, everyHost } = ensureClientHost(model.hosts);
   const likeness = new HostEquivalence(everyHost);
@@ -84,13 +88,9 @@ export async function assess(
     pods: target.pods,
     masters: [...masterRolesOf(registry.plugins).keys()],
   };
-  if (options.only)
-    selected(
-      possibleNames(layout).map((name) => ({ name })),
-      options,
-    );
+  if (options.only) requireMatch(possibleNames(layout), options.only);
   const ignored = ignoredKeys(original);
-  // Start this first: it reduces the files, which collects the secrets that later messages must redact.
+  // Start the baseline first: it collects the secrets in the files, which the messages below must hide.
   const finding = findBaseline(context, small, {
     ...options,
     client,
@@ -101,7 +101,7 @@ export async function assess(
     ...few.assumptions,
     ...unmeasuredServiceNotes(target),
     ...podAssumptions(model.hosts, target.pods),
-    describeStartTimeAssumption(options.startTimes),
+    describeStartTimes(options.startTimes, SYSTEMD_REMARK),
   ];
   const assumptions = [...target.assumptions.map((text) => whole.secrets.inMessage(text)), ...own];
   const detected = { path, source, hosts: target.hosts, assumptions };
@@ -120,7 +120,12 @@ export async function assess(
         masters: [...masterRolesOf(working).keys()],
       })
     : [];
-  const failures = selected(all, options);
+  if (options.only)
+    requireMatch(
+      all.map(({ name }) => name),
+      options.only,
+    );
+  const failures = all.filter(({ name }) => options.only?.test(name) ?? true);
   const trials = await runRows(createTrials(failures, baseline!), options, progress);
   const advice = await (baseline && trials.length === failures.length && !options.isInterrupted()
     ? advise(trials, baseline, { ...options, onRound: progress.onRound }).catch(unlessInterrupted)
@@ -138,12 +143,8 @@ export async function assess(
     ...baseline.outcome,
   };
   const services = baseline?.setting.services.map(({ name }) => name) ?? [];
-  const present = registry.plugins.filter(
-    (plugin) => isPluginDeployed(plugin, model) && masterRolesOf([plugin]).size > 0,
-  );
-  const notRun = [...new Set(present.map(serviceNameOf))].filter(
-    (name) => !services.includes(name),
-  );
+  const deployed = new Set(pluginsWithMasters(original).map(serviceNameOf));
+  const notRun = [...deployed].filter((name) => !services.includes(name));
   const assessment: Assessment = {
     passed:
       !interrupted && broken.length === 0 && [withoutFault, ...rows].every((row) => row?.holds),
@@ -172,14 +173,9 @@ export async function assess(
 }
 
 /** @throws QuorateError assess/no-such-failure */
-function selected<T extends { readonly name: string }>(
-  all: readonly T[],
-  { only }: AssessOptions,
-): T[] {
-  const chosen = all.filter(({ name }) => only?.test(name) ?? true);
-  if (!only || all.length === 0 || chosen.length > 0) return chosen;
-  const names = formatList(all.map(({ name }) => name));
-  throw new QuorateError('assess/no-such-failure', { text: only.text, names });
+function requireMatch(names: readonly string[], only: NonNullable<AssessOptions['only']>): void {
+  if (names.length > 0 && !names.some((name) => only.test(name)))
+    throw new QuorateError('assess/no-such-failure', { text: only.text, names: formatList(names) });
 }
 
 /** Gets a verdict for every row first, then runs the long outages to their end. Returns the decided rows. */
@@ -241,17 +237,16 @@ function fewerHosts(
   return { leftOut, assumptions };
 }
 
-function unmeasuredServiceNotes({ cluster: { model, registry } }: Target): string[] {
-  const served = servicesOf(registry.plugins, model).map(({ plugin }) => plugin);
-  const idle = registry.plugins.filter(
-    (plugin) =>
-      isPluginDeployed(plugin, model) &&
-      !served.includes(plugin) &&
-      masterRolesOf([plugin]).size > 0,
+function pluginsWithMasters({ model, registry }: LoadedCluster): PluginDefinition[] {
+  return registry.plugins.filter(
+    (plugin) => isPluginDeployed(plugin, model) && masterRolesOf([plugin]).size > 0,
   );
-  return idle.length === 0
-    ? []
-    : [
-        `${formatList(idle.map(serviceNameOf), 'and')} has no workload, so only takeovers and invariants are checked.`,
-      ];
+}
+
+function unmeasuredServiceNotes({ cluster }: Target): string[] {
+  const served = servicesOf(cluster.registry.plugins, cluster.model).map(({ plugin }) => plugin);
+  const idle = pluginsWithMasters(cluster).filter((plugin) => !served.includes(plugin));
+  if (idle.length === 0) return [];
+  const names = formatList(idle.map(serviceNameOf));
+  return [`${names} has no workload, so only takeovers and invariants are checked.`];
 }

@@ -58,7 +58,7 @@ export interface SimulatedRelease {
 export interface NewerDefault extends Pick<SimulatedRelease, 'product' | 'title' | 'version'> {
   readonly key: string;
   readonly value: string;
-  /** Comes from a client bundled with the assumed release, and applies only if the user names that release. */
+  /** The default belongs to a client library of the assumed release. It applies only if the user names that release. */
   readonly isOfBundledClient?: boolean;
 }
 
@@ -99,7 +99,12 @@ export interface Outcome {
   /** The scenario files of the runs. */
   readonly scenarios: readonly string[];
   /** Daemons that exited as a side effect of the fault, and stay down until an operator starts them. */
-  readonly down?: readonly { readonly host: string; readonly role: string }[];
+  readonly down?: readonly Daemon[];
+}
+
+export interface Daemon {
+  readonly host: string;
+  readonly role: string;
 }
 
 export interface Cell {
@@ -143,7 +148,7 @@ export interface Change {
 export interface ChangedKey extends ConfEdit {
   readonly before: string | undefined;
   readonly readers?: 'clients' | 'daemons' | 'both';
-  /** The roles that must be restarted for it. */
+  /** The roles that must restart to apply the change. */
   readonly restart?: readonly string[];
   /** The lowest sensible value. */
   readonly floor?: { readonly value: string; readonly reason: string; readonly source: string };

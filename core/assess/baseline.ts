@@ -2,14 +2,21 @@
 
 import type { ConfEdit } from '../import/index.ts';
 import type { Registry } from '../plugin/registry.ts';
-import type { Span } from '../plugin/source.ts';
+import type { Selector } from '../plugin/selector.ts';
 import type { RunOutput } from '../pool/run-pool.ts';
 import { startCommand } from '../scenario/check/start-roles.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
+import type { Step } from '../scenario/model.ts';
+import type { Check } from '../scenario/step-parts.ts';
 import type { ClusterDraft } from '../trials/cluster-files.ts';
-import { violationsOf } from '../trials/facts.ts';
+import { outputLines } from '../trials/facts.ts';
 import { failureModesOf, type KnownMode } from '../trials/failure-modes.ts';
-import { type Service, serviceNameOf, servicesOf } from '../trials/services.ts';
+import {
+  type Service,
+  serviceNameOf,
+  servicesOf,
+  servicesWithFailedClients,
+} from '../trials/services.ts';
 import { toPlainData } from '../trials/yaml-text.ts';
 import type { BrokenService, Outcome } from './assessment.ts';
 import type { Leaders } from './failures.ts';
@@ -71,18 +78,13 @@ export async function findBaseline(
     if (!failure || (failure.step === 'end' && failure.exit === 1))
       return { baseline: await baselineOf(variant, setting, run), broken, files };
     const inStage = ownersOfSteps(whole).get(steps.find(({ passed }) => !passed)?.title ?? '');
-    // Blames the first service whose clients fail, since later ones may only depend on it.
-    const { violations = [] } = failure;
-    const unserved = services.find(
-      ({ handle }) =>
-        violationsOf(violations, 'measure').some(({ measure }) =>
-          measure.startsWith(`${handle}.`),
-        ) || violationsOf(violations, 'stuck-workload').some(({ workload }) => workload === handle),
-    );
+    // Blame the first service whose clients fail. Later services may fail only because they depend on it.
+    const [unserved] = servicesWithFailedClients(services, failure);
     const plugin = registry.plugins.find(({ name }) => name === inStage) ?? unserved?.plugin;
-    const kept = new ClusterVariant(context, draft, `${folder}broken-${plugin?.name ?? 'cluster'}`);
-    for (const [path, text] of kept.files) files.set(path, text);
-    const scenario = `${folder}broken-${plugin?.name ?? 'cluster'}/without-a-fault.yaml`;
+    const keptFolder = `${folder}broken-${plugin?.name ?? 'cluster'}`;
+    for (const [path, text] of new ClusterVariant(context, draft, keptFolder).files)
+      files.set(path, text);
+    const scenario = `${keptFolder}/without-a-fault.yaml`;
     files.set(scenario, faultFreeScenario(setting).text);
     const log = logOf(run, unserved, registry).map((line) => line.slice(0, MAX_LOG_COLUMNS));
     broken.push({
@@ -105,11 +107,8 @@ export async function findBaseline(
 /** Returns the baseline with changed keys. For speed, assumes that it starts up like the unchanged cluster. */
 export async function withEdits(baseline: Baseline, edits: readonly ConfEdit[]): Promise<Baseline> {
   const { context, draft } = baseline.variant;
-  const variant = new ClusterVariant(
-    context,
-    { ...draft, edits: [...draft.edits, ...edits] },
-    'tried/',
-  );
+  const changedDraft = { ...draft, edits: [...draft.edits, ...edits] };
+  const variant = new ClusterVariant(context, changedDraft, 'tried/');
   const { model, registry } = await variant.cluster();
   // Recompute the workloads, since their options may depend on the keys.
   const changed = servicesOf(registry.plugins, model);
@@ -177,7 +176,7 @@ function startFailureOf({ result: { failure, steps } }: RunOutput): string {
   return failure!.actual?.split('\n')[0] ?? failure!.message;
 }
 
-/** The error of the clients, else the last warnings of a daemon, else the end of a command's output. */
+/** Returns the clients' error, or else a daemon's last warnings, or else the end of the failed command's output. */
 function logOf(
   { result: { failure, steps } }: RunOutput,
   unserved: Service | undefined,
@@ -193,40 +192,40 @@ function logOf(
     roles.get(log?.process ?? '')?.plugin === unserved.plugin.name;
   if (log && isOwn)
     return log.lines.map((line, at) => (at === 0 ? `${log.host} ${log.process}: ${line}` : line));
-  const output = steps.find(({ passed }) => !passed)?.commands.at(-1)?.output ?? [];
-  const lines = output.flatMap(({ stream, text }) =>
-    stream === 'typed' ? [] : text.trim().split('\n'),
-  );
+  const lines = outputLines(steps.find(({ passed }) => !passed)?.commands.at(-1));
   return lines.filter((line) => !/\bINFO\b|^[/*]+|^[A-Z]+_MSG/.test(line)).slice(-MAX_LOG_LINES);
 }
 
-/** Maps stage step titles to plugins. Matches by role, since HDFS's stage also starts ZooKeeper. */
-function ownersOfSteps({
-  stages,
-  registry,
-}: LoadedCluster): ReadonlyMap<string, string | undefined> {
+/** Maps stage step titles to plugins. A step belongs to the plugin of its role, since HDFS also starts ZooKeeper. */
+function ownersOfSteps({ stages, registry }: LoadedCluster): Map<string, string | undefined> {
   const roles = [...registry.roles].filter(([, { plugin }]) =>
     registry.plugins.some(({ name, service }) => name === plugin && service),
   );
   const steps = [...stages.values()].flatMap((stage) => (stage.at ? [] : stage.steps));
   return new Map(
-    steps.map(({ title, at }) => {
-      const words = title.split(/\W+/);
-      const role = roles.find(
-        ([name, { definition }]) =>
-          words.includes(name) || title.includes(startCommand(name, definition)),
+    steps.map((step) => {
+      const role = roles.find(([name, { definition }]) =>
+        step.verb === 'run'
+          ? step.text.includes(startCommand(name, definition))
+          : step.verb === 'expect' && step.checks.some((check) => isCheckOfRole(check, name)),
       );
-      return [title, role?.[1].plugin ?? pluginAt(at)];
+      return [step.title, role?.[1].plugin ?? declaringPlugin(step, registry)];
     }),
   );
 }
 
-function pluginAt({ file }: Span): string | undefined {
-  return /^\(plugin (.+)\)$/.exec(file)?.[1];
+function isCheckOfRole(check: Check, role: string): boolean {
+  if (check.kind !== 'check') return check.checks.some((inner) => isCheckOfRole(inner, role));
+  const selectors = Object.values(check.options) as (Selector | undefined)[];
+  return selectors.some((selector) => selector?.kind === 'role' && selector.role === role);
+}
+
+function declaringPlugin({ at }: Step, { plugins }: Registry): string | undefined {
+  return plugins.find(({ name }) => at.file === `(plugin ${name})`)?.name;
 }
 
 function stagesWithout(plugins: ReadonlySet<string>, cluster: LoadedCluster) {
-  const { stages, written } = cluster;
+  const { stages, written, registry } = cluster;
   const owners = ownersOfSteps(cluster);
   const ofPlugins = ['formatted', 'running']
     .map((name) => stages.get(name)!)
@@ -234,10 +233,12 @@ function stagesWithout(plugins: ReadonlySet<string>, cluster: LoadedCluster) {
   return Object.fromEntries(
     ofPlugins.map(({ name, steps }) => {
       const kept = steps.filter(
-        ({ title, at }) =>
-          ![owners.get(title), pluginAt(at)].some((owner) => plugins.has(owner ?? '')),
+        (step) =>
+          ![owners.get(step.title), declaringPlugin(step, registry)].some((owner) =>
+            plugins.has(owner ?? ''),
+          ),
       );
-      const plain = kept.map((step) => toPlainData(written.get(step)!, (_, { text }) => text));
+      const plain = kept.map((step) => toPlainData(written.get(step)!));
       return [name, [...plain, { wait: '1s' }]];
     }),
   );

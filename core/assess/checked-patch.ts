@@ -22,15 +22,15 @@ export async function checkedPatch(
   const draft = { original, hosts: original.model.hosts, secrets: new Secrets(), edits: [] };
   const mayQuote = createQuotableLineTest([...clusterFiles(draft, '.').values()].join('\n'));
   const accepted: ConfEdit[] = [];
-  const left: Patch['rejected'][number][] = [];
+  const rejected: Patch['rejected'][number][] = [];
   // If a key is edited twice, the last edit wins.
   const latest = new Map(edits.map((edit) => [`${edit.file} ${edit.key}`, edit]));
   for (const edit of latest.values()) {
     const why = await rejectionOfLast(target, [...accepted, edit], mayQuote);
     if (why === undefined) accepted.push(edit);
-    else left.push({ edit, why });
+    else rejected.push({ edit, why });
   }
-  return { files: target.patch(accepted).files, rejected: left, mayQuote };
+  return { files: target.patch(accepted).files, rejected, mayQuote };
 }
 
 /** Returns why the last edit cannot be patched, or undefined if it can. Earlier edits are already verified. */
@@ -48,8 +48,7 @@ async function rejectionOfLast(
     return `A diff cannot change a file in the encoding of ${name}. Set it there.`;
   }
   const patched = await target.reread(new Map(files.map(({ path, after }) => [path, after])));
-  if (!patched)
-    return `The patched files cannot be read. ${whereToSet(target.cluster, edit, undefined)}`;
+  if (!patched) return `The patched files cannot be read. ${whereToSet(target.cluster, edit)}`;
   for (const { file, key, value } of edits) {
     const hosts = patched.model.hosts.filter(({ conf }) => conf[file]);
     const other = hosts.find(({ conf }) => conf[file]!.keys[key]?.trim() !== value);
@@ -57,13 +56,13 @@ async function rejectionOfLast(
       return `Another setting would override it. ${whereToSet(target.cluster, edit, other?.name)}`;
   }
   if (files.flatMap(replacedLines).every(mayQuote)) return undefined;
-  return `It would quote a line with other values, which may be secret. ${whereToSet(target.cluster, edit, undefined)}`;
+  return `It would quote a line with other values, which may be secret. ${whereToSet(target.cluster, edit)}`;
 }
 
 function whereToSet(
   { model, origins, placeInSource }: LoadedCluster,
   { file, key }: ConfEdit,
-  name: string | undefined,
+  name?: string,
 ): string {
   const host = model.hosts.find((other) => other.name === name) ?? model.hosts[0]!;
   const includes = Object.entries(host.conf[file]?.includes ?? {});

@@ -1,7 +1,7 @@
 /** Explains each failing cell of a row: by a single point of failure, a guess of the import, or a failure mode. */
 
 import type { Guess } from '../import/index.ts';
-import type { ClusterPlan, PluginDefinition } from '../plugin/define.ts';
+import type { PluginDefinition } from '../plugin/define.ts';
 import { formatList } from '../plugin/problem.ts';
 import {
   findSinglePoints,
@@ -14,7 +14,7 @@ import type { Baseline } from './baseline.ts';
 import type { Injection, SingleFailure } from './failures.ts';
 import { dependsOn, type TrialSetting } from './scenarios.ts';
 
-/** The real value of a guessed time-out may be this many times longer. */
+/** The real value of a guessed time-out may be longer by this factor. */
 const GUESS_FACTOR = 3;
 
 export function explainRow(
@@ -23,8 +23,8 @@ export function explainRow(
   evidence: readonly Evidence[],
   { setting, modes }: Baseline,
 ): Row {
-  const { cluster, services } = setting;
-  const points = pointsOf(injection!, cluster, setting);
+  const { services } = setting;
+  const points = pointsOf(injection!, setting);
   const cells = outcome.cells.map((cell, at): Cell => {
     const own = points.filter((point) => dependsOn(services[at]!.plugin, point.role, setting));
     const stoppedBy = cell.needsOperator ? own : [];
@@ -64,8 +64,7 @@ export function summaryOf({ id, why, fix }: KnownMode): NonNullable<Cell['modes'
 
 function pointsOf(
   { hosts, role }: Injection,
-  cluster: ClusterPlan,
-  { registry }: TrialSetting,
+  { cluster, registry }: TrialSetting,
 ): SinglePointOfFailure[] {
   const isLost = (host: string, lost: string) =>
     hosts.some(({ name }) => name === host) && (role ?? lost) === lost;
@@ -119,7 +118,7 @@ function uncertaintyOfPass(
       ({ name }) =>
         !guess.hosts.includes(name) || injection.hosts.some((lost) => lost.name === name),
     );
-    const point = pointsOf(injection, { ...setting.cluster, hosts }, setting).find(
+    const point = pointsOf(injection, { ...setting, cluster: { ...setting.cluster, hosts } }).find(
       (candidate) =>
         masters.has(candidate.role) &&
         guess.roles.includes(candidate.role) &&

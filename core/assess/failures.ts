@@ -15,7 +15,7 @@ export interface SingleFailure {
   readonly name: string;
   /** Equivalent hosts or racks that it covers. */
   readonly alike: readonly string[];
-  /** The name of a failure with matching injections that other hosts cannot tell apart from this one. */
+  /** The name of a failure that looks the same to other hosts, as a power loss does for a partition. */
   readonly similarTo?: string;
   /** The variants of the fault, such as on a leader and on a follower. The row shows the worst. */
   readonly injections: readonly Injection[];
@@ -53,21 +53,21 @@ export interface ClusterLayout {
 }
 
 export function singleFailures(layout: ClusterLayout): SingleFailure[] {
-  return [...ofDaemons(layout), ...ofHosts(layout), ...ofRacks(layout)];
+  return [...daemonFailures(layout), ...hostFailures(layout), ...rackFailures(layout)];
 }
 
 /** All names that rows can have, for any choice of leaders. */
 export function possibleNames(layout: Omit<ClusterLayout, 'leaders'>): string[] {
   const { cluster, masters } = layout;
   const led = (host: string): Leaders => new Map(masters.map((role) => [role, [host]]));
-  const ofDaemon = cluster.hosts
+  const ofLeaders = cluster.hosts
     .filter(({ roles }) => roles.some((role) => masters.includes(role)))
-    .flatMap(({ name }) => ofDaemons({ ...layout, leaders: led(name) }));
-  const all = [...ofDaemon, ...singleFailures({ ...layout, leaders: new Map() })];
+    .flatMap(({ name }) => daemonFailures({ ...layout, leaders: led(name) }));
+  const all = [...ofLeaders, ...singleFailures({ ...layout, leaders: new Map() })];
   return [...new Set(all.map(({ name }) => name))];
 }
 
-function ofHosts(layout: ClusterLayout): SingleFailure[] {
+function hostFailures(layout: ClusterLayout): SingleFailure[] {
   const { cluster, client, likeness, everyHost, leaders } = layout;
   const servers = cluster.hosts.filter(({ roles }) => roles.length > 0);
   return groupBy(servers, (host) => likeness.of(host)).flatMap((group) => {
@@ -82,21 +82,22 @@ function ofHosts(layout: ClusterLayout): SingleFailure[] {
       host.name !== first.name && likeness.of(host) === kind ? host.name : [],
     );
     const failure = (
-      what: (host: string) => string,
+      describe: (host: string) => string,
       fault: (host: string) => Injection['fault'],
-      asFollower: boolean,
+      triesFollower = led(follower) < leads.length,
     ) => {
       const injection = (host: HostPlan, leads: readonly string[]): Injection => ({
-        name: `${what(host.name)}${leads.length > 0 ? ' while it leads' : ''}`,
+        name: `${describe(host.name)}${leads.length > 0 ? ' while it leads' : ''}`,
         fault: fault(host.name),
         hosts: [host],
         leads,
       });
-      const others =
-        asFollower && led(follower) < leads.length
-          ? [{ ...injection(follower, []), isFollower: true }]
-          : [];
-      return { name: what(first.name), alike, injections: [injection(first, leads), ...others] };
+      const others = triesFollower ? [{ ...injection(follower, []), isFollower: true }] : [];
+      return {
+        name: describe(first.name),
+        alike,
+        injections: [injection(first, leads), ...others],
+      };
     };
     const full = failure(
       (host) => `the disk of ${host} is full`,
@@ -108,19 +109,13 @@ function ofHosts(layout: ClusterLayout): SingleFailure[] {
     const powerOff = failure(
       (host) => `${host} loses power`,
       (host) => ({ fault: 'power-off', host }),
-      true,
     );
     const partition = failure(
       (host) => `${host} is cut off`,
       (host) => ({ fault: 'partition', between: [host, 'rest'] }),
-      true,
     );
-    return [
-      powerOff,
-      { ...partition, similarTo: powerOff.name },
-      full,
-      ...podReplacement(first, leads, alike, layout),
-    ];
+    const replaced = podReplacement(first, leads, alike, layout);
+    return [powerOff, { ...partition, similarTo: powerOff.name }, full, ...replaced];
   });
 }
 
@@ -137,7 +132,7 @@ function podReplacement(
   return [{ name, alike, injections: [injection] }];
 }
 
-function ofDaemons(layout: ClusterLayout): SingleFailure[] {
+function daemonFailures(layout: ClusterLayout): SingleFailure[] {
   const { cluster, registry, likeness, leaders, masters } = layout;
   return masters.flatMap((role) => {
     const hosts = cluster.hosts.filter(({ roles }) => roles.includes(role));
@@ -151,33 +146,28 @@ function ofDaemons(layout: ClusterLayout): SingleFailure[] {
     return groups.flatMap((group) => {
       const host = group.find(({ name }) => leaders.get(role)?.includes(name)) ?? group[0]!;
       const [state] = leadingStates(definition);
-      const leads = state
-        ? elected(host, layout).filter(
-            (candidate) => registry.roles.get(candidate)!.plugin === plugin,
-          )
-        : [];
+      const isOfPlugin = (other: string) => registry.roles.get(other)!.plugin === plugin;
+      const leads = state ? elected(host, layout).filter(isOfPlugin) : [];
       const which = hosts.length === 1 ? 'the' : state ? `the ${state}` : 'one';
       const who = `${which} ${role}${groups.length > 1 ? ` on ${host.name}` : ''}`;
-      const process =
-        host.roles.filter((candidate) => candidate === role).length > 1
-          ? `any ${state ?? ''} ${role}`
-          : role;
-      return Object.entries({ kill: 'is killed', pause: 'pauses' }).map(([fault, what]) => {
+      const isRepeated = host.roles.filter((candidate) => candidate === role).length > 1;
+      const process = isRepeated ? `any ${state ?? ''} ${role}` : role;
+      return Object.entries({ kill: 'is killed', pause: 'pauses' }).map(([kind, what]) => {
         const name = `${who} ${what}`;
-        const injection = {
-          name,
-          fault: { fault, process, host: host.name },
-          hosts: [host],
-          role,
-          leads,
-        };
-        return { name, alike: [], injections: [injection] };
+        const fault = { fault: kind, process, host: host.name };
+        return { name, alike: [], injections: [{ name, fault, hosts: [host], role, leads }] };
       });
     });
   });
 }
 
-function ofRacks({ cluster, everyHost, client, likeness, rackOf }: ClusterLayout): SingleFailure[] {
+function rackFailures({
+  cluster,
+  everyHost,
+  client,
+  likeness,
+  rackOf,
+}: ClusterLayout): SingleFailure[] {
   const racksOf = (hosts: readonly HostPlan[]) =>
     groupBy(
       hosts.filter(({ name }) => name !== client && rackOf(name) !== undefined),

@@ -1,17 +1,13 @@
 /** Converts the result of a run to the cells of a row, and compares outcomes. */
 
+import { uniqueBy } from '../plugin/lists.ts';
 import type { RunOutput } from '../pool/run-pool.ts';
-import type { RunChart } from '../scenario/chart.ts';
+import type { RunChart, StateSpan } from '../scenario/chart.ts';
 import type { ScenarioResult } from '../scenario/result.ts';
 import type { Service } from '../trials/services.ts';
-import type { Cell, Outcome } from './assessment.ts';
+import type { Cell, Daemon, Outcome } from './assessment.ts';
 import type { Leaders } from './failures.ts';
 import type { TrialSetting } from './scenarios.ts';
-
-export interface Daemon {
-  readonly host: string;
-  readonly role: string;
-}
 
 /** `file`: the scenario's file, if it is saved. */
 export function outcomeOf(result: ScenarioResult, setting: TrialSetting, file = ''): Outcome {
@@ -93,11 +89,7 @@ export function worstOf(outcomes: readonly Outcome[]): Outcome {
   const joined = (part: 'problems' | 'notes' | 'scenarios') => [
     ...new Set(outcomes.flatMap((outcome) => outcome[part])),
   ];
-  const down = new Map(
-    outcomes
-      .flatMap((outcome) => outcome.down ?? [])
-      .map((outcome) => [`${outcome.host} ${outcome.role}`, outcome]),
-  );
+  const down = outcomes.flatMap((outcome) => outcome.down ?? []);
   const holds = outcomes.every((outcome) => outcome.holds);
   return {
     holds,
@@ -105,7 +97,7 @@ export function worstOf(outcomes: readonly Outcome[]): Outcome {
     problems: joined('problems'),
     notes: joined('notes'),
     scenarios: joined('scenarios'),
-    ...(down.size > 0 && { down: [...down.values()] }),
+    ...(down.length > 0 && { down: uniqueBy(down, ({ host, role }) => `${host} ${role}`) }),
   };
 }
 
@@ -127,15 +119,17 @@ export function faultTimeMs({ steps }: ScenarioResult): number | undefined {
   return steps.find(({ verb, setup, passed }) => verb === 'fault' && !setup && passed)?.startMs;
 }
 
-/** Each process that was running at this time, and whether it leads. */
-function processesAt(chart: RunChart | undefined, timeMs: number) {
+export type DaemonSpan = Daemon & StateSpan;
+
+/** Returns the periods that each daemon spent in each state. */
+export function daemonSpans(chart: RunChart | undefined): DaemonSpan[] {
   return (chart?.hosts ?? []).flatMap(({ name: host, bands }) =>
-    bands.flatMap(({ role, spans }) =>
-      spans.flatMap(({ fromMs, toMs, standing }) =>
-        fromMs <= timeMs && timeMs <= toMs ? { host, role, standing } : [],
-      ),
-    ),
+    bands.flatMap(({ role, spans }) => spans.map((span) => ({ host, role, ...span }))),
   );
+}
+
+function processesAt(chart: RunChart | undefined, timeMs: number): DaemonSpan[] {
+  return daemonSpans(chart).filter(({ fromMs, toMs }) => fromMs <= timeMs && timeMs <= toMs);
 }
 
 export function leadersAt(chart: RunChart | undefined, timeMs: number): Leaders {

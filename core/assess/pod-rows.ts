@@ -3,6 +3,7 @@
 import { type Pod, podReplacementFault } from '../import/index.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 import { formatDuration } from '../plugin/duration.ts';
+import { compact } from '../plugin/lists.ts';
 import { formatList } from '../plugin/problem.ts';
 import type { Registry } from '../plugin/registry.ts';
 import { sortByDependencies, startCommand } from '../scenario/check/start-roles.ts';
@@ -12,7 +13,7 @@ const GRACE_PERIOD = '30s';
 /** From the end of the old pod to the start of the new one. */
 const GONE_MS = 20_000;
 
-/** The daemons get SIGTERM, as after `kubectl delete pod`, and start again on the new host. */
+/** Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart. */
 export function replacementSteps(
   { name: host, roles: own }: HostPlan,
   pod: Pod,
@@ -53,13 +54,10 @@ export function podAssumptions(
   const servers = hosts.filter(({ name, roles }) => roles.length > 0 && pods.has(name));
   if (servers.length === 0) return [];
   const ephemeral = servers.flatMap(({ name }) => (pods.get(name)!.isEphemeral ? name : []));
-  return [
+  return compact([
     `A replaced pod returns after ${GONE_MS / 1_000} s with its name and its disk. Its readiness probe is not run; \`quorate rehearse\` does that.`,
     'JVMs cache an address for 30 s, unless the simulated files set otherwise. The `java.security` of an image is not read.',
-    ...(ephemeral.length > 0
-      ? [
-          `Without a persistent volume, a real replacement loses the data of ${formatList(ephemeral, 'and', 4)}. That is not simulated.`,
-        ]
-      : []),
-  ];
+    ephemeral.length > 0 &&
+      `Without a persistent volume, a real replacement loses the data of ${formatList(ephemeral, 'and', 4)}. That is not simulated.`,
+  ]);
 }

@@ -11,6 +11,7 @@ import {
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import type { TimeSpent } from '../scenario/result.ts';
 import type { Assessment, Cell, NewerDefault, Row, SimulatedRelease } from './assessment.ts';
+import { declaredKey } from './user-keys.ts';
 
 export function withReleases(assessment: Assessment, cluster: LoadedCluster): Assessment {
   const { model, registry } = cluster;
@@ -48,44 +49,36 @@ function simulatedRelease(
 interface Candidate extends NewerDefault {
   /** The default that was simulated. */
   readonly assumedValue: string | undefined;
-  /** Set if only this service is affected, through the client that it bundles. */
+  /** The only affected service, if the default belongs to a client library that this service bundles. */
   readonly service: string | undefined;
 }
 
 /** Returns the defaults that newer releases change, each with the first such release. Skips keys the user set. */
 function newerDefaults(product: Product, { model, registry }: LoadedCluster): Candidate[] {
-  const { plugins, configurationFiles } = registry;
+  const { plugins } = registry;
   const owner = plugins.find(({ releases }) => releases?.product.name === product.name)!;
   const isSet = (key: string) =>
     model.hosts.every(({ conf }) => Object.values(conf).some(({ keys }) => key in keys));
   const now = releaseOf(plugins, model.software, owner.name).defaults;
-  const declared = (key: string) =>
-    [...configurationFiles.values()].find(({ definition }) => key in definition.keys)?.definition
-      .keys[key]?.default;
   const found = new Map<string, Candidate>();
   for (const version of product.covered) {
     if (compareVersions(version, product.modelled) < 0) continue;
     const named = { ...model.software, [product.name]: version };
     for (const [key, value] of Object.entries(releaseOf(plugins, named, owner.name).defaults)) {
-      const assumedValue = now[key] ?? declared(key);
+      const assumedValue = now[key] ?? declaredKey(registry, key)?.default;
       if (found.has(key) || value === assumedValue || isSet(key)) continue;
       const { name, title } = product;
       const service = owner.service?.name;
-      const newer = { product: name, title, version, key, value };
+      const newer = { product: name, title, version, key, value, assumedValue, service };
       const isOfBundledClient = version === product.modelled;
-      found.set(key, {
-        ...newer,
-        ...(isOfBundledClient && { isOfBundledClient }),
-        assumedValue,
-        service,
-      });
+      found.set(key, isOfBundledClient ? { ...newer, isOfBundledClient } : newer);
     }
   }
   return [...found.values()];
 }
 
 function withNewerDefaults(row: Row, candidates: readonly Candidate[]): Row {
-  // No time-out helps a client if there is no other server.
+  // With a single point of failure, no time-out makes a difference.
   const concerns = (candidate: Candidate, { service, outage, singlePoints = [] }: Cell) =>
     singlePoints.length === 0 &&
     (candidate.service ?? service) === service &&

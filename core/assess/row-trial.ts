@@ -39,8 +39,8 @@ export class RowTrial {
   private finished: Row | undefined;
 
   /**
-   * @param similar the trial of a failure that other hosts cannot tell apart from this one. Only its worst runs
-   *   are repeated here, unless they give different results.
+   * @param similar the trial of a failure that looks the same to other hosts. This trial repeats only its worst
+   *   runs, as long as the results agree.
    */
   constructor(
     readonly failure: SingleFailure,
@@ -65,7 +65,7 @@ export class RowTrial {
     );
   }
 
-  /** Queues the attempts of `other`, the same failure on another cluster. Returns the ones that failed there. */
+  /** Queues the attempts of `other`, a trial of the same failure on another cluster. Returns its failed attempts. */
   repeatRunsOf(other: RowTrial): Attempt[] {
     if (this.similar && other.similar && other.endsLike(other.similar)) return [];
     this.queued.push(...other.samples.map(({ attempt }) => attempt));
@@ -209,7 +209,7 @@ export class RowTrial {
     return next && { ...next.attempt, injection: injectionFor(next.attempt) };
   }
 
-  /** Reruns truncated runs to their end, but only one for each service and time-out, since the rest end alike. */
+  /** Repeats truncated runs to their end. One run per service and time-out is enough, since the rest would end alike. */
   private async waitForRecovery(): Promise<void> {
     const seen = new Set<string>();
     const isNew = (sample: Sample) => {
@@ -260,12 +260,9 @@ export class RowTrial {
       const lost = cell.lost ?? lossesOf(setting.services[at]!, result);
       return { ...cell, lost, holds: cell.holds && !hasLoss({ lost }) };
     });
-    const unchecked = cells.some(({ lost }) => !lost)
-      ? [
-          'Ending the fault and starting the daemons again is not enough, so the data was not checked.',
-        ]
-      : [];
-    const notes = [...outcome.notes, ...unchecked];
+    const note =
+      'Ending the fault and starting the daemons again is not enough, so the data was not checked.';
+    const notes = cells.every(({ lost }) => lost) ? outcome.notes : [...outcome.notes, note];
     return { ...outcome, cells, notes, scenarios: [...outcome.scenarios, file] };
   }
 }

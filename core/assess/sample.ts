@@ -3,11 +3,11 @@
 import type { ScenarioResult } from '../scenario/result.ts';
 import { violationsOf } from '../trials/facts.ts';
 import type { Evidence } from '../trials/failure-modes.ts';
-import type { Cell, Outcome } from './assessment.ts';
+import type { Cell, Daemon, Outcome } from './assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { evidenceOf } from './evidence.ts';
 import type { Injection, Leaders } from './failures.ts';
-import { type Daemon, daemonsDownAt, faultTimeMs, leadersAt, outcomeOf } from './outcome.ts';
+import { daemonsDownAt, faultTimeMs, leadersAt, outcomeOf } from './outcome.ts';
 import {
   type Attempt,
   faultScenario,
@@ -23,7 +23,7 @@ export interface Sample {
   readonly leaders: Leaders | undefined;
   /** Has no scenario paths, since the scenario is not saved yet. */
   readonly outcome: Outcome;
-  /** For each cell. */
+  /** One per cell. */
   readonly evidence: readonly Evidence[];
   /** One per cell. False if the run left out that service's clients because the fault cannot affect it. */
   readonly wasMeasured: readonly boolean[];
@@ -35,12 +35,12 @@ export interface Sample {
   readonly downAtRepair: readonly Daemon[];
 }
 
-/** Clients must succeed from 45 s after the fault on, and they pause between operations. */
+/** A short run lasts this long beyond the limit: the recovery check starts 45 s after the fault, and clients pause. */
 const VERDICT_SLACK_MS = 75_000;
-/** With some seeds, no job ever runs on the host that is to fail. */
+/** How many seeds may be skipped because the worst case never occurs, as when no job runs on the failing host. */
 const MAX_SKIPPED_SEEDS = 2;
 
-/** Ends as soon as the verdict is known, since simulating an outage of 20 minutes is expensive. */
+/** Runs an attempt only until its verdict is known, since simulating an outage of 20 minutes is expensive. */
 export async function shortSample(attempt: Attempt, baseline: Baseline): Promise<Sample> {
   const { limitMs, waitMs } = baseline.setting;
   const short = await runSample(attempt, baseline, Math.min(waitMs, limitMs + VERDICT_SLACK_MS));

@@ -19,6 +19,7 @@ import {
   workloadsOf,
 } from '../trials/services.ts';
 import { type Plain, yamlText } from '../trials/yaml-text.ts';
+import type { Daemon } from './assessment.ts';
 import type { Injection, Leaders } from './failures.ts';
 
 export interface TrialSetting {
@@ -121,7 +122,7 @@ export function repairScenario(
   attempt: Attempt,
   rowSetting: TrialSetting,
   leaders: Leaders | undefined,
-  ended: readonly { readonly host: string; readonly role: string }[],
+  ended: readonly Daemon[],
 ): ScenarioText {
   const setting = settingOfAttempt(attempt, rowSetting);
   const { injection } = attempt;
@@ -135,12 +136,8 @@ export function repairScenario(
     ...ended.map(({ host, role }) => start(role, [host], setting)),
     ...clientsRecoverSteps(setting.services, durationOf(RECOVERY_MS + Math.max(0, ...startsMs))),
   ];
-  return scenario(`${injection.name}, and is repaired`, setting, {
-    stage,
-    timeline,
-    attempt,
-    hasLimit: false,
-  });
+  const name = `${injection.name}, and is repaired`;
+  return scenario(name, setting, { stage, timeline, attempt, hasLimit: false });
 }
 
 /** A temporary fault, for measuring tolerances. The run fails if a service gives up work because of it. */

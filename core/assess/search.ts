@@ -2,6 +2,7 @@
 
 import type { KeyChange } from '../plugin/failure-mode.ts';
 import { groupBy } from '../plugin/group-by.ts';
+import { uniqueBy } from '../plugin/lists.ts';
 import type { KnownMode } from '../trials/failure-modes.ts';
 import { lastPassing, ROUND_VALUES } from '../trials/ladder.ts';
 import type { Cell, Outcome } from './assessment.ts';
@@ -19,7 +20,7 @@ const MAX_ROUNDS = 5;
 const MIN_GAIN = 0.2;
 /** If the target is missed even at the floors, milder values may lengthen the outage by this factor. */
 const MILDER_FACTOR = { belowLimit: 1.03, aboveLimit: 1.1 };
-/** The full check allows this factor over the target, since it has more runs than the search did. */
+/** The full check may exceed the target by this factor, since it has more runs than the search. */
 const CHECK_FACTOR = { belowLimit: 1.06, aboveLimit: 1.15 };
 
 /** One key with a floor, or the keys of a failure mode that only work together. */
@@ -92,7 +93,7 @@ export class Search {
   /** Each row's best outcomes from earlier searches. Keeping them ensures that its targets never get stricter. */
   private readonly earlierBest: ReadonlyMap<FailingRow, readonly Outcome[]>;
 
-  /** `previous`: a plan that other rows need. The search only adds to it or lowers its values. */
+  /** `previous`: the plan that other rows need. The search may add keys to it or lower its values, but keeps them. */
   constructor(
     private readonly baseline: Baseline,
     private readonly modes: readonly KnownMode[],
@@ -162,9 +163,8 @@ export class Search {
     const edits = modes.flatMap((mode) =>
       groupBy(mode.set!, ({ key, floor }) => (floor ? key : '')).map((keys) => ({ mode, keys })),
     );
-    return groupBy([...edits, ...this.previous], ({ keys }) => keys[0]!.key)
-      .map(([first]) => first!)
-      .sort((a, b) => this.modes.indexOf(a.mode) - this.modes.indexOf(b.mode));
+    const distinct = uniqueBy([...edits, ...this.previous], ({ keys }) => keys[0]!.key);
+    return distinct.sort((a, b) => this.modes.indexOf(a.mode) - this.modes.indexOf(b.mode));
   }
 
   /** Runs only the group's first row, and uses the result to update the matches and targets of every row. */

@@ -1,6 +1,7 @@
 /** Locates the user's own keys for the report, and finds those without effect in the simulation. */
 
 import type { PluginDefinition } from '../plugin/define.ts';
+import type { Registry } from '../plugin/registry.ts';
 import type { Problem, Span } from '../plugin/source.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import type { ClusterDraft } from '../trials/cluster-files.ts';
@@ -22,22 +23,36 @@ export function ignoredKeys(cluster: LoadedCluster): IgnoredKeys {
   return { ofRecovery: [...ofRecovery.values()], harmless: harmless.size };
 }
 
-export function otherWarnings({ original, secrets }: ClusterDraft): string[] {
-  const shown = original.warnings.filter(
-    ({ code, hint }) =>
-      !UNIMPORTANT.includes(code) &&
-      (!WITHOUT_EFFECT.includes(code) || hint?.startsWith('did you mean')),
-  );
-  // The loader repeats a warning for each host that has its own file.
+/** Formats the warnings that matter on a real cluster. Leaves out any that the cluster `earlier` has too. */
+export function otherWarnings(draft: ClusterDraft, earlier?: ClusterDraft): string[] {
+  const known = earlier && placesByWarning(earlier);
+  return [...placesByWarning(draft)].flatMap(([text, [first, ...others]]) => {
+    const also = others.length > 0 ? ` (also ${others.join(', ')})` : '';
+    return known?.has(text) ? [] : `${first}: ${text}${also}`;
+  });
+}
+
+/** The loader repeats a warning for each host that has its own file. */
+function placesByWarning({ original, secrets }: ClusterDraft): Map<string, Set<string>> {
   const places = new Map<string, Set<string>>();
-  for (const warning of shown) {
+  for (const warning of original.warnings.filter(isImportant)) {
     const text = secrets.inMessage(sentenceOf(warning));
     places.set(text, (places.get(text) ?? new Set()).add(placeOf(warning.at, original)));
   }
-  return [...places].map(([text, all]) => {
-    const [first, ...others] = all;
-    return `${first}: ${text}${others.length > 0 ? ` (also ${others.join(', ')})` : ''}`;
-  });
+  return places;
+}
+
+/** A key without effect is important only if it looks like a misspelling. */
+function isImportant({ code, hint }: Problem): boolean {
+  if (WITHOUT_EFFECT.includes(code)) return hint?.startsWith('did you mean') === true;
+  return !UNIMPORTANT.includes(code);
+}
+
+/** Returns the declaration of a key, from the first configuration file that has it. */
+export function declaredKey({ configurationFiles }: Registry, key: string) {
+  return [...configurationFiles.values()]
+    .map(({ definition }) => definition.keys[key])
+    .find(Boolean);
 }
 
 /** Returns a key's value, or undefined if no file declares the key or its value differs between hosts. */
@@ -45,8 +60,7 @@ export function configuredValue(
   key: string,
   { model, registry }: LoadedCluster,
 ): string | undefined {
-  const files = [...registry.configurationFiles.values()];
-  const type = files.map(({ definition }) => definition.keys[key]).find(Boolean);
+  const type = declaredKey(registry, key);
   const values = model.hosts.map(({ conf, release }) => {
     const written = Object.values(conf).flatMap(({ keys }) => keys[key] ?? []);
     return written.length > 0 ? written : (release?.defaults[key] ?? type?.default);
@@ -55,7 +69,7 @@ export function configuredValue(
   return type && others.length === 0 ? value : undefined;
 }
 
-/** The keys that these log lines mention, by name or by value, and the plugin's warnings. */
+/** Lists the keys that these log lines mention by name or by value, followed by the plugin's warnings. */
 export function keysNamedIn(
   log: readonly string[],
   plugin: PluginDefinition | undefined,

@@ -6,6 +6,7 @@ import { toPosixPath } from '../plugin/paths.ts';
 import type { SourceNode } from '../plugin/source.ts';
 import type { StepSources } from '../scenario/check/scope-context.ts';
 import type { Step } from '../scenario/model.ts';
+import { toPlainData } from '../trials/yaml-text.ts';
 import type { Action, Plain } from './storm/storm.ts';
 
 /** The key paths in a scenario whose one-line values are file paths. */
@@ -23,24 +24,20 @@ export function pathFrom(folder: string, path: string): string {
     : `./${relativePath}`;
 }
 
-/** Converts a node to plain data, and makes its paths relative to `folder`. `place`: the keys that lead to it. */
-export function toPlain(folder: string, node: SourceNode, place: string): unknown {
-  if (node.kind === 'list') return node.items.map((item) => toPlain(folder, item, place));
-  if (node.kind === 'map') {
-    return Object.fromEntries(
-      node.entries.map(({ key, value }) => [key, toPlain(folder, value, `${place} ${key}`)]),
-    );
-  }
-  const { text, block, at } = node;
-  const isModelFile = /^cluster programs \S+ workload model$/.test(place) && /[./]/.test(text);
-  const isPath =
-    PATH.test(place) || isModelFile || (place === 'cluster plugins' && text.startsWith('.'));
-  if (!isPath || text.includes('\n')) return text;
-  return block ? `${text}\n` : pathFrom(folder, resolve(dirname(at.file), text));
+/** Converts the value of a scenario's top-level key `section` to plain data, with paths relative to `folder`. */
+export function toPlain(folder: string, node: SourceNode, section: string): unknown {
+  return toPlainData(node, ({ text, block, at }, keys) => {
+    const place = [section, ...keys].join(' ');
+    const isModelFile = /^cluster programs \S+ workload model$/.test(place) && /[./]/.test(text);
+    const isPath =
+      PATH.test(place) || isModelFile || (place === 'cluster plugins' && text.startsWith('.'));
+    if (!isPath || text.includes('\n')) return text;
+    return block ? `${text}\n` : pathFrom(folder, resolve(dirname(at.file), text));
+  });
 }
 
 /**
- * The steps of a timeline, one action each. Loops and files are unrolled, and `choose` is decided, so that
+ * Converts a timeline to one action per step. Loops and files are unrolled, and `choose` is decided, so that
  * the shrinker can remove a step without changing what the others do.
  */
 export function actionsOf(

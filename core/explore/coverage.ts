@@ -35,12 +35,12 @@ export function emptyCoverage({ cluster, registry, generator }: TestSubject): Co
 export function coverageOf({ actions }: Storm, reach: RunCoverage): Coverage {
   const ones = (names: readonly string[]): Counts =>
     Object.fromEntries(names.map((name) => [name, 1]));
-  const byRole = (rows: readonly (readonly string[])[]) =>
-    rows.reduce<Record<string, Counts>>(
-      (all, [role = '', ...states]) =>
-        Object.assign(all, { [role]: { ...all[role], [states.join(' → ')]: 1 } }),
-      {},
-    );
+  const byRole = (rows: readonly (readonly string[])[]) => {
+    const all: Record<string, Counts> = {};
+    for (const [role = '', ...states] of rows)
+      all[role] = { ...all[role], [states.join(' → ')]: 1 };
+    return all;
+  };
   const injected = actions.filter(
     ({ step }, at) => !step.fault || reach.struck.includes(`${at + 1}`),
   );

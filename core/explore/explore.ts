@@ -35,18 +35,13 @@ export interface ExploreOptions {
   readonly isOver: () => boolean;
 }
 
+type StormTotals = Pick<Exploration, 'storms' | 'failed' | 'coverage'>;
+
 export interface ExploreListener extends FindingsListener {
-  onStorm(
-    sums: Pick<Exploration, 'storms' | 'failed' | 'coverage'>,
-    number: number,
-    trial: Trial,
-  ): void;
+  onStorm(totals: StormTotals, number: number, trial: Trial): void;
 }
 
-export type ExploreResult = Pick<
-  Exploration,
-  'storms' | 'failed' | 'findings' | 'coverage' | 'notes' | 'untested'
->;
+export type ExploreResult = StormTotals & Pick<Exploration, 'findings' | 'notes' | 'untested'>;
 
 /**
  * Storm N is drawn when storm N − 32 has been judged, and storms are judged in order. So the result does
@@ -126,13 +121,12 @@ class Explorer {
 
   private draw(): void {
     const { runs, seed, isGuided, shard = { index: 1, count: 1 } } = this.options;
-    const guide = this.guides[this.drawn % this.guides.length]!;
-    const number = this.drawn++ * shard.count + shard.index;
+    const index = this.drawn++;
+    const number = index * shard.count + shard.index;
     if (number > runs) return;
-    this.queue.set(this.drawn - 1, {
-      number,
-      storm: guide.next(new RandomStream(seed, `storm/${number}`), isGuided),
-    });
+    const guide = this.guides[index % this.guides.length]!;
+    const storm = guide.next(new RandomStream(seed, `storm/${number}`), isGuided);
+    this.queue.set(index, { number, storm });
   }
 
   /** Runs storms in parallel and judges them in order. Queued storms keep running while a finding is shrunk. */

@@ -3,7 +3,6 @@
 import { QuorateError } from '../errors/quorate-error.ts';
 import { RandomStream } from '../kernel/random.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
-import { STANDARD_MEASURES } from '../plugin/workload.ts';
 import { LIMITS_OPTIONS } from '../scenario/check/sections.ts';
 import { entryOf } from '../scenario/check/shape.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
@@ -14,7 +13,7 @@ import type { LoadedScenario } from '../scenario/scenario-loader.ts';
 import { CLIENTS_WORK_STEP } from '../trials/facts.ts';
 import { failureModesOf } from '../trials/failure-modes.ts';
 import { applyClusterLayers, requireFirstScenario, type TrialRunner } from '../trials/runner.ts';
-import { servicesOf } from '../trials/services.ts';
+import { harmMeasures, servicesOf } from '../trials/services.ts';
 import { actionsOf, toPlain } from './copy-scenario.ts';
 import { FaultGenerator } from './storm/fault-generator.ts';
 import { scenarioOf } from './storm/scenario.ts';
@@ -27,7 +26,7 @@ const MAX_SEED = 999_999;
 /** The event limit per host: about ten times the count in the longest storms of the shipped clusters. */
 const MAX_EVENTS = 2_000_000;
 
-/** Runs the scenario once without a storm, to find the checks that apply. `index`: its position in the file's matrix. */
+/** Runs the scenario once without a storm, to find the checks that pass. `index`: its position in the file's matrix. */
 export async function openSubject(
   loaded: LoadedScenario,
   index: number,
@@ -43,10 +42,8 @@ export async function openSubject(
     const { result, reach } = await runner.run(
       requireFirstScenario(await runner.load(subject.written, trial)),
     );
-    return {
-      subject: await buildSubject(loaded, index, runner, { vary, addsWorkloads, reach }),
-      result,
-    };
+    const built = await buildSubject(loaded, index, runner, { vary, addsWorkloads, reach });
+    return { subject: built, result };
   };
   const hasOwn = loaded.model.workloads.length > 0;
   const first = await runWithoutStorm(!hasOwn);
@@ -64,14 +61,11 @@ function withPassingChecks(
 ): TestSubject {
   const { registry } = subject;
   const harms = result.workloads.flatMap(({ name, workload, measures }) => {
-    const specs = {
-      ...STANDARD_MEASURES,
-      ...registry.workloads.get(workload)!.definition.measures,
-    };
-    const all = Object.entries(specs).filter(([, spec]) => 'isHarm' in spec && spec.isHarm);
+    const ownMeasures = registry.workloads.get(workload)!.definition.measures;
+    const all = harmMeasures(ownMeasures);
     if (result.passed && !measures.lost)
       notes.push(`The workload \`${name}\` does not verify its results, so losses are not seen.`);
-    return all.flatMap(([harm]) => (harm in measures ? `${name}.${harm}` : []));
+    return all.flatMap((harm) => (harm in measures ? `${name}.${harm}` : []));
   });
   for (const [name, { definition }] of registry.measures) {
     if (definition.isHarm && name in result.measures) harms.push(name);
@@ -126,12 +120,9 @@ async function buildSubject(
     ...(software ? [{ software }] : []),
   ]);
   const { cluster } = requireFirstScenario(await runner.load(written, { timeline: [] }));
-  const workloads: Record<string, Plain> = {
-    ...(plain('workloads') as object),
-    ...Object.fromEntries(
-      Object.entries(usual).map(([key, workload]) => [key, { ...workload, host: client }]),
-    ),
-  };
+  const workloads = { ...(plain('workloads') as Record<string, Plain>) };
+  for (const [key, workload] of Object.entries(usual))
+    workloads[key] = { ...workload, host: client };
   const clients = Object.values(workloads).flatMap(({ host }) => host as string | string[]);
   const plugins = registry.plugins.flatMap(({ name, storms }) =>
     storms ? { name, ...storms } : [],
@@ -223,8 +214,8 @@ function defaultWorkloads({ model, registry }: LoadedCluster): Record<string, Pl
 }
 
 /**
- * Picks the clients' host, preferring one without daemons. Otherwise returns a new host name, or the last
- * host if it is the only one or `isNeeded` is false.
+ * Picks the clients' host: a host without daemons, or else a new host. Falls back on the last host if it is the
+ * only one, or if no clients are added (`isNeeded` is false).
  */
 function clientOf({ hosts }: ClusterPlan, isNeeded: boolean): string {
   const idle = hosts.findLast(({ roles }) => roles.length === 0);

@@ -49,13 +49,13 @@ export class Trials {
     // A terminated thread leaves a shorter trace, so report its failure instead of comparing the traces.
     if (other.failure?.exit === 3) return { ...trial, result: other, symptom: symptomOf(other) };
     const parameters = { seed: storm.seed, first: '`inline`', second: '`threads`' };
-    const {
-      code,
-      message,
-      hint: cure,
-    } = new QuorateError('executor/not-deterministic', parameters);
-    const failure = { ...blankFailure({ kind: code, by: code, message, at: scenario.at }), cure };
-    const failed = { ...result, passed: false, failure: { ...failure, exit: 3 as const } };
+    const { code, message, hint } = new QuorateError('executor/not-deterministic', parameters);
+    const failure = blankFailure({ kind: code, by: code, message, at: scenario.at });
+    const failed = {
+      ...result,
+      passed: false,
+      failure: { ...failure, cure: hint, exit: 3 as const },
+    };
     return { ...trial, result: failed, symptom: symptomOf(failed) };
   }
 

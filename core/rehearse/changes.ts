@@ -1,15 +1,13 @@
-/** Lists the differences between the OLD and NEW clusters, and rejects changes that no plan can roll out. */
+/** Lists the differences between the old and the new cluster, and rejects changes that no plan can roll out. */
 
 import { ignoredKeys } from '../assess/user-keys.ts';
-import { QuorateError, throwAll } from '../errors/quorate-error.ts';
 import { typeOfKey } from '../plugin/configuration-keys.ts';
 import { groupBy } from '../plugin/group-by.ts';
 import type { Setting } from '../plugin/procedure.ts';
-import { daemonsOf, without } from './plan.ts';
 import type { Change, Changes } from './rehearsal.ts';
 import type { Roles } from './roles.ts';
 import { changesBetween, settingId } from './settings.ts';
-import { hostNamed, type RolloutClusters } from './subject.ts';
+import { daemonChanges, hostNamed, type RolloutClusters, throwUnsupported } from './subject.ts';
 
 /** Returns each setting change on each host, with the roles that the host has both before and after. */
 function changesOnHosts({ cluster, target }: RolloutClusters) {
@@ -22,7 +20,7 @@ function changesOnHosts({ cluster, target }: RolloutClusters) {
 }
 
 export function changesOf(subject: RolloutClusters, roles: Roles): Changes {
-  const { cluster, target, next } = subject;
+  const { target, next } = subject;
   const ofRecovery = next ? ignoredKeys(next.cluster).ofRecovery.map(({ key }) => key) : [];
   const groups = groupBy(changesOnHosts(subject), ({ change }) => JSON.stringify(change));
   const settings = groups.map((group): Change => {
@@ -50,12 +48,8 @@ export function changesOf(subject: RolloutClusters, roles: Roles): Changes {
       notSimulated: isSimulated(change, roles) && unread === 'harmless' ? undefined : unread,
     };
   });
-  const [before, after] = [daemonsOf(cluster.model.hosts), daemonsOf(target.hosts)];
-  return {
-    settings,
-    added: roles.sorted(without(after, before)),
-    removed: roles.sorted(without(before, after)),
-  };
+  const { added, removed } = daemonChanges(subject);
+  return { settings, added: roles.sorted(added), removed: roles.sorted(removed) };
 }
 
 function isSimulated({ file, key }: Setting, { registry }: Roles): boolean {
@@ -82,16 +76,11 @@ export function refuseUnplannable(subject: RolloutClusters, roles: Roles): void 
       if (why) refusals.set(settingId(change), { what: `the change of ${name}`, why });
     }
   }
-  const [before, after] = [subject.cluster.model, subject.target].map(
-    ({ hosts }) => new Set(hosts.flatMap((host) => host.roles)),
-  ) as [Set<string>, Set<string>];
+  const before = new Set(subject.cluster.model.hosts.flatMap((host) => host.roles));
+  const after = new Set(subject.target.hosts.flatMap((host) => host.roles));
   for (const role of roles.order.filter((name) => before.has(name) !== after.has(name))) {
     const what = after.has(role) ? `the first ${role}` : `the removal of the last ${role}`;
     refusals.set(role, { what, why: 'only the number of daemons of a running role can change' });
   }
-  throwAll(
-    [...refusals.values()].map(
-      (parameters) => new QuorateError('rehearse/unsupported', parameters),
-    ),
-  );
+  throwUnsupported([...refusals.values()]);
 }

@@ -6,6 +6,7 @@ import { restartAll } from './faults.ts';
 import { createMemberListTest, type GeneratedPlan, makePlan, planRollback } from './make-plan.ts';
 import {
   findFatalCrash,
+  isHarm,
   longestOutagePerService,
   outagesOf,
   problemsOf,
@@ -27,27 +28,18 @@ import {
 /** Finds the step that loses data by running prefixes of the plan, since clients verify data only at the end. */
 export async function findDataLossStep(
   bench: RehearsalContext,
+  plan: Plan,
   trial: Trial,
 ): Promise<number | undefined> {
-  const { plan, seed } = trial.script;
+  const { seed } = trial.script;
   const times = stepTimes(trial);
   const lastSafe = await lastPassing(times.length - 1, times.length - 2, async (at) => {
     const { number, toMs } = times[at]!;
     const ending = restartAll(bench, runningAt(trial, toMs));
-    const script = {
-      name: 'a part of the plan',
-      plan,
-      ...splitAtClientStart(plan.steps.slice(0, number)),
-      ending,
-    };
-    const part = await runTrial(bench, {
-      ...script,
-      isTolerant: true,
-      ...(seed !== undefined && { seed }),
-    });
-    return !problemsOf(part, bench.limitMs).some(
-      ({ kind }) => kind === 'loss' || kind === 'invariant',
-    );
+    const steps = splitAtClientStart(plan.steps.slice(0, number));
+    const name = 'a part of the plan';
+    const part = await runTrial(bench, { name, plan, ...steps, ending, isTolerant: true, seed });
+    return !problemsOf(part, bench.limitMs).some(isHarm);
   });
   return times[lastSafe + 1]?.number;
 }
@@ -80,10 +72,8 @@ export async function findCulprit(
   });
   const lastGood = await lastPassing(ids.length, Math.floor(ids.length / 2), async (count) => {
     const partial = { ...subject, target: withFirst(count) };
-    return !(await fails(
-      { ...bench, subject: partial },
-      makePlan(partial, roles, partial.target, readers),
-    ));
+    const plan = makePlan(partial, roles, readers);
+    return !(await fails({ ...bench, subject: partial }, plan));
   });
   return ordinary.find((change) => settingId(change) === ids[lastGood]);
 }
@@ -117,23 +107,17 @@ export async function runRollback(
   ];
   const states = [plan.initial, ...done.flatMap((step) => step.states)];
   const crash = problem.kind === 'crash' ? findFatalCrash(trial) : undefined;
-  const back = planRollback(
-    subject,
-    roles,
-    states,
-    crash ? [{ host: crash.host, role: crash.role }] : [],
-  );
+  const back = planRollback(subject, roles, states, crash ? [crash] : []);
   const run = await runTrial(bench, {
     name: 'the way back',
     plan,
     ...splitAtClientStart([...done, ...back]),
     ending: healthCheckSteps(bench, subject.cluster.model),
     isTolerant: true,
-    ...(trial.script.seed !== undefined && { seed: trial.script.seed }),
+    seed: trial.script.seed,
   });
-  const steps = stepReports([...done, ...back], [run]).slice(number);
   return {
-    steps,
+    steps: stepReports([...done, ...back], [run]).slice(number),
     outages: longestOutagePerService(outagesOf(run)),
     problems: problemsOf(run, limitMs),
     scenario: run.save(),
@@ -152,13 +136,7 @@ export function stepReports(steps: readonly PlanStep[], trials: readonly Trial[]
     );
     const durationMs =
       durations.length > 0 || preparesClients ? Math.max(0, ...durations) : undefined;
-    return {
-      number,
-      title,
-      why,
-      commands,
-      durationMs,
-      outages: longestOutagePerService(outages.filter(({ step }) => step === number)),
-    };
+    const longest = longestOutagePerService(outages.filter(({ step }) => step === number));
+    return { number, title, why, commands, durationMs, outages: longest };
   });
 }

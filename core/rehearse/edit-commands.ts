@@ -16,26 +16,22 @@ export function editCommands(
   subject: RolloutClusters,
 ): Plain[] {
   const { registry } = subject.cluster;
-  const edits = [...after].flatMap(([host, files]) =>
-    groupBy(changesBetween(before.get(host)!, files, registry), ({ file }) => file).map(
-      (changes) => {
-        const [first] = changes as [SettingChange];
-        const wanted = hostNamed(subject.target.hosts, host)?.conf ?? {};
-        const command =
-          first.key === undefined
-            ? writing(first, files[first.file]!.path, wanted)
-            : configuring(changes);
-        return { host, command };
-      },
-    ),
-  );
+  const edits = [...after].flatMap(([host, files]) => {
+    const wanted = hostNamed(subject.target.hosts, host)?.conf ?? {};
+    const changes = changesBetween(before.get(host)!, files, registry);
+    return groupBy(changes, ({ file }) => file).map((ofFile) => {
+      const first = ofFile[0]!;
+      if (first.key !== undefined) return { host, command: configureStep(ofFile) };
+      return { host, command: writeStep(first, files[first.file]!.path, wanted) };
+    });
+  });
   return groupBy(edits, ({ command }) => JSON.stringify(command)).map((group) => ({
     ...group[0]!.command,
     host: group.map(({ host }) => host),
   }));
 }
 
-function configuring(changes: readonly SettingChange[]): Plain {
+function configureStep(changes: readonly SettingChange[]): Plain {
   const set = changes.flatMap(({ key, after }) =>
     after === undefined ? [] : [[key, after === CHANGED_UNUSED_VALUE ? UNUSED_VALUE : after]],
   );
@@ -47,8 +43,8 @@ function configuring(changes: readonly SettingChange[]): Plain {
   };
 }
 
-/** Builds a `write` step. Its note tells the runbook what to change, since `content` is only the reduced file. */
-function writing(change: SettingChange, path: string, wanted: Files): Plain {
+/** Builds a `write` step. The runbook shows its note instead of `content`, which lacks the unread values. */
+function writeStep(change: SettingChange, path: string, wanted: Files): Plain {
   const { file, before = '', after = '' } = change;
   const linesOnlyIn = (text: string, other: string) =>
     text.split('\n').filter((line) => line.trim() && !other.split('\n').includes(line));

@@ -37,7 +37,7 @@ export async function failOverMasters(
   // Try all failovers in one run. After a problem, start a new run for the remaining failovers.
   do {
     const script = { name: 'failovers after the plan', plan, stage: plan.steps, steps: pending };
-    const trial = await runTrial(bench, { ...script, ending: [], hasNewClients: true });
+    const trial = await runTrial(bench, { ...script, hasNewClients: true });
     const [problem] = problemsOf(trial, limitMs);
     const scenario = trial.save();
     if (problem && !hasTrialStarted(trial)) return { failovers, problems: [problem] };
@@ -51,12 +51,9 @@ export async function failOverMasters(
       const own = at === failedAt ? problem && { ...problem, step: undefined } : undefined;
       const failsBefore = own !== undefined && (await failsInOld(bench, role));
       failovers.push({ role, hosts, outages, problem: own, failsBefore, scenario });
-      if (own && !failsBefore)
-        problems.push({
-          ...own,
-          kind: 'failover',
-          reason: `when ${victimOf(trial, role)} is killed, ${own.reason}`,
-        });
+      if (!own || failsBefore) continue;
+      const reason = `when ${victimOf(trial, role)} is killed, ${own.reason}`;
+      problems.push({ ...own, kind: 'failover', reason });
     }
     if (problem && pending.length === 0) problems.push(problem);
     pending = pending.slice(failedAt + 1);
@@ -74,13 +71,7 @@ async function failsInOld(bench: RehearsalContext, role: string): Promise<boolea
   const steps = failoversOf(bench, bench.subject.cluster.model).filter(
     (step) => step.role === role,
   );
-  const trial = await runTrial(bench, {
-    name: 'failovers before the plan',
-    plan: { steps },
-    stage: [],
-    steps,
-    ending: [],
-  });
+  const trial = await runTrial(bench, { name: 'failovers before the plan', steps });
   return problemsOf(trial, bench.limitMs).length > 0;
 }
 
@@ -99,7 +90,7 @@ function failoversOf(bench: RehearsalContext, cluster: ClusterPlan): Failover[] 
     const within = durationText(bench.limitMs);
     const goOn = (at: number) => clientProgressSteps(bench, within, `killed-${number}-${at}`);
     const restart = (names: readonly string[]) => [
-      ...names.map((host) => ({ host, run: roles.startLine({ host, role }), exit: 'any' })),
+      ...names.map((host) => roles.startStep({ host, role })),
       { expect: roles.readyChecks(names.map((host) => ({ host, role }))), within: roles.patience },
       ...group
         .filter(({ name }) => names.includes(name))
@@ -107,15 +98,9 @@ function failoversOf(bench: RehearsalContext, cluster: ClusterPlan): Failover[] 
         .map(({ host, run }) => ({ host, run, every: '3s', within: roles.patience })),
     ];
     const [state] = leadingStates(roles.registry.roles.get(role)!.definition);
+    const process = `${state} ${role}`;
     const killLeader = (at: number): Plain[] => [
-      {
-        parallel: hosts.map((host) => ({
-          fault: 'kill',
-          process: `${state} ${role}`,
-          host,
-          'if possible': true,
-        })),
-      },
+      { parallel: hosts.map((host) => ({ fault: 'kill', process, host, 'if possible': true })) },
       { wait: '1s' },
       {
         name: `another ${role} takes over`,

@@ -1,11 +1,12 @@
 /** Injects one failure in each intermediate state of a plan. The plan halts there, as an operator would. */
 
+import type { DaemonSpan } from '../assess/outcome.ts';
 import { masterRolesOf } from '../scenario/single-points.ts';
+import { type Service, servicesWithFailedClients } from '../trials/services.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import { changingRoles } from './make-plan.ts';
 import {
-  type DaemonSpan,
-  failedServiceNames,
+  isHarm,
   longestOutagePerService,
   outagesOf,
   problemsOf,
@@ -13,10 +14,17 @@ import {
   runningAt,
   stepTimes,
 } from './outcome.ts';
-import { type Daemon, daemonsOf, type Plan, type PlanStep, without } from './plan.ts';
+import {
+  type Daemon,
+  daemonId,
+  daemonsOf,
+  type Plan,
+  type PlanStep,
+  shared,
+  without,
+} from './plan.ts';
 import type { FaultResult } from './rehearsal.ts';
 import { durationText } from './roles.ts';
-import { hostNamed } from './subject.ts';
 import {
   clientProgressSteps,
   type RehearsalContext,
@@ -65,13 +73,9 @@ export function injectionsOf(bench: RehearsalContext, plan: Plan, trial: Trial):
     const after = () => inState(role, undefined, step, runningAt(trial, toMs));
     if (!down) return after();
     const daemon = { host: down.host, role };
-    const during = inState(
-      role,
-      daemon,
-      { ...step, commands: down.commands },
-      runningAt(trial, fromMs),
-    );
-    const returns = without([daemon], runningAt(trial, toMs)).length === 0;
+    const untilStop = { ...step, commands: down.commands };
+    const during = inState(role, daemon, untilStop, runningAt(trial, fromMs));
+    const returns = runningAt(trial, toMs).some((other) => daemonId(other) === daemonId(daemon));
     return [...during, ...(returns && masters.has(role) && changing.includes(role) ? after() : [])];
   });
 }
@@ -85,7 +89,7 @@ function roleChangedIn(
 ) {
   const daemons = daemonsOf([...subject.cluster.model.hosts, ...subject.target.hosts]);
   const changed = processEvents(trial).filter(({ atMs }) => fromMs <= atMs && atMs < toMs);
-  return roles.sorted(without(changed, without(changed, daemons)))[0]?.role;
+  return roles.sorted(shared(changed, daemons))[0]?.role;
 }
 
 /** Returns the running daemons of the role in the same redundancy group as `host`, the leader first. */
@@ -96,10 +100,9 @@ function peersOf(
   running: readonly DaemonSpan[],
 ) {
   const groupOf = (name: string) => {
-    const plans = [subject.target.hosts, subject.cluster.model.hosts].map((hosts) =>
-      hostNamed(hosts, name),
+    const plan = [...subject.target.hosts, ...subject.cluster.model.hosts].find(
+      (candidate) => candidate.name === name && candidate.roles.includes(role),
     );
-    const plan = plans.find((candidate) => candidate?.roles.includes(role));
     return plan && roles.procedureOf(role)?.group?.(plan);
   };
   return running
@@ -126,27 +129,19 @@ export class FaultTrials {
     const fault = isWholeHost
       ? powerOff(lost.host)
       : [{ fault: 'kill', process: lost.role, host: lost.host, 'if possible': true }];
-    const script = {
-      name,
-      plan,
-      ...splitAtClientStart([...steps, { title: 'the failure', commands: fault }]),
-      isTolerant: true,
-    };
-    const held = await runTrial(bench, {
-      ...script,
-      ending: clientProgressSteps(bench, durationText(bench.limitMs)),
-    });
+    const failing = splitAtClientStart([...steps, { title: 'the failure', commands: fault }]);
+    const script = { name, plan, ...failing, isTolerant: true };
+    const ending = clientProgressSteps(bench, durationText(bench.limitMs));
+    const held = await runTrial(bench, { ...script, ending });
     const outages = longestOutagePerService(
       outagesOf(held).filter((outage) => (outage.step ?? 0) >= steps.length),
     );
     const { failure } = held.result;
-    const waiting = failure ? failedServiceNames(failure, held) : [];
-    const stopped = held.services.flatMap(({ name: service }) =>
+    const waiting = failure ? servicesWithFailedClients(held.services, failure) : [];
+    const isStopped = (service: Service) =>
       waiting.includes(service) ||
-      outages.some((outage) => outage.service === service && outage.ms > bench.limitMs)
-        ? service
-        : [],
-    );
+      outages.some((outage) => outage.service === service.name && outage.ms > bench.limitMs);
+    const stopped = held.services.filter(isStopped).map((service) => service.name);
     // Blocked clients cannot verify their data, so a failed run is repeated with a repair at the end.
     const repair = [
       { wait: durationText(bench.limitMs) },
@@ -157,9 +152,7 @@ export class FaultTrials {
       failure && failure.kind !== 'invariant'
         ? await runTrial(bench, { ...script, name: `${name}, and is repaired`, ending: repair })
         : held;
-    const harm = problemsOf(last, bench.limitMs).find(
-      ({ kind }) => kind === 'loss' || kind === 'invariant',
-    );
+    const harm = problemsOf(last, bench.limitMs).find(isHarm);
     const needs = masterRolesOf(bench.roles.registry.plugins).get(lost.role);
     const left = running.filter(
       ({ role, host }) => role === lost.role && host !== lost.host,
@@ -189,14 +182,7 @@ export class FaultTrials {
     if (known) return known;
     const steps = [{ title: 'the failure', commands: powerOff(host) }];
     const ending = clientProgressSteps(bench, durationText(bench.limitMs));
-    const script = {
-      name: `${host} loses power`,
-      plan: { steps },
-      stage: [],
-      steps,
-      ending,
-      isTolerant: true,
-    };
+    const script = { name: `${host} loses power`, steps, ending, isTolerant: true };
     const survives = runTrial(bench, script).then(
       (trial) => trial.result.passed && outagesOf(trial).every(({ ms }) => ms <= bench.limitMs),
     );
@@ -220,13 +206,9 @@ function powerOff(host: string): Plain[] {
 export function restartAll(bench: RehearsalContext, running: readonly Daemon[]): Plain[] {
   const { subject, roles } = bench;
   const [before, after] = [daemonsOf(subject.cluster.model.hosts), daemonsOf(subject.target.hosts)];
-  const staying = without(before, without(before, after));
-  const others = without(running, without(running, [...before, ...after]));
-  const starts = roles.sorted([...staying, ...without(others, staying)]).map((daemon) => ({
-    host: daemon.host,
-    run: roles.startLine(daemon),
-    exit: 'any',
-  }));
+  const staying = shared(before, after);
+  const others = without(shared(running, [...before, ...after]), staying);
+  const starts = roles.sorted([...staying, ...others]).map((daemon) => roles.startStep(daemon));
   const round = { steps: [{ wait: '20s' }, { parallel: starts }], repeat: 2 };
   return [round, ...clientProgressSteps(bench, roles.patience)];
 }

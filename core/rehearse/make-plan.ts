@@ -1,13 +1,20 @@
 /** Plans a rollout (additions, then setting changes and restarts, then removals) and its rollback. */
 
-import { QuorateError, throwAll } from '../errors/quorate-error.ts';
-import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
+import type { HostPlan } from '../plugin/cluster-plan.ts';
 import type { Setting } from '../plugin/procedure.ts';
-import { type Daemon, daemonId, daemonsOf, type Plan, type PlanStep, without } from './plan.ts';
+import {
+  type Daemon,
+  daemonId,
+  daemonsOf,
+  type Plan,
+  type PlanStep,
+  shared,
+  without,
+} from './plan.ts';
 import { type ClusterState, Planner, type TrackedStep } from './planner.ts';
 import type { Roles } from './roles.ts';
 import { changesBetween } from './settings.ts';
-import { hostNamed, type RolloutClusters } from './subject.ts';
+import { daemonChanges, hostNamed, type RolloutClusters, throwUnsupported } from './subject.ts';
 
 export interface GeneratedPlan extends Plan {
   readonly steps: readonly TrackedStep[];
@@ -21,9 +28,9 @@ export interface GeneratedPlan extends Plan {
 export function makePlan(
   subject: RolloutClusters,
   roles: Roles,
-  target: ClusterPlan,
   restarts: readonly Daemon[],
 ): GeneratedPlan {
+  const { target } = subject;
   const { hosts } = subject.cluster.model;
   const files = new Map(hosts.map(({ name, conf }) => [name, conf]));
   const forced = new Set(restarts.map(daemonId));
@@ -34,9 +41,9 @@ export function makePlan(
   const initial = { files, daemons };
   const planner = new Planner(subject, roles, initial, target);
   const wanted = daemonsOf(target.hosts);
-  const isInFlux = createMemberListTest(subject, roles);
+  const isMemberList = createMemberListTest(subject, roles);
   const ordinaryEdits = (host: HostPlan, { conf }: HostPlan) =>
-    changesBetween(host.conf, conf, roles.registry).filter((change) => !isInFlux(change, host));
+    changesBetween(host.conf, conf, roles.registry).filter((change) => !isMemberList(change, host));
   const missing = () => roles.sorted(without(wanted, planner.state.daemons));
   const surplus = () => roles.sorted(without(planner.state.daemons, wanted)).toReversed();
 
@@ -63,10 +70,11 @@ export function makePlan(
     planner.task = `the removal of ${role} from ${host}`;
     roles.procedureOf(role)!.remove!(planner.host(host), planner);
   }
-  throwAll([
-    ...missing().map(({ host, role }) => undeclared(`the new ${role} on ${host}`)),
-    ...surplus().map(({ host, role }) => undeclared(`the removal of ${role} from ${host}`)),
-  ]);
+  const unplanned = [
+    ...missing().map(({ host, role }) => `the new ${role} on ${host}`),
+    ...surplus().map(({ host, role }) => `the removal of ${role} from ${host}`),
+  ];
+  throwUnsupported(unplanned.map((what) => ({ what, why: 'its plugin has no procedure for it' })));
   planner.edit(leaving.length > 0 ? 'Finish the files' : 'Change the files', (host, { conf }) =>
     changesBetween(host.conf, conf, roles.registry),
   );
@@ -88,19 +96,10 @@ function add({ host, role }: Daemon, surplus: readonly Daemon[], planner: Planne
   else procedure.add!(to, planner);
 }
 
-function undeclared(what: string): QuorateError {
-  return new QuorateError('rehearse/unsupported', {
-    what,
-    why: 'its plugin has no procedure for it',
-  });
-}
-
 /** Returns the roles that gain or lose daemons. */
-export function changingRoles({ cluster, target }: RolloutClusters): string[] {
-  const [before, after] = [daemonsOf(cluster.model.hosts), daemonsOf(target.hosts)];
-  return [
-    ...new Set([...without(before, after), ...without(after, before)].map(({ role }) => role)),
-  ];
+export function changingRoles(subject: RolloutClusters): string[] {
+  const { added, removed } = daemonChanges(subject);
+  return [...new Set([...removed, ...added].map(({ role }) => role))];
 }
 
 /** Returns a test for whether a setting is the member list of a role that gains or loses daemons. */
@@ -121,19 +120,15 @@ export function planRollback(
   crashed: readonly Daemon[],
 ): readonly PlanStep[] {
   const last = states.at(-1)!;
-  const dead = without(last.daemons, without(last.daemons, crashed));
+  const dead = shared(last.daemons, crashed);
   const daemons = [
     ...without(last.daemons, dead),
     ...dead.map((daemon) => ({ ...daemon, loaded: undefined })),
   ];
   const old = subject.cluster.model;
-  const planner = new Planner(
-    { ...subject, target: { ...old, hosts: [] } },
-    roles,
-    { ...last, daemons },
-    old,
-  );
-  // The last state with each earlier version of the files, and the first of all.
+  const withoutTarget = { ...subject, target: { ...old, hosts: [] } };
+  const planner = new Planner(withoutTarget, roles, { ...last, daemons }, old);
+  // Restore the state before each change of the files, and finally the initial state.
   const stages = states.filter(
     (state, at) => states[at + 1] && states[at + 1]!.files !== state.files,
   );

@@ -1,10 +1,11 @@
 /** Reads a run step by step: times, outages, the daemons that ran, and what went wrong. */
 
-import { lossesOf } from '../assess/outcome.ts';
+import { type DaemonSpan, daemonSpans, lossesOf } from '../assess/outcome.ts';
+import { compact } from '../plugin/lists.ts';
 import { humanDuration } from '../report/units.ts';
-import type { StateSpan } from '../scenario/chart.ts';
-import type { CommandResult, Failure, StepResult } from '../scenario/result.ts';
-import { violationsOf } from '../trials/facts.ts';
+import type { Failure, StepResult } from '../scenario/result.ts';
+import { outputLines } from '../trials/facts.ts';
+import { servicesWithFailedClients } from '../trials/services.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import type { Daemon } from './plan.ts';
 import type { Outage, Problem } from './rehearsal.ts';
@@ -28,8 +29,6 @@ export interface ProcessEvent extends Daemon {
   readonly isStart: boolean;
 }
 
-export type DaemonSpan = Daemon & StateSpan;
-
 const MAX_LOG_LINES = 4;
 const MAX_LOG_COLUMNS = 300;
 /** An outage that begins up to this long before a step is blamed on that step, which stalled the operation. */
@@ -44,7 +43,7 @@ export function stepTimes({ result, script }: Trial): StepTime[] {
     if (!previous?.passed) return [];
     const prefix = `${LEAD_IN_STEP_COUNT + at + 1}.`;
     return {
-      number: script.stage.length + at + 1,
+      number: (script.stage?.length ?? 0) + at + 1,
       fromMs: previous.endMs,
       toMs: tops[LEAD_IN_STEP_COUNT + at]?.endMs ?? result.virtualTimeMs,
       commands: timeline.filter(({ path, depth }) => depth === 1 && path.startsWith(prefix)),
@@ -52,33 +51,29 @@ export function stepTimes({ result, script }: Trial): StepTime[] {
   });
 }
 
-function daemonSpans({ chart }: Trial): DaemonSpan[] {
-  return (chart?.hosts ?? []).flatMap(({ name: host, bands }) =>
-    bands.flatMap(({ role, spans }) => spans.map((span) => ({ host, role, ...span }))),
-  );
-}
-
 export function runningAt(trial: Trial, timeMs: number): DaemonSpan[] {
-  return daemonSpans(trial).filter(({ fromMs, toMs }) => fromMs < timeMs && timeMs <= toMs);
+  return daemonSpans(trial.chart).filter(({ fromMs, toMs }) => fromMs < timeMs && timeMs <= toMs);
 }
 
 /** Returns the starts and exits of daemon processes, in time order. */
 export function processEvents(trial: Trial): ProcessEvent[] {
   const events = (trial.chart?.hosts ?? []).flatMap(({ name: host, bands }) =>
     bands.flatMap(({ role, spans }) =>
-      spans.flatMap(({ fromMs, toMs }, at) => [
-        ...(spans[at - 1]?.toMs === fromMs ? [] : [{ host, role, atMs: fromMs, isStart: true }]),
-        ...(spans[at + 1]?.fromMs === toMs || toMs === trial.chart!.endMs
-          ? []
-          : [{ host, role, atMs: toMs, isStart: false }]),
-      ]),
+      spans.flatMap(({ fromMs, toMs }, at) => {
+        const starts = spans[at - 1]?.toMs !== fromMs;
+        const exits = spans[at + 1]?.fromMs !== toMs && toMs !== trial.chart!.endMs;
+        return compact([
+          starts && { host, role, atMs: fromMs, isStart: true },
+          exits && { host, role, atMs: toMs, isStart: false },
+        ]);
+      }),
     ),
   );
   return events.sort((a, b) => a.atMs - b.atMs);
 }
 
 /** Returns a function that maps a time to the last step begun by then, ignoring steps that only wait. */
-function blamer(trial: Trial): (timeMs: number) => number | undefined {
+function createStepLookup(trial: Trial): (timeMs: number) => number | undefined {
   const times = stepTimes(trial);
   const waits = ({ wait, expect, run = '' }: Plain) =>
     wait !== undefined || (expect !== undefined && run === '') || /^sleep \S+$/.test(String(run));
@@ -87,7 +82,7 @@ function blamer(trial: Trial): (timeMs: number) => number | undefined {
 }
 
 export function outagesOf(trial: Trial): TimedOutage[] {
-  const stepAt = blamer(trial);
+  const stepAt = createStepLookup(trial);
   const startMs = stepTimes(trial)[0]?.fromMs ?? Infinity;
   return trial.services.flatMap(({ name: service, handle }) => {
     const { outages = [] } = trial.result.workloads.find(({ name }) => name === handle) ?? {};
@@ -115,11 +110,12 @@ export function hasTrialStarted({ result }: Trial): boolean {
 /** Returns the problems of a trial, ordered by step. */
 export function problemsOf(trial: Trial, limitMs: number): Problem[] {
   const { failure, caveats = [] } = trial.result;
+  const stepAt = createStepLookup(trial);
   const bugs = caveats
     .filter(({ isCertain }) => isCertain)
     .map(
       ({ text, atMs }): Problem => ({
-        step: blamer(trial)(atMs),
+        step: stepAt(atMs),
         kind: 'known-bug',
         reason: text,
         log: [],
@@ -130,6 +126,11 @@ export function problemsOf(trial: Trial, limitMs: number): Problem[] {
   const isExplained = failure?.step === 'end' && tooLong.length + losses.length > 0;
   const ofRun = failure && !isExplained ? [problemOf(failure, trial)] : [];
   return sortProblemsByStep([...ofRun, ...losses, ...bugs, ...tooLong]);
+}
+
+/** Whether the problem damages data, rather than availability. */
+export function isHarm({ kind }: Problem): boolean {
+  return kind === 'loss' || kind === 'invariant';
 }
 
 export function sortProblemsByStep(problems: readonly Problem[]): Problem[] {
@@ -179,20 +180,23 @@ function problemOf(failure: Failure, trial: Trial): Problem {
   const current = times.find(({ toMs }) => atMs <= toMs);
   if (kind === 'invariant') {
     const reason = `the rule "${expected}" is broken: ${actual ?? message}`;
-    return { step: blamer(trial)(atMs), kind, reason, log: [] };
+    return { step: createStepLookup(trial)(atMs), kind, reason, log: [] };
   }
   const crash = findFatalCrash(trial);
   if (crash) {
     const reason = `${crash.role} on ${crash.host} aborts`;
     const causes = failure.causes.filter(({ process }) => process === crash.role);
     const lines = log.length > 0 ? log : clipped(causes.map(({ sentence }) => sentence).reverse());
-    return { step: blamer(trial)(crash.atMs), kind: 'crash', reason, log: lines };
+    return { step: createStepLookup(trial)(crash.atMs), kind: 'crash', reason, log: lines };
   }
   const failed = trial.result.steps.find(({ passed }) => !passed);
   const command = failed?.commands.at(-1);
+  const unserved = servicesWithFailedClients(trial.services, failure)
+    .map(({ name }) => name)
+    .join(', ');
   if (!hasTrialStarted(trial) && !failed?.setup) {
     const said = failure.outages?.find((outage) => outage.isOpen && outage.said)?.said;
-    const reason = `clients that start with the new files get no service: ${unserved(failure, trial)}`;
+    const reason = `clients that start with the new files get no service: ${unserved}`;
     return { step: undefined, kind: 'clients', reason, log: said ? clipped([said]) : log };
   }
   if (command) {
@@ -201,19 +205,15 @@ function problemOf(failure: Failure, trial: Trial): Problem {
     const reason = failed?.note
       ? `the check that ${failed.note} ${how}`
       : `${line} ${how} on ${command.host}`;
-    const output = outputOf(command);
+    const output = clipped(
+      outputLines(command).filter((line) => line && !/\bINFO\b|^\s+at /.test(line)),
+    );
     // Fall back on the quoted log only if it is from the command's host. Other logs seldom explain the failure.
     const lines = output.length > 0 || quote?.host !== command.host ? output : log;
-    return {
-      step: current?.number,
-      kind: 'command',
-      reason,
-      log: lines,
-    };
+    return { step: current?.number, kind: 'command', reason, log: lines };
   }
-  const stuck = unserved(failure, trial);
-  const reason = stuck
-    ? `clients of ${stuck} do not recover`
+  const reason = unserved
+    ? `clients of ${unserved} do not recover`
     : `${failed?.name ? `the check that ${failed.name} fails` : message}${actual ? `: ${actual.split('\n')[0]}` : ''}`;
   return { step: current?.number, kind: current ? 'command' : 'unfinished', reason, log };
 }
@@ -223,26 +223,6 @@ export function findFatalCrash(trial: Trial): ProcessEvent | undefined {
   const { failure } = trial.result;
   const isCrash = failure?.kind === 'never' && failure.expected?.includes('process/exited');
   return isCrash ? processEvents(trial).findLast(({ isStart }) => !isStart) : undefined;
-}
-
-/** The names of the services whose clients failed a check. */
-export function failedServiceNames({ violations = [] }: Failure, { services }: Trial): string[] {
-  const names = [
-    ...violationsOf(violations, 'measure').map(({ measure }) => measure.split('.')[0]),
-    ...violationsOf(violations, 'stuck-workload').map(({ workload }) => workload),
-  ];
-  return services.flatMap(({ name, handle }) => (names.includes(handle) ? name : []));
-}
-
-function unserved(failure: Failure, trial: Trial): string {
-  return failedServiceNames(failure, trial).join(', ');
-}
-
-function outputOf({ output }: CommandResult): string[] {
-  const lines = output.flatMap(({ stream, text }) =>
-    stream === 'typed' ? [] : text.trim().split('\n'),
-  );
-  return clipped(lines.filter((line) => line && !/\bINFO\b|^\s+at /.test(line)));
 }
 
 function clipped(lines: readonly string[]): string[] {

@@ -1,11 +1,9 @@
 /** A rollout plan: the steps of a runbook, each made of ordinary scenario steps. */
 
+import type { Daemon } from '../assess/assessment.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 
-export interface Daemon {
-  readonly host: string;
-  readonly role: string;
-}
+export type { Daemon };
 
 export interface PlanStep {
   readonly title: string;
@@ -48,4 +46,9 @@ export function daemonsOf(hosts: readonly { name: string; roles: readonly string
 export function without<T extends Daemon>(all: readonly T[], others: readonly Daemon[]): T[] {
   const ids = new Set(others.map(daemonId));
   return all.filter((daemon) => !ids.has(daemonId(daemon)));
+}
+
+/** Returns the daemons in `all` that are also in `others`. */
+export function shared<T extends Daemon>(all: readonly T[], others: readonly Daemon[]): T[] {
+  return without(all, without(all, others));
 }

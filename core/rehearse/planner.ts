@@ -5,7 +5,7 @@ import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
 import type { Rollout, SettingChange, SettingEdit, ShellCommand } from '../plugin/procedure.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import { editCommands } from './edit-commands.ts';
-import { type Daemon, daemonId, type PlanStep } from './plan.ts';
+import { type Daemon, type PlanStep, shared, without } from './plan.ts';
 import { podReplacement } from './pods.ts';
 import type { Roles } from './roles.ts';
 import { changesBetween, type Files, withEdits } from './settings.ts';
@@ -120,7 +120,7 @@ export class Planner implements Rollout {
   }
 
   isOutdated(host: string, role: string): boolean {
-    const daemon = this.state.daemons.find((other) => daemonId(other) === daemonId({ host, role }));
+    const daemon = this.running({ host, role });
     return daemon !== undefined && (!daemon.loaded || this.unreadChanges(daemon).length > 0);
   }
 
@@ -161,9 +161,13 @@ export class Planner implements Rollout {
     }
   }
 
+  private running(daemon: Daemon): RunningDaemon | undefined {
+    return shared(this.state.daemons, [daemon])[0];
+  }
+
   /** Returns the commands that reload the changed settings, or undefined if the daemon needs a restart. */
   private refreshLines(daemon: Daemon): string[] | undefined {
-    const running = this.state.daemons.find((other) => daemonId(other) === daemonId(daemon))!;
+    const running = this.running(daemon)!;
     if (!running.loaded || this.subject.pods.has(daemon.host)) return undefined;
     const procedure = this.roles.procedureOf(daemon.role)!;
     const lines = this.unreadChanges(running).map((change) =>
@@ -210,7 +214,7 @@ export class Planner implements Rollout {
     if (!effect) return this.state;
     const { files, daemons } = this.state;
     const daemon = { host, role: effect.role, loaded: files.get(host) };
-    const others = daemons.filter((other) => daemonId(other) !== daemonId(daemon));
+    const others = without(daemons, [daemon]);
     this.state = { files, daemons: effect.is === 'stop' ? others : [...others, daemon] };
     return this.state;
   }

@@ -1,6 +1,7 @@
 /** The step that replaces a pod or a container, as Kubernetes or Compose does it. */
 
 import { podReplacementFault } from '../import/index.ts';
+import { compact } from '../plugin/lists.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import type { PlanStep } from './plan.ts';
 import { durationText } from './roles.ts';
@@ -38,24 +39,17 @@ export function podReplacement(
     const why = `Create the ${kind} anew, so that it has the new files.`;
     return { title, why, commands: [...stops, ...replace, ...checks], pod: host };
   }
-  const pause = (ms = 0) => (ms > 0 ? [{ wait: durationText(ms) }] : []);
   const run = readiness?.command && variant.draft.secrets.inText(readiness.command);
-  const probe = run
-    ? [{ host, run, every: durationText(readiness.periodMs), within }]
-    : readiness
-      ? checks
-      : [];
-  const commands = [
+  const probe = run ? [{ host, run, every: durationText(readiness.periodMs), within }] : checks;
+  const commands = compact<Plain>([
     ...stops,
-    ...(resolvesWhenReady
-      ? [{ fault: 'unresolvable', host, as: unnamed, 'if possible': true }]
-      : []),
+    resolvesWhenReady && { fault: 'unresolvable', host, as: unnamed, 'if possible': true },
     ...replace,
-    ...pause(readiness?.initialDelayMs),
-    ...probe,
-    ...(resolvesWhenReady ? [{ heal: unnamed }] : []),
-    ...pause(statefulSet.minReadyMs),
-  ];
+    readiness?.initialDelayMs && { wait: durationText(readiness.initialDelayMs) },
+    ...(readiness ? probe : []),
+    resolvesWhenReady && { heal: unnamed },
+    statefulSet.minReadyMs && { wait: durationText(statefulSet.minReadyMs) },
+  ]);
   const gate = readiness
     ? 'its readiness probe passes'
     : 'it has started, since it has no readiness probe';

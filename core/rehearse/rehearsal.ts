@@ -9,7 +9,7 @@ import type { Daemon } from './plan.ts';
 export interface Rehearsal {
   readonly status: Status;
   readonly interrupted: boolean;
-  /** The paths of OLD and NEW, as given on the command line. */
+  /** The paths of the old and the new cluster, as given on the command line. */
   readonly old: string;
   readonly new: string | undefined;
   readonly plan: string | undefined;
@@ -18,7 +18,7 @@ export interface Rehearsal {
   readonly limitMs: number;
   /** The services that had clients during the runs. */
   readonly services: readonly string[];
-  /** Services of OLD that already fail before the first step. If there are any, nothing was rehearsed. */
+  /** Services that already fail before the first step. If there are any, nothing was rehearsed. */
   readonly broken: readonly BrokenService[];
   readonly changes: Changes;
   readonly steps: readonly StepReport[];
@@ -109,7 +109,7 @@ export interface FaultResult {
   /** The daemon that the step had stopped when the fault hit. Undefined if the fault hit after the step. */
   readonly down: Daemon | undefined;
   readonly lost: Daemon;
-  /** False if only the daemon was killed, because OLD does not survive the loss of its host either. */
+  /** False if only the daemon was killed, because the old cluster does not survive the loss of its host either. */
   readonly isWholeHost: boolean;
   /** The fault left the role without the majority that it needs. */
   readonly endsQuorum: boolean;
@@ -129,7 +129,7 @@ export interface FailoverResult {
   readonly hosts: readonly string[];
   readonly outages: readonly Outage[];
   readonly problem: Problem | undefined;
-  /** OLD has the problem too, so it does not count against the plan. */
+  /** The old cluster has the problem too, so it does not count against the plan. */
   readonly failsBefore: boolean;
   readonly scenario: string;
 }

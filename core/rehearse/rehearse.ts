@@ -15,7 +15,7 @@ import { FaultTrials, injectionsOf } from './faults.ts';
 import { type GeneratedPlan, makePlan } from './make-plan.ts';
 import { hasTrialStarted, problemsOf, sortProblemsByStep } from './outcome.ts';
 import { daemonsOf, type Plan } from './plan.ts';
-import type { FaultResult, Problem, Rehearsal } from './rehearsal.ts';
+import type { FaultResult, Rehearsal } from './rehearsal.ts';
 import { assumptionsOf, unknownsOf, warningsOf } from './remarks.ts';
 import {
   clientsOf,
@@ -41,9 +41,9 @@ const SEED_OFFSETS = [0, 1_000];
 
 /** @throws QuorateError rehearse/… */
 export function generateRolloutPlan({ subject, roles }: RehearsalContext): GeneratedPlan {
-  const { next, old, cluster, target } = subject;
+  const { next, old, cluster } = subject;
   refuseUnplannable(subject, roles);
-  const plan = makePlan(subject, roles, target, next ? [] : daemonsOf(cluster.model.hosts));
+  const plan = makePlan(subject, roles, next ? [] : daemonsOf(cluster.model.hosts));
   if (plan.steps.length > 0) return plan;
   if (next) throw new QuorateError('rehearse/no-change', { old: old.path, new: next.path });
   throw new QuorateError('rehearse/unsupported', {
@@ -88,11 +88,8 @@ export async function rehearse(
     return rehearsal;
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;
-    return {
-      ...rehearsal,
-      interrupted: true,
-      status: rehearsal.problems.length > 0 ? 'fail' : 'unknown',
-    };
+    const status = rehearsal.problems.length > 0 ? 'fail' : 'unknown';
+    return { ...rehearsal, interrupted: true, status };
   }
 }
 
@@ -109,13 +106,19 @@ async function* findings(
   const trial = trials.find((candidate) => problemsOf(candidate, limitMs).length > 0) ?? trials[0]!;
   const broken = hasTrialStarted(trial) ? [] : await brokenServices(bench);
   if (broken.length > 0) return yield { broken, status: 'fail' };
-  let problems = await withStepsOfLoss(bench, trial);
+  let problems = problemsOf(trial, limitMs);
+  if (problems.some(({ kind }) => kind === 'loss')) {
+    const step = await findDataLossStep(bench, plan, trial);
+    problems = sortProblemsByStep(
+      problems.map((problem) => (problem.kind === 'loss' ? { ...problem, step } : problem)),
+    );
+  }
   const steps = stepReports(plan.steps, trials);
   yield { steps, problems, scenario: trial.save(), warnings: warningsOf(bench, plan, trial) };
 
   let after: PostPlanFailovers | undefined;
   let faults: FaultResult[] | undefined;
-  // A rolling restart changes no configuration, so it gets the failover test only along with fault injection.
+  // A rolling restart changes no configuration, so failovers are tested only if faults are injected too.
   const isChange = subject.next !== undefined || plan.path !== undefined;
   if (problems.length === 0 && (options.injectsFaults || isChange)) {
     [after, faults] = await Promise.all([
@@ -130,19 +133,14 @@ async function* findings(
   }
   const [first] = after?.problems ?? problems;
   if (first && 'initial' in plan && subject.next) {
-    const failed = after?.failovers
-      .filter(({ problem, failsBefore }) => problem && !failsBefore)
+    const failedRoles = after?.failovers
+      .flatMap(({ role, problem, failsBefore }) => (problem && !failsBefore ? role : []))
       .slice(0, 1);
-    const fails = async (other: RehearsalContext, partial: Plan) =>
-      failed
-        ? (
-            await failOverMasters(
-              other,
-              partial,
-              failed.map(({ role }) => role),
-            )
-          ).problems.length > 0
-        : problemsOf(await runPlan(other, partial, trial.script.seed!), limitMs).length > 0;
+    const fails = async (other: RehearsalContext, partial: Plan) => {
+      if (failedRoles)
+        return (await failOverMasters(other, partial, failedRoles)).problems.length > 0;
+      return problemsOf(await runPlan(other, partial, trial.script.seed!), limitMs).length > 0;
+    };
     const [culprit, wayBack] = await Promise.all([
       findCulprit(bench, changes.settings, fails),
       runRollback(bench, plan, trial, first),
@@ -159,30 +157,13 @@ function runPlan(bench: RehearsalContext, plan: Plan, seed: number): Promise<Tri
   const deployed =
     endChecks.length > 0 ? [{ name: 'the hosts have the keys of NEW', expect: endChecks }] : [];
   const ending = [...deployed, ...healthCheckSteps(bench, bench.subject.target)];
-  return runTrial(bench, {
-    name: 'the plan',
-    plan,
-    ...splitAtClientStart(plan.steps),
-    ending,
-    seed,
-  });
+  const name = 'the plan';
+  return runTrial(bench, { name, plan, ...splitAtClientStart(plan.steps), ending, seed });
 }
 
-async function withStepsOfLoss(bench: RehearsalContext, trial: Trial): Promise<Problem[]> {
-  const problems = problemsOf(trial, bench.limitMs);
-  if (!problems.some(({ kind }) => kind === 'loss')) return problems;
-  const step = await findDataLossStep(bench, trial);
-  return sortProblemsByStep(
-    problems.map((problem) => (problem.kind === 'loss' ? { ...problem, step } : problem)),
-  );
-}
-
-async function brokenServices({
-  subject,
-  seed,
-  limitMs,
-}: RehearsalContext): Promise<readonly BrokenService[]> {
-  const { variant, client, old } = subject;
+async function brokenServices(bench: RehearsalContext): Promise<readonly BrokenService[]> {
+  const { seed, limitMs } = bench;
+  const { variant, client, old } = bench.subject;
   const options = { client, seed, limitMs, waitMs: limitMs, guesses: old.guesses, ignoredKeys: [] };
   const { broken, files } = await findBaseline(variant.context, variant.draft, options);
   for (const [path, text] of files) variant.files.set(path, text);

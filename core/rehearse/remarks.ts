@@ -2,9 +2,11 @@
 
 import { lossesOf } from '../assess/outcome.ts';
 import { otherWarnings } from '../assess/user-keys.ts';
+import { compact } from '../plugin/lists.ts';
 import { joinNames } from '../report/document/wording.ts';
 import { humanDuration } from '../report/units.ts';
-import { formatStartTimes } from '../trials/start-times.ts';
+import { describeStartTimes } from '../trials/start-times.ts';
+import { guessedDaemons } from '../trials/target.ts';
 import { processEvents, runningAt, stepTimes } from './outcome.ts';
 import { daemonsOf, type Plan, without } from './plan.ts';
 import { POD_DOWN_MS } from './pods.ts';
@@ -21,57 +23,40 @@ export function assumptionsOf({ subject, roles }: RehearsalContext, plan: Plan):
   const imported = [...old.assumptions, ...(next?.assumptions ?? [])].map((text) =>
     secrets.inMessage(text),
   );
-  const guessed = [old, next ?? old].flatMap(({ hosts }) =>
-    hosts.flatMap(({ name, daemons }) =>
-      daemons.flatMap(({ role, isGuessed }) => (isGuessed ? `${role} on ${name}` : [])),
-    ),
-  );
+  const guessed = new Set(guessedDaemons([...old.hosts, ...(next?.hosts ?? [])]));
   const added = cluster.model.hosts
     .map(({ name }) => name)
     .filter((name) => name !== subject.client && !hostNamed(old.cluster.model.hosts, name));
-  const times = Object.entries(formatStartTimes(startTimes)).map(
-    ([role, time]) => `${time} for ${role}`,
-  );
   const unplanned = [...new Set(daemonsOf(cluster.model.hosts).map(({ role }) => role))].filter(
     (role) => !roles.procedureOf(role),
   );
-  const isOwn = plan.path === undefined;
-  return [
+  const isGenerated = plan.path === undefined;
+  return compact([
     ...new Set(imported),
-    ...(guessed.length > 0 ? [`Guessed: ${joinNames([...new Set(guessed)], MAX_NAMES)}.`] : []),
-    ...(added.length > 0
-      ? [
-          `Before the first step, the software and NEW's files are installed on ${joinNames(added, MAX_NAMES)}.`,
-        ]
-      : []),
+    guessed.size > 0 && `Guessed: ${joinNames([...guessed], MAX_NAMES)}.`,
+    added.length > 0 &&
+      `Before the first step, the software and NEW's files are installed on ${joinNames(added, MAX_NAMES)}.`,
     ...leftOut.map(
       ({ like, hosts }) =>
         `The steps of ${like} must be repeated for ${joinNames(hosts, MAX_NAMES)}, which are not run. \`--all-hosts\` runs all.`,
     ),
-    ...(isOwn && pods.size > 0
-      ? [`A pod or container is back after ${humanDuration(POD_DOWN_MS)}.`]
-      : []),
-    ...(isOwn && unplanned.length > 0
-      ? [`${joinNames(unplanned)} is not restarted: its plugin has no procedure.`]
-      : []),
-    times.length > 0
-      ? `A restart takes ${times.join(', ')}, and seconds for other daemons.`
-      : 'Daemons start in seconds, as with little data. `--startup ROLE=10m` sets a longer time.',
-  ];
+    isGenerated &&
+      pods.size > 0 &&
+      `A pod or container is back after ${humanDuration(POD_DOWN_MS)}.`,
+    isGenerated &&
+      unplanned.length > 0 &&
+      `${joinNames(unplanned)} is not restarted: its plugin has no procedure.`,
+    describeStartTimes(startTimes),
+  ]);
 }
 
 export function warningsOf(bench: RehearsalContext, plan: Plan, trial: Trial): string[] {
-  const { nextDraft, variant, next } = bench.subject;
-  const sentence = (warning: string) => warning.replace(/^.*?: | \(also .*\)$/g, '');
-  const known = new Set(otherWarnings(variant.draft).map(sentence));
-  const ofFiles = next
-    ? otherWarnings(nextDraft).filter((warning) => !known.has(sentence(warning)))
-    : [];
+  const { nextDraft, variant } = bench.subject;
   const caveats = (trial.result.caveats ?? []).filter(
     ({ kind, isCertain }) => kind === 'known-bug' && !isCertain,
   );
   return [
-    ...ofFiles,
+    ...otherWarnings(nextDraft, variant.draft),
     ...earlyProbes(plan, trial),
     ...leftOutdated(bench, plan, trial),
     ...caveats.map(({ text }) => `${text}.`),
@@ -84,15 +69,11 @@ function earlyProbes({ steps }: Plan, trial: Trial): string[] {
       ({ host, standing }) => host === steps[number - 1]!.pod && standing === 'seeks',
     ),
   );
-  const names = joinNames(
-    early.map(({ role, host, state }) => `${role} on ${host} is ${state}`),
-    3,
-  );
-  return early.length > 0
-    ? [
-        `A pod counts as ready while ${names}, so the next pod stops too early. Use a readiness probe that passes only when the daemon serves.`,
-      ]
-    : [];
+  if (early.length === 0) return [];
+  const names = early.map(({ role, host, state }) => `${role} on ${host} is ${state}`);
+  return [
+    `A pod counts as ready while ${joinNames(names, 3)}, so the next pod stops too early. Use a readiness probe that passes only when the daemon serves.`,
+  ];
 }
 
 /** Warns about daemons that read a changed key, but that the user's plan never restarts. */
@@ -103,24 +84,20 @@ function leftOutdated({ subject, roles }: RehearsalContext, plan: Plan, trial: T
     ({ isStart, atMs }) => isStart && atMs >= first.fromMs,
   );
   const outdated = without(daemonsOf(subject.target.hosts), restarted).filter(({ host, role }) => {
-    const [was, is] = [subject.cluster.model, subject.target].map(
-      ({ hosts }) => hostNamed(hosts, host)!,
-    );
-    return changesBetween(was!.conf, is!.conf, roles.registry).some(
+    const was = hostNamed(subject.cluster.model.hosts, host)!;
+    const is = hostNamed(subject.target.hosts, host)!;
+    return changesBetween(was.conf, is.conf, roles.registry).some(
       (change) =>
-        roles.reads(role, change, is!) &&
-        !roles.procedureOf(role)?.refreshedWith?.(change, is!, subject.target),
+        roles.reads(role, change, is) &&
+        !roles.procedureOf(role)?.refreshedWith?.(change, is, subject.target),
     );
   });
   const names = outdated.map(({ host, role }) => `${role} on ${host}`);
-  return names.length > 0
-    ? [
-        `The plan does not restart ${joinNames(names, MAX_NAMES)}, which still run with values of OLD.`,
-      ]
-    : [];
+  const warning = `The plan does not restart ${joinNames(names, MAX_NAMES)}, which still run with values of OLD.`;
+  return names.length > 0 ? [warning] : [];
 }
 
-/** Lists why the result is uncertain. `spoilsFailure` means that a failure may be a simulation artefact. */
+/** Lists why the result is uncertain. With `spoilsFailure`, a failure may be due to the simulation alone. */
 export function unknownsOf(
   bench: RehearsalContext,
   plan: Plan,
@@ -137,44 +114,38 @@ export function unknownsOf(
   const guess =
     problems[0]?.kind === 'outage' &&
     old.guesses.find(({ kind, roles }) => kind !== 'keys' && roles.includes(role));
-  const ofFailure = [
-    ...[...new Set(refused)].map((name) => `The plan uses \`${name}\`, which is not simulated.`),
-    ...(guess
-      ? [`The outage depends on the number of ${role}s, which is a guess. Supply ${guess.supply}.`]
-      : []),
-  ];
+  const ofFailure = compact([
+    ...refused.map((name) => `The plan uses \`${name}\`, which is not simulated.`),
+    guess &&
+      `The outage depends on the number of ${role}s, which is a guess. Supply ${guess.supply}.`,
+  ]);
   const ofPods = plan.steps.flatMap(({ pod: host = '' }) => {
     const { readiness, statefulSet, isEphemeral, kind } = pods.get(host) ?? {};
     const name = statefulSet?.name ?? host;
+    const lacksProbe = statefulSet && readiness && !readiness.command;
     return [
-      ...(statefulSet && readiness && !readiness.command
-        ? [
-            `The readiness probe of ${name} cannot run here, so an operator's checks stand in for it.`,
-          ]
-        : []),
-      ...(isEphemeral
-        ? [
-            `${name} has no persistent volume, so a real ${kind} comes back without its data. Here it keeps them.`,
-          ]
-        : []),
+      lacksProbe &&
+        `The readiness probe of ${name} cannot run here, so an operator's checks stand in for it.`,
+      isEphemeral &&
+        `${name} has no persistent volume, so a real ${kind} comes back without its data. Here it keeps them.`,
     ];
   });
-  const texts = [
+  const unsimulated = changes.settings.filter(
+    ({ notSimulated }) => notSimulated === 'bears-on-recovery',
+  );
+  const reachedEnd = result.failure?.step === 'end' || result.passed;
+  const unverified = services.filter((service) => reachedEnd && !lossesOf(service, result));
+  const texts = compact([
     ...ofFailure,
     ...ofPods,
-    ...changes.settings.flatMap(({ key, notSimulated }) =>
-      notSimulated === 'bears-on-recovery'
-        ? `\`${key}\` bears on recovery, but has no effect in the simulation.`
-        : [],
+    ...unsimulated.map(
+      ({ key }) => `\`${key}\` bears on recovery, but has no effect in the simulation.`,
     ),
-    ...(services.length === 0
-      ? ['No plugin of this cluster has clients, so no outage or loss can be seen.']
-      : []),
-    ...services.flatMap((service) =>
-      (result.failure?.step === 'end' || result.passed) && !lossesOf(service, result)
-        ? `The clients of ${service.name} do not check their data, so no loss can be seen.`
-        : [],
+    services.length === 0 &&
+      'No plugin of this cluster has clients, so no outage or loss can be seen.',
+    ...unverified.map(
+      ({ name }) => `The clients of ${name} do not check their data, so no loss can be seen.`,
     ),
-  ];
+  ]);
   return { texts: [...new Set(texts)], spoilsFailure: ofFailure.length > 0 };
 }

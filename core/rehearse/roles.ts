@@ -71,6 +71,11 @@ export class Roles {
     return this.systemctl('start', daemon) ?? startCommand(daemon.role, definition);
   }
 
+  /** Returns a step that starts the daemon, and passes even if it is already running. */
+  startStep(daemon: Daemon): Plain {
+    return { host: daemon.host, run: this.startLine(daemon), exit: 'any' };
+  }
+
   stopLine(daemon: Daemon): string {
     return this.systemctl('stop', daemon) ?? this.procedureOf(daemon.role)!.stoppedWith;
   }
@@ -87,12 +92,8 @@ export class Roles {
   /** Returns the `systemctl` command if systemd manages the daemon. systemd would undo a stop by script. */
   private systemctl(verb: string, { host, role }: Daemon): string | undefined {
     const { systemd } = this.model;
-    if (
-      !systemd ||
-      systemd.hosts?.includes(host) === false ||
-      systemd.roles?.includes(role) === false
-    )
-      return undefined;
+    if (!systemd || systemd.hosts?.includes(host) === false) return undefined;
+    if (systemd.roles?.includes(role) === false) return undefined;
     return `systemctl ${verb} ${this.registry.roles.get(role)!.definition.aliases?.[0] ?? role}`;
   }
 }

@@ -1,4 +1,4 @@
-/** Merges OLD and NEW into the simulated cluster: OLD's daemons and files, plus NEW's additional hosts. */
+/** Builds the simulated cluster of a rehearsal: the old cluster, plus the hosts that the new one adds. */
 
 import { HostEquivalence, pickRepresentatives } from '../assess/alike.ts';
 import { ClusterVariant, type RunContext } from '../assess/variant.ts';
@@ -14,6 +14,8 @@ import { ensureClientHost } from '../trials/client-host.ts';
 import type { ClusterDraft } from '../trials/cluster-files.ts';
 import type { StartTimes } from '../trials/start-times.ts';
 import type { Target } from '../trials/target.ts';
+import { requireDaemons } from '../trials/target.ts';
+import { daemonsOf, without } from './plan.ts';
 import { changesBetween, settingValue, withEdits } from './settings.ts';
 
 /** The placeholder for the new value of a changed key that the simulation does not read. */
@@ -26,9 +28,9 @@ export interface RolloutClusters {
   readonly variant: ClusterVariant;
   /** The cluster loaded from the files of `variant`. */
   readonly cluster: LoadedCluster;
-  /** The state to roll out: the simulated hosts that exist in NEW, with their new daemons and configuration. */
+  /** The state to roll out: the simulated hosts of the new cluster, with their daemons and configuration. */
   readonly target: ClusterPlan;
-  /** NEW before its secrets were replaced. */
+  /** The new cluster before its secrets were replaced. */
   readonly nextDraft: ClusterDraft;
   readonly client: string;
   readonly pods: ReadonlyMap<string, Pod>;
@@ -49,9 +51,8 @@ export async function loadRolloutClusters(
   { startTimes, allHosts }: RolloutClustersOptions,
 ): Promise<RolloutClusters> {
   const [from, to] = [old.cluster, (next ?? old).cluster];
-  for (const { path, cluster } of [old, next ?? old])
-    if (!cluster.model.hosts.some(({ roles }) => roles.length > 0))
-      throw new QuorateError('assess/no-daemons', { path });
+  requireDaemons(old);
+  requireDaemons(next ?? old);
   refuseOtherSoftware(from, to);
   const { client, before, after } = withClients(from.model.hosts, to.model.hosts);
   const leftOut = allHosts ? [] : alikeWorkers(before, after, old);
@@ -60,11 +61,8 @@ export async function loadRolloutClusters(
   const added = after.filter((host) => host.roles.length > 0 && !hostNamed(before, host.name));
   const hosts = withFreeAddresses([...before, ...added.map((host) => ({ ...host, roles: [] }))]);
   const shared = { secrets: new Secrets(), edits: [], startTimes };
-  const variant = new ClusterVariant(
-    context,
-    { ...shared, original: from, hosts: hosts.filter(isRun) },
-    '',
-  );
+  const draft = { ...shared, original: from, hosts: hosts.filter(isRun) };
+  const variant = new ClusterVariant(context, draft, '');
   const cluster = await variant.cluster();
   const nextDraft = { ...shared, original: to, hosts: after.filter(isRun) };
   const reduced = next ? await new ClusterVariant(context, nextDraft, 'new/').cluster() : cluster;
@@ -75,18 +73,15 @@ export async function loadRolloutClusters(
     const unread = changesBetween(was!, is!, from.registry)
       .filter((change) => change.key && settingValue(wanted.conf, change) === UNUSED_VALUE)
       .map((change) => ({ ...change, after: CHANGED_UNUSED_VALUE }));
-    return {
-      ...host,
-      roles: rolesAfter(host, wanted, old, next),
-      conf: withEdits(wanted.conf, unread),
-    };
+    const roles = rolesAfter(host, wanted, old, next);
+    return { ...host, roles, conf: withEdits(wanted.conf, unread) };
   });
   const target = { name: cluster.model.name, hosts: targetHosts };
   const pods = new Map([...old.pods, ...(next?.pods ?? [])]);
   return { old, next, variant, cluster, target, nextDraft, client, pods, leftOut };
 }
 
-/** Returns the host's roles after the rollout. A master whose host is guessed in OLD and NEW does not move. */
+/** Returns the host's roles after the rollout. A master does not move if its host is a guess in both clusters. */
 function rolesAfter(host: HostPlan, wanted: HostPlan, old: Target, next = old): string[] {
   const masters = masterRolesOf(old.cluster.registry.plugins);
   const guessedHosts = ({ hosts }: Target, role: string) =>
@@ -99,6 +94,16 @@ function rolesAfter(host: HostPlan, wanted: HostPlan, old: Target, next = old): 
     if (!masters.has(role) || was.length !== is.length) return isWanted;
     return was.includes(host.name) || (isWanted && !is.includes(host.name));
   });
+}
+
+export function daemonChanges({ cluster, target }: RolloutClusters) {
+  const [before, after] = [daemonsOf(cluster.model.hosts), daemonsOf(target.hosts)];
+  return { added: without(after, before), removed: without(before, after) };
+}
+
+/** @throws QuorateError rehearse/unsupported, unless there are no changes */
+export function throwUnsupported(changes: readonly { what: string; why: string }[]): void {
+  throwAll(changes.map((change) => new QuorateError('rehearse/unsupported', change)));
 }
 
 export function hostNamed(hosts: readonly HostPlan[], name: string): HostPlan | undefined {
@@ -122,11 +127,10 @@ function refuseOtherSoftware(from: LoadedCluster, to: LoadedCluster): void {
     JSON.stringify(from.model.programs) === JSON.stringify(to.model.programs)
       ? []
       : [{ what: 'the change of `programs`', why: 'one run has one version of each program' }];
-  const all = [...upgrades, ...systems, ...programs];
-  throwAll(all.map((parameters) => new QuorateError('rehearse/unsupported', parameters)));
+  throwUnsupported([...upgrades, ...systems, ...programs]);
 }
 
-/** Picks a client host that has no daemons in OLD or NEW, and gives it NEW's client files in `after`. */
+/** Picks a client host that has no daemons in either cluster. In `after`, it has the new client files. */
 function withClients(old: readonly HostPlan[], next: readonly HostPlan[]) {
   const isSpare = ({ name, roles }: HostPlan) =>
     roles.length === 0 && Boolean(hostNamed(next, name)?.roles.length);
@@ -139,7 +143,7 @@ function withClients(old: readonly HostPlan[], next: readonly HostPlan[]) {
   return { client, before, after: withFreeAddresses([...next, own]) };
 }
 
-/** Reassigns duplicate addresses. OLD and NEW number their hosts separately, so addresses can collide. */
+/** Reassigns duplicate addresses, which occur because the two clusters number their hosts separately. */
 function withFreeAddresses(hosts: readonly HostPlan[]): HostPlan[] {
   const taken = new Set<string>();
   return hosts.map((host, at) => {
@@ -149,7 +153,7 @@ function withFreeAddresses(hosts: readonly HostPlan[]): HostPlan[] {
   });
 }
 
-/** Returns the workers to omit: of those that are equivalent in both OLD and NEW, only a few are simulated. */
+/** Returns the workers to omit. Only a few are simulated of each group that is equivalent in both clusters. */
 function alikeWorkers(
   before: readonly HostPlan[],
   after: readonly HostPlan[],

@@ -26,18 +26,18 @@ export interface RehearsalContext {
 export interface TrialScript {
   readonly name: string;
   /** Supplies the scenario's `setup` and `params`. */
-  readonly plan: Plan;
+  readonly plan?: Plan;
   /** Steps that run before the clients start. */
-  readonly stage: readonly PlanStep[];
+  readonly stage?: readonly PlanStep[];
   /** Steps that run under load. */
   readonly steps: readonly PlanStep[];
   /** Scenario steps that run after `steps`. */
-  readonly ending: readonly object[];
-  /** Configures the clients for NEW. */
+  readonly ending?: readonly object[];
+  /** Gives the clients the configuration of the new cluster. */
   readonly hasNewClients?: boolean;
   /** Long outages and daemon crashes do not fail the run. */
   readonly isTolerant?: boolean;
-  readonly seed?: number;
+  readonly seed?: number | undefined;
 }
 
 export interface Trial extends RunOutput {
@@ -55,9 +55,7 @@ const NOTICE = '20s';
 const CRASH_CODES = ['1..127', '255'];
 
 /** Splits the steps into those that run before the clients start and those that run under load. */
-export function splitAtClientStart(
-  steps: readonly PlanStep[],
-): Pick<TrialScript, 'stage' | 'steps'> {
+export function splitAtClientStart(steps: readonly PlanStep[]) {
   return {
     stage: steps.filter(({ preparesClients }) => preparesClients),
     steps: steps.filter(({ preparesClients }) => !preparesClients),
@@ -102,13 +100,13 @@ function scenarioText(
   script: TrialScript,
   services: readonly Service[],
 ): string {
-  const { name, plan, stage, steps, ending, isTolerant, seed = bench.seed } = script;
+  const { name, plan, stage = [], steps, ending = [], isTolerant, seed = bench.seed } = script;
   const { subject, limitMs } = bench;
   const groups = [...stage, ...steps].map(({ title, commands }, at) => ({
     name: `(${at + 1}) ${title.replaceAll('${{', '{{')}`,
     steps: commands,
   }));
-  const prepared = [...(plan.setup ?? []), ...groups.slice(0, stage.length)];
+  const prepared = [...(plan?.setup ?? []), ...groups.slice(0, stage.length)];
   const file = `./${CLUSTER_FILE}`;
   const roles = new Set(daemonsOf(subject.target.hosts).map(({ role }) => role));
   const program = [...roles].join('|').replace(/^.*\|.*$/, '<$&>');
@@ -124,7 +122,7 @@ function scenarioText(
       ? { cluster: { extends: file, stages: { prepared } }, start: 'prepared' }
       : { cluster: file }),
     seed,
-    ...(plan.params !== undefined && { params: plan.params }),
+    params: plan?.params,
     ...(services.length > 0 && { workloads: workloadsOf(services, subject.client) }),
     ...(!isTolerant && { never: crashes }),
     timeline: [
@@ -139,7 +137,7 @@ function scenarioText(
   });
 }
 
-/** Returns the services with their workloads. Unless `areNew`, clients get the daemons of both OLD and NEW. */
+/** Returns the services with their workloads. Unless `areNew`, clients know the old and the new daemons. */
 export function clientsOf({ cluster, target }: RolloutClusters, areNew: boolean): Service[] {
   const { model, registry } = cluster;
   const both = model.hosts.map((host) => {

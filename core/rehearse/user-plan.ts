@@ -1,10 +1,11 @@
 /** Reads a user-written plan: a steps file in which each step becomes one step of the plan. */
 
 import { statSync } from 'node:fs';
-import { dirname, relative, resolve, sep } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { CLUSTER_FILE, type ImportProblems } from '../import/index.ts';
-import type { MapNode } from '../plugin/source.ts';
+import { toPosixPath } from '../plugin/paths.ts';
+import type { ListNode, MapNode } from '../plugin/source.ts';
 import { entryOf } from '../scenario/check/shape.ts';
 import { readYaml } from '../scenario/load/read-yaml.ts';
 import { TrialRunner } from '../trials/runner.ts';
@@ -15,7 +16,7 @@ import type { Roles } from './roles.ts';
 import { changesBetween } from './settings.ts';
 import { CHANGED_UNUSED_VALUE, hostNamed, type RolloutClusters } from './subject.ts';
 
-/** The folder on each host that holds NEW's files, for the user's steps to copy. */
+/** The folder on each host that holds the new files, for the user's steps to copy. */
 const NEW_FOLDER = '/root/new';
 
 export async function readUserPlan(
@@ -28,7 +29,7 @@ export async function readUserPlan(
   if (status.isDirectory())
     throw new QuorateError('input/unreadable', { path, why: 'it is a folder' });
   const { context, files, draft } = subject.variant;
-  const fromRoot = (file: string) => `./${relative(context.root, file).split(sep).join('/')}`;
+  const fromRoot = (file: string) => `./${toPosixPath(relative(context.root, file))}`;
   // Validate the file through `use`, so that problems point to lines of the user's file.
   const scenario = { cluster: `./${CLUSTER_FILE}`, timeline: [{ use: fromRoot(resolve(path)) }] };
   const runner = new TrialRunner(context.pool, relative(process.cwd(), context.root));
@@ -36,15 +37,10 @@ export async function readUserPlan(
   if (loaded.problems.length > 0) return loaded;
   const [, text = ''] = [...loaded.sources].find(([file]) => resolve(file) === resolve(path)) ?? [];
   const root = readYaml(path, text).root as MapNode;
-  const { steps, params } = toPlainData(root, (key, scalar) =>
-    key === 'use'
-      ? fromRoot(resolve(dirname(path), scalar.text))
-      : draft.secrets.inText(scalar.text),
+  const { steps, params } = toPlainData(root, ({ text }, keys) =>
+    keys.at(-1) === 'use' ? fromRoot(resolve(dirname(path), text)) : draft.secrets.inText(text),
   ) as { readonly steps: readonly Plain[]; readonly params?: unknown };
-  const { items } = entryOf(root, 'steps')!.value as Extract<
-    MapNode['entries'][number]['value'],
-    { kind: 'list' }
-  >;
+  const { items } = entryOf(root, 'steps')!.value as ListNode;
   return {
     steps: steps.map(({ name, ...command }, at) => ({
       title: String(name ?? titleOf(command)),
@@ -61,13 +57,9 @@ export async function readUserPlan(
 function titleOf(command: Plain): string {
   const { host, run, ...rest } = command;
   const [verb, value] = Object.entries(rest)[0] ?? [];
-  const what =
-    typeof run === 'string'
-      ? `\`${run.trim().split('\n').join('; ')}\``
-      : typeof value === 'string'
-        ? `${verb} ${value}`
-        : verb;
-  return host === undefined ? `${what}` : `on ${[host].flat().join(', ')}: ${what}`;
+  const place = host === undefined ? '' : `on ${[host].flat().join(', ')}: `;
+  if (typeof run === 'string') return `${place}\`${run.trim().split('\n').join('; ')}\``;
+  return typeof value === 'string' ? `${place}${verb} ${value}` : `${place}${verb}`;
 }
 
 function stagedFiles({ target }: RolloutClusters): Plain[] {
@@ -82,7 +74,7 @@ function stagedFiles({ target }: RolloutClusters): Plain[] {
 }
 
 /**
- * Returns checks that the changed keys have NEW's values, so that a plan that deploys nothing fails.
+ * Returns checks that the changed keys have their new values, so that a plan that deploys nothing fails.
  * Member lists are skipped, since daemons may rewrite them.
  */
 function deployedKeys(subject: RolloutClusters, roles: Roles): Plain[] {

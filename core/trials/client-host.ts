@@ -13,12 +13,7 @@ export function ensureClientHost(hosts: readonly HostPlan[]): {
     Object.keys(host.conf).length > Object.keys(most.conf).length ? host : most,
   );
   const name = hosts.some((host) => host.name === 'client') ? 'assess-client' : 'client';
-  const added = {
-    name,
-    address: '192.0.2.1',
-    index: hosts.length + 1,
-    conf: fullest.conf,
-    roles: [],
-  };
+  const { conf } = fullest;
+  const added = { name, address: '192.0.2.1', index: hosts.length + 1, conf, roles: [] };
   return { client: name, everyHost: [...hosts, added] };
 }

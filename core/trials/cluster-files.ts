@@ -3,12 +3,13 @@
  * The copy has only the values that the simulation reads, and may have fewer hosts or changed keys.
  */
 
-import { dirname, isAbsolute, posix, relative, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, posix, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { setKey } from '../formats/edit-keys.ts';
 import { CLUSTER_FILE, type ConfEdit } from '../import/index.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 import { groupBy } from '../plugin/group-by.ts';
+import { toPosixPath } from '../plugin/paths.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/reserved.ts';
 import type { SourceNode } from '../plugin/source.ts';
 import { ReducedFiles } from '../reduce/reduced-files.ts';
@@ -35,13 +36,13 @@ const KEPT = ['software', 'programs', 'network', 'disk', 'systemd', 'clock', 'st
 /** Returns the text of each generated file, by its path in `folder`. */
 export function clusterFiles(draft: ClusterDraft, folder: string): ReadonlyMap<string, string> {
   const { original, hosts, startTimes = {} } = draft;
-  const from = (path: string) => `./${relative(folder, path).split(sep).join('/')}`;
+  const from = (path: string) => `./${toPosixPath(relative(folder, path))}`;
   const kept = original.root.entries.filter(({ key }) => KEPT.includes(key));
-  const sections = toPlainData({ ...original.root, entries: kept }, (key, { text, at }) =>
-    key === 'use' || key === 'script' || (key === 'model' && /[./]/.test(text))
-      ? from(resolve(dirname(at.file), text))
-      : draft.secrets.inText(text),
-  ) as { readonly stages?: object };
+  const sections = toPlainData({ ...original.root, entries: kept }, ({ text, at }, keys) => {
+    const key = keys.at(-1);
+    const isPath = key === 'use' || key === 'script' || (key === 'model' && /[./]/.test(text));
+    return isPath ? from(resolve(dirname(at.file), text)) : draft.secrets.inText(text);
+  }) as { readonly stages?: object };
   const reduced = new ReducedFiles([original], draft.secrets, JSON.stringify(sections));
   const files = new Map<string, string>();
   const shared: Record<string, string> = {};
@@ -60,13 +61,9 @@ export function clusterFiles(draft: ClusterDraft, folder: string): ReadonlyMap<s
     for (const [at, group] of versions.toSorted((a, b) => b.length - a.length).entries()) {
       const isShared = at === 0 && having.length === hosts.length;
       const path = `./${posix.join('conf', isShared ? '' : group[0]!.name, name)}`;
-      files.set(
-        path.slice(2),
-        edits.reduce(
-          (text, { key, value }) => setKey(text, file!, key, value),
-          reduced.reducePlan(name, group[0]!.conf[name]),
-        ),
-      );
+      let text = reduced.reducePlan(name, group[0]!.conf[name]);
+      for (const { key, value } of edits) text = setKey(text, file!, key, value);
+      files.set(path.slice(2), text);
       for (const conf of isShared ? [shared] : group.map((host) => own.get(host.name)!))
         conf[name] = path;
     }

@@ -2,10 +2,10 @@
 
 import type { FailureFacts, FaultFacts } from '../plugin/failure-mode.ts';
 import type { Violation } from '../plugin/world.ts';
-import type { OutageResult, ScenarioResult } from '../scenario/result.ts';
+import type { CommandResult, OutageResult, ScenarioResult } from '../scenario/result.ts';
 import type { Plain } from './yaml-text.ts';
 
-/** The names of the storm steps that check the service before, after and during the faults. */
+/** The names of the steps that check the service before a storm, after healing, and during a lasting fault. */
 export const CLIENTS_WORK_STEP = 'clients work';
 export const RECOVERY_AFTER_HEALING_STEP = 'service returns';
 export const RECOVERY_DURING_FAULT_STEP = 'service returns while the fault lasts';
@@ -62,6 +62,12 @@ export function outageFacts(
     untimedMs: Math.max(0, ...outages.map(untimedMs)),
     logs: outages.flatMap(({ said }) => said ?? []),
   };
+}
+
+/** Returns the lines that a command printed. */
+export function outputLines(command: CommandResult | undefined): string[] {
+  const printed = command?.output.filter(({ stream }) => stream !== 'typed') ?? [];
+  return printed.flatMap(({ text }) => text.trim().split('\n'));
 }
 
 /** Describes a fault step. For an operator's command, pass the command's kind as `kind`. */

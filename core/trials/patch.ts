@@ -3,6 +3,7 @@
 import { resolve } from 'node:path';
 import { isMap, isScalar, parseDocument } from 'yaml';
 import { lineEndOf, replaceRange, setKey } from '../formats/edit-keys.ts';
+import { insertAt } from '../import/document.ts';
 import type { ConfEdit, Patch } from '../import/index.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 
@@ -13,7 +14,7 @@ export function patchCluster(
   edits: readonly ConfEdit[],
 ): Patch {
   const texts = new Map<string, string>();
-  const left: Patch['rejected'][number][] = [];
+  const rejected: Patch['rejected'][number][] = [];
   for (const edit of edits) {
     const places = [...origins.values()].map((files) => {
       const [own, whole] = [edit.key, ''].map((key) => files.get(edit.file)?.get(key));
@@ -22,16 +23,13 @@ export function patchCluster(
     });
     for (const place of new Set(places)) {
       const text = texts.get(place) ?? sources.get(place)!;
+      const why = `${place} does not have \`${edit.file}\` as a map of keys under \`conf\`.`;
       const { definition } = registry.configurationFiles.get(edit.file)!;
       const changed = /\.ya?ml$/.test(place)
         ? inYaml(text, edit)
         : setKey(text, definition, edit.key, edit.value);
       if (changed !== undefined) texts.set(place, changed);
-      else
-        left.push({
-          edit,
-          why: `${place} does not have \`${edit.file}\` as a map of keys under \`conf\`.`,
-        });
+      else rejected.push({ edit, why });
     }
   }
   const files = [...texts].map(([name, after]) => ({
@@ -39,28 +37,23 @@ export function patchCluster(
     before: sources.get(name)!,
     after,
   }));
-  return { files, rejected: left };
+  return { files, rejected };
 }
 
 function inYaml(text: string, { file, key, value }: ConfEdit): string | undefined {
   const document = parseDocument(text);
   const isMapOrNothing = (...path: string[]) =>
     !document.hasIn(path) || isMap(document.getIn(path));
-  if (document.has('cluster') || !isMapOrNothing('conf') || !isMapOrNothing('conf', file)) {
+  if (document.has('cluster') || !isMapOrNothing('conf') || !isMapOrNothing('conf', file))
     return undefined;
-  }
   // Edit the text in place: reformatting the document would add unrelated lines to the patch.
   const keys = ['conf', file, key];
   const written = /^\d+$/.test(value) ? value : JSON.stringify(value);
   const old = document.getIn(keys, true);
   if (isScalar(old)) {
     const [start, end] = old.range!;
-    return replaceRange(
-      text,
-      start,
-      end,
-      written + (old.type?.startsWith('BLOCK') ? lineEndOf(text) : ''),
-    );
+    const lineEnd = old.type?.startsWith('BLOCK') ? lineEndOf(text) : '';
+    return replaceRange(text, start, end, written + lineEnd);
   }
   const depth = keys.findIndex((_, at) => !document.hasIn(keys.slice(0, at + 1)));
   const parent = depth === 0 ? document.contents : document.getIn(keys.slice(0, depth));
@@ -71,14 +64,8 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
   const entry = `${keys[depth]}: ${nested}`;
   const [start, end] = parent.range!;
   if (parent.flow)
-    return replaceRange(
-      text,
-      start + 1,
-      start + 1,
-      ` ${entry}${parent.items.length > 0 ? ',' : ' '}`,
-    );
+    return insertAt(text, start + 1, ` ${entry}${parent.items.length > 0 ? ',' : ' '}`);
   const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
   const line = `${indent}${entry}${lineEndOf(text)}`;
-  if (text[end - 1] === '\n') return replaceRange(text, end, end, line);
-  return replaceRange(text, start - indent.length, start - indent.length, line);
+  return insertAt(text, text[end - 1] === '\n' ? end : start - indent.length, line);
 }

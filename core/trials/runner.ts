@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { Versions } from '../plugin/releases.ts';
+import type { MapNode } from '../plugin/source.ts';
 import type { RunOutput, RunPool, RunRequest } from '../pool/run-pool.ts';
 import { mergeClusters } from '../scenario/check/merge.ts';
 import { ClusterCache } from '../scenario/cluster-loader.ts';
@@ -17,10 +18,14 @@ const MAX_CLUSTERS = 64;
 /** Merges `layers` on top of a cluster, which is given as a path or a map. */
 export function applyClusterLayers(cluster: unknown, layers: readonly Plain[]): unknown {
   if (layers.length === 0) return cluster;
-  const maps = [typeof cluster === 'string' ? { extends: cluster } : cluster, ...layers].map(
-    (layer) => toSourceNode(layer, syntheticSpan('')) as Parameters<typeof mergeClusters>[0],
+  const maps = [clusterMap(cluster), ...layers].map(
+    (layer) => toSourceNode(layer, syntheticSpan('')) as MapNode,
   );
-  return toPlainData(maps.reduce(mergeClusters), (_, { text }) => text);
+  return toPlainData(maps.reduce(mergeClusters));
+}
+
+function clusterMap(cluster: unknown): Plain {
+  return typeof cluster === 'string' ? { extends: cluster } : (cluster as Plain);
 }
 
 export class TrialRunner {
@@ -37,10 +42,7 @@ export class TrialRunner {
 
   /** Loads and validates a scenario. Each distinct cluster is validated once, then cached. */
   load(cluster: unknown, script: Plain): Promise<LoadedFiles> {
-    const text = yamlText(
-      '',
-      typeof cluster === 'string' ? { extends: cluster } : (cluster as Plain),
-    );
+    const text = yamlText('', clusterMap(cluster));
     if (!this.clusters.has(text) && this.clusters.size === MAX_CLUSTERS) {
       this.clusters.clear();
       this.known = new ClusterCache();

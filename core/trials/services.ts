@@ -2,8 +2,10 @@
 
 import type { ClusterPlan, PluginDefinition } from '../plugin/define.ts';
 import { rootPluginOf } from '../plugin/reserved.ts';
-import { STANDARD_MEASURES } from '../plugin/workload.ts';
+import { STANDARD_MEASURES, type WorkloadDefinition } from '../plugin/workload.ts';
 import { sortByDependencies } from '../scenario/check/start-roles.ts';
+import type { Failure } from '../scenario/result.ts';
+import { violationsOf } from './facts.ts';
 
 export interface Service {
   readonly name: string;
@@ -41,12 +43,28 @@ export function servicesOf(plugins: readonly PluginDefinition[], cluster: Cluste
     const [owner, kind = ''] = String(workload.workload).split('/');
     const owners = plugins.filter(({ name }) => rootPluginOf(name) === owner);
     const own = owners.flatMap((definition) => definition.workloads?.[kind] ?? [])[0]?.measures;
-    const measures = Object.entries({ ...STANDARD_MEASURES, ...own });
-    const harms = measures.flatMap(([name, spec]) => ('isHarm' in spec && spec.isHarm ? name : []));
     const handle = taken.has(kind) ? `${plugin.name}-${kind}` : kind;
     taken.add(handle);
-    return { name: serviceNameOf(plugin), plugin, handle, workload, harms };
+    return { name: serviceNameOf(plugin), plugin, handle, workload, harms: harmMeasures(own) };
   });
+}
+
+/** Returns the names of the measures that must be 0: the standard ones, and those among a workload's `own`. */
+export function harmMeasures(own: WorkloadDefinition['measures']): string[] {
+  const measures = Object.entries({ ...STANDARD_MEASURES, ...own });
+  return measures.flatMap(([name, spec]) => ('isHarm' in spec && spec.isHarm ? name : []));
+}
+
+/** Returns the services whose clients missed a measure or could not verify their data. */
+export function servicesWithFailedClients(
+  services: readonly Service[],
+  { violations = [] }: Failure,
+): Service[] {
+  return services.filter(
+    ({ handle }) =>
+      violationsOf(violations, 'measure').some(({ measure }) => measure.startsWith(`${handle}.`)) ||
+      violationsOf(violations, 'stuck-workload').some(({ workload }) => workload === handle),
+  );
 }
 
 export function workloadsOf(services: readonly Service[], host: string): object {

@@ -29,11 +29,12 @@ export function formatStartTimes(times: StartTimes): Readonly<Record<string, str
   );
 }
 
-export function describeStartTimeAssumption(times: StartTimes): string {
+/** Describes the assumed restart times. `remark` is added if any time was given. */
+export function describeStartTimes(times: StartTimes, remark = ''): string {
   const given = Object.entries(formatStartTimes(times)).map(
     ([role, time]) => `${time} for ${role}`,
   );
   if (given.length === 0)
     return 'Daemons start in seconds, as with little data. `--startup ROLE=10m` sets a longer time.';
-  return `A restart takes ${given.join(', ')}, and seconds for other daemons. That counts in an outage only if \`systemd\` restarts them.`;
+  return `A restart takes ${given.join(', ')}, and seconds for other daemons.${remark}`;
 }

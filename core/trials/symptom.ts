@@ -18,9 +18,16 @@ export interface Symptom {
   readonly title: string;
   /** Two failures have the same symptom if both `name` and `detail` are equal. */
   readonly detail: string;
-  /** Whether the symptom names a broken rule. Other symptoms have many causes, distinguished by the faults. */
+  /** True if the symptom identifies the cause, as a broken invariant does. Otherwise the faults tell causes apart. */
   readonly isExact: boolean;
 }
+
+/** The name of a step that checks the service -> when it runs, for titles. */
+const SERVICE_CHECKS = new Map([
+  [CLIENTS_WORK_STEP, 'without a fault'],
+  [RECOVERY_AFTER_HEALING_STEP, 'after healing'],
+  [RECOVERY_DURING_FAULT_STEP, 'while a fault lasts'],
+]);
 
 export function isSameSymptom(a: Symptom | undefined, b: Symptom): boolean {
   return a?.name === b.name && a.detail === b.detail;
@@ -32,41 +39,30 @@ export function symptomOf({ failure, steps, interrupted }: ScenarioResult): Symp
   if (kind === 'invariant')
     return { name: by, title: `the rule "${expected}" is broken`, detail: '', isExact: true };
   if (failure.exit !== 1) {
-    // `actual` is the host on which the program threw.
-    const anywhere = message.replace(` on ${actual}`, '');
-    const detail = kind === 'machine/program-threw' ? messageSignature(anywhere) : '';
+    // Leave out the host, since the same bug can occur on any of them.
+    const { process, error } = failure.messages?.message?.facts ?? {};
+    const thrown = error ? `${process} threw ${error}` : message;
+    const detail = kind === 'machine/program-threw' ? messageSignature(thrown) : '';
     return { name: slugOf(kind), title: message, detail, isExact: true };
   }
   if (kind === 'always' || kind === 'never')
     return { name: slugOf(expected), title: message, detail: '', isExact: true };
   const step = steps.find(({ path, passed }) => path === failure.step && !passed);
-  if (
-    step?.name === RECOVERY_AFTER_HEALING_STEP ||
-    step?.name === RECOVERY_DURING_FAULT_STEP ||
-    step?.name === CLIENTS_WORK_STEP
-  )
-    return ofService(violations, step.name);
+  if (step?.name && SERVICE_CHECKS.has(step.name)) return ofService(violations, step.name);
   const harm = findSoleHarm(violations);
   if (harm) return inexact(slugOf(harm.measure), `\`${harm.measure}\` is ${harm.value} in the end`);
   const [{ workload } = {}] = violationsOf(violations, 'stuck-workload');
   if (workload) return inexact(`${workload}-not-verified`, `\`${workload}\` cannot check its data`);
   const title = step?.name ?? step?.title ?? message;
-  return inexact(
-    slugOf(title),
-    `\`${title}\` fails`,
-    messageSignature(actual).replace(/\b[a-z]+#/g, '#'),
-  );
+  const detail = messageSignature(actual).replace(/\b[a-z]+#/g, '#');
+  return inexact(slugOf(title), `\`${title}\` fails`, detail);
 }
 
 /** Returns the symptom of a failed service check. Prefers a daemon's or leader's violation to a client's. */
 function ofService(violations: readonly Violation[], check: string): Symptom {
-  const when = {
-    [RECOVERY_AFTER_HEALING_STEP]: 'after healing',
-    [RECOVERY_DURING_FAULT_STEP]: 'while a fault lasts',
-  }[check];
   const [first = violations[0]] = violationsOf(violations, 'daemon', 'two-leaders', 'no-leader');
   const what = describe(first);
-  return inexact(slugOf(what), `${what} ${when ?? 'without a fault'}`, check);
+  return inexact(slugOf(what), `${what} ${SERVICE_CHECKS.get(check)}`, check);
 }
 
 function describe(violation: Violation | undefined): string {

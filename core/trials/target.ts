@@ -60,17 +60,8 @@ export async function readTarget(
     if (!cluster) return loaded;
     const hosts = hostsOf(cluster);
     const patch = (edits: readonly ConfEdit[]) => patchCluster(cluster, loaded.sources, edits);
-    return {
-      path,
-      source: 'a cluster file',
-      hosts,
-      assumptions: [],
-      guesses: [],
-      pods: new Map(),
-      cluster,
-      patch,
-      reread,
-    };
+    const nothingGuessed = { assumptions: [], guesses: [], pods: new Map() };
+    return { path, source: 'a cluster file', hosts, ...nothingGuessed, cluster, patch, reread };
   }
   const imported = await importCluster(path, { edited });
   if ('problems' in imported) return imported;
@@ -86,11 +77,22 @@ export async function readTarget(
   return { path, source, hosts, assumptions, guesses, pods, cluster, patch, reread };
 }
 
+/** @throws QuorateError assess/no-daemons */
+export function requireDaemons({ path, cluster }: Target): void {
+  if (!cluster.model.hosts.some(({ roles }) => roles.length > 0))
+    throw new QuorateError('assess/no-daemons', { path });
+}
+
+/** Lists the daemons whose hosts are guessed, as `NameNode on m1`. */
+export function guessedDaemons(hosts: readonly ImportedHost[]): string[] {
+  return hosts.flatMap(({ name, daemons }) =>
+    daemons.flatMap(({ role, isGuessed }) => (isGuessed ? `${role} on ${name}` : [])),
+  );
+}
+
 /** The cluster of a cluster file or a scenario. Undefined if the files have problems. */
-export function firstValidCluster({
-  loaded: [first],
-  problems,
-}: LoadedFiles): LoadedCluster | undefined {
+export function firstValidCluster({ loaded, problems }: LoadedFiles): LoadedCluster | undefined {
+  const [first] = loaded;
   if (!first || problems.length > 0) return undefined;
   return 'cluster' in first ? first.cluster : first;
 }

@@ -1,6 +1,6 @@
 /** Writes the plain data of generated files as YAML that people can read and edit. */
 
-import type { MapNode, SourceNode } from '../plugin/source.ts';
+import type { MapNode, ScalarNode, SourceNode } from '../plugin/source.ts';
 import { syntheticSpan, toSourceNode } from '../scenario/load/plain.ts';
 import { entryLines } from '../scenario/load/write-yaml.ts';
 
@@ -9,20 +9,24 @@ export type Plain = Readonly<Record<string, unknown>>;
 const WIDTH = 100;
 
 export function yamlText(comment: string, data: Plain): string {
-  const { entries } = toSourceNode(data, syntheticSpan('')) as MapNode;
   const head = comment.split('\n').map((line) => `# ${line}`.trimEnd());
-  return `${[...head, ...entries.flatMap((entry) => entryLines(entry, WIDTH))].join('\n')}\n`;
+  return `${[...head, ...yamlLines(data)].join('\n')}\n`;
 }
 
-/** Converts a source node to plain data. `text` maps each scalar, given its nearest enclosing key. */
+export function yamlLines(data: Plain): string[] {
+  const { entries } = toSourceNode(data, syntheticSpan('')) as MapNode;
+  return entries.flatMap((entry) => entryLines(entry, WIDTH));
+}
+
+/** Converts a source node to plain data. `convert` gets each scalar, and the map keys that lead to it. */
 export function toPlainData(
   node: SourceNode,
-  text: (key: string, scalar: Extract<SourceNode, { kind: 'scalar' }>) => string,
-  key = '',
+  convert: (scalar: ScalarNode, keys: readonly string[]) => string = ({ text }) => text,
+  keys: readonly string[] = [],
 ): unknown {
-  if (node.kind === 'scalar') return text(key, node);
-  if (node.kind === 'list') return node.items.map((item) => toPlainData(item, text, key));
+  if (node.kind === 'scalar') return convert(node, keys);
+  if (node.kind === 'list') return node.items.map((item) => toPlainData(item, convert, keys));
   return Object.fromEntries(
-    node.entries.map((entry) => [entry.key, toPlainData(entry.value, text, entry.key)]),
+    node.entries.map(({ key, value }) => [key, toPlainData(value, convert, [...keys, key])]),
   );
 }

@@ -1,5 +1,6 @@
 /** The advice of an assessment: changes with their costs, decisions, and margins. */
 
+import { compact } from '../../plugin/lists.ts';
 import {
   type Block,
   list,
@@ -14,15 +15,14 @@ import {
   roundDuration,
   singleLineValue,
 } from '../../report/document/wording.ts';
-import type { Assessment, Change, Decision, Row, Tolerance } from '../assessment.ts';
+import type { Assessment, Change, Row, Tolerance } from '../assessment.ts';
 import { afterField, beforeAndAfter, statusOf, timeText, worstField } from './grid.ts';
 
 const MAX_NAMED_ROWS = 4;
-const DECISIONS = 'Your decision: changes that weaken safety';
 const READERS = { clients: 'clients', daemons: 'daemons', both: 'clients and daemons' };
 
 export function adviceSections(assessment: Assessment): Section[] {
-  const { rows, changes, decisions = [], limitMs } = assessment;
+  const { rows, changes, limitMs } = assessment;
   const table = beforeAndAfter(rows, limitMs);
   const legend = `Each bar is the worst outage of any service. The line marks the limit of ${roundDuration(limitMs)}.`;
   const panels = changes.map((change, at) => {
@@ -33,10 +33,7 @@ export function adviceSections(assessment: Assessment): Section[] {
   return [
     ...section('Before and after', table.rows.length > 0 ? [table, { text: legend }] : []),
     ...section('What to change', [...caveats(assessment), ...panels]),
-    ...section(
-      DECISIONS,
-      decisions.map((decision) => decisionPanel(decision, assessment)),
-    ),
+    ...decisionsSection(assessment),
     ...marginsSection(assessment),
   ];
 }
@@ -58,11 +55,10 @@ export function briefAdvice(assessment: Assessment): Record<'details' | 'summary
   const risky = decisions.map(
     ({ set }) => `${set.map(describeEdit).join('; ')}. It weakens safety, and is not in the patch.`,
   );
-  const panels = decisions.map((decision) => decisionPanel(decision, assessment));
   return {
     details: [
       ...section('What the changes cost', list(costs)),
-      ...section(DECISIONS, panels),
+      ...decisionsSection(assessment),
       ...marginsSection(assessment),
     ],
     summary: [
@@ -113,14 +109,14 @@ function caveats(assessment: Assessment): Block[] {
     ? 'The search for changes was interrupted, so more or milder ones may exist.'
     : names.length > 0 &&
       `Quorate knows no key that helps when ${joinNames(names, MAX_NAMED_ROWS)}.`;
-  const sentences = [
+  const sentences = compact([
     rows.some(({ holds }) => !holds) && search,
     bestLimitMs &&
       `Sensible values cannot meet ${roundDuration(limitMs)}. The best limit that they meet is ${timeText(bestLimitMs)}.`,
     hasUntried &&
       'Not all failures that are survived today were run with the changes; `--patch` does that.',
-  ];
-  return sentences.flatMap((text) => (text ? { text } : []));
+  ]);
+  return sentences.map((text) => ({ text }));
 }
 
 function changePanel(heading: string, change: Change, helped: readonly string[]): Panel {
@@ -141,18 +137,18 @@ function changePanel(heading: string, change: Change, helped: readonly string[])
   return { heading, blocks: [{ edits: set }, ...facts] };
 }
 
-function decisionPanel(decision: Decision, { rows, limitMs }: Assessment): Panel {
-  const helped = decision.rows.map(({ name, after }) => {
-    const row = rows.find((candidate) => candidate.name === name);
-    const before = row ? `${worstField(row, limitMs).text} → ` : '';
-    return `${name} (${before}${afterField(after, limitMs).text})`;
+function decisionsSection({ decisions = [], rows, limitMs }: Assessment): Section[] {
+  const panels = decisions.map((decision) => {
+    const helped = decision.rows.map(({ name, after }) => {
+      const row = rows.find((candidate) => candidate.name === name);
+      const before = row ? `${worstField(row, limitMs).text} → ` : '';
+      return `${name} (${before}${afterField(after, limitMs).text})`;
+    });
+    const heading = 'Not in the patch, unless you add `--allow-unsafe`';
+    const { blocks } = changePanel(heading, decision, helped);
+    return { heading, blocks: [{ text: `The safe way: ${decision.alternative}` }, ...blocks] };
   });
-  const { heading, blocks } = changePanel(
-    'Not in the patch, unless you add `--allow-unsafe`',
-    decision,
-    helped,
-  );
-  return { heading, blocks: [{ text: `The safe way: ${decision.alternative}` }, ...blocks] };
+  return section('Your decision: changes that weaken safety', panels);
 }
 
 function readersOf({ set }: Change): string {

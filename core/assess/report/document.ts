@@ -1,10 +1,13 @@
 /** The report of `quorate assess`, as a document. */
 
+import { compact } from '../../plugin/lists.ts';
 import { pluginNames } from '../../plugin/registry.ts';
 import {
   type Block,
   type Check,
   list,
+  type Panel,
+  type ReplayFiles,
   type ReportDocument,
   type Section,
   section,
@@ -12,7 +15,9 @@ import {
 import { capitalized, joinNames, roundDuration } from '../../report/document/wording.ts';
 import { pluralize } from '../../report/units.ts';
 import { userPluginsOf } from '../../report/web/own-plugins.ts';
+import type { LoadedCluster } from '../../scenario/cluster-loader.ts';
 import type { DetectedCluster, Target } from '../../trials/target.ts';
+import { guessedDaemons } from '../../trials/target.ts';
 import type { AssessResult } from '../assess.ts';
 import type { Assessment, BrokenService, Row } from '../assessment.ts';
 import { adviceSections, briefAdvice, fixSummaryOf } from './changes.ts';
@@ -57,12 +62,16 @@ export function assessmentDocument(
     brief: briefOf(assessment, { ...options, isBrief: true }),
     checks: checksOf(assessment, options),
     json: { schema: 'quorate-assessment/1', data: assessment, keepsUndefined: true },
-    replays: async () => ({
-      files,
-      plugins: pluginNames([cluster.registry]),
-      ownPlugins: userPluginsOf([cluster.model], root),
-    }),
+    replays: async () => replayFilesOf(files, cluster, root),
   };
+}
+
+export function replayFilesOf(
+  files: ReadonlyMap<string, string>,
+  { model, registry }: LoadedCluster,
+  root: string,
+): ReplayFiles {
+  return { files, plugins: pluginNames([registry]), ownPlugins: userPluginsOf([model], root) };
 }
 
 /** Returns a display name. For an imported cluster, derives it from the configuration or the host names. */
@@ -79,26 +88,22 @@ export function clusterName({ cluster: { model, registry, placeInSource } }: Tar
 function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] {
   const { withoutFault, waitMs, warnings, assumptions } = assessment;
   const rows = allRows(assessment);
-  const groups = groupByCause(rows);
   const legend = `Each time is the longest that a client, file or region waited, with the range if runs differed. With \`>\`, it still waited after ${roundDuration(waitMs)}.`;
   const changed = rows.flatMap(({ after, ...row }) =>
     after ? { name: row.name, alike: row.alike, singlePoints: [], ...after } : [],
   );
-  const similar = groups.flatMap((group) => group.slice(1));
+  const similar = groupByCause(rows)
+    .flatMap((group) => group.slice(1))
+    .map((failed) => explainCells([failed], options));
+  const table = withoutFault ? [grid(rows, assessment), { text: legend }] : [];
+  const changedTable = changed.length > 0 ? [grid(changed, assessment)] : [];
   return [
     ...risksSection(assessment),
     ...assessment.broken.flatMap((broken) => section(brokenTitle(broken), brokenBlocks(broken))),
-    ...section(
-      'Failures by service',
-      withoutFault ? [grid(rows, assessment), { text: legend }] : [],
-    ),
+    ...section('Failures by service', table),
     ...section('Releases', list(releaseTexts(assessment))),
     ...singlePointsSection(rows),
-    ...section(
-      TIME_TITLE,
-      groups.map((group) => explainCells(group, options)),
-      'details',
-    ),
+    ...section(TIME_TITLE, explainRows(rows, options), 'details'),
     ...problemsSection(rows),
     ...adviceSections(assessment),
     ...section('Warnings', list(warnings), 'details'),
@@ -106,16 +111,8 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
     ...section('The cluster', clusterBlocks(assessment), 'appendix'),
     ...section('Keys without effect here', ignoredKeyBlocks(assessment), 'appendix'),
     ...section('Notes on the runs', list(prefixTextsWithRowNames(rows, notesOf)), 'appendix'),
-    ...section(
-      'Other outages with the same causes',
-      similar.map((failed) => explainCells([failed], options)),
-      'appendix',
-    ),
-    ...section(
-      'All services with the changes',
-      changed.length > 0 ? [grid(changed, assessment)] : [],
-      'appendix',
-    ),
+    ...section('Other outages with the same causes', similar, 'appendix'),
+    ...section('All services with the changes', changedTable, 'appendix'),
   ];
 }
 
@@ -130,34 +127,26 @@ function briefOf(assessment: Assessment, options: ExplainOptions): ReportDocumen
   const others = `${pluralize(passing, table.rows.length > 0 ? 'other failure' : 'failure')} ${passing === 1 ? 'is' : 'are'} survived`;
   const by =
     assessment.notRun?.length || broken.length > 0 ? ` by ${joinNames(assessment.services)}` : '';
-  const guesses = hosts.flatMap(({ name, daemons }) =>
-    daemons.flatMap(({ role, isGuessed }) => (isGuessed ? `${role} on ${name}` : [])),
-  );
+  const guesses = guessedDaemons(hosts);
+  const ignored = ignoredKeys.ofRecovery.length > 0 ? ignoredKeyBlocks(assessment) : [];
+  const results = compact<Block>([
+    table.rows.length > 0 && table,
+    passing > 0 && { text: `${by ? '' : '✓ '}${others}${by}; \`-v\` shows all rows` },
+  ]);
   const guessed = guesses.length > 0 ? [`Guessed: ${joinNames(guesses, MAX_NAMED_GUESSES)}.`] : [];
   return {
     details: [
       ...section('Assumed', list([...assumptions, ...guessed])),
-      ...section(
-        'Keys without effect here',
-        ignoredKeys.ofRecovery.length > 0 ? ignoredKeyBlocks(assessment) : [],
-      ),
+      ...section('Keys without effect here', ignored),
       ...section('Warnings', list(warnings)),
       ...section('Notes on the runs', list(prefixTextsWithRowNames(rows, notesOf))),
-      ...section(
-        TIME_TITLE,
-        groupByCause(rows).map((group) => explainCells(group, options)),
-      ),
+      ...section(TIME_TITLE, explainRows(rows, options)),
       ...problemsSection(rows),
       ...advice.details,
       ...broken.flatMap((service) => section(brokenTitle(service), brokenBlocks(service))),
     ],
     summary: [
-      ...section('Single failures', [
-        ...(table.rows.length > 0 ? [table] : []),
-        ...(passing > 0
-          ? [{ text: `${by ? '' : '✓ '}${others}${by}; \`-v\` shows all rows` }]
-          : []),
-      ]),
+      ...section('Single failures', results),
       ...section('Releases', list(releaseTexts(assessment))),
       ...singlePointsSection(rows),
       ...advice.summary,
@@ -169,7 +158,7 @@ function checksOf(assessment: Assessment, options: ExplainOptions): Check[] {
   const { broken, withoutFault, rows, interrupted } = assessment;
   const ofRow = (row: Row): Check => {
     if (row.holds) return { name: row.name };
-    const panels = groupByCause([row]).map((group) => explainCells(group, options));
+    const panels = explainRows([row], options);
     const outages = panels.map(({ heading, figure }) => `${heading}: ${figure!.text}`);
     const message = [...outages, ...row.problems].join('; ') || row.name;
     const rest = list([...row.problems, ...notesOf(row), fixSummaryOf(row, assessment)]);
@@ -186,17 +175,18 @@ function checksOf(assessment: Assessment, options: ExplainOptions): Check[] {
   ];
 }
 
+function explainRows(rows: readonly Row[], options: ExplainOptions): Panel[] {
+  return groupByCause(rows).map((group) => explainCells(group, options));
+}
+
 function singlePointsSection(rows: readonly Row[]): Section[] {
   const points = new Set(rows.flatMap(({ singlePoints }) => singlePoints));
   return section('Single points of failure', list([...points]));
 }
 
 function problemsSection(rows: readonly Row[]): Section[] {
-  return section(
-    'What else went wrong',
-    list(prefixTextsWithRowNames(rows, ({ problems }) => problems)),
-    'details',
-  );
+  const problems = prefixTextsWithRowNames(rows, (row) => row.problems);
+  return section('What else went wrong', list(problems), 'details');
 }
 
 function notesOf(row: Row): readonly string[] {
@@ -240,11 +230,10 @@ function clusterBlocks({ path, source, hosts }: DetectedCluster): Block[] {
 function ignoredKeyBlocks({ ignoredKeys: { ofRecovery, harmless } }: Assessment): Block[] {
   const keys = ofRecovery.map(({ key, file, line }) => `\`${key}\` (${file}:${line})`);
   const others = `${pluralize(harmless, keys.length > 0 ? 'other key' : 'key')} without effect here ${harmless === 1 ? 'is' : 'are'} harmless; \`quorate validate\` lists them.`;
-  return [
-    ...(keys.length > 0
-      ? [{ text: 'These affect recovery, so the real cluster may differ from the table:' }]
-      : []),
+  const intro = 'These affect recovery, so the real cluster may differ from the table:';
+  return compact([
+    keys.length > 0 && { text: intro },
     ...list(keys),
-    ...(harmless > 0 ? [{ text: others }] : []),
-  ];
+    harmless > 0 && { text: others },
+  ]);
 }

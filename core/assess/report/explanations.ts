@@ -20,7 +20,7 @@ import type { OutageResult } from '../../scenario/result.ts';
 import { shortenMessage } from '../../scenario/run/failure/error-messages.ts';
 import type { Cell, Row } from '../assessment.ts';
 import { configuredValue } from '../user-keys.ts';
-import { cellField, outageText, rowTitle, timeText } from './grid.ts';
+import { cellField, outageDuration, outageText, rowTitle, timeText } from './grid.ts';
 
 /** A brief explanation leaves out the parts below this share of the outage. */
 const MIN_BRIEF_SHARE = 0.15;
@@ -49,13 +49,8 @@ export function groupByCause(rows: readonly Row[]): FailedCell[][] {
 }
 
 /** Returns a grouping key that is equal for cells with the same service and the same dominant cause. */
-export function causeGroupingKey({
-  service,
-  outage,
-  lost = {},
-  unknown,
-  singlePoints = [],
-}: Cell): string {
+export function causeGroupingKey(cell: Cell): string {
+  const { service, outage, lost = {}, unknown, singlePoints = [] } = cell;
   const [longest] = (outage?.spent ?? []).toSorted((a, b) => b.ms - a.ms);
   const wait =
     singlePoints.length > 0 ? singlePoints : (longest?.key ?? longest?.what ?? outage?.said);
@@ -72,7 +67,7 @@ export function explainCells(group: readonly FailedCell[], options: ExplainOptio
     heading: `${service}, when ${fault ?? rowTitle(row)}`,
     figure: cellField(cell, options.limitMs),
     blocks: [
-      ...(unknown ? [{ text: capitalized(unknown) }] : measured(cell, options)),
+      ...(unknown ? [{ text: capitalized(unknown) }] : measurementBlocks(cell, options)),
       ...pairsBlock([
         ...(options.isBrief ? [] : modes).map(({ why, fix }) => ['Why', `${why} ${fix}`] as const),
         ['Same cause', joinNames(similar, options.isBrief ? MAX_NAMED_ROWS : Infinity)],
@@ -81,13 +76,13 @@ export function explainCells(group: readonly FailedCell[], options: ExplainOptio
   };
 }
 
-function measured(cell: Cell, { cluster, isBrief }: ExplainOptions): Block[] {
+function measurementBlocks(cell: Cell, { cluster, isBrief }: ExplainOptions): Block[] {
   const { outage, outageMs, range, lost = {}, singlePoints = [] } = cell;
   const losses = Object.entries(lost).map(([measure, number]) => `\`${measure}\` is ${number}`);
   const verb = cell.needsOperator ? 'was still waiting after' : 'waited';
-  const time = outageText(cell).replace('> ', '');
+  const time = outageDuration(cell);
   const waited = outageMs !== undefined && `${outage?.subject ?? 'a client'} ${verb} ${time}`;
-  // If the worst outage has not ended, the best may be only a lower bound too, so no range is shown.
+  // If the worst outage has not ended, the shortest may not have ended either, so show no range.
   const runs =
     range && range.runs > 1 && !cell.needsOperator
       ? `, in the worst of ${range.runs} runs (best: ${timeText(range.minMs)})`
@@ -101,7 +96,7 @@ function measured(cell: Cell, { cluster, isBrief }: ExplainOptions): Block[] {
   return [
     { text: `${capitalized(facts)}.` },
     ...(shown.length > 0 ? [{ parts: shown }] : []),
-    ...(said ? [quoted(said, cluster)] : []),
+    ...(said ? [quoteWithHostNames(said, cluster)] : []),
     ...list(singlePoints),
   ];
 }
@@ -125,7 +120,7 @@ function withHostNames(text: string, { model }: LoadedCluster): string {
 }
 
 /** Quotes a log line unchanged, and adds a line with the host names of its addresses. */
-function quoted(line: string, cluster: LoadedCluster): Block {
+function quoteWithHostNames(line: string, cluster: LoadedCluster): Block {
   const names = [...new Set(line.match(ADDRESS))].flatMap((address) => {
     const name = withHostNames(address, cluster);
     return line.includes(name) ? [] : `${address} is ${name}`;

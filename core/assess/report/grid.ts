@@ -34,11 +34,19 @@ export function rowTitle({ name, alike }: Row): string {
   return `${name} (or ${alike.length > 2 ? `${alike.length} more` : alike.join(', ')})`;
 }
 
-export function outageText({ outageMs, needsOperator, unknown }: Cell): string {
+export function outageText(cell: Cell): string {
+  const isLowerBound = cell.needsOperator && cell.outageMs !== undefined && !cell.unknown;
+  return `${isLowerBound ? '> ' : ''}${outageDuration(cell)}`;
+}
+
+/** Formats the outage of a cell, without the `>` of a lower bound. */
+export function outageDuration({ outageMs, needsOperator, unknown }: Cell): string {
   if (outageMs === undefined || unknown) return 'not known';
   // Round up, so that an outage over the limit never looks like a pass.
   if (!needsOperator) return outageMs < 1_000 ? '< 1 s' : timeText(outageMs, Math.ceil);
-  return `> ${outageMs < 110_000 ? timeText(outageMs, Math.floor) : `${Math.round(outageMs / 60_000)} min`}`;
+  return outageMs < 110_000
+    ? timeText(outageMs, Math.floor)
+    : `${Math.round(outageMs / 60_000)} min`;
 }
 
 export function timeText(ms: number, round = Math.ceil): string {
@@ -49,9 +57,11 @@ export function cellField(cell: Cell, limitMs: number): Field {
   const { outageMs = 0, range, needsOperator, unknown, scenario } = cell;
   const worst = outageText(cell);
   const spreadMs = range && !needsOperator && !unknown ? outageMs - range.minMs : 0;
-  const best = timeText(outageMs - spreadMs);
+  const bestMs = outageMs - spreadMs;
   const hasRange = spreadMs > Math.max(1_000, MIN_SPREAD * outageMs);
-  const text = hasRange ? `${worst.endsWith(' s') ? best.slice(0, -2) : best}–${worst}` : worst;
+  // A range in seconds names its unit only once: `40–65 s`.
+  const best = outageMs <= MAX_SECONDS * 1_000 ? Math.ceil(bestMs / 1_000) : timeText(bestMs);
+  const text = hasRange ? `${best}–${worst}` : worst;
   return { text, tone: toneOf(cell, limitMs), scenario };
 }
 
@@ -128,12 +138,8 @@ function titleField(row: Row): Field {
   const tone = ({ pass: undefined, fail: 'bad', unknown: 'unknown' } as const)[status];
   // If all cells pass, only the note can say why the row fails.
   const note = row.cells.every(({ holds }) => holds) ? row.problems[0] : newerReleaseNote(row);
-  return {
-    text: `${STATUS_MARKS[status]} ${rowTitle(row)}`,
-    tone,
-    note,
-    scenario: row.scenarios[0],
-  };
+  const text = `${STATUS_MARKS[status]} ${rowTitle(row)}`;
+  return { text, tone, note, scenario: row.scenarios[0] };
 }
 
 function lossField({ cells, scenarios }: Row): Field {

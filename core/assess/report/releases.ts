@@ -1,4 +1,4 @@
-/** What the report says about the releases that were simulated. */
+/** The report's notes on the simulated releases. */
 
 import { groupBy } from '../../plugin/group-by.ts';
 import { releaseLine } from '../../plugin/releases.ts';
@@ -7,7 +7,7 @@ import type { Assessment, NewerDefault, Row, SimulatedRelease } from '../assessm
 
 const MAX_NAMED_ROWS = 2;
 
-/** Which releases the results apply to, and what newer ones would change. */
+/** Returns sentences on the simulated releases, and on the results that a newer release would change. */
 export function releaseTexts({ releases = [], rows }: Assessment): string[] {
   if (releases.length === 0) return [];
   const changes = groupBy(
@@ -21,10 +21,8 @@ export function releaseTexts({ releases = [], rows }: Assessment): string[] {
     // Name the rows here, since the summary omits the table's notes when it runs out of space.
     ...changes.map((group) => {
       const { entry } = group[0]!;
-      const names = joinNames(
-        group.map(({ name }) => name),
-        MAX_NAMED_ROWS,
-      );
+      const rowNames = group.map(({ name }) => name);
+      const names = joinNames(rowNames, MAX_NAMED_ROWS);
       return `${capitalized(whereOf(entry))}, \`${entry.key}\` defaults to ${entry.value}, so the result differs when ${names}. Try \`--software ${entry.product}=${releaseLine(entry.version)}\`.`;
     }),
   ];

@@ -1,5 +1,7 @@
 /** The top of the report: the verdict in one sentence, its scope, and the largest risks. */
 
+import { groupBy } from '../../plugin/group-by.ts';
+import { compact } from '../../plugin/lists.ts';
 import {
   type Panel,
   type Score,
@@ -47,9 +49,8 @@ export function verdictOf(assessment: Assessment): string {
 }
 
 function survivalText({ rows, services, broken, only, interrupted }: Assessment): string {
-  const [failed, unknown] = (['fail', 'unknown'] as const).map(
-    (status) => rows.filter((row) => statusOf(row) === status).length,
-  ) as [number, number];
+  const failed = rows.filter((row) => statusOf(row) === 'fail').length;
+  const unknown = rows.filter((row) => statusOf(row) === 'unknown').length;
   const kind = only?.skipped ? 'selected' : interrupted ? 'tried' : 'single';
   const all = pluralize(rows.length, `${kind} failure`);
   const share = (number: number) =>
@@ -82,7 +83,7 @@ export function describeAssessmentScope({ services, hosts, limitMs, seed }: Asse
 }
 
 export function scoresOf({ rows, changes, broken }: Assessment): Score[] {
-  // A score for only the working services would look like a good result.
+  // A score that covers only the working services would look too good.
   if (broken.length > 0) return [];
   const failing = rows.filter(({ holds }) => !holds);
   const fixed = failing.filter(({ after }) => after?.holds).length;
@@ -114,24 +115,20 @@ export function risksSection(assessment: Assessment): Section[] {
     ...(isPass ? noticed : [...new Set([...distinct, ...failing])]).map((row) => ({
       heading: rowTitle(row).replace(/^(the|one) /, capitalized),
       figure: worstField(row, limitMs),
-      blocks: [consequences(row), ...(row.holds ? [] : [fixSummaryOf(row, assessment)])].map(
+      blocks: compact([consequences(row), !row.holds && fixSummaryOf(row, assessment)]).map(
         (text) => ({ text }),
       ),
     })),
   ];
-  return section(
-    isPass ? 'Longest outages' : 'Largest risks',
-    panels.slice(0, MAX_RISKS),
-    'highlights',
-  );
+  const title = isPass ? 'Longest outages' : 'Largest risks';
+  return section(title, panels.slice(0, MAX_RISKS), 'highlights');
 }
 
 function consequences(row: Row): string {
   const affected = row.holds ? [worstCell(row)] : row.cells.filter(({ holds }) => !holds);
-  const sentences = [...new Set(affected.map(effectOn))].map((effect) => {
-    const services = affected.flatMap((cell) => (effectOn(cell) === effect ? cell.service : []));
-    return `${joinNames(services)}: ${effect}.`;
-  });
+  const sentences = groupBy(affected, effectOn).map(
+    (cells) => `${joinNames(cells.map(({ service }) => service))}: ${effectOn(cells[0]!)}.`,
+  );
   return (
     sentences.join(' ') ||
     capitalized(row.problems[0] ?? 'the run has no result').replace(/\.?$/, '.')

@@ -24,11 +24,9 @@ export async function diagnose(trial: Trial, trials: Trials): Promise<Diagnosis[
   const { storm, symptom, result } = trial;
   if (!symptom) return [];
   const measures = Object.entries(result.measures).map(([name, { text }]) => `${name} is ${text}`);
+  const faults = faultsOf(storm).map(({ step, kind }) => faultFacts(step, kind));
   const evidence = {
-    facts: extractFailureFacts(
-      result,
-      faultsOf(storm).map(({ step, kind }) => faultFacts(step, kind)),
-    ),
+    facts: extractFailureFacts(result, faults),
     report: [symptom.title, ...failureReasons(result.failure!), ...measures].join('\n'),
   };
   for (const cause of trials.subjects[storm.subject]!.causes) {
@@ -42,12 +40,9 @@ export async function diagnose(trial: Trial, trials: Trials): Promise<Diagnosis[
 
 /** Returns the keys that fix a failure mode, as a layer of `conf:`. */
 export function confLayerOf({ set = [] }: KnownMode): Plain {
-  const files = [...new Set(set.map(({ file }) => file))];
-  const keysOf = (name: string) =>
-    Object.fromEntries(
-      set.flatMap(({ file, key, value }) => (file === name ? [[key, value]] : [])),
-    );
-  return Object.fromEntries(files.map((file) => [file, keysOf(file)]));
+  const layer: Record<string, Plain> = {};
+  for (const { file, key, value } of set) layer[file] = { ...layer[file], [key]: value };
+  return layer;
 }
 
 /**

@@ -5,7 +5,7 @@ import { withoutControls } from '../../report/clean.ts';
 import { wrapText } from '../../report/document/terminal.ts';
 import { syntheticSpan, toSourceNode } from '../../scenario/load/plain.ts';
 import { writeItem } from '../../scenario/load/write-yaml.ts';
-import { yamlText } from '../../trials/yaml-text.ts';
+import { yamlLines } from '../../trials/yaml-text.ts';
 import type { Finding } from '../exploration.ts';
 import { scenarioOf } from '../storm/scenario.ts';
 import type { Plain } from '../storm/storm.ts';
@@ -30,7 +30,6 @@ export function formatFindingFile(
   const cluster = clusterOf(storm, subject, result.failure?.kind === 'kernel/too-many-events');
   const comment = (text: string, indent = '') =>
     wrapText(withoutControls(text), WIDTH - 2).map((line) => `${indent}# ${line}`);
-  const lines = (data: Plain) => yamlText('', data).trimEnd().split('\n').slice(1);
   const steps = timeline.flatMap((step, at) => {
     const isFault =
       storm.actions[at]?.kind !== undefined || /^lasting(-again)*$/.test(String(step.as));
@@ -43,11 +42,11 @@ export function formatFindingFile(
     `${FINDING_MARK}, ${header.first > 0 ? `in storm ${header.first}` : 'without a storm'}.`,
     ...(header.why ? comment(header.why) : []),
     ...(header.cure ? comment(`Fix: ${header.cure}`) : []),
-    ...(header.keys ? lines({ conf: header.keys }).map((line) => `#   ${line}`) : []),
-    ...lines({ name: header.title.replaceAll('${{', '$ {{'), cluster, ...head }),
+    ...(header.keys ? yamlLines({ conf: header.keys }).map((line) => `#   ${line}`) : []),
+    ...yamlLines({ name: header.title.replaceAll('${{', '$ {{'), cluster, ...head }),
     'timeline:',
     ...steps,
-    ...(eventually ? lines({ eventually }) : []),
+    ...yamlLines({ eventually }),
   ];
   return { text: `${text.join('\n')}\n`, steps: timeline.length };
 }

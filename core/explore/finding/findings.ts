@@ -1,6 +1,6 @@
 /** Groups failed storms by their cause. The first one of each group is shrunk and saved. */
 
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { toPosixPath } from '../../plugin/paths.ts';
 import { failureReasons } from '../../report/failure.ts';
 import type { KnownMode } from '../../trials/failure-modes.ts';
@@ -12,6 +12,7 @@ import { confLayerOf, type Diagnosis, withFix } from './causes.ts';
 import { formatFindingFile } from './file.ts';
 import { shrink } from './shrink.ts';
 
+/** The failed storms that have the same cause. */
 export interface Group extends Diagnosis {
   finding: Finding;
 }
@@ -132,7 +133,7 @@ export class Findings {
     const { scenario } = finding;
     if (!scenario) return finding;
     const { runner } = this.trials;
-    const name = scenario.file.slice(scenario.file.lastIndexOf('/') + 1);
+    const name = posix.basename(scenario.file);
     const [model] = (await runner.read([[name, scenario.text]])).scenarios;
     const fixed = cause?.set && withFix(storm, cause);
     const [again, after] = await Promise.all([

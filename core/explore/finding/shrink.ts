@@ -53,17 +53,12 @@ class Shrinker {
   }
 
   async run(): Promise<void> {
-    if (this.best.reach)
-      await this.keepIfSameFailure(withFixedChoices(this.storm, this.best.reach));
+    if (this.best.reach) await this.tryChange(withFixedChoices(this.storm, this.best.reach));
     await this.dropStepsNotRun();
     if (this.storm.lasting)
-      await this.keepIfSameFailure({
-        ...this.storm,
-        actions: this.storm.actions.filter(isUserAction),
-      });
-    if (this.storm.isRepeated)
-      await this.keepIfSameFailure({ ...this.storm, isRepeated: undefined });
-    if (this.storm.trigger) await this.keepIfSameFailure({ ...this.storm, trigger: undefined });
+      await this.tryChange({ actions: this.storm.actions.filter(isUserAction) });
+    if (this.storm.isRepeated) await this.tryChange({ isRepeated: undefined });
+    if (this.storm.trigger) await this.tryChange({ trigger: undefined });
     await this.dropRanges();
     const isFault = ({ kind }: Action) => kind !== undefined;
     // Removing one step can make another unnecessary, so repeat until nothing changes.
@@ -72,11 +67,8 @@ class Shrinker {
       await this.dropEach(isFault);
       if (this.tried.size > MAX_RUNS) continue;
       for (const layer of this.storm.keys)
-        await this.keepIfSameFailure({
-          ...this.storm,
-          keys: this.storm.keys.filter((key) => key !== layer),
-        });
-      await this.keepIfSameFailure({ ...this.storm, actions: withJoinedWaits(this.storm.actions) });
+        await this.tryChange({ keys: this.storm.keys.filter((key) => key !== layer) });
+      await this.tryChange({ actions: withJoinedWaits(this.storm.actions) });
       await this.dropEach((action) => !isFault(action));
       for (const at of this.storm.actions.keys()) await this.simplify(at);
       await this.dropClients();
@@ -84,11 +76,7 @@ class Shrinker {
     this.isMinimal = !this.isInterrupted;
     const { actions, lasting } = this.storm;
     const certain = (action: Action) => withoutKey(action, IF_POSSIBLE);
-    await this.keepIfSameFailure({
-      ...this.storm,
-      actions: actions.map(certain),
-      lasting: lasting && certain(lasting),
-    });
+    await this.tryChange({ actions: actions.map(certain), lasting: lasting && certain(lasting) });
   }
 
   /** Delta debugging: removes halves, quarters and then single faults, each with the waits before it. */
@@ -102,7 +90,7 @@ class Shrinker {
     const drop = async (some: readonly Action[][]): Promise<void> => {
       const gone = new Set(some.flat());
       const before = this.storm;
-      await this.keepIfSameFailure(withoutActions(before, (action) => gone.has(action)));
+      await this.tryChange(withoutActions(before, (action) => gone.has(action)));
       if (this.storm === before) await dropHalves(some);
     };
     const dropHalves = async (some: readonly Action[][]): Promise<void> => {
@@ -122,24 +110,23 @@ class Shrinker {
       if (ran.skipped === undefined) return action;
       return 'wait' in action.step ? createWaitAction(microsOf(action.step.within) / 1_000) : [];
     });
-    await this.keepIfSameFailure({ ...storm, actions });
+    await this.tryChange({ actions });
   }
 
   /** Tries to remove each candidate, last to first, since earlier steps determine the timing of later ones. */
   private async dropEach(isCandidate: (action: Action) => boolean): Promise<void> {
     if (this.storm.lasting && isCandidate(this.storm.lasting))
-      await this.keepIfSameFailure({ ...this.storm, lasting: undefined });
+      await this.tryChange({ lasting: undefined });
     for (let at = this.storm.actions.length - 1; at >= 0; at--) {
       const { actions } = this.storm;
-      if (isCandidate(actions[at]!))
-        await this.keepIfSameFailure({ ...this.storm, actions: actions.toSpliced(at, 1) });
+      if (isCandidate(actions[at]!)) await this.tryChange({ actions: actions.toSpliced(at, 1) });
     }
   }
 
   private async simplify(at: number): Promise<void> {
     const current = () => this.storm.actions[at]!;
     const replace = (action: Action) =>
-      this.keepIfSameFailure({ ...this.storm, actions: this.storm.actions.with(at, action) });
+      this.tryChange({ actions: this.storm.actions.with(at, action) });
     const change = (step: Plain) => replace({ ...current(), step: { ...current().step, ...step } });
     if (current().isOwn) return;
     for (const key of ['for', 'wait']) {
@@ -162,27 +149,24 @@ class Shrinker {
   private async dropClients(): Promise<void> {
     const { addsWorkloads, workloads, audits } = this.trials.subjects[this.storm.subject]!;
     if (audits.length > 0 || this.storm.actions.some(({ audit }) => audit))
-      await this.keepIfSameFailure({ ...this.storm, skipsAudits: true });
+      await this.tryChange({ skipsAudits: true });
     const names = addsWorkloads ? Object.keys(workloads) : [];
     for (const name of names) {
       const { idle = [] } = this.storm;
       if (idle.length + 1 < names.length && !idle.includes(name))
-        await this.keepIfSameFailure({ ...this.storm, idle: [...idle, name] });
+        await this.tryChange({ idle: [...idle, name] });
     }
   }
 
-  /** Keeps the storm if it fails in the same way. */
-  private async keepIfSameFailure(storm: Storm): Promise<void> {
+  /** Changes the best storm so far, and keeps the result if it fails in the same way. */
+  private async tryChange(change: Partial<Storm>): Promise<void> {
+    const storm = { ...this.storm, ...change };
     const { nemesis, cluster } = this.trials.subjects[storm.subject]!;
     if (keyOf(storm) === keyOf(this.storm) || !isWithinBudget(storm, nemesis.spare ?? [], cluster))
       return;
     const trial = await this.attempt(storm);
-    if (
-      !trial ||
-      !isSameSymptom(trial.symptom, this.symptom) ||
-      (await this.failsWithoutFaults(storm))
-    )
-      return;
+    if (!trial || !isSameSymptom(trial.symptom, this.symptom)) return;
+    if (await this.failsWithoutFaults(storm)) return;
     this.best = trial;
     this.onSmaller(trial);
   }

@@ -1,6 +1,7 @@
 /** The report of `quorate explore`, as a document. */
 
 import { basename } from 'node:path';
+import { compact } from '../../plugin/lists.ts';
 import { pluginNames } from '../../plugin/registry.ts';
 import { reduceSources } from '../../reduce/sources.ts';
 import {
@@ -34,7 +35,7 @@ export function explorationDocument(exploration: Exploration): ReportDocument {
   const { path, cluster, passed, findings, interrupted, untested, notes, storms, failed } =
     exploration;
   const open = findings.filter(({ accepted }) => accepted === undefined);
-  const { overview, missed, reached } = coverage(exploration.coverage);
+  const { overview, missed, reached } = coverageBlocks(exploration.coverage);
   const table = section('Findings', findings.length > 0 ? [tableOf(findings)] : []);
   const explanations = section('Why each fails', open.map(findingPanel));
   const fixes = (isSafe: boolean) =>
@@ -42,6 +43,7 @@ export function explorationDocument(exploration: Exploration): ReportDocument {
       .filter(({ saferFix }) => (saferFix === undefined) === isSafe)
       .flatMap(({ cause, set = [] }) => set.map((key) => `${describeEdit(key)} (${cause})`));
   const stopped = interrupted ? 'stopped' : untested;
+  const failure = stopped ? { message: stopped, blocks: [] } : undefined;
   return {
     command: 'explore',
     path,
@@ -74,13 +76,7 @@ export function explorationDocument(exploration: Exploration): ReportDocument {
         ...section('Your decision: changes that weaken safety', list(fixes(false))),
       ],
     },
-    checks: [
-      {
-        name: 'the storms are run',
-        failure: stopped ? { message: stopped, blocks: [] } : undefined,
-      },
-      ...findings.map(checkOf),
-    ],
+    checks: [{ name: 'the storms are run', failure }, ...findings.map(checkOf)],
     json: { schema: SCHEMA, data: exploration },
     replays: () => replaysOf(findings),
   };
@@ -160,33 +156,22 @@ function fixField(isCured: boolean | undefined): Field {
 }
 
 function findingPanel(finding: Finding): Panel {
-  const {
-    cause,
-    title,
-    faults,
-    reasons,
-    why,
-    cure,
-    set = [],
-    saferFix,
-    isCured,
-    scenario,
-  } = finding;
+  const { cause, title, faults, reasons, why, cure, saferFix, isCured, scenario } = finding;
   const tried = isCured
     ? ' The scenario passes with it.'
     : ' The scenario then fails in another way.';
   return {
     heading: cause,
-    blocks: [
+    blocks: compact<Block>([
       { text: `${capitalized(title)}. ${stepsText(finding)}` },
-      ...(faults.length > 0 ? [{ quote: faults }] : []),
+      faults.length > 0 && { quote: faults },
       { text: why ?? 'The failure report:' },
       { quote: reasons, picture: finding.history && drawHistorySvg(finding.history) },
-      ...(cure ? [{ text: `Fix: ${cure}${isCured === undefined ? '' : tried}` }] : []),
-      ...(set.length > 0 ? [{ edits: set }] : []),
-      ...(saferFix ? [{ text: `This change weakens safety. The safe way: ${saferFix}` }] : []),
+      cure && { text: `Fix: ${cure}${isCured === undefined ? '' : tried}` },
+      finding.set?.length && { edits: finding.set },
+      saferFix && { text: `This change weakens safety. The safe way: ${saferFix}` },
       ...pairsBlock([['Replay', scenario && `\`quorate run ${scenario.file}\``]]),
-    ],
+    ]),
   };
 }
 
@@ -198,12 +183,8 @@ function stepsText({ faults, isMinimal = true }: Finding): string {
     : `It needs each of these ${faults.length} steps:`;
 }
 
-function coverage({
-  states,
-  transitions,
-  kinds,
-  pairs,
-}: Coverage): Record<'overview' | 'missed' | 'reached', Block[]> {
+function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'reached', Block[]> {
+  const { states, transitions, kinds, pairs } = coverage;
   const names = (counts: Counts, isReached: boolean) =>
     Object.keys(counts).filter((name) => counts[name]! > 0 === isReached);
   const share = (counts: Counts) =>
@@ -214,24 +195,17 @@ function coverage({
       .join(', ');
   const roles = Object.keys(states);
   const rows = roles.map((role) => [role, share(states[role]!), share(transitions[role] ?? {})]);
-  const missed: [string, string][] = [
-    ...roles.map((role): [string, string] => {
-      const never = names(states[role]!, false);
-      // Omit transitions to or from an unreached state, since the state itself is already listed.
-      const ways = names(transitions[role] ?? {}, false).filter(
-        (way) => !way.split(' → ').some((state) => never.includes(state)),
-      );
-      return [role, [...never, ...ways].join(', ')];
-    }),
-    ['faults', names(kinds, false).join(', ')],
-  ];
-  const reached: [string, string][] = [
-    ...roles.map((role): [string, string] => [
-      role,
-      counted({ ...states[role], ...transitions[role] }),
-    ]),
-    ['faults', counted(kinds)],
-  ];
+  const missed = roles.map((role) => {
+    const never = names(states[role]!, false);
+    // Omit transitions to or from an unreached state, since the state itself is already listed.
+    const ways = names(transitions[role] ?? {}, false).filter(
+      (way) => !way.split(' → ').some((state) => never.includes(state)),
+    );
+    return [role, [...never, ...ways].join(', ')] as const;
+  });
+  const reached = roles.map(
+    (role) => [role, counted({ ...states[role], ...transitions[role] })] as const,
+  );
   const table = {
     head: ['', 'states', 'transitions'],
     rows: rows.map((row) => row.map((text) => ({ text }))),
@@ -239,7 +213,7 @@ function coverage({
   const text = `${share(kinds)} kinds of faults were injected, in ${pluralize(Object.keys(pairs).length, 'pair')} of fault and state.`;
   return {
     overview: [{ text }, ...(rows.length > 0 ? [table] : [])],
-    missed: pairsBlock(missed),
-    reached: pairsBlock(reached),
+    missed: pairsBlock([...missed, ['faults', names(kinds, false).join(', ')]]),
+    reached: pairsBlock([...reached, ['faults', counted(kinds)]]),
   };
 }

@@ -14,7 +14,7 @@ interface Downtime {
   endsAt: number;
 }
 
-/** Any fault may end a daemon, so its victim counts as down until a restart after the end of the fault. */
+/** Any fault may end a daemon, so its victim counts as down until the first restart after the fault has ended. */
 export function isWithinBudget(
   { actions, lasting }: Storm,
   spare: readonly Selector[],

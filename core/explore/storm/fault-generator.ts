@@ -35,7 +35,7 @@ const DURATIONS = [BRIEF, SESSION, SESSION, SESSION, CALL, CALL, CALL, LONG];
 const GAPS = [BRIEF, BRIEF, BRIEF, SESSION, SESSION, CALL];
 const LAST_GAPS = [BRIEF, SESSION, SESSION, CALL, CALL];
 
-/** Drawn twice as often, as are partitions and user-defined faults. A system call or event can trigger them. */
+/** Faults that a system call or an event can trigger. They are drawn twice as often, like partitions and users' faults. */
 const SEVERE: readonly string[] = ['kill', 'power-off', 'pause'];
 /** Faults that rarely change the state of a healthy cluster. */
 const MILD: readonly string[] = ['delay', 'loss', 'clock'];
@@ -88,9 +88,7 @@ export class FaultGenerator {
         ? definition.draw(faultRandom)
         : drawFromExample(definition, faultRandom, roles);
       if (!options) return undefined;
-      const lasts = faultLasts(definition) && {
-        for: formatStormDuration(drawMs(DURATIONS, random)),
-      };
+      const lasts = faultLasts(definition) && { for: drawDuration(random) };
       const step = { fault: kind, ...options, ...lasts, [IF_POSSIBLE]: true };
       return { kind, step, victims: faultRandom.victims };
     } catch (error) {
@@ -152,13 +150,13 @@ export class FaultGenerator {
     const command = random.pick(this.commands.filter((candidate) => candidate.kind === kind));
     const roles = this.rolesOf(command.plugin);
     const near = losses.filter(({ victims }) => roles.includes(victims![0]!.role ?? ''));
-    // A command with an undo, such as a decommission, may already use up the spare worker, so hit only leaders.
+    // A command with an undo, such as a decommission, may already take the spare worker away, so hit only leaders.
     const ofLeaders = near.filter(hitsLeader);
     const pool = command.undo || (ofLeaders.length > 0 && random.int(0, 2) > 0) ? ofLeaders : near;
     if (pool.length === 0) return undefined;
     const loss = random.pick(pool);
     const { role, states } = this.targets.roles.find(
-      (targetRole) => targetRole.role === loss.victims![0]!.role,
+      ({ role }) => role === loss.victims![0]!.role,
     )!;
     if (states.length === 0 || random.int(0, 2) === 0)
       return { command, trigger: this.gap(random).step, lasting: loss };
@@ -171,10 +169,7 @@ export class FaultGenerator {
 
   withNewDuration(action: Action, random: RandomStream): Action {
     if (action.isOwn || action.step.for === undefined) return action;
-    return {
-      ...action,
-      step: { ...action.step, for: formatStormDuration(drawMs(DURATIONS, random)) },
-    };
+    return { ...action, step: { ...action.step, for: drawDuration(random) } };
   }
 
   gap(random: RandomStream, isLast = false): Action {
@@ -230,6 +225,10 @@ function targetOf({ step, victims: [victim] = [] }: Action): PreferredTarget {
     .find((value) => / \w/.test(String(value)));
   const [role, state] = String(selector).split(' ').reverse();
   return { role, state };
+}
+
+function drawDuration(random: RandomStream): string {
+  return formatStormDuration(drawMs(DURATIONS, random));
 }
 
 /** Draws a duration from one of the ranges, rounded to two significant digits. */

@@ -12,7 +12,7 @@ import { type Action, type Plain, RESTART, type Storm } from './storm.ts';
 /** Lets daemons finish shutting down, because a restart skips those that are still running. */
 const UNTIL_STOPPED = { wait: '30s' };
 
-/** The scenario without `cluster`. Its timeline begins with one step for each action. */
+/** Returns the storm's scenario, without `cluster`. Its timeline begins with one step for each action. */
 export function scenarioOf(
   storm: Storm,
   subject: TestSubject,
@@ -72,10 +72,8 @@ function timelineOf(storm: Storm, subject: TestSubject, clients: readonly string
   };
 
   if (lasting && trigger) {
-    steps.push(
-      ...(actions.some(({ stops }) => stops) ? [UNTIL_STOPPED, RESTART.step] : []),
-      trigger,
-    );
+    if (actions.some(({ stops }) => stops)) steps.push(UNTIL_STOPPED, RESTART.step);
+    steps.push(trigger);
     injectLasting(lasting);
     recover();
   } else {

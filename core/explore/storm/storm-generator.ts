@@ -26,10 +26,7 @@ interface InjectionPoint {
   tried: number;
   readonly isState: boolean;
   /** Kind of the preceding fault -> the storm that reached this point in the fewest steps. */
-  readonly reachedBy: Map<
-    string | undefined,
-    { readonly storm: Storm; readonly moment: EventAfterStep }
-  >;
+  readonly reachedBy: Map<string | undefined, { storm: Storm; moment: EventAfterStep }>;
 }
 
 const HEALING: Action = { step: { heal: 'everything' } };
@@ -160,10 +157,8 @@ export class StormGenerator {
       ? [triggered]
       : [{ step: { wait, within, [IF_POSSIBLE]: true } }, fault];
     const count = stepOf(moment);
-    const before = storm.actions.slice(
-      0,
-      Math.max(count, storm.actions.findLastIndex(isUserAction) + 1),
-    );
+    const lastUserStep = storm.actions.findLastIndex(isUserAction) + 1;
+    const before = storm.actions.slice(0, Math.max(count, lastUserStep));
     const healing = count > storm.actions.length ? [HEALING] : [];
     // The states after the injected fault are new too, so half of the time add another fault.
     const more = random.int(0, 1) ? generator.next(kinds, fault, random) : [];
@@ -178,10 +173,8 @@ export class StormGenerator {
     const actions = storm.actions.map((action) =>
       random.int(0, 2) ? action : generator.withNewDuration(action, random),
     );
-    const at = random.int(
-      Math.min(actions.findLastIndex(isUserAction) + 2, actions.length),
-      actions.length,
-    );
+    const earliest = Math.min(actions.findLastIndex(isUserAction) + 2, actions.length);
+    const at = random.int(earliest, actions.length);
     const before = actions.slice(0, at).findLast(({ victims }) => victims);
     const more = generator.next(generator.pickKinds(random), before, random);
     actions.splice(

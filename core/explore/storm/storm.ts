@@ -1,4 +1,4 @@
-/** A storm as plain data: a list of actions, which the generator builds and the shrinker reduces. */
+/** A storm as plain data: a list of actions, which the generator builds and the shrinker shortens. */
 
 import { syntheticSpan, toSourceNode } from '../../scenario/load/plain.ts';
 import { formatFlow } from '../../scenario/load/write-yaml.ts';

@@ -60,17 +60,16 @@ export function survivableFaults(
   registry: Registry,
   targets: Targets,
 ): Action[] {
+  const rolesOn = (host: string) => cluster.hosts.find(({ name }) => name === host)!.roles;
   const isSurvivable = (host: string, role: string | undefined) => {
-    const { roles } = cluster.hosts.find(({ name }) => name === host)!;
-    const lost = roles.filter((candidate) => (role ?? candidate) === candidate);
+    const lost = rolesOn(host).filter((candidate) => (role ?? candidate) === candidate);
     const isLost = (where: string, lostRole: string) => where === host && lost.includes(lostRole);
     const hasOther = (lostRole: string) =>
       cluster.hosts.some(({ name, roles }) => name !== host && roles.includes(lostRole));
     return lost.every(hasOther) && findSinglePoints(cluster, registry, isLost).length === 0;
   };
   const isRepeated = (host: string, role: string) =>
-    cluster.hosts.find(({ name }) => name === host)!.roles.filter((candidate) => candidate === role)
-      .length > 1;
+    rolesOn(host).filter((candidate) => candidate === role).length > 1;
   const actionOf = (fault: string, options: object, victim: Victim): Action => ({
     kind: fault,
     step: { fault, ...options, [IF_POSSIBLE]: true },
@@ -85,26 +84,18 @@ export function survivableFaults(
         actionOf('partition', { between: [host, 'rest'] }, victim),
       ];
     });
+  const killOrPause = (options: object, victim: Victim) =>
+    ['kill', 'pause'].map((fault) => actionOf(fault, options, victim));
   const ofDaemons = targets.roles.flatMap(({ role, hosts, states, leads = '', hasOneLeader }) => {
     const safe = hosts.filter((host) => isSurvivable(host, role));
-    const places =
-      states.includes(leads) && safe.length === hosts.length
-        ? [
-            [
-              { process: `${hasOneLeader ? '' : 'any '}${leads} ${role}` },
-              { hosts, hitsOne: true, role },
-            ] as const,
-          ]
-        : safe.map(
-            (host) =>
-              [
-                { process: `${isRepeated(host, role) ? 'any ' : ''}${role}`, host },
-                { hosts: [host], hitsOne: false, role },
-              ] as const,
-          );
-    return places.flatMap(([options, victim]) =>
-      ['kill', 'pause'].map((fault) => actionOf(fault, options, victim)),
-    );
+    if (states.includes(leads) && safe.length === hosts.length) {
+      const process = `${hasOneLeader ? '' : 'any '}${leads} ${role}`;
+      return killOrPause({ process }, { hosts, hitsOne: true, role });
+    }
+    return safe.flatMap((host) => {
+      const process = `${isRepeated(host, role) ? 'any ' : ''}${role}`;
+      return killOrPause({ process, host }, { hosts: [host], hitsOne: false, role });
+    });
   });
   return [...ofHosts, ...ofDaemons];
 }

@@ -1,7 +1,8 @@
 /** The report of `quorate rehearse` and its runbook, as documents. */
 
-import { brokenBlocks, clusterName } from '../../assess/report/document.ts';
-import { pluginNames } from '../../plugin/registry.ts';
+import { brokenBlocks, clusterName, replayFilesOf } from '../../assess/report/document.ts';
+import { groupBy } from '../../plugin/group-by.ts';
+import { compact } from '../../plugin/lists.ts';
 import {
   type Block,
   type Check,
@@ -20,7 +21,6 @@ import {
   singleLineValue,
 } from '../../report/document/wording.ts';
 import { humanDuration, pluralize } from '../../report/units.ts';
-import { userPluginsOf } from '../../report/web/own-plugins.ts';
 import { longestOutagePerService } from '../outcome.ts';
 import type {
   Change,
@@ -49,16 +49,8 @@ export function rehearsalDocument(
   rehearsal: Rehearsal,
   { old, variant, cluster }: RolloutClusters,
 ): ReportDocument {
-  const {
-    steps,
-    faults = [],
-    failovers,
-    warnings,
-    assumptions,
-    unknowns,
-    broken,
-    changes,
-  } = rehearsal;
+  const { steps, failovers, warnings, assumptions, unknowns, broken, changes } = rehearsal;
+  const { faults = [] } = rehearsal;
   const failing = [
     ...broken.flatMap((service) =>
       section(`${service.service} does not work in OLD`, brokenBlocks(service)),
@@ -66,33 +58,20 @@ export function rehearsalDocument(
     ...section('Why it fails', failureBlocks(rehearsal)),
     ...section('Not known', list(unknowns)),
   ];
-  const changed = section(
-    'What changes',
-    list([...daemonChanges(rehearsal), ...changes.settings.map(changeText)]),
-  );
-  const table = section(
-    'Steps, and the longest outage of each',
-    broken.length > 0 ? [] : [stepTable(steps, rehearsal)],
-  );
+  const changeTexts = [...daemonChanges(rehearsal), ...changes.settings.map(changeText)];
+  const changed = section('What changes', list(changeTexts));
+  const stepTables = broken.length > 0 ? [] : [stepTable(steps, rehearsal)];
+  const table = section('Steps, and the longest outage of each', stepTables);
   const risks = section('One more failure', riskBlocks(rehearsal));
-  const ofFailovers = section(
-    'Failovers after the plan',
-    failovers.length > 0 ? [failoverTable(rehearsal)] : [],
-  );
+  const ofFailovers = section('Failovers after the plan', failoverTable(rehearsal));
   const back = wayBackSections(rehearsal);
   const survived = faults.filter((fault) => !isRisk(fault)).length;
+  const passed = steps.filter((step) => markOf(step, rehearsal) === STATUS_MARKS.pass).length;
+  const failedOver = failovers.filter(({ problem }) => !problem).length;
   const scores = [
-    {
-      label: 'steps pass',
-      value: steps.filter((step) => markOf(step, rehearsal) === STATUS_MARKS.pass).length,
-      total: steps.length,
-    },
+    { label: 'steps pass', value: passed, total: steps.length },
     { label: 'failures in between are survived', value: survived, total: faults.length },
-    {
-      label: 'roles fail over',
-      value: failovers.filter(({ problem }) => !problem).length,
-      total: failovers.length,
-    },
+    { label: 'roles fail over', value: failedOver, total: failovers.length },
   ];
   return {
     command: 'rehearse',
@@ -112,11 +91,7 @@ export function rehearsalDocument(
       ...section('Runbook', runbookBlocks(rehearsal), 'details'),
       ...back.full,
       ...section('Assumed', list(assumptions), 'details'),
-      ...section(
-        'All injected failures',
-        faults.length > 0 ? [faultTable(rehearsal)] : [],
-        'appendix',
-      ),
+      ...section('All injected failures', faultTable(rehearsal), 'appendix'),
     ],
     brief: {
       details: [...section('Assumed', list(assumptions)), ...changed, ...table, ...ofFailovers],
@@ -124,15 +99,11 @@ export function rehearsalDocument(
     },
     checks: checksOf(rehearsal),
     json: { schema: 'quorate-rehearsal/1', data: rehearsal, keepsUndefined: true },
-    replays: async () => ({
-      files: variant.files,
-      plugins: pluginNames([cluster.registry]),
-      ownPlugins: userPluginsOf([cluster.model], variant.context.root),
-    }),
+    replays: async () => replayFilesOf(variant.files, cluster, variant.context.root),
   };
 }
 
-/** Reduces the report to the sections that an operator needs during the rollout, all expanded. */
+/** Returns only the sections that an operator needs during the rollout, all expanded. */
 export function runbookDocument(rehearsal: Rehearsal, report: ReportDocument): ReportDocument {
   const titles = [
     'Why it fails',
@@ -187,9 +158,9 @@ function scopeOf({ services, seeds, limitMs, faults, failovers, changes }: Rehea
 
 function daemonChanges({ changes: { added, removed } }: Rehearsal): string[] {
   return Object.entries({ New: added, Removed: removed }).flatMap(([label, daemons]) =>
-    [...new Set(daemons.map(({ role }) => role))].map((role) => {
-      const hosts = daemons.flatMap((daemon) => (daemon.role === role ? daemon.host : []));
-      return `${label}: ${role} on ${joinNames(hosts, MAX_NAMED_HOSTS)}`;
+    groupBy(daemons, ({ role }) => role).map((group) => {
+      const hosts = group.map(({ host }) => host);
+      return `${label}: ${group[0]!.role} on ${joinNames(hosts, MAX_NAMED_HOSTS)}`;
     }),
   );
 }
@@ -197,14 +168,11 @@ function daemonChanges({ changes: { added, removed } }: Rehearsal): string[] {
 function settingText({ file, key, before, after, hosts }: Change): string {
   const where = hosts.length > 0 ? ` on ${joinNames(hosts, MAX_NAMED_HOSTS)}` : '';
   if (key === undefined) return `the file ${file}${where}`;
-  const shown = (value: string | undefined) =>
-    value === undefined
-      ? 'not set'
-      : isRedactedValue(value)
-        ? 'a hidden value'
-        : value.trim()
-          ? `\`${singleLineValue(value)}\``
-          : 'empty';
+  const shown = (value: string | undefined) => {
+    if (value === undefined) return 'not set';
+    if (isRedactedValue(value)) return 'a hidden value';
+    return value.trim() ? `\`${singleLineValue(value)}\`` : 'empty';
+  };
   return `\`${key}\` in ${file}${where}: ${shown(before)} → ${shown(after)}`;
 }
 
@@ -218,14 +186,10 @@ function changeText(change: Change): string {
 }
 
 function failureBlocks({ problems, culprit, steps }: Rehearsal): Block[] {
-  const key = culprit
-    ? [
-        {
-          text: `The cause is ${settingText(culprit)}. With the changes listed before it, and not this one, the plan works.`,
-        },
-      ]
-    : [];
-  return [...key, ...problems.map((problem) => problemPanel(problem, steps))];
+  const panels = problems.map((problem) => problemPanel(problem, steps));
+  if (!culprit) return panels;
+  const text = `The cause is ${settingText(culprit)}. With the changes listed before it, and not this one, the plan works.`;
+  return [{ text }, ...panels];
 }
 
 function problemPanel({ step, reason, log }: Problem, steps: readonly StepReport[]): Block {
@@ -234,18 +198,12 @@ function problemPanel({ step, reason, log }: Problem, steps: readonly StepReport
   return { heading: title ? `Step ${step}, ${title}` : 'After the last step', blocks };
 }
 
-function markOf(
-  { number, durationMs }: StepReport,
-  { problems }: Pick<Rehearsal, 'problems'>,
-): string {
+function markOf({ number, durationMs }: StepReport, { problems }: Rehearsal): string {
   if (problems.some(({ step }) => step === number)) return STATUS_MARKS.fail;
   return durationMs === undefined ? '–' : STATUS_MARKS.pass;
 }
 
-function stepTable(
-  steps: readonly StepReport[],
-  rehearsal: Pick<Rehearsal, 'problems' | 'services' | 'limitMs' | 'scenario'>,
-): Table {
+function stepTable(steps: readonly StepReport[], rehearsal: Rehearsal): Table {
   const { problems, services, scenario } = rehearsal;
   const rows = steps.map((step) => {
     const { number, title, durationMs, outages } = step;
@@ -261,18 +219,15 @@ function stepTable(
     };
     if (durationMs === undefined)
       return [name, { text: 'not run' }, ...services.map(() => ({ text: '' }))];
-    return [
-      name,
-      { text: humanDuration(durationMs), tone: 'quiet' as const },
-      ...outageFields(outages, rehearsal, scenario),
-    ];
+    const duration: Field = { text: humanDuration(durationMs), tone: 'quiet' };
+    return [name, duration, ...outageFields(outages, rehearsal, scenario)];
   });
   return { head: ['', 'takes', ...services], rows };
 }
 
 function outageFields(
   outages: readonly Outage[],
-  { services, limitMs }: Pick<Rehearsal, 'services' | 'limitMs'>,
+  { services, limitMs }: Rehearsal,
   scenario: string | undefined,
 ): Field[] {
   return services.map((name) => {
@@ -280,48 +235,42 @@ function outageFields(
     if (!outage) return { text: '–', tone: 'quiet' };
     const timesLimit = outage.ms / limitMs;
     const tone = timesLimit > 1 ? 'bad' : timesLimit > NEAR_LIMIT ? 'near' : 'good';
-    return {
-      text: `${outage.isOpen ? '> ' : ''}${humanDuration(outage.ms)}`,
-      tone,
-      timesLimit,
-      scenario,
-    };
+    const text = `${outage.isOpen ? '> ' : ''}${humanDuration(outage.ms)}`;
+    return { text, tone, timesLimit, scenario };
   });
 }
 
 function riskBlocks({ faults }: Rehearsal): Block[] {
   if (!faults?.length) return [];
   const survived = faults.filter((fault) => !isRisk(fault)).length;
-  const fragile = [
-    ...new Set(faults.flatMap(({ isWholeHost, lost }) => (isWholeHost ? [] : lost.host))),
-  ];
-  return list([
+  const fragile = new Set(
+    faults.flatMap(({ isWholeHost, lost }) => (isWholeHost ? [] : lost.host)),
+  );
+  const texts = compact([
     ...riskTexts(faults),
     `${survived} of ${pluralize(faults.length, 'failure')} in between ${survived === 1 ? 'is' : 'are'} survived.`,
-    ...(fragile.length > 0
-      ? [
-          `Even without a change, the loss of ${joinNames(fragile, MAX_NAMED_HOSTS)} is not survived, so only one daemon was killed there. \`quorate assess\` says why.`,
-        ]
-      : []),
+    fragile.size > 0 &&
+      `Even without a change, the loss of ${joinNames([...fragile], MAX_NAMED_HOSTS)} is not survived, so only one daemon was killed there. \`quorate assess\` says why.`,
   ]);
+  return list(texts);
 }
 
-function faultTable(rehearsal: Rehearsal): Table {
-  const rows = rehearsal.faults!.map((fault): Field[] => {
+function faultTable(rehearsal: Rehearsal): Table[] {
+  const rows = (rehearsal.faults ?? []).map((fault): Field[] => {
     const text = `${STATUS_MARKS[isRisk(fault) ? 'fail' : 'pass']} ${describeFaultTiming(fault)}, losing ${describeLostHostOrDaemon(fault)}`;
     const name: Field = isRisk(fault)
       ? { text, tone: 'bad', note: describeFaultEffect(fault) }
       : { text };
     return [name, ...outageFields(fault.outages, rehearsal, fault.scenario)];
   });
-  return { head: ['', ...rehearsal.services], rows };
+  return rows.length > 0 ? [{ head: ['', ...rehearsal.services], rows }] : [];
 }
 
 function failoverName({ role, hosts }: FailoverResult): string {
   return `each ${role} is killed once (${joinNames(hosts, MAX_NAMED_HOSTS)})`;
 }
 
-function failoverTable(rehearsal: Rehearsal): Table {
+function failoverTable(rehearsal: Rehearsal): Table[] {
   const rows = rehearsal.failovers.map((failover): Field[] => {
     const { problem, failsBefore, outages, scenario } = failover;
     const text = `${STATUS_MARKS[problem ? 'fail' : 'pass']} ${failoverName(failover)}`;
@@ -332,7 +281,7 @@ function failoverTable(rehearsal: Rehearsal): Table {
       ...outageFields(outages, rehearsal, scenario),
     ];
   });
-  return { head: ['', ...rehearsal.services], rows };
+  return rows.length > 0 ? [{ head: ['', ...rehearsal.services], rows }] : [];
 }
 
 function runbookBlocks({ steps, faults = [] }: Rehearsal): Block[] {
@@ -362,14 +311,8 @@ function wayBackSections(rehearsal: Rehearsal): Record<'full' | 'brief', Section
   };
 }
 
-function checksOf({
-  steps,
-  problems,
-  failovers,
-  broken,
-  interrupted,
-  unknowns,
-}: Rehearsal): Check[] {
+function checksOf(rehearsal: Rehearsal): Check[] {
+  const { steps, problems, failovers, broken, interrupted, unknowns } = rehearsal;
   const failureOf = (own: readonly Problem[]) =>
     own.length > 0
       ? { message: own[0]!.reason, blocks: own.map((problem) => problemPanel(problem, steps)) }

@@ -2,7 +2,7 @@
 
 import { type Block, list, type Panel } from '../../report/document/document.ts';
 import { joinNames, singleLineValue } from '../../report/document/wording.ts';
-import { type Plain, yamlText } from '../../trials/yaml-text.ts';
+import { type Plain, yamlLines } from '../../trials/yaml-text.ts';
 import type { StepReport } from '../rehearsal.ts';
 
 const MAX_NAMED_HOSTS = 8;
@@ -51,9 +51,5 @@ function linesOf(command: Plain): string[] {
   if (write !== undefined) return [`# ${note ?? `write ${write}`}`];
   if (typeof wait === 'string') return /^\d/.test(wait) ? [`# wait ${wait}`] : [];
   const { host: _, as: __, ...rest } = command;
-  return yamlText('', rest)
-    .trimEnd()
-    .split('\n')
-    .slice(1)
-    .map((line) => `# ${line}`);
+  return yamlLines(rest).map((line) => `# ${line}`);
 }
