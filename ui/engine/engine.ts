@@ -1,14 +1,16 @@
 /** Implements protocol.ts, in a worker or in Node. Files are kept in memory, and runs use this thread. */
 
 import { msg, TranslatableError } from '../../core/errors/message.ts';
+import { gradeSteps } from '../../core/interactive/exercise/grade.ts';
+import type { PlainStep } from '../../core/interactive/shell/plain-step.ts';
 import type { EventRef } from '../../core/kernel/trace.ts';
 import type { Explainer } from '../../core/scenario/run/failure/explainer.ts';
 import type { TraceReader } from '../../core/scenario/run/trace-reader.ts';
-import { grade } from './grade.ts';
+import { createGradingRunner } from './grade.ts';
 import { LocalLab } from './lab/local-lab.ts';
 import { prepareLab } from './lab/setup.ts';
 import { DEFAULT_FOLDER } from './memory-files.ts';
-import { describeModel, type FileSet, type LoadedModel, openFiles } from './open-files.ts';
+import { describeModel, type FileSet, type LoadedModel, loadFileSet } from './open-files.ts';
 import type {
   ChainLink,
   ChartEvent,
@@ -63,10 +65,11 @@ class LocalEngine implements Engine {
   }
 
   async read(names?: readonly string[]): Promise<LoadResult> {
-    const { listed } = this;
-    const files = await openFiles(this.texts, names);
-    const { problems, warnings } = files.loaded;
-    const scenarios = files.models.map((model) => {
+    const { listed, texts } = this;
+    const loaded = await loadFileSet(texts, names);
+    const { problems, warnings } = loaded;
+    const files = { ...texts, loaded };
+    const scenarios = [...loaded.scenarios, ...loaded.clusters].map((model) => {
       const chosen = { files, model };
       return describeModel(chosen, listed.push(chosen) - 1);
     });
@@ -140,6 +143,7 @@ class LocalEngine implements Engine {
   async grade(request: LabRequest): Promise<Verdict> {
     const own = ++this.gradingCount;
     const base = await prepareLab(this.chosen(request), request);
-    return this.enqueue(() => grade(base, request.earlier ?? [], () => own !== this.gradingCount));
+    const run = createGradingRunner(base, () => own !== this.gradingCount);
+    return this.enqueue(() => gradeSteps(base, (request.earlier ?? []) as PlainStep[], run));
   }
 }

@@ -11,51 +11,29 @@ import { MemoryFiles } from './memory-files.ts';
 import { createPluginSource } from './plugins.ts';
 import type { ScenarioInfo, WebSite } from './protocol.ts';
 
-export interface OpenFiles {
+export interface FileSet {
   readonly texts: Readonly<Record<string, string>>;
   readonly folder: string;
   readonly params: Readonly<Record<string, string>>;
   readonly software?: Readonly<Record<string, string>> | undefined;
+}
+
+export interface OpenFiles extends FileSet {
   readonly loaded: LoadedFiles;
-  readonly models: readonly (ScenarioModel | ClusterModel)[];
-  registryOf(cluster: ClusterModel): Registry;
 }
 
 /** Loads an additional file, which can refer to the open files. */
-export function loadExtraFile(
-  { texts, folder, params, software }: OpenFiles,
-  name: string,
-  text: string,
-): Promise<LoadedFiles> {
-  return load({ ...texts, [name]: text }, { folder, params, software }, [name]);
+export function loadExtraFile(files: FileSet, name: string, text: string): Promise<LoadedFiles> {
+  return loadFileSet({ ...files, texts: { ...files.texts, [name]: text } }, [name]);
 }
 
-function load(
-  texts: Readonly<Record<string, string>>,
-  { folder, params, software }: Pick<OpenFiles, 'folder' | 'params' | 'software'>,
-  names: readonly string[],
+export function loadFileSet(
+  { texts, folder, params, software }: FileSet,
+  names: readonly string[] = Object.keys(texts).filter((name) => /\.ya?ml$/i.test(name)),
 ): Promise<LoadedFiles> {
   const found = { paths: [], files: names.map((name) => ({ name, named: false })), problems: [] };
   const sources = new Sources(new MemoryFiles(texts, folder), folder);
   return loadFiles(found, sources, { plugins: createPluginSource(folder), params, software });
-}
-
-export type FileSet = Pick<OpenFiles, 'texts' | 'folder' | 'params' | 'software'>;
-
-export async function openFiles(
-  { texts, folder, params, software }: FileSet,
-  names: readonly string[] = Object.keys(texts).filter((name) => /\.ya?ml$/i.test(name)),
-): Promise<OpenFiles> {
-  const loaded = await load(texts, { folder, params, software }, names);
-  return {
-    texts,
-    folder,
-    params,
-    software,
-    loaded,
-    models: [...loaded.scenarios, ...loaded.clusters],
-    registryOf: (cluster) => loaded.registries.get(cluster)!,
-  };
 }
 
 /** A scenario or a cluster, with the files that it was loaded from. */
@@ -72,16 +50,10 @@ export function describeModel({ files, model }: LoadedModel, index: number): Sce
   const { name, file } = model;
   const cluster = isScenario(model) ? model.cluster : model;
   const hosts = cluster.hosts.map((host) => host.name);
-  const common = {
-    index,
-    name,
-    file,
-    hosts,
-    sites: webSitesOf(cluster, files.registryOf(cluster)),
-  };
-  if (!isScenario(model)) {
+  const sites = webSitesOf(cluster, files.loaded.registries.get(cluster)!);
+  const common = { index, name, file, hosts, sites };
+  if (!isScenario(model))
     return { ...common, line: 1, seed: 1, cell: {}, isCluster: true, exercise: undefined };
-  }
   const { at, seed, cell, exercise, eventually } = model;
   const scenario = { ...common, line: at.line, seed, cell, isCluster: false };
   const lessonStart = sectionsOf(model.timeline)[0]?.path;

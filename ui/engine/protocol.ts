@@ -75,10 +75,10 @@ export interface ScenarioInfo {
   readonly hosts: readonly string[];
   /** The daemons with web pages. */
   readonly sites: readonly WebSite[];
-  /** A cluster file has no timeline, so it opens in a lab. */
+  /** A cluster file has no timeline, so it opens as an interactive session. */
   readonly isCluster: boolean;
   readonly exercise: ExerciseInfo | undefined;
-  /** The path of a lesson's first step. A lab that pauses before this step is shown as a lesson. */
+  /** The path of a lesson's first step. A session that pauses before this step is shown as a lesson. */
   readonly lessonStart?: string | undefined;
 }
 
@@ -106,7 +106,7 @@ export interface RunRequest {
   readonly scenario: number;
   readonly seed?: number;
   /** Extends each `within`, to find out when a failed check would have passed. */
-  readonly longerMs?: number;
+  readonly longerMs?: number | undefined;
 }
 
 export interface RunProgress {
@@ -127,9 +127,9 @@ export interface RunOutput {
 
 export interface LabRequest {
   readonly scenario: number;
-  readonly seed?: number;
+  readonly seed?: number | undefined;
   /** Where to pause. Default: at the end of a scenario, or when a cluster has started. */
-  readonly at?: { readonly stepPath: string };
+  readonly at?: { readonly stepPath: string } | undefined;
   /** The steps of an earlier session, from its `typed` event. They are replayed first. */
   readonly earlier?: readonly object[] | undefined;
   /** The terminal state of the earlier session, also from its `typed` event. */
@@ -213,7 +213,7 @@ export type LabEvent =
   | { readonly kind: 'tasks'; readonly tasks: readonly Task[] }
   | { readonly kind: 'lesson'; readonly sections: readonly SectionState[] }
   | { readonly kind: 'ended'; readonly result: ScenarioResult }
-  /** An internal error has ended the lab. */
+  /** An internal error has ended the session. */
   | { readonly kind: 'broken'; readonly message: string };
 
 export interface EditedFile {

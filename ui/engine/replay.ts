@@ -109,7 +109,6 @@ class PausedRun implements InteractiveClient {
       onStep: ({ commands }) => {
         for (const command of commands) this.commands.set(command.terminal, command);
       },
-      onProgress: () => {},
     }).then(() =>
       Promise.reject(
         new TranslatableError(msg`[run-ends-here] the run ends here; choose an earlier moment`),

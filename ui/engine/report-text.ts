@@ -14,10 +14,8 @@ export async function reportText(
   played: ScenarioResult,
 ): Promise<{ readonly result: ScenarioResult; readonly text: string }> {
   const others = scenarios.filter((model) => model.file === scenario.file && model !== scenario);
-  const nameFlag = uniqueNameFilter(
-    scenario.name,
-    others.map(({ name }) => name),
-  );
+  const otherNames = others.map(({ name }) => name);
+  const nameFlag = uniqueNameFilter(scenario.name, otherNames);
   const { seed, failure, wallTimeMs } = played;
   const play = { scenario, seed, cut: undefined, nameFlag, flags: [] };
   const replay = failure && replayCommand(play, failure.at);

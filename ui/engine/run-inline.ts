@@ -9,11 +9,9 @@ import {
 } from '../../core/scenario/run/simulate.ts';
 import { PLUGINS } from './plugins.ts';
 
-type RequiredOption = 'seed' | 'interrupted' | 'onStep' | 'onProgress';
-
 export function runInline(
   scenario: ScenarioModel,
-  options: Pick<SimulationOptions, RequiredOption> & Partial<SimulationOptions>,
+  options: Pick<SimulationOptions, 'seed' | 'interrupted'> & Partial<SimulationOptions>,
 ): Promise<SimulationResult> {
   return simulate(scenario, {
     executor: 'inline',
@@ -22,6 +20,8 @@ export function runInline(
     plugins: PLUGINS,
     makeHosts: (spec) => inlineHosts(spec, PLUGINS, undefined),
     yieldToEventLoop: createYielder(),
+    onStep: () => {},
+    onProgress: () => {},
     ...options,
   });
 }

@@ -9,7 +9,7 @@ import { LabScreen } from './lab/lab-screen.tsx';
 import { language } from './language/language.ts';
 import { GradesScreen } from './overview/grades-screen.tsx';
 import { OverviewScreen } from './overview/overview-screen.tsx';
-import { useStore } from './parts/hooks.ts';
+import { listen, useStore } from './parts/hooks.ts';
 import { RunScreen } from './run/run-screen.tsx';
 import { SharedLinkScreen } from './shared-link-screen.tsx';
 import type { Workspace } from './workspace.ts';
@@ -55,10 +55,6 @@ function startAddress({ embedded }: Workspace): Address {
 function useAddress(start: Address): Address {
   const [fragment, setFragment] = useState(location.hash);
   // A layout effect, because the fragment can change before the first paint.
-  useLayoutEffect(() => {
-    const follow = () => setFragment(location.hash);
-    addEventListener('hashchange', follow);
-    return () => removeEventListener('hashchange', follow);
-  }, []);
+  useLayoutEffect(() => listen(window, 'hashchange', () => setFragment(location.hash)), []);
   return fragment === '' ? start : (fromFragment(fragment) ?? start);
 }

@@ -1,6 +1,6 @@
 /** The connection to an engine in a worker. The worker starts on first use, and loads files on demand. */
 
-import { proxy, wrap } from 'comlink';
+import { wrap } from 'comlink';
 import { PAGE_ELEMENT_IDS, type PageData } from '../../core/report/web/embedded.ts';
 import type { Engine, LoadResult } from '../engine/protocol.ts';
 import { t } from './language/language.ts';
@@ -39,23 +39,11 @@ export class EngineConnection {
   }
 }
 
+/** A callback that is passed to the returned engine must be wrapped with `proxy`. */
 function startEngine(onCrash: (message: string) => void): Engine {
   const worker = new Worker(addressOfEngine());
   worker.onerror = (event) => onCrash(event.message || t('the engine did not start'));
-  const remote = wrap<Engine>(worker) as unknown as Engine;
-  // Callbacks cannot be sent to a worker, so they are wrapped in proxies.
-  return {
-    open: (...openArguments) => remote.open(...openArguments),
-    read: (names) => remote.read(names),
-    run: (request, progress) => remote.run(request, progress && proxy(progress)),
-    stop: () => remote.stop(),
-    events: (run, query) => remote.events(run, query),
-    causes: (run, event) => remote.causes(run, event),
-    forget: (run) => remote.forget(run),
-    openLab: (request, tell) => remote.openLab(request, proxy(tell)),
-    replay: (request) => remote.replay(request),
-    grade: (request) => remote.grade(request),
-  };
+  return wrap<Engine>(worker) as unknown as Engine;
 }
 
 /** Returns the URL of the engine script, which is embedded in the page or is the file `engine.js` next to it. */

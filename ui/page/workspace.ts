@@ -1,5 +1,6 @@
 /** The state of the page: its files, its two engines, and the finished runs. */
 
+import { proxy } from 'comlink';
 import { msg, TranslatableError } from '../../core/errors/message.ts';
 import type { EventRef } from '../../core/kernel/trace.ts';
 import type { Problem } from '../../core/plugin/source.ts';
@@ -105,7 +106,7 @@ export class Workspace {
     return run;
   }
 
-  /** Throws if a rerun from reduced files has another verdict or duration. Ignores the trace hash. */
+  /** Throws if a run fails or lasts differently than in the report, because values were removed from the files. */
   private checkReducedReplay({ file, index, seed, result }: Run): void {
     const { isReduced, runs } = this.embedded;
     const reported = runs.find(
@@ -132,17 +133,13 @@ export class Workspace {
   ): Promise<Run> {
     const info = await this.infoOf({ file, index });
     const used = seed ?? info.seed;
-    const request = {
-      scenario: info.index,
-      seed: used,
-      ...(longerMs !== undefined && { longerMs }),
-    };
+    const request = { scenario: info.index, seed: used, longerMs };
     let isFinished = false;
     // Progress updates use a separate message port, and can arrive after the result.
     const onEvent = (progress: RunProgress) => isFinished || this.progress.set(progress);
     onEvent({ timeMs: 0, step: '', share: 0 });
     try {
-      const { run, result, chart } = await this.main.engine.run(request, onEvent);
+      const { run, result, chart } = await this.main.engine.run(request, proxy(onEvent));
       return { file, index, seed: used, result, chart, engineId: run };
     } finally {
       isFinished = true;
@@ -193,7 +190,7 @@ export class Workspace {
     onEvent: (news: LabEvent) => void,
   ): Promise<Lab> {
     const { index } = await this.infoOf(place);
-    return this.main.engine.openLab({ ...request, scenario: index }, onEvent);
+    return this.main.engine.openLab({ ...request, scenario: index }, proxy(onEvent));
   }
 
   async replay(place: ScenarioPlace, request: Omit<ReplayRequest, 'scenario'>): Promise<Replay> {

@@ -84,21 +84,15 @@ async function fileAt(host: string, path: string, look: ProbeHost): Promise<Insp
 }
 
 /** `/` lists the daemons of a host, and `/NameNode` is the log of that daemon. */
-async function logOf(
-  { name, roles }: HostPlan,
-  path: string,
-  look: ProbeHost,
-): Promise<InspectResult> {
+async function logOf(host: HostPlan, path: string, look: ProbeHost): Promise<InspectResult> {
+  const { name, roles } = host;
   if (path === '/') return { ...EMPTY, names: roles };
   const program = path.slice(1);
   const log = (await look(name, { kind: 'log', program })) as Answer | null;
   if (!(log?.content instanceof Uint8Array))
     throw new TranslatableError(msg`[engine-no-log] ${program} has no log on ${name}`);
-  return {
-    ...EMPTY,
-    text: decodeOrHexDump(log.content),
-    facts: { size: msg`[bytes] ${log.content.length} bytes` },
-  };
+  const size = msg`[bytes] ${log.content.length} bytes`;
+  return { ...EMPTY, text: decodeOrHexDump(log.content), facts: { size } };
 }
 
 /** Decodes text. Binary data becomes a hex dump like that of `xxd`. */

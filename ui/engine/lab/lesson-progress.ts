@@ -1,6 +1,6 @@
 /**
  * Tracks a student's progress in a lesson. Sections are completed in order, judged by the state of the
- * cluster, and stay completed. Ticks on lines only show progress: any commands that reach the state count.
+ * cluster, and stay completed. Check marks on lines only show progress: any commands that reach the state count.
  */
 
 import {
@@ -66,9 +66,8 @@ export class LessonProgress {
 
   /** Ticks off the typed line. Also tries the previous section, which can complete before its last lines. */
   private match(typed: PlainStep): void {
-    const [previous, current] = [this.current - 1, this.current].map((at) =>
-      this.entriesOf(this.sections[at]?.steps ?? []),
-    ) as [Entry[], Entry[]];
+    const previous = this.entriesOf(this.sections[this.current - 1]?.steps ?? []);
+    const current = this.entriesOf(this.sections[this.current]?.steps ?? []);
     const rest = previous.slice(previous.findLastIndex((entry) => this.isTicked(entry)) + 1);
     const line = plainStepToLine(typed);
     // Both sections can contain the same line, such as `jps`. Prefer the current section once it has begun.

@@ -1,4 +1,4 @@
-/** The engine's side of a lab: `quorate shell` with a terminal for each host, in this thread. */
+/** The engine's side of a lab (the page's interactive session): `quorate shell` with a terminal for each host. */
 
 import { english, msg, TranslatableError } from '../../../core/errors/message.ts';
 import { QuorateError } from '../../../core/errors/quorate-error.ts';
@@ -31,7 +31,7 @@ const SAVE = { word: 'save', why: msg`[page-button] the page has a button for it
 
 export class LocalLab implements Lab {
   private readonly live: LiveSession;
-  private readonly desk: PageShellIO;
+  private readonly io: PageShellIO;
   private readonly positions: ReadonlyMap<string, LoginStack>;
   /** The steps of the current run. An undo starts a new run, which repeats steps already sent to the page. */
   private steps: StepResult[] = [];
@@ -41,7 +41,7 @@ export class LocalLab implements Lab {
   private readonly tutor: Tutor | undefined;
   private progress: LessonProgress | undefined;
   private read: (() => TraceReader) | undefined;
-  private past: TraceReader | undefined;
+  private trace: TraceReader | undefined;
   /** When the user took over. An exercise hides the steps and faults before this time. */
   private startMs: number | undefined;
   private hasPaused = false;
@@ -65,7 +65,7 @@ export class LocalLab implements Lab {
     this.positions = new Map(
       scenario.cluster.hosts.map(({ name }) => [name, new LoginStack(name)]),
     );
-    this.desk = new PageShellIO({
+    this.io = new PageShellIO({
       positions: this.positions,
       onTerminalChange: (position) => {
         this.live.position = position;
@@ -82,7 +82,7 @@ export class LocalLab implements Lab {
       ready: (prompts) => this.ready(prompts),
     });
     this.live = new LiveSession({
-      io: this.desk,
+      io: this.io,
       style,
       scenario,
       registry,
@@ -91,7 +91,7 @@ export class LocalLab implements Lab {
       exercise: this.tutor,
       hints: this.tutor ? undefined : new TroubleHints(() => troubles),
       restoredSteps: earlier as readonly PlainStep[] | undefined,
-      onSteps: (steps) => emit({ kind: 'typed', steps, desk: this.desk.state() }),
+      onSteps: (steps) => emit({ kind: 'typed', steps, desk: this.io.state() }),
       greeting: () => this.tutor?.task() ?? [],
       describe: ({ failure }) => (failure ? formatStepFailure(failure, style) : []),
       save: () => {
@@ -124,7 +124,7 @@ export class LocalLab implements Lab {
     const visitor = new TaskEvaluator(this.live, {
       review: (typed) => this.review(typed),
       onPlace: (place) => {
-        this.desk.place = place;
+        this.io.place = place;
         this.startMs ??= place.timeMs;
       },
       onPast: (read) => {
@@ -137,7 +137,6 @@ export class LocalLab implements Lab {
       ofSweep: true,
       interrupted: () => signal.aborted || this.isClosed,
       onStep: (step) => this.onStep(step),
-      onProgress: () => {},
     });
     this.read = () => past;
     return { result, lines: [] };
@@ -145,9 +144,8 @@ export class LocalLab implements Lab {
 
   private *review(typed: number | undefined): TaskEvaluation {
     const { tasks: checks } = this.base;
-    if (this.progress) {
+    if (this.progress)
       yield* this.progress.review(typed === undefined ? undefined : this.live.plainSteps[typed]);
-    }
     if (checks.length === 0) return;
     const hold = yield { kind: 'tasks', checks };
     const tasks = checks.map(({ title }, at) => ({ title, done: hold[at]! }));
@@ -155,26 +153,26 @@ export class LocalLab implements Lab {
   }
 
   private get lineSource(): LineSource {
-    return { ...this.base.lines, values: this.desk.place?.values ?? {} };
+    return { ...this.base.lines, values: this.io.place?.values ?? {} };
   }
 
   async type(host: string, line: string): Promise<void> {
-    this.desk.type(host, { line });
+    this.io.type(host, { line });
     return this.settled();
   }
 
   async interrupt(host: string): Promise<void> {
-    if (this.desk.isReading) this.desk.type(host, { key: '^C' });
-    else if (!this.desk.edited(undefined)) await this.stop();
+    if (this.io.isReading) this.io.type(host, { key: '^C' });
+    else if (!this.io.edited(undefined)) await this.stop();
     await this.settled();
   }
 
   async closeEditor(text: string | undefined): Promise<void> {
-    if (this.desk.edited(text)) await this.settled();
+    if (this.io.edited(text)) await this.settled();
   }
 
   async complete(host: string, line: string): Promise<readonly string[]> {
-    if (!this.desk.isReading) return [];
+    if (!this.io.isReading) return [];
     this.live.position = this.positions.get(host)!;
     return this.live.complete(line);
   }
@@ -183,7 +181,7 @@ export class LocalLab implements Lab {
     if (this.restart) {
       this.live.undoLastStep();
       this.restart();
-    } else if (this.desk.isReading) this.desk.type(this.desk.at, { line: ':undo' });
+    } else if (this.io.isReading) this.io.type(this.io.at, { line: ':undo' });
     else await this.stop();
     await this.settled();
   }
@@ -205,21 +203,21 @@ export class LocalLab implements Lab {
   }
 
   async chart(): Promise<RunChart> {
-    const chart = (await this.seen()).chart();
+    const chart = (await this.traceSoFar()).chart();
     if (!this.tutor) return chart;
     const faults = chart.faults.filter(({ fromMs }) => fromMs >= this.startMs!);
     return { ...chart, faults, screens: [] };
   }
 
   async causes(event: EventRef): Promise<readonly ChainLink[]> {
-    const chain = (await this.seen()).explainer.chain(event);
+    const chain = (await this.traceSoFar()).explainer.chain(event);
     if (!this.tutor) return chain;
     const own = chain.findIndex(({ host, timeMs }) => host === '' && timeMs < this.startMs!);
     return own < 0 ? chain : chain.slice(0, own);
   }
 
   async inspect(request: InspectRequest): Promise<InspectResult> {
-    await this.seen();
+    await this.traceSoFar();
     if (this.restart)
       throw new TranslatableError(
         msg`[run-ended] the run has ended; undo the last step to inspect the cluster`,
@@ -251,7 +249,7 @@ export class LocalLab implements Lab {
     this.sentSteps = [...this.steps];
     this.isReplaced = false;
     if (this.progress) this.emit({ kind: 'lesson', sections: this.progress.state });
-    this.emit({ kind: 'ready', timeMs: this.desk.place!.timeMs, prompts });
+    this.emit({ kind: 'ready', timeMs: this.io.place!.timeMs, prompts });
     this.settle();
   }
 
@@ -261,15 +259,15 @@ export class LocalLab implements Lab {
   }
 
   private settle(): void {
-    this.past = undefined;
+    this.trace = undefined;
     this.hasPaused = true;
     for (const resolve of this.waiting.splice(0)) resolve();
   }
 
   /** Returns the trace of the run so far, after waiting for the first pause. */
-  private async seen(): Promise<TraceReader> {
+  private async traceSoFar(): Promise<TraceReader> {
     if (!this.hasPaused) await this.settled();
-    this.past ??= this.read!();
-    return this.past;
+    this.trace ??= this.read!();
+    return this.trace;
   }
 }

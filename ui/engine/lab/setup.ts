@@ -7,6 +7,7 @@ import { baseScenarioText } from '../../../core/interactive/shell/base.ts';
 import { AFTER_LAST_STEP, FileSteps } from '../../../core/interactive/shell/file-steps.ts';
 import type { TypedStep } from '../../../core/interactive/shell/plain-step.ts';
 import { formatSession } from '../../../core/interactive/shell/session-text.ts';
+import { uniqueBy } from '../../../core/plugin/lists.ts';
 import type { Registry } from '../../../core/plugin/registry.ts';
 import { type LessonSection, sectionsOf } from '../../../core/scenario/lesson.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
@@ -43,7 +44,7 @@ export async function prepareLab(
   const isLesson = start !== undefined && start === stops.path;
   return {
     scenario: model,
-    registry: files.registryOf(model.cluster),
+    registry: files.loaded.registries.get(model.cluster)!,
     seed: seed ?? model.seed,
     stops,
     tasks: isLesson ? [] : tasksOf(model, stops.path),
@@ -93,7 +94,7 @@ function lessonText(source: string, start: string, typed: readonly TypedStep[]):
   return document.toString({ lineWidth: 0 });
 }
 
-/** Besides the requested step, the run pauses at its end and after a failure. */
+/** Returns where the run pauses: before the requested step, at its end, and after a failure. */
 function stopsOf(scenario: ScenarioModel, at: LabRequest['at']): Breakpoints {
   // An exercise always pauses before its solution, so that no link can skip past it.
   if (scenario.exercise) return learnerStops(scenario);
@@ -109,12 +110,7 @@ function tasksOf(
   const last = eventually.flatMap(({ steps }) => steps).flatMap(checksIn);
   if (path === undefined) return last;
   const expected = timeline.slice(Number.parseInt(path, 10) - 1).flatMap(checksIn);
-  const titles = new Set<string>();
-  return [...expected, ...last].filter(({ title }) => {
-    const isNew = !titles.has(title);
-    titles.add(title);
-    return isNew;
-  });
+  return uniqueBy([...expected, ...last], ({ title }) => title);
 }
 
 function checksIn(step: Step): readonly Check[] {

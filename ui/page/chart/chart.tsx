@@ -53,17 +53,14 @@ export function Chart(props: ChartProps) {
   const { width, height } = useSize(frame);
   const isDark = useDarkMode();
   const [top, setTop] = useState(0);
-  // Stored by name, because the rows of a lab shift when a role starts.
+  // Stored by name, because the rows of an interactive run shift when a role starts.
   const [currentName, setCurrentName] = useState<string>();
   const rows = useMemo(() => layOutRows(chart), [chart]);
   const viewport = useChartView(chart, steps, props.start);
 
   const gutter = Math.round(Math.min(168, width * 0.27));
-  const scale = new TimeScale(
-    viewport.folding,
-    viewport.view,
-    Math.max(1, width - gutter - RIGHT_MARGIN),
-  );
+  const plotWidth = Math.max(1, width - gutter - RIGHT_MARGIN);
+  const scale = new TimeScale(viewport.folding, viewport.view, plotWidth);
   const current = rows.find(({ name }) => name === currentName);
   const setCurrent = (at: number) => setCurrentName(rows[at]?.name);
   const hosts = rows.filter(({ y }) => y + ROW_HEIGHT > top && y < top + height);
@@ -86,20 +83,16 @@ export function Chart(props: ChartProps) {
     current,
   };
 
-  const pen = useMemo(() => {
-    const context = canvas.current?.getContext('2d');
-    return context && frame.current
-      ? { context, theme: themeOf(frame.current), isDark }
-      : undefined;
-  }, [isDark, width > 0]);
+  const theme = useMemo(() => frame.current && themeOf(frame.current), [isDark, width > 0]);
   useLayoutEffect(() => {
     const element = canvas.current;
-    if (!element || !pen || width === 0) return;
+    const context = element?.getContext('2d');
+    if (!element || !context || !theme || width === 0) return;
     const ratio = devicePixelRatio;
     element.width = Math.round(width * ratio);
     element.height = Math.round(height * ratio);
-    pen.context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    paintChart(new CanvasPen(pen.context, pen.theme), scene);
+    context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    paintChart(new CanvasPen(context, theme), scene);
   });
 
   useLayoutEffect(() => {

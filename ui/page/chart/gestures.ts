@@ -16,10 +16,8 @@ const CLICK_PX = 4;
 
 export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions) {
   const pointers = useRef(new Map<number, { x: number; startX: number }>()).current;
-  const spread = () => {
-    const [first, other] = [...pointers.values()].map(({ x }) => x);
-    return Math.max(20, Math.abs(first! - other!));
-  };
+  const xs = () => [...pointers.values()].map(({ x }) => x) as [number, number];
+  const spread = () => Math.max(20, Math.abs(xs()[0] - xs()[1]));
   return {
     onPointerDown(event: PointerEvent) {
       const { clientX } = event;
@@ -35,15 +33,14 @@ export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions
       (event.currentTarget as Element).setPointerCapture(event.pointerId);
       pointers.set(event.pointerId, { x: event.clientX, startX: Number.POSITIVE_INFINITY });
       if (pointers.size === 1) return viewport.pan(-by / scale.width);
-      const xs = [...pointers.values()].map(({ x }) => x);
-      const middle = (xs[0]! + xs[1]!) / 2 - left(event) - gutter;
+      const middle = (xs()[0] + xs()[1]) / 2 - bounds(event).left - gutter;
       viewport.zoom(before / spread(), scale.timeAt(middle));
     },
     onPointerUp(event: PointerEvent) {
       const pointer = pointers.get(event.pointerId);
       pointers.delete(event.pointerId);
       if (!pointer || pointer.startX === Number.POSITIVE_INFINITY) return;
-      onClick(event.clientX - left(event), event.clientY - above(event));
+      onClick(event.clientX - bounds(event).left, event.clientY - bounds(event).top);
     },
     onPointerCancel(event: PointerEvent) {
       pointers.delete(event.pointerId);
@@ -52,19 +49,15 @@ export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions
       const frame = event.currentTarget as HTMLElement;
       const scrolls = frame.scrollHeight > frame.clientHeight;
       const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey;
+      const timeMs = scale.timeAt(event.clientX - bounds(event).left - gutter);
       if (sideways) viewport.pan((event.deltaX || event.deltaY) / scale.width);
       else if (scrolls && !event.ctrlKey && !event.metaKey) return;
-      else
-        viewport.zoom(1.0015 ** event.deltaY, scale.timeAt(event.clientX - left(event) - gutter));
+      else viewport.zoom(1.0015 ** event.deltaY, timeMs);
       event.preventDefault();
     },
   };
 }
 
-function left({ currentTarget }: Event): number {
-  return (currentTarget as Element).getBoundingClientRect().left;
-}
-
-function above({ currentTarget }: Event): number {
-  return (currentTarget as Element).getBoundingClientRect().top;
+function bounds({ currentTarget }: Event): DOMRect {
+  return (currentTarget as Element).getBoundingClientRect();
 }

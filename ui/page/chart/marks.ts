@@ -35,12 +35,8 @@ export function visibleMarks<T extends Period>(periods: readonly T[], scale: Tim
       next = exponentialSearch(ends.length, (other) => ends[other]! > nextMs, next);
     }
     const end = next === at + 1 ? Math.max(x1, x0 + 1) : x0 + MIN_PX;
-    found.push({
-      x0,
-      x1: Math.min(scale.width + 1, end),
-      of: periods[next - 1]!,
-      count: next - at,
-    });
+    const right = Math.min(scale.width + 1, end);
+    found.push({ x0, x1: right, of: periods[next - 1]!, count: next - at });
     at = next;
   }
   return found;

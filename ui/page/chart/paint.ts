@@ -24,56 +24,30 @@ const TICK_ROOM = 72;
 export function paintChart(pen: CanvasPen, scene: ChartScene): void {
   const { context, theme } = pen;
   const { gutter, scale, height, top } = scene;
-  context.clearRect(0, 0, gutter + scale.width + RIGHT_MARGIN, height);
+  const width = gutter + scale.width + RIGHT_MARGIN;
+  context.clearRect(0, 0, width, height);
 
-  clipped(
-    pen,
-    0,
-    HEADER_HEIGHT,
-    gutter + scale.width + RIGHT_MARGIN,
-    height - HEADER_HEIGHT,
-    () => {
-      context.translate(0, HEADER_HEIGHT - top);
-      const seen = scene.rows.filter((row) => row.y + row.height > top && row.y < top + height);
-      for (const row of seen) name(pen, row, scene);
-      context.translate(gutter, 0);
-      clipped(pen, 0, top, scale.width, height, () => {
-        for (const { fromMs, toMs } of scale.folds())
-          pen.box(scale.x(fromMs), top, scale.x(toMs), height, theme.sunken);
-        for (const row of seen) (row.band ? role : host)(pen, row, scene);
-      });
-    },
-  );
+  pen.clipped(0, HEADER_HEIGHT, width, height - HEADER_HEIGHT, () => {
+    context.translate(0, HEADER_HEIGHT - top);
+    const seen = scene.rows.filter((row) => row.y + row.height > top && row.y < top + height);
+    for (const row of seen) paintName(pen, row, scene);
+    context.translate(gutter, 0);
+    pen.clipped(0, top, scale.width, height, () => {
+      for (const { fromMs, toMs } of scale.folds())
+        pen.box(scale.x(fromMs), top, scale.x(toMs), height, theme.sunken);
+      for (const row of seen) (row.band ? paintRole : paintFaults)(pen, row, scene);
+    });
+  });
 
   context.save();
   context.translate(gutter, 0);
   paintHeader(pen, scene);
-  clipped(pen, 0, 0, scale.width + RIGHT_MARGIN, height, () => paintOverlay(pen, scene));
+  pen.clipped(0, 0, scale.width + RIGHT_MARGIN, height, () => paintOverlay(pen, scene));
   context.restore();
 }
 
-/** Calls `draw` with its output clipped to a rectangle. */
-function clipped(
-  { context }: CanvasPen,
-  x: number,
-  y: number,
-  width: number,
-  height: number,
-  draw: () => void,
-): void {
-  context.save();
-  context.beginPath();
-  context.rect(x, y, width, height);
-  context.clip();
-  draw();
-  context.restore();
-}
-
-function name(
-  pen: CanvasPen,
-  { host, band, y, height }: Row,
-  { gutter, scale, current }: ChartScene,
-): void {
+function paintName(pen: CanvasPen, row: Row, { gutter, scale, current }: ChartScene): void {
+  const { host, band, y, height } = row;
   const { theme } = pen;
   const middle = y + height / 2;
   if (!band) pen.box(0, y, gutter + scale.width + RIGHT_MARGIN, 1, theme.line);
@@ -86,8 +60,7 @@ function name(
   pen.font(false);
 }
 
-/** Draws the faults in the row of a host. */
-function host(pen: CanvasPen, { host, y, height }: Row, { chart, scale }: ChartScene): void {
+function paintFaults(pen: CanvasPen, { host, y, height }: Row, { chart, scale }: ChartScene): void {
   const { theme } = pen;
   const faults = faultsOf(chart, host.name);
   for (const [at, fault] of faults.entries()) {
@@ -101,7 +74,7 @@ function host(pen: CanvasPen, { host, y, height }: Row, { chart, scale }: ChartS
   }
 }
 
-function role(pen: CanvasPen, row: Row, { scale, events }: ChartScene): void {
+function paintRole(pen: CanvasPen, row: Row, { scale, events }: ChartScene): void {
   const { host, band, y, height } = row;
   const { theme } = pen;
   for (const { fromMs, toMs } of host.dark) {
@@ -149,7 +122,7 @@ function paintHeader(pen: CanvasPen, { scale, steps, gutter }: ChartScene): void
     pen.textIn(`${Math.round((toMs - fromMs) / 1_000)} s`, x0, x1, AXIS_HEIGHT / 2, theme.dim);
   }
   pen.text(t('steps'), 8 - gutter, AXIS_HEIGHT + STEPS_HEIGHT / 2, theme.dim);
-  clipped(pen, 0, AXIS_HEIGHT, scale.width, STEPS_HEIGHT, () => {
+  pen.clipped(0, AXIS_HEIGHT, scale.width, STEPS_HEIGHT, () => {
     for (const { x0, x1, of } of visibleMarks(steps, scale)) {
       const end = x1 - x0 > 3 ? x1 - 1 : x1;
 
@@ -163,21 +136,16 @@ function paintHeader(pen: CanvasPen, { scale, steps, gutter }: ChartScene): void
 }
 
 /** Draws the chain of causes, the flags and the cursor on top of the rows. */
-function paintOverlay(
-  pen: CanvasPen,
-  { scale, rows, top, height, chain, flags, momentMs }: ChartScene,
-): void {
+function paintOverlay(pen: CanvasPen, scene: ChartScene): void {
+  const { scale, rows, top, height, chain, flags, momentMs } = scene;
   const { theme, context } = pen;
   const shift = HEADER_HEIGHT - top;
   const timelineY = HEADER_HEIGHT - 3 - shift;
   const { lines, points } = layOutChain(chain, rows, scale, timelineY);
   context.save();
   context.translate(0, shift);
-  for (const [colour, width] of [
-    [theme.surface, 3.5],
-    [theme.text, 1.5],
-  ] as const)
-    for (const line of lines) pen.path(line, colour, width);
+  for (const line of lines) pen.path(line, theme.surface, 3.5);
+  for (const line of lines) pen.path(line, theme.text, 1.5);
   for (const [at, { x, y }] of points.entries()) {
     pen.dot(x, y, at === 0 ? 5.5 : 4, theme.surface);
     pen.dot(x, y, at === 0 ? 4 : 2.5, theme.text);

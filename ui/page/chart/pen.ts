@@ -1,5 +1,6 @@
 /** Drawing primitives for the canvas: boxes, lines, and text that is truncated to fit. */
 
+import type { Point } from './chain.ts';
 import type { Theme } from './theme.ts';
 
 const FONT_PX = 11;
@@ -35,11 +36,17 @@ export class CanvasPen {
     this.box(Math.round(x - width / 2), y0, Math.round(x - width / 2) + width, y1 - y0, colour);
   }
 
-  path(
-    points: readonly { readonly x: number; readonly y: number }[],
-    colour: string,
-    width: number,
-  ) {
+  /** Calls `draw` with its output clipped to a rectangle. */
+  clipped(x: number, y: number, width: number, height: number, draw: () => void): void {
+    this.context.save();
+    this.context.beginPath();
+    this.context.rect(x, y, width, height);
+    this.context.clip();
+    draw();
+    this.context.restore();
+  }
+
+  path(points: readonly Point[], colour: string, width: number): void {
     const { context } = this;
     context.beginPath();
     for (const { x, y } of points) context.lineTo(x, y);

@@ -3,19 +3,15 @@
 import { messageAt, msg } from '../../../core/errors/message.ts';
 import type { EventRef } from '../../../core/kernel/trace.ts';
 import { formatTimestamp, humanDuration } from '../../../core/report/units.ts';
-import type { ChartEvent, OutageBar, Period, RunChart } from '../../../core/scenario/chart.ts';
+import type { ChartEvent, OutageBar, Period } from '../../../core/scenario/chart.ts';
 import { t, translate, translateField } from '../language/language.ts';
 import { describeState } from '../picture/playback.ts';
 import { periodAt } from './periods.ts';
 import type { Row } from './rows.ts';
-import { faultsOf } from './scene.ts';
+import { type ChartScene, faultsOf } from './scene.ts';
 import { binarySearch } from './search.ts';
 
-interface ChartData {
-  readonly chart: RunChart;
-  /** The events in view. */
-  readonly events: readonly ChartEvent[];
-}
+type ChartData = Pick<ChartScene, 'chart' | 'events'>;
 
 /** An event that the user has selected. */
 export interface SelectedEvent {

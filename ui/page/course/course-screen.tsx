@@ -10,7 +10,7 @@ import { language, t } from '../language/language.ts';
 import { LanguageSwitch } from '../language/language-switch.tsx';
 import { useStore } from '../parts/hooks.ts';
 import { Icon } from '../parts/icon.tsx';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { InlineMarkup, Paragraph } from '../parts/inline-markup.tsx';
 import { useDocumentTitle } from '../parts/title.tsx';
 import type { Workspace } from '../workspace.ts';
 import { type Lesson, lessonLink, lessonStatus, lessonsOf } from './lessons.ts';
@@ -40,11 +40,7 @@ export function CourseScreen({ workspace, course }: { workspace: Workspace; cour
       </nav>
       <header>
         <h1>{title}</h1>
-        {about && (
-          <p>
-            <InlineMarkup text={about} />
-          </p>
-        )}
+        <Paragraph text={about} />
         <div class="begin">
           {next && (
             <a class="button main" href={lessonLink(next)}>
@@ -61,22 +57,15 @@ export function CourseScreen({ workspace, course }: { workspace: Workspace; cour
         </div>
       </header>
       {unread.map((sentence) => (
-        <p key={sentence} class="problem">
-          <InlineMarkup text={sentence} />
-        </p>
+        <Paragraph key={sentence} class="problem" text={sentence} />
       ))}
       <div class="chapters">
         {course.chapters.map((chapter, at) => {
           const isOwn = (lesson: Lesson) => lesson.chapter === at + 1;
           const shown = found.filter(isOwn);
           if (shown.length === 0) return null;
-          const props = {
-            chapter,
-            shown,
-            all: all.filter(isOwn),
-            isSearched: search.trim() !== '',
-          };
-          return <Chapter key={at} number={at + 1} {...props} />;
+          const props = { chapter, shown, all: all.filter(isOwn) };
+          return <Chapter key={at} number={at + 1} isSearched={search.trim() !== ''} {...props} />;
         })}
       </div>
       {found.length === 0 && <p class="empty">{t('Nothing was found.')}</p>}
@@ -117,11 +106,7 @@ function Chapter({ number, chapter, all, shown, isSearched }: ChapterProps) {
         </h2>
         <small>{t('{done} of {all} done', { done, all: all.length })}</small>
         <progress value={done} max={all.length} aria-label={title} />
-        {about && (
-          <p>
-            <InlineMarkup text={about} />
-          </p>
-        )}
+        <Paragraph text={about} />
       </header>
       {LESSON_LEVELS.map((level) => {
         const own = shown.filter((lesson) => lesson.level === level);
@@ -161,15 +146,12 @@ const LEVEL_TITLES = {
 function LessonRow({ lesson, isSearched }: { lesson: Lesson; isSearched: boolean }) {
   const { title, about } = lesson[language.value];
   const standing = lessonStatus(lesson);
+  const icon = lesson.kind === 'scenario' && !lesson.lessonStart ? 'play' : 'prompt';
   return (
     <li>
       <a class={`lesson ${standing}`} href={lessonLink(lesson)}>
         <span class="mark" role="img" aria-label={t(standing === 'new' ? 'to do' : standing)}>
-          {standing === 'done' ? (
-            '✓'
-          ) : (
-            <Icon name={lesson.kind === 'scenario' && !lesson.lessonStart ? 'play' : 'prompt'} />
-          )}
+          {standing === 'done' ? '✓' : <Icon name={icon} />}
         </span>
         <span>
           <InlineMarkup text={title} />

@@ -13,12 +13,8 @@ interface EditDialogProps {
   onClose(text: string | undefined): void;
 }
 
-export function EditDialog({
-  file: { host, name, text, draft },
-  suggested,
-  onDraft,
-  onClose,
-}: EditDialogProps) {
+export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProps) {
+  const { host, name, text, draft } = file;
   const dialog = useRef<HTMLDialogElement>(null);
   const area = useRef<HTMLTextAreaElement>(null);
   // A layout effect, because keys still go to the terminal until the dialog is open.

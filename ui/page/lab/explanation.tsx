@@ -5,7 +5,7 @@ import { EXERCISE_MESSAGES } from '../../../core/interactive/exercise/texts.ts';
 import type { LessonTexts, ShellLine, Solutions } from '../../engine/protocol.ts';
 import { language } from '../language/language.ts';
 import { useStore } from '../parts/hooks.ts';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { Paragraph } from '../parts/inline-markup.tsx';
 import { LineText } from './line-text.tsx';
 import type { LabSession } from './session.ts';
 
@@ -18,17 +18,14 @@ export function Explanation({ session, texts }: { session: LabSession; texts: Le
   const titles = EXERCISE_MESSAGES[language.value];
   return (
     <section class="explanation">
-      {(['reason', 'cure'] as const).map(
-        (key) =>
-          texts[key] && (
-            <div key={key}>
-              <h3>{titles[key]}</h3>
-              <p>
-                <InlineMarkup text={texts[key]} />
-              </p>
-            </div>
-          ),
-      )}
+      {(['reason', 'cure'] as const)
+        .filter((key) => texts[key])
+        .map((key) => (
+          <div key={key}>
+            <h3>{titles[key]}</h3>
+            <Paragraph text={texts[key]} />
+          </div>
+        ))}
       {repairs && repairs.intended.length > 0 && (
         <div class="repairs">
           <Repair title={titles.ownRepair} lines={repairs.own} />

@@ -1,4 +1,4 @@
-/** Opens a lab: a cluster, a scenario that stops before a step, or an exercise. */
+/** Opens a lab (an interactive session) for a cluster, an exercise, or a scenario that pauses before a step. */
 
 import { useEffect, useState } from 'preact/hooks';
 import type { Address } from '../address.ts';
@@ -40,11 +40,8 @@ export function LabScreen({ workspace, address }: LabScreenProps) {
       const place = { file, index };
       const info = await workspace.infoOf(place);
       if (isClosed) return;
-      const request = {
-        ...(seed !== undefined && { seed }),
-        ...(before !== undefined && { at: { stepPath: before } }),
-        locale: language.value,
-      };
+      const at = before === undefined ? undefined : { stepPath: before };
+      const request = { seed, at, locale: language.value };
       opened = new LabSession({
         workspace,
         place,

@@ -82,11 +82,8 @@ export function LabView({ session, answer, onAgain }: LabViewProps) {
       />
     ),
   }));
-  const copy = {
-    workspace,
-    place,
-    request: { ...request, earlier, timeMs: isPast ? selectedMs : undefined },
-  };
+  const replayRequest = { ...request, earlier, timeMs: isPast ? selectedMs : undefined };
+  const copy = { workspace, place, request: replayRequest };
   const inspected = { hosts: info.hosts, at: momentMs };
   const last = steps.at(-1);
   const starting = (

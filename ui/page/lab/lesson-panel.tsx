@@ -6,7 +6,7 @@ import { toFragment } from '../address.ts';
 import { findLessonByFile } from '../course/lessons.ts';
 import { language, t } from '../language/language.ts';
 import { useStore } from '../parts/hooks.ts';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { Paragraph } from '../parts/inline-markup.tsx';
 import { LineText } from './line-text.tsx';
 import type { LabSession } from './session.ts';
 import { CheckMark, NextLesson, TaskList } from './tasks.tsx';
@@ -62,9 +62,7 @@ export function LessonPanel({ session, onLine }: LessonPanelProps) {
             <CheckMark isDone={section.isDone} /> {nameOf(section, at)}
           </summary>
           {section[language.value].text.split(/\n\s*\n/).map((paragraph, at) => (
-            <p key={at}>
-              <InlineMarkup text={paragraph} />
-            </p>
+            <Paragraph key={at} text={paragraph} />
           ))}
           <ol class="lines">
             {section.lines.map((line, at) => (

@@ -63,7 +63,7 @@ export class LineEditor {
     if (move !== undefined) this.cursor = this.placeOf(move);
     else if (cut !== undefined) this.replace(this.cursor, this.placeOf(cut), '');
     else if (recall !== undefined) this.recall(recall);
-    else if (key >= ' ') this.replace(this.cursor, this.cursor, key);
+    else if (key >= ' ') this.insert(key);
     else return undefined;
     return { kind: 'edited' };
   }

@@ -60,7 +60,7 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
     });
     const observer = new ResizeObserver(() => {
       fit.fit();
-      state.resized();
+      state.draw();
       // The on-screen keyboard of a phone must not hide the prompt.
       terminal.scrollToBottom();
     });

@@ -2,7 +2,7 @@
 
 import { t, translate, translateField } from '../language/language.ts';
 import { useStore } from '../parts/hooks.ts';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { Paragraph } from '../parts/inline-markup.tsx';
 import type { LabSession } from './session.ts';
 
 export function Notices({ session }: { session: LabSession }) {
@@ -20,11 +20,7 @@ export function Notices({ session }: { session: LabSession }) {
       {result && (
         <section class="note" role="status">
           <h2>{t('The run has ended')}</h2>
-          {result.failure && (
-            <p>
-              <InlineMarkup text={translateField(result.failure, 'message')} />
-            </p>
-          )}
+          {result.failure && <Paragraph text={translateField(result.failure, 'message')} />}
           <p>{t('Use Undo to return to the previous step.')}</p>
         </section>
       )}

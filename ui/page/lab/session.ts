@@ -203,7 +203,7 @@ export class LabSession {
     const isFirst = this.prompts === undefined;
     this.prompts = prompts;
     if (this.options.info.exercise)
-      this.judge().catch((error: Error) => this.problem.set(messageAt(error, 'message')));
+      this.grade().catch((error: Error) => this.problem.set(messageAt(error, 'message')));
     const chart = await (await this.lab).chart();
     if (isFirst) this.showEarlierOutput(chart);
     this.chart.set(chart);
@@ -217,7 +217,7 @@ export class LabSession {
   }
 
   /** Grading repeats the whole exercise in the second engine, so the user can go on typing. */
-  private async judge(): Promise<void> {
+  private async grade(): Promise<void> {
     const { workspace, place, request } = this.options;
     const earlier = this.typed.value;
     if (earlier === this.gradedSteps) return;

@@ -4,7 +4,7 @@ import type { ExerciseInfo, LessonTexts, Task } from '../../engine/protocol.ts';
 import { lessonAfter, lessonLink } from '../course/lessons.ts';
 import { language, t, translateField } from '../language/language.ts';
 import { useStore } from '../parts/hooks.ts';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { InlineMarkup, Paragraph } from '../parts/inline-markup.tsx';
 import { Explanation } from './explanation.tsx';
 import type { LabSession } from './session.ts';
 
@@ -73,11 +73,7 @@ function Goals({ session, exercise }: { session: LabSession; exercise: ExerciseI
     <>
       <section class="goals">
         <h2>{t('Your task')}</h2>
-        {toReach[0]?.title !== texts.task && (
-          <p>
-            <InlineMarkup text={texts.task} />
-          </p>
-        )}
+        {toReach[0]?.title !== texts.task && <Paragraph text={texts.task} />}
         <TaskList tasks={toReach} />
         {toKeep.length > 0 && <h3>{t('This must stay true')}</h3>}
         <TaskList tasks={toKeep} />

@@ -110,11 +110,6 @@ export class TerminalState {
     return this.line.text === '';
   }
 
-  /** Redraws the input line after the width of the terminal has changed. */
-  resized(): void {
-    this.draw();
-  }
-
   private press(key: string): void {
     const before = this.line.text;
     const pressed = this.line.press(key);
@@ -165,7 +160,8 @@ export class TerminalState {
     else this.draw();
   }
 
-  private draw(): void {
+  /** Draws the input line. Also call it after the width of the terminal has changed. */
+  draw(): void {
     if (!this.screen || this.prompt === undefined) return;
     const drawn = drawLine(this.prompt, this.line, this.screen.columns, this.row);
     this.screen.write(drawn.text);

@@ -3,6 +3,7 @@
 import { type Distribution, distributions } from '../../../core/scenario/over-seeds.ts';
 import { toFragment } from '../address.ts';
 import { t, translateField, translateTerm } from '../language/language.ts';
+import { TableHead } from '../parts/table-head.tsx';
 import type { Run } from '../workspace.ts';
 import { histogram } from './histogram.ts';
 
@@ -15,19 +16,10 @@ export function MeasureDistributions({ runs }: { runs: readonly Run[] }) {
     ([, { most }]) => most.value !== 0,
   );
   if (measured.length === 0) return null;
+  const labels = Object.values(LABELS).map((label) => t(label));
   return (
     <table class="spread">
-      <thead>
-        <tr>
-          <th scope="col">{t('measure')}</th>
-          <th scope="col">{t('{count} seeds', { count: runs.length })}</th>
-          {Object.values(LABELS).map((label) => (
-            <th key={label} scope="col">
-              {t(label)}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead titles={[t('measure'), t('{count} seeds', { count: runs.length }), ...labels]} />
       <tbody>
         {measured.map(([measure, distribution]) => (
           <Measure key={measure} measure={measure} distribution={distribution} runs={runs} />

@@ -1,5 +1,6 @@
 /** Builds the rows of the overview: one for each scenario, with its runs of all seeds. */
 
+import { groupBy } from '../../../core/plugin/group-by.ts';
 import type { Course, ScenarioPlace } from '../../../core/report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
 import { displayName, findLessonByFile } from '../course/lessons.ts';
@@ -74,15 +75,14 @@ export function groupEntries(entries: readonly OverviewEntry[], filter: string):
 }
 
 function byFolder(entries: readonly OverviewEntry[]): EntryGroup[] {
-  const groups = new Map<string, OverviewEntry[]>();
-  for (const entry of entries) {
-    const folder = entry.file.slice(0, Math.max(0, entry.file.lastIndexOf('/')));
-    groups.set(folder, [...(groups.get(folder) ?? []), entry]);
-  }
-  return [...groups].map(([folder, entries]) => ({
-    title: folder === '' ? t('Scenarios') : t('Scenarios in {folder}', { folder }),
-    entries,
-  }));
+  const folderOf = ({ file }: OverviewEntry) => file.slice(0, Math.max(0, file.lastIndexOf('/')));
+  return groupBy(entries, folderOf).map((group) => {
+    const folder = folderOf(group[0]!);
+    return {
+      title: t(folder === '' ? 'Scenarios' : 'Scenarios in {folder}', { folder }),
+      entries: group,
+    };
+  });
 }
 
 /** `2 of 40 failed`, `all 40 passed`, `40 scenarios`. */

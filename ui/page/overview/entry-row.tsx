@@ -5,7 +5,7 @@ import { toFragment } from '../address.ts';
 import { loadWork } from '../lab/saved-work.ts';
 import { type PageText, t, translateField } from '../language/language.ts';
 import { Badge } from '../parts/badge.tsx';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { Paragraph } from '../parts/inline-markup.tsx';
 import { MeasureDistributions } from './distributions.tsx';
 import type { OverviewEntry } from './entries.ts';
 
@@ -21,23 +21,16 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
   const screen = kind === 'scenario' || run ? 'run' : 'lab';
   const seed = run && runs.length > 1 ? { seed: run.seed } : {};
   const failed = runs.filter(({ result }) => !result.passed).length;
+  const label = screen === 'run' ? 'run' : progressOf(entry);
+  const seedsText = failed > 0 ? '{failed} of {all} seeds failed' : '{all} seeds passed';
   return (
     <li class="entry">
-      <span class="result">
-        {run ? (
-          <Badge result={run.result} />
-        ) : (
-          <i>{t(screen === 'run' ? 'run' : progressOf(entry))}</i>
-        )}
-      </span>
+      <span class="result">{run ? <Badge result={run.result} /> : <i>{t(label)}</i>}</span>
       <a href={toFragment({ screen, file, index, ...seed })}>{name}</a>
       <span class="file">{kind !== 'exercise' && `${file}:${line}`}</span>
       <span class="time">
         {runs.length > 1
-          ? t(failed > 0 ? '{failed} of {all} seeds failed' : '{all} seeds passed', {
-              failed,
-              all: runs.length,
-            })
+          ? t(seedsText, { failed, all: runs.length })
           : run && humanDuration(run.result.virtualTimeMs)}
       </span>
       {run?.result.failure && <Reason entry={entry} />}
@@ -68,9 +61,5 @@ function Reason({ entry }: { entry: OverviewEntry }) {
     .filter(Boolean)
     .join(', ');
   const hasValues = values !== '' && !values.includes('\n');
-  return (
-    <p class="reason">
-      <InlineMarkup text={hasValues ? `${message}: ${values}` : message} />
-    </p>
-  );
+  return <Paragraph class="reason" text={hasValues ? `${message}: ${values}` : message} />;
 }

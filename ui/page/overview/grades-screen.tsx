@@ -1,12 +1,12 @@
 /** The table of grades. Clicking an answer opens the cluster in the state that the answer left. */
 
-import { useEffect, useState } from 'preact/hooks';
 import type { Grades } from '../../../core/report/web/embedded.ts';
-import type { ExerciseInfo } from '../../engine/protocol.ts';
 import { toFragment } from '../address.ts';
 import { language, t, translateField, translateTerm } from '../language/language.ts';
 import { LanguageSwitch } from '../language/language-switch.tsx';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { useLoaded } from '../parts/hooks.ts';
+import { InlineMarkup, Paragraph } from '../parts/inline-markup.tsx';
+import { TableHead } from '../parts/table-head.tsx';
 import type { Workspace } from '../workspace.ts';
 
 export function GradesScreen({ workspace, grades }: { workspace: Workspace; grades: Grades }) {
@@ -15,14 +15,8 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
   const solved = answers.filter((answer) => answer.solved).length;
   const unsure = answers.filter(({ review }) => review !== '').length;
   // The grades name the goals in English only. Load the exercise to translate them.
-  const [exercise, setExercise] = useState<ExerciseInfo>();
-  useEffect(() => {
-    if (!place) return;
-    workspace.infoOf(place).then(
-      (info) => setExercise(info.exercise),
-      () => {},
-    );
-  }, []);
+  const [info] = useLoaded(() => place && workspace.infoOf(place), []);
+  const exercise = info?.exercise;
   const texts = exercise?.[language.value];
   const titleOf = (text: string) =>
     texts?.goals[exercise!.en.goals.indexOf(text)] ?? translateTerm(text);
@@ -36,11 +30,7 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
         </span>
         <LanguageSwitch />
       </header>
-      {texts && (
-        <p class="empty">
-          <InlineMarkup text={texts.task} />
-        </p>
-      )}
+      <Paragraph class="empty" text={texts?.task} />
       {unsure > 0 && (
         <p class="note">
           {t('Answers to review: {count}. They use features that Quorate does not simulate.', {
@@ -50,15 +40,9 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
       )}
       <div>
         <table>
-          <thead>
-            <tr>
-              {titles.map((text, at) => (
-                <th key={at} scope="col">
-                  <InlineMarkup text={titleOf(text)} />
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <TableHead
+            titles={titles.map((text, at) => <InlineMarkup key={at} text={titleOf(text)} />)}
+          />
           <tbody>
             {answers.map(({ name, exercise, seed, steps, solved, review }, answer) => (
               <tr key={name} class={review ? 'review' : undefined}>
@@ -93,15 +77,7 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
 function Totals({ table: [titles = [], ...rows] }: { table: Grades['table'] }) {
   return (
     <table class="totals">
-      <thead>
-        <tr>
-          {titles.map((title) => (
-            <th key={title} scope="col">
-              {translateTerm(title)}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead titles={titles.map(translateTerm)} />
       <tbody>
         {rows.map(([student, ...cells]) => (
           <tr key={student}>

@@ -34,21 +34,15 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
     // A report lists only its runs, and so does not need the engine.
     if (embedded.mode !== 'report') workspace.list().then(setOpened);
   }, [files]);
+  const scenarios = embedded.mode === 'report' ? undefined : opened?.scenarios;
   const entries = useMemo(
-    () =>
-      buildOverviewEntries(
-        embedded.mode === 'report' ? [] : (opened?.scenarios ?? []),
-        runs,
-        course,
-      ),
-    [opened, runs, course, language.value],
+    () => buildOverviewEntries(scenarios ?? [], runs, course),
+    [scenarios, runs, course, language.value],
   );
   const groups = groupEntries(entries, filter);
-  const runnable = groups
-    .flatMap((group) => group.entries)
-    .filter(({ kind }) => kind === 'scenario');
-  const isShort =
-    groups.length === 1 || groups.flatMap((group) => group.entries).length <= MAX_EXPANDED_ENTRIES;
+  const shown = groups.flatMap((group) => group.entries);
+  const runnable = shown.filter(({ kind }) => kind === 'scenario');
+  const isShort = groups.length === 1 || shown.length <= MAX_EXPANDED_ENTRIES;
   const isLoading = entries.length === 0 && !opened;
   return (
     <main class="overview">
@@ -115,13 +109,7 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
   );
 }
 
-function RunAllForm({
-  workspace,
-  entries,
-}: {
-  workspace: Workspace;
-  entries: readonly OverviewEntry[];
-}) {
+function RunAllForm({ workspace, entries }: { workspace: Workspace; entries: OverviewEntry[] }) {
   // Kept as a string, because the field can be empty while the user edits it.
   const [typed, setTyped] = useState('1');
   const seeds = Number(typed) || 1;

@@ -3,7 +3,7 @@
 import { t, translateField } from '../language/language.ts';
 import { Problems } from '../overview/problems.tsx';
 import { FileProblems, type Workspace } from '../workspace.ts';
-import { InlineMarkup } from './inline-markup.tsx';
+import { Paragraph } from './inline-markup.tsx';
 import { Title } from './title.tsx';
 
 export function ErrorScreen({ workspace, error }: { workspace: Workspace; error: Error }) {
@@ -13,9 +13,7 @@ export function ErrorScreen({ workspace, error }: { workspace: Workspace; error:
       {error instanceof FileProblems ? (
         <Problems problems={error.problems} />
       ) : (
-        <p class="problem">
-          <InlineMarkup text={translateField(error, 'message')} />
-        </p>
+        <Paragraph class="problem" text={translateField(error, 'message')} />
       )}
     </main>
   );

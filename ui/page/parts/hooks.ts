@@ -1,4 +1,4 @@
-/** Shared hooks: stores, element sizes and media queries. */
+/** Shared hooks: stores, asynchronous values, element sizes and media queries. */
 
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
@@ -12,6 +12,35 @@ export function useStore<T>(store: Store<T>): T {
     return store.subscribe((next) => setValue(() => next));
   }, [store]);
   return value;
+}
+
+/**
+ * Returns the result or the error of `load`, which is called again when `inputs` change. Both are undefined
+ * until it has finished. `load` may return undefined to load nothing.
+ */
+export function useLoaded<T>(
+  load: () => Promise<T> | undefined,
+  inputs: readonly unknown[],
+): readonly [value?: T, error?: Error] {
+  const [outcome, setOutcome] = useState<readonly [value?: T, error?: Error]>([]);
+  useEffect(() => {
+    let isCurrent = true;
+    setOutcome([]);
+    load()?.then(
+      (value) => isCurrent && setOutcome([value]),
+      (error: Error) => isCurrent && setOutcome([undefined, error]),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, inputs);
+  return outcome;
+}
+
+/** Adds an event listener, and returns a function that removes it. */
+export function listen(target: EventTarget | null, type: string, listener: () => void): () => void {
+  target?.addEventListener(type, listener);
+  return () => target?.removeEventListener(type, listener);
 }
 
 export interface Size {
@@ -46,11 +75,7 @@ export function useNarrowLayout(): boolean {
 function useMedia(text: string): boolean {
   const [query] = useState(() => matchMedia(text));
   const [matches, setMatches] = useState(query.matches);
-  useEffect(() => {
-    const follow = () => setMatches(query.matches);
-    query.addEventListener('change', follow);
-    return () => query.removeEventListener('change', follow);
-  }, [query]);
+  useEffect(() => listen(query, 'change', () => setMatches(query.matches)), [query]);
   return matches;
 }
 
@@ -59,10 +84,6 @@ export function useVisibleHeight(): number {
   const measure = () =>
     visualViewport ? visualViewport.height * visualViewport.scale : innerHeight;
   const [height, setHeight] = useState(measure);
-  useEffect(() => {
-    const follow = () => setHeight(measure());
-    visualViewport?.addEventListener('resize', follow);
-    return () => visualViewport?.removeEventListener('resize', follow);
-  }, []);
+  useEffect(() => listen(visualViewport, 'resize', () => setHeight(measure())), []);
   return height;
 }

@@ -1,4 +1,4 @@
-/** The header of a run or a lab. Also sets the title of the browser tab. */
+/** The header of a finished or interactive run. Also sets the title of the browser tab. */
 
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';

@@ -112,15 +112,8 @@ export function Player({ chart, story, momentMs, fromMs, onMoment }: PlayerProps
 }
 
 /** With Alt or an input method, `key` is not `p` on some systems, so `code` is checked. */
-function isPlayKey({
-  key,
-  code,
-  altKey,
-  ctrlKey,
-  metaKey,
-  repeat,
-  target,
-}: KeyboardEvent): boolean {
+function isPlayKey(event: KeyboardEvent): boolean {
+  const { key, code, altKey, ctrlKey, metaKey, repeat, target } = event;
   if (ctrlKey || metaKey || repeat) return false;
   const isTyping = (target as Element).closest?.('textarea, select, input:not([type=range])');
   return altKey ? code === 'KeyP' : key.toLowerCase() === 'p' && !isTyping;

@@ -51,22 +51,16 @@ export function hostsAt(chart: RunChart, timeMs: number): HostScene[] {
     const roles = [...new Set([...all, ...own].map(({ role }) => role))].flatMap((role) => {
       const spans = all.flatMap((band) => (band.role === role && band.span ? [band.span] : []));
       const isTransient = !all.some((band) => band.role === role);
-      const holder = Math.max(
-        0,
-        spans.findIndex(({ standing }) => standing === 'leads'),
-      );
+      const leader = spans.findIndex(({ standing }) => standing === 'leads');
+      const holder = Math.max(0, leader);
       return (spans.length > 0 ? spans : [undefined]).map((span, at) => {
         const locks = at === holder ? own.filter((hold) => hold.role === role) : [];
         return { role, span, locks, isTransient };
       });
     });
     const active = faults.filter(({ hosts }) => hosts.length === 0 || hosts.includes(name));
-    return {
-      name,
-      isPoweredOff,
-      faults: isPoweredOff ? [] : active.map((fault) => messageAt(fault, 'title')),
-      roles,
-    };
+    const titles = isPoweredOff ? [] : active.map((fault) => messageAt(fault, 'title'));
+    return { name, isPoweredOff, faults: titles, roles };
   });
 }
 
@@ -80,21 +74,18 @@ export function linksAt(chart: RunChart, timeMs: number): BrokenLink[] {
       const isCut = both.some((link) => link.isCut);
       const worst = both.filter((link) => link.isCut === isCut);
       if (worst.length === 0) return [];
-      const [there, back] = [
-        worst.some((link) => joins(link, name, other)),
-        worst.some((link) => joins(link, other, name)),
-      ];
+      const there = worst.some((link) => joins(link, name, other));
+      const back = worst.some((link) => joins(link, other, name));
+      const sender = there ? name : other;
       const isWhole = worst.some(({ ports }) => ports.length === 0);
       const ports = isWhole ? [] : [...new Set(worst.flatMap((link) => link.ports))];
-      return [
-        {
-          first: name,
-          second: other,
-          isCut,
-          ports,
-          onlyFrom: there && back ? undefined : there ? name : other,
-        },
-      ];
+      return {
+        first: name,
+        second: other,
+        isCut,
+        ports,
+        onlyFrom: there && back ? undefined : sender,
+      };
     }),
   );
 }

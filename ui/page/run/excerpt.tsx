@@ -1,7 +1,7 @@
 /** The lines of a file around a failure, with the failed part marked. */
 
 import type { Span } from '../../../core/plugin/source.ts';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { Paragraph } from '../parts/inline-markup.tsx';
 
 interface ExcerptProps {
   readonly text: string;
@@ -25,11 +25,7 @@ export function Excerpt({ text, at, remark }: ExcerptProps) {
           <Line key={offset} line={line} number={first + offset} at={at} />
         ))}
       </pre>
-      {remark && (
-        <p>
-          <InlineMarkup text={remark} />
-        </p>
-      )}
+      <Paragraph text={remark} />
     </figure>
   );
 }

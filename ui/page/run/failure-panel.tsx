@@ -1,8 +1,8 @@
 /** Why a run failed: the message, the values, the place in the file and the causes. */
 
-import type { Failure } from '../../../core/scenario/result.ts';
-import { t, translate, translateField } from '../language/language.ts';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import type { CauseLink, Failure } from '../../../core/scenario/result.ts';
+import { type PageText, t, translate, translateField } from '../language/language.ts';
+import { InlineMarkup, Paragraph } from '../parts/inline-markup.tsx';
 import { CauseList } from './cause-list.tsx';
 import { Comparison } from './comparison.tsx';
 import { Excerpt } from './excerpt.tsx';
@@ -16,49 +16,32 @@ interface FailurePanelProps {
 }
 
 export function FailurePanel({ failure, source, onMoment }: FailurePanelProps) {
-  const { at, causes, evidence = [], log, state, cure, detail, replay } = failure;
-  const { said = [] } = failure;
+  const { at, causes, evidence = [], said = [], log, state, detail, replay } = failure;
+  const events = (title: PageText, links: readonly CauseLink[], note?: string) =>
+    links.length > 0 && (
+      <>
+        <h3>{t(title)}</h3>
+        {note && <small>{note}</small>}
+        <CauseList links={links} onMoment={onMoment} />
+      </>
+    );
+  const age = isOld(failure) ? t('All of these happened before the first check.') : undefined;
   return (
     <section class="failure" aria-labelledby="failure">
       <h2 id="failure">
         <InlineMarkup text={translateField(failure, 'message')} />
       </h2>
-      {cure && (
-        <p>
-          <InlineMarkup text={translateField(failure, 'cure')} />
-        </p>
-      )}
+      <Paragraph text={translateField(failure, 'cure')} />
       <Comparison failure={failure} />
       {failure.history && <HistoryPicture operations={failure.history} />}
       {source !== undefined && (
         <Excerpt text={source} at={at} remark={translateField(failure, 'remark')} />
       )}
       {detail && <pre class="detail">{detail}</pre>}
-      {evidence.length > 0 && (
-        <>
-          <h3>{t('Contributing events')}</h3>
-          <CauseList links={evidence} onMoment={onMoment} />
-        </>
-      )}
-      {said.length > 0 && (
-        <>
-          <h3>{t('Why operations failed')}</h3>
-          <CauseList links={said} onMoment={onMoment} />
-        </>
-      )}
-      {causes.length > 0 && (
-        <>
-          <h3>{t('Causes')}</h3>
-          {isOld(failure) && <small>{t('All of these happened before the first check.')}</small>}
-          <CauseList links={causes} onMoment={onMoment} />
-        </>
-      )}
-      {causes.length === 0 && failure.lastEvents.length > 0 && (
-        <>
-          <h3>{t('Last events')}</h3>
-          <CauseList links={failure.lastEvents.toReversed()} onMoment={onMoment} />
-        </>
-      )}
+      {events('Contributing events', evidence)}
+      {events('Why operations failed', said)}
+      {events('Causes', causes, age)}
+      {causes.length === 0 && events('Last events', failure.lastEvents.toReversed())}
       {log && (
         <>
           <h3>{t('Last warnings of {who}', { who: `${log.host} ${log.process}` })}</h3>
@@ -88,6 +71,6 @@ export function FailurePanel({ failure, source, onMoment }: FailurePanelProps) {
 }
 
 /** Whether all causes happened before the first attempt of a repeated check. */
-function isOld({ causes, looks }: Failure): boolean {
-  return looks !== undefined && looks.times > 1 && causes[0]!.timeMs < looks.firstMs;
+function isOld({ causes: [latest], looks }: Failure): boolean {
+  return !!latest && !!looks && looks.times > 1 && latest.timeMs < looks.firstMs;
 }

@@ -1,10 +1,9 @@
 /** The tabs that show a run at the selected time: terminals, inspector, web pages and source. */
 
-import { useEffect, useState } from 'preact/hooks';
-import type { WebSite } from '../../engine/protocol.ts';
 import { InspectPanel } from '../inspect/inspect-panel.tsx';
 import { ReplayProvider } from '../inspect/replay-provider.tsx';
 import { t } from '../language/language.ts';
+import { useLoaded } from '../parts/hooks.ts';
 import { Tabs } from '../parts/tabs.tsx';
 import { RecordedTerminals } from '../terminals/recorded-terminals.tsx';
 import { WebPanel } from '../web/web-panel.tsx';
@@ -50,13 +49,8 @@ export function MomentTabs(props: MomentTabsProps) {
 
 function RunPages(props: MomentTabsProps) {
   const { workspace, run, momentMs } = props;
-  const [sites, setSites] = useState<readonly WebSite[]>();
-  useEffect(() => {
-    workspace.infoOf(run).then(
-      (info) => setSites(info.sites),
-      () => setSites([]),
-    );
-  }, []);
+  const [info, error] = useLoaded(() => workspace.infoOf(run), []);
+  const sites = error ? [] : info?.sites;
   return (
     <ReplayProvider {...replayPropsOf(props)}>
       {(replay) => sites && <WebPanel {...{ replay, sites, momentMs }} chart={run.chart} />}

@@ -1,13 +1,13 @@
-/** The header of a run: its name, its result, and links to share it or continue in a lab. */
+/** The header of a run: its name, its result, and links to share it or to continue it by hand. */
 
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { SHORT_HASH_LENGTH } from '../../../core/report/outcome.ts';
 import { toFragment } from '../address.ts';
 import { findLessonByFile, lessonAfter, lessonLink } from '../course/lessons.ts';
 import { language, t } from '../language/language.ts';
 import { Badge } from '../parts/badge.tsx';
 import { copyToClipboard } from '../parts/copy.ts';
-import { useStore } from '../parts/hooks.ts';
+import { useLoaded, useStore } from '../parts/hooks.ts';
 import { Title } from '../parts/title.tsx';
 import { canShare, createShareLink } from '../sharing.ts';
 import type { Run, Workspace } from '../workspace.ts';
@@ -26,12 +26,12 @@ export function RunHeader({ workspace, run }: RunHeaderProps) {
   const lesson = index === 0 ? findLessonByFile(course, file) : undefined;
   const next = lessonAfter(course, file);
   const [isCopied, setCopied] = useState(false);
-  const [before, setBefore] = useState<string>();
-  useEffect(() => {
-    // Skip this for a run from a report, to avoid starting the engine just for the lesson link.
-    if (run.engineId !== undefined)
-      workspace.infoOf(run).then((info) => setBefore(info.lessonStart));
-  }, []);
+  // Skip this for a run from a report, to avoid starting the engine just for the lesson link.
+  const [info] = useLoaded(
+    () => (run.engineId === undefined ? undefined : workspace.infoOf(run)),
+    [],
+  );
+  const before = info?.lessonStart;
   const share = async () => {
     await copyToClipboard(await createShareLink(file, files.value, index));
     setCopied(true);

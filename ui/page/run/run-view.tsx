@@ -11,7 +11,7 @@ import { stepBars } from '../chart/steps.ts';
 import { findLessonByFile } from '../course/lessons.ts';
 import { language, t, translateField } from '../language/language.ts';
 import { Divider } from '../parts/divider.tsx';
-import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { Paragraph } from '../parts/inline-markup.tsx';
 import { ClusterPanel, VIEWS } from '../picture/cluster-panel.tsx';
 import { playbackEvents } from '../picture/playback.ts';
 import { RecentEvents } from '../picture/recent-events.tsx';
@@ -31,6 +31,7 @@ interface RunViewProps {
 }
 
 export function RunView({ workspace, run }: RunViewProps) {
+  const { file, index, seed } = run;
   const { failure } = run.result;
   const lesson = findLessonByFile(workspace.course.value, run.file);
   const fromMs = run.result.steps.find(({ setup }) => !setup)?.startMs ?? 0;
@@ -121,11 +122,7 @@ export function RunView({ workspace, run }: RunViewProps) {
         />
       </div>
       <aside class="why" aria-label={t('Why')}>
-        {problem && (
-          <p class="note">
-            <InlineMarkup text={problem} />
-          </p>
-        )}
+        <Paragraph class="note" text={problem} />
         {chosen && (
           <SelectedCauses links={chosen} onMoment={goTo} onClose={() => setChosen(undefined)} />
         )}
@@ -141,7 +138,7 @@ export function RunView({ workspace, run }: RunViewProps) {
           <p>
             <a
               class="button"
-              href={toFragment({ ...placeOf(run), screen: 'lab', before: failure.step })}
+              href={toFragment({ screen: 'lab', file, index, seed, before: failure.step })}
             >
               {t('Take over here')}
             </a>{' '}
@@ -164,10 +161,6 @@ export function RunView({ workspace, run }: RunViewProps) {
       <Divider name="why" edge="left" area="why" />
     </main>
   );
-}
-
-function placeOf({ file, index, seed }: ChartedRun) {
-  return { file, index, seed };
 }
 
 function flagsOf(deadlineMs: number, { passedAtMs }: ExtendedRun): TimeMarker[] {

@@ -133,9 +133,9 @@ function commandsOf({ commands }: StepResult): ShellLine[] {
   return lines;
 }
 
-/** Sorts `2` before `2.1`, and `2.9` before `2.10`. In a result, a group comes after its steps. */
 const numbers = new Intl.Collator('en', { numeric: true });
 
+/** Sorts `2` before `2.1`, and `2.9` before `2.10`. The result of a run lists a group after its steps instead. */
 function byPath(a: StepResult, b: StepResult): number {
   return numbers.compare(a.path, b.path);
 }

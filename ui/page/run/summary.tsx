@@ -9,9 +9,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
   const measured = [
     ...Object.entries(measures),
     ...workloads.flatMap(({ name, measures }) =>
-      Object.entries(measures).map(
-        ([measure, measureResult]) => [`${name}.${measure}`, measureResult] as const,
-      ),
+      Object.entries(measures).map(([key, measure]) => [`${name}.${key}`, measure] as const),
     ),
   ].filter(([, { value }]) => value !== 0);
   return (

@@ -14,14 +14,8 @@ interface RecordedTerminalsProps {
 }
 
 export function RecordedTerminals({ chart, momentMs }: RecordedTerminalsProps) {
-  const terminals = useMemo(
-    () =>
-      recordedTerminals(
-        chart.hosts.map(({ name }) => name),
-        chart.screens,
-      ),
-    [chart],
-  );
+  const hosts = chart.hosts.map(({ name }) => name);
+  const terminals = useMemo(() => recordedTerminals(hosts, chart.screens), [chart]);
   if (terminals.length === 0) return <p class="empty">{t('This run has no commands.')}</p>;
   const columns = terminals.map((recorded) => ({
     key: `${recorded.host} ${recorded.terminal}`,
@@ -33,14 +27,8 @@ export function RecordedTerminals({ chart, momentMs }: RecordedTerminalsProps) {
   return <TerminalColumns columns={columns} wanted={last && `${last.host} ${last.terminal}`} />;
 }
 
-function TerminalSnapshot({
-  recorded,
-  momentMs,
-}: {
-  recorded: RecordedTerminal;
-  momentMs: number;
-}) {
-  const { parts, isTruncated } = screenAt(recorded, momentMs);
+function TerminalSnapshot(props: { recorded: RecordedTerminal; momentMs: number }) {
+  const { parts, isTruncated } = screenAt(props.recorded, props.momentMs);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls is reached with the keyboard
     <div class="still-terminal" tabIndex={0}>

@@ -1,5 +1,6 @@
 /** Reconstructs the contents of a run's terminals at a given time. */
 
+import { groupBy } from '../../../core/plugin/group-by.ts';
 import type { TimedScreen } from '../../../core/scenario/chart.ts';
 import type { ScreenPart } from '../../../core/scenario/result.ts';
 import { binarySearch } from '../chart/search.ts';
@@ -18,14 +19,8 @@ export function recordedTerminals(
   hosts: readonly string[],
   screens: readonly TimedScreen[],
 ): RecordedTerminal[] {
-  const byTerminal = new Map<string, TimedScreen[]>();
-  for (const screen of screens) {
-    const key = `${screen.host} ${screen.terminal}`;
-    const own = byTerminal.get(key);
-    if (own) own.push(screen);
-    else byTerminal.set(key, [screen]);
-  }
-  const all = [...byTerminal.values()].map((own) => ({
+  const groups = groupBy(screens, ({ host, terminal }) => `${host} ${terminal}`);
+  const all = groups.map((own) => ({
     host: own[0]!.host,
     terminal: own[0]!.terminal,
     screens: own,

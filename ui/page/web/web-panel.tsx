@@ -1,10 +1,11 @@
 /** A small browser for the web pages of the simulated daemons, at the selected time. */
 
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { formatTimestamp } from '../../../core/report/units.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
-import type { Replay, WebResponse, WebSite } from '../../engine/protocol.ts';
+import type { Replay, WebSite } from '../../engine/protocol.ts';
 import { t, translateField } from '../language/language.ts';
+import { useLoaded } from '../parts/hooks.ts';
 import { Busy } from '../parts/progress.tsx';
 import { hostsAt } from '../picture/scene.ts';
 import { WebFrame } from './web-frame.tsx';
@@ -19,19 +20,12 @@ interface WebPanelProps {
 export function WebPanel({ replay, sites, chart, momentMs }: WebPanelProps) {
   /** The addresses that were opened; the last one is shown. */
   const [history, setHistory] = useState(() => [firstAddress(sites, chart, momentMs)]);
-  const [answer, setAnswer] = useState<WebResponse | Error>();
   const wanted = history.at(-1)!;
   const go = (address: string) => setHistory((before) => [...before, address]);
-  useEffect(() => {
-    let isCurrent = true;
-    const show = (found: WebResponse | Error) => isCurrent && setAnswer(found);
-    setAnswer(undefined);
-    if (wanted !== '') replay?.then((opened) => opened.browse(wanted)).then(show, show);
-    return () => {
-      isCurrent = false;
-    };
-  }, [replay, history]);
-  const page = answer instanceof Error ? undefined : answer;
+  const [page, error] = useLoaded(
+    () => (wanted === '' ? undefined : replay?.then((opened) => opened.browse(wanted))),
+    [replay, history],
+  );
   const address = page?.url ?? wanted;
   return (
     <div class="web">
@@ -64,12 +58,14 @@ export function WebPanel({ replay, sites, chart, momentMs }: WebPanelProps) {
         {page && <time>{formatTimestamp(page.timeMs)} s</time>}
       </form>
       {page && <WebFrame page={page} onLink={go} />}
-      {answer instanceof Error && (
+      {error && (
         <p class="empty" role="status">
-          {t('The page cannot be opened: {why}', { why: translateField(answer, 'message') })}
+          {t('The page cannot be opened: {why}', { why: translateField(error, 'message') })}
         </p>
       )}
-      {!answer && wanted !== '' && <Busy title={t('Replaying the run up to this time …')} />}
+      {!page && !error && wanted !== '' && (
+        <Busy title={t('Replaying the run up to this time …')} />
+      )}
     </div>
   );
 }
