@@ -1,4 +1,4 @@
-/** `recipes`: programs that use ZooKeeper as applications do, to start, to watch and to break. */
+/** `recipes`: example programs that use ZooKeeper as applications do. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
 import { configuration } from './configuration.ts';

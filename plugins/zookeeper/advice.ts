@@ -8,7 +8,15 @@ import {
 } from '../../core/plugin/index.ts';
 import { assumedOptions, OPTIONS_SCRIPT, optionsScript } from './assumed-options.ts';
 import { factoryProblem, javaProperties, NETTY_FACTORY, parseZooCfg } from './platform.ts';
-import { ownServerLine, resolveFromRootHome, serverId, zooCfg } from './zoo-cfg.ts';
+import {
+  ownServerLine,
+  resolveFromRootHome,
+  serverEntries,
+  serverHosts,
+  serverId,
+  zooCfg,
+  zooCfgKeys,
+} from './zoo-cfg.ts';
 
 /** A line of a shell script that sets `dataDir`. */
 const ASSIGNMENT = /^\s*(export\s+)?dataDir=/;
@@ -34,14 +42,14 @@ const dataDirElsewhere: AdviceDefinition = {
 
 const serverRefuses: AdviceDefinition = {
   summary: 'a server will refuse to start with this `zoo.cfg`',
-  *check({ hosts }): Iterable<Advice> {
-    for (const host of hosts) {
+  *check(cluster): Iterable<Advice> {
+    for (const host of serverHosts(cluster)) {
       const conf = host.conf['zoo.cfg'];
-      if (!conf || !host.roles.includes('QuorumPeerMain')) continue;
+      if (!conf) continue;
       const files = new Map(Object.values(host.conf).map(({ path, text }) => [path, text]));
       for (const [path, text] of Object.entries(zooCfg.beside?.(host) ?? {})) files.set(path, text);
       const { path, text } = conf;
-      const scripts = `${flagsOf(host)} ${optionsScript(host) ?? ''}`;
+      const scripts = `${environmentScripts(host)} ${optionsScript(host) ?? ''}`;
       const jvmProperties = javaProperties(scripts.split(/[\s"']+/));
       const read = parseZooCfg(text, {
         path,
@@ -69,16 +77,16 @@ const serverRefuses: AdviceDefinition = {
   },
 };
 
-/** The scripts that set options of Java. */
-function flagsOf({ conf }: HostPlan): string {
+/** The text of the scripts that set JVM options. */
+function environmentScripts({ conf }: HostPlan): string {
   return ['java.env', 'zookeeper-env.sh'].map((name) => conf[name]?.text ?? '').join(' ');
 }
 
 const assumed: AdviceDefinition = {
   summary: 'TLS needs an option that no file has',
-  *check({ hosts }): Iterable<Advice> {
+  *check(cluster): Iterable<Advice> {
     const seen = new Set<string>();
-    for (const host of hosts.filter(({ roles }) => roles.includes('QuorumPeerMain'))) {
+    for (const host of serverHosts(cluster)) {
       for (const { key, needs, otherwise } of assumedOptions(host)) {
         if (seen.has(key)) continue;
         seen.add(key);
@@ -93,8 +101,8 @@ const assumed: AdviceDefinition = {
 };
 
 /** The hosts of `server.1` and so on, by key. */
-export function namedServers({ conf }: HostPlan): [key: string, name: string][] {
-  return Object.entries(conf['zoo.cfg']?.keys ?? {}).flatMap(([key, value]) => {
+export function namedServers(host: HostPlan): [key: string, name: string][] {
+  return serverEntries(host).flatMap(([key, value]) => {
     const name = value.split(':')[0]?.trim() ?? '';
     const isHere = /^(localhost|127\..*|0\.0\.0\.0)$/i.test(name);
     return /^server\.\d+$/.test(key) && !isHere ? [[key, name]] : [];
@@ -144,13 +152,10 @@ const addressTwice: AdviceDefinition = {
 
 const serversAlone: AdviceDefinition = {
   summary: 'several hosts have the same `zoo.cfg` without server lines, so each server runs alone',
-  *check({ hosts }): Iterable<Advice> {
-    const alone = hosts.filter(({ roles, conf }) => {
-      const keys = Object.keys(conf['zoo.cfg']?.keys ?? {});
-      return (
-        roles.includes('QuorumPeerMain') && !keys.some((key) => /^server\.|^dynamicC/.test(key))
-      );
-    });
+  *check(cluster): Iterable<Advice> {
+    const alone = serverHosts(cluster).filter(
+      (host) => !Object.keys(zooCfgKeys(host)).some((key) => /^server\.|^dynamicC/.test(key)),
+    );
     if (alone.length < 2) return;
     yield {
       reason: `\`zoo.cfg\` has no server lines: ${alone.length} servers run, each alone with its own data`,
@@ -162,15 +167,11 @@ const serversAlone: AdviceDefinition = {
 
 const noClientPort: AdviceDefinition = {
   summary: 'a server has no port for clients',
-  *check({ hosts }): Iterable<Advice> {
-    const host = hosts.find((plan) => {
-      const { clientPort, secureClientPort, dynamicConfigFile } = plan.conf['zoo.cfg']?.keys ?? {};
-      const isSet = clientPort ?? secureClientPort ?? dynamicConfigFile;
-      return (
-        plan.roles.includes('QuorumPeerMain') &&
-        isSet === undefined &&
-        !ownServerLine(plan).includes(';')
-      );
+  *check(cluster): Iterable<Advice> {
+    const host = serverHosts(cluster).find((plan) => {
+      const { clientPort, secureClientPort, dynamicConfigFile } = zooCfgKeys(plan);
+      const port = clientPort ?? secureClientPort ?? dynamicConfigFile;
+      return port === undefined && !ownServerLine(plan).includes(';');
     });
     if (!host) return;
     yield {

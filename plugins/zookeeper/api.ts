@@ -17,4 +17,5 @@ export {
 export { startEnsembleSteps as ensembleStarted } from './install.ts';
 export { javaDate, logDate } from './platform.ts';
 export { ZOOKEEPER } from './releases.ts';
+export { isOutage } from './workloads/clients.ts';
 export { tapped } from './workloads/wire/tap.ts';

@@ -46,7 +46,7 @@ export function assumedOptions({ conf }: HostPlan): readonly AssumedOption[] {
   ];
 }
 
-/** Undefined if the files have everything. */
+/** The profile script with the assumed options. Undefined if the host needs none. */
 export function optionsScript(host: HostPlan): string | undefined {
   const options = assumedOptions(host).flatMap((option) => option.options);
   if (options.length === 0) return undefined;

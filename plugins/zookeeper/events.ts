@@ -7,16 +7,11 @@ import {
   ZOOKEEPER_EVENTS,
 } from '../../core/plugin/zookeeper.ts';
 
-function typeOf(type: FieldType, about: string): Type<unknown> {
-  switch (type) {
-    case 'integer':
-      return t.int({ about });
-    case 'long':
-      return t.long({ about });
-    case 'text':
-      return t.text({ about });
-  }
-}
+const TYPES: Readonly<Record<FieldType, (spec: { about: string }) => Type<unknown>>> = {
+  integer: t.int,
+  long: t.long,
+  text: t.text,
+};
 
 export const events: Readonly<Record<string, EventDefinition>> = Object.fromEntries(
   Object.entries(ZOOKEEPER_EVENTS).map(([kind, { fields, sentence, ...hints }]) => [
@@ -26,7 +21,7 @@ export const events: Readonly<Record<string, EventDefinition>> = Object.fromEntr
       fields: Object.fromEntries(
         Object.entries(fields as Record<string, FieldType>).map(([name, type]) => [
           name,
-          typeOf(type, ZOOKEEPER_EVENT_FIELDS[name] ?? name),
+          TYPES[type]({ about: ZOOKEEPER_EVENT_FIELDS[name] ?? name }),
         ]),
       ),
       sentence: (data: never, cluster?: ClusterPlan) =>

@@ -7,17 +7,18 @@ import type {
   KeyChange,
   KeyFloor,
 } from '../../core/plugin/index.ts';
-
-const ROLE = 'QuorumPeerMain';
+import { ROLE, serverHosts } from './zoo-cfg.ts';
 
 export const failureModes: Readonly<Record<string, FailureMode>> = {
   'epoch-ahead': {
-    matches: (facts) => stays(facts, 'looking', /Leaders epoch, \w+ is less than accepted epoch/),
+    matches: (facts) =>
+      isStuckIn(facts, 'looking', /Leaders epoch, \w+ is less than accepted epoch/),
     why: 'A server has accepted the epoch of a leadership that never began. The others lead with a lower epoch, and it refuses to follow them.',
     fix: 'Restart the leader, so that the next epoch is high enough.',
   },
   'epoch-behind-snapshot': {
-    matches: (facts) => stays(facts, 'gone', /The current epoch, \w+, is older than the last zxid/),
+    matches: (facts) =>
+      isStuckIn(facts, 'gone', /The current epoch, \w+, is older than the last zxid/),
     needs: ({ kind }) => ['kill', 'stop', 'power-off', 'disk'].includes(kind),
     why: 'A follower writes the snapshot of its leader before the new epoch. If it ends between the two, it refuses to start again.',
     fix: 'Copy `acceptedEpoch` to `currentEpoch`, or empty `version-2` on that server, and start it.',
@@ -28,7 +29,7 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
     fix: 'Lower `syncLimit`.',
     cost: 'A leader that pauses for that long, or waits that long for its disk, is replaced.',
     change: (cluster) =>
-      lower(cluster, 'syncLimit', 10_000, {
+      lowerLimit(cluster, 'syncLimit', 10_000, {
         reason: 'A server that waits longer for one fsync leaves the quorum.',
         pauses: [ROLE],
       }),
@@ -39,24 +40,28 @@ export const failureModes: Readonly<Record<string, FailureMode>> = {
     fix: 'Lower `initLimit`.',
     cost: 'A follower that needs longer to copy the data cannot join.',
     change: (cluster) =>
-      lower(cluster, 'initLimit', 20_000, {
+      lowerLimit(cluster, 'initLimit', 20_000, {
         reason: 'A follower must copy the whole database within it.',
       }),
   },
 };
 
-function stays({ noRecovery, daemon, logs }: FailureFacts, state: string, log: RegExp): boolean {
+function isStuckIn(
+  { noRecovery, daemon, logs }: FailureFacts,
+  state: string,
+  log: RegExp,
+): boolean {
   const isStuck = noRecovery === 'after-healing' && daemon?.role === ROLE && daemon.state === state;
   return isStuck && logs.some((line) => log.test(line));
 }
 
-function lower(
-  { hosts }: ClusterPlan,
+function lowerLimit(
+  cluster: ClusterPlan,
   key: string,
   floorMs: number,
   why: Pick<KeyFloor, 'reason' | 'pauses'>,
 ): KeyChange[] {
-  const keys = hosts.find(({ roles }) => roles.includes(ROLE))?.conf['zoo.cfg']?.keys ?? {};
+  const keys = serverHosts(cluster)[0]?.conf['zoo.cfg']?.keys ?? {};
   const ticks = Math.max(2, Math.ceil(floorMs / Number(keys.tickTime ?? 3_000)));
   const present = Number(keys[key]);
   if (!(present > ticks)) return [];

@@ -12,10 +12,9 @@ import type {
   Placement,
 } from '../../core/plugin/index.ts';
 import { namedServers } from './advice.ts';
-import { dataDirOf, serverId } from './zoo-cfg.ts';
+import { dataDirOf, ROLE, serverEntries, serverHosts, serverId } from './zoo-cfg.ts';
 
 const FILE = 'zoo.cfg';
-const ROLE = 'QuorumPeerMain';
 const ID_VARIABLES = ['ZOO_MY_ID', 'ZOO_SERVER_ID', 'ZOOKEEPER_SERVER_ID'];
 const START_SCRIPT = /\bstart-zookeeper(\s.*)/s;
 /** Ids are one byte. */
@@ -118,16 +117,11 @@ export const importing: ImportHints = {
   complete: (cluster) => [...serverLines(cluster), ...mismatchedIds(cluster)],
 };
 
-/** A `zoo.cfg` that names no host is that of one server. */
-function placeStandalone({ hosts }: DraftCluster): Placement | undefined {
-  const [first] = hosts;
-  if (
-    !first?.conf[FILE] ||
-    namedServers(first).length > 0 ||
-    hosts.some(({ roles }) => roles.includes(ROLE))
-  )
-    return undefined;
-  return { hosts: [first] };
+/** A `zoo.cfg` without server lines for other hosts describes a standalone server. */
+function placeStandalone(cluster: DraftCluster): Placement | undefined {
+  const [first] = cluster.hosts;
+  if (!first?.conf[FILE] || namedServers(first).length > 0) return undefined;
+  return serverHosts(cluster).length > 0 ? undefined : { hosts: [first] };
 }
 
 function imageOf({ image, command, variables, roles, mounted }: Container): Image | undefined {
@@ -142,15 +136,11 @@ function imageOf({ image, command, variables, roles, mounted }: Container): Imag
     : OFFICIAL;
 }
 
-/** The flags of `start-zookeeper`, by the names of the variables that its older version read. */
+/** The flags of `start-zookeeper`, keyed by the equivalent environment variables of its older version. */
 function flagsOf({ command }: Container): Map<string, string> {
   const flags = START_SCRIPT.exec(command.join(' '))?.[1] ?? '';
-  return new Map(
-    [...flags.matchAll(/--(\w+)[= ](\w+)/g)].map(([, name = '', value = '']) => [
-      `ZK_${name.toUpperCase()}`,
-      value,
-    ]),
-  );
+  const found = [...flags.matchAll(/--(\w+)[= ](\w+)/g)];
+  return new Map(found.map(([, name = '', value = '']) => [`ZK_${name.toUpperCase()}`, value]));
 }
 
 function imageKeys(container: Container): ImageKey[] {
@@ -162,23 +152,16 @@ function imageKeys(container: Container): ImageKey[] {
     const flag = flags.get(variable ?? '');
     if (flag) return [{ file: FILE, key, value: flag }];
     const value = variables.get(variable ?? '');
-    return value
-      ? [{ file: FILE, key, value, variable }]
-      : usual
-        ? [{ file: FILE, key, value: usual }]
-        : [];
+    if (value) return [{ file: FILE, key, value, variable }];
+    return usual ? [{ file: FILE, key, value: usual }] : [];
   });
   const lines = (variables.get(image.servers) ?? '')
     .split(image === OFFICIAL ? /\s+|,(?=server\.)/ : /[\s,]+|;(?!\d+\b)/)
     .filter((line) => line.includes(':'));
   const servers = lines.map((line, at) => {
     const [, id = `${at + 1}`] = /^server\.(\d+)=/.exec(line) ?? /::(\d+)$/.exec(line) ?? [];
-    return {
-      file: FILE,
-      key: `server.${id}`,
-      value: line.replace(/^server\.\d+=|::\d+$/g, ''),
-      variable: image.servers,
-    };
+    const value = line.replace(/^server\.\d+=|::\d+$/g, '');
+    return { file: FILE, key: `server.${id}`, value, variable: image.servers };
   });
   // The script counts the pods of its StatefulSet from 0.
   const count =
@@ -197,13 +180,10 @@ function imageKeys(container: Container): ImageKey[] {
     const name = /^ZOO_CFG_(.+)/.exec(variable)?.[1];
     if (name !== 'EXTRA')
       return name ? [{ file: FILE, key: name.replaceAll('_', '.'), value, variable }] : [];
-    return [...value.matchAll(/([^\s=]+)=(\S*)/g)].map(([, key = '', own = '']) => ({
-      file: FILE,
-      key,
-      value: own,
-    }));
+    const pairs = [...value.matchAll(/([^\s=]+)=(\S*)/g)];
+    return pairs.map(([, key = '', own = '']) => ({ file: FILE, key, value: own }));
   });
-  // Since 3.5, the official image has the port for clients only in the lines of the servers.
+  // Since 3.5, the official image sets the client port only in the server lines.
   const isRecent = /^(docker\.io\/)?(library\/)?zookeeper(:(?!3\.[34]\b).*)?$/.test(
     container.image,
   );
@@ -239,36 +219,30 @@ export function missingConf(
   }
   const dynamic = keys.dynamicConfigFile?.trim();
   const text = dynamic && texts.get(dynamic.split('/').at(-1)!);
-  if (text)
-    return [
-      {
-        why: 'The servers are those of the dynamic file.',
-        conf: { [FILE]: `${host.conf[FILE]!.text.replace(/^dynamicConfigFile.*/m, '')}\n${text}` },
-      },
-    ];
+  if (text) {
+    const merged = `${host.conf[FILE]!.text.replace(/^dynamicConfigFile.*/m, '')}\n${text}`;
+    return [{ why: 'The servers are those of the dynamic file.', conf: { [FILE]: merged } }];
+  }
   const moved = onOwnHosts(host, source);
   return moved.length > 0 || source.listsHosts ? moved : ownAddress(host, servers);
 }
 
 /** Gives each server its own host, if all share a machine or are addressed by published container ports. */
-function onOwnHosts({ conf }: HostPlan, { listed }: ImportSource): MissingConf[] {
-  const { keys, text } = conf[FILE]!;
-  const lines = Object.entries(keys).filter(([key]) => key.startsWith('server.'));
+function onOwnHosts(host: HostPlan, { listed }: ImportSource): MissingConf[] {
+  const { conf } = host;
+  const lines = serverEntries(host);
   const names = lines.map(([, value]) => value.split(':')[0]!.trim().toLowerCase());
   const containers = listed.filter(({ shown }) => shown.includes(ROLE));
+  const listedNames = listed.flatMap((server) => server.names).map((name) => name.toLowerCase());
   const isListed = (name: string) =>
-    listed.some((server) =>
-      server.names.some(
-        (own) => own.toLowerCase() === name || name.startsWith(`${own.toLowerCase()}.`),
-      ),
-    );
+    listedNames.some((own) => own === name || name.startsWith(`${own}.`));
   const isPublished =
     lines.length > 1 && containers.length === lines.length && !names.some(isListed);
   const isShared = lines.length > 1 && new Set(names).size === 1;
   if (!isPublished && !isShared) return [];
   if (!isPublished && Object.keys(conf).some((name) => name.endsWith('.xml'))) {
     const why = `All servers of ZooKeeper are on one host. One server stands in for them.`;
-    return [{ why, conf: { [FILE]: text.replace(/^\s*server\..*/gm, '') } }];
+    return [{ why, conf: { [FILE]: conf[FILE]!.text.replace(/^\s*server\..*/gm, '') } }];
   }
   const own = lines.map(([key, value], at) => {
     const container = containers.find((other) => key === `server.${idOf(other)}`) ?? containers[at];
@@ -284,19 +258,13 @@ function onOwnHosts({ conf }: HostPlan, { listed }: ImportSource): MissingConf[]
 function ownAddress(host: HostPlan, named: readonly NamedHost[]): MissingConf[] {
   const short = (name: string) => (/^[\d.]+$/.test(name) ? name : name.split('.')[0]);
   const others = namedServers(host).map(([, name]) => short(name));
-  const lines = Object.entries(host.conf[FILE]!.keys).filter(
-    ([key, value]) => key.startsWith('server.') && value.trim().startsWith('0.0.0.0:'),
-  );
+  const lines = serverEntries(host).filter(([, value]) => value.trim().startsWith('0.0.0.0:'));
   if (lines.length !== 1 || others.length === 0) return [];
   const [key, value] = lines[0]!;
   const rest = named.filter(({ name }) => !others.includes(short(name)));
   const name = rest[0]?.name ?? `zookeeper${key.slice('server.'.length)}`;
-  return [
-    {
-      why: `\`${key}\` is \`0.0.0.0\`, the host of this \`zoo.cfg\`. That is taken to be \`${name}\`.`,
-      conf: { [FILE]: { [key]: value.replace('0.0.0.0', name) } },
-    },
-  ];
+  const why = `\`${key}\` is \`0.0.0.0\`, the host of this \`zoo.cfg\`. That is taken to be \`${name}\`.`;
+  return [{ why, conf: { [FILE]: { [key]: value.replace('0.0.0.0', name) } } }];
 }
 
 function idOf({ variables }: ImportSource['listed'][number]): string | undefined {
@@ -305,8 +273,7 @@ function idOf({ variables }: ImportSource['listed'][number]): string | undefined
 
 /** Images write `myid` from a variable. If that differs from the host's server line, the mistake is kept. */
 function mismatchedIds({ hosts, source }: DraftCluster): MissingConf[] {
-  const servers = hosts.filter(({ roles }) => roles.includes(ROLE));
-  return servers.flatMap((host) => {
+  return serverHosts({ hosts }).flatMap((host) => {
     const container = source.listed.find(({ names }) => names[0] === host.name);
     const [id, own] = [container && idOf(container), serverId(host)];
     // The pods of a StatefulSet share their variables, until a script gives each its id.
@@ -318,18 +285,13 @@ function mismatchedIds({ hosts, source }: DraftCluster): MissingConf[] {
 
 /** Adds the server lines that a cluster manager or a start script would write. */
 function serverLines({ hosts, source }: DraftCluster): MissingConf[] {
-  const servers = hosts.filter(({ roles }) => roles.includes(ROLE));
+  const servers = serverHosts({ hosts });
   const keys = servers.flatMap(({ conf }) => Object.keys(conf[FILE]?.keys ?? {}));
   const isScripted = [...source.texts].some(
     ([name, text]) => /\.sh$|^Dockerfile/.test(name) && /\bserver\.[\d$]/.test(text),
   );
-  if (
-    !(source.isManaged || isScripted) ||
-    servers.length < 2 ||
-    keys.length === 0 ||
-    keys.some((key) => key.startsWith('server.'))
-  )
-    return [];
+  if (!(source.isManaged || isScripted) || servers.length < 2) return [];
+  if (keys.length === 0 || keys.some((key) => key.startsWith('server.'))) return [];
   const lines = servers.map(({ name }, at) => [`server.${at + 1}`, `${name}:2888:3888`]);
   const usual = Object.entries({
     tickTime: '2000',
@@ -338,10 +300,6 @@ function serverLines({ hosts, source }: DraftCluster): MissingConf[] {
     dataDir: '/var/lib/zookeeper',
     clientPort: '2181',
   }).filter(([key]) => !keys.includes(key));
-  return [
-    {
-      why: '`zoo.cfg` gets the lines of its servers when they start. They form one ensemble.',
-      conf: { [FILE]: Object.fromEntries([...usual, ...lines]) },
-    },
-  ];
+  const why = '`zoo.cfg` gets the lines of its servers when they start. They form one ensemble.';
+  return [{ why, conf: { [FILE]: Object.fromEntries([...usual, ...lines]) } }];
 }

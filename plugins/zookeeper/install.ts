@@ -16,8 +16,9 @@ import { keyStores } from './key-stores.ts';
 import {
   dataDirOf,
   FOLDER_VARIABLES,
+  isObserver,
   isStandalone,
-  ownServerLine,
+  serverHosts,
   ZOOKEEPER_HOME_DIR,
   zooCfg,
 } from './zoo-cfg.ts';
@@ -27,7 +28,7 @@ export ZOOKEEPER_HOME=$ZK_HOME
 export PATH=$PATH:$ZK_HOME/bin
 `;
 
-/** Programs of the JDK and of Linux that make and show certificates. */
+/** The programs that create and print certificates. */
 export function tlsTools(): FileTree {
   const names = ['keytool', 'openssl'];
   const file = (name: string) => ({ text: `${programHeader(name)}\n`, executable: true });
@@ -51,12 +52,12 @@ export function installedFiles(host: HostPlan): FileTree {
 
 /** Starts the members one by one, as a user would, and waits for a leader. */
 export function startEnsembleSteps(cluster: ClusterPlan): readonly unknown[] {
-  const hosts = cluster.hosts.filter(({ roles }) => roles.includes('QuorumPeerMain'));
+  const hosts = serverHosts(cluster);
   if (hosts.length === 0) return [];
   const names = hosts.map(({ name }) => name);
   const members = hosts.filter((host) => !isStandalone(host) || hasDynamicFile(host));
-  const voters = members.filter((host) => !/:observer\b/.test(ownServerLine(host)));
-  const ensembles = new Set(members.map(ensembleOf(members))).size;
+  const voters = members.filter((host) => !isObserver(host));
+  const ensembles = new Set(members.map((host) => firstMember(host, members))).size;
   const counts = Object.entries({
     standalone: hosts.length - members.length,
     leader: ensembles,
@@ -76,13 +77,11 @@ function hasDynamicFile({ conf }: HostPlan): boolean {
   return conf['zoo.cfg']?.keys.dynamicConfigFile !== undefined;
 }
 
-/** Members of one ensemble have the same first member in their files. */
-function ensembleOf(members: readonly HostPlan[]): (host: HostPlan) => HostPlan | undefined {
-  return (host) => {
-    const names = namedServers(host).map(([, name]) => name);
-    if (hasDynamicFile(host)) return members[0];
-    return members.find((member) => member === host || names.some((name) => isNamed(member, name)));
-  };
+/** The first member of the host's ensemble, which identifies that ensemble. */
+function firstMember(host: HostPlan, members: readonly HostPlan[]): HostPlan | undefined {
+  if (hasDynamicFile(host)) return members[0];
+  const names = namedServers(host).map(([, name]) => name);
+  return members.find((member) => member === host || names.some((name) => isNamed(member, name)));
 }
 
 /**
@@ -94,7 +93,7 @@ export function defaultZooCfg(
   written: WrittenKeys,
 ): Readonly<Record<string, Record<string, string>>> {
   if (written['zoo.cfg']?.some((key) => key.startsWith('server.'))) return {};
-  const claimed = cluster.hosts.filter(({ roles }) => roles.includes('QuorumPeerMain'));
+  const claimed = serverHosts(cluster);
   const isClaimed = cluster.hosts.some(({ roles }) => roles.length > 0);
   if (claimed.length === 0 && isClaimed) return {};
   const members = claimed.length > 0 ? claimed : cluster.hosts;

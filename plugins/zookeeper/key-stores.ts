@@ -1,6 +1,6 @@
 /**
- * Key stores that the configuration files of a host name, but the cluster does not contain. They are created with
- * valid certificates, as if by an administrator. One authority has signed all of them.
+ * Creates the key stores that a host's configuration names but the cluster does not contain. One
+ * authority signs all their certificates.
  */
 
 import { type FileTree, type HostPlan, namesOf } from '../../core/plugin/index.ts';
@@ -27,7 +27,7 @@ const AUTHORITY = 'CN=Lab CA,O=Quorate';
 interface Setting {
   readonly kind: string;
   readonly what: string;
-  /** As a path, or as one word. */
+  /** The first word after the key; resolved to a path unless it is a password. */
   readonly value: string;
   /** The rest of the line. */
   readonly line: string;

@@ -1,9 +1,17 @@
 /** How an operator restarts, adds and removes ZooKeeper servers. */
 
 import type { HostPlan, Procedure, Rollout, SettingEdit } from '../../core/plugin/index.ts';
-import { clientPort, dataDirOf, environmentFiles, isStandalone, serverId } from './zoo-cfg.ts';
+import {
+  clientPort,
+  dataDirOf,
+  environmentFiles,
+  isStandalone,
+  ROLE,
+  serverHosts,
+  serverId,
+  zooCfgKeys,
+} from './zoo-cfg.ts';
 
-const ROLE = 'QuorumPeerMain';
 const FILE = 'zoo.cfg';
 const SERVER_KEY = /^server\.\d+$/;
 
@@ -39,13 +47,9 @@ function add(host: HostPlan, rollout: Rollout): void {
       other.name === host.name ? edits(other, wanted) : [],
     );
     startNew('It follows without a vote.');
-    const [line] = keysOf(host)[keyOf(host)]!.split(';');
-    reconfig(
-      `Give ${host.name} a vote`,
-      `-add '${keyOf(host)}=${line};${clientPort(host)}'`,
-      peers[0]!,
-      rollout,
-    );
+    const [line] = zooCfgKeys(host)[keyOf(host)]!.split(';');
+    const option = `-add '${keyOf(host)}=${line};${clientPort(host)}'`;
+    reconfig(`Give ${host.name} a vote`, option, peers[0]!, rollout);
     rollout.edited(edits);
     return;
   }
@@ -54,7 +58,7 @@ function add(host: HostPlan, rollout: Rollout): void {
   rollout.update(ROLE);
 }
 
-/** It stops first: if it led, the servers that no longer list it could not join. */
+/** Stops the server first: if it were the leader, the servers that no longer list it could not join. */
 function remove(host: HostPlan, rollout: Rollout): void {
   const peers = peersOf(host, rollout);
   const edits = (other: HostPlan) =>
@@ -99,7 +103,7 @@ function reconfig(title: string, options: string, on: HostPlan, rollout: Rollout
   rollout.step(title, [{ host: on.name, run }], why);
 }
 
-/** The edits with which a new server and its peers all list the running servers and the new one. */
+/** Returns the edits that make the new server and its peers list the running servers and the new one. */
 function listing(added: HostPlan, peers: readonly HostPlan[]) {
   const members = new Set([...serverKeys(peers[0]!), keyOf(added)]);
   return (host: HostPlan, wanted: HostPlan): SettingEdit[] => {
@@ -107,7 +111,7 @@ function listing(added: HostPlan, peers: readonly HostPlan[]) {
     return [...new Set([...members, ...serverKeys(host)])].map((key) => {
       // A server's own line may say 0.0.0.0, so the line for others comes from another host.
       const sources = key === keyOf(added) ? [wanted, added] : [host, ...peers];
-      const lines = sources.flatMap((source) => keysOf(source)[key] ?? []);
+      const lines = sources.flatMap((source) => zooCfgKeys(source)[key] ?? []);
       return { file: FILE, key, after: members.has(key) ? lines[0] : undefined };
     });
   };
@@ -115,26 +119,20 @@ function listing(added: HostPlan, peers: readonly HostPlan[]) {
 
 /** The other running servers. */
 function peersOf(host: HostPlan, rollout: Rollout): HostPlan[] {
-  const peers = rollout.cluster.hosts.filter(
-    (other) => other.roles.includes(ROLE) && other.name !== host.name,
-  );
+  const peers = serverHosts(rollout.cluster).filter(({ name }) => name !== host.name);
   if (peers.some(isStandalone) || isStandalone(host))
     rollout.refuse('a standalone ZooKeeper server cannot join or leave an ensemble while it runs');
   return peers;
 }
 
 function isDynamic(host: HostPlan): boolean {
-  return keysOf(host).reconfigEnabled?.trim() === 'true';
+  return zooCfgKeys(host).reconfigEnabled?.trim() === 'true';
 }
 
 function serverKeys(host: HostPlan): string[] {
-  return Object.keys(keysOf(host)).filter((key) => SERVER_KEY.test(key));
+  return Object.keys(zooCfgKeys(host)).filter((key) => SERVER_KEY.test(key));
 }
 
 function keyOf(host: HostPlan): string {
   return `server.${serverId(host)}`;
-}
-
-function keysOf({ conf }: HostPlan): Readonly<Record<string, string>> {
-  return conf[FILE]?.keys ?? {};
 }

@@ -6,6 +6,7 @@
 import { heapFlagError, reportSmallHeap } from '../../core/java/index.ts';
 import { hasRight, resolvePath } from '../linux/api.ts';
 import type { Command } from './commands/java-tool.ts';
+import { readTextIfExists } from './commands/java-tool.ts';
 import { jvmFlags } from './commands/zk-env.ts';
 import {
   type ConfigFailure,
@@ -51,11 +52,8 @@ export const quorumPeerMain: Command = {
     const unusable = directoryProblem(sys, config);
     if (unusable !== undefined) {
       const text = 'Unable to access datadir, exiting abnormally';
-      new Logger(sys).error(
-        PEER_MAIN,
-        text,
-        `org.apache.zookeeper.server.persistence.FileTxnSnapLog$${unusable}`,
-      );
+      const cause = `org.apache.zookeeper.server.persistence.FileTxnSnapLog$${unusable}`;
+      new Logger(sys).error(PEER_MAIN, text, cause);
       return sys.fail(EXIT_UNABLE_TO_ACCESS_DATADIR, text);
     }
     if (config.standalone) {
@@ -71,11 +69,7 @@ export const quorumPeerMain: Command = {
 };
 
 function fromFile(sys: System, path: string): QuorumConfig | undefined {
-  const readFile = (file: string): string | undefined => {
-    const full = resolvePath(sys.cwd, file);
-    const readable = sys.disk.exists(full) && sys.disk.stat(full).kind === 'file';
-    return readable ? sys.disk.readText(full) : undefined;
-  };
+  const readFile = (file: string) => readTextIfExists(sys, file);
   const text = readFile(path);
   if (text === undefined) {
     new Logger(sys).info(PEER_CONFIG, `Reading configuration from: ${path}`);
@@ -106,10 +100,8 @@ function unknownName(
       if (name !== undefined && !name.includes(':')) sys.net.resolve(name);
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
-      return {
-        causeClass: 'java.net.UnknownHostException',
-        cause: `${name}: Name or service not known`,
-      };
+      const cause = `${name}: Name or service not known`;
+      return { causeClass: 'java.net.UnknownHostException', cause };
     }
   }
   if (!isMissingClass(sys, 'metricsProvider.className', metricsProvider)) return undefined;
@@ -128,14 +120,12 @@ function refuseHash(sys: System, hash: string): number {
 
 /** Resolves directories against the working directory of the process. */
 function absolute(sys: System, config: QuorumConfig): QuorumConfig {
-  const dataDir = resolvePath(sys.cwd, config.dataDir);
-  const dataLogDir = resolvePath(sys.cwd, config.dataLogDir);
-  const { configPath } = config;
+  const resolve = (path: string) => resolvePath(sys.cwd, path);
   return {
     ...config,
-    dataDir,
-    dataLogDir,
-    ...(configPath !== undefined && { configPath: resolvePath(sys.cwd, configPath) }),
+    dataDir: resolve(config.dataDir),
+    dataLogDir: resolve(config.dataLogDir),
+    configPath: config.configPath && resolve(config.configPath),
   };
 }
 
@@ -167,8 +157,8 @@ function refuse(sys: System, error: ConfigFailure): undefined {
 }
 
 /**
- * Creates `version-2` in both directories. Each must be writable, and if they differ, neither may have
- * files of the other, which is how a changed `dataLogDir` is detected. @returns the exception
+ * Creates `version-2` in both directories. Each must be writable. If they differ, the log directory must have
+ * no snapshots and vice versa, which detects a changed `dataLogDir`. @returns the exception, if any
  */
 function directoryProblem(sys: System, config: QuorumConfig): string | undefined {
   const { disk } = sys;
@@ -178,12 +168,8 @@ function directoryProblem(sys: System, config: QuorumConfig): string | undefined
   const mayCreate =
     !sys.env.get('ZOO_DATADIR_AUTOCREATE_DISABLE') &&
     (config.jvmProperties.get('zookeeper.datadir.autocreate') ?? 'true').toLowerCase() === 'true';
-  for (const [kind, path] of [
-    ['data', logs],
-    ['snap', snapshots],
-  ] as const) {
-    const isThere = disk.exists(path);
-    if (!isThere && !mayCreate) {
+  for (const [kind, path] of Object.entries({ data: logs, snap: snapshots })) {
+    if (!disk.exists(path) && !mayCreate) {
       const why =
         'automatic data directory creation is disabled (zookeeper.datadir.autocreate is false).';
       return `DatadirException: Missing ${kind} directory ${path}, ${why} Please create this directory manually.`;

@@ -1,28 +1,13 @@
 /** How `quorate assess` tests ZooKeeper: its quorum and client workload. */
 
-import type {
-  ClusterPlan,
-  HandOver,
-  HostPlan,
-  ServiceDefinition,
-} from '../../core/plugin/index.ts';
-import { serverId } from './zoo-cfg.ts';
-
-const ROLE = 'QuorumPeerMain';
-
-function serversOf({ hosts }: ClusterPlan) {
-  return hosts.filter(({ roles }) => roles.includes(ROLE));
-}
-
-function isObserver(host: HostPlan): boolean {
-  return /:observer\b/.test(host.conf['zoo.cfg']?.keys[`server.${serverId(host)}`] ?? '');
-}
+import type { ClusterPlan, HandOver, ServiceDefinition } from '../../core/plugin/index.ts';
+import { isObserver, ROLE, serverHosts } from './zoo-cfg.ts';
 
 export const service: ServiceDefinition = {
   name: 'ZooKeeper',
   masters: { [ROLE]: 'majority' },
   workload(cluster) {
-    const clients = serversOf(cluster).length;
+    const clients = serverHosts(cluster).length;
     return clients > 0 ? { workload: 'zookeeper/counters', clients, every: '4s' } : undefined;
   },
   handOver,
@@ -33,7 +18,7 @@ export const service: ServiceDefinition = {
  * begin a new epoch, and then only `to` and that minority vote. That needs an odd number of voters.
  */
 function handOver({ from, to }: HandOver, cluster: ClusterPlan): readonly unknown[] {
-  const voters = serversOf(cluster).filter((host) => !isObserver(host));
+  const voters = serverHosts(cluster).filter((host) => !isObserver(host));
   if (voters.length % 2 === 0 || isObserver(to)) return [];
   const others = [from, ...voters.filter((host) => host !== from && host !== to)];
   const names = others.map(({ name }) => name);

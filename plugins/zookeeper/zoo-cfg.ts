@@ -9,8 +9,10 @@ import {
 } from '../../core/plugin/index.ts';
 import { ZOO_KEYS, type ZooKey } from '../../core/plugin/zookeeper.ts';
 import { resolvePath } from '../linux/api.ts';
-import { VERSION } from './platform.ts';
+import { type ClusterPlan, VERSION } from './platform.ts';
 
+/** The role of a server. */
+export const ROLE = 'QuorumPeerMain';
 /** The installation directory. */
 export const ZOOKEEPER_HOME_DIR = `/root/zookeeper-${VERSION}`;
 const CFG = `${ZOOKEEPER_HOME_DIR}/conf/zoo.cfg`;
@@ -22,16 +24,14 @@ export const FOLDER_VARIABLES: Readonly<Record<string, string>> = {
   ZOOCFGDIR: `${ZOOKEEPER_HOME_DIR}/conf`,
 };
 
-const UNITS: Readonly<Record<string, string>> = { ms: 'milliseconds' };
-
 function typeOf(key: ZooKey): Type<unknown> {
   const note = key.inert ? '; read, but without effect here' : '';
-  const unit = key.unit === undefined || key.unit === 'port' ? undefined : key.unit;
+  const unit = key.unit === 'ms' ? 'milliseconds' : key.unit;
   const spec = {
     about: `${key.about}${note}`,
     optional: true,
     ...(key.default !== undefined && { default: key.default }),
-    ...(unit !== undefined && { unit: UNITS[unit] ?? unit }),
+    ...(unit !== undefined && unit !== 'port' && { unit }),
   } as const;
   switch (key.type) {
     case 'int':
@@ -88,7 +88,7 @@ export const zooCfg: ConfigurationFile = {
   bearsOnRecovery: (key) =>
     /timeout|retry|sync|election|leader|oracle|keepalive|multiAddress/i.test(key),
   reads: (name) => UNDECLARED_KEYS.test(name) || VARIABLES.test(name),
-  beside: idOf,
+  beside: myidFile,
 };
 
 /** Shell scripts that `zkEnv.sh` reads before each command, and files that their flags name. */
@@ -99,18 +99,36 @@ export const environmentFiles: Readonly<Record<string, ConfigurationFile>> = Obj
   ].map((name) => [name, { format: 'text', path: `${ZOOKEEPER_HOME_DIR}/conf/${name}`, keys: {} }]),
 );
 
+/** A host whose roles may not be decided yet. */
+type Host = Omit<HostPlan, 'roles'>;
+
+/** The keys of the host's `zoo.cfg`; none if it has no such file. */
+export function zooCfgKeys({ conf }: Host): Readonly<Record<string, string>> {
+  return conf['zoo.cfg']?.keys ?? {};
+}
+
+/** The `server.N` keys of the host's `zoo.cfg`, with their values. */
+export function serverEntries(host: Host): [key: string, value: string][] {
+  return Object.entries(zooCfgKeys(host)).filter(([key]) => key.startsWith('server.'));
+}
+
+/** The hosts that run a server. */
+export function serverHosts({ hosts }: Pick<ClusterPlan, 'hosts'>): HostPlan[] {
+  return hosts.filter(({ roles }) => roles.includes(ROLE));
+}
+
 /** `myid` in the data directory: the id of this host's server. */
-function idOf(host: HostPlan): Readonly<Record<string, string>> {
+function myidFile(host: HostPlan): Readonly<Record<string, string>> {
   const id = serverId(host);
   return id === undefined ? {} : { [`${dataDirOf(host)}/myid`]: `${id}\n` };
 }
 
 /** The server ignores blanks after a value, which Java's properties keep. */
-export function dataDirOf(host: Omit<HostPlan, 'roles'>): string {
-  return resolveFromRootHome(host.conf['zoo.cfg']?.keys.dataDir?.trim() ?? '/tmp/zookeeper');
+export function dataDirOf(host: Host): string {
+  return resolveFromRootHome(zooCfgKeys(host).dataDir?.trim() ?? '/tmp/zookeeper');
 }
 
-/** Resolves a relative path as a server does that root starts in its home directory. */
+/** Resolves a relative path against `/root`, the working directory of a server that root has started. */
 export function resolveFromRootHome(path: string): string {
   return resolvePath('/root', path);
 }
@@ -119,8 +137,8 @@ export function resolveFromRootHome(path: string): string {
  * The server id of this host in its own `zoo.cfg`: the member with its name or address, or the only
  * one on loopback or `0.0.0.0`.
  */
-export function serverId(host: Omit<HostPlan, 'roles'>): number | undefined {
-  const members = Object.entries(host.conf['zoo.cfg']?.keys ?? {}).flatMap(([key, value]) => {
+export function serverId(host: Host): number | undefined {
+  const members = serverEntries(host).flatMap(([key, value]) => {
     const id = /^server\.(\d+)$/.exec(key)?.[1];
     return id === undefined ? [] : [{ id: Number(id), name: value.split(':')[0]?.trim() ?? '' }];
   });
@@ -132,20 +150,19 @@ export function serverId(host: Omit<HostPlan, 'roles'>): number | undefined {
 }
 
 /** Whether `zoo.cfg` makes this host run a server, as a member or standalone. */
-export function runsServer(host: Omit<HostPlan, 'roles'>): boolean {
-  const keys = Object.keys(host.conf['zoo.cfg']?.keys ?? {});
-  if (keys.length === 0) return false;
-  return serverId(host) !== undefined || !keys.some((key) => key.startsWith('server.'));
+export function runsServer(host: Host): boolean {
+  if (Object.keys(zooCfgKeys(host)).length === 0) return false;
+  return serverId(host) !== undefined || serverEntries(host).length === 0;
 }
 
-export function clientPort(host: Omit<HostPlan, 'roles'>): number {
+export function clientPort(host: Host): number {
   const inLine = /;(?:.*:)?(\d+)\s*$/.exec(ownServerLine(host))?.[1];
-  return Number(host.conf['zoo.cfg']?.keys.clientPort ?? inLine ?? 2181);
+  return Number(zooCfgKeys(host).clientPort ?? inLine ?? 2181);
 }
 
 /** The ports for clients, and for the other servers if there are any. */
-export function serverPorts(host: Omit<HostPlan, 'roles'>): readonly number[] {
-  const keys = host.conf['zoo.cfg']?.keys ?? {};
+export function serverPorts(host: Host): readonly number[] {
+  const keys = zooCfgKeys(host);
   const ofPeers = isStandalone(host)
     ? []
     : ownServerLine(host).split(/[;|]/)[0]!.split(':').slice(1, 3);
@@ -153,27 +170,29 @@ export function serverPorts(host: Omit<HostPlan, 'roles'>): readonly number[] {
   return [isOnlySecure ? 0 : clientPort(host), keys.secureClientPort, ...ofPeers].map(Number);
 }
 
-export function ownServerLine(host: Omit<HostPlan, 'roles'>): string {
-  return host.conf['zoo.cfg']?.keys[`server.${serverId(host)}`] ?? '';
+export function ownServerLine(host: Host): string {
+  return zooCfgKeys(host)[`server.${serverId(host)}`] ?? '';
+}
+
+export function isObserver(host: Host): boolean {
+  return /:observer\b/.test(ownServerLine(host));
 }
 
 /** With at most one server in the file there are no elections, unless configured otherwise. */
-export function isStandalone(host: Omit<HostPlan, 'roles'>): boolean {
-  const keys = host.conf['zoo.cfg']?.keys ?? {};
-  const lines = Object.keys(keys).filter((key) => key.startsWith('server.'));
-  return lines.length === 0 || (lines.length === 1 && keys.standaloneEnabled?.trim() !== 'false');
+export function isStandalone(host: Host): boolean {
+  const { length } = serverEntries(host);
+  return length === 0 || (length === 1 && zooCfgKeys(host).standaloneEnabled?.trim() !== 'false');
 }
 
 /** The port of the admin server. */
-export function adminPort(host: Omit<HostPlan, 'roles'>): number | undefined {
-  const keys = host.conf['zoo.cfg']?.keys ?? {};
+export function adminPort(host: Host): number | undefined {
+  const keys = zooCfgKeys(host);
   if (keys['admin.enableServer'] === 'false') return undefined;
   return Number(keys['admin.serverPort'] ?? ZOO_KEYS['admin.serverPort'].default);
 }
 
-/** Equal for the servers of one ensemble; undefined for a standalone server. */
+/** A text that identifies the host's ensemble; undefined for a standalone server. */
 export function ensembleOf(host: HostPlan): string | undefined {
-  const keys = Object.entries(host.conf['zoo.cfg']?.keys ?? {});
-  const members = keys.filter(([key]) => key.startsWith('server.'));
+  const members = serverEntries(host);
   return members.length > 1 ? members.sort().join() : undefined;
 }

@@ -1,4 +1,4 @@
-/** Shows what the condition of each write is for: without it, an old holder overwrites the new one. */
+/** Disables the guard on a holder's writes, to show that a former holder then overwrites the new one. */
 
 import { defineFault, t } from '../../../core/plugin/index.ts';
 

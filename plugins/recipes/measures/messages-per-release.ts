@@ -1,6 +1,6 @@
 /**
- * `recipes.messages-per-release`: what it costs to pass a lock on. With the naive lock it grows with
- * the number of clients that wait, with the queue it does not.
+ * `recipes.messages-per-release`: the cost of handing over a lock. It grows with the number of waiting
+ * clients for the naive lock, but not for the queue.
  */
 
 import { defineMeasure, type TraceEvent } from '../../../core/plugin/index.ts';
@@ -25,7 +25,7 @@ export const messagesPerRelease = defineMeasure<Seen>({
     'zookeeper/client-notified': message,
     'lock-released': ({ releases }, { time }) => void releases.push(time),
   },
-  /** From the first release in each period to the last one. */
+  /** Counts from the first to the last release of each period. */
   value({ messages, releases }, periods) {
     let count = 0;
     let passes = 0;

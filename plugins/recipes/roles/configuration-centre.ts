@@ -1,6 +1,6 @@
 /**
- * Publish and subscribe. ZooKeeper pushes the news that the configuration has changed, and the
- * reader pulls the new one.
+ * Publish and subscribe: a watch notifies the reader of each change of the configuration, and the
+ * reader then fetches the new value.
  */
 
 import { followData } from '../../../core/plugin/zookeeper.ts';

@@ -1,6 +1,6 @@
 /**
- * Master election: of all who create the same ephemeral znode one succeeds, and the others wait until
- * it is deleted. The master's work has this znode as a condition, so an old master does no harm.
+ * Master election: all candidates try to create the same ephemeral znode, and the losers wait until it is
+ * deleted. Each write of the master is conditional on this znode, so a former master does no harm.
  */
 
 import { NaiveMutex } from '../../../core/plugin/zookeeper.ts';

@@ -1,6 +1,7 @@
 /** A naming service: ZooKeeper numbers sequential znodes, so their names are unique. */
 
-import { connectToZooKeeper, isOutage, type Sys } from '../connection.ts';
+import { isOutage } from '../../zookeeper/api.ts';
+import { connectToZooKeeper, type Sys } from '../connection.ts';
 
 export const idMaker = {
   summary: 'Takes a new unique name below `/names` every now and then',
@@ -15,7 +16,7 @@ export const idMaker = {
         const path = await zk.create('/names/id-', null, { mode: 'persistentSequential' });
         sys.observe('named', { name: path.slice('/names/'.length) });
       } catch (error) {
-        // The name may exist without a user. It is never given again.
+        // The znode may have been created. Its name then stays unused.
         if (!isOutage(error)) throw error;
       }
       await sys.sleep(every);

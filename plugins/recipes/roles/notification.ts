@@ -1,4 +1,4 @@
-/** Notification: all listeners hear each message, in the order in which ZooKeeper numbered them. */
+/** Notification: every listener receives each message, in the order of their sequence numbers. */
 
 import { followChildren } from '../../../core/plugin/zookeeper.ts';
 import { connectToZooKeeper, type Sys } from '../connection.ts';
@@ -12,7 +12,7 @@ export const listener = {
     sys.state('listening');
     let next = 0;
     await followChildren(zk, '/messages', async (names) => {
-      // By number: the part before it is the sender's choice.
+      // Sort by sequence number, because the sender chooses the rest of the name.
       const messages = names.map((name) => ({ name, message: Number(name.slice(-10)) }));
       for (const { name, message } of messages.toSorted((a, b) => a.message - b.message)) {
         if (!(message >= next)) continue;

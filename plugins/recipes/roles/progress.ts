@@ -1,10 +1,11 @@
 /**
- * Progress of tasks: each worker writes how far it is into an ephemeral znode. The znode says both
- * that the worker lives and what it has done, so its progress is lost with its session.
+ * Progress of tasks: each worker writes its percentage into an ephemeral znode. The znode also shows
+ * that the worker is alive, and its progress is lost with its session.
  */
 
 import { followChildren, followData, is } from '../../../core/plugin/zookeeper.ts';
-import { connectToZooKeeper, isOutage, nameOf, type Sys } from '../connection.ts';
+import { isOutage } from '../../zookeeper/api.ts';
+import { connectToZooKeeper, nameOf, type Sys } from '../connection.ts';
 
 const STEP_PERCENT = 10;
 
@@ -27,7 +28,7 @@ export const taskWorker = {
         sys.state('done');
         await zk.untilDeleted(path);
       } catch (error) {
-        // The session is over, and the progress with it: from the start.
+        // The progress was lost with the session, so the task starts again.
         if (!isOutage(error) && !is(error, 'noNode')) throw error;
         await zk.connected();
       }

@@ -1,7 +1,8 @@
 /** A shared lock: many readers at once, or one writer. */
 
 import { ReadWriteLock } from '../../../core/plugin/zookeeper.ts';
-import { connectToZooKeeper, isOutage, nameOf, type Sys } from '../connection.ts';
+import { isOutage } from '../../zookeeper/api.ts';
+import { connectToZooKeeper, nameOf, type Sys } from '../connection.ts';
 
 const LOCK = '/shared_lock';
 const VALUE = '/shared_value';

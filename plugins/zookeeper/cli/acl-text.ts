@@ -22,10 +22,8 @@ export function parseAcl(text: string, err: OutputStream): Acl[] {
     }
     for (const letter of letters)
       if (!PERMS.has(letter)) err.write(`Unknown perm type: ${letter}\n`);
-    const perms = [...PERMS].reduce(
-      (sum, [letter, bit]) => sum + (letters.includes(letter) ? bit : 0),
-      0,
-    );
+    let perms = 0;
+    for (const [letter, bit] of PERMS) if (letters.includes(letter)) perms |= bit;
     return [{ perms, scheme, id }];
   });
 }

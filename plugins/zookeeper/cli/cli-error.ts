@@ -6,12 +6,12 @@ import { isParseException } from '../../../core/java/index.ts';
 import { Code, KeeperException, PathError } from '../platform.ts';
 
 export class CliError extends Error {
-  readonly exitCode: number;
-
-  constructor(message: string, exitCode = 1) {
+  constructor(
+    message: string,
+    readonly exitCode = 1,
+  ) {
     super(message);
     this.name = 'CliError';
-    this.exitCode = exitCode;
   }
 }
 

@@ -12,7 +12,7 @@ export interface CliContext {
   readonly kept: Map<string, string>;
 }
 
-export interface CliCommand extends Omit<CommandSyntax, 'parser'> {
+export interface CliCommand extends Partial<Omit<CommandSyntax, 'parser'>> {
   readonly name: string;
   /** Printed after the name in the help, and when there are too few words. */
   readonly usage: string;

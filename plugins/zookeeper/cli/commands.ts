@@ -1,50 +1,18 @@
 /** All commands of zkCli.sh, and its help. */
 import type { CliCommand } from './command.ts';
-import { delquota, listquota, setquota } from './quota-commands.ts';
-import {
-  config,
-  get,
-  getAcl,
-  getAllChildrenNumber,
-  getEphemerals,
-  ls,
-  stat,
-  sync,
-  version,
-  whoami,
-} from './read-commands.ts';
-import { reconfig } from './reconfig-command.ts';
-import { addWatch, removewatches } from './watch-commands.ts';
-import { addauth, close, create, deleteall, remove, set, setAcl } from './write-commands.ts';
+import * as quotaCommands from './quota-commands.ts';
+import * as readCommands from './read-commands.ts';
+import * as reconfigCommand from './reconfig-command.ts';
+import * as watchCommands from './watch-commands.ts';
+import * as writeCommands from './write-commands.ts';
 
-const COMMANDS: readonly CliCommand[] = [
-  addauth,
-  addWatch,
-  close,
-  config,
-  create,
-  remove,
-  deleteall,
-  delquota,
-  get,
-  getAcl,
-  getAllChildrenNumber,
-  getEphemerals,
-  listquota,
-  ls,
-  reconfig,
-  removewatches,
-  set,
-  setAcl,
-  setquota,
-  stat,
-  sync,
-  version,
-  whoami,
-];
+const GROUPS = [quotaCommands, readCommands, reconfigCommand, watchCommands, writeCommands];
 
 export const CLI_COMMANDS: ReadonlyMap<string, CliCommand> = new Map(
-  COMMANDS.map((command) => [command.name, command]),
+  GROUPS.flatMap((group) => Object.values<CliCommand>(group)).map((command) => [
+    command.name,
+    command,
+  ]),
 );
 
 export const SESSION_COMMANDS: ReadonlyMap<string, string> = new Map([

@@ -66,27 +66,22 @@ export const setquota: CliCommand = {
   arity: 2,
   async run(context, options) {
     const path = pathOf(options);
-    if (path.startsWith(QUOTA_ROOT)) {
-      context.err.write(`cannot set a quota under the path: ${QUOTA_ROOT}\n`);
-      return;
-    }
+    if (path.startsWith(QUOTA_ROOT))
+      return context.err.write(`cannot set a quota under the path: ${QUOTA_ROOT}\n`);
     const wanted = wantedLimit(options);
-    if (typeof wanted === 'string') {
-      context.err.write(`${wanted}\n`);
-      return;
-    }
+    if (typeof wanted === 'string') return context.err.write(`${wanted}\n`);
     await createQuota(context, path, wanted);
   },
 };
 
-/**  @returns the limit to set, or the error message */
+/** @returns the limit to set, or the error message */
 function wantedLimit(options: CommandLine): readonly [QuotaKey, bigint] | string {
   const letter = Object.keys(KEYS).find((key) => options.has(key)) ?? 'n';
   const text = options.get(letter) ?? '';
   const isCount = letter.toLowerCase() === 'n';
   const value = /^[+-]?\d+$/.test(text) ? BigInt(text) : undefined;
-  const most = isCount ? 2n ** 31n : 2n ** 63n;
-  if (value === undefined || value >= most || value < -most) {
+  const bound = isCount ? 2n ** 31n : 2n ** 63n;
+  if (value === undefined || value >= bound || value < -bound) {
     return 'NumberFormatException happens when parsing the option value';
   }
   if (isCount && value <= 0n) return 'the num quota must be greater than zero';
@@ -142,7 +137,6 @@ async function createQuota(
 export const listquota: CliCommand = {
   name: 'listquota',
   usage: 'path',
-  options: [],
   arity: 2,
   async run({ zk, out, err }, options) {
     const path = pathOf(options);
@@ -168,16 +162,11 @@ export const delquota: CliCommand = {
   async run({ zk, out, err }, options) {
     const path = pathOf(options);
     try {
-      if ((await zk.exists(limitsPath(path))) === undefined) {
-        out.write(`Quota does not exist for ${path}\n`);
-        return;
-      }
+      const node = limitsPath(path);
+      if (!(await zk.exists(node))) return out.write(`Quota does not exist for ${path}\n`);
       const [, key] = Object.entries(KEYS).find(([letter]) => options.has(letter)) ?? [];
       if (key === undefined) return await deleteQuota(zk, path);
-      await zk.setData(
-        limitsPath(path),
-        textOf({ ...(await numbersAt(zk, limitsPath(path))), [key]: -1n }),
-      );
+      await zk.setData(node, textOf({ ...(await numbersAt(zk, node)), [key]: -1n }));
     } catch (error) {
       if (!is(error, 'noNode')) throw error;
       err.write(`quota for ${path} does not exist.\n`);

@@ -69,7 +69,6 @@ export const getAcl: CliCommand = {
 export const getEphemerals: CliCommand = {
   name: 'getEphemerals',
   usage: 'path',
-  options: [],
   arity: 1,
   async run({ zk, out }, options) {
     const paths = await zk.getEphemerals(options.args[1]);
@@ -80,7 +79,6 @@ export const getEphemerals: CliCommand = {
 export const getAllChildrenNumber: CliCommand = {
   name: 'getAllChildrenNumber',
   usage: 'path',
-  options: [],
   arity: 2,
   async run({ zk, out }, options) {
     out.write(`${await zk.getAllChildrenNumber(pathOf(options))}\n`);
@@ -90,7 +88,6 @@ export const getAllChildrenNumber: CliCommand = {
 export const sync: CliCommand = {
   name: 'sync',
   usage: 'path',
-  options: [],
   arity: 2,
   async run({ sys, zk, out }, options) {
     // A server error is shown as its code. A time-out has no message.
@@ -137,7 +134,6 @@ function clientAddresses(text: string): string {
 export const version: CliCommand = {
   name: 'version',
   usage: '',
-  options: [],
   arity: 1,
   async run({ out }, options) {
     if (options.args.length > 1) throw new CliError('version ');
@@ -148,7 +144,6 @@ export const version: CliCommand = {
 export const whoami: CliCommand = {
   name: 'whoami',
   usage: '',
-  options: [],
   arity: 1,
   async run({ zk, out }) {
     const clients = await zk.whoAmI();

@@ -45,12 +45,8 @@ function changeOf(sys: System, options: CommandLine): ServerChange {
   const file = options.get('file');
   const [joining, leaving] = [list('add'), list('remove')];
   const members = file === undefined ? list('members') : [membersOf(sys, file)];
-  return {
-    ...(joining && { joining }),
-    ...(leaving && { leaving }),
-    ...(members && { members }),
-    ...(version !== undefined && { fromVersion: hexLong(version) }),
-  };
+  const fromVersion = version === undefined ? undefined : hexLong(version);
+  return { joining, leaving, members, fromVersion };
 }
 
 /** Reads a membership from a file of `server.N` lines and converts it to a server's format. */

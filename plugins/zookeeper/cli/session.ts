@@ -12,14 +12,7 @@ import {
   numberFormatException,
   parseCommandLine,
 } from '../../../core/java/index.ts';
-import {
-  type ClientOptions,
-  eventText,
-  PathError,
-  type System,
-  type WatchedEvent,
-  ZooKeeper,
-} from '../platform.ts';
+import { type ClientOptions, eventText, PathError, type System, ZooKeeper } from '../platform.ts';
 import { CliError, cliError } from './cli-error.ts';
 import type { CliCommand } from './command.ts';
 import { CLI_COMMANDS, helpText, SESSION_COMMANDS } from './commands.ts';
@@ -32,42 +25,36 @@ export type CliConnection = Pick<
 > & { readonly timeoutMs: number };
 
 export class CliSession {
-  readonly #sys: System;
-  readonly #options: CliConnection;
-  #zk: ZooKeeper;
-  #servers: string;
-  readonly #kept = new Map<string, string>();
-  /** The lines that are done, and the one that runs now. */
-  readonly #past: string[] = [];
-  #line: string | null = null;
-  #showsEvents = true;
+  zk: ZooKeeper;
+  private readonly kept = new Map<string, string>();
+  /** The finished lines, and the current one. */
+  private readonly history: string[] = [];
+  private current: string | null = null;
+  private showsEvents = true;
   exitCode = 0;
   quitting = false;
 
   /** @throws JavaException for an invalid connect string */
-  constructor(sys: System, servers: string, options: CliConnection) {
-    this.#sys = sys;
-    this.#options = options;
-    this.#servers = servers;
-    this.#zk = this.#connect();
-  }
-
-  get zk(): ZooKeeper {
-    return this.#zk;
+  constructor(
+    private readonly sys: System,
+    private servers: string,
+    private readonly options: CliConnection,
+  ) {
+    this.zk = this.connect();
   }
 
   get prompt(): string {
-    return `[zk: ${this.#servers}(${this.#zk.state}) ${this.#past.length}] `;
+    return `[zk: ${this.servers}(${this.zk.state}) ${this.history.length}] `;
   }
 
   /** @throws JavaException, which ends the program */
   async line(text: string): Promise<void> {
     if (text === '') return;
-    this.#line = text;
+    this.current = text;
     const meant =
-      wordsOf(text).length > 0 ? text : this.#past.findLast((line) => wordsOf(line).length > 0);
+      wordsOf(text).length > 0 ? text : this.history.findLast((line) => wordsOf(line).length > 0);
     if (meant !== undefined) await this.command(wordsOf(meant));
-    this.#past.push(this.#line);
+    this.history.push(this.current);
   }
 
   /** @throws JavaException */
@@ -75,58 +62,59 @@ export class CliSession {
     const [name = '', argument] = words;
     const command = CLI_COMMANDS.get(name);
     try {
-      if (SESSION_COMMANDS.has(name)) await this.#own[name]?.(argument);
+      if (SESSION_COMMANDS.has(name)) await this.sessionCommands[name]?.(argument);
       else if (!command) {
-        this.#sys.stderr.write(helpText());
+        this.sys.stderr.write(helpText());
         throw new CliError(`Command not found: Command not found ${name}`, 127);
       }
       if (this.quitting) return;
-      if (!this.#zk.isAlive) this.#sys.print('Not connected');
-      else if (command) await this.#run(command, words);
+      if (!this.zk.isAlive) this.sys.print('Not connected');
+      else if (command) await this.run(command, words);
       this.exitCode = 0;
     } catch (error) {
       const shown = cliError(error);
       if (!(shown instanceof CliError)) throw error;
-      this.exitCode = this.#sys.fail(shown.exitCode, shown.message);
+      this.exitCode = this.sys.fail(shown.exitCode, shown.message);
     }
   }
 
-  /** The commands about the run itself. */
-  readonly #own: Readonly<Record<string, (argument: string | undefined) => Promise<void> | void>> =
-    {
-      connect: async (servers = this.#servers) => {
-        if (this.#zk.isAlive) await this.#zk.close();
-        this.#servers = servers;
-        this.#zk = this.#connect();
-      },
-      history: () => {
-        const lines = [...this.#past, this.#line].map((line, number) => `${number} - ${line}`);
-        this.#sys.print(lines.slice(-11).join('\n'));
-      },
-      printwatches: (wish) => {
-        if (wish === undefined)
-          this.#sys.print(`printwatches is ${this.#showsEvents ? 'on' : 'off'}`);
-        else this.#showsEvents = wish === 'on';
-      },
-      quit: async () => {
-        await this.#zk.close();
-        this.quitting = true;
-      },
-      redo: async (number) => {
-        if (number === undefined) return;
-        if (!/^[+-]?(?:0[xX][\da-fA-F]+|\d+)$/.test(number)) throw numberFormatException(number);
-        const line = this.#past[Number(number)];
-        if (line === undefined) throw new CliError('Command index out of range');
-        if (wordsOf(line)[0] === 'redo') throw new CliError('No redoing redos');
-        this.#line = line;
-        await this.command(wordsOf(line));
-      },
-    };
+  /** The commands that control the client itself. */
+  private readonly sessionCommands: Readonly<
+    Record<string, (argument?: string) => Promise<void> | void>
+  > = {
+    connect: async (servers = this.servers) => {
+      if (this.zk.isAlive) await this.zk.close();
+      this.servers = servers;
+      this.zk = this.connect();
+    },
+    history: () => {
+      const lines = [...this.history, this.current].map((line, number) => `${number} - ${line}`);
+      this.sys.print(lines.slice(-11).join('\n'));
+    },
+    printwatches: (setting) => {
+      if (setting === undefined)
+        this.sys.print(`printwatches is ${this.showsEvents ? 'on' : 'off'}`);
+      else this.showsEvents = setting === 'on';
+    },
+    quit: async () => {
+      await this.zk.close();
+      this.quitting = true;
+    },
+    redo: async (number) => {
+      if (number === undefined) return;
+      if (!/^[+-]?(?:0[xX][\da-fA-F]+|\d+)$/.test(number)) throw numberFormatException(number);
+      const line = this.history[Number(number)];
+      if (line === undefined) throw new CliError('Command index out of range');
+      if (wordsOf(line)[0] === 'redo') throw new CliError('No redoing redos');
+      this.current = line;
+      await this.command(wordsOf(line));
+    },
+  };
 
-  async #run(command: CliCommand, words: readonly string[]): Promise<void> {
-    const { stdout: out, stderr: err } = this.#sys;
+  private async run(command: CliCommand, words: readonly string[]): Promise<void> {
+    const { stdout: out, stderr: err } = this.sys;
     const usage = `${command.name} ${command.usage}`;
-    const syntax = { ...command, parser: 'default' } as const;
+    const syntax = { options: [], ...command, parser: 'default' } as const;
     let options = parseCommandLine(syntax, words);
     if (options.args.length < command.arity) throw new CliError(usage);
     if (command.deprecated && options.args.length > 2) {
@@ -134,22 +122,20 @@ export class CliSession {
       err.write(`'${old}' has been deprecated. Please use '${now}' instead.\n`);
       if (watch) options = parseCommandLine(syntax, words.with(2, '-w'));
     }
-    await command.run({ sys: this.#sys, zk: this.#zk, out, err, kept: this.#kept }, options);
+    await command.run({ sys: this.sys, zk: this.zk, out, err, kept: this.kept }, options);
   }
 
-  #connect(): ZooKeeper {
+  private connect(): ZooKeeper {
     try {
-      return new ZooKeeper(this.#sys, this.#servers, {
-        ...this.#options,
-        watcher: (event) => this.#heard(event),
+      return new ZooKeeper(this.sys, this.servers, {
+        ...this.options,
+        watcher: (event) => {
+          if (this.showsEvents) this.sys.print(`\nWATCHER::\n\n${eventText(event)}`);
+        },
       });
     } catch (error) {
       if (!(error instanceof PathError)) throw error;
       throw new JavaException('java.lang.IllegalArgumentException', error.message);
     }
-  }
-
-  #heard(event: WatchedEvent): void {
-    if (this.#showsEvents) this.#sys.stdout.write(`\nWATCHER::\n\n${eventText(event)}\n`);
   }
 }

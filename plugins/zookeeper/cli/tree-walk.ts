@@ -18,7 +18,7 @@ export async function visitSubTree(
   }
 }
 
-/** None for a node that is gone. */
+/** Returns no children if the node does not exist. */
 export async function childrenOf(
   zk: ZooKeeper,
   path: string,

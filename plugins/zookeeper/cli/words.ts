@@ -1,6 +1,6 @@
 /**
- * Splits a line of zkCli.sh into words. Quotes group a word only at its start, and one without a
- * partner is dropped. There is no other syntax. A line of blanks is one word, and no command.
+ * Splits a line of zkCli.sh into words. A quote groups words only at the start of a word, and an
+ * unmatched quote is dropped. A line of blanks is one word, which is not a valid command.
  */
 
 export function wordsOf(line: string): string[] {

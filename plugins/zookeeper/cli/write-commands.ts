@@ -2,7 +2,7 @@
 
 import type { CommandLine } from '../../../core/java/index.ts';
 import { parseJavaInt } from '../../../core/java/index.ts';
-import { Code, type CreateOptions, KeeperException, OPEN_ACL } from '../platform.ts';
+import { type CreateOptions, is, KeeperException, OPEN_ACL } from '../platform.ts';
 import { parseAcl } from './acl-text.ts';
 import { CliError } from './cli-error.ts';
 import { type CliCommand, pathOf } from './command.ts';
@@ -25,9 +25,7 @@ export const create: CliCommand = {
     try {
       err.write(`Created ${await zk.create(path, data ?? null, { ...mode, acl })}\n`);
     } catch (error) {
-      if (error instanceof KeeperException && error.code === Code.invalidAcl) {
-        err.write(`${error.message}\n`);
-      }
+      if (is(error, 'invalidAcl')) err.write(`${error.message}\n`);
       throw error;
     }
   },
@@ -130,7 +128,6 @@ export const setAcl: CliCommand = {
 export const addauth: CliCommand = {
   name: 'addauth',
   usage: 'scheme auth',
-  options: [],
   arity: 2,
   async run({ zk }, options) {
     zk.addAuth(options.args[1] ?? '', options.args[2] ?? '');
@@ -140,7 +137,6 @@ export const addauth: CliCommand = {
 export const close: CliCommand = {
   name: 'close',
   usage: '',
-  options: [],
   arity: 1,
   run: ({ zk }) => zk.close(),
 };

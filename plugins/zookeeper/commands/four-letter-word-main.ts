@@ -26,19 +26,16 @@ export const fourLetterWordMain = javaProgram({
       const why = `java.lang.NumberFormatException: For input string: "${port}"`;
       return sys.fail(1, `Exception in thread "main" ${why}`);
     }
-    const answer = await ask(sys, connecting(sys, { host, port: Number(port) }, secure), word);
-    if (answer instanceof Error) {
-      sys.stderr.write(`Exception in thread "main" ${answer.message}\n`);
-      return 1;
-    }
+    const answer = await ask(sys, connect(sys, { host, port: Number(port) }, secure), word);
+    if (answer instanceof Error) return sys.fail(1, `Exception in thread "main" ${answer.message}`);
     // Every line of the text ends with a newline, and println adds another.
     sys.stdout.write(`${answer.replace(/\n?$/, '\n')}\n`);
     return 0;
   },
 });
 
-/** With `secure`, the options of Java have the key stores. */
-function connecting(
+/** With `secure`, uses TLS with the key stores from the JVM flags. */
+function connect(
   sys: System,
   server: { readonly host: string; readonly port: number },
   secure: string | undefined,

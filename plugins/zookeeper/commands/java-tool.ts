@@ -28,8 +28,7 @@ export async function javaTool(sys: System, body: () => Promise<number>): Promis
   try {
     return await body();
   } catch (error) {
-    sys.stderr.write(`Exception in thread "main" ${uncaught(error).text}\n`);
-    return 1;
+    return sys.fail(1, `Exception in thread "main" ${uncaught(error).text}`);
   }
 }
 
@@ -56,6 +55,13 @@ export function exists(sys: System, path: string): boolean {
   return sys.disk.exists(resolvePath(sys.cwd, path));
 }
 
+/** Undefined unless the path is a regular file. */
+export function readTextIfExists(sys: System, path: string): string | undefined {
+  const file = resolvePath(sys.cwd, path);
+  const isFile = sys.disk.exists(file) && sys.disk.stat(file).kind === 'file';
+  return isFile ? sys.disk.readText(file) : undefined;
+}
+
 /** `new FileInputStream`. @throws JavaException */
 export function readFile(sys: System, path: string): Uint8Array {
   return opened(path, () => sys.disk.read(resolvePath(sys.cwd, path)));
@@ -66,6 +72,7 @@ export function createFile(sys: System, path: string): void {
   opened(path, () => sys.disk.write(resolvePath(sys.cwd, path), ''));
 }
 
+/** Runs `open`, and converts its error to a `FileNotFoundException`. */
 function opened<T>(path: string, open: () => T): T {
   try {
     return open();

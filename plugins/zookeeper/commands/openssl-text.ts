@@ -17,7 +17,7 @@ export function opensslDate(ms: number): string {
   return `${month} ${day.replace(/^0/, ' ')} ${time} ${year} GMT`;
 }
 
-/** Undefined for a key of another kind. */
+/** The output of `-text`. Undefined if the key is not RSA. */
 export function certificateText(certificate: Certificate): string | undefined {
   const { subject, issuer, serial, fromMs, untilMs } = certificate;
   const modulus = modulusOf(certificate);
@@ -69,7 +69,7 @@ function extensions({ keyId, issuerKeyId, names, isAuthority }: Certificate): st
   );
 }
 
-export function alternativeNames(names: readonly string[]): string {
+function alternativeNames(names: readonly string[]): string {
   return names.map((name) => name.replace('dns:', 'DNS:').replace('ip:', 'IP Address:')).join(', ');
 }
 

@@ -1,4 +1,4 @@
-/** `openssl x509` and `openssl s_client`, with which people look at certificates. */
+/** `openssl x509` and `openssl s_client`, for inspecting certificates. */
 
 import { refuse } from '../../../core/plugin/internal.ts';
 import { resolvePath } from '../../linux/api.ts';
@@ -34,7 +34,7 @@ export const openssl: Command = {
 
 type Hash = 'sha1' | 'sha256';
 
-/** What each option prints. */
+/** The output of each option. */
 const PRINTED: Readonly<
   Record<string, (certificate: Certificate, hash: Hash) => string | undefined>
 > = {
@@ -59,14 +59,9 @@ async function x509(sys: System, options: readonly string[]): Promise<number> {
       !['-in', '-checkend'].some((name) => option === name || options[at - 1] === name),
   );
   if (unknown !== undefined) return refuse(sys, 'openssl x509', unknown);
-  const text = await textOf(sys, has('-in') ? valueAt('-in') : undefined);
-  const certificate = text === undefined ? undefined : firstIn(text);
-  if (certificate === undefined) {
-    return sys.fail(
-      1,
-      `Could not read certificate from ${has('-in') ? valueAt('-in') : '<stdin>'}`,
-    );
-  }
+  const path = has('-in') ? valueAt('-in') : undefined;
+  const certificate = await readCertificate(sys, path);
+  if (!certificate) return sys.fail(1, `Could not read certificate from ${path ?? '<stdin>'}`);
   const hash = has('-sha256') ? 'sha256' : 'sha1';
   for (const option of options) {
     const print = PRINTED[option];
@@ -82,21 +77,20 @@ async function x509(sys: System, options: readonly string[]): Promise<number> {
   return isOver ? 1 : 0;
 }
 
-async function textOf(sys: System, path: string | undefined): Promise<string | undefined> {
-  if (path === undefined) return new TextDecoder().decode(await sys.stdin.readAll());
+/** The first certificate in a file or on stdin. Undefined if it cannot be read. */
+async function readCertificate(
+  sys: System,
+  path: string | undefined,
+): Promise<Certificate | undefined> {
+  const input = path === undefined ? await sys.stdin.readAll() : undefined;
   try {
-    return sys.disk.readText(resolvePath(sys.cwd, path));
-  } catch (error) {
-    if (!(error instanceof SystemError)) throw error;
-    return undefined;
-  }
-}
-
-function firstIn(text: string): Certificate | undefined {
-  try {
+    const text =
+      path === undefined
+        ? new TextDecoder().decode(input)
+        : sys.disk.readText(resolvePath(sys.cwd, path));
     return readPem(text).flatMap(({ chain }) => chain)[0];
   } catch (error) {
-    if (!(error instanceof StoreError)) throw error;
+    if (!(error instanceof SystemError || error instanceof StoreError)) throw error;
     return undefined;
   }
 }
@@ -107,10 +101,7 @@ async function client(sys: System, options: readonly string[]): Promise<number> 
   if (!options.includes('-connect') || !/^\d+$/.test(port ?? ''))
     return sys.fail(1, `usage: ${USAGE}`);
   const chain = await fetchChain(sys, { host, port: Number(port) });
-  if (typeof chain === 'string') {
-    sys.stderr.write(`${chain}\nconnect:errno=111\n`);
-    return 1;
-  }
+  if (typeof chain === 'string') return sys.fail(1, `${chain}\nconnect:errno=111`);
   sys.stdout.write('CONNECTED(00000003)\n---\n');
   const [own] = chain;
   if (own === undefined) {

@@ -1,7 +1,7 @@
 /**
- * `zkSnapshotComparer.sh`: where two snapshots differ. Each node counts with its whole subtree, in
- * bytes and descendants. A node is shown if either number differs by more than its threshold. The
- * nodes come by depth, or as the user asks. Times are virtual, so reading takes none.
+ * `zkSnapshotComparer.sh`: compares two snapshots by the size of each subtree, in bytes and descendants.
+ * A node is printed if either number differs by more than its threshold. Nodes are printed by depth, or
+ * in the order that the user chooses. Reading takes no virtual time.
  */
 
 import type { CommandLine } from '../../../core/java/index.ts';
@@ -40,10 +40,8 @@ export const snapshotComparerMain = javaProgram({
 async function run(sys: System): Promise<number> {
   let options: CommandLine;
   try {
-    options = parseCommandLine(
-      { parser: 'default', options: OPTIONS, required: ['l', 'r', 'b', 'n'] },
-      sys.argv.slice(1),
-    );
+    const syntax = { parser: 'default', options: OPTIONS, required: ['l', 'r', 'b', 'n'] } as const;
+    options = parseCommandLine(syntax, sys.argv.slice(1));
   } catch (error) {
     if (!isParseException(error)) throw error;
     sys.stderr.write(`${error.message}\n`);
@@ -59,19 +57,20 @@ async function run(sys: System): Promise<number> {
   sys.print(`${summaryOf(left)}\n${summaryOf(right)}`);
   const paths = [...new Set([...left.keys(), ...right.keys()])].sort();
   const deepest = paths.reduce((most, path) => Math.max(most, depthOf(path)), 0);
-  const tell = (title: string, isChosen: (path: string) => boolean) => {
+  const printAnalysis = (title: string, isChosen: (path: string) => boolean) => {
     sys.print(`Analysis for ${title}`);
     for (const line of differences(paths.filter(isChosen), { left, right, limit, options }))
       sys.print(line);
   };
-  const tellDepth = (depth: number) => tell(`depth ${depth}`, (path) => depthOf(path) === depth);
+  const printDepth = (depth: number) =>
+    printAnalysis(`depth ${depth}`, (path) => depthOf(path) === depth);
   const thresholds = `Printing analysis for nodes difference larger than ${limit.bytes} bytes or node count difference larger than ${limit.nodes}.`;
   const range = `Depth must be in range [0, ${deepest}]`;
 
   if (!options.has('i')) sys.print(thresholds);
   for (let depth = 0; depth <= deepest; ) {
     if (!options.has('i')) {
-      tellDepth(depth++);
+      printDepth(depth++);
       continue;
     }
     sys.print(`Current depth is ${depth}\n${CHOICES}`);
@@ -85,10 +84,10 @@ async function run(sys: System): Promise<number> {
       continue;
     }
     if (number !== undefined) {
-      tellDepth(number);
+      printDepth(number);
       depth = typed === '' ? number + 1 : number;
     } else if (typed.startsWith('/')) {
-      tell(`node ${typed}`, (path) => path !== '' && parentOf(path) === typed);
+      printAnalysis(`node ${typed}`, (path) => path !== '' && parentOf(path) === typed);
       if (!paths.includes(typed))
         sys.print(`Path ${typed} is neither found in left tree nor right tree.`);
     } else {

@@ -19,8 +19,7 @@ import { exists, fileName, filePath, javaProgram, javaTool, readFile } from './j
 const EXIT_INVALID_INVOCATION = 2;
 const USAGE = `USAGE: SnapshotFormatter [-d|-json] snapshot_file
        -d show data too, in Base64
-       -json print JSON
-`;
+       -json print JSON`;
 /** The number before the first inode. Each znode gets an inode number, like a file. */
 const FIRST_INODE = 1000;
 
@@ -32,24 +31,18 @@ export const snapshotFormatterMain = javaProgram({
 });
 
 function run(sys: System): number {
-  const refuse = (text: string): number => {
-    sys.stderr.write(text);
-    return EXIT_INVALID_INVOCATION;
-  };
+  const refuse = (text: string): number => sys.fail(EXIT_INVALID_INVOCATION, text);
   const words = sys.argv.slice(1);
   const at = words.findIndex((word) => word !== '-d' && word !== '-json');
   const given = words[at];
   if (given === undefined || at !== words.length - 1) return refuse(USAGE);
   const path = filePath(given);
   const wrong = unreadable(sys, path);
-  if (wrong !== undefined) return refuse(`${wrong}\n`);
-  const [withData, asJson] = [
-    words.slice(0, at).includes('-d'),
-    words.slice(0, at).includes('-json'),
-  ];
-  if (withData && asJson) {
-    return refuse('Cannot specify both data dump (-d) and json mode (-json) in same call\n');
-  }
+  if (wrong !== undefined) return refuse(wrong);
+  const withData = words.includes('-d');
+  const asJson = words.includes('-json');
+  if (withData && asJson)
+    return refuse('Cannot specify both data dump (-d) and json mode (-json) in same call');
   const snapshot = readUnsealed(new JuteReader(readFile(sys, path)));
   if (asJson) sys.stdout.write(json(snapshot.tree, sys.clock.wall()));
   else sys.stdout.write(details(snapshot, zxidInName(fileName(path)), withData));
@@ -124,11 +117,12 @@ function json(tree: DataTree, wallMs: number): string {
   const head = `{"progname":"SnapshotFormatter.java","progver":"0.01","timestamp":${wallMs}}`;
   let inode = FIRST_INODE;
   const node = (path: string): string => {
-    const { data, children } = { data: tree.get(path)?.data, children: tree.get(path)?.children() };
+    const found = tree.get(path);
+    const children = found?.children() ?? [];
     const name = JSON.stringify(path === '' ? '/' : fileName(path));
-    const size = data?.length ?? 0;
+    const size = found?.data?.length ?? 0;
     const own = `{"name":${name},"asize":${size},"dsize":${size},"dev":0,"ino":${++inode}}`;
-    if (children === undefined || children.length === 0) return own;
+    if (children.length === 0) return own;
     return `[${[own, ...children.map((child) => node(`${path}/${child}`))].join(',')}]`;
   };
   return `[1,0,${head},${node('')}]`;

@@ -1,4 +1,4 @@
-/** A transaction log as tools see it: all records, also damaged ones, and what ends the reading. */
+/** Reads a transaction log for the tools: all records, including damaged ones, up to the first fatal error. */
 
 import { JavaException } from '../../../core/java/index.ts';
 import {
@@ -18,14 +18,14 @@ export interface StoredRecord {
   readonly bytes: Uint8Array;
   readonly checksum: bigint;
   readonly isSound: boolean;
-  /** Whether its end mark is there. Only the last one can lack it. */
+  /** Whether the record has its end mark. Only the last record can lack it. */
   isWhole: boolean;
 }
 
 export interface StoredLog {
   readonly header: LogHeader;
   readonly records: readonly StoredRecord[];
-  /** What a reader meets after the last record, unless that is a proper end. */
+  /** The error after the last record, if the log does not end properly. */
   readonly flaw?: Error;
 }
 

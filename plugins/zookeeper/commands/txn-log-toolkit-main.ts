@@ -1,9 +1,9 @@
 /**
  * `zkTxnLogToolkit.sh`: prints a transaction log, or writes a copy beside it.
  *
- * - `-r`: the copy has right checksums where the user agrees. It has no preallocated zeros.
- * - `-c`: the copy ends before the first record that is damaged or later than `-z`. It is a success
- *   only if that record is sound and the zxid was in the log. A failure is printed; the exit code is 0.
+ * - `-r`: the copy has corrected checksums where the user agrees, and no preallocated zeros.
+ * - `-c`: the copy ends before the first record that is damaged or later than `-z`. This succeeds only
+ *   if that record is undamaged and the zxid was in the log. A failure is printed; the exit code is 0.
  */
 
 import type { CommandLine } from '../../../core/java/index.ts';
@@ -86,8 +86,7 @@ async function run(sys: System): Promise<number> {
       return help(1);
     }
     if (!(error instanceof Refusal)) throw error;
-    sys.stderr.write(`${error.message}\n`);
-    return error.exitCode;
+    return sys.fail(error.exitCode, error.message);
   }
 }
 
@@ -174,7 +173,7 @@ function chop(sys: System, path: string, zxid: bigint): void {
   }
 }
 
-/** @returns whether it is a success. @throws the damage that comes first */
+/** Copies the records up to the zxid `last`. @returns whether that succeeded. @throws the first damage */
 function writeUpTo(
   sys: System,
   { header, records, flaw }: StoredLog,

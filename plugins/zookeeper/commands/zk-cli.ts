@@ -63,10 +63,7 @@ async function run(sys: System, invocation: Invocation): Promise<number> {
   const session = new CliSession(sys, server, options);
   if (invocation.waitForConnection) await connected(sys, session, timeoutMs);
   if (command.length > 0) await session.command(command);
-  else {
-    sys.stdout.write('Welcome to ZooKeeper!\n');
-    await (sys.stdin.interactive ? atTerminal : fromInput)(sys, session);
-  }
+  else await readCommands(sys, session);
   const { exitCode } = session;
   if (exitCode !== 0) options.logger.error('ServiceUtils', `Exiting JVM with code ${exitCode}`);
   return exitCode;
@@ -75,10 +72,7 @@ async function run(sys: System, invocation: Invocation): Promise<number> {
 /** `MyCommandOptions.parseOptions`: skips unknown options. A missing value ends the options. */
 function parseArguments(sys: System): Invocation {
   const words = sys.argv.slice(1);
-  const values = new Map([
-    ['-server', DEFAULT_SERVER],
-    ['-timeout', DEFAULT_TIMEOUT_MS],
-  ]);
+  const values = new Map<string, string>();
   const flags = new Set<string>();
   let command: readonly string[] = [];
   for (let i = 0; i < words.length; i++) {
@@ -122,11 +116,9 @@ function clientProperties(
     const value = table.get(key)?.value.trim();
     return value === undefined ? undefined : parseJavaInt(value);
   };
-  const requestTimeoutMs = number('zookeeper.request.timeout');
-  const maxReplyBytes = number('jute.maxbuffer');
   return {
-    ...(requestTimeoutMs && { requestTimeoutMs }),
-    ...(maxReplyBytes !== undefined && { maxReplyBytes }),
+    requestTimeoutMs: number('zookeeper.request.timeout'),
+    maxReplyBytes: number('jute.maxbuffer'),
   };
 }
 
@@ -149,21 +141,14 @@ async function connected(sys: System, session: CliSession, timeoutMs: number): P
   throw new JavaException('java.io.IOException', text);
 }
 
-/** The real client would use JLine here too. Without a terminal, JLine is modelled as missing. */
-async function fromInput(sys: System, session: CliSession): Promise<void> {
-  sys.stdout.write('JLine support is disabled\n');
+/** Without a terminal, JLine is modelled as missing. The real client would use it there too. */
+async function readCommands(sys: System, session: CliSession): Promise<void> {
+  const { interactive } = sys.stdin;
+  sys.print('Welcome to ZooKeeper!');
+  sys.print(`JLine support is ${interactive ? 'enabled' : 'disabled'}`);
+  if (interactive) await sys.sleep(sys.random('jline').int(JLINE_MIN_MS, JLINE_MAX_MS));
   while (!session.quitting) {
-    const line = await sys.stdin.readLine();
-    if (line === undefined) return;
-    await session.line(line);
-  }
-}
-
-async function atTerminal(sys: System, session: CliSession): Promise<void> {
-  sys.stdout.write('JLine support is enabled\n');
-  await sys.sleep(sys.random('jline').int(JLINE_MIN_MS, JLINE_MAX_MS));
-  while (!session.quitting) {
-    sys.stdout.write(session.prompt);
+    if (interactive) sys.stdout.write(session.prompt);
     const line = await sys.stdin.readLine();
     if (line === undefined) return;
     await session.line(line);

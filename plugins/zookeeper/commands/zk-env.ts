@@ -20,16 +20,12 @@ export interface ZkEnv {
   readonly args: readonly string[];
 }
 
-/** A script that starts with `. zkEnv.sh`. */
-export function shellScript({
-  main,
-  ...declared
-}: {
-  readonly name: string;
-  readonly summary: string;
-  readonly usage: string;
+interface Script extends Pick<Command, 'name' | 'summary' | 'usage'> {
   main(sys: System, env: ZkEnv): Promise<number> | number;
-}): Command {
+}
+
+/** Declares a script that starts with `. zkEnv.sh`. */
+export function shellScript({ main, ...declared }: Script): Command {
   return {
     kind: 'command',
     jvm: false,
@@ -74,7 +70,7 @@ export async function readEnvironment(
   return cfgDir;
 }
 
-/** `-Dkey=value` in these variables: `SERVER_JVMFLAGS`. */
+/** The `-Dkey=value` options in these environment variables, such as `SERVER_JVMFLAGS`. */
 export function jvmFlags(
   sys: System,
   ...variables: readonly string[]

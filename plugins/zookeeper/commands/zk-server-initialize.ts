@@ -7,7 +7,7 @@ import type { System } from '../platform.ts';
 import { shellScript, type ZkEnv } from './zk-env.ts';
 import { grepValues, isDirectory, mkdirs } from './zk-server-script.ts';
 
-interface Wishes {
+interface Options {
   readonly cfg: string;
   readonly myid: string;
   readonly force: boolean;
@@ -18,14 +18,14 @@ export const zkServerInitialize = shellScript({
   summary: 'Prepares the directories of a ZooKeeper server for its first start',
   usage: 'zkServer-initialize.sh [--configfile=F] [--myid=N] [--force]',
   main(sys, env) {
-    const wishes = readWishes(sys, env);
-    if (wishes === 'for ever') return sys.forever();
-    return typeof wishes === 'number' ? wishes : initialize(sys, wishes);
+    const options = readOptions(sys, env);
+    if (options === 'for ever') return sys.forever();
+    return typeof options === 'number' ? options : initialize(sys, options);
   },
 });
 
 /** The options, or the exit code of the script if they are invalid. */
-function readWishes(sys: System, env: ZkEnv): Wishes | number | 'for ever' {
+function readOptions(sys: System, env: ZkEnv): Options | number | 'for ever' {
   let { cfg } = env;
   let [myid, force] = [sys.env.get('MYID') ?? '', (sys.env.get('FORCE') ?? '') !== ''];
   const words = [...env.args];
@@ -56,7 +56,7 @@ ${line('--myid=#', 'write this number to the file myid')}\
 ${line('--force', 'delete data that is there already')}`;
 }
 
-function initialize(sys: System, { cfg, myid, force }: Wishes): number {
+function initialize(sys: System, { cfg, myid, force }: Options): number {
   const refuse = (text: string): number => {
     sys.stdout.write(`${text}\n`);
     return 1;
@@ -78,7 +78,7 @@ function initialize(sys: System, { cfg, myid, force }: Wishes): number {
       return refuse(`ZooKeeper ${what} directory already exists at ${directories[at]} ${hint}`);
     }
   }
-  for (const directory of directories) empty(sys, directory);
+  for (const directory of directories) emptyDirectory(sys, directory);
   const at = (name: string): string => resolvePath(sys.cwd, `${dataDir}/${name}`);
   if (myid !== '') {
     sys.stdout.write(`Using myid of ${myid}\n`);
@@ -93,7 +93,7 @@ function initialize(sys: System, { cfg, myid, force }: Wishes): number {
 }
 
 /** Deletes only what a server creates. The directory itself may be managed elsewhere. */
-function empty(sys: System, directory: string): void {
+function emptyDirectory(sys: System, directory: string): void {
   for (const name of ['myid', 'version-2']) {
     const path = resolvePath(sys.cwd, `${directory}/${name}`);
     if (sys.disk.exists(path)) sys.disk.remove(path, { recursive: true });

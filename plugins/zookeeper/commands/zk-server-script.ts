@@ -5,8 +5,6 @@ import type { ZkEnv } from './zk-env.ts';
 
 export interface ServerScript extends ZkEnv {
   readonly verb: string | undefined;
-  /** `$ZOOCFG` as printed. */
-  readonly cfg: string;
   readonly dataDir: string;
   readonly pidFile: string;
   /** Everything between `java` and the class, as printed by print-cmd. */
@@ -23,10 +21,7 @@ export function head(sys: System, env: ZkEnv): ServerScript | number {
   const dataDir = grepValues(sys, cfg, /^\s*dataDir/).trim();
   const dataLogDir = grepValues(sys, cfg, /^\s*dataLogDir/);
   if (sys.env.get('ZOO_DATADIR_AUTOCREATE_DISABLE')) {
-    for (const [what, directory] of [
-      ['data', dataDir],
-      ['txnlog', dataLogDir],
-    ] as const) {
+    for (const [what, directory] of Object.entries({ data: dataDir, txnlog: dataLogDir })) {
       if (directory === '' && what === 'txnlog') continue;
       if (isDirectory(sys, `${directory}/version-2`)) continue;
       sys.stdout.write(
@@ -56,7 +51,7 @@ const REMOTE_JMX = [
   ['JMXHOSTNAME', '', 'Hostname', '-Djava.rmi.server.hostname'],
 ] as const;
 
-/** Says how JMX is set up. @returns its flags and the main class */
+/** Prints the JMX settings. @returns the JMX flags and the main class */
 function jmx({ env, stderr }: System): string {
   const isOn = (env.get('JMXDISABLE') || 'false') === 'false';
   stderr.write(isOn ? 'ZooKeeper JMX enabled by default\n' : 'JMX disabled by user request\n');
@@ -68,7 +63,7 @@ function jmx({ env, stderr }: System): string {
     if (value) stderr.write(`ZooKeeper remote JMX ${name} set to ${value}\n`);
     return value ? [`${flag}=${value}`] : [];
   });
-  // The host name is told last, and is the first flag.
+  // The host name is printed last, but is the first flag.
   return [JMX, ...flags.slice(4), ...flags.slice(0, 4), MAIN].join(' ');
 }
 

@@ -1,7 +1,7 @@
 /**
  * `zkServer.sh status`: asks the server for its mode. The port is the first of: a clean `clientPort`,
  * the server's own line in zoo.cfg or in the dynamic file, any `clientPort`, `secureClientPort`.
- * Each place that has none is reported.
+ * The script prints a message for each place without a port.
  */
 import { resolvePath } from '../../linux/api.ts';
 import type { System } from '../platform.ts';
@@ -41,29 +41,18 @@ const sslNote = (port: string): string =>
 async function askMode(sys: System, { address, port, ssl }: Target): Promise<string> {
   let output = '';
   const decoder = new TextDecoder();
-  const child = sys.spawnProgram(
-    'FourLetterWordMain',
-    [
-      'org.apache.zookeeper.client.FourLetterWordMain',
-      ...shellWords(address, port),
-      'srvr',
-      String(ssl),
-    ],
-    {
-      stderr: 'null',
-      stdout: {
-        collect: (bytes) => {
-          output += decoder.decode(bytes, { stream: true });
-        },
-      },
-    },
-  );
-  await child.exited;
+  const main = 'org.apache.zookeeper.client.FourLetterWordMain';
+  const argv = [main, ...shellWords(address, port), 'srvr', String(ssl)];
+  const collect = (bytes: Uint8Array) => {
+    output += decoder.decode(bytes, { stream: true });
+  };
+  await sys.spawnProgram('FourLetterWordMain', argv, { stderr: 'null', stdout: { collect } })
+    .exited;
   const lines = output.split('\n').filter((line) => line.includes('Mode'));
   return lines.join(' ').split(/\s+/).filter(Boolean).join(' ');
 }
 
-/** Unquoted variables of the script, without their blanks. A carriage return stays. */
+/** Splits unquoted shell variables into words. A carriage return is not a separator. */
 function shellWords(...texts: readonly string[]): string[] {
   return texts.flatMap((text) => text.split(/[ \t\n]+/)).filter((word) => word !== '');
 }
@@ -88,32 +77,21 @@ function findTarget(sys: System, { cfg }: ServerScript): Target | undefined {
       ssl: false,
     };
   };
-  type Place = readonly [look: () => Target | undefined, lack?: string];
-  const lines: Place[] = myid
-    ? [
-        [
-          () => listed(cfg),
-          'Client port not found in static config file. Looking in dynamic config file.',
-        ],
-        [() => listed(setting('dynamicConfigFile')), 'Client port not found in the server configs'],
-      ]
-    : [
-        [
-          () => undefined,
-          'myid could not be determined, will not able to locate clientPort in the server configs.',
-        ],
-      ];
-  const places: Place[] = [
-    ...lines,
-    [() => plain, 'Client port not found. Looking for secureClientPort in the static config.'],
-    [() => (setting('secureClientPort[^A-Za-z]') ? named('secureClientPort', true) : undefined)],
-  ];
-  for (const [look, lack] of places) {
-    const target = look();
-    if (target?.port) return target;
-    if (lack) sys.print(lack);
+  if (myid) {
+    const inStatic = listed(cfg);
+    if (inStatic.port) return inStatic;
+    sys.print('Client port not found in static config file. Looking in dynamic config file.');
+    const inDynamic = listed(setting('dynamicConfigFile'));
+    if (inDynamic.port) return inDynamic;
+    sys.print('Client port not found in the server configs');
+  } else {
+    sys.print(
+      'myid could not be determined, will not able to locate clientPort in the server configs.',
+    );
   }
-  return undefined;
+  if (plain.port) return plain;
+  sys.print('Client port not found. Looking for secureClientPort in the static config.');
+  return setting('secureClientPort[^A-Za-z]') ? named('secureClientPort', true) : undefined;
 }
 
 function readMyid(sys: System, dataDir: string): string | undefined {

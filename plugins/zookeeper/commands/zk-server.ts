@@ -2,8 +2,10 @@
  * `zkServer.sh` of ZooKeeper 3.8.4, with a pid file in the data directory. Its messages and
  * pauses are those of the real script.
  */
+
 import { resolvePath } from '../../linux/api.ts';
 import { ERRNO_TEXT, type System, SystemError } from '../platform.ts';
+import { readTextIfExists } from './java-tool.ts';
 import { classPath, shellScript, type ZkEnv } from './zk-env.ts';
 import { head, MAIN, type ServerScript } from './zk-server-script.ts';
 import { serverStatus } from './zk-server-status.ts';
@@ -19,9 +21,7 @@ export const zkServer = shellScript({
   summary: 'Controls the ZooKeeper server on this host',
   usage:
     'zkServer.sh [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd} [cfg]',
-  main(sys, env) {
-    return run(sys, env);
-  },
+  main: run,
 });
 
 async function run(sys: System, env: ZkEnv): Promise<number> {
@@ -56,12 +56,12 @@ async function run(sys: System, env: ZkEnv): Promise<number> {
 
 async function start(sys: System, script: ServerScript): Promise<number> {
   sys.stdout.write('Starting zookeeper ... ');
-  const old = readPid(sys, script.pidFile);
+  const old = readTextIfExists(sys, script.pidFile);
   if (old !== undefined && isAlive(sys, old)) {
     sys.stdout.write(`already running as process ${old.trim()}.\n`);
     return 1;
   }
-  const out = `${script.logDir}/zookeeper-${user(sys)}-server-${sys.host.name}.out`;
+  const out = `${script.logDir}/${logName(sys)}.out`;
   const child = sys.spawnProgram('QuorumPeerMain', [MAIN, script.cfg], {
     stdin: 'null',
     stdout: { file: resolvePath(sys.cwd, out), append: false },
@@ -79,7 +79,7 @@ async function start(sys: System, script: ServerScript): Promise<number> {
     return 1;
   }
   await sys.sleep(START_CHECK_MS);
-  const started = isAlive(sys, readPid(sys, script.pidFile) ?? '');
+  const started = isAlive(sys, readTextIfExists(sys, script.pidFile) ?? '');
   sys.stdout.write(started ? 'STARTED\n' : 'FAILED TO START\n');
   return started ? 0 : 1;
 }
@@ -100,12 +100,12 @@ function serverEnvironment(sys: System, script: ServerScript): ReadonlyMap<strin
   return new Map([...sys.env, ['CLASSPATH', classPath(sys, script)]]);
 }
 
-/** Java and its options, which make the long lines of `ps -ef`. */
+/** The Java command line, as `ps -ef` shows it. */
 function javaOf(sys: System, script: ServerScript): readonly string[] {
   return [
     script.java,
     `-Dzookeeper.log.dir=${script.logDir}`,
-    `-Dzookeeper.log.file=zookeeper-${user(sys)}-server-${sys.host.name}.log`,
+    `-Dzookeeper.log.file=${logName(sys)}.log`,
     '-XX:+HeapDumpOnOutOfMemoryError',
     '-XX:OnOutOfMemoryError=kill -9 %p',
     '-cp',
@@ -118,10 +118,9 @@ function javaOf(sys: System, script: ServerScript): readonly string[] {
 
 async function stop(sys: System, script: ServerScript): Promise<number> {
   sys.stdout.write('Stopping zookeeper ... ');
-  const pid = readPid(sys, script.pidFile);
+  const pid = readTextIfExists(sys, script.pidFile);
   if (pid === undefined) {
-    const missing = `could not find file ${script.pidFile}`;
-    sys.stdout.write(`no zookeeper to stop (${missing})\n`);
+    sys.print(`no zookeeper to stop (could not find file ${script.pidFile})`);
     return 0;
   }
   kill(sys, script, pid.trim());
@@ -159,7 +158,7 @@ async function version(sys: System): Promise<number> {
 }
 
 function printedCommand(sys: System, script: ServerScript): string {
-  const name = `zookeeper-${user(sys)}-server-${sys.host.name}`;
+  const name = logName(sys);
   const server = sys.env.get('SERVER_JVMFLAGS') ?? '';
   const flags = `-Xmx${sys.env.get('ZK_SERVER_HEAP') || '1000'}m ${server} ${sys.env.get('JVMFLAGS') ?? ''}`;
   const create = sys.env.get('ZOO_DATADIR_AUTOCREATE_DISABLE')
@@ -176,12 +175,8 @@ function printedCommand(sys: System, script: ServerScript): string {
 
 // --- pieces of bash --------------------------------------------------------------------------
 
-const user = (sys: System): string => sys.env.get('USER') ?? 'root';
-
-function readPid(sys: System, path: string): string | undefined {
-  const file = resolvePath(sys.cwd, path);
-  if (!sys.disk.exists(file) || sys.disk.stat(file).kind !== 'file') return undefined;
-  return sys.disk.readText(file);
+function logName({ env, host }: System): string {
+  return `zookeeper-${env.get('USER') ?? 'root'}-server-${host.name}`;
 }
 
 function isAlive(sys: System, pid: string): boolean {

@@ -11,7 +11,7 @@ import { hexId } from '../../../core/plugin/zookeeper.ts';
 
 export const SESSION_HELD = 'zookeeper/session-held';
 
-/** The error in the owner, as a sentence, or undefined. */
+/** Describes how the node's owner differs from the expected one. Undefined if it matches. */
 export function wrongOwner(wanted: Holder, owner: bigint, world: CheckWorld): Text | undefined {
   const shown = hexId(owner);
   if (wanted.kind === 'id') {

@@ -13,6 +13,7 @@ import {
   textOf,
 } from '../../../core/plugin/index.ts';
 import { joinTexts, matcherText, msg, render, type Text } from '../../../core/plugin/internal.ts';
+import { serverHosts } from '../zoo-cfg.ts';
 
 import { chooseHolders, SESSION_HELD, wrongOwner } from './owner.ts';
 
@@ -48,12 +49,10 @@ export const znode = defineExpectation({
   kinds: ({ owner }) => [COMMITTED, ...(owner && owner.kind !== 'id' ? [SESSION_HELD] : [])],
   probes({ znode, owner, 'seen-from': from }, world) {
     chooseHolders(owner, world);
-    const hosts = from
-      ? world.hosts(from)
-      : world.cluster.hosts.filter(({ roles }) => roles.includes('QuorumPeerMain'));
+    const hosts = from ? world.hosts(from) : serverHosts(world.cluster).map(({ name }) => name);
     return hosts.map((host) => ({
       kind: 'view' as const,
-      host: typeof host === 'string' ? host : host.name,
+      host,
       program: 'QuorumPeerMain',
       view: 'znode',
       argument: znode,
@@ -61,8 +60,7 @@ export const znode = defineExpectation({
   },
   check(options, world, answers) {
     const { znode } = options;
-    const views = answers.flatMap((answer) => (isView(answer) ? [answer] : []));
-    const serving = views.filter((view) => view.serving);
+    const serving = answers.filter(isView).filter((view) => view.serving);
     const newest = serving.toSorted((a, b) => Number(b.zxid - a.zxid))[0];
     if (!newest) {
       const saw = msg`[no-server-serves] no server serves, so nobody can tell of ${znode}`;
@@ -91,6 +89,8 @@ interface ZnodeView {
   readonly version: number;
   readonly cversion: number;
   readonly aversion: number;
+  readonly numChildren: number;
+  readonly dataLength: number;
 }
 
 function isView(answer: TraceValue): answer is TraceValue & ZnodeView {
@@ -120,13 +120,7 @@ function differences(wanted: Wanted, view: ZnodeView, world: CheckWorld): Text[]
   const owner = wanted.owner && wrongOwner(wanted.owner, view.ephemeralOwner, world);
   if (owner !== undefined) wrong.push(owner);
   const numbers = { ...view, dataVersion: view.version, aclVersion: view.aversion };
-  for (const name of NUMBERS) {
-    compare(
-      name,
-      wanted[name] as Matcher | undefined,
-      numbers[name as keyof typeof numbers] as number,
-    );
-  }
+  for (const name of NUMBERS) compare(name, wanted[name] as Matcher | undefined, numbers[name]);
   if (wanted.children) {
     const seen = [...view.children].sort().join(', ');
     const right = [...wanted.children].sort().join(', ');

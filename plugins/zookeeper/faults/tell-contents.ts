@@ -1,7 +1,6 @@
 /**
- * Opens the hook `contents` of the servers, so that the client invariants can check the replies and
- * watch events of `zookeeper/sessions`. Earlier transactions are unknown to them, so this must come
- * first.
+ * Enables the servers' hook `contents`, so that the client invariants can check the replies and watch
+ * events of `zookeeper/sessions`. It must come first: the invariants cannot see earlier transactions.
  */
 
 import { defineFault } from '../../../core/plugin/index.ts';

@@ -5,21 +5,20 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { EpochHistories, type Fail, hex, serverOf, zxidOf } from './history.ts';
+import { type Fail, hex, Servers, zxidOf } from './history.ts';
 
 interface LongestHistory {
-  readonly histories: EpochHistories;
-  readonly alone: Set<number>;
+  readonly servers: Servers;
   /** The longest delivered history. */
   end: number;
 }
 
 function checkAndExtend(longest: LongestHistory, event: TraceEvent, fail: Fail): void {
-  const { histories, alone, end } = longest;
-  if (alone.has(serverOf(event))) return;
+  const { servers, end } = longest;
+  if (servers.isAlone(event)) return;
   const zxid = zxidOf(event);
-  if (histories.contains(end, zxid)) return;
-  if (!histories.contains(zxid, end)) {
+  if (servers.histories.contains(end, zxid)) return;
+  if (!servers.histories.contains(zxid, end)) {
     fail(msg`[where-delivered] ${event.host} is at ${hex(zxid)}, where ${hex(end)} was delivered`);
   }
   longest.end = zxid;
@@ -27,14 +26,14 @@ function checkAndExtend(longest: LongestHistory, event: TraceEvent, fail: Fail):
 
 export const agreement = defineInvariant({
   summary: 'of two servers, one has applied everything that the other has',
-  start: (): LongestHistory => ({ histories: new EpochHistories(), alone: new Set(), end: 0 }),
+  start: (): LongestHistory => ({ servers: new Servers(), end: 0 }),
   on: {
     established: (longest, event, fail) => {
-      longest.histories.establish(event);
+      longest.servers.histories.establish(event);
       checkAndExtend(longest, event, fail);
     },
     serving: (longest, event, fail) => {
-      if (event.data.mode === 'standalone') longest.alone.add(serverOf(event));
+      longest.servers.recordMode(event);
       checkAndExtend(longest, event, fail);
     },
     delivered: checkAndExtend,

@@ -3,11 +3,11 @@
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
 import type { Answered, Asked } from '../workloads/wire/operations.ts';
-import { isWrite, parseReply, parseRequest, requestKeyOf } from './client-events.ts';
+import { isWrite, messageKeyOf, parseReply } from './client-events.ts';
 import { type Fail, hex, zxidOf } from './history.ts';
 import { ADMIN, allows, OPEN, READ, visibleAcl } from './reference/acl.ts';
 import { withQuotaCounts } from './reference/quotas.ts';
-import { connectionOf, ReferenceModel, TRACK_REFERENCE } from './reference/reference.ts';
+import { ReferenceModel, TRACK_REFERENCE } from './reference/reference.ts';
 import type { Node, ReferenceTree } from './reference/tree.ts';
 
 const NO_NODE = -101;
@@ -87,7 +87,7 @@ interface Reply {
   readonly identities: readonly string[];
 }
 
-/** In a multi, each Stat is the one right after its operation. */
+/** In a multi, each Stat shows the node right after its own operation. */
 function checkWrite(tree: ReferenceTree, asked: Asked, { zxid, body }: Reply, fail: Fail): void {
   const results = asked.ops === undefined ? [body] : (body.results ?? []);
   for (const [i, result] of results.entries()) {
@@ -110,12 +110,10 @@ export const answers = defineInvariant({
   on: {
     ...TRACK_REFERENCE,
     'client-asked': ({ reference, waiting }, event) => {
-      const asked = parseRequest(event);
-      if (isWrite(asked)) reference.recordRequest(event, asked);
-      waiting.set(`${connectionOf(event)} ${requestKeyOf(event)}`, asked);
+      waiting.set(messageKeyOf(event), reference.recordRequest(event));
     },
     'client-answered': (state, event, fail) => {
-      const key = `${connectionOf(event)} ${requestKeyOf(event)}`;
+      const key = messageKeyOf(event);
       const asked = state.waiting.get(key);
       state.waiting.delete(key);
       if (asked === undefined || state.reference.isTreeUnknown) return;

@@ -1,8 +1,8 @@
 /** Reads requests and replies from the trace events of client connections. */
 
 import type { TraceEvent } from '../../../core/plugin/index.ts';
+import { hex } from '../platform.ts';
 import type { Answered, Asked } from '../workloads/wire/operations.ts';
-import { requestKey, sessionOf } from './reference/reference.ts';
 
 const WRITES: ReadonlySet<string> = new Set([
   ...['create', 'create2', 'createContainer', 'createTTL'],
@@ -17,5 +17,16 @@ export const parseRequest = (event: TraceEvent): Asked =>
 export const parseReply = (event: TraceEvent): Answered =>
   JSON.parse(event.data.answer as string) as Answered;
 
+export const connectionOf = (event: TraceEvent): string =>
+  `${event.hostIndex}:${event.pid}:${event.data.connection}`;
+
+export const sessionOf = (event: TraceEvent): string => hex(event.data.session as bigint);
+
+export const requestKey = (session: string, cxid: number): string => `${session}:${cxid}`;
+
 export const requestKeyOf = (event: TraceEvent): string =>
   requestKey(sessionOf(event), event.data.cxid as number);
+
+/** A key that is equal for a request and its reply on one connection. */
+export const messageKeyOf = (event: TraceEvent): string =>
+  `${connectionOf(event)} ${requestKeyOf(event)}`;

@@ -5,18 +5,17 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { EpochHistories, epochOf, type Fail, hex, serverOf, zxidOf } from './history.ts';
+import { epochOf, type Fail, hex, Servers, zxidOf } from './history.ts';
 
 interface Commitments {
-  readonly histories: EpochHistories;
-  readonly alone: Set<number>;
+  readonly servers: Servers;
   /** By epoch: the last committed transaction. */
   readonly committed: Map<number, number>;
 }
 
-function checkCommitted(state: Commitments, event: TraceEvent, fail: Fail): void {
-  const { histories, committed, alone } = state;
-  if (alone.has(serverOf(event))) return;
+function checkCommitted({ servers, committed }: Commitments, event: TraceEvent, fail: Fail): void {
+  if (servers.isAlone(event)) return;
+  const { histories } = servers;
   const zxid = histories.last(zxidOf(event));
   if (zxid === 0 || zxid <= (committed.get(epochOf(zxid)) ?? 0)) return;
   for (const [epoch] of histories.entries()) {
@@ -29,22 +28,18 @@ function checkCommitted(state: Commitments, event: TraceEvent, fail: Fail): void
 
 export const commitment = defineInvariant({
   summary: 'a server applies and serves only committed transactions',
-  start: (): Commitments => ({
-    histories: new EpochHistories(),
-    alone: new Set(),
-    committed: new Map(),
-  }),
+  start: (): Commitments => ({ servers: new Servers(), committed: new Map() }),
   on: {
-    established: ({ histories }, event) => histories.establish(event),
+    established: ({ servers }, event) => servers.histories.establish(event),
     committed: ({ committed }, event) => {
       const zxid = zxidOf(event);
       committed.set(epochOf(zxid), zxid);
     },
     serving: (state, event, fail) => {
       const { mode, epoch } = event.data;
-      if (mode === 'standalone') state.alone.add(serverOf(event));
+      state.servers.recordMode(event);
       const isLearner = mode === 'follower' || mode === 'observer';
-      if (isLearner && !state.histories.isEstablished(epoch as number)) {
+      if (isLearner && !state.servers.histories.isEstablished(epoch as number)) {
         fail(
           msg`[serves-epoch-not] ${event.host} serves in epoch ${epoch}, which is not established`,
         );

@@ -2,17 +2,16 @@
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { epochOf, hex, newServerTracking, TRACK_SERVERS, zxidOf } from './history.ts';
+import { epochOf, hex, Servers, TRACK_SERVERS, zxidOf } from './history.ts';
 
 export const globalPrimaryOrder = defineInvariant({
   summary: 'no server applies a transaction of an earlier epoch after one of a later epoch',
-  start: newServerTracking,
+  start: () => ({ servers: new Servers() }),
   on: {
     ...TRACK_SERVERS,
     delivered: ({ servers }, event, fail) => {
       const zxid = zxidOf(event);
-      const end = servers.endOf(event);
-      servers.setEnd(event);
+      const end = servers.moveEnd(event);
       if (end !== undefined && epochOf(zxid) < epochOf(end)) {
         fail(msg`[applied-after] ${event.host} applied ${hex(zxid)} after ${hex(end)}`);
       }

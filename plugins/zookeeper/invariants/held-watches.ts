@@ -39,12 +39,8 @@ export class HeldWatches {
   /** Advances to the zxid that the server has applied. @returns the expected events that it did not send */
   advanceTo(upTo: number, identities: readonly string[]): readonly string[] {
     const { watchEvents } = this.tree;
-    for (
-      ;
-      (watchEvents[this.processed]?.zxid ?? Number.POSITIVE_INFINITY) <= upTo;
-      this.processed++
-    ) {
-      this.trigger(watchEvents[this.processed] as WatchEvent, identities);
+    while ((watchEvents[this.processed]?.zxid ?? Number.POSITIVE_INFINITY) <= upTo) {
+      this.trigger(watchEvents[this.processed++] as WatchEvent, identities);
     }
     return this.due.splice(0);
   }
@@ -66,11 +62,11 @@ export class HeldWatches {
     if ((inData || inChildren) && allows(acl, READ, identities)) this.due.push(`${type} ${path}`);
   }
 
-  private fires(name: Table, path: string, noise: WatchEventType): boolean {
+  private fires(name: Table, path: string, type: WatchEventType): boolean {
     const table = this.tables[name];
     const mode = table.get(path);
     if (mode === 'standard') table.delete(path);
-    if (noise === 'children') return mode === 'standard' || mode === 'persistent';
+    if (type === 'children') return mode === 'standard' || mode === 'persistent';
     if (mode !== undefined) return true;
     for (let at = path; at !== '/'; ) {
       at = parentOf(at);

@@ -52,7 +52,7 @@ export class EpochHistories {
     this.begun.set(event.data.epoch as number, zxidOf(event));
   }
 
-  /** The last transaction of a history, for any of its names. */
+  /** The last transaction of a history. Resolves a zxid with counter 0 to the history that its epoch began with. */
   last(name: number): number {
     let zxid = name;
     while (counterOf(zxid) === 0) {
@@ -91,25 +91,21 @@ export class EpochHistories {
   }
 }
 
-/** Tracks the end of each server's history. Standalone servers share theirs with no other. */
+/** Tracks the end of each server's history. A standalone server's history is not compared with others. */
 export class Servers {
   readonly histories = new EpochHistories();
   private readonly ends = new Map<number, number>();
   private readonly alone = new Set<number>();
 
-  /** Undefined for a server whose start is not in the trace. */
-  endOf(event: TraceEvent): number | undefined {
-    const end = this.ends.get(serverOf(event));
-    return end === undefined ? undefined : this.histories.last(end);
-  }
-
   isAlone(event: TraceEvent): boolean {
     return this.alone.has(serverOf(event));
   }
 
-  /** Sets the end of the server's history, which may also move back. */
-  setEnd(event: TraceEvent): void {
+  /** Moves the end of the server's history to the event's zxid. @returns the previous end, if known */
+  moveEnd(event: TraceEvent): number | undefined {
+    const end = this.ends.get(serverOf(event));
     this.ends.set(serverOf(event), zxidOf(event));
+    return end === undefined ? undefined : this.histories.last(end);
   }
 
   recordMode(event: TraceEvent): void {
@@ -119,22 +115,19 @@ export class Servers {
 
 type Handler = (state: { readonly servers: Servers }, event: TraceEvent) => void;
 
-const place: Handler = ({ servers }, event) => servers.setEnd(event);
+const moveEnd: Handler = ({ servers }, event) => servers.moveEnd(event);
 
 /**
  * Event handlers that update {@link Servers}, except `delivered`. `recovered` may name an
  * uncommitted tail, which is part of the history until it is truncated.
  */
 export const TRACK_SERVERS = {
-  recovered: place,
-  truncated: place,
-  'snapshot-installed': place,
-  established: (state: { readonly servers: Servers }, event: TraceEvent): void => {
-    state.servers.histories.establish(event);
-    state.servers.setEnd(event);
+  recovered: moveEnd,
+  truncated: moveEnd,
+  'snapshot-installed': moveEnd,
+  established: ({ servers }, event) => {
+    servers.histories.establish(event);
+    servers.moveEnd(event);
   },
-  serving: (state: { readonly servers: Servers }, event: TraceEvent): void =>
-    state.servers.recordMode(event),
-} as const;
-
-export const newServerTracking = (): { readonly servers: Servers } => ({ servers: new Servers() });
+  serving: ({ servers }, event) => servers.recordMode(event),
+} satisfies Record<string, Handler>;

@@ -4,12 +4,12 @@
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
-import { epochOf, hex, newServerTracking, TRACK_SERVERS, zxidOf } from './history.ts';
+import { epochOf, hex, Servers, TRACK_SERVERS, zxidOf } from './history.ts';
 import { defineWithLedger, type LedgerFactory } from './ledger.ts';
 
 export const integrity = defineWithLedger({
   summary: 'a server applies only proposed transactions, unchanged and once',
-  start: (open: LedgerFactory) => ({ ...newServerTracking(), digests: open<string>() }),
+  start: (open: LedgerFactory) => ({ servers: new Servers(), digests: open<string>() }),
   on: {
     ...TRACK_SERVERS,
     proposed: ({ digests }, event, fail) => {
@@ -28,11 +28,10 @@ export const integrity = defineWithLedger({
     delivered: ({ servers, digests }, event, fail) => {
       const { host } = event;
       const zxid = zxidOf(event);
-      const end = servers.endOf(event);
+      const end = servers.moveEnd(event);
       if (end !== undefined && servers.histories.contains(end, zxid)) {
         fail(msg`[applied-again] ${host} applied ${hex(zxid)} again: it was at ${hex(end)}`);
       }
-      servers.setEnd(event);
       if (servers.isAlone(event) || digests.isDropped(zxid)) return;
       const digest = digests.get(zxid);
       if (digest === undefined) {

@@ -7,14 +7,9 @@
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import type { Asked } from '../workloads/wire/operations.ts';
-import { isWrite, parseRequest, requestKeyOf } from './client-events.ts';
+import { isWrite, messageKeyOf, requestKey, requestKeyOf } from './client-events.ts';
 import { epochOf, type Fail, hex, zxidOf } from './history.ts';
-import {
-  connectionOf,
-  ReferenceModel,
-  requestKey,
-  TRACK_REFERENCE,
-} from './reference/reference.ts';
+import { ReferenceModel, TRACK_REFERENCE } from './reference/reference.ts';
 
 interface Waiting {
   readonly asked: Asked;
@@ -27,8 +22,6 @@ interface Writes {
   readonly waiting: Map<string, Waiting>;
   acknowledged: number;
 }
-
-const keyOf = (event: TraceEvent): string => `${connectionOf(event)} ${requestKeyOf(event)}`;
 
 function acknowledge(state: Writes, event: TraceEvent, { after }: Waiting, fail: Fail): void {
   const zxid = zxidOf(event);
@@ -49,21 +42,19 @@ export const linearizableWrites = defineInvariant({
   summary: 'each write is executed once, as requested, in the order of zxids and of real time',
   start: (): Writes => ({ reference: new ReferenceModel(), waiting: new Map(), acknowledged: 0 }),
   on: {
-    'client-identified': TRACK_REFERENCE['client-identified'],
-    contents: TRACK_REFERENCE.contents,
+    ...TRACK_REFERENCE,
     established: ({ reference }, event, fail) => reference.established(event, fail),
     committed: ({ reference }, event, fail) => reference.commitUpTo(event, fail),
     delivered: ({ reference }, event, fail) => reference.delivered(event, fail),
     'client-asked': ({ reference, waiting, acknowledged }, event) => {
-      const asked = parseRequest(event);
-      if (isWrite(asked)) reference.recordRequest(event, asked);
-      else if (asked.op !== 'sync') return;
-      waiting.set(keyOf(event), { asked, after: acknowledged });
+      const asked = reference.recordRequest(event);
+      if (!isWrite(asked) && asked.op !== 'sync') return;
+      waiting.set(messageKeyOf(event), { asked, after: acknowledged });
     },
     'client-answered': (state, event, fail) => {
-      const request = state.waiting.get(keyOf(event));
+      const request = state.waiting.get(messageKeyOf(event));
       if (request === undefined) return;
-      state.waiting.delete(keyOf(event));
+      state.waiting.delete(messageKeyOf(event));
       if (event.data.err !== 0) return;
       if (isWrite(request.asked)) return acknowledge(state, event, request, fail);
       // A leader that does not know yet that it was replaced replies with its own state.

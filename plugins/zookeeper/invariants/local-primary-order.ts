@@ -4,13 +4,13 @@
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
-import { counterOf, epochOf, hex, newServerTracking, TRACK_SERVERS, zxidOf } from './history.ts';
+import { counterOf, epochOf, hex, Servers, TRACK_SERVERS, zxidOf } from './history.ts';
 import { defineWithLedger, type LedgerFactory } from './ledger.ts';
 
 export const localPrimaryOrder = defineWithLedger({
   summary: 'a server applies the proposals of a leader in their order',
   start: (open: LedgerFactory) => ({
-    ...newServerTracking(),
+    servers: new Servers(),
     /** By epoch: the last proposal. */
     latest: new Map<number, number>(),
     /** By proposal: the previous one of its epoch, if any. */
@@ -26,8 +26,7 @@ export const localPrimaryOrder = defineWithLedger({
     },
     delivered: ({ servers, previous }, event, fail) => {
       const zxid = zxidOf(event);
-      const end = servers.endOf(event);
-      servers.setEnd(event);
+      const end = servers.moveEnd(event);
       if (end === undefined) return;
       const known = servers.isAlone(event) ? undefined : previous.get(zxid);
       const counter = epochOf(end) === epochOf(zxid) ? counterOf(end) + 1 : 1;

@@ -1,9 +1,8 @@
 /**
  * Membership: a new membership is in force only once it is committed, or proposed again by an
- * established leader. A leader uses the newest one in force, with its quorum, and commits only
- * while it is a voter. One exception, as in ZooKeeper: NEWLEADER carries the last proposed one,
- * committed or not. A joining server uses it from UPTODATE on, and a server that looks for a leader
- * adopts it.
+ * established leader. A leader uses the newest membership in force, and commits only while it is a
+ * voter. One exception, as in ZooKeeper: NEWLEADER carries the last proposed membership, even if it is
+ * uncommitted. A joining server uses it from UPTODATE on, and passes it on in elections.
  */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';

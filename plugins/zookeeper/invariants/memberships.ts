@@ -93,7 +93,7 @@ export class Memberships {
     return this.epochs.get(epoch)?.begun;
   }
 
-  /** The memberships that need this transaction on disk before it is committed. */
+  /** The memberships in which a quorum must have this transaction on disk before it is committed. */
   needed(zxid: number): readonly Members[] {
     const epoch = this.epochs.get(epochOf(zxid));
     if (epoch === undefined) return [];

@@ -5,19 +5,19 @@
 
 import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { epochOf, type Fail, hex, serverOf, zxidOf } from './history.ts';
+import { epochOf, type Fail, hex, Servers, zxidOf } from './history.ts';
 import { defineWithLedger, type Ledger, type LedgerFactory } from './ledger.ts';
 
 interface Trees {
   /** By zxid: the first tree seen there. */
   readonly seen: Ledger<{ readonly tree: number; readonly host: string }>;
-  readonly alone: Set<number>;
+  readonly servers: Servers;
 }
 
-function compare({ seen, alone }: Trees, event: TraceEvent, fail: Fail): void {
+function compare({ seen, servers }: Trees, event: TraceEvent, fail: Fail): void {
   const zxid = zxidOf(event);
   // Epoch 0 is the empty tree or a standalone server.
-  if (epochOf(zxid) === 0 || alone.has(serverOf(event))) return;
+  if (epochOf(zxid) === 0 || servers.isAlone(event)) return;
   const { host } = event;
   const tree = event.data.tree as number;
   const first = seen.get(zxid);
@@ -29,7 +29,7 @@ function compare({ seen, alone }: Trees, event: TraceEvent, fail: Fail): void {
 
 export const prefixConsistency = defineWithLedger({
   summary: 'of two histories, one is a prefix of the other; equal zxids mean equal trees',
-  start: (open: LedgerFactory): Trees => ({ seen: open(), alone: new Set() }),
+  start: (open: LedgerFactory): Trees => ({ seen: open(), servers: new Servers() }),
   on: {
     recovered: compare,
     truncated: compare,
@@ -37,7 +37,7 @@ export const prefixConsistency = defineWithLedger({
     established: compare,
     delivered: compare,
     serving: (trees, event, fail) => {
-      if (event.data.mode === 'standalone') trees.alone.add(serverOf(event));
+      trees.servers.recordMode(event);
       compare(trees, event, fail);
     },
   },

@@ -4,19 +4,17 @@
  */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
-import { serverOf, zxidOf } from './history.ts';
+import { Servers, zxidOf } from './history.ts';
 import { Survival } from './survival.ts';
 
 export const primaryIntegrity = defineInvariant({
   summary: 'a new leader has every transaction of earlier epochs that any server applies',
-  start: () => ({ survival: new Survival(), alone: new Set<number>() }),
+  start: () => ({ survival: new Survival(), servers: new Servers() }),
   on: {
     established: ({ survival }, event, fail) => survival.established(event, fail),
-    serving: ({ alone }, event) => {
-      if (event.data.mode === 'standalone') alone.add(serverOf(event));
-    },
-    delivered: ({ survival, alone }, event, fail) => {
-      if (!alone.has(serverOf(event))) survival.requireSurvival(zxidOf(event), fail);
+    serving: ({ servers }, event) => servers.recordMode(event),
+    delivered: ({ survival, servers }, event, fail) => {
+      if (!servers.isAlone(event)) survival.requireSurvival(zxidOf(event), fail);
     },
   },
 });

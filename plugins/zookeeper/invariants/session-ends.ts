@@ -6,9 +6,9 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
-import { isWrite, parseRequest } from './client-events.ts';
+import { sessionOf } from './client-events.ts';
 import { type Fail, hex, serverOf } from './history.ts';
-import { ReferenceModel, sessionOf, type TracedTransaction } from './reference/reference.ts';
+import { ReferenceModel, type TracedTransaction } from './reference/reference.ts';
 
 class SessionEnds {
   readonly reference = new ReferenceModel((contents) => this.checkTransaction(contents));
@@ -24,7 +24,7 @@ class SessionEnds {
   private readonly opened = new Set<string>();
   private readonly ended = new Set<string>();
   /** Errors found while transactions were applied. */
-  private violations: Text[] = [];
+  private readonly violations: Text[] = [];
 
   expired(event: TraceEvent, fail: Fail): void {
     const session = sessionOf(event);
@@ -37,7 +37,7 @@ class SessionEnds {
     }
   }
 
-  told(event: TraceEvent, fail: Fail): void {
+  recordContents(event: TraceEvent, fail: Fail): void {
     this.reference.recordContents(event);
     const session = this.expiring.get(serverOf(event));
     this.expiring.delete(serverOf(event));
@@ -47,8 +47,7 @@ class SessionEnds {
   }
 
   report(fail: Fail): void {
-    for (const why of this.violations) fail(why);
-    this.violations = [];
+    for (const why of this.violations.splice(0)) fail(why);
   }
 
   private checkTransaction({ zxid, session, changes }: TracedTransaction): void {
@@ -93,7 +92,7 @@ export const sessionEnds = defineInvariant({
   start: () => new SessionEnds(),
   on: {
     'client-identified': ({ reference }, event) => reference.recordIdentity(event),
-    contents: (ends, event, fail) => ends.told(event, fail),
+    contents: (ends, event, fail) => ends.recordContents(event, fail),
     established: (ends, event, fail) => {
       ends.reference.established(event);
       ends.report(fail);
@@ -113,9 +112,7 @@ export const sessionEnds = defineInvariant({
       held.add(sessionOf(event));
     },
     'client-asked': ({ reference, due }, event) => {
-      const asked = parseRequest(event);
-      if (isWrite(asked)) reference.recordRequest(event, asked);
-      if (asked.op === 'closeSession') due.add(sessionOf(event));
+      if (reference.recordRequest(event).op === 'closeSession') due.add(sessionOf(event));
     },
     'session-expired': (ends, event, fail) => ends.expired(event, fail),
   },

@@ -5,8 +5,8 @@
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { connectionOf, sessionOf } from './client-events.ts';
 import { type Fail, hex, zxidOf } from './history.ts';
-import { connectionOf, sessionOf } from './reference/reference.ts';
 
 interface Sessions {
   /** By session: the newest zxid that it has seen. */

@@ -1,6 +1,6 @@
 /**
- * What a server must report to a client that restores its watches: everything that differs from
- * what the client last saw. Unchanged nodes stay watched.
+ * The events that a server must send when a client restores its watches: one for each node that has
+ * changed since the client's last zxid. Unchanged nodes stay watched.
  */
 
 import type { Asked } from '../workloads/wire/operations.ts';
@@ -20,24 +20,24 @@ export function expectedOfSetWatches(
   zxid: number,
 ): RestoredWatches {
   const { relative = 0, dataWatches = [], existWatches = [], childWatches = [] } = asked;
-  const told: string[] = [];
+  const events: string[] = [];
   const data: string[] = [];
   const children: string[] = [];
   for (const path of dataWatches) {
     const node = tree.at(path, zxid);
-    if (node === undefined) told.push(`deleted ${path}`);
-    else if (node.stat.mzxid > relative) told.push(`changed ${path}`);
+    if (node === undefined) events.push(`deleted ${path}`);
+    else if (node.stat.mzxid > relative) events.push(`changed ${path}`);
     else data.push(path);
   }
   for (const path of existWatches) {
     if (tree.at(path, zxid) === undefined) data.push(path);
-    else told.push(`created ${path}`);
+    else events.push(`created ${path}`);
   }
   for (const path of childWatches) {
     const node = tree.at(path, zxid);
-    if (node === undefined) told.push(`deleted ${path}`);
-    else if (node.stat.pzxid > relative) told.push(`children ${path}`);
+    if (node === undefined) events.push(`deleted ${path}`);
+    else if (node.stat.pzxid > relative) events.push(`children ${path}`);
     else children.push(path);
   }
-  return { events: told, data, children };
+  return { events, data, children };
 }

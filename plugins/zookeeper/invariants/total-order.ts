@@ -4,19 +4,18 @@
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
-import { hex, newServerTracking, TRACK_SERVERS, zxidOf } from './history.ts';
+import { hex, Servers, TRACK_SERVERS, zxidOf } from './history.ts';
 import { defineWithLedger, type LedgerFactory } from './ledger.ts';
 
 export const totalOrder = defineWithLedger({
   summary: 'all servers apply transactions in the order of their zxids',
-  start: (open: LedgerFactory) => ({ ...newServerTracking(), before: open<number>() }),
+  start: (open: LedgerFactory) => ({ servers: new Servers(), before: open<number>() }),
   on: {
     ...TRACK_SERVERS,
     delivered: ({ servers, before }, event, fail) => {
       const { host } = event;
       const zxid = zxidOf(event);
-      const end = servers.endOf(event);
-      servers.setEnd(event);
+      const end = servers.moveEnd(event);
       if (end === undefined) return;
       if (zxid <= end) fail(msg`[applied-after] ${host} applied ${hex(zxid)} after ${hex(end)}`);
       if (servers.isAlone(event) || !servers.histories.isKnown(end)) return;

@@ -7,10 +7,10 @@
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import type { Asked } from '../workloads/wire/operations.ts';
-import { isWrite, parseRequest, requestKeyOf } from './client-events.ts';
+import { connectionOf, messageKeyOf } from './client-events.ts';
 import { HeldWatches } from './held-watches.ts';
 import { type Fail, hex, zxidOf } from './history.ts';
-import { connectionOf, ReferenceModel, TRACK_REFERENCE } from './reference/reference.ts';
+import { ReferenceModel, TRACK_REFERENCE } from './reference/reference.ts';
 import { expectedOfSetWatches } from './set-watches.ts';
 
 /** Event types of the protocol. */
@@ -83,11 +83,8 @@ function checkSetWatches(
   for (const path of asked.persistentRecursiveWatches ?? []) addPersistent(held, path, 'recursive');
 }
 
-function checkNotification(
-  { reference, connections }: WatchState,
-  event: TraceEvent,
-  fail: Fail,
-): void {
+function checkNotification(state: WatchState, event: TraceEvent, fail: Fail): void {
+  const { reference, connections } = state;
   const connection = connections.get(connectionOf(event));
   if (connection === undefined || reference.isTreeUnknown) return;
   const received = `${EVENT_TYPES[event.data.event as number]} ${event.data.path}`;
@@ -106,7 +103,7 @@ function checkNotification(
 
 function checkReply(state: WatchState, event: TraceEvent, fail: Fail): void {
   const { reference, connections, waiting } = state;
-  const key = `${connectionOf(event)} ${requestKeyOf(event)}`;
+  const key = messageKeyOf(event);
   const asked = waiting.get(key);
   waiting.delete(key);
   const connection = connections.get(connectionOf(event));
@@ -133,12 +130,11 @@ export const watches = defineInvariant({
       connections.set(connectionOf(event), { held, catchingUp: undefined });
     },
     'client-asked': ({ reference, connections, waiting }, event) => {
-      const asked = parseRequest(event);
-      if (isWrite(asked)) reference.recordRequest(event, asked);
+      const asked = reference.recordRequest(event);
       const connection = connections.get(connectionOf(event));
       if (connection !== undefined && asked.op.startsWith('setWatches'))
         connection.catchingUp ??= [];
-      waiting.set(`${connectionOf(event)} ${requestKeyOf(event)}`, asked);
+      waiting.set(messageKeyOf(event), asked);
     },
     'client-notified': checkNotification,
     'client-answered': checkReply,

@@ -3,56 +3,33 @@
  * the end, acknowledged increments must be present, those without a reply may be.
  */
 
-import {
-  defineWorkload,
-  type Operations,
-  SIZE_LIMITS,
-  type System,
-  t,
-} from '../../../core/plugin/index.ts';
+import { defineWorkload, type Operations, type System, t } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { type Client, connect, is } from '../../../core/plugin/zookeeper.ts';
+import type { NodeData } from '../platform.ts';
+import { clientAddresses, clientCount, connectionOptions, isOutage } from './clients.ts';
 import { addsUp, formatCounter, incremented, parseCounter } from './counter-value.ts';
 import { type Findings, Increments } from './increments.ts';
-import { serversOf } from './servers-of.ts';
 
 export const counters = defineWorkload({
   summary: 'Clients increment counters by compare-and-set; no acknowledged increment may be lost',
   options: {
-    counters: t.int({
-      about: 'the number of counters',
-      min: 1,
-      max: SIZE_LIMITS.clients.most,
-      default: '3',
-    }),
-    clients: t.int({
-      about: 'the number of clients on each host',
-      min: 1,
-      max: SIZE_LIMITS.clients.most,
-      default: '3',
-    }),
+    counters: clientCount('the number of counters'),
+    clients: clientCount('the number of clients on each host'),
     every: t.duration({
       about: 'the average time between two increments of a client',
       positive: true,
       default: '100ms',
     }),
     path: t.path({ about: 'the parent of the counters', default: '/counters' }),
-    timeout: t.duration({
-      about: 'the requested session time-out',
-      positive: true,
-      default: '10s',
-    }),
-    servers: t.list(t.text(), {
-      about: 'the addresses of the servers; default: all servers',
-      optional: true,
-    }),
+    ...connectionOptions('10s'),
   },
   example: { workload: 'zookeeper/counters', host: 'm1', every: '100ms' },
   measures: {
     'took-place': { about: 'increments without an answer that were executed', unit: 'count' },
     unexplained: { about: 'increments that no client requested', unit: 'count', isHarm: true },
   },
-  fromCluster: (_, cluster) => ({ servers: serversOf(cluster) }),
+  fromCluster: (_, cluster) => ({ servers: clientAddresses(cluster) }),
   async main(sys, options, operations) {
     const quorum = (options.servers ?? []).join(',');
     const open = () => connect(sys, quorum, { timeout: options.timeout });
@@ -100,10 +77,6 @@ class Session {
   }
 }
 
-function isOutage(error: unknown): boolean {
-  return is(error, 'connectionLoss') || is(error, 'sessionExpired');
-}
-
 class CountingClient {
   private readonly increments = new Map<string, Increments>();
 
@@ -122,13 +95,11 @@ class CountingClient {
 
   /** Reads and writes until a write succeeds or its outcome is unknown. */
   private async increment(operations: Operations, path: string): Promise<void> {
-    const operation = operations.begin(
-      `increment ${path}`,
-      msg`[client] client ${this.name.split('/')[1]}`,
-    );
+    const client = msg`[client] client ${this.name.split('/')[1]}`;
+    const operation = operations.begin(`increment ${path}`, client);
     const own = this.incrementsOf(path);
     for (;;) {
-      let read: Awaited<ReturnType<Client['getData']>>;
+      let read: NodeData;
       let zk: Client;
       try {
         zk = await this.session.get();

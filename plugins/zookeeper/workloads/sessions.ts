@@ -7,42 +7,28 @@ import {
   defineWorkload,
   type Operations,
   type Random,
-  SIZE_LIMITS,
   type System,
   t,
 } from '../../../core/plugin/index.ts';
-import { type Client, connect, is, KeeperException } from '../../../core/plugin/zookeeper.ts';
+import { type Client, connect, KeeperException } from '../../../core/plugin/zookeeper.ts';
+import { clientAddresses, clientCount, connectionOptions, isOutage } from './clients.ts';
 import { randomOperation } from './random-operations.ts';
-import { serversOf } from './servers-of.ts';
 import { tapped } from './wire/tap.ts';
 
 export const sessions = defineWorkload({
   summary: 'Sessions read, write and watch at random; invariants check every answer',
   options: {
-    sessions: t.int({
-      about: 'the number of sessions on each host',
-      min: 1,
-      max: SIZE_LIMITS.clients.most,
-      default: '3',
-    }),
+    sessions: clientCount('the number of sessions on each host'),
     every: t.duration({
       about: 'the average time between two bursts of operations of a session',
       positive: true,
       default: '100ms',
     }),
     path: t.path({ about: 'the parent of all znodes that it uses', default: '/sessions' }),
-    timeout: t.duration({
-      about: 'the requested session time-out',
-      positive: true,
-      default: '6s',
-    }),
-    servers: t.list(t.text(), {
-      about: 'the addresses of the servers; default: all servers',
-      optional: true,
-    }),
+    ...connectionOptions('6s'),
   },
   example: { workload: 'zookeeper/sessions', host: 'm1', every: '100ms' },
-  fromCluster: (_, cluster) => ({ servers: serversOf(cluster) }),
+  fromCluster: (_, cluster) => ({ servers: clientAddresses(cluster) }),
   async main(sys, options, operations) {
     const { path, timeout } = options;
     const quorum = (options.servers ?? []).join(',');
@@ -99,10 +85,8 @@ export class RandomSession {
       operation.acknowledged();
     } catch (error) {
       if (!(error instanceof KeeperException)) throw error;
-      const { message } = error;
-      const isOutage = is(error, 'connectionLoss') || is(error, 'sessionExpired');
-      if (isOutage) operation.unknown(message);
-      else operation.failed(message);
+      if (isOutage(error)) operation.unknown(error.message);
+      else operation.failed(error.message);
     }
   }
 }

@@ -81,8 +81,7 @@ const exportcert: Run = async (sys, options) => {
 const importcert: Run = async (sys, options) => {
   const store = await Store.open(sys, options, true);
   const alias = aliasOf(options);
-  const file = options.get('file');
-  const given = certificatesIn(file === undefined ? await input(sys) : readText(sys, file));
+  const given = certificatesIn(await readInput(sys, options.get('file')));
   const entry = store.find(alias);
   if (entry?.key !== undefined) {
     const trusted = store.entries.filter(({ key }) => !key).map(({ chain }) => chain[0]!);
@@ -102,7 +101,7 @@ const importcert: Run = async (sys, options) => {
   sys.stderr.write('Certificate was added to keystore\n');
 };
 
-/** The certificate that an authority has signed, and those above it. @throws KeytoolError */
+/** The signed certificate, followed by its issuers. @throws KeytoolError */
 function replyChain(
   given: readonly Certificate[],
   trusted: readonly Certificate[],
@@ -120,32 +119,32 @@ function replyChain(
   return above ? [...given, above] : given;
 }
 
-const input = async (sys: System): Promise<string> =>
-  new TextDecoder().decode(await sys.stdin.readAll());
+async function readInput(sys: System, file: string | undefined): Promise<string> {
+  if (file !== undefined) return readText(sys, file);
+  return new TextDecoder().decode(await sys.stdin.readAll());
+}
 
-/** The request has the key and the name of the entry, as its certificate does. */
+function writeOutput(sys: System, file: string | undefined, text: string): void {
+  if (file === undefined) sys.stdout.write(text);
+  else writeFile(sys, file, text);
+}
+
+/** A simulated request is the entry's certificate under another PEM label. */
 const certreq: Run = async (sys, options) => {
   const store = await Store.open(sys, options, false);
   const text = pemOf(store.get(aliasOf(options)).chain[0]!).replaceAll('CERTIFICATE', REQUEST);
-  const file = options.get('file');
-  if (file === undefined) sys.stdout.write(text);
-  else writeFile(sys, file, text);
+  writeOutput(sys, options.get('file'), text);
 };
 
 const gencert: Run = async (sys, options) => {
   const store = await Store.open(sys, options, false);
   const issuer = store.get(aliasOf(options)).chain[0]!;
-  const file = options.get('infile');
-  const text = file === undefined ? await input(sys) : readText(sys, file);
+  const text = await readInput(sys, options.get('infile'));
   const [request] = certificatesIn(text.replaceAll(REQUEST, 'CERTIFICATE'));
   const { publicKey, subject } = request!;
   const name = options.get('dname') ?? subject;
-  const signed = pemOf(
-    simulatedCertificate({ subject: name, publicKey, issuer, ...validity(sys, options) }),
-  );
-  const target = options.get('outfile');
-  if (target === undefined) sys.stdout.write(signed);
-  else writeFile(sys, target, signed);
+  const draft = { subject: name, publicKey, issuer, ...validity(sys, options) };
+  writeOutput(sys, options.get('outfile'), pemOf(simulatedCertificate(draft)));
 };
 
 const list: Run = async (sys, options) => {
@@ -170,8 +169,7 @@ const remove: Run = async (sys, options) => {
 };
 
 const printcert: Run = async (sys, options) => {
-  const file = options.get('file');
-  const text = file === undefined ? await input(sys) : readText(sys, file);
+  const text = await readInput(sys, options.get('file'));
   sys.stdout.write(certificatesIn(text).map(describe).join('\n'));
 };
 
@@ -191,7 +189,7 @@ const importkeystore: Run = async (sys, options) => {
   );
 };
 
-/** With the names of older releases. */
+/** Includes the command names of older JDKs. */
 export const COMMANDS: Readonly<Record<string, Run>> = {
   genkeypair,
   genkey: genkeypair,

@@ -1,6 +1,7 @@
 /** The options of `keytool`, and the dates and extensions in them. */
 
-import { javaInt, notANumber } from '../../platform.ts';
+import { splitList } from '../../../../core/plugin/internal.ts';
+import { type Certificate, javaInt, notANumber } from '../../platform.ts';
 
 /** `keytool error: <class>: <message>`, with exit code 1. */
 export class KeytoolError extends Error {
@@ -11,12 +12,13 @@ export class KeytoolError extends Error {
 
 const FLAGS = ['rfc', 'noprompt', 'v', 'trustcacerts'];
 const VALUES =
-  'alias keyalg keysize sigalg dname keypass keystore storepass storetype validity startdate ext file infile outfile srckeystore srcstorepass srcstoretype srcalias destkeystore deststorepass deststoretype destalias'.split(
-    ' ',
-  );
+  splitList(`alias, keyalg, keysize, sigalg, dname, keypass, keystore, storepass, storetype
+  validity, startdate, ext, file, infile, outfile, srckeystore, srcstorepass, srcstoretype, srcalias
+  destkeystore, deststorepass, deststoretype, destalias`);
+const UNIT_MS = { d: 86_400_000, H: 3_600_000, M: 60_000, S: 1_000 };
 
 export class Options {
-  /** Messages about unknown options, and about one without its value. */
+  /** Error messages for unknown options and missing values. */
   readonly wrong: string[] = [];
   private readonly values = new Map<string, string[]>();
 
@@ -74,19 +76,13 @@ function shifted(text: string, nowMs: number): number {
     const by = Number(count);
     if (unit === 'y') date.setUTCFullYear(date.getUTCFullYear() + by);
     else if (unit === 'm') date.setUTCMonth(date.getUTCMonth() + by);
-    else
-      date.setTime(
-        date.getTime() + by * { d: 86_400_000, H: 3_600_000, M: 60_000, S: 1_000 }[unit as 'd'],
-      );
+    else date.setTime(date.getTime() + by * UNIT_MS[unit as keyof typeof UNIT_MS]);
   }
   return date.getTime();
 }
 
-/** `-ext san=dns:m1,ip:10.0.0.1 -ext bc:c`. Uses of keys are not checked. @throws KeytoolError */
-export function extensions(all: readonly string[]): {
-  readonly names: readonly string[];
-  readonly isAuthority: boolean;
-} {
+/** Parses `-ext san=dns:m1,ip:10.0.0.1 -ext bc:c`. Key usages are ignored. @throws KeytoolError */
+export function extensions(all: readonly string[]): Pick<Certificate, 'names' | 'isAuthority'> {
   const names: string[] = [];
   let isAuthority = false;
   for (const text of all) {

@@ -14,7 +14,7 @@ import {
 } from '../../platform.ts';
 import { KeytoolError, type Options } from './options.ts';
 
-const SHORTEST_PASSWORD = 6;
+const MIN_PASSWORD_LENGTH = 6;
 
 export class Store {
   private constructor(
@@ -24,26 +24,28 @@ export class Store {
     public entries: readonly Entry[],
   ) {}
 
-  /** `prefix` is `src` or `dest` when there are two. @throws KeytoolError */
-  static async open(sys: System, options: Options, isNew: boolean, prefix = ''): Promise<Store> {
+  /** `prefix` is `src` or `dest` for a command with two stores. @throws KeytoolError */
+  static async open(
+    sys: System,
+    options: Options,
+    mayCreate: boolean,
+    prefix = '',
+  ): Promise<Store> {
     const home = `${sys.env.get('HOME') ?? '/root'}/.keystore`;
     const name = options.get(`${prefix}keystore`) ?? home;
     const path = resolvePath(sys.cwd, name);
     const isThere = sys.disk.exists(path);
-    if (!isThere && !isNew) throw new KeytoolError(`Keystore file does not exist: ${name}`);
+    if (!isThere && !mayCreate) throw new KeytoolError(`Keystore file does not exist: ${name}`);
     const given = options.get(`${prefix}storepass`);
     const password = given ?? (await ask(sys, 'Enter keystore password:  '));
-    if (!isThere && password.length < SHORTEST_PASSWORD) {
+    if (isThere) return new Store(sys, path, password, read(sys, path, password));
+    if (password.length < MIN_PASSWORD_LENGTH) {
       throw new KeytoolError('Keystore password must be at least 6 characters');
     }
-    if (
-      !isThere &&
-      given === undefined &&
-      (await ask(sys, 'Re-enter new password: ')) !== password
-    ) {
+    if (given === undefined && (await ask(sys, 'Re-enter new password: ')) !== password) {
       throw new KeytoolError("They don't match. Try again");
     }
-    return new Store(sys, path, password, isThere ? read(sys, path, password) : []);
+    return new Store(sys, path, password, []);
   }
 
   find(alias: string): Entry | undefined {
@@ -59,21 +61,17 @@ export class Store {
 
   put(entry: Entry): void {
     const alias = entry.alias.toLowerCase();
-    this.entries = [
-      ...this.entries.filter((candidate) => candidate.alias !== alias),
-      { ...entry, alias },
-    ];
-    this.save();
+    this.save([...this.entries.filter((other) => other.alias !== alias), { ...entry, alias }]);
   }
 
   remove(alias: string): void {
     const entry = this.get(alias);
-    this.entries = this.entries.filter((candidate) => candidate !== entry);
-    this.save();
+    this.save(this.entries.filter((other) => other !== entry));
   }
 
-  private save(): void {
-    writeFile(this.sys, this.path, writeKeyStore(this.entries, this.password));
+  private save(entries: readonly Entry[]): void {
+    this.entries = entries;
+    writeFile(this.sys, this.path, writeKeyStore(entries, this.password));
   }
 }
 

@@ -1,29 +1,26 @@
-/** The changes by earlier operations of a transaction, on top of the tree. */
+/** A view of the tree that includes the changes of a transaction's earlier operations. */
 
 import type { Change } from '../../../../core/plugin/zookeeper.ts';
 import type { TreeView } from './decide.ts';
 import { exceedsQuota } from './quotas.ts';
 import { parentOf, ReferenceTree, type TransactionInfo } from './tree.ts';
 
-/** The client's identities, and the leader's state when it prepared the write. */
-export interface WriteContext {
-  readonly identities: readonly string[];
+/** A transaction, and the leader's state when it prepared it. */
+export interface PreparedTransaction extends TransactionInfo {
   /** The last zxid that the leader had applied. */
   readonly applied: number;
   readonly enforcesQuotas: boolean;
 }
 
 export class DraftTree implements TreeView {
-  readonly identities: readonly string[];
   private readonly own = new ReferenceTree();
   private readonly touched = new Set<string>(['/']);
 
   constructor(
     private readonly base: ReferenceTree,
-    private readonly stamp: TransactionInfo,
-    private readonly deciding: WriteContext,
+    private readonly stamp: PreparedTransaction,
+    readonly identities: readonly string[],
   ) {
-    this.identities = deciding.identities;
     this.own.adopt('/', base.now('/'));
   }
 
@@ -33,7 +30,7 @@ export class DraftTree implements TreeView {
 
   /** Quotas ignore pending changes, including those of earlier operations. */
   exceedsQuota(path: string, bytes: number, count: number): boolean {
-    const { applied, enforcesQuotas } = this.deciding;
+    const { applied, enforcesQuotas } = this.stamp;
     return enforcesQuotas && exceedsQuota(this.base, applied, path, bytes, count);
   }
 

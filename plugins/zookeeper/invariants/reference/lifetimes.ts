@@ -4,8 +4,8 @@
  * checked again.
  */
 
-import type { WriteContext } from './draft.ts';
-import type { Node, ReferenceTree, TransactionInfo } from './tree.ts';
+import type { PreparedTransaction } from './draft.ts';
+import type { Node, ReferenceTree } from './tree.ts';
 
 /** Maximum time on the leaders' clocks between a check of the tree and the last deletion that it causes. */
 const MAX_MS_SINCE_CHECK = 1_000;
@@ -14,7 +14,7 @@ const MAX_MS_SINCE_CHECK = 1_000;
 export function checkAutomaticDeletion(
   tree: ReferenceTree,
   path: string,
-  { time, applied }: TransactionInfo & Pick<WriteContext, 'applied'>,
+  { time, applied }: PreparedTransaction,
 ): string | undefined {
   const node = tree.now(path);
   if (node === undefined) return `deletes ${path}, which is not there`;

@@ -58,8 +58,8 @@ export function exceedsQuota(
 }
 
 /**
- * The node at this zxid, with the counts of its subtree if it is a count node. Undefined if the
- * counts are older than their limits.
+ * Returns the node at this zxid. For a quota's stats node, fills in the usage of its subtree, or
+ * returns undefined if that node was created before its limits.
  */
 export function withQuotaCounts(
   tree: ReferenceTree,

@@ -5,16 +5,23 @@
 
 import type { TraceEvent } from '../../../../core/plugin/index.ts';
 import type { Change } from '../../../../core/plugin/zookeeper.ts';
-import { hex as hexOfLong } from '../../../../core/plugin/zookeeper.ts';
 import type { Asked } from '../../workloads/wire/operations.ts';
+import {
+  connectionOf,
+  isWrite,
+  parseRequest,
+  requestKey,
+  requestKeyOf,
+  sessionOf,
+} from '../client-events.ts';
 import { EpochHistories, type Fail, hex, serverOf, zxidOf } from '../history.ts';
 import { expectedChange } from './decide.ts';
-import { DraftTree, type WriteContext } from './draft.ts';
+import { DraftTree, type PreparedTransaction } from './draft.ts';
 import { checkAutomaticDeletion } from './lifetimes.ts';
-import { ReferenceTree, type TransactionInfo } from './tree.ts';
+import { ReferenceTree } from './tree.ts';
 
 /** A transaction as traced by its leader. */
-export interface TracedTransaction extends TransactionInfo, Omit<WriteContext, 'identities'> {
+export interface TracedTransaction extends PreparedTransaction {
   readonly cxid: number;
   readonly changes: readonly Change[];
 }
@@ -30,13 +37,6 @@ const SESSION_OR_SERVER_ERRORS: ReadonlySet<number> = new Set([-112, -118, -6]);
 /** The session of a leader's own operations. */
 const NO_SESSION = '0';
 const IGNORE_FAILURE: Fail = () => {};
-
-export const requestKey = (session: string, cxid: number): string => `${session}:${cxid}`;
-
-export const connectionOf = (event: TraceEvent): string =>
-  `${event.hostIndex}:${event.pid}:${event.data.connection}`;
-
-export const sessionOf = (event: TraceEvent): string => hexOfLong(event.data.session as bigint);
 
 export class ReferenceModel {
   readonly tree = new ReferenceTree();
@@ -69,9 +69,12 @@ export class ReferenceModel {
     return this.identities.get(connectionOf(event)) ?? [];
   }
 
-  recordRequest(event: TraceEvent, recordRequest: Asked): void {
-    const key = requestKey(sessionOf(event), event.data.cxid as number);
-    this.requests.set(key, { asked: recordRequest, identities: this.identitiesOf(event) });
+  /** Stores the request of a `client-asked` event if it is a write. @returns the request */
+  recordRequest(event: TraceEvent): Asked {
+    const asked = parseRequest(event);
+    const identities = this.identitiesOf(event);
+    if (isWrite(asked)) this.requests.set(requestKeyOf(event), { asked, identities });
+    return asked;
   }
 
   recordContents(event: TraceEvent): void {
@@ -165,7 +168,7 @@ export class ReferenceModel {
     { asked, identities }: Request,
     contents: TracedTransaction,
   ): Change[] | undefined {
-    const draft = new DraftTree(this.tree, contents, { ...contents, identities });
+    const draft = new DraftTree(this.tree, contents, identities);
     const changes: Change[] = [];
     for (const [at, op] of (asked.ops ?? [asked]).entries()) {
       const change = expectedChange(draft, op);
@@ -178,17 +181,13 @@ export class ReferenceModel {
   }
 }
 
-type Handler = (
-  state: { readonly reference: ReferenceModel },
-  event: TraceEvent,
-  fail: (why: string) => void,
-) => void;
+type Handler = (state: { readonly reference: ReferenceModel }, event: TraceEvent) => void;
 
 /** Event handlers that update a reference. Each invariant handles `client-asked` itself. */
 export const TRACK_REFERENCE = {
-  'client-identified': (({ reference }, event) => reference.recordIdentity(event)) as Handler,
-  contents: (({ reference }, event) => reference.recordContents(event)) as Handler,
-  established: (({ reference }, event) => reference.established(event)) as Handler,
-  committed: (({ reference }, event) => reference.commitUpTo(event)) as Handler,
-  delivered: (({ reference }, event) => reference.delivered(event)) as Handler,
-} as const;
+  'client-identified': ({ reference }, event) => reference.recordIdentity(event),
+  contents: ({ reference }, event) => reference.recordContents(event),
+  established: ({ reference }, event) => reference.established(event),
+  committed: ({ reference }, event) => reference.commitUpTo(event),
+  delivered: ({ reference }, event) => reference.delivered(event),
+} satisfies Record<string, Handler>;

@@ -17,9 +17,9 @@ export interface Node {
   readonly names: readonly string[];
   readonly acl: readonly string[];
   /** Why the node may be deleted automatically: a container, or its TTL in ms. */
-  readonly life: 'container' | number | undefined;
+  readonly life?: 'container' | number;
   /** The limits, for a quota node. */
-  readonly limits: string | undefined;
+  readonly limits?: string;
 }
 
 /** Events for the watches of a path. Setting an ACL causes none. */
@@ -50,29 +50,30 @@ export interface TransactionInfo {
 
 const NO_OWNER = '0';
 
+function newNode(zxid: number, time: number, owner: string, length: number): Node {
+  const stat: PlainStat = {
+    czxid: zxid,
+    mzxid: zxid,
+    pzxid: zxid,
+    ctime: time,
+    mtime: time,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
+    owner,
+    length,
+    children: 0,
+  };
+  return { data: '0', stat, createdChildren: 0, names: [], acl: OPEN };
+}
+
 /** A node that exists from the first boot. */
 function systemNode(...names: readonly string[]): Node {
-  const stat: PlainStat = {
-    czxid: 0,
-    mzxid: 0,
-    pzxid: 0,
-    ctime: 0,
-    mtime: 0,
-    version: 0,
-    aversion: 0,
-    cversion: -names.length,
-    owner: NO_OWNER,
-    length: 0,
-    children: names.length,
-  };
+  const node = newNode(0, 0, NO_OWNER, 0);
   return {
-    data: '0',
-    stat,
-    createdChildren: 0,
+    ...node,
     names,
-    acl: OPEN,
-    life: undefined,
-    limits: undefined,
+    stat: { ...node.stat, cversion: -names.length, children: names.length },
   };
 }
 
@@ -103,8 +104,8 @@ export class ReferenceTree {
   }
 
   /**
-   * All states valid since this time on the leaders' clocks, or for a reader that has applied
-   * nothing after this zxid. The current state is last.
+   * The states of a node that were still current at `time` on the leaders' clocks or at `zxid`, and all
+   * later ones, oldest first.
    */
   since(path: string, time: number, zxid: number): (Node | undefined)[] {
     const states = this.paths.get(path) ?? [];
@@ -157,30 +158,13 @@ export class ReferenceTree {
     const { create: path, data, length, mode, limits, ttlMs, acl = OPEN } = change;
     const { zxid, time, session } = stamp;
     const owner = mode === 'ephemeral' ? session : NO_OWNER;
-    const stat: PlainStat = {
-      czxid: zxid,
-      mzxid: zxid,
-      pzxid: zxid,
-      ctime: time,
-      mtime: time,
-      version: 0,
-      cversion: 0,
-      aversion: 0,
-      owner,
-      length,
-      children: 0,
-    };
-    const autoDelete = mode === 'container' ? mode : ttlMs;
-    const node: Node = { data, stat, createdChildren: 0, names: [], acl, life: autoDelete, limits };
+    const life = mode === 'container' ? mode : ttlMs;
+    const node: Node = { ...newNode(zxid, time, owner, length), data, acl, life, limits };
     this.push(path, stamp, node, 'created', acl);
-    const name = nameOf(path);
-    this.edit(parentOf(path), stamp, 'children', (parent) =>
-      withChildren(
-        { ...parent, createdChildren: parent.createdChildren + 1 },
-        [...parent.names, name].sort(),
-        zxid,
-      ),
-    );
+    this.edit(parentOf(path), stamp, 'children', (parent) => ({
+      ...withChildren(parent, [...parent.names, nameOf(path)].sort(), zxid),
+      createdChildren: parent.createdChildren + 1,
+    }));
     if (owner === NO_OWNER) return;
     const paths = this.owned.get(owner) ?? new Set();
     this.owned.set(owner, paths.add(path));
@@ -192,36 +176,33 @@ export class ReferenceTree {
     this.push(path, stamp, undefined, 'deleted', node.acl);
     this.owned.get(node.stat.owner)?.delete(path);
     const name = nameOf(path);
-    this.edit(parentOf(path), stamp, 'children', (parent) =>
-      withChildren(
-        parent,
-        parent.names.filter((other) => other !== name),
-        stamp.zxid,
-      ),
-    );
+    this.edit(parentOf(path), stamp, 'children', (parent) => {
+      const names = parent.names.filter((other) => other !== name);
+      return withChildren(parent, names, stamp.zxid);
+    });
   }
 
   private edit(
     path: string,
     stamp: TransactionInfo,
-    noise: WatchEventType | undefined,
+    eventType: WatchEventType | undefined,
     change: (node: Node) => Node,
   ): void {
     const node = this.now(path);
-    if (node !== undefined) this.push(path, stamp, change(node), noise, node.acl);
+    if (node !== undefined) this.push(path, stamp, change(node), eventType, node.acl);
   }
 
   private push(
     path: string,
     { zxid, time }: TransactionInfo,
     node: Node | undefined,
-    noise: WatchEventType | undefined,
+    eventType: WatchEventType | undefined,
     acl: readonly string[],
   ): void {
     const states = this.paths.get(path);
     if (states === undefined) this.paths.set(path, [{ zxid, time, node }]);
     else states.push({ zxid, time, node });
-    if (noise !== undefined) this.watchEvents.push({ zxid, path, type: noise, acl });
+    if (eventType !== undefined) this.watchEvents.push({ zxid, path, type: eventType, acl });
   }
 }
 

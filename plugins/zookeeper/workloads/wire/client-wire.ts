@@ -23,8 +23,9 @@ interface Pending {
 }
 
 export class ClientWire {
-  private readonly requests: FrameAssembler;
-  private readonly replies: FrameAssembler;
+  /** Receive the bytes that the client sends, and the bytes that it receives. */
+  readonly requests: FrameAssembler;
+  readonly replies: FrameAssembler;
   private readonly pending: Pending[] = [];
   private session = 0n;
   private seen: bigint | undefined;
@@ -39,14 +40,6 @@ export class ClientWire {
     this.replies = new FrameAssembler({ frame: (bytes) => this.reply(bytes), badLength });
   }
 
-  sent(bytes: Uint8Array): void {
-    this.requests.push(bytes);
-  }
-
-  received(bytes: Uint8Array): void {
-    this.replies.push(bytes);
-  }
-
   private request(bytes: Uint8Array): void {
     const input = new JuteReader(bytes);
     if (this.seen === undefined) {
@@ -59,17 +52,14 @@ export class ClientWire {
     const asked = readOperation(type, input);
     if (cxid !== Xid.ping) this.pending.push({ cxid, asked });
     const operation = JSON.stringify(asked);
-    if (asked.op !== 'ping') this.tell('client-asked', { cxid, operation });
+    if (asked.op !== 'ping') this.trace('client-asked', { cxid, operation });
   }
 
   /** The trace contains the usual digest instead of the password. */
   private identify({ scheme, auth }: AuthPacket): void {
     if (scheme !== 'digest' || auth === null) return;
-    this.sys.observe('zookeeper/client-identified', {
-      connection: this.connection,
-      scheme,
-      id: digestId(auth, 'sha1'),
-    });
+    const id = digestId(auth, 'sha1');
+    this.sys.observe('zookeeper/client-identified', { connection: this.connection, scheme, id });
   }
 
   private reply(bytes: Uint8Array): void {
@@ -80,11 +70,11 @@ export class ClientWire {
     if (xid === Xid.notification) {
       const event = input.int();
       input.int();
-      return this.tell('client-notified', { event, path: input.text() });
+      return this.trace('client-notified', { event, path: input.text() });
     }
     const asked = xid === Xid.ping ? undefined : this.takeAsked(xid);
     const answer = asked === undefined || err !== 0 ? {} : readAnswer(asked, input);
-    this.tell('client-answered', { cxid: xid, zxid, err, answer: JSON.stringify(answer) });
+    this.trace('client-answered', { cxid: xid, zxid, err, answer: JSON.stringify(answer) });
   }
 
   /** Normally the oldest request. The invariants check the order. */
@@ -97,10 +87,10 @@ export class ClientWire {
     this.isOpen = true;
     if (response.timeoutMs <= 0) return;
     this.session = response.sessionId;
-    this.tell('client-connected', { seen: this.seen ?? 0n });
+    this.trace('client-connected', { seen: this.seen ?? 0n });
   }
 
-  private tell(kind: string, data: Readonly<Record<string, bigint | number | string>>): void {
+  private trace(kind: string, data: Readonly<Record<string, bigint | number | string>>): void {
     const { connection, session } = this;
     this.sys.observe(`zookeeper/${kind}`, { connection, session, ...data });
   }

@@ -30,6 +30,7 @@ import {
   SetWatches2,
   Stat,
 } from '../../../../core/plugin/zookeeper.ts';
+import { OP_NAMES } from '../../platform.ts';
 
 /** A client's request. `op` is the name of the operation in the protocol. */
 export interface Asked {
@@ -83,10 +84,8 @@ export interface Answered {
   readonly results?: readonly (Answered | number)[];
 }
 
-const NAMES = new Map<number, string>(Object.entries(Op).map(([name, code]) => [code, name]));
-
 export function readOperation(type: number, input: JuteReader): Asked {
-  const op = NAMES.get(type) ?? String(type);
+  const op = OP_NAMES.get(type) ?? String(type);
   switch (type) {
     case Op.create:
     case Op.create2:
@@ -117,12 +116,11 @@ export function readOperation(type: number, input: JuteReader): Asked {
     }
     case Op.multi:
       return { op, ops: MultiRequest.read(input).map(inMulti) };
-    case Op.setWatches: {
-      const { relativeZxid, ...lists } = SetWatches.read(input);
-      return { op, relative: Number(relativeZxid), ...lists };
-    }
+    case Op.setWatches:
     case Op.setWatches2: {
-      const { relativeZxid, ...lists } = SetWatches2.read(input);
+      const { relativeZxid, ...lists } = (type === Op.setWatches ? SetWatches : SetWatches2).read(
+        input,
+      );
       return { op, relative: Number(relativeZxid), ...lists };
     }
     default:
@@ -145,7 +143,7 @@ function written(path: string, data: Uint8Array | null) {
 }
 
 function inMulti(operation: MultiOperation): Asked {
-  const op = NAMES.get(operation.type) ?? String(operation.type);
+  const op = OP_NAMES.get(operation.type) ?? String(operation.type);
   const { request } = operation;
   if ('flags' in request) return creation(op, request);
   if ('data' in request) return setting(op, request);

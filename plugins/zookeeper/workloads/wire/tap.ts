@@ -61,7 +61,7 @@ class TappedConnection implements Connection {
 
   set onData(handler: Connection['onData']) {
     this.tcp.onData = (bytes) => {
-      this.wire.received(bytes);
+      this.wire.replies.push(bytes);
       handler?.(bytes);
     };
   }
@@ -91,7 +91,7 @@ class TappedConnection implements Connection {
   }
 
   write(bytes: Uint8Array): void {
-    this.wire.sent(bytes);
+    this.wire.requests.push(bytes);
     this.tcp.write(bytes);
   }
 

@@ -1,0 +1,32 @@
+/** The options and the error handling that the clients of all workloads share. */
+
+import { type ClusterPlan, is, SIZE_LIMITS, t } from '../platform.ts';
+import { clientPort, serverHosts } from '../zoo-cfg.ts';
+
+export function clientCount(about: string) {
+  return t.int({ about, min: 1, max: SIZE_LIMITS.clients.most, default: '3' });
+}
+
+export function connectionOptions(timeout: string) {
+  return {
+    timeout: t.duration({
+      about: 'the requested session time-out',
+      positive: true,
+      default: timeout,
+    }),
+    servers: t.list(t.text(), {
+      about: 'the addresses of the servers; default: all servers',
+      optional: true,
+    }),
+  };
+}
+
+/** `m1:2181`, for every host that runs a server. */
+export function clientAddresses(cluster: ClusterPlan): string[] {
+  return serverHosts(cluster).map((host) => `${host.name}:${clientPort(host)}`);
+}
+
+/** Whether an operation got no answer, so that its outcome is unknown. */
+export function isOutage(error: unknown): boolean {
+  return is(error, 'connectionLoss') || is(error, 'sessionExpired');
+}
