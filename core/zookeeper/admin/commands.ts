@@ -82,7 +82,7 @@ const SERVER_COMMANDS: Readonly<Record<string, Command<ZooKeeperServer>>> = {
     return {};
   },
   voting_view: (_, clients) => ({
-    current_config: votingView(clients.peer?.servers() ?? [], ownSpec(clients)),
+    current_config: votingView(clients.peer?.membership.current.servers ?? [], ownSpec(clients)),
   }),
   'watches wchc': (server) => ({
     session_id_to_watched_paths: new Map(
@@ -155,7 +155,7 @@ function leader(server: ZooKeeperServer, { peer }: ConnectedClients): object {
   return {
     is_leader: server.mode === 'leader',
     leader_id: id ?? -1,
-    leader_ip: peer.servers().find(({ sid }) => sid === id)?.host ?? '',
+    leader_ip: peer.membership.current.servers.find(({ sid }) => sid === id)?.host ?? '',
   };
 }
 
@@ -169,7 +169,7 @@ function setTraceMask(clients: ConnectedClients, text: string | undefined): obje
 
 /** This server's `server.N` entry, with the client address that it actually listens on. */
 function ownSpec({ config, peer }: ConnectedClients): ServerSpec | undefined {
-  const own = peer?.servers().find(({ sid }) => sid === peer.sid);
+  const own = peer?.membership.current.member(peer.sid);
   if (own === undefined || config.clientPort === 0) return own;
   const { clientPort, clientPortAddress = '0.0.0.0' } = config;
   return { ...own, clientPort, clientAddress: clientPortAddress };

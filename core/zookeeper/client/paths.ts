@@ -3,10 +3,7 @@ import { pathProblem } from '../tree/path.ts';
 
 /** Java's `IllegalArgumentException` for a malformed path. */
 export class PathError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'PathError';
-  }
+  override name = 'PathError';
 }
 
 /** @throws PathError with the message of the Java client */

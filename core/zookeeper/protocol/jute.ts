@@ -20,10 +20,7 @@ export const NULL_FIELD = 'a field is null that must not be';
 
 /** The bytes do not match the format (`IOException: Unreasonable length`, `EOFException`). */
 export class JuteError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'JuteError';
-  }
+  override name = 'JuteError';
 }
 
 /** The data ends within a record. A stream reader waits for more. */

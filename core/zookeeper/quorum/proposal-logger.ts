@@ -11,15 +11,12 @@ import type { LogEntry } from '../storage/txn-log.ts';
 import type { LearnerServer } from './learner-server.ts';
 import type { PeerContext } from './role.ts';
 
-interface Pending {
-  readonly entry: LogEntry;
-  isWritten: boolean;
-}
-
 export class ProposalLogger {
   /** Proposals and commits received before UPTODATE. */
-  private pending: Pending[] = [];
-  private commits: bigint[] = [];
+  private readonly pending: LogEntry[] = [];
+  private readonly commits: bigint[] = [];
+  /** The pending proposals that were not passed to the log yet. */
+  private readonly unwritten: LogEntry[] = [];
   private heldAcks: bigint[] | undefined = [];
   private log: LogWriter | undefined;
   private unlogged = 0;
@@ -43,12 +40,13 @@ export class ProposalLogger {
   }
 
   proposed(entry: LogEntry): void {
-    this.pending.push({ entry, isWritten: false });
+    this.pending.push(entry);
+    this.unwritten.push(entry);
   }
 
   /** The proposal with this zxid, received before UPTODATE. */
   proposal(zxid: bigint): LogEntry | undefined {
-    return this.pending.find(({ entry }) => entry.zxid === zxid)?.entry;
+    return this.pending.find((entry) => entry.zxid === zxid);
   }
 
   committed(zxid: bigint): void {
@@ -75,10 +73,8 @@ export class ProposalLogger {
   replayInto(server: LearnerServer): void {
     this.server = server;
     this.writePending();
-    for (const { entry } of this.pending) server.proposed(entry);
-    for (const zxid of this.commits) server.committed(zxid);
-    this.pending = [];
-    this.commits = [];
+    for (const entry of this.pending.splice(0)) server.proposed(entry);
+    for (const zxid of this.commits.splice(0)) server.committed(zxid);
   }
 
   write(entry: LogEntry): void {
@@ -96,11 +92,7 @@ export class ProposalLogger {
 
   private writePending(): void {
     const skip = mutant(this.parts.sys, 'skip-sync-log');
-    for (const pending of this.pending) {
-      if (pending.isWritten) continue;
-      pending.isWritten = true;
-      if (!skip) this.write(pending.entry);
-    }
+    for (const entry of this.unwritten.splice(0)) if (!skip) this.write(entry);
   }
 
   private logged(entry: LogEntry): void {

@@ -62,31 +62,22 @@ export class QuorumPeer {
     this.epochs = new Epochs(sys.disk, this.db.snapshotDirectory);
     this.clients = new ConnectedClients(sys, config, this.logger, metrics);
     this.clientPort = new ClientPort(this.clients);
-    this.clients.peer = {
-      sid,
-      leaderId: () => this.leaderId,
-      quorumSize: () => this.membership.current.voters.length,
-      servers: () => this.membership.current.servers,
-    };
     const { configPath, reconfigEnabled } = config;
     this.files =
       reconfigEnabled && configPath !== undefined
         ? new ConfigFiles(sys, configPath, this.logger)
         : undefined;
     this.membership = new Membership(config, sid, this.files);
-    this.reconfiguration = new Reconfiguration({
-      sys,
-      config,
-      logger: this.logger,
-      clientPort: this.clientPort,
-      membership: this.membership,
-      election: () => this.election,
-      restartElection: () => this.startElection(),
-      writeConfigNode: () => this.writeConfigNode(),
-    });
+    this.clients.peer = { sid, membership: this.membership, leaderId: () => this.leaderId };
     this.nextSource = createMasterPicker(sys, config);
     this.parts = this.makeParts();
     this.readOnly = new ReadOnlyPhase(this.parts);
+    this.reconfiguration = new Reconfiguration(
+      this.parts,
+      this.clientPort,
+      () => this.election,
+      () => this.startElection(),
+    );
   }
 
   /** Loads the database, opens the ports, syncs the files to disk and starts an election. */

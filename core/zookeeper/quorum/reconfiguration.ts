@@ -8,34 +8,13 @@
  * - A server that is no longer a member follows without voting.
  */
 
-import { type System, SystemError } from '../../machine/system.ts';
+import { SystemError } from '../../machine/system.ts';
 import type { Election } from '../election/election.ts';
 import { type QuorumVerifier, sameMembers, verifierFromText } from '../quorum-verifier.ts';
 import type { ClientPort } from '../server/client-port.ts';
-import type { Logger } from '../server/logger.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
-import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { isSameVoter } from './ack-set.ts';
-import type { Membership } from './membership.ts';
-
-export interface ReconfiguredPeer {
-  readonly sys: System;
-  readonly config: QuorumConfig;
-  readonly logger: Logger;
-  readonly clientPort: ClientPort;
-  readonly membership: Membership;
-  election(): Election | undefined;
-  /** Opens a new listener and new connections, and keeps the current vote. */
-  restartElection(): void;
-  /** Writes the current membership to /zookeeper/config. */
-  writeConfigNode(): void;
-}
-
-/** The leader designated by a reconfiguration, and the zxid of that reconfiguration. */
-export interface DesignatedLeader {
-  readonly sid: number;
-  readonly zxid: bigint;
-}
+import type { DesignatedLeader, PeerContext } from './role.ts';
 
 const ROLE_TEXTS = {
   observer: 'an observer',
@@ -47,20 +26,26 @@ export class Reconfiguration {
   /** The next role is already known and needs no election. */
   hasPendingRoleChange = false;
 
-  constructor(private readonly peer: ReconfiguredPeer) {
-    peer.membership.proposed = ({ servers }) => {
-      const joining = servers.filter(({ sid }) => !peer.membership.current.member(sid));
-      for (const { sid } of joining) peer.election()?.connectTo(sid);
+  constructor(
+    private readonly parts: PeerContext,
+    private readonly clientPort: ClientPort,
+    private readonly election: () => Election | undefined,
+    /** Opens a new listener and new connections, and keeps the current vote. */
+    private readonly restartElection: () => void,
+  ) {
+    parts.membership.proposed = ({ servers }) => {
+      const joining = servers.filter(({ sid }) => !parts.membership.current.member(sid));
+      for (const { sid } of joining) election()?.connectTo(sid);
     };
   }
 
   /** Applies a membership that the leader committed. @returns whether the current role ends */
   committed(next: QuorumVerifier, designated: DesignatedLeader | undefined): boolean {
-    const { membership, logger } = this.peer;
+    const { membership, logger } = this.parts;
     const { current: before, isObserver: wasObserver } = membership;
-    if (!this.adopt(next, this.peer.restartElection)) return false;
+    if (!this.adopt(next, this.restartElection)) return false;
     const hasNewRole = membership.isObserver !== wasObserver;
-    const election = this.peer.election() as Election;
+    const election = this.election() as Election;
     const { leader } = election.currentVote;
     const isReplaced = designated
       ? designated.sid !== leader
@@ -76,7 +61,7 @@ export class Reconfiguration {
 
   /** Applies a membership from a peer's vote. @returns whether the election must restart */
   receivedInVote(text: string): boolean {
-    const { config, logger, membership } = this.peer;
+    const { config, logger, membership } = this.parts;
     if (text === membership.current.text) return false;
     try {
       const next = verifierFromText(text, config.standaloneEnabled);
@@ -91,20 +76,19 @@ export class Reconfiguration {
 
   /** @returns whether the set of members changed */
   private adopt(next: QuorumVerifier, restartElection?: () => void): boolean {
-    const { config, membership, logger, sys } = this.peer;
+    const { config, membership, logger, sys } = this.parts;
     if (!config.reconfigEnabled) return false;
     const { current, isObserver } = membership;
     const isNewer = next.version > current.version;
     if (isNewer) membership.setCurrent(next);
-    this.peer.writeConfigNode();
+    this.parts.writeConfigNode();
     if (!isNewer || sameMembers(current, next)) return false;
     const { version, voters, minimum: quorum } = next;
     sys.observe('zookeeper/reconfigured', { version, voters: voters.join(','), quorum });
     restartElection?.();
     const own = next.member(membership.sid);
     try {
-      if (own?.clientPort !== undefined)
-        this.peer.clientPort.moveTo(own.clientPort, own.clientAddress);
+      if (own?.clientPort !== undefined) this.clientPort.moveTo(own.clientPort, own.clientAddress);
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       logger.error('NIOServerCnxnFactory', `Error reconfiguring client port: ${error.message}`);

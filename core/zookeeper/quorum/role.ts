@@ -12,7 +12,6 @@ import type { ServerContext } from '../server/server-context.ts';
 import type { Epochs } from '../storage/epochs.ts';
 import type { Membership } from './membership.ts';
 import type { PeerNetwork } from './peer-network.ts';
-import type { DesignatedLeader } from './reconfiguration.ts';
 import type { RoleMetrics } from './role-metrics.ts';
 
 export interface PeerContext extends ServerContext {
@@ -35,6 +34,12 @@ export interface PeerContext extends ServerContext {
   voteEpochChanged(epoch: number): void;
   /** Called when the role has closed its connections and its log. */
   ended(ending: EndReason): void;
+}
+
+/** The leader designated by a reconfiguration, and the zxid of that reconfiguration. */
+export interface DesignatedLeader {
+  readonly sid: number;
+  readonly zxid: bigint;
 }
 
 /** Why a role ended. `disk`: a write error. `futile`: the next attempt will fail in the same way. */

@@ -4,11 +4,12 @@ import type { System } from '../../machine/system.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import { JuteWriter } from '../protocol/jute.ts';
 import { ServerLogin } from '../sasl/server-login.ts';
-import type { QuorumConfig, ServerSpec } from '../zoo-cfg/quorum-config.ts';
+import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import type { ConnectedClient } from './connected-client.ts';
 import { ExpiryQueue } from './expiry-queue.ts';
 import type { Logger } from './logger.ts';
 import type { ZooKeeperServer } from './server.ts';
+import type { MembershipView } from './server-context.ts';
 import { ConnectionStats, ServerStats } from './server-stats.ts';
 
 /** `ZooTrace`: client requests, server packets, sessions, events and warnings. */
@@ -17,12 +18,9 @@ const DEFAULT_TRACE_MASK = 306n;
 /** One member's view of the ensemble, for reports. */
 export interface EnsembleView {
   readonly sid: number;
+  readonly membership: MembershipView;
   /** Undefined before an election. */
   leaderId(): number | undefined;
-  /** The number of voters in the current membership. */
-  quorumSize(): number;
-  /** All servers in the current membership. */
-  servers(): readonly ServerSpec[];
 }
 
 export class ConnectedClients {

@@ -52,7 +52,9 @@ export function* gaugeValues(
   const gauges = new Map<string, MetricValue>([
     ...commonGauges(server, clients),
     ...(server.learners?.gauges() ?? []),
-    ...(peer === undefined ? [] : [['quorum_size', peer.quorumSize()] as const]),
+    ...(peer === undefined
+      ? []
+      : [['quorum_size', peer.membership.current.voters.length] as const]),
   ]);
   for (const name of GAUGES) {
     const value = gauges.get(name);

@@ -55,8 +55,5 @@ export function replaceFile(
 
 /** The files on disk are inconsistent, and the server does not start (`IOException`). */
 export class StorageError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'StorageError';
-  }
+  override name = 'StorageError';
 }
