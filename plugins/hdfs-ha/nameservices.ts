@@ -9,6 +9,7 @@ import {
   JavaException,
   type NetAddress,
   parseAddress,
+  readList,
 } from '../hadoop-common/api.ts';
 import { hdfsKeys } from './keys/index.ts';
 
@@ -33,29 +34,27 @@ function withSuffixes(key: HadoopKey<unknown>, ...ids: readonly (string | undefi
   return [key.name, ...ids.filter((id) => id !== undefined && id !== '')].join('.');
 }
 
-function listOf(conf: ConfigurationSource, name: string): string[] {
-  const words = (conf.get(name) ?? '').split(/[,\n]/).map((word) => word.trim());
-  return words.filter((word) => word !== '');
+function listOf(conf: ConfigurationSource, name: string): readonly string[] {
+  return readList(conf.get(name) ?? '');
 }
 
 function trimmedValue(conf: ConfigurationSource, name: string): string | undefined {
-  const text = conf.get(name)?.trim();
-  return text === '' ? undefined : text;
+  return conf.get(name)?.trim() || undefined;
 }
 
 /** All nameservices that the configuration knows. */
-export function nameserviceIds(conf: ConfigurationSource): string[] {
+export function nameserviceIds(conf: ConfigurationSource): readonly string[] {
   return listOf(conf, 'dfs.nameservices');
 }
 
 /** The nameservices of this cluster. Clients can also know others. */
-export function ownNameserviceIds(conf: ConfigurationSource): string[] {
+export function ownNameserviceIds(conf: ConfigurationSource): readonly string[] {
   const own = listOf(conf, 'dfs.internal.nameservices');
   return own.length === 0 ? nameserviceIds(conf) : own;
 }
 
 /** The ids of the NameNodes of a nameservice; empty without HA. */
-export function nameNodeIds(conf: ConfigurationSource, nameserviceId?: string): string[] {
+export function nameNodeIds(conf: ConfigurationSource, nameserviceId?: string): readonly string[] {
   return listOf(conf, withSuffixes(hdfsKeys['dfs.ha.namenodes'], nameserviceId));
 }
 
@@ -67,9 +66,7 @@ export function onlyNameserviceId(conf: ConfigurationSource): string | undefined
 
 /** Whether the nameservice has more than one NameNode with an address. */
 export function isHAEnabled(conf: ConfigurationSource, nameserviceId: string | undefined): boolean {
-  if (nameserviceId === undefined) return false;
-  const ids = nameNodeIds(conf, nameserviceId);
-  return ids.filter((id) => nameNodeRpcAddress(conf, nameserviceId, id)).length > 1;
+  return nameserviceId !== undefined && nameNodeRpcAddresses(conf, nameserviceId).length > 1;
 }
 
 // --- addresses -------------------------------------------------------------------------------
@@ -79,13 +76,16 @@ export function nameNodeRpcAddress(
   nameserviceId: string | undefined,
   nameNodeId: string | undefined,
 ): NetAddress | undefined {
-  return addressAt(
-    conf,
-    withSuffixes(hdfsKeys['dfs.namenode.rpc-address'], nameserviceId, nameNodeId),
-  );
+  const name = withSuffixes(hdfsKeys['dfs.namenode.rpc-address'], nameserviceId, nameNodeId);
+  return addressAt(conf, name);
 }
 
-/** A single NameNode without an address of its own has that of the default file system. */
+export function nameNodeRpcAddresses(conf: ConfigurationSource, nameservice: string): NetAddress[] {
+  const ids = nameNodeIds(conf, nameservice);
+  return ids.flatMap((id) => nameNodeRpcAddress(conf, nameservice, id) ?? []);
+}
+
+/** A single NameNode without an RPC address uses the address in `fs.defaultFS`. */
 export function nameNodeAddress(
   conf: ConfigurationSource,
   nameserviceId: string | undefined,
@@ -122,10 +122,8 @@ export function nameNodeLifelineAddress(
   nameNodeId: string | undefined,
 ): NetAddress | undefined {
   const own = nameserviceId ?? onlyNameserviceId(conf);
-  return addressAt(
-    conf,
-    withSuffixes(hdfsKeys['dfs.namenode.lifeline.rpc-address'], own, nameNodeId),
-  );
+  const name = withSuffixes(hdfsKeys['dfs.namenode.lifeline.rpc-address'], own, nameNodeId);
+  return addressAt(conf, name);
 }
 
 /** The address of the web server for clients: a wildcard is replaced with the host of the RPC address. */
@@ -186,7 +184,7 @@ export function isLocalToHost(sys: System): IsLocal {
 }
 
 /**
- * `dfs.nameservice.id`, or the only nameservice, or that of a NameNode on this host.
+ * `dfs.nameservice.id`, or the only nameservice, or the nameservice of a NameNode on this host.
  * @throws JavaException HadoopIllegalArgumentException if several match
  */
 export function ownNameserviceId(conf: ConfigurationSource, isLocal: IsLocal): string | undefined {
@@ -276,8 +274,6 @@ export function hasAutomaticFailover(
   nameserviceId: string | undefined,
 ): boolean {
   const { name } = hdfsKeys['dfs.ha.automatic-failover.enabled'];
-  return (
-    (trimmedValue(conf, `${name}.${nameserviceId}`) ?? trimmedValue(conf, name))?.toLowerCase() ===
-    'true'
-  );
+  const value = trimmedValue(conf, `${name}.${nameserviceId}`) ?? trimmedValue(conf, name);
+  return value?.toLowerCase() === 'true';
 }

@@ -8,16 +8,17 @@ import {
   type Remote,
   RpcClient,
 } from '../../hadoop-common/api.ts';
-import type { ClientProtocol } from '../protocols/client-protocol.ts';
+import type { ClientProtocol, LocatedBlocks } from '../protocols/client-protocol.ts';
 import { createProxy } from './namenode-proxies.ts';
 import { LeaseRenewer } from './streams/lease-renewer.ts';
-import type { OpenStream, StreamClient } from './streams/stream-client.ts';
 
-export class DFSClient implements StreamClient {
+export class DFSClient {
   readonly log: Logger;
+  /** `DFSClient_NONMAPREDUCE_<random>_1`: the name of the lease holder. */
   readonly clientName: string;
+  /** Proxy of the active NameNode, with retries and failover. */
   readonly namenode: Remote<ClientProtocol>;
-  private readonly leases: LeaseRenewer;
+  readonly leases = new LeaseRenewer(this);
   private hasCodec = false;
 
   /** @param authority `hdfs-cluster` or `m1:9000`. @throws JavaException if it is not configured */
@@ -30,26 +31,21 @@ export class DFSClient implements StreamClient {
     this.log = loggerOf(sys);
     const number = sys.random('DFSClient').int(-(2 ** 31), 2 ** 31 - 1);
     this.clientName = `DFSClient_NONMAPREDUCE_${number}_1`;
-    this.namenode = createProxy({ sys, conf, rpc }, authority);
-    this.leases = new LeaseRenewer(this);
+    this.namenode = createProxy(this, authority);
   }
 
-  beginFileLease(fileId: number, stream: OpenStream): void {
-    this.leases.put(fileId, stream);
+  /** All blocks of a file. */
+  locateBlocks(src: string): Promise<LocatedBlocks | null> {
+    return this.namenode.getBlockLocations({ src, offset: 0, length: Number.MAX_SAFE_INTEGER });
   }
 
-  endFileLease(fileId: number): void {
-    this.leases.closeFile(fileId);
-  }
-
+  /** Called before an erasure-coded file is written or read. */
   loadCodec(): void {
     if (this.hasCodec) return;
     this.hasCodec = true;
     const text = 'ISA-L support is not available in your platform...';
-    this.log.warn(
-      'erasurecode.ErasureCodeNative',
-      `${text} using builtin-java codec where applicable`,
-    );
+    const fallback = 'using builtin-java codec where applicable';
+    this.log.warn('erasurecode.ErasureCodeNative', `${text} ${fallback}`);
   }
 
   close(): void {

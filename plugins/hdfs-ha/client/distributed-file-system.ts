@@ -144,11 +144,7 @@ export class DistributedFileSystem implements FileSystem {
   }
 
   async blockReplicas(path: string): Promise<readonly number[]> {
-    const located = await this.client.namenode.getBlockLocations({
-      src: path,
-      offset: 0,
-      length: Number.MAX_SAFE_INTEGER,
-    });
+    const located = await this.client.locateBlocks(path);
     return (located?.blocks ?? []).map(({ locations }) => locations.length);
   }
 }

@@ -48,7 +48,7 @@ function ofAll(digests: readonly Uint8Array[]): Buffer {
   return md5(buffer);
 }
 
-/** The internal blocks with data of a group. */
+/** Splits a block group into its internal data blocks. */
 function dataUnitsOf(group: Uint8Array, policy: ErasureCodingPolicy): readonly Uint8Array[] {
   const { cellBytes, dataUnits } = policy;
   return Array.from({ length: dataUnits }, (_, unit) => {

@@ -1,7 +1,6 @@
 /**
- * `NameNodeProxiesClient`: a protocol of a NameNode address or a nameservice. For a
- * nameservice, the configured proxy provider finds the active NameNode; classes not modelled cause
- * an error.
+ * `NameNodeProxiesClient`: creates the proxy for a NameNode address or a nameservice. For a nameservice,
+ * the configured proxy provider finds the active NameNode. A provider that is not modelled is an error.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
@@ -11,19 +10,22 @@ import {
   ConfiguredFailoverProxyProvider,
   type FailoverProxyProvider,
   failoverOnNetworkException,
+  type HAContext,
   JAVA,
   JavaException,
   type NetAddress,
   type ProxyInfo,
   type ProxyOptions,
   parseAddress,
+  pinnedAddress,
   type Remote,
   type RpcClient,
   retryProxy,
+  runtimeException,
   socketAddressText,
 } from '../../hadoop-common/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
-import { NAMENODE_RPC_PORT, nameNodeIds, nameNodeRpcAddress } from '../nameservices.ts';
+import { NAMENODE_RPC_PORT, nameNodeRpcAddresses } from '../nameservices.ts';
 import { CLIENT_PROTOCOL, type ClientProtocol } from '../protocols/client-protocol.ts';
 import { RequestHedgingProxyProvider } from './request-hedging.ts';
 
@@ -39,11 +41,7 @@ const NOT_MODELLED = [
 /** A client of a single NameNode ignores `ipc.client.connect.max.retries`: a refusal fails the call. */
 const TRY_ONCE: ProxyOptions = { connectRetries: 0 };
 
-export interface Caller {
-  readonly sys: System;
-  readonly conf: Configuration;
-  readonly rpc: RpcClient;
-}
+type Caller = Omit<HAContext, 'log'>;
 
 type Provider = <P>(
   caller: Caller,
@@ -97,10 +95,7 @@ export function createProxy<P = ClientProtocol>(
 }
 
 /** Proxy of a single NameNode address. Calls are not retried. */
-export function nonHaProxy(
-  { rpc }: Pick<Caller, 'rpc'>,
-  address: NetAddress,
-): Remote<ClientProtocol> {
+export function nonHaProxy(rpc: RpcClient, address: NetAddress): Remote<ClientProtocol> {
   return rpc.proxy<ClientProtocol>(CLIENT_PROTOCOL, address, TRY_ONCE);
 }
 
@@ -111,15 +106,9 @@ export function isLogical(conf: Configuration, authority: string): boolean {
 
 function proxiesOf<P>(caller: Caller, nameservice: string, protocol: string): ProxyInfo<P>[] {
   const { sys, conf } = caller;
-  const addresses = nameNodeIds(conf, nameservice)
-    .map((id) => nameNodeRpcAddress(conf, nameservice, id))
-    .filter((address) => address !== undefined);
+  const addresses = nameNodeRpcAddresses(conf, nameservice);
   if (addresses.length === 0) {
-    const uri = `hdfs://${nameservice}`;
-    throw new JavaException(
-      'java.lang.RuntimeException',
-      `Could not find any configured addresses for URI ${uri}`,
-    );
+    throw runtimeException(`Could not find any configured addresses for URI hdfs://${nameservice}`);
   }
   const proxies = addresses.map((address) => proxyInfo<P>(caller, address, protocol));
   if (!conf.read(hdfsKeys['dfs.client.failover.random.order'], nameservice)) return proxies;
@@ -134,25 +123,18 @@ function proxyInfo<P>(caller: Caller, address: NetAddress, protocol: string): Pr
       hdfsKeys['dfs.client.failover.connection.retries.on.timeouts'],
     ),
   });
-  return { name: socketAddressText(sys, address), className: classNameOf(protocol), proxy };
-}
-
-/** As the logs of retries name it. */
-function classNameOf(protocol: string): string {
-  return protocol === CLIENT_PROTOCOL ? 'ClientNamenodeProtocolTranslatorPB' : '$Proxy14';
+  const className =
+    protocol === CLIENT_PROTOCOL ? 'ClientNamenodeProtocolTranslatorPB' : '$Proxy14';
+  return { name: socketAddressText(sys, address), className, proxy };
 }
 
 function isKnown(sys: System, address: NetAddress): boolean {
-  return !socketAddressText(sys, address).startsWith(`${address.host}:`) || isQuad(address.host);
-}
-
-function isQuad(host: string): boolean {
-  return /^\d+(\.\d+){3}$/.test(host);
+  return pinnedAddress(sys, address) !== undefined || /^\d+(\.\d+){3}$/.test(address.host);
 }
 
 function unknownClass(sys: System, providerClass: string): JavaException {
   const message = NOT_MODELLED.includes(providerClass)
     ? recordRefusal(sys, 'DFSClient', providerClass)
     : `java.lang.RuntimeException: java.lang.ClassNotFoundException: Class ${providerClass} not found`;
-  return new JavaException('java.lang.RuntimeException', message);
+  return runtimeException(message);
 }

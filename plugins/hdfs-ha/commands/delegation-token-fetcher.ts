@@ -1,21 +1,18 @@
 /** `org.apache.hadoop.hdfs.tools.DelegationTokenFetcher` (`hdfs fetchdt`): a delegation token in a file. */
 
-import { type CommandDefinition, type System, SystemError } from '../../../core/plugin/index.ts';
+import { type System, SystemError } from '../../../core/plugin/index.ts';
 import {
-  COMMAND_STARTUP,
-  configureTool,
   describeException,
   GENERIC_USAGE,
   identifierText,
   JavaException,
-  loggerOf,
   readTokenFile,
   type Token,
   tokensText,
 } from '../../hadoop-common/api.ts';
 import { cancelToken, getDelegationToken } from '../client/delegation-token.ts';
 import { DistributedFileSystem } from '../client/distributed-file-system.ts';
-import { HDFS_SITE } from '../keys/index.ts';
+import { hdfsTool } from './hdfs-tool.ts';
 
 const USAGE = `fetchdt <opts> <token file>
 Options:
@@ -27,18 +24,15 @@ Options:
 
 `;
 
-export const tokenFetcher: CommandDefinition = {
+export const tokenFetcher = hdfsTool({
   summary: 'Gets, renews and cancels delegation tokens: hdfs fetchdt',
   usage: 'hdfs fetchdt [--renewer NAME | --renew | --cancel | --print] FILE',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  async main(sys, words) {
-    const { conf, args } = configureTool(sys, words, HDFS_SITE);
+  async run({ sys, conf, log }, args) {
     const line = parse(args);
     const [path] = line.files;
     if (path === undefined || line.files.length > 1 || line.isWrong) {
       sys.stderr.write(`ERROR: Must specify exactly one token file\n${USAGE}${GENERIC_USAGE}`);
-      loggerOf(sys).info('util.ExitUtil', 'Exiting with status 1: ExitException');
+      log.info('util.ExitUtil', 'Exiting with status 1: ExitException');
       return 1;
     }
     try {
@@ -59,14 +53,12 @@ export const tokenFetcher: CommandDefinition = {
       return sys.fail(1, `Exception in thread "main" ${describeException(error)}`);
     }
   },
-};
-
-type Action = 'renew' | 'cancel' | 'print';
+});
 
 interface Line {
   readonly files: readonly string[];
   readonly renewer: string | undefined;
-  readonly action: Action | undefined;
+  readonly action: 'renew' | 'cancel' | 'print' | undefined;
   readonly isVerbose: boolean;
   readonly isWrong: boolean;
 }

@@ -18,12 +18,13 @@ import {
   nameNodeIds,
   nameNodeServiceAddress,
   nameserviceIds,
+  orUnsuffixed,
   ownNameserviceIds,
 } from '../nameservices.ts';
 
 /** `DFS_JOURNALNODE_RPC_PORT_DEFAULT` */
 const JOURNALNODE_PORT = 8485;
-/** `bin/hdfs` has the classes of YARN too; `start-yarn.sh` asks for this key first. */
+/** `bin/hdfs` also has YARN's classes on its class path, and `start-yarn.sh` asks it for this key. */
 const YARN_SITE = hadoopSite(
   'yarn-site.xml',
   {},
@@ -95,10 +96,7 @@ export const getConf: CommandDefinition = {
   startup: COMMAND_STARTUP,
   main(sys, [name = '', ...args]) {
     const option = OPTIONS.find(({ usage }) => nameOf(usage) === name.toLowerCase());
-    if (!option) {
-      sys.stderr.write(`${USAGE}\n`);
-      return FAILED;
-    }
+    if (!option) return sys.fail(FAILED, USAGE);
     try {
       checkArguments(option, args);
       sys.print(option.print(Configuration.load(sys, HDFS_SITE, YARN_SITE), sys, args));
@@ -130,12 +128,9 @@ function settingOf(conf: Configuration, key: string): string {
 /** The service addresses of the cluster's NameNodes. @throws JavaException if none is configured */
 function nameNodes(conf: Configuration): NetAddress[] {
   const services = ownNameserviceIds(conf);
-  const found = (services.length === 0 ? [undefined] : services).flatMap((service) => {
-    const ids = nameNodeIds(conf, service);
-    return (ids.length === 0 ? [undefined] : ids).map((id) =>
-      nameNodeServiceAddress(conf, service, id),
-    );
-  });
+  const found = orUnsuffixed(services).flatMap((service) =>
+    orUnsuffixed(nameNodeIds(conf, service)).map((id) => nameNodeServiceAddress(conf, service, id)),
+  );
   const known = found.filter((address) => address !== undefined);
   if (known.length > 0) return known;
   const keys = ['dfs.namenode.servicerpc-address', 'dfs.namenode.rpc-address'];

@@ -12,7 +12,8 @@ import type {
 import { DataChannel } from '../../transfer/channel.ts';
 import { checkStatus } from '../../transfer/check-status.ts';
 import { crc32c } from '../../transfer/crc32c.ts';
-import { readTimeout, type StreamClient } from './stream-client.ts';
+import type { DFSClient } from '../dfs-client.ts';
+import { readTimeout } from './stream-client.ts';
 
 export const CHECKSUM_EXCEPTION = 'org.apache.hadoop.fs.ChecksumException';
 
@@ -23,7 +24,7 @@ export interface BlockRange {
   readonly length: number;
 }
 
-type Reader = Pick<StreamClient, 'clientName' | 'conf' | 'sys'>;
+type Reader = Pick<DFSClient, 'clientName' | 'conf' | 'sys'>;
 
 /** Created after the DataNode has accepted the request. */
 export class BlockReaderRemote {

@@ -3,8 +3,8 @@
  *
  * A packet stays in the window until all DataNodes have acknowledged it. When a DataNode fails, the
  * pipeline is repaired and the window is sent again, at most five times without progress. The packet
- * that ends a block travels alone. An idle pipeline gets heartbeats. An error that no DataNode can be
- * blamed for ends the stream.
+ * that ends a block is sent only after all others are acknowledged. An idle pipeline gets heartbeats.
+ * An error that no DataNode can be blamed for ends the stream.
  */
 
 import { exceptionOf, JAVA, JavaException } from '../../../hadoop-common/api.ts';
@@ -19,10 +19,20 @@ import {
 import { CLOSED_CHANNEL } from '../../transfer/channel.ts';
 import { crc32c } from '../../transfer/crc32c.ts';
 import { Monitor } from '../../transfer/monitor.ts';
-import { type DFSPacket, lastByteOffset } from './dfs-packet.ts';
+import type { DFSClient } from '../dfs-client.ts';
 import { Pipeline } from './pipeline.ts';
-import { readTimeout, type StreamClient, writeTimeout } from './stream-client.ts';
-import { STREAMER_LOG, type WrittenFile } from './written-file.ts';
+import { readTimeout, STREAMER_LOG, type WrittenFile, writeTimeout } from './stream-client.ts';
+
+/** `DFSPacket`: a part of a block that is sent through the pipeline. */
+interface DFSPacket {
+  readonly seqno: number;
+  /** Offset in the block. */
+  readonly offset: number;
+  readonly data: Uint8Array;
+  /** The empty packet that ends a block. */
+  readonly last: boolean;
+  readonly sync: boolean;
+}
 
 const MAX_REPAIRS = 5;
 const HEARTBEAT = {
@@ -38,7 +48,7 @@ export class DataStreamer {
   isClosed = false;
   /** The reason for closing, or the last error that was repaired. */
   error: JavaException | undefined;
-  /** Hears of the error that has ended the stream, also while nobody writes. */
+  /** Called with the error that has ended the stream, also while nobody writes. */
   onBroken: ((why: JavaException) => void) | undefined;
   private readonly window: DFSPacket[] = [];
   /** How many packets of the window the current pipeline has got. */
@@ -48,7 +58,7 @@ export class DataStreamer {
   private readonly change: Monitor;
 
   constructor(
-    private readonly client: StreamClient,
+    private readonly client: DFSClient,
     file: WrittenFile,
     lastBlock?: LocatedBlock,
   ) {
@@ -85,15 +95,15 @@ export class DataStreamer {
     if (this.isClosed) throw this.error ?? new JavaException(CLOSED_CHANNEL, '');
   }
 
-  private get isSound(): boolean {
+  private get isHealthy(): boolean {
     return !this.isClosed && this.pipeline.suspect === undefined;
   }
 
   private async run(): Promise<void> {
     while (!this.isClosed) {
-      const error = await exceptionOf(() => (this.isSound ? this.advance() : this.repair()));
+      const error = await exceptionOf(() => (this.isHealthy ? this.advance() : this.repair()));
       if (!error || this.isClosed) continue;
-      // The command prints what an exceeded quota says, and that is enough.
+      // Commands print the message of an exceeded quota themselves.
       if (!error.javaClass.endsWith('QuotaExceededException')) {
         this.client.log.warn(STREAMER_LOG, 'DataStreamer Exception', error);
       }
@@ -137,7 +147,7 @@ export class DataStreamer {
       throw error;
     }
     this.quietSinceMs = client.sys.clock.monotonic();
-    pipeline.bytesSent = Math.max(pipeline.bytesSent, lastByteOffset(packet));
+    pipeline.bytesSent = Math.max(pipeline.bytesSent, offset + data.length);
   }
 
   private async repair(): Promise<void> {
@@ -158,7 +168,7 @@ export class DataStreamer {
     else this.listen();
   }
 
-  /** The oldest packet has arrived everywhere. */
+  /** Drops the oldest packet, which all DataNodes have acknowledged. */
   private slide(): void {
     this.window.shift();
     this.sent = Math.max(0, this.sent - 1);
@@ -178,7 +188,7 @@ export class DataStreamer {
       const error = await exceptionOf(async () => {
         for (let isOver = false; !isOver; ) {
           const { header } = await channel!.receive<PipelineAck>(readTimeout(client, nodes.length));
-          isOver = !isCurrent() || this.hear(header, name);
+          isOver = !isCurrent() || this.handleAck(header, name);
         }
       });
       if (!error || !isCurrent()) return;
@@ -190,7 +200,7 @@ export class DataStreamer {
   }
 
   /** Returns whether the block has ended. @throws JavaException */
-  private hear({ replies, seqno }: PipelineAck, name: string): boolean {
+  private handleAck({ replies, seqno }: PipelineAck, name: string): boolean {
     const { pipeline } = this;
     const bad = replies.findLastIndex((reply) => reply !== 'SUCCESS');
     if (bad >= 0) {
@@ -204,7 +214,7 @@ export class DataStreamer {
       const text = `ResponseProcessor: Expecting seqno ${oldest?.seqno} for block ${name} but received ${seqno}`;
       throw new JavaException(JAVA.io, text);
     }
-    pipeline.block = { ...pipeline.block!, bytes: lastByteOffset(oldest) };
+    pipeline.block = { ...pipeline.block!, bytes: oldest.offset + oldest.data.length };
     this.slide();
     return oldest.last;
   }

@@ -1,6 +1,6 @@
 /**
  * Reads a file. Each block comes from the first DataNode that delivers it; one that has failed is not
- * asked again. When all have failed, the reader waits, longer each time, and starts afresh with new
+ * asked again. When all have failed, the reader waits, longer each time, and asks the NameNode for new
  * locations.
  */
 
@@ -13,9 +13,9 @@ import {
   xferAddress,
 } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, LocatedBlock } from '../../protocols/blocks.ts';
+import type { DFSClient } from '../dfs-client.ts';
 import { BlockReaderRemote, CHECKSUM_EXCEPTION } from './block-reader-remote.ts';
 import { type LocatedFile, locateFile } from './locate-file.ts';
-import type { StreamClient } from './stream-client.ts';
 import { StripedReader } from './striped-reader.ts';
 
 const LOG = 'hdfs.DFSClient';
@@ -26,13 +26,13 @@ export class DFSInputStream {
   private readonly deadNodes = new Map<string, DatanodeInfo>();
 
   private constructor(
-    private readonly client: StreamClient,
+    private readonly client: DFSClient,
     private readonly src: string,
     private file: LocatedFile,
   ) {}
 
   /** @throws JavaException of the NameNode */
-  static async open(client: StreamClient, src: string): Promise<DFSInputStream> {
+  static async open(client: DFSClient, src: string): Promise<DFSInputStream> {
     const file = await locateFile(client, src);
     if (file.blocks.some(({ striped }) => striped)) client.loadCodec();
     return new DFSInputStream(client, src, file);
@@ -62,9 +62,7 @@ export class DFSInputStream {
       const located = this.blockAt(from);
       if (located.striped) {
         const { client, src, deadNodes } = this;
-        const reader = new StripedReader(client, src, located, deadNodes, (bad) =>
-          client.namenode.reportBadBlocks({ blocks: [bad] }),
-        );
+        const reader = new StripedReader(client, src, located, deadNodes, client.namenode);
         const last = Math.min(end - located.offset, located.block.bytes);
         return reader.read(from - located.offset, last);
       }
@@ -75,7 +73,7 @@ export class DFSInputStream {
         if (piece) return piece;
         this.deadNodes.set(node.uuid, node);
       }
-      await this.startAfresh(located, round);
+      await this.waitAndRelocate(located, round);
     }
   }
 
@@ -102,10 +100,8 @@ export class DFSInputStream {
           error,
         );
       } else if (isJava(error, CHECKSUM_EXCEPTION)) {
-        client.log.warn(
-          LOG,
-          `Found Checksum error for ${name} from ${datanodeName(node)} at ${offset}`,
-        );
+        const where = `${name} from ${datanodeName(node)} at ${offset}`;
+        client.log.warn(LOG, `Found Checksum error for ${where}`);
         const bad = { ...located, locations: [node] };
         await client.namenode.reportBadBlocks({ blocks: [bad] });
       } else {
@@ -124,8 +120,8 @@ export class DFSInputStream {
     throw new JavaException(JAVA.io, `Could not find target position ${offset}`);
   }
 
-  /** @param round how often it has done so for this block. @throws JavaException BlockMissingException */
-  private async startAfresh({ block, locations }: LocatedBlock, round: number): Promise<void> {
+  /** @param round the number of earlier retries for this block. @throws JavaException BlockMissingException */
+  private async waitAndRelocate({ block, locations }: LocatedBlock, round: number): Promise<void> {
     const { client, src, deadNodes } = this;
     const { conf, log, sys } = client;
     const name = extendedName(block);

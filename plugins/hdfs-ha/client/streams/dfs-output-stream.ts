@@ -11,11 +11,11 @@ import type { ExtendedBlock, LocatedBlock } from '../../protocols/blocks.ts';
 import type { FileStatus } from '../../protocols/client-protocol.ts';
 import type { CreateModes } from '../../protocols/create-modes.ts';
 import { PACKETS_AS_ONE } from '../../protocols/data-transfer.ts';
+import type { DFSClient } from '../dfs-client.ts';
 import { DataStreamer } from './data-streamer.ts';
 import { DFSStripedOutputStream } from './dfs-striped-output-stream.ts';
 import { completeFile } from './namenode-retries.ts';
-import type { FileOutput, StreamClient } from './stream-client.ts';
-import type { WrittenFile } from './written-file.ts';
+import type { FileOutput, WrittenFile } from './stream-client.ts';
 
 export interface CreateOptions extends CreateModes {
   readonly overwrite: boolean;
@@ -41,7 +41,7 @@ export class DFSOutputStream implements FileOutput {
   private isOpen = true;
 
   private constructor(
-    private readonly client: StreamClient,
+    private readonly client: DFSClient,
     private readonly file: WrittenFile,
     last: LocatedBlock | null,
     previous: ExtendedBlock | null = null,
@@ -52,15 +52,11 @@ export class DFSOutputStream implements FileOutput {
     this.lastFlushOffset = this.bytesCurBlock;
     this.streamer = new DataStreamer(client, file, last ?? undefined);
     if (previous) this.streamer.pipeline.block = previous;
-    client.beginFileLease(file.fileId, this);
+    client.leases.put(file.fileId, this);
   }
 
   /** Creates a file. @throws JavaException of the NameNode */
-  static async create(
-    client: StreamClient,
-    src: string,
-    options: CreateOptions,
-  ): Promise<FileOutput> {
+  static async create(client: DFSClient, src: string, options: CreateOptions): Promise<FileOutput> {
     const { clientName } = client;
     const status = await client.namenode.create({ src, clientName, ...options });
     const policy = ecPolicyById(status.ecPolicy ?? 0);
@@ -70,7 +66,7 @@ export class DFSOutputStream implements FileOutput {
 
   /** Opens a file for appending. @throws JavaException of the NameNode */
   static async append(
-    client: StreamClient,
+    client: DFSClient,
     src: string,
     newBlock = false,
     favoredNodes?: readonly string[],
@@ -92,7 +88,6 @@ export class DFSOutputStream implements FileOutput {
     return new DFSOutputStream(client, file, lastBlock);
   }
 
-  /** @throws JavaException the error that closed the stream */
   async write(bytes: Uint8Array): Promise<void> {
     this.check();
     this.pending.push(bytes);
@@ -103,17 +98,14 @@ export class DFSOutputStream implements FileOutput {
     if (rest) this.pending.push(rest.slice());
   }
 
-  /** Waits until new readers can see the written data. @throws JavaException */
   hflush(): Promise<void> {
     return this.flushOrSync(false);
   }
 
-  /** Waits until the data is on the disks of the DataNodes. @throws JavaException */
   hsync(): Promise<void> {
     return this.flushOrSync(true);
   }
 
-  /** @throws JavaException if the stream has failed or the file cannot be completed */
   async close(): Promise<void> {
     if (!this.isOpen) return;
     this.isOpen = false;
@@ -146,18 +138,17 @@ export class DFSOutputStream implements FileOutput {
     this.streamer.onBroken = handler;
   }
 
-  /** Does not flush. Unacknowledged data may be lost, and the file stays open at the NameNode. */
   abort(): void {
     this.isOpen = false;
     this.streamer.close();
-    this.client.endFileLease(this.file.fileId);
+    this.client.leases.closeFile(this.file.fileId);
   }
 
   private check(): void {
     if (!this.isOpen || this.streamer.isClosed) this.streamer.check();
   }
 
-  /** How many packets the next one stands for. */
+  /** How many real packets the next simulated packet combines. */
   private get packets(): number {
     return this.pendingBytes >= PACKETS_AS_ONE * this.packetSize ? PACKETS_AS_ONE : 1;
   }
@@ -216,7 +207,7 @@ export class DFSOutputStream implements FileOutput {
     }
   }
 
-  /** Makes the NameNode write a newly allocated block to its edit log, with its length of now. */
+  /** Makes the NameNode write a newly allocated block, with its current length, to its edit log. */
   private async persistBlocks(): Promise<void> {
     const { block } = this.streamer.pipeline;
     if (block === null || block.stamp === this.persisted) return;

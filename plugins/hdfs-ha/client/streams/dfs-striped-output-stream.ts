@@ -1,21 +1,21 @@
 /**
  * `DFSStripedOutputStream`: writes the cells of an erasure-coded file to as many DataNodes as a group has
- * internal blocks. It goes on while those that are left can restore the others.
+ * internal blocks. It goes on as long as the remaining DataNodes can restore the lost cells.
  */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { JAVA, JavaException, joinBytes } from '../../../hadoop-common/api.ts';
 import { restoreUnits } from '../../erasure/codec.ts';
 import type { ErasureCodingPolicy } from '../../erasure/policies.ts';
 import { blockName, datanodeName, extendedName } from '../../protocols/block-names.ts';
 import type { ExtendedBlock } from '../../protocols/blocks.ts';
 import { CLOSED_CHANNEL } from '../../transfer/channel.ts';
+import type { DFSClient } from '../dfs-client.ts';
 import { allocateBlock, completeFile } from './namenode-retries.ts';
-import type { FileOutput, StreamClient } from './stream-client.ts';
+import type { FileOutput, WrittenFile } from './stream-client.ts';
+import { STREAMER_LOG } from './stream-client.ts';
 import { UnitWriter } from './unit-writer.ts';
-import type { WrittenFile } from './written-file.ts';
 
 const LOG = 'hdfs.DFSOutputStream';
-const STREAMER = 'hdfs.DataStreamer';
 const FEW_NODES =
   "There may not be enough datanodes or racks. You can check if the cluster topology supports the enabled erasure coding policies by running the command 'hdfs ec -verifyClusterSetup'.";
 
@@ -29,14 +29,14 @@ export class DFSStripedOutputStream implements FileOutput {
   private isOpen = true;
 
   constructor(
-    private readonly client: StreamClient,
+    private readonly client: DFSClient,
     private readonly file: WrittenFile,
     private readonly policy: ErasureCodingPolicy,
-    /** The last one: written by this stream, or before it. */
+    /** The last block group of the file, which may be older than this stream. */
     private group: ExtendedBlock | null = null,
   ) {
     client.loadCodec();
-    client.beginFileLease(file.fileId, this);
+    client.leases.put(file.fileId, this);
   }
 
   async write(bytes: Uint8Array): Promise<void> {
@@ -68,7 +68,7 @@ export class DFSStripedOutputStream implements FileOutput {
   abort(): void {
     this.isOpen = false;
     for (const writer of this.writers) writer?.abort();
-    this.client.endFileLease(this.file.fileId);
+    this.client.leases.closeFile(this.file.fileId);
   }
 
   private async writeStripe(data: Uint8Array): Promise<void> {
@@ -108,12 +108,16 @@ export class DFSStripedOutputStream implements FileOutput {
     if (!this.isGroupOpen) return;
     await this.onAll((writer) => writer.close());
     this.isGroupOpen = false;
-    const { dataUnits, parityUnits } = this.policy;
-    const failed = dataUnits + parityUnits - this.writers.filter(Boolean).length;
+    const { parityUnits } = this.policy;
+    const failed = this.failedUnits;
     if (failed === 0) return;
     const risk = failed === parityUnits ? " It's at high risk of losing data." : '';
     const text = `Block group <${this.groups}> failed to write ${failed} blocks.${risk}`;
     this.client.log.warn(LOG, text);
+  }
+
+  private get failedUnits(): number {
+    return this.policy.dataUnits + this.policy.parityUnits - this.writers.filter(Boolean).length;
   }
 
   /** Runs `body` on all writers, and drops those that fail. @throws JavaException if too few are left */
@@ -131,44 +135,26 @@ export class DFSStripedOutputStream implements FileOutput {
       }
     });
     await Promise.all(working);
-    const total = policy.dataUnits + policy.parityUnits;
-    const failed = total - this.writers.filter(Boolean).length;
+    const failed = this.failedUnits;
     if (failed <= policy.parityUnits) return;
     const limit = `the number of parity blocks = ${policy.parityUnits}`;
     throw new JavaException(JAVA.io, `Failed: the number of failed blocks = ${failed} > ${limit}`);
   }
 
   private report(writer: UnitWriter, unit: number, error: JavaException): void {
-    const { log } = this.client;
-    if (writer.isOpen) {
-      log.warn(STREAMER, `Exception for ${extendedName(writer.block)}`, error);
-      return;
-    }
+    const warn = (text: string, why?: JavaException) =>
+      this.client.log.warn(STREAMER_LOG, text, why);
+    if (writer.isOpen) return warn(`Exception for ${extendedName(writer.block)}`, error);
     const failed = `#${unit}: failed, block==null`;
-    log.warn(
-      STREAMER,
-      `Exception in createBlockOutputStream #${unit}: ${blockName(writer.block)}`,
-      error,
-    );
-    log.warn(STREAMER, `Excluding datanode ${datanodeName(writer.node)}`);
+    warn(`Exception in createBlockOutputStream #${unit}: ${blockName(writer.block)}`, error);
+    warn(`Excluding datanode ${datanodeName(writer.node)}`);
     const why = new JavaException(JAVA.io, `Unable to create new block.${failed}`);
-    log.warn(STREAMER, 'DataStreamer Exception', why);
-    const what = `Could not get block locations. Source file "${this.file.src}"`;
-    log.warn(STREAMER, `${what} - Aborting...${failed}`);
+    warn('DataStreamer Exception', why);
+    warn(`Could not get block locations. Source file "${this.file.src}" - Aborting...${failed}`);
   }
 
   private takePending(length: number): Uint8Array {
-    let joined = this.pending[0]!;
-    // What a single call has written is not copied again for each stripe.
-    if (this.pending.length > 1) {
-      joined = new Uint8Array(this.pendingBytes);
-      let at = 0;
-      for (const part of this.pending) {
-        joined.set(part, at);
-        at += part.length;
-      }
-    }
-    this.pending.length = 0;
+    const joined = joinBytes(this.pending.splice(0));
     this.pendingBytes -= length;
     if (this.pendingBytes > 0) this.pending.push(joined.subarray(length));
     return joined.subarray(0, length);

@@ -1,25 +1,35 @@
 /** `LeaseRenewer`: renews leases every 30 seconds (half the soft limit) while files are open. */
 
-import { isJava, JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import {
+  type HAContext,
+  isJava,
+  JAVA,
+  JavaException,
+  type Remote,
+} from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import type { OpenStream, StreamClient } from './stream-client.ts';
+import type { ClientProtocol } from '../../protocols/client-protocol.ts';
+import type { FileOutput } from './stream-client.ts';
 
 /** `HdfsConstants.LEASE_SOFTLIMIT_PERIOD` / 2 */
 const RENEWAL_MS = 30_000;
 /** The delay after a failed attempt. */
 const RETRY_MS = 1_000;
 
-type RenewingClient = Pick<StreamClient, 'sys' | 'conf' | 'log' | 'namenode' | 'clientName'>;
+interface RenewingClient extends HAContext {
+  readonly clientName: string;
+  readonly namenode: Remote<ClientProtocol>;
+}
 
 export class LeaseRenewer {
-  private readonly files = new Map<number, OpenStream>();
+  private readonly files = new Map<number, FileOutput>();
   private isRunning = false;
   private lastRenewedMs = 0;
 
   constructor(private readonly client: RenewingClient) {}
 
   /** Registers an open file, and starts the renewal timer if it is not running. */
-  put(fileId: number, stream: OpenStream): void {
+  put(fileId: number, stream: FileOutput): void {
     const { sys } = this.client;
     if (this.files.size === 0) this.lastRenewedMs = sys.clock.monotonic();
     this.files.set(fileId, stream);

@@ -7,7 +7,7 @@ import {
   CLIENT_DATANODE_PROTOCOL,
   type ClientDatanodeProtocol,
 } from '../../protocols/datanode-protocol.ts';
-import type { StreamClient } from './stream-client.ts';
+import type { DFSClient } from '../dfs-client.ts';
 
 export interface LocatedFile {
   readonly length: number;
@@ -20,10 +20,9 @@ const RETRY_MS = 4_000;
 export const REPLICA_NOT_FOUND = 'org.apache.hadoop.hdfs.server.datanode.ReplicaNotFoundException';
 
 /** @throws JavaException */
-export async function locateFile(client: StreamClient, src: string): Promise<LocatedFile> {
-  const range = { src, offset: 0, length: Number.MAX_SAFE_INTEGER };
+export async function locateFile(client: DFSClient, src: string): Promise<LocatedFile> {
   for (let left = RETRIES; left > 0; left--) {
-    const located = await client.namenode.getBlockLocations(range);
+    const located = await client.locateBlocks(src);
     if (located === null) throw new JavaException(JAVA.io, `Cannot open filename ${src}`);
     const { blocks, fileLength, lastBlockComplete } = located;
     const open = lastBlockComplete ? undefined : blocks.at(-1);
@@ -42,19 +41,13 @@ export async function locateFile(client: StreamClient, src: string): Promise<Loc
   throw new JavaException(JAVA.io, 'Could not obtain the last block locations.');
 }
 
-/** The first answer of a DataNode counts. @throws JavaException if none answers */
-async function visibleBytes(
-  client: StreamClient,
-  src: string,
-  open: LocatedBlock,
-): Promise<number> {
+/** Returns the length from the first DataNode that answers. @throws JavaException if none answers */
+async function visibleBytes(client: DFSClient, src: string, open: LocatedBlock): Promise<number> {
   const { block, locations, corrupt, offset } = open;
   const errors: JavaException[] = [];
   for (const { address: host, ipcPort: port } of locations) {
-    const datanode = client.rpc.proxy<ClientDatanodeProtocol>(CLIENT_DATANODE_PROTOCOL, {
-      host,
-      port,
-    });
+    const address = { host, port };
+    const datanode = client.rpc.proxy<ClientDatanodeProtocol>(CLIENT_DATANODE_PROTOCOL, address);
     const answer = await resultOrException(() => datanode.getReplicaVisibleLength({ block }));
     if (typeof answer === 'number') return answer;
     errors.push(answer);

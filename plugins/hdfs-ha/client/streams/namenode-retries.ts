@@ -1,14 +1,13 @@
-/** The two calls that a NameNode turns down until the DataNodes have reported the last block. */
+/** Retries `addBlock` and `complete`, which a NameNode refuses until DataNodes have reported the last block. */
 
 import { JAVA, JavaException, resultOrException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
+import { HDFS } from '../../namenode/namesystem/exceptions.ts';
 import { extendedName } from '../../protocols/block-names.ts';
 import type { ExtendedBlock, LocatedBlock } from '../../protocols/blocks.ts';
-import type { StreamClient } from './stream-client.ts';
-import type { WrittenFile } from './written-file.ts';
+import type { DFSClient } from '../dfs-client.ts';
+import type { WrittenFile } from './stream-client.ts';
 
-export const NOT_REPLICATED_YET =
-  'org.apache.hadoop.hdfs.server.namenode.NotReplicatedYetException';
 const LOG = 'hdfs.DFSOutputStream';
 /** Time before the client logs that it is waiting. */
 const QUIET_MS = 5_000;
@@ -21,7 +20,7 @@ interface Retry {
 }
 
 /** The retries that the configuration allows, timed from `beganMs`. */
-function* retries({ conf, sys }: StreamClient, beganMs: number): Generator<Retry, undefined> {
+function* retries({ conf, sys }: DFSClient, beganMs: number): Generator<Retry, undefined> {
   const count = conf.read(hdfsKeys['dfs.client.block.write.locateFollowingBlock.retries']);
   const firstMs = conf.read(
     hdfsKeys['dfs.client.block.write.locateFollowingBlock.initial.delay.ms'],
@@ -39,7 +38,7 @@ function* retries({ conf, sys }: StreamClient, beganMs: number): Generator<Retry
 
 /** Asks for the next block of a file. @throws JavaException */
 export async function allocateBlock(
-  client: StreamClient,
+  client: DFSClient,
   { src, fileId, favoredNodes }: WrittenFile,
   previous: ExtendedBlock | null,
   excluded: readonly string[],
@@ -50,7 +49,7 @@ export async function allocateBlock(
   for (const { retriesLeft, elapsedMs, pause } of retries(client, sys.clock.monotonic())) {
     const answer = await resultOrException(ask);
     if (!(answer instanceof JavaException)) return answer;
-    if (answer.javaClass !== NOT_REPLICATED_YET) throw answer;
+    if (answer.javaClass !== HDFS.notReplicatedYet) throw answer;
     log.info(LOG, 'Exception while adding a block', answer);
     if (elapsedMs() > QUIET_MS) {
       log.info(LOG, `Waiting for replication for ${Math.floor(elapsedMs() / 1_000)} seconds`);
@@ -63,7 +62,7 @@ export async function allocateBlock(
 
 /** Closes a file at the NameNode. @throws JavaException */
 export async function completeFile(
-  client: StreamClient,
+  client: DFSClient,
   { src, fileId }: WrittenFile,
   last: ExtendedBlock | null,
 ): Promise<void> {

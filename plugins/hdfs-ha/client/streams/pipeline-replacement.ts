@@ -2,8 +2,8 @@
  * Finds another DataNode for a pipeline that has lost one.
  *
  * By default only files with three or more replicas get one, and only if half are lost or readers may
- * have seen the data. A member copies its replica to the newcomer; up to three newcomers are tried.
- * Without one the write fails, unless the client is set to go on with fewer.
+ * have seen the data. A DataNode of the pipeline copies its replica to the new one; up to three new ones
+ * are tried. If none works, the write fails, unless the client is set to go on with fewer replicas.
  */
 
 import { exceptionOf, JAVA, JavaException, resultOrException } from '../../../hadoop-common/api.ts';
@@ -12,14 +12,14 @@ import { datanodeName, datanodeNames } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
 import type { BlockOpResponse, TransferBlock } from '../../protocols/data-transfer.ts';
 import { DataChannel } from '../../transfer/channel.ts';
-import { connectTimeout, readTimeout, type StreamClient } from './stream-client.ts';
-import { STREAMER_LOG, type WrittenFile } from './written-file.ts';
+import type { DFSClient } from '../dfs-client.ts';
+import { readTimeout, STREAMER_LOG, type WrittenFile } from './stream-client.ts';
 
 const KEYS = 'dfs.client.block.write.replace-datanode-on-failure';
 const TRIES = 3;
 
 interface Pipeline {
-  readonly client: StreamClient;
+  readonly client: DFSClient;
   readonly file: WrittenFile;
   readonly stage: string;
   readonly block: ExtendedBlock | null;
@@ -41,7 +41,7 @@ export async function replenish(pipeline: Pipeline): Promise<readonly DatanodeIn
     policy === 'ALWAYS' || (policy === 'DEFAULT' && file.replication >= 3 && isAtRisk);
   if (!isWanted || nodes.length >= file.replication || pipeline.stage === 'PIPELINE_CLOSE')
     return nodes;
-  const found = await resultOrException(() => recruit(pipeline, pipeline.failed));
+  const found = await resultOrException(() => addDataNode(pipeline, pipeline.failed));
   if (!(found instanceof JavaException)) return found;
   if (!conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.best-effort']))
     throw found;
@@ -50,7 +50,7 @@ export async function replenish(pipeline: Pipeline): Promise<readonly DatanodeIn
   return nodes;
 }
 
-async function recruit(
+async function addDataNode(
   pipeline: Pipeline,
   excluded: readonly DatanodeInfo[],
 ): Promise<readonly DatanodeInfo[]> {
@@ -68,7 +68,7 @@ async function recruit(
     const way = `from ${datanodeName(source)} to ${datanodeName(newcomer)}`;
     log.warn(STREAMER_LOG, `Error transferring data ${way}: ${error.message}`);
     if (tried + 1 === TRIES) throw error;
-    return recruit(pipeline, [...excluded, newcomer]);
+    return addDataNode(pipeline, [...excluded, newcomer]);
   }
   const least = conf.read(
     hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.min-replication'],
@@ -86,18 +86,14 @@ async function recruit(
 
 /** Has `source` copy its replica to `target`. */
 async function transfer(
-  client: StreamClient,
+  client: DFSClient,
   block: ExtendedBlock,
   source: DatanodeInfo,
   target: DatanodeInfo,
 ): Promise<void> {
   const patience = readTimeout(client, 2);
-  const channel = await DataChannel.connect(
-    client.sys,
-    source.address,
-    source.xferPort,
-    connectTimeout(client),
-  );
+  const { address, xferPort } = source;
+  const channel = await DataChannel.connect(client.sys, address, xferPort, readTimeout(client, 0));
   try {
     const { clientName } = client;
     const request: TransferBlock = { op: 'TRANSFER_BLOCK', block, clientName, targets: [target] };

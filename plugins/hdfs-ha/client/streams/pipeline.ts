@@ -1,9 +1,9 @@
 /**
  * The DataNodes that get the current block of a file, and the connection to the first of them.
  *
- * A new block whose DataNodes cannot all be reached is given back, and the one to blame is shunned for
- * a while. A block that has data is kept: the failed DataNode is left out, perhaps replaced, and the
- * others go on under a new generation stamp.
+ * If a DataNode cannot be reached for a new block, the block is abandoned and the DataNode is excluded
+ * for a while. A block that has data is kept: the failed DataNode is left out, perhaps replaced, and the
+ * rest go on under a new generation stamp.
  */
 
 import { exceptionOf, JAVA, JavaException } from '../../../hadoop-common/api.ts';
@@ -24,10 +24,10 @@ import {
 } from '../../protocols/data-transfer.ts';
 import { DataChannel } from '../../transfer/channel.ts';
 import { checkStatus } from '../../transfer/check-status.ts';
+import type { DFSClient } from '../dfs-client.ts';
 import { allocateBlock } from './namenode-retries.ts';
 import { replenish } from './pipeline-replacement.ts';
-import { connectTimeout, readTimeout, type StreamClient } from './stream-client.ts';
-import { STREAMER_LOG, type WrittenFile } from './written-file.ts';
+import { readTimeout, STREAMER_LOG, type WrittenFile } from './stream-client.ts';
 
 type Stage =
   | 'PIPELINE_SETUP_CREATE'
@@ -35,7 +35,7 @@ type Stage =
   | 'DATA_STREAMING'
   | 'PIPELINE_CLOSE';
 
-/** What DataNodes are told when a pipeline is repaired in each stage. */
+/** The stage that DataNodes get in the request when a pipeline is repaired. */
 const RECOVERY: Readonly<Record<Stage, BlockConstructionStage>> = {
   PIPELINE_SETUP_CREATE: 'PIPELINE_SETUP_CREATE',
   PIPELINE_SETUP_APPEND: 'PIPELINE_SETUP_APPEND_RECOVERY',
@@ -55,16 +55,16 @@ export class Pipeline {
   isHflushed = false;
   bytesSent = 0;
   channel: DataChannel | undefined;
-  /** Those that were left out of a block with data. */
+  /** The DataNodes that failed while they had data of a block. */
   readonly failed: DatanodeInfo[] = [];
-  /** Hears the address of each DataNode that is left out. */
+  /** Called for each DataNode that is left out. */
   onLost: ((address: string, uuid: string) => void) | undefined;
-  /** By uuid: until when they get no new blocks. */
+  /** Uuid -> the time until which the DataNode gets no new blocks. */
   private readonly shunned = new Map<string, number>();
 
   /** @throws JavaException if nobody has the block to append to */
   constructor(
-    readonly client: StreamClient,
+    readonly client: DFSClient,
     readonly file: WrittenFile,
     last: LocatedBlock | undefined,
   ) {
@@ -85,16 +85,16 @@ export class Pipeline {
   /** Connects for the next packet. Returns an error that ends the stream. @throws JavaException */
   async begin(): Promise<JavaException | undefined> {
     if (this.stage === 'PIPELINE_SETUP_APPEND') return this.rebuild();
-    const { client, file, shunned, block: previous } = this;
+    const { client, file, shunned: excludedUntilMs, block: previous } = this;
     const { clientName, conf, namenode, sys } = client;
     const tries = 1 + conf.read(hdfsKeys['dfs.client.block.write.retries']);
-    const shunMs = conf.read(
+    const exclusionMs = conf.read(
       hdfsKeys['dfs.client.write.exclude.nodes.cache.expiry.interval.millis'],
     );
     for (let tried = 0; tried < tries; tried++) {
       this.suspect = undefined;
-      const excluded = [...shunned.keys()].filter(
-        (uuid) => shunned.get(uuid)! > sys.clock.monotonic(),
+      const excluded = [...excludedUntilMs.keys()].filter(
+        (uuid) => excludedUntilMs.get(uuid)! > sys.clock.monotonic(),
       );
       const located = await allocateBlock(client, file, previous, excluded);
       this.take(located, 0);
@@ -105,7 +105,7 @@ export class Pipeline {
       await namenode.abandonBlock({ block, fileId: file.fileId, src: file.src, clientName });
       this.warn(`Excluding datanode ${datanodeName(bad)}`);
       this.onLost?.(bad.address, bad.uuid);
-      shunned.set(bad.uuid, sys.clock.monotonic() + shunMs);
+      excludedUntilMs.set(bad.uuid, sys.clock.monotonic() + exclusionMs);
       this.block = null;
     }
     throw new JavaException(JAVA.io, 'Unable to create new block.');
@@ -189,7 +189,7 @@ export class Pipeline {
     };
     let [channel, blamed]: [DataChannel | undefined, string] = [undefined, ''];
     const error = await exceptionOf(async () => {
-      channel = await DataChannel.connect(client.sys, address, xferPort, connectTimeout(client));
+      channel = await DataChannel.connect(client.sys, address, xferPort, readTimeout(client, 0));
       channel.send(request);
       const { header } = await channel.receive<BlockOpResponse>(patience);
       blamed = header.firstBadLink;

@@ -1,34 +1,23 @@
-/** What file streams need from their client (`DFSClient`). */
+/** The types and time-outs that the file streams of a client share. */
 
-import type { System } from '../../../../core/plugin/index.ts';
-import type { Configuration, Logger, Remote, RpcClient } from '../../../hadoop-common/api.ts';
+import type { Configuration, HadoopKey } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import type { Patience } from '../../transfer/channel.ts';
 
-export interface StreamClient {
-  readonly sys: System;
-  readonly conf: Configuration;
-  readonly log: Logger;
-  readonly rpc: RpcClient;
-  /** `DFSClient_NONMAPREDUCE_<random>_1`: the lease holder name. */
-  readonly clientName: string;
-  /** Proxy of the active NameNode, with retries and failover. */
-  readonly namenode: Remote<ClientProtocol>;
-  /** Registers an output stream: its lease is renewed until {@link endFileLease}. */
-  beginFileLease(fileId: number, stream: OpenStream): void;
-  endFileLease(fileId: number): void;
-  /** Before the first erasure-coded file is written or read. */
-  loadCodec(): void;
+/** The file that a pipeline writes. */
+export interface WrittenFile {
+  readonly src: string;
+  readonly fileId: number;
+  readonly blockSize: number;
+  readonly replication: number;
+  /** The addresses of the DataNodes that new blocks should be on. */
+  readonly favoredNodes?: readonly string[] | undefined;
 }
 
-/** Lets the client abort a stream when its lease cannot be renewed. */
-export interface OpenStream {
-  abort(): void;
-}
+export const STREAMER_LOG = 'hdfs.DataStreamer';
 
 /** `FSDataOutputStream`: an open file. */
-export interface FileOutput extends OpenStream {
+export interface FileOutput {
   /** @throws JavaException the error that closed the stream */
   write(bytes: Uint8Array): Promise<void>;
   /** Waits until new readers can see the written data. @throws JavaException */
@@ -37,36 +26,28 @@ export interface FileOutput extends OpenStream {
   hsync(): Promise<void>;
   /** @throws JavaException if the stream has failed or the file cannot be completed */
   close(): Promise<void>;
-  /** Hears of the error that ends the stream, also while nobody writes. Not for erasure-coded files. */
+  /** Does not flush. Unacknowledged data may be lost, and the file stays open at the NameNode. */
+  abort(): void;
+  /** Reports the error that ends the stream, also while nobody writes. Not for erasure-coded files. */
   onBroken?(handler: (why: Error) => void): void;
-  /** Hears the address of each DataNode that fails. Not for erasure-coded files. */
+  /** Reports each DataNode that fails. Not for erasure-coded files. */
   onLost?(handler: (address: string, uuid: string) => void): void;
   /** Keeps new blocks off these DataNodes. Not for erasure-coded files. */
   exclude?(uuids: readonly string[]): void;
-  /** The DataNodes that take the data now. Not for erasure-coded files. */
+  /** The DataNodes of the current pipeline. Not for erasure-coded files. */
   dataNodeUuids?(): readonly string[];
 }
 
 /** `HdfsConstants.READ_TIMEOUT_EXTENSION`, `WRITE_TIMEOUT_EXTENSION`, per DataNode. */
 const EXTENSION_MS = 5_000;
 
-/** The read timeout for a pipeline, which grows with its number of DataNodes. */
-export function readTimeout(client: Pick<StreamClient, 'conf'>, nodes: number): Patience {
-  const { name } = hdfsKeys['dfs.client.socket-timeout'];
-  return {
-    ms: client.conf.read(hdfsKeys['dfs.client.socket-timeout']) + EXTENSION_MS * nodes,
-    key: name,
-  };
+/** The time-out for a pipeline grows with its number of DataNodes. */
+function pipelineTimeout(key: HadoopKey<number>) {
+  return ({ conf }: { readonly conf: Configuration }, nodes: number): Patience => ({
+    ms: conf.read(key) + EXTENSION_MS * nodes,
+    key: key.name,
+  });
 }
 
-/** Unlike a read, it does not grow with the length of the pipeline. */
-export function connectTimeout(client: Pick<StreamClient, 'conf'>): Patience {
-  return readTimeout(client, 0);
-}
-
-/** The write timeout for a pipeline, which grows with its number of DataNodes. */
-export function writeTimeout(client: Pick<StreamClient, 'conf'>, nodes: number): Patience {
-  const { name } = hdfsKeys['dfs.datanode.socket.write.timeout'];
-  const ms = client.conf.read(hdfsKeys['dfs.datanode.socket.write.timeout']) + EXTENSION_MS * nodes;
-  return { ms, key: name };
-}
+export const readTimeout = pipelineTimeout(hdfsKeys['dfs.client.socket-timeout']);
+export const writeTimeout = pipelineTimeout(hdfsKeys['dfs.datanode.socket.write.timeout']);

@@ -1,4 +1,4 @@
-/** `DFSStripedInputStream`: reads a group, and computes what its DataNodes do not give. */
+/** `DFSStripedInputStream`: reads a block group, and restores missing cells from the parity. */
 
 import { isJava, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { type ErasureCodingPolicy, ecPolicyById } from '../../erasure/policies.ts';
@@ -10,12 +10,12 @@ import {
   xferAddress,
 } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, LocatedBlock } from '../../protocols/blocks.ts';
+import type { DFSClient } from '../dfs-client.ts';
 import { BlockReaderRemote, CHECKSUM_EXCEPTION } from './block-reader-remote.ts';
-import type { StreamClient } from './stream-client.ts';
 
 const LOG = 'hdfs.DFSClient';
 
-type Reader = Pick<StreamClient, 'clientName' | 'conf' | 'log' | 'sys'>;
+type Reader = Pick<DFSClient, 'clientName' | 'conf' | 'log' | 'sys'>;
 
 export class StripedReader {
   private readonly policy: ErasureCodingPolicy;
@@ -26,8 +26,8 @@ export class StripedReader {
     private readonly group: LocatedBlock,
     /** DataNodes that have failed, by uuid. */
     private readonly dead: Map<string, DatanodeInfo>,
-    /** Tells the NameNode of a corrupt internal block. */
-    private readonly reportBad?: (bad: LocatedBlock) => Promise<unknown>,
+    /** Gets the reports of corrupt internal blocks. */
+    private readonly namenode?: DFSClient['namenode'],
   ) {
     this.policy = ecPolicyById(group.striped!.policy)!;
   }
@@ -64,7 +64,7 @@ export class StripedReader {
       if (isJava(error, CHECKSUM_EXCEPTION)) {
         const where = `${extendedName(block)} from ${datanodeName(node)} at ${offset}`;
         client.log.warn(LOG, `Found Checksum error for ${where}`);
-        await this.reportBad?.({ ...group, block, locations: [node] });
+        await this.namenode?.reportBadBlocks({ blocks: [{ ...group, block, locations: [node] }] });
         return undefined;
       }
       const what = `/${xferAddress(node)} for block${extendedName(block)}`;

@@ -12,7 +12,8 @@ import {
 import { DataChannel } from '../../transfer/channel.ts';
 import { checkStatus } from '../../transfer/check-status.ts';
 import { crc32c } from '../../transfer/crc32c.ts';
-import { readTimeout, type StreamClient, writeTimeout } from './stream-client.ts';
+import type { DFSClient } from '../dfs-client.ts';
+import { readTimeout, writeTimeout } from './stream-client.ts';
 
 const PACKET_BYTES = 64 * 1024;
 
@@ -22,7 +23,7 @@ export class UnitWriter {
   private offset = 0;
 
   constructor(
-    private readonly client: StreamClient,
+    private readonly client: DFSClient,
     readonly node: DatanodeInfo,
     readonly block: ExtendedBlock,
   ) {}
@@ -31,7 +32,7 @@ export class UnitWriter {
     return this.channel !== undefined;
   }
 
-  /** The DataNode hears of the block with its first byte. @throws JavaException */
+  /** Connects to the DataNode when the first bytes are written. @throws JavaException */
   async write(bytes: Uint8Array): Promise<void> {
     if (bytes.length === 0) return;
     this.channel ??= await this.open();
@@ -84,11 +85,8 @@ export class UnitWriter {
     this.offset += data.length;
     channel.send(header, data);
     await channel.flush(writeTimeout(client, 1));
-    const ack = await channel.receive<PipelineAck>(readTimeout(client, 1));
-    if (ack.header.replies.every((reply) => reply === 'SUCCESS')) return;
-    throw new JavaException(
-      JAVA.io,
-      `Bad response ${ack.header.replies} from ${this.node.hostName}`,
-    );
+    const { replies } = (await channel.receive<PipelineAck>(readTimeout(client, 1))).header;
+    if (replies.every((reply) => reply === 'SUCCESS')) return;
+    throw new JavaException(JAVA.io, `Bad response ${replies} from ${this.node.hostName}`);
   }
 }

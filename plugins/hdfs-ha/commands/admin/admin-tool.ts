@@ -1,32 +1,67 @@
 /** `AdminHelper`: the common form of `hdfs storagepolicies` and `hdfs ec`. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
 import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
 import {
-  COMMAND_STARTUP,
   type CommandHelp,
-  type Configuration,
-  configureTool,
   FAILED,
   GENERIC_USAGE,
+  type HadoopProcess,
   type HelpTable,
   JavaException,
+  resultOrException,
 } from '../../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
-import { HDFS_SITE } from '../../keys/index.ts';
+import type { NameNode } from '../fs/namenode.ts';
 import { parsePath } from '../fs/path.ts';
+import { hdfsTool, takeOption } from '../hdfs-tool.ts';
 
-export interface AdminCall {
+/** Ends a command with this text and exit code 1. */
+class UsageError extends Error {}
+
+export class AdminCall {
   readonly sys: System;
-  readonly conf: Configuration;
-  /** Takes the value of `-path`, for example. @throws IllegalArgumentException without a value */
-  take(option: string): string | undefined;
-  /** Whether there is this option; takes it. */
-  has(option: string): boolean;
-  /** What has not been taken. */
-  readonly rest: readonly string[];
-  /** Why a call without a required option ends. */
-  missing(text: string): number;
+
+  constructor(
+    private readonly process: HadoopProcess,
+    private readonly name: string,
+    private readonly help: string,
+    /** The arguments that have not been taken. */
+    readonly rest: string[],
+  ) {
+    this.sys = process.sys;
+  }
+
+  /** Takes the value of an option, or ends the command with the text `missing` and its usage. */
+  required(option: string, missing: string): string {
+    const value = takeOption(option, this.rest);
+    if (value === undefined) throw new UsageError(`${missing}\nUsage: ${this.help}`);
+    return value;
+  }
+
+  /** Takes an option without a value. Returns whether it was given. */
+  has(option: string): boolean {
+    const at = this.rest.indexOf(option);
+    if (at >= 0) this.rest.splice(at, 1);
+    return at >= 0;
+  }
+
+  refuseRest(): void {
+    if (this.rest.length > 0) throw new UsageError(`${this.name}: Too many arguments`);
+  }
+
+  /** Runs `body` with the NameNode of a path. An exception is printed and gives the exit code `failed`. */
+  async onNameNode(
+    path: string,
+    body: (namenode: NameNode, src: string) => Promise<number | void>,
+    failed = 2,
+  ): Promise<number> {
+    const { scheme, authority, path: src } = parsePath(path);
+    const uri = scheme && authority ? `${scheme}://${authority}` : undefined;
+    const fs = DistributedFileSystem.of(this.sys, this.process.conf, uri);
+    const absolute = src.startsWith('/') ? src : `${fs.workingDirectory}/${src}`;
+    const code = await resultOrException(() => body(fs.client.namenode, absolute));
+    return code instanceof JavaException ? this.sys.fail(failed, prettify(code)) : (code ?? 0);
+  }
 }
 
 export interface AdminTool {
@@ -34,21 +69,19 @@ export interface AdminTool {
   readonly name: string;
   readonly summary: string;
   readonly help: HelpTable;
-  readonly commands: Readonly<Record<string, (call: AdminCall) => Promise<number>>>;
+  readonly commands: Readonly<Record<string, (call: AdminCall) => Promise<number> | number>>;
 }
 
 export function adminTool(tool: AdminTool): CommandDefinition {
-  return {
+  return hdfsTool({
     summary: `${tool.summary}: hdfs ${tool.name}`,
     usage: `hdfs ${tool.name} ${Object.keys(tool.commands).join('|')} [OPTION]...`,
-    jvm: true,
-    startup: COMMAND_STARTUP,
-    main: (sys, words) => run(sys, words, tool),
-  };
+    run: (process, args) => run(process, args, tool),
+  });
 }
 
-async function run(sys: System, words: readonly string[], tool: AdminTool): Promise<number> {
-  const { conf, args } = configureTool(sys, words, HDFS_SITE);
+async function run(process: HadoopProcess, args: readonly string[], tool: AdminTool) {
+  const { sys } = process;
   const [name, ...rest] = args;
   if (name === undefined) return usage(sys, tool);
   if (name === '-help') return help(sys, tool, rest);
@@ -59,49 +92,12 @@ async function run(sys: System, words: readonly string[], tool: AdminTool): Prom
     return usage(sys, tool);
   }
   try {
-    return await command(callOf(sys, conf, rest, formatHelp(tool.help.get(name.slice(1))!)));
+    const help = formatHelp(tool.help.get(name.slice(1))!);
+    return await command(new AdminCall(process, name, help, rest));
   } catch (error) {
+    if (error instanceof UsageError) return sys.fail(1, error.message);
     if (!(error instanceof JavaException)) throw error;
     return sys.fail(FAILED, prettify(error));
-  }
-}
-
-function callOf(sys: System, conf: Configuration, rest: string[], help: string): AdminCall {
-  return {
-    sys,
-    conf,
-    rest,
-    take(option) {
-      const at = rest.indexOf(option);
-      if (at < 0) return undefined;
-      const [, value] = rest.splice(at, 2);
-      if (value === undefined) throw illegalArgument(`option ${option} requires 1 argument.`);
-      return value;
-    },
-    has(option) {
-      const at = rest.indexOf(option);
-      if (at >= 0) rest.splice(at, 1);
-      return at >= 0;
-    },
-    missing: (text) => sys.fail(1, `${text}${help}`),
-  };
-}
-
-/** Runs a call to the NameNode of a path, and prints its error. */
-export async function onFileSystem(
-  { sys, conf }: AdminCall,
-  path: string | undefined,
-  body: (fs: DistributedFileSystem, src: string) => Promise<number>,
-  failed = 2,
-): Promise<number> {
-  const { scheme, authority, path: src } = parsePath(path ?? '/');
-  const uri = scheme && authority ? `${scheme}://${authority}` : undefined;
-  const fs = DistributedFileSystem.of(sys, conf, uri);
-  try {
-    return await body(fs, src.startsWith('/') ? src : `${fs.workingDirectory}/${src}`);
-  } catch (error) {
-    if (!(error instanceof JavaException)) throw error;
-    return sys.fail(failed, prettify(error));
   }
 }
 

@@ -1,21 +1,10 @@
 /** `StoragePolicyAdmin` (`hdfs storagepolicies`): on which types of storage files are kept. */
 
 import { helpTable } from '../../../hadoop-common/api.ts';
-import type { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { policyById, policyText } from '../../protocols/storage-policy.ts';
-import { type AdminCall, adminTool, onFileSystem } from './admin-tool.ts';
+import { adminTool } from './admin-tool.ts';
 
-type OnPath = (fs: DistributedFileSystem, src: string, path: string) => Promise<string>;
-
-/** A command that needs only a path. Returns what to print. */
-const onPath = (missing: string, body: OnPath) => async (call: AdminCall) => {
-  const path = call.take('-path');
-  if (path === undefined) return call.missing(missing);
-  return onFileSystem(call, path, async (fs, src) => {
-    call.sys.print(await body(fs, src, path));
-    return 0;
-  });
-};
+const PATH_TO_SET = 'Please specify the path for setting the storage policy.';
 
 export const storagePolicies = adminTool({
   name: 'storagepolicies',
@@ -31,56 +20,47 @@ export const storagePolicies = adminTool({
   }),
   commands: {
     '-listPolicies': (call) =>
-      onFileSystem(call, undefined, async ({ client }) => {
-        const policies = await client.namenode.getStoragePolicies({});
+      call.onNameNode('/', async (namenode) => {
+        const policies = await namenode.getStoragePolicies({});
         call.sys.print('Block Storage Policies:');
-        for (const policy of policies) {
-          call.sys.print(`\t${policyText(policy)}`);
-        }
-        return 0;
+        for (const policy of policies) call.sys.print(`\t${policyText(policy)}`);
       }),
 
-    '-setStoragePolicy': async (call) => {
-      const path = call.take('-path');
-      if (path === undefined) {
-        return call.missing('Please specify the path for setting the storage policy.\nUsage: ');
-      }
-      const policy = call.take('-policy');
-      if (policy === undefined) return call.missing('Please specify the policy name.\nUsage: ');
-      return onFileSystem(call, path, async ({ client }, src) => {
-        await client.namenode.setStoragePolicy({ src, policy });
+    '-setStoragePolicy'(call) {
+      const path = call.required('-path', PATH_TO_SET);
+      const policy = call.required('-policy', 'Please specify the policy name.');
+      return call.onNameNode(path, async (namenode, src) => {
+        await namenode.setStoragePolicy({ src, policy });
         call.sys.print(`Set storage policy ${policy} on ${path}`);
-        return 0;
       });
     },
 
-    '-getStoragePolicy': async (call) => {
-      const path = call.take('-path');
-      if (path === undefined) return call.missing('Please specify the path with -path.\nUsage: ');
-      return onFileSystem(call, path, async ({ client }, src) => {
-        const status = await client.namenode.getFileInfo({ src });
+    '-getStoragePolicy'(call) {
+      const path = call.required('-path', 'Please specify the path with -path.');
+      return call.onNameNode(path, async (namenode, src) => {
+        const status = await namenode.getFileInfo({ src });
         if (!status) return call.sys.fail(2, `File/Directory does not exist: ${path}`);
         const policy = policyById(status.storagePolicy ?? 0);
         const text = policy ? `:\n${policyText(policy)}` : ' is unspecified';
         call.sys.print(`The storage policy of ${path}${text}`);
-        return 0;
       });
     },
 
-    '-unsetStoragePolicy': onPath(
-      'Please specify the path from which the storage policy will be unset.\nUsage: ',
-      async ({ client }, src, path) => {
-        await client.namenode.unsetStoragePolicy({ src });
-        return `Unset storage policy from ${path}`;
-      },
-    ),
+    '-unsetStoragePolicy'(call) {
+      const missing = 'Please specify the path from which the storage policy will be unset.';
+      const path = call.required('-path', missing);
+      return call.onNameNode(path, async (namenode, src) => {
+        await namenode.unsetStoragePolicy({ src });
+        call.sys.print(`Unset storage policy from ${path}`);
+      });
+    },
 
-    '-satisfyStoragePolicy': onPath(
-      'Please specify the path for setting the storage policy.\nUsage: ',
-      async ({ client }, src, path) => {
-        await client.namenode.satisfyStoragePolicy({ src });
-        return `Scheduled blocks to move based on the current storage policy on ${path}`;
-      },
-    ),
+    '-satisfyStoragePolicy'(call) {
+      const path = call.required('-path', PATH_TO_SET);
+      return call.onNameNode(path, async (namenode, src) => {
+        await namenode.satisfyStoragePolicy({ src });
+        call.sys.print(`Scheduled blocks to move based on the current storage policy on ${path}`);
+      });
+    },
   },
 });

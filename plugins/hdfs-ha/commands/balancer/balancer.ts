@@ -1,47 +1,28 @@
 /** `Balancer` (`hdfs balancer`): moves blocks until all DataNodes are about equally full. */
 
-import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
-import {
-  COMMAND_STARTUP,
-  configureTool,
-  GENERIC_USAGE,
-  JavaException,
-  loggerOf,
-} from '../../../hadoop-common/api.ts';
-import { HDFS_SITE, hdfsKeys } from '../../keys/index.ts';
+import { FAILED, type HadoopProcess, JavaException } from '../../../hadoop-common/api.ts';
+import { hdfsKeys } from '../../keys/index.ts';
 import { nameserviceUris } from '../../nameservices.ts';
+import { hdfsTool } from '../hdfs-tool.ts';
 import { BALANCER_LOG, dateColumn, elapsedText } from './format.ts';
 import { type BalancerRun, EXIT, exceptionText, isIo, iterate } from './iteration.ts';
-import { endOnSignals, FIRST_CALLS_MS, pauseMs } from './lifetime.ts';
-import { NameNodeConnector } from './name-node-connector.ts';
+import { pauseMs, withConnectors } from './lifetime.ts';
 import { parseParameters, USAGE } from './parameters.ts';
 
-/** After an exception that is not an `IOException`. */
-const FAILED = 255;
-
-export const balancer: CommandDefinition = {
+export const balancer = hdfsTool({
   summary: 'Moves blocks until all DataNodes are about equally full: hdfs balancer',
   usage: 'hdfs balancer [-threshold PERCENT] [-policy datanode|blockpool] [OPTION]...',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: run,
-};
+  help: USAGE,
+  run,
+});
 
-async function run(sys: System, words: readonly string[]): Promise<number> {
-  if (words.length === 1 && /^(-h|-?-help)$/.test(words[0]!)) {
-    sys.stdout.write(`${USAGE}\n\n${GENERIC_USAGE}`);
-    return EXIT.success;
-  }
-  const log = loggerOf(sys);
-  const { conf, args } = configureTool(sys, words, HDFS_SITE);
+async function run({ sys, conf, log }: HadoopProcess, args: readonly string[]): Promise<number> {
   const beganMs = sys.clock.monotonic();
   const tookText = () =>
     `${dateColumn(sys.clock.wall())} Balancing took ${elapsedText(sys.clock.monotonic() - beganMs)}`;
   try {
     const parameters = parseParameters(sys, log, args);
-    const connectors = new Set<NameNodeConnector>();
-    endOnSignals(sys, connectors);
-    const exit = await serve({ sys, conf, log, parameters, connectors });
+    const exit = await serve({ sys, conf, log, parameters });
     sys.print(tookText());
     return exit;
   } catch (error) {
@@ -82,7 +63,7 @@ async function serve(run: BalancerRun): Promise<number> {
 
 /** `doBalance`: iterations over all nameservices, until none has anything to move. */
 async function balance(run: BalancerRun): Promise<number> {
-  const { sys, conf, log, parameters, connectors } = run;
+  const { sys, conf, log, parameters } = run;
   const say = (text: string) => log.info(BALANCER_LOG, text);
   const uris = nameserviceUris(conf);
   const { blockPools, excluded, included, sources, maxIdleIterations } = parameters;
@@ -94,11 +75,7 @@ async function balance(run: BalancerRun): Promise<number> {
   sys.print(
     'Time Stamp               Iteration#  Bytes Already Moved  Bytes Left To Move  Bytes Being Moved  NameNode',
   );
-  try {
-    for (const uri of uris) {
-      connectors.add(await NameNodeConnector.open(sys, conf, uri, maxIdleIterations));
-      await sys.sleep(FIRST_CALLS_MS);
-    }
+  return withConnectors(run, 'Balancer', uris, maxIdleIterations, async (connectors) => {
     for (let iteration = 0, isDone = false; !isDone; iteration++) {
       isDone = true;
       for (const connector of sys.random('Balancer').shuffle([...connectors])) {
@@ -114,8 +91,5 @@ async function balance(run: BalancerRun): Promise<number> {
       if (!isDone) await sys.sleep(pauseMs(conf));
     }
     return EXIT.success;
-  } finally {
-    for (const connector of connectors) await connector.close();
-    connectors.clear();
-  }
+  });
 }

@@ -1,6 +1,6 @@
 /** `PendingMove.dispatch`: asks a DataNode to take a block, and waits until it has it. */
 
-import { type Configuration, JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';
@@ -29,20 +29,19 @@ export function moveText({ block, source, target, proxy }: BlockMove): string {
 
 /** @throws JavaException */
 export async function moveBlock(
-  { fs, poolId }: NameNodeConnector,
-  conf: Configuration,
+  { client: { sys, conf, log }, poolId }: NameNodeConnector,
   move: BlockMove,
   isIterationOver: () => boolean,
 ): Promise<void> {
-  const { sys, log } = fs.client;
   if (isIterationOver()) {
     const why = 'iteration is already cancelled due to dfs.balancer.max-iteration-time is passed.';
     log.info(DISPATCHER_LOG, `Cancel moving ${moveText(move)} as ${why}`);
     throw new JavaException(JAVA.io, 'Block move cancelled.');
   }
   log.info(DISPATCHER_LOG, `Start moving ${moveText(move)}`);
-  const { name: key } = hdfsKeys['dfs.balancer.block-move.timeout'];
-  const maxMs = conf.read(hdfsKeys['dfs.balancer.block-move.timeout']);
+  const timeout = hdfsKeys['dfs.balancer.block-move.timeout'];
+  const key = timeout.name;
+  const maxMs = conf.read(timeout);
   const { address, xferPort } = move.target.datanode;
   const channel = await DataChannel.connect(sys, address, xferPort, { ms: CONNECT_MS, key });
   const beganMs = sys.clock.monotonic();

@@ -1,17 +1,13 @@
 /**
  * Turns the plan of an iteration into moves of blocks.
  *
- * Each source offers blocks from lists that it gets from the NameNode, at most twice the bytes that it
- * should give. A block moves once, to a planned target that lacks it, and never to fewer racks. A source
- * gives up when nothing is on offer, or when nothing could move for too long.
+ * Each source gets lists of its blocks from the NameNode, up to twice the bytes that it should lose.
+ * A block moves once, to a planned target that lacks it, and never to fewer racks. A source stops
+ * when it has no movable block left, or when no block could move for too long.
  */
 
-import {
-  type Configuration,
-  JavaException,
-  type Logger,
-  resultOrException,
-} from '../../../hadoop-common/api.ts';
+import { JavaException, resultOrException } from '../../../hadoop-common/api.ts';
+import type { DFSClient } from '../../client/dfs-client.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { byteDesc, DISPATCHER_LOG } from './format.ts';
 import { MoveExecutor } from './move-executor.ts';
@@ -23,7 +19,7 @@ const CHOICE_PAUSE_MS = 100;
 const IDLE_WAIT_MS = 1_000;
 
 export class Dispatcher {
-  private readonly log: Logger;
+  private readonly client: DFSClient;
   private readonly beganMs: number;
   private readonly executor: MoveExecutor;
   private readonly blocks = new Map<number, MovableBlock>();
@@ -31,14 +27,12 @@ export class Dispatcher {
 
   constructor(
     private readonly connector: NameNodeConnector,
-    private readonly conf: Configuration,
     private readonly plan: MovePlan,
   ) {
-    const { sys, log } = connector.fs.client;
-    this.log = log;
-    this.beganMs = sys.clock.monotonic();
-    const threads = conf.read(hdfsKeys['dfs.balancer.moverThreads']);
-    this.executor = new MoveExecutor(connector, conf, threads, () => this.isOver);
+    this.client = connector.client;
+    this.beganMs = this.client.sys.clock.monotonic();
+    const threads = this.client.conf.read(hdfsKeys['dfs.balancer.moverThreads']);
+    this.executor = new MoveExecutor(connector, threads, () => this.isOver);
   }
 
   /** Runs the moves of one iteration. @returns the bytes that have moved */
@@ -56,7 +50,8 @@ export class Dispatcher {
   }
 
   private async dispatchFrom(source: StorageGroup): Promise<void> {
-    const { clock } = this.connector.fs.client.sys;
+    const { sys, conf } = this.client;
+    const { clock } = sys;
     const offer = new Set<MovableBlock>();
     const isWanted = () => source.scheduledBytes > 0 && !this.isOver;
     let movedMs = clock.monotonic();
@@ -69,15 +64,15 @@ export class Dispatcher {
       if (bytes === 0) return;
       unlisted -= bytes;
     }
-    // What is left waits for DataNodes that have failed lately.
+    // The remaining blocks wait for DataNodes that are delayed after an error.
     for (; offer.size > 0 && isWanted(); startWhatFits()) {
       const idleMs = Math.trunc(clock.monotonic() - movedMs);
-      if (idleMs > this.conf.read(hdfsKeys['dfs.balancer.max-no-move-interval'])) {
+      if (idleMs > conf.read(hdfsKeys['dfs.balancer.max-no-move-interval'])) {
         this.info(`Failed to find a pending move for ${idleMs} ms.  Skipping ${source}`);
         offer.clear();
       }
       await this.executor.idle.wait(IDLE_WAIT_MS);
-      await this.connector.fs.client.sys.sleep(CHOICE_PAUSE_MS);
+      await sys.sleep(CHOICE_PAUSE_MS);
     }
     if (!this.isOver) return;
     const seconds = Math.trunc(this.maxMs / 1_000);
@@ -86,20 +81,20 @@ export class Dispatcher {
     );
   }
 
-  /** Adds to the offer. Returns the bytes in the list, or 0 after an error. */
+  /** Adds movable blocks of `source` to `offer`. Returns the listed bytes, or 0 after an error. */
   private async list(
     source: StorageGroup,
     maxBytes: number,
     offer: Set<MovableBlock>,
   ): Promise<number> {
-    const { conf, connector } = this;
+    const { conf, log } = this.client;
     const size = Math.min(conf.read(hdfsKeys['dfs.balancer.getBlocks.size']), maxBytes);
     const minBlockSize = conf.read(hdfsKeys['dfs.balancer.getBlocks.min-block-size']);
     const listed = await resultOrException(() =>
-      connector.namenode.getBlocks({ datanode: source.datanode, size, minBlockSize }),
+      this.connector.namenode.getBlocks({ datanode: source.datanode, size, minBlockSize }),
     );
     if (listed instanceof JavaException) {
-      this.log.warn(DISPATCHER_LOG, 'Exception while getting reportedBlock list', listed);
+      log.warn(DISPATCHER_LOG, 'Exception while getting reportedBlock list', listed);
       return 0;
     }
     for (const { block, datanodes, types } of listed) {
@@ -127,12 +122,8 @@ export class Dispatcher {
     source.scheduledBytes -= chosen.block.bytes;
     task.bytes -= chosen.block.bytes;
     if (task.bytes <= 0) source.tasks.splice(source.tasks.indexOf(task), 1);
-    this.executor.execute({
-      block: chosen.block,
-      source,
-      target,
-      proxy: this.proxyFor(chosen, target)!,
-    });
+    const proxy = this.proxyFor(chosen, target)!;
+    this.executor.execute({ block: chosen.block, source, target, proxy });
     return true;
   }
 
@@ -153,16 +144,16 @@ export class Dispatcher {
   }
 
   private get maxMs(): number {
-    return this.conf.read(hdfsKeys['dfs.balancer.max-iteration-time']);
+    return this.client.conf.read(hdfsKeys['dfs.balancer.max-iteration-time']);
   }
 
   /** Whether the iteration has used up its time. */
   private get isOver(): boolean {
-    const elapsedMs = this.connector.fs.client.sys.clock.monotonic() - this.beganMs;
+    const elapsedMs = this.client.sys.clock.monotonic() - this.beganMs;
     return this.maxMs >= 0 && elapsedMs > this.maxMs;
   }
 
   private info(text: string): void {
-    this.log.info(DISPATCHER_LOG, text);
+    this.client.log.info(DISPATCHER_LOG, text);
   }
 }

@@ -1,12 +1,10 @@
 /** `Balancer.runOneIteration`: plans moves from the current reports, makes them, and prints a row. */
 
-import type { System } from '../../../../core/plugin/index.ts';
 import {
-  type Configuration,
   DEFAULT_RACK,
   describeException,
+  type HadoopProcess,
   JavaException,
-  type Logger,
 } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { HDFS } from '../../namenode/namesystem/exceptions.ts';
@@ -17,13 +15,8 @@ import type { NameNodeConnector } from './name-node-connector.ts';
 import type { BalancerParameters } from './parameters.ts';
 import { isAmong, MovePlan } from './plan.ts';
 
-export interface BalancerRun {
-  readonly sys: System;
-  readonly conf: Configuration;
-  readonly log: Logger;
+export interface BalancerRun extends Pick<HadoopProcess, 'sys' | 'conf' | 'log'> {
   readonly parameters: BalancerParameters;
-  /** Those that are open. */
-  readonly connectors: Set<NameNodeConnector>;
 }
 
 /** `ExitStatus`, as a process returns it. */
@@ -76,7 +69,7 @@ export async function iterate(
     byteDesc(bytesLeftToMove).padStart(18),
     byteDesc(bytesBeingMoved).padStart(17),
     String(connector.blocksMoved).padStart(17),
-    connector.uri,
+    connector.fs.uri,
   ];
   sys.print(row.join('  '));
   return exit;
@@ -93,7 +86,7 @@ function checkLimits({ conf, log }: BalancerRun): void {
 }
 
 async function move(run: BalancerRun, connector: NameNodeConnector): Promise<Outcome> {
-  const { sys, conf, log } = run;
+  const { sys, log } = run;
   const say = (text: string) => log.info(BALANCER_LOG, text);
   const plan = await planFor(run, connector);
   const { bytesLeftToMove } = plan;
@@ -107,16 +100,16 @@ async function move(run: BalancerRun, connector: NameNodeConnector): Promise<Out
   const tasks = [...plan.sources].reduce((count, source) => count + source.tasks.length, 0);
   say(`Will move ${byteDesc(bytesBeingMoved)}  in this iteration for ${connector}`);
   say(`Total target DataNodes in this iteration: ${tasks}`);
-  const moved = await new Dispatcher(connector, conf, plan).run();
+  const moved = await new Dispatcher(connector, plan).run();
   const exit = connector.shouldContinue(moved) ? EXIT.inProgress : EXIT.noMoveProgress;
   return { exit, bytesLeftToMove, bytesBeingMoved };
 }
 
 /** `Dispatcher.init`: the DataNodes in service that the options allow. */
-async function planFor(run: BalancerRun, { fs }: NameNodeConnector): Promise<MovePlan> {
+async function planFor(run: BalancerRun, { client }: NameNodeConnector): Promise<MovePlan> {
   const { sys, conf, log, parameters } = run;
   const { excluded, included } = parameters;
-  const reports = await fs.client.namenode.getDatanodeStorageReport({ type: 'LIVE' });
+  const reports = await client.namenode.getDatanodeStorageReport({ type: 'LIVE' });
   const used = reports.filter(({ datanode }) => {
     const isIncluded = included.size === 0 || isAmong(included, datanode);
     return datanode.adminState === 'Normal' && isIncluded && !isAmong(excluded, datanode);
@@ -129,7 +122,7 @@ async function planFor(run: BalancerRun, { fs }: NameNodeConnector): Promise<Mov
   return new MovePlan(log, conf, parameters, shuffled);
 }
 
-/** Whether Java has it as an `IOException`, as every error of a server. */
+/** Whether Java treats the error as an `IOException`. Every remote exception is one. */
 export function isIo(error: unknown): error is JavaException {
   if (!(error instanceof JavaException)) return false;
   return (

@@ -1,26 +1,42 @@
-/** How the balancer and the mover wait between their rounds, and how signals end them. */
+/** How the balancer and the mover connect to NameNodes, wait between their rounds, and end. */
 
-import type { System } from '../../../../core/plugin/index.ts';
-import { type Configuration, SIGNALS } from '../../../hadoop-common/api.ts';
+import { type Configuration, type HadoopProcess, SIGNALS } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import type { NameNodeConnector } from './name-node-connector.ts';
+import { NameNodeConnector, type ToolName } from './name-node-connector.ts';
 
 /** A new JVM is slow at its first calls: even a balancer that moves nothing runs for two seconds. */
-export const FIRST_CALLS_MS = 1_500;
+const FIRST_CALLS_MS = 1_500;
 /** `hadoop.service.shutdown.timeout` */
 const SHUTDOWN_MS = 30_000;
 
-/** As the shutdown hook of Hadoop: after a signal, it has some time to delete its files. */
-export function endOnSignals(sys: System, connectors: ReadonlySet<NameNodeConnector>): void {
+/** Runs `body` with a connector for each URI. After a signal, it has some time to delete the id files. */
+export async function withConnectors(
+  { sys, conf }: Pick<HadoopProcess, 'sys' | 'conf'>,
+  tool: ToolName,
+  uris: Iterable<string>,
+  maxIdleIterations: number,
+  body: (connectors: Set<NameNodeConnector>) => Promise<number>,
+): Promise<number> {
+  const connectors = new Set<NameNodeConnector>();
   for (const signal of ['TERM', 'HUP', 'INT'] as const) {
     sys.onSignal(signal, () => {
       const deleted = Promise.all([...connectors].map((connector) => connector.deleteIdFile()));
       void sys.sleep(SHUTDOWN_MS, deleted).then(() => sys.exit(128 + SIGNALS[signal]));
     });
   }
+  try {
+    for (const uri of uris) {
+      connectors.add(await NameNodeConnector.open(sys, conf, uri, maxIdleIterations, tool));
+      await sys.sleep(FIRST_CALLS_MS);
+    }
+    return await body(connectors);
+  } finally {
+    for (const connector of connectors) await connector.close();
+    connectors.clear();
+  }
 }
 
-/** Two heartbeats, and a round of deletions: then the reports show what has moved. */
+/** Two heartbeats and a round of deletions, after which the reports show the moved blocks. */
 export function pauseMs(conf: Configuration): number {
   const heartbeatMs = conf.read(hdfsKeys['dfs.heartbeat.interval']);
   return 2 * heartbeatMs + conf.read(hdfsKeys['dfs.namenode.redundancy.interval.seconds']);

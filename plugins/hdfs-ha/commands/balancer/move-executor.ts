@@ -1,6 +1,6 @@
 /** `Dispatcher.executePendingMove`: moves blocks, several at the same time to each target. */
 
-import { type Configuration, JavaException } from '../../../hadoop-common/api.ts';
+import { JavaException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { Monitor } from '../../transfer/monitor.ts';
 import { type BlockMove, moveBlock, moveText } from './block-move.ts';
@@ -28,24 +28,22 @@ export class MoveExecutor {
 
   constructor(
     private readonly connector: NameNodeConnector,
-    private readonly conf: Configuration,
     /** `dfs.balancer.moverThreads` or `dfs.mover.moverThreads` */
     private freeThreads: number,
     private readonly isOver: () => boolean,
   ) {
-    this.idle = new Monitor(connector.fs.client.sys);
+    this.idle = new Monitor(connector.client.sys);
   }
 
   /** Without this, each target has one thread. */
   divideThreads(targets: number): void {
     const { name } = hdfsKeys['dfs.balancer.moverThreads'];
-    const most = this.conf.read(hdfsKeys['dfs.datanode.balance.max.concurrent.moves']);
+    const { conf, log } = this.connector.client;
+    const most = conf.read(hdfsKeys['dfs.datanode.balance.max.concurrent.moves']);
     const share = Math.trunc(this.freeThreads / targets);
     if (share === 0) {
       const why = `is too small for moving blocks to ${targets} targets. Balancing may be slower.`;
-      const text = `${name}=${this.freeThreads} ${why}`;
-      this.connector.fs.client.log.warn(DISPATCHER_LOG, text);
-      return;
+      return log.warn(DISPATCHER_LOG, `${name}=${this.freeThreads} ${why}`);
     }
     if (share > most) this.say('Limiting threads per target to the specified max.');
     this.threadsPerTarget = Math.min(share, most);
@@ -58,8 +56,7 @@ export class MoveExecutor {
       const threads = Math.min(this.threadsPerTarget, this.freeThreads);
       if (threads === 0) {
         const text = `No mover threads available: skip moving ${moveText(move)}`;
-        this.connector.fs.client.log.warn(DISPATCHER_LOG, text);
-        return;
+        return this.connector.client.log.warn(DISPATCHER_LOG, text);
       }
       this.freeThreads -= threads;
       executor = { threads, running: 0, queue: [] };
@@ -72,12 +69,12 @@ export class MoveExecutor {
   /** Waits for all moves. */
   async finish(): Promise<void> {
     while ([...this.executors.values()].some(({ running }) => running > 0)) {
-      await this.connector.fs.client.sys.sleep(IDLE_WAIT_MS);
+      await this.connector.client.sys.sleep(IDLE_WAIT_MS);
     }
   }
 
   isDelayed({ delayedUntilMs }: StorageGroup): boolean {
-    return this.connector.fs.client.sys.clock.monotonic() < delayedUntilMs;
+    return this.connector.client.sys.clock.monotonic() < delayedUntilMs;
   }
 
   private async work(executor: Executor): Promise<void> {
@@ -91,10 +88,10 @@ export class MoveExecutor {
 
   private async dispatch(move: BlockMove): Promise<void> {
     const { connector, moves } = this;
-    const { log, sys } = connector.fs.client;
+    const { log, sys } = connector.client;
     const text = moveText(move);
     try {
-      await moveBlock(connector, this.conf, move, this.isOver);
+      await moveBlock(connector, move, this.isOver);
       connector.bytesMoved += move.block.bytes;
       connector.blocksMoved += 1;
       moves.succeeded += 1;
@@ -111,6 +108,6 @@ export class MoveExecutor {
   }
 
   private say(text: string): void {
-    this.connector.fs.client.log.info(DISPATCHER_LOG, text);
+    this.connector.client.log.info(DISPATCHER_LOG, text);
   }
 }

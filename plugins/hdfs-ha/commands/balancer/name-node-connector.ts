@@ -6,11 +6,13 @@
 import type { System } from '../../../../core/plugin/index.ts';
 import {
   type Configuration,
+  exceptionOf,
   isJava,
   JAVA,
   JavaException,
   type Remote,
 } from '../../../hadoop-common/api.ts';
+import type { DFSClient } from '../../client/dfs-client.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { createProxy } from '../../client/namenode-proxies.ts';
 import type { FileOutput } from '../../client/streams/stream-client.ts';
@@ -46,16 +48,15 @@ export class NameNodeConnector {
     conf: Configuration,
     uri: string,
     maxIdleIterations: number,
-    tool: ToolName = 'Balancer',
+    tool: ToolName,
   ): Promise<NameNodeConnector> {
     const fs = DistributedFileSystem.of(sys, conf, uri);
     const qps = conf.read(hdfsKeys['dfs.namenode.get-blocks.max-qps']);
     const limit = `will be rate-limited to ${qps} per second`;
     if (qps > 0) fs.client.log.info(LOGGER, `getBlocks calls for ${uri} ${limit}`);
-    const { rpc, authority } = fs.client;
     const namenode = createProxy<NamenodeProtocol>(
-      { sys, conf, rpc },
-      authority,
+      fs.client,
+      fs.client.authority,
       NAMENODE_PROTOCOL,
     );
     const { blockPoolId } = await namenode.versionRequest({});
@@ -64,12 +65,12 @@ export class NameNodeConnector {
     return new NameNodeConnector(tool, fs, namenode, blockPoolId, idFile, maxIdleIterations);
   }
 
-  get uri(): string {
-    return this.fs.uri;
+  get client(): DFSClient {
+    return this.fs.client;
   }
 
   toString(): string {
-    return `NameNodeConnector[namenodeUri=${this.uri}, bpid=${this.poolId}]`;
+    return `NameNodeConnector[namenodeUri=${this.fs.uri}, bpid=${this.poolId}]`;
   }
 
   /** False after too many iterations in a row without a move. */
@@ -77,30 +78,22 @@ export class NameNodeConnector {
     this.idleIterations = bytesMoved > 0 ? 0 : this.idleIterations + 1;
     if (this.idleIterations === 0 || this.maxIdleIterations < 0) return true;
     if (this.idleIterations < this.maxIdleIterations) return true;
-    this.fs.client.sys.print(
+    this.client.sys.print(
       `No block has been moved for ${this.idleIterations} iterations. Exiting...`,
     );
     return false;
   }
 
   async close(): Promise<void> {
-    try {
-      await this.idFile.close();
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-    }
+    await exceptionOf(() => this.idFile.close());
     await this.deleteIdFile();
   }
 
   /** Also called after a signal. */
   async deleteIdFile(): Promise<void> {
     const path = idPathOf(this.tool);
-    try {
-      await this.fs.delete(path, true);
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      this.fs.client.log.warn(LOGGER, `Failed to delete ${path}`, error);
-    }
+    const error = await exceptionOf(() => this.fs.delete(path, true));
+    if (error) this.client.log.warn(LOGGER, `Failed to delete ${path}`, error);
   }
 }
 

@@ -1,7 +1,7 @@
 /**
- * Which DataNodes give how many bytes to which others. Each is fuller or emptier than the average, and
- * is out of bounds if it differs by more than the threshold. Only pairs with one that is out of bounds
- * move anything: those with two of them first, and those in one rack before all others.
+ * Plans how many bytes move from which DataNode to which. A DataNode is over- or underutilized if it
+ * differs from the average by more than the threshold. Each pair needs at least one such DataNode. Pairs
+ * within a rack are chosen first, and among them those with two.
  */
 
 import { doubleText } from '../../../../core/java/index.ts';
@@ -20,9 +20,9 @@ export interface DatanodeReport {
   readonly storages: readonly StorageReport[];
 }
 
-interface Standing {
+interface RatedGroup {
   readonly group: StorageGroup;
-  /** As the log calls it. */
+  /** The name in the log. */
   readonly level: 'overUtilized' | 'aboveAvgUtilized' | 'belowAvgUtilized' | 'underUtilized';
   /** Beyond the threshold. */
   readonly excessBytes: number;
@@ -51,7 +51,7 @@ export class MovePlan {
   readonly targets = new Set<StorageGroup>();
   /** What must move until the cluster is balanced. */
   readonly bytesLeftToMove: number;
-  private readonly standings: Standing[] = [];
+  private readonly rated: RatedGroup[] = [];
 
   constructor(
     private readonly log: Logger,
@@ -81,14 +81,10 @@ export class MovePlan {
       const room = isSource ? maxBytes : Math.min(maxBytes, node.free);
       const group = new StorageGroup(node.datanode, Math.min(room, bytesOf(apart)), type);
       this.groups.set(groupKey(node.datanode.uuid, type), group);
-      const [within, beyond] = isSource
-        ? (['aboveAvgUtilized', 'overUtilized'] as const)
-        : (['belowAvgUtilized', 'underUtilized'] as const);
-      this.standings.push({
-        group,
-        level: apart > threshold ? beyond : within,
-        excessBytes: bytesOf(apart - threshold),
-      });
+      const within = isSource ? 'aboveAvgUtilized' : 'belowAvgUtilized';
+      const beyond = isSource ? 'overUtilized' : 'underUtilized';
+      const level = apart > threshold ? beyond : within;
+      this.rated.push({ group, level, excessBytes: bytesOf(apart - threshold) });
     }
     const outliers = Object.entries({
       'over-utilized': 'overUtilized',
@@ -121,8 +117,8 @@ export class MovePlan {
     return sum([...this.sources].map(({ scheduledBytes }) => scheduledBytes));
   }
 
-  private at(level: Standing['level']): readonly Standing[] {
-    return this.standings.filter((standing) => standing.level === level);
+  private at(level: RatedGroup['level']): readonly RatedGroup[] {
+    return this.rated.filter((standing) => standing.level === level);
   }
 
   private schedule(source: StorageGroup, target: StorageGroup): void {

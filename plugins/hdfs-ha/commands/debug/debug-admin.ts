@@ -1,14 +1,12 @@
-/** `org.apache.hadoop.hdfs.tools.DebugAdmin` (`hdfs debug`): repairs that few people need. */
+/** `org.apache.hadoop.hdfs.tools.DebugAdmin` (`hdfs debug`): recovers leases and checks replicas. */
 
-import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
 import {
-  COMMAND_STARTUP,
-  configureTool,
   GENERIC_USAGE,
+  type HadoopProcess,
   JAVA,
   JavaException,
 } from '../../../hadoop-common/api.ts';
-import { HDFS_SITE } from '../../keys/index.ts';
+import { hdfsTool } from '../hdfs-tool.ts';
 import type { DebugCommand } from './debug-command.ts';
 import { computeMeta, verifyMeta } from './meta-files.ts';
 import { recoverLease } from './recover-lease.ts';
@@ -21,17 +19,13 @@ const COMMANDS: Readonly<Record<string, DebugCommand>> = {
   verifyEC,
 };
 
-export const debugAdmin: CommandDefinition = {
+export const debugAdmin = hdfsTool({
   summary: 'Recovers leases, and checks the files of replicas: hdfs debug',
   usage: 'hdfs debug recoverLease|verifyMeta|computeMeta|verifyEC|help [OPTION]...',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: run,
-};
+  run,
+});
 
-async function run(sys: System, words: readonly string[]): Promise<number> {
-  const { conf, args: left } = configureTool(sys, words, HDFS_SITE);
-  const [word = '', ...args] = left;
+async function run({ sys, conf }: HadoopProcess, [word = '', ...args]: readonly string[]) {
   const name = word.replace(/^-/, '');
   const command = find(name === 'help' ? args[0] : name);
   if (!command) {

@@ -10,7 +10,8 @@ import {
   metaOf,
   verifiedLength,
 } from '../../transfer/crc32c.ts';
-import { type DebugCommand, takeOption } from './debug-command.ts';
+import { takeOption } from '../hdfs-tool.ts';
+import type { DebugCommand } from './debug-command.ts';
 
 export const verifyMeta: DebugCommand = {
   usage: 'verifyMeta -meta <metadata-file> [-block <block-file>]',
@@ -19,17 +20,15 @@ export const verifyMeta: DebugCommand = {
     const blockFile = takeOption('-block', args);
     const metaFile = takeOption('-meta', args);
     if (metaFile === undefined) return sys.fail(1, 'You must specify a meta file with -meta');
+    const unreadable = (why: string) =>
+      sys.fail(1, `Failed to read HDFS metadata file header for ${metaFile}: ${why}\n`);
     let meta: Uint8Array;
     try {
       meta = read(sys, metaFile);
     } catch (error) {
-      const why = `${metaFile}: ${ioException(error).text}\n`;
-      return sys.fail(1, `Failed to read HDFS metadata file header for ${why}`);
+      return unreadable(ioException(error).text);
     }
-    if (meta.length < META_HEADER_BYTES) {
-      const why = `${metaFile}: java.io.EOFException\n`;
-      return sys.fail(1, `Failed to read HDFS metadata file header for ${why}`);
-    }
+    if (meta.length < META_HEADER_BYTES) return unreadable('java.io.EOFException');
     sys.print(`Checksum type: DataChecksum(type=CRC32C, chunkSize=${BYTES_PER_CHECKSUM})`);
     if (blockFile === undefined) return 0;
     const data = await withJavaIo(() => read(sys, blockFile));

@@ -3,7 +3,8 @@
 import { isJava, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { parsePath } from '../fs/path.ts';
-import { type DebugCommand, takeOption } from './debug-command.ts';
+import { takeOption } from '../hdfs-tool.ts';
+import type { DebugCommand } from './debug-command.ts';
 
 const PAUSE_MS = 5_000;
 
@@ -25,9 +26,7 @@ export const recoverLease: DebugCommand = {
       const needed = `needed scheme hdfs, but got: ${scheme}`;
       return sys.fail(1, `Invalid filesystem for path ${typed}: ${needed}`);
     }
-    const { client } = authority
-      ? DistributedFileSystem.of(sys, conf, `hdfs://${authority}`)
-      : DistributedFileSystem.of(sys, conf);
+    const { client } = DistributedFileSystem.of(sys, conf, authority && `hdfs://${authority}`);
     const most = Number(retries);
     for (let tries = 1; ; tries++) {
       try {

@@ -1,6 +1,6 @@
 /** `hdfs debug verifyEC`: whether the parity of an erasure-coded file fits its data. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { exceptionOf, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import type { DFSClient } from '../../client/dfs-client.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { BlockReaderRemote } from '../../client/streams/block-reader-remote.ts';
@@ -8,7 +8,8 @@ import { restoreUnits } from '../../erasure/codec.ts';
 import { ecPolicyById, unitLength, usedUnits } from '../../erasure/policies.ts';
 import { blockIdText } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
-import { type DebugCommand, takeOption } from './debug-command.ts';
+import { takeOption } from '../hdfs-tool.ts';
+import type { DebugCommand } from './debug-command.ts';
 
 export const verifyEC: DebugCommand = {
   usage: 'verifyEC -file <file>',
@@ -21,20 +22,12 @@ export const verifyEC: DebugCommand = {
     if (!status) return sys.fail(1, `File ${src} does not exist.`);
     if (status.isDirectory) return sys.fail(1, `File ${src} is not a regular file.`);
     if (!status.ecPolicy) return sys.fail(1, `File ${src} is not erasure coded.`);
-    const located = await client.namenode.getBlockLocations({
-      src,
-      offset: 0,
-      length: Number.MAX_SAFE_INTEGER,
-    });
+    const located = await client.locateBlocks(src);
     if (located?.underConstruction) return sys.fail(1, `File ${src} is not closed.`);
     for (const group of located?.blocks ?? []) {
       sys.print(`Checking EC block group: blk_${blockIdText(group.block.id)}`);
-      try {
-        await verify(client, src, group);
-      } catch (error) {
-        if (!(error instanceof JavaException)) throw error;
-        return sys.fail(1, `Status: ERROR, message: ${error.message}`);
-      }
+      const error = await exceptionOf(() => verify(client, src, group));
+      if (error) return sys.fail(1, `Status: ERROR, message: ${error.message}`);
       sys.print('Status: OK');
     }
     sys.print('\nAll EC block group status: OK');

@@ -6,16 +6,19 @@ import {
   describeException,
   JavaException,
   type Remote,
+  resultOrException,
   socketAddressText,
 } from '../../../hadoop-common/api.ts';
 import type { DFSClient } from '../../client/dfs-client.ts';
+import type { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { isLogical, nonHaProxy } from '../../client/namenode-proxies.ts';
-import { nameNodeIds, nameNodeRpcAddress } from '../../nameservices.ts';
+import { nameNodeRpcAddresses } from '../../nameservices.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 
 export interface AdminContext {
   readonly sys: System;
   readonly conf: Configuration;
+  readonly fs: DistributedFileSystem;
   readonly client: DFSClient;
 }
 
@@ -26,8 +29,7 @@ export interface NameNodeProxy {
 }
 
 export interface AdminCommand {
-  readonly min: number;
-  readonly max: number;
+  readonly arity: readonly [min: number, max: number];
   /** The text after `Usage: hdfs dfsadmin `, if it differs from the synopsis in the help. */
   readonly usage?: string;
   run(context: AdminContext, args: readonly string[]): Promise<number | undefined> | Promise<void>;
@@ -37,42 +39,28 @@ export interface AdminCommand {
 export function allNameNodes({ sys, conf, client }: AdminContext): NameNodeProxy[] | undefined {
   const { authority, rpc } = client;
   if (!isLogical(conf, authority)) return undefined;
-  return nameNodeIds(conf, authority)
-    .map((id) => nameNodeRpcAddress(conf, authority, id))
-    .filter((address) => address !== undefined)
-    .map((address) => ({
-      name: socketAddressText(sys, address),
-      proxy: nonHaProxy({ rpc }, address),
-    }));
-}
-
-export interface OnAll {
-  readonly call: (proxy: Remote<ClientProtocol>) => Promise<unknown>;
-  readonly succeeded: (result: unknown) => string;
-  readonly failed: string;
+  return nameNodeRpcAddresses(conf, authority).map((address) => ({
+    name: socketAddressText(sys, address),
+    proxy: nonHaProxy(rpc, address),
+  }));
 }
 
 /** Continues after failures and throws them at the end. Without HA, calls the only NameNode. */
-export async function onAll(
+export async function onAll<T>(
   context: AdminContext,
-  { call, succeeded, failed }: OnAll,
+  action: string,
+  call: (proxy: Remote<ClientProtocol>) => Promise<T>,
+  succeeded = (_result: T) => `${action} successful`,
 ): Promise<void> {
   const { sys, client } = context;
   const nameNodes = allNameNodes(context);
-  if (!nameNodes) {
-    sys.print(succeeded(await call(client.namenode)));
-    return;
-  }
+  if (!nameNodes) return sys.print(succeeded(await call(client.namenode)));
   const failures: JavaException[] = [];
   for (const { name, proxy } of nameNodes) {
-    try {
-      const result = await call(proxy);
-      sys.print(`${succeeded(result)} for ${name}`);
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      sys.print(`${failed} for ${name}`);
-      failures.push(error);
-    }
+    const result = await resultOrException(() => call(proxy));
+    const hasFailed = result instanceof JavaException;
+    sys.print(`${hasFailed ? `${action} failed` : succeeded(result)} for ${name}`);
+    if (hasFailed) failures.push(result);
   }
   throwAll(failures);
 }

@@ -3,23 +3,21 @@
 import { DEFAULT_RACK, FAILED, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { DatanodeInfo } from '../../protocols/blocks.ts';
+import { absolutePath } from '../fs/path-data.ts';
 import { type AdminCommand, allNameNodes, onAll, throwAll } from './admin.ts';
-import { balancerBandwidthCommands } from './balancer-bandwidth.ts';
+import { dataNodeCommands } from './datanodes.ts';
 import { fetchImage } from './fetch-image.ts';
 import { helpOf } from './help.ts';
 import { quotaCommands } from './quotas.ts';
-import { reconfig, refreshNamenodes } from './reconfig.ts';
+import { reconfig } from './reconfig.ts';
 import { report } from './report.ts';
 import { safemode } from './safemode.ts';
-import { snapshotCommands } from './snapshots.ts';
-import { triggerBlockReport } from './trigger-block-report.ts';
 
 /** `-beforeShutdown` skips the checkpoint if the last one is newer than this many periods. */
 const WINDOW_PERIODS = 3;
 
 const saveNamespace: AdminCommand = {
-  min: 0,
-  max: 1,
+  arity: [0, 1],
   async run(context, [option]) {
     const { conf, sys } = context;
     const isShutdown = option === '-beforeShutdown';
@@ -33,18 +31,17 @@ const saveNamespace: AdminCommand = {
         `Do checkpoint if necessary before stopping namenode. The time window is ${timeWindow} seconds, and the transaction gap is ${txGap}`,
       );
     }
-    await onAll(context, {
-      call: (proxy) => proxy.saveNamespace({ timeWindow, txGap }),
-      succeeded: (saved) =>
-        saved ? 'Save namespace successful' : 'No extra checkpoint was needed',
-      failed: 'Save namespace failed',
-    });
+    await onAll(
+      context,
+      'Save namespace',
+      (proxy) => proxy.saveNamespace({ timeWindow, txGap }),
+      (saved) => (saved ? 'Save namespace successful' : 'No extra checkpoint was needed'),
+    );
   },
 };
 
 const rollEdits: AdminCommand = {
-  min: 0,
-  max: 0,
+  arity: [0, 0],
   async run({ sys, client }) {
     const txid = await client.namenode.rollEdits({});
     sys.print(`Successfully rolled edit logs.\nNew segment starts at txid ${txid}`);
@@ -52,46 +49,33 @@ const rollEdits: AdminCommand = {
 };
 
 const restoreFailedStorage: AdminCommand = {
-  min: 1,
-  max: 1,
+  arity: [1, 1],
   usage: '[-restoreFailedStorage true|false|check ]',
   async run(context, [arg]) {
     if (arg !== 'true' && arg !== 'false' && arg !== 'check') {
       return context.sys.fail(FAILED, 'restoreFailedStorage valid args are true|false|check');
     }
-    await onAll(context, {
-      call: (proxy) => proxy.restoreFailedStorage({ arg }),
-      succeeded: (isSet) => `restoreFailedStorage is set to ${isSet}`,
-      failed: 'restoreFailedStorage failed',
-    });
+    await onAll(
+      context,
+      'restoreFailedStorage',
+      (proxy) => proxy.restoreFailedStorage({ arg }),
+      (isSet) => `restoreFailedStorage is set to ${isSet}`,
+    );
   },
 };
 
 const refreshNodes: AdminCommand = {
-  min: 0,
-  max: 0,
-  run: (context) =>
-    onAll(context, {
-      call: (proxy) => proxy.refreshNodes({}),
-      succeeded: () => 'Refresh nodes successful',
-      failed: 'Refresh nodes failed',
-    }),
+  arity: [0, 0],
+  run: (context) => onAll(context, 'Refresh nodes', (proxy) => proxy.refreshNodes({})),
 };
 
 const finalizeUpgrade: AdminCommand = {
-  min: 0,
-  max: 0,
-  run: (context) =>
-    onAll(context, {
-      call: (proxy) => proxy.finalizeUpgrade({}),
-      succeeded: () => 'Finalize upgrade successful',
-      failed: 'Finalize upgrade failed',
-    }),
+  arity: [0, 0],
+  run: (context) => onAll(context, 'Finalize upgrade', (proxy) => proxy.finalizeUpgrade({})),
 };
 
 const metasave: AdminCommand = {
-  min: 1,
-  max: 1,
+  arity: [1, 1],
   async run(context, [filename = '']) {
     const { sys, client } = context;
     const created = `Created metasave file ${filename} in the log directory of namenode`;
@@ -122,14 +106,10 @@ const metasave: AdminCommand = {
 };
 
 const printTopology: AdminCommand = {
-  min: 0,
-  max: 0,
+  arity: [0, 0],
   async run({ sys, client }) {
     const nodes = await client.namenode.getDatanodeReport({ type: 'ALL' });
-    if (nodes.length === 0) {
-      sys.print('');
-      return;
-    }
+    if (nodes.length === 0) sys.print('');
     const rackOf = ({ rack = DEFAULT_RACK }: DatanodeInfo) => rack;
     for (const rack of [...new Set(nodes.map(rackOf))].sort()) {
       sys.print(`Rack: ${rack}`);
@@ -145,13 +125,15 @@ function inTopology({ address, xferPort, hostName, adminState }: DatanodeInfo): 
   return `   ${address}:${xferPort} (${hostName}) ${state}`;
 }
 
-const help: AdminCommand = {
-  min: 0,
-  max: 1,
-  async run({ sys }, [name]) {
-    sys.stdout.write(helpOf(name));
-  },
-};
+function snapshotSwitch(method: 'allowSnapshot' | 'disallowSnapshot', verb: string): AdminCommand {
+  return {
+    arity: [1, 1],
+    async run({ sys, fs, client }, [directory = '']) {
+      await client.namenode[method]({ src: absolutePath(fs, directory) });
+      sys.print(`${verb} snapshot on ${directory} succeeded`);
+    },
+  };
+}
 
 export const ADMIN_COMMANDS: Readonly<Record<string, AdminCommand>> = {
   report,
@@ -160,15 +142,14 @@ export const ADMIN_COMMANDS: Readonly<Record<string, AdminCommand>> = {
   rollEdits,
   restoreFailedStorage,
   refreshNodes,
-  refreshNamenodes,
   reconfig,
   fetchImage,
   finalizeUpgrade,
   metasave,
   printTopology,
-  triggerBlockReport,
-  ...balancerBandwidthCommands,
+  allowSnapshot: snapshotSwitch('allowSnapshot', 'Allowing'),
+  disallowSnapshot: snapshotSwitch('disallowSnapshot', 'Disallowing'),
+  ...dataNodeCommands,
   ...quotaCommands,
-  ...snapshotCommands,
-  help,
+  help: { arity: [0, 1], run: async ({ sys }, [name]) => sys.stdout.write(helpOf(name)) },
 };

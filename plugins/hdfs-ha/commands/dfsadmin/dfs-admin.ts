@@ -1,30 +1,19 @@
 /** `org.apache.hadoop.hdfs.tools.DFSAdmin` (`hdfs dfsadmin`): administration commands of HDFS. */
 
-import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
-import {
-  COMMAND_STARTUP,
-  configureTool,
-  FAILED,
-  JAVA,
-  JavaException,
-} from '../../../hadoop-common/api.ts';
+import { FAILED, type HadoopProcess, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
-import { HDFS_SITE } from '../../keys/index.ts';
+import { hdfsTool } from '../hdfs-tool.ts';
 import { ADMIN_COMMANDS } from './commands.ts';
 import { usageOf, usageOfAll } from './help.ts';
 
-export const dfsAdmin: CommandDefinition = {
+export const dfsAdmin = hdfsTool({
   summary: 'Administers HDFS: hdfs dfsadmin',
   usage: 'hdfs dfsadmin [generic options] -subcommand [arguments]',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: run,
-};
+  run,
+});
 
-async function run(sys: System, args: readonly string[]): Promise<number> {
-  const { conf, args: left } = configureTool(sys, args, HDFS_SITE);
-  const [word, ...words] = left;
+async function run({ sys, conf }: HadoopProcess, [word, ...words]: readonly string[]) {
   if (word === undefined) {
     sys.stderr.write(usageOfAll());
     return FAILED;
@@ -37,14 +26,11 @@ async function run(sys: System, args: readonly string[]): Promise<number> {
   const command = ADMIN_COMMANDS[name];
   if (!command) return sys.fail(FAILED, recordRefusal(sys, 'hdfs dfsadmin', name));
   const usage = `Usage: hdfs dfsadmin ${command.usage ?? usageOf(name)}`;
-  if (words.length < command.min || words.length > command.max) return sys.fail(FAILED, usage);
+  const [min, max] = command.arity;
+  if (words.length < min || words.length > max) return sys.fail(FAILED, usage);
   try {
-    return (
-      (await command.run(
-        { sys, conf, client: DistributedFileSystem.of(sys, conf).client },
-        words,
-      )) ?? 0
-    );
+    const fs = DistributedFileSystem.of(sys, conf);
+    return (await command.run({ sys, conf, fs, client: fs.client }, words)) ?? 0;
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     const text = error.remote ? error.message.split('\n')[0] : error.message;

@@ -6,7 +6,6 @@ import {
   type HAServiceProtocol,
   JAVA,
   JavaException,
-  loggerOf,
   type NetAddress,
   parseAddress,
   resultOrException,
@@ -25,29 +24,22 @@ import {
 import type { AdminCommand, AdminContext } from './admin.ts';
 
 export const fetchImage: AdminCommand = {
-  min: 1,
-  max: 1,
+  arity: [1, 1],
   async run(context, [target = '']) {
     const { sys, conf, client } = context;
-    const log = loggerOf(sys);
+    const { log } = client;
     // Waits for an active NameNode, as every client does.
     await client.namenode.getFileInfo({ src: '/' });
-    const { url, name, image } = await downloadLatestImage(
-      sys,
-      log,
-      conf,
-      await webAddress(context),
-    );
+    const address = await webAddress(context);
+    const { url, name, image } = await downloadLatestImage(sys, log, conf, address);
     const local = resolvePath(sys.cwd, target);
     const isDirectory = sys.disk.exists(local) && sys.disk.stat(local).kind === 'directory';
     const [path, shown] = isDirectory
       ? [`${local}/${name}`, `${target.replace(/\/+$/, '')}/${name}`]
       : [local, target];
     if (sys.disk.exists(path)) {
-      log.warn(
-        'common.Util',
-        `Overwriting existing file ${shown} with file downloaded from ${url}`,
-      );
+      const text = `Overwriting existing file ${shown} with file downloaded from ${url}`;
+      log.warn('common.Util', text);
     }
     const error = await exceptionOf(() => withJavaIo(() => sys.disk.write(path, '')));
     if (error) {

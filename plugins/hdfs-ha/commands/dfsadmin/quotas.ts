@@ -2,7 +2,6 @@
 
 import { illegalArgument } from '../../../../core/java/index.ts';
 import { JAVA, JavaException, readSize } from '../../../hadoop-common/api.ts';
-import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { parseOptions } from '../fs/command-format.ts';
 import { PathData } from '../fs/path-data.ts';
 import type { AdminCommand, AdminContext } from './admin.ts';
@@ -22,8 +21,7 @@ export const quotaCommands: Readonly<Record<string, AdminCommand>> = {
 
 function quotaCommand(name: string, limit: Limit, sets: boolean): AdminCommand {
   return {
-    min: 0,
-    max: Number.MAX_SAFE_INTEGER,
+    arity: [0, Infinity],
     async run(context, words) {
       const { sys } = context;
       try {
@@ -41,12 +39,11 @@ function quotaCommand(name: string, limit: Limit, sets: boolean): AdminCommand {
 
 /** Goes on after a directory that fails. */
 async function setAll(
-  { sys, client }: AdminContext,
+  { sys, fs, client }: AdminContext,
   name: string,
   patterns: readonly string[],
   limits: Readonly<Record<Limit, number | null>>,
 ): Promise<number> {
-  const fs = new DistributedFileSystem(client);
   let exit = 0;
   for (const pattern of patterns) {
     try {

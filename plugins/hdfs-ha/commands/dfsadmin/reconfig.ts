@@ -1,4 +1,4 @@
-/** `hdfs dfsadmin -reconfig` and `-refreshNamenodes`: make running daemons read their files again. */
+/** `hdfs dfsadmin -reconfig`: makes running daemons read their files again. */
 
 import { javaDate } from '../../../../core/java/index.ts';
 import {
@@ -9,10 +9,6 @@ import {
   type Remote,
   resultOrException,
 } from '../../../hadoop-common/api.ts';
-import {
-  CLIENT_DATANODE_PROTOCOL,
-  type ClientDatanodeProtocol,
-} from '../../protocols/datanode-protocol.ts';
 import {
   type KeyChange,
   RECONFIGURATION_PROTOCOL,
@@ -67,8 +63,7 @@ function formatChange({ key, from, to, error }: KeyChange): string {
 }
 
 export const reconfig: AdminCommand = {
-  min: 3,
-  max: 3,
+  arity: [3, 3],
   async run(context, [nodeType = '', address = '', name = '']) {
     const { sys, client } = context;
     if (!Object.hasOwn(OPERATIONS, name)) return sys.fail(FAILED, `Unknown operation: ${name}`);
@@ -104,15 +99,3 @@ async function runOn({ sys, client }: AdminContext, operation: Operation, addres
   sys.print(output);
   return 0;
 }
-
-export const refreshNamenodes: AdminCommand = {
-  min: 1,
-  max: 1,
-  usage: '[-refreshNamenodes datanode-host:ipc_port]',
-  async run({ client }, [datanode = '']) {
-    const address = parseAddress(datanode);
-    await client.rpc
-      .proxy<ClientDatanodeProtocol>(CLIENT_DATANODE_PROTOCOL, address)
-      .refreshNamenodes({});
-  },
-};

@@ -4,15 +4,11 @@ import { javaDate } from '../../../../core/java/index.ts';
 import type { DatanodeInfo } from '../../protocols/blocks.ts';
 import type { DatanodeReportType, FsStats } from '../../protocols/client-protocol.ts';
 import { binaryPrefix, percent } from '../fs/format.ts';
-import type { AdminCommand, AdminContext } from './admin.ts';
+import type { AdminCommand } from './admin.ts';
 
 const RULE = '-'.repeat(49);
 
-const LISTS: readonly (readonly [
-  flag: string,
-  type: DatanodeReportType | undefined,
-  title: string,
-])[] = [
+const LISTS: readonly [flag: string, type: DatanodeReportType | undefined, title: string][] = [
   ['-live', 'LIVE', 'Live'],
   ['-dead', 'DEAD', 'Dead'],
   ['-decommissioning', 'DECOMMISSIONING', 'Decommissioning'],
@@ -23,11 +19,8 @@ const LISTS: readonly (readonly [
 ];
 
 export const report: AdminCommand = {
-  min: 0,
-  max: Number.MAX_SAFE_INTEGER,
-  async run(context, args) {
-    const { sys, client } = context;
-    const { namenode } = client;
+  arity: [0, Infinity],
+  async run({ sys, client: { namenode } }, args) {
     const stats = await namenode.getStats({});
     if (await namenode.setSafeMode({ action: 'SAFEMODE_GET', isChecked: false })) {
       sys.print('Safe mode is ON');
@@ -35,21 +28,13 @@ export const report: AdminCommand = {
     for (const line of summary(stats)) sys.print(line);
     const chosen = LISTS.filter(([flag]) => args.includes(flag));
     for (const [, type, title] of chosen.length > 0 ? chosen : LISTS) {
-      await list(context, type, title, chosen.length > 0);
+      const nodes = type ? await namenode.getDatanodeReport({ type }) : [];
+      if (nodes.length > 0 || chosen.length > 0)
+        sys.print(`${title} datanodes (${nodes.length}):\n`);
+      for (const node of nodes) sys.print(`${paragraph(node).join('\n')}\n\n`);
     }
   },
 };
-
-async function list(
-  { sys, client }: AdminContext,
-  type: DatanodeReportType | undefined,
-  title: string,
-  evenNone: boolean,
-): Promise<void> {
-  const nodes = type ? await client.namenode.getDatanodeReport({ type }) : [];
-  if (nodes.length > 0 || evenNone) sys.print(`${title} datanodes (${nodes.length}):\n`);
-  for (const node of nodes) sys.print(`${paragraph(node).join('\n')}\n\n`);
-}
 
 function summary(stats: FsStats): string[] {
   const { capacity, used, remaining } = stats;

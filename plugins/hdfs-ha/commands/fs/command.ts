@@ -1,7 +1,7 @@
 /**
- * A command of the HDFS shell is a function of its call. It looks all paths up first and then works
- * on them in order. An I/O error with one path is printed, makes the exit code 1, and does not stop
- * the rest. A wrong call ends the command with its usage.
+ * A command of the HDFS shell first looks up all its paths, and then works on them in order. An I/O
+ * error with one path is printed and makes the exit code 1, but the command goes on. Wrong arguments
+ * end the command with its usage.
  */
 
 import type { System } from '../../../../core/plugin/index.ts';
@@ -28,7 +28,7 @@ export interface FsCommand extends Partial<Arity> {
   /** Options without a value, and with one. */
   readonly flags?: readonly string[];
   readonly valued?: readonly string[];
-  /** Options that have no effect here, and what happens instead. */
+  /** Options that have no effect here, each with the text of its caveat. */
   readonly ignored?: Readonly<Record<string, Text>>;
   /** For a command whose options do not simply come first. */
   parse?(words: readonly string[]): Parsed;
@@ -88,7 +88,7 @@ export class Call {
     return items;
   }
 
-  /** The paths must exist. With `isDeep`, also what is below them, parents first. */
+  /** The paths must exist. With `isDeep`, also visits their descendants, parents first. */
   visit(items: readonly PathData[], visit: Visit, isDeep = false): Promise<void> {
     return this.each(items, async (item) => {
       if (!item.status) throw notFound(item.text);
@@ -107,7 +107,7 @@ export class Call {
   }
 }
 
-/** Java's unchecked exceptions. All that a server throws counts as an I/O error. */
+/** Whether it is one of Java's unchecked exceptions. Remote exceptions count as I/O errors. */
 function endsCommand({ javaClass, remote }: JavaException): boolean {
   return !remote && /^java\.lang\.|IllegalArgumentException$/.test(javaClass);
 }

@@ -1,6 +1,6 @@
 /** `FileSystem.get`: the file system of a path, one instance per scheme and authority. */
 
-import { JavaException } from '../../../hadoop-common/api.ts';
+import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import type { FileSystem } from './file-system.ts';
 import type { Path } from './path.ts';
 
@@ -8,15 +8,10 @@ export class FileSystems {
   private readonly opened = new Map<string, FileSystem>();
 
   constructor(
-    readonly local: FileSystem /** `fs.defaultFS` */,
+    readonly local: FileSystem,
     private readonly defaultFs: Path,
     private readonly openHdfs: (authority: string) => FileSystem,
   ) {}
-
-  /** The file system of `fs.defaultFS`. */
-  get default(): FileSystem {
-    return this.of(this.defaultFs);
-  }
 
   /** @throws UnsupportedFileSystemException */
   of(path: Path): FileSystem {
@@ -31,10 +26,7 @@ export class FileSystems {
       );
     }
     if (authority === undefined) {
-      throw new JavaException(
-        'java.io.IOException',
-        `Incomplete HDFS URI, no host: hdfs://${path.path}`,
-      );
+      throw new JavaException(JAVA.io, `Incomplete HDFS URI, no host: hdfs://${path.path}`);
     }
     const known = this.opened.get(authority) ?? this.openHdfs(authority);
     this.opened.set(authority, known);

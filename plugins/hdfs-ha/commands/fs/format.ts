@@ -28,24 +28,15 @@ export function dateTime(ms: number): string {
 export function parseTimestamp(text: string): number | undefined {
   const match = /^(\d{4})(\d{2})(\d{2}):(\d{2})(\d{2})(\d{2})$/.exec(text);
   if (!match) return undefined;
-  const [year, month, day, hour, minute, second] = match.slice(1).map(Number) as [
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-  ];
-  return Date.UTC(year, month - 1, day, hour, minute, second);
+  const [year, month, ...rest] = match.slice(1).map(Number);
+  return Date.UTC(year!, month! - 1, ...rest);
 }
 
 /** `FsPermission.toString`: `rwxr-x--T`. */
 export function permissionText(permission: number): string {
-  const bits = 'rwxrwxrwx';
-  let text = '';
-  for (let at = 0; at < bits.length; at++) {
-    text += permission & (1 << (8 - at)) ? bits.charAt(at) : '-';
-  }
+  const text = 'rwxrwxrwx'.replace(/./g, (letter, at) =>
+    permission & (0o400 >> at) ? letter : '-',
+  );
   if ((permission & 0o1000) === 0) return text;
   return text.slice(0, 8) + (permission & 1 ? 't' : 'T');
 }

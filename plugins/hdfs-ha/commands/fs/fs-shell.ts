@@ -1,22 +1,18 @@
 /** `org.apache.hadoop.fs.FsShell` (`hdfs dfs`, `hadoop fs`): runs a command or prints its usage. */
 
-import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
+import type { System } from '../../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
 import {
-  COMMAND_STARTUP,
-  type Configuration,
   commonKeys,
-  configureTool,
   FAILED,
+  type HadoopProcess,
   JAVA,
   JavaException,
-  loggerOf,
-  RpcClient,
   userOf,
 } from '../../../hadoop-common/api.ts';
 import { DFSClient } from '../../client/dfs-client.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
-import { HDFS_SITE } from '../../keys/index.ts';
+import { hdfsTool } from '../hdfs-tool.ts';
 import { Call, type ShellContext } from './command.ts';
 import { parseOptions } from './command-format.ts';
 import { COMMANDS } from './command-table.ts';
@@ -26,25 +22,23 @@ import { LocalFileSystem } from './local-file-system.ts';
 import { parsePath } from './path.ts';
 
 const MINUTE_MS = 60_000;
+const WRONG_CALL: readonly string[] = [JAVA.illegalArgument, JAVA.hadoopIllegalArgument];
 
-export const fsShell: CommandDefinition = {
+export const fsShell = hdfsTool({
   summary: 'Runs commands on files: hdfs dfs, hadoop fs',
   usage: 'hdfs dfs [generic options] -command [options] [arguments]',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: (sys, args) => runFsShell(sys, args),
-};
+  run,
+});
 
-/** Commands of Hadoop 1 that still work: the command of today, and what their warning advises. */
+/** Commands of Hadoop 1 that still work, each with its replacement and the advice in its warning. */
 const FORMER: Readonly<Record<string, readonly [now: string, option: string, advice: string]>> = {
   lsr: ['ls', '-R', 'ls -R'],
   rmr: ['rm', '-r', '-rm -r'],
   dus: ['du', '-s', 'du -s'],
 };
 
-export async function runFsShell(sys: System, args: readonly string[]): Promise<number> {
-  const { conf, args: left } = configureTool(sys, args, HDFS_SITE);
-  const [word, ...words] = left;
+async function run(process: HadoopProcess, [word, ...words]: readonly string[]): Promise<number> {
+  const { sys } = process;
   if (word === undefined || word === '-') {
     sys.stderr.write(usageOfAll());
     return FAILED;
@@ -61,7 +55,7 @@ export async function runFsShell(sys: System, args: readonly string[]): Promise<
   const command = COMMANDS[former?.[0] ?? name];
   if (!command) return sys.fail(FAILED, recordRefusal(sys, 'hdfs dfs', word));
   try {
-    const context = contextOf(sys, conf);
+    const context = contextOf(process);
     const { min = 1, flags = [], valued } = command;
     const line = command.parse?.(words) ?? parseOptions(words, { ...command, min }, flags, valued);
     const call = new Call(context, name, line);
@@ -72,15 +66,10 @@ export async function runFsShell(sys: System, args: readonly string[]): Promise<
     return call.exitCode;
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
-    if (!isWrongCall(error))
+    if (!WRONG_CALL.includes(error.javaClass))
       return sys.fail(FAILED, `${word}: Fatal internal error\n${error.text}`);
     return wrongCall(sys, word, error.message, usageOf(name) ?? '');
   }
-}
-
-function isWrongCall({ javaClass }: JavaException): boolean {
-  const classes: readonly string[] = [JAVA.illegalArgument, JAVA.hadoopIllegalArgument];
-  return classes.includes(javaClass);
 }
 
 function wrongCall(sys: System, word: string, why: string, usage: string): number {
@@ -88,15 +77,14 @@ function wrongCall(sys: System, word: string, why: string, usage: string): numbe
   return FAILED;
 }
 
-function contextOf(sys: System, conf: Configuration): ShellContext {
-  const rpc = new RpcClient(sys, conf);
+function contextOf({ sys, conf, log, rpc }: HadoopProcess): ShellContext {
   const openHdfs = (authority: string) =>
     new DistributedFileSystem(new DFSClient(sys, conf, authority, rpc));
   const defaultFs = parsePath(conf.read(commonKeys['fs.defaultFS']));
   return {
     sys,
     systems: new FileSystems(new LocalFileSystem(sys), defaultFs, openHdfs),
-    log: loggerOf(sys),
+    log,
     user: userOf(sys),
     trashIntervalMs: conf.read(commonKeys['fs.trash.interval']) * MINUTE_MS,
     safeFiles: conf.read(commonKeys['hadoop.shell.safely.delete.limit.num.files']),

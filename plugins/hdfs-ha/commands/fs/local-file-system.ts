@@ -51,7 +51,7 @@ export class LocalFileSystem implements FileSystem {
 
   async contentSummary(path: string): Promise<ContentSummary> {
     const status = await this.status(path);
-    if (!status) throw missing(path);
+    if (!status) throw new JavaException(JAVA.fileNotFound, `File ${path} does not exist`);
     const total = { length: 0, fileCount: 0, directoryCount: 0 };
     const add = async (at: string, { isDirectory, length }: FileStatus): Promise<void> => {
       if (!isDirectory) {
@@ -139,20 +139,9 @@ export class LocalFileSystem implements FileSystem {
       return task();
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
-      throw javaOf(error);
+      const text = error.message.slice(error.subject.length + 2);
+      if (error.code === 'ENOSPC') throw new JavaException(JAVA.io, text);
+      throw new JavaException(JAVA.fileNotFound, `${error.subject} (${text})`);
     }
   }
-}
-
-function javaOf(error: SystemError): JavaException {
-  const text = error.message.slice(error.subject.length + 2);
-  const javaClass = error.code === 'ENOSPC' ? JAVA.io : JAVA.fileNotFound;
-  return new JavaException(
-    javaClass,
-    error.code === 'ENOSPC' ? text : `${error.subject} (${text})`,
-  );
-}
-
-function missing(path: string): JavaException {
-  return new JavaException(JAVA.fileNotFound, `File ${path} does not exist`);
 }

@@ -1,4 +1,4 @@
-/** Commands that only HDFS has talk to its NameNode. */
+/** The NameNode of a path, for commands that work only on HDFS. */
 
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';

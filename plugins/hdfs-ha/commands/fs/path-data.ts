@@ -12,8 +12,10 @@ const LIKE_A_DIRECTORY = /(^|\/)\.{0,2}$/;
 
 export class PathData {
   constructor(
-    readonly fs: FileSystem /** Absolute, of its file system. */,
-    readonly path: string /** As messages and listings show it. */,
+    readonly fs: FileSystem,
+    /** Absolute, without scheme and authority. */
+    readonly path: string,
+    /** As messages and listings show it. */
     readonly text: string,
     public status: FileStatus | undefined,
   ) {}
@@ -25,9 +27,8 @@ export class PathData {
     return new PathData(fs, path, text, await fs.status(path));
   }
 
-  static async local(systems: FileSystems, text: string): Promise<PathData> {
-    const path = absolute(systems.local, parsePath(text));
-    return new PathData(systems.local, path, text, await systems.local.status(path));
+  static local({ local }: FileSystems, text: string): Promise<PathData> {
+    return PathData.of({ of: () => local }, text);
   }
 
   /** Expands a pattern. A path without wildcards is returned even if it does not exist. */
@@ -144,10 +145,7 @@ async function matches(
 
 /** Formats a match like the typed pattern: with scheme, absolute or relative. */
 function shown(fs: FileSystem, pattern: Path, path: string): string {
-  if (pattern.scheme !== undefined) {
-    const authority = pattern.authority ?? '';
-    return `${pattern.scheme}://${authority}${path}`;
-  }
+  if (pattern.scheme !== undefined) return `${pattern.scheme}://${pattern.authority ?? ''}${path}`;
   return isAbsolute(pattern) ? path : relativize(fs.workingDirectory, path);
 }
 

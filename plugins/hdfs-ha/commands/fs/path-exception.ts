@@ -25,7 +25,7 @@ export function pathIO(
 
 /** `PathNotFoundException`; includes the qualified path if the parent is missing. */
 export function notFound(path: string, qualified?: string): JavaException {
-  return pathIO(path, 'No such file or directory', qualified === undefined ? {} : { qualified });
+  return pathIO(path, 'No such file or directory', { qualified });
 }
 
 /** `PathExistsException` */

@@ -12,9 +12,7 @@ export interface Path {
 
 /** @throws IllegalArgumentException */
 export function parsePath(text: string): Path {
-  if (text === '') {
-    throw illegalArgument('Can not create a Path from an empty string');
-  }
+  if (text === '') throw illegalArgument('Can not create a Path from an empty string');
   const [, scheme, authority, rest = ''] = /^(?:([^:/]*):)?(?:\/\/(?=.)([^/]*))?(.*)$/s.exec(text)!;
   const hasScheme = scheme !== undefined;
   if (hasScheme && !rest.startsWith('/') && !(rest === '' && authority)) {

@@ -5,7 +5,8 @@ import type { FileStatus } from '../../protocols/client-protocol.ts';
 interface ModeChange {
   /** Mask of the affected permission bits. */
   readonly who: number;
-  readonly operator: '+' | '-' | '=';
+  /** `+`, `-` or `=` */
+  readonly operator: string;
   readonly what: string;
 }
 
@@ -14,25 +15,16 @@ export type Mode = readonly ModeChange[] | number;
 
 const OCTAL = /^\+?[01]?[0-7]{3}$/;
 const SYMBOLIC = /^([ugoa]*)([+=-])([rwxXt]+)$/;
-const WHO = { u: 0o700, g: 0o070, o: 0o007, a: 0o777 } as const;
+const WHO: Readonly<Record<string, number>> = { u: 0o700, g: 0o070, o: 0o007, a: 0o777 };
 const STICKY = 0o1000;
 
 export function parseMode(text: string): Mode | undefined {
   if (OCTAL.test(text)) return Number.parseInt(text, 8);
   const changes: ModeChange[] = [];
   for (const part of text.split(',')) {
-    const match = SYMBOLIC.exec(part);
-    if (!match) return undefined;
-    const [, letters, operator, what] = match as unknown as [
-      string,
-      string,
-      '+' | '-' | '=',
-      string,
-    ];
-    const who = [...(letters || 'a')].reduce(
-      (bits, letter) => bits | WHO[letter as keyof typeof WHO],
-      0,
-    );
+    const [, letters, operator, what] = SYMBOLIC.exec(part) ?? [];
+    if (!operator || !what) return undefined;
+    const who = [...(letters || 'a')].reduce((bits, letter) => bits | WHO[letter]!, 0);
     changes.push({ who, operator, what });
   }
   return changes;
@@ -54,8 +46,7 @@ export function changedMode(mode: Mode, before: number, isDirectory: boolean): n
 }
 
 /** The superuser has all permissions. Other users have those of owner, group or others. */
-export function mayAccess(user: string, status: FileStatus | undefined, bit: number): boolean {
-  if (!status) return false;
+export function mayAccess(user: string, status: FileStatus, bit: number): boolean {
   if (user === 'root') return true;
   const shift = status.owner === user ? 6 : status.group === user ? 3 : 0;
   return ((status.permission >> shift) & bit) !== 0;

@@ -29,7 +29,7 @@ export async function moveToTrash(context: ShellContext, item: PathData): Promis
   return true;
 }
 
-/** Names the current trash after the time, and deletes what has had such a name for too long. */
+/** Renames `Current` to a checkpoint with the time as its name, and deletes old checkpoints. */
 export const expunge: FsCommand = {
   min: 0,
   max: 0,
@@ -43,14 +43,14 @@ export const expunge: FsCommand = {
     const say = (text: string) => log.info('fs.TrashPolicyDefault', text);
     const announce = (step: string) =>
       say(`TrashPolicyDefault#${step} for trashRoot: ${fs.qualify(root)}`);
-    const seal = async () => {
+    const createCheckpoint = async () => {
       announce('createCheckpoint');
       const current = childOf(root, 'Current');
       if (!(await fs.status(current))) return;
       const path = childOf(root, dateTime(sys.clock.wall()).slice(2).replace(/\D/g, ''));
       if (await fs.rename(current, path)) say(`Created trash checkpoint: ${path}`);
     };
-    const sweep = async () => {
+    const deleteCheckpoints = async () => {
       announce('deleteCheckpoint');
       announce('deleteCheckpoint');
       for (const { name } of await fs.list(root)) {
@@ -61,6 +61,9 @@ export const expunge: FsCommand = {
         if (isOld && (await fs.delete(path, true))) say(`Deleted trash checkpoint: ${path}`);
       }
     };
-    for (const step of call.has('immediate') ? [seal, sweep] : [sweep, seal]) await step();
+    for (const step of call.has('immediate')
+      ? [createCheckpoint, deleteCheckpoints]
+      : [deleteCheckpoints, createCheckpoint])
+      await step();
   },
 };

@@ -33,11 +33,8 @@ export async function* filesBelow(
     const { src } = request;
     const page = await resultOrException(() => namenode.getListing(request));
     if (page instanceof JavaException) {
-      log.warn(
-        MOVER_LOG,
-        `Failed to list directory ${src}. Ignore the directory and continue.`,
-        page,
-      );
+      const text = `Failed to list directory ${src}. Ignore the directory and continue.`;
+      log.warn(MOVER_LOG, text, page);
       continue;
     }
     if (page?.remaining) work.push({ src, startAfter: page.entries.at(-1)?.name ?? '' });

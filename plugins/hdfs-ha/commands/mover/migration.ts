@@ -1,6 +1,6 @@
 /** A round of `hdfs mover`: finds replicas on the wrong type of storage, and moves one of each block. */
 
-import { type Configuration, DEFAULT_RACK, isJava, JAVA } from '../../../hadoop-common/api.ts';
+import { DEFAULT_RACK, isJava, JAVA } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { xferAddress } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
@@ -13,7 +13,6 @@ import {
   type StorageType,
   typesFor,
 } from '../../protocols/storage-policy.ts';
-import type { BlockMove } from '../balancer/block-move.ts';
 import { MoveExecutor } from '../balancer/move-executor.ts';
 import type { NameNodeConnector } from '../balancer/name-node-connector.ts';
 import { groupKey, StorageGroup } from '../balancer/storage-group.ts';
@@ -25,12 +24,9 @@ export class Migration {
   private readonly groups = new Map<string, StorageGroup>();
   private readonly executor: MoveExecutor;
 
-  constructor(
-    private readonly connector: NameNodeConnector,
-    conf: Configuration,
-  ) {
-    const threads = conf.read(hdfsKeys['dfs.mover.moverThreads']);
-    this.executor = new MoveExecutor(connector, conf, threads, () => false);
+  constructor(private readonly connector: NameNodeConnector) {
+    const threads = connector.client.conf.read(hdfsKeys['dfs.mover.moverThreads']);
+    this.executor = new MoveExecutor(connector, threads, () => false);
   }
 
   get moves(): MoveExecutor['moves'] {
@@ -39,10 +35,9 @@ export class Migration {
 
   /** One round over all files below the paths. @throws JavaException */
   async run(paths: readonly string[]): Promise<void> {
-    const { namenode, log } = this.connector.fs.client;
-    for (const { datanode, storages } of await namenode.getDatanodeStorageReport({
-      type: 'LIVE',
-    })) {
+    const { namenode, log } = this.connector.client;
+    const reports = await namenode.getDatanodeStorageReport({ type: 'LIVE' });
+    for (const { datanode, storages } of reports) {
       const path = `${datanode.rack ?? DEFAULT_RACK}/${xferAddress(datanode)}`;
       log.info('net.NetworkTopology', `Adding a new node: ${path}`);
       for (const type of STORAGE_TYPES) {
@@ -77,9 +72,8 @@ export class Migration {
 
   /** Null for a file that was deleted after the listing, or that superusers may not read. */
   private async locate(src: string): Promise<LocatedBlocks | null> {
-    const { namenode } = this.connector.fs.client;
     try {
-      return await namenode.getBlockLocations({ src, offset: 0, length: Number.MAX_SAFE_INTEGER });
+      return await this.connector.client.locateBlocks(src);
     } catch (error) {
       if (isJava(error, JAVA.fileNotFound) || isJava(error, JAVA.accessControl)) return null;
       throw error;
@@ -95,7 +89,7 @@ export class Migration {
     const holders = locations.flatMap(
       ({ uuid, storageType }) => this.groups.get(groupKey(uuid, storageType)) ?? [],
     );
-    const random = this.connector.fs.client.sys.random('Mover');
+    const random = this.connector.client.sys.random('Mover');
     for (const source of random.shuffle(holders).filter(({ type }) => wrong.includes(type))) {
       const isFree = ({ datanode }: StorageGroup) =>
         datanode.uuid === source.datanode.uuid ||
@@ -114,8 +108,7 @@ export class Migration {
       const near = holders.filter(({ rack }) => rack === target.rack);
       const isLocal = source.datanode.uuid === target.datanode.uuid;
       const proxy = isLocal || near.length === 0 ? source : random.pick(near);
-      const move: BlockMove = { block, source, target, proxy };
-      this.executor.execute(move);
+      this.executor.execute({ block, source, target, proxy });
       return true;
     }
     return false;

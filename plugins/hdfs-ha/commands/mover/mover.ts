@@ -1,20 +1,12 @@
 /** `Mover` (`hdfs mover`): moves replicas to the types of storage that their policies want. */
 
-import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
-import {
-  COMMAND_STARTUP,
-  type Configuration,
-  configureTool,
-  GENERIC_USAGE,
-  JavaException,
-  loggerOf,
-} from '../../../hadoop-common/api.ts';
-import { HDFS_SITE, hdfsKeys } from '../../keys/index.ts';
+import { type HadoopProcess, JavaException } from '../../../hadoop-common/api.ts';
+import { hdfsKeys } from '../../keys/index.ts';
 import { nameserviceUris } from '../../nameservices.ts';
 import { dateColumn } from '../balancer/format.ts';
 import { EXIT, exceptionText, isIo } from '../balancer/iteration.ts';
-import { endOnSignals, FIRST_CALLS_MS, pauseMs } from '../balancer/lifetime.ts';
-import { NameNodeConnector } from '../balancer/name-node-connector.ts';
+import { pauseMs, withConnectors } from '../balancer/lifetime.ts';
+import { hdfsTool } from '../hdfs-tool.ts';
 import { MOVER_LOG } from './files-below.ts';
 import { Migration } from './migration.ts';
 import { pathsByNameservice } from './paths.ts';
@@ -26,23 +18,18 @@ const USAGE = `Usage: hdfs mover [-p <files/dirs> | -f <local file>]
 /** `NameNodeConnector.DEFAULT_MAX_IDLE_ITERATIONS` */
 const MAX_IDLE_ITERATIONS = 5;
 
-export const mover: CommandDefinition = {
+export const mover = hdfsTool({
   summary: 'Moves replicas to the types of storage that their policies want: hdfs mover',
   usage: 'hdfs mover [-p PATH... | -f FILE]',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: run,
-};
+  help: USAGE,
+  run,
+});
 
-async function run(sys: System, words: readonly string[]): Promise<number> {
-  if (words.length === 1 && /^(-h|-?-help)$/.test(words[0]!)) {
-    sys.stdout.write(`${USAGE}\n\n${GENERIC_USAGE}`);
-    return EXIT.success;
-  }
-  const { conf, args } = configureTool(sys, words, HDFS_SITE);
+async function run(process: HadoopProcess, args: readonly string[]): Promise<number> {
+  const { sys, conf } = process;
   const beganMs = sys.clock.monotonic();
   try {
-    return await migrate(sys, conf, pathsByNameservice(sys, args, nameserviceUris(conf)));
+    return await migrate(process, pathsByNameservice(sys, args, nameserviceUris(conf)));
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     sys.print(`${exceptionText(error)}.  Exiting ...`);
@@ -64,25 +51,19 @@ function timeText(elapsedMs: number): string {
 type Paths = ReadonlyMap<string, readonly string[]>;
 
 /** Rounds over all nameservices, until each has its replicas where they belong. */
-async function migrate(sys: System, conf: Configuration, paths: Paths): Promise<number> {
-  const log = loggerOf(sys);
+function migrate(process: HadoopProcess, paths: Paths): Promise<number> {
+  const { sys, conf, log } = process;
   const shown = [...paths].map(
     ([uri, list]) => `${uri}=${list.length > 0 ? `[${list.join(', ')}]` : null}`,
   );
   log.info(MOVER_LOG, `namenodes = {${shown.join(', ')}}`);
-  const connectors = new Set<NameNodeConnector>();
-  endOnSignals(sys, connectors);
   const retries = conf.read(hdfsKeys['dfs.mover.retry.max.attempts']);
   let failures = 0;
-  try {
-    for (const uri of paths.keys()) {
-      connectors.add(await NameNodeConnector.open(sys, conf, uri, MAX_IDLE_ITERATIONS, 'Mover'));
-      await sys.sleep(FIRST_CALLS_MS);
-    }
+  return withConnectors(process, 'Mover', paths.keys(), MAX_IDLE_ITERATIONS, async (connectors) => {
     while (connectors.size > 0) {
       for (const connector of sys.random('Mover').shuffle([...connectors])) {
-        const round = new Migration(connector, conf);
-        const own = paths.get(connector.uri) ?? [];
+        const round = new Migration(connector);
+        const own = paths.get(connector.fs.uri) ?? [];
         await round.run(own.length > 0 ? own : ['/']);
         const { failed, succeeded } = round.moves;
         failures = failed > 0 && succeeded === 0 ? failures + 1 : 0;
@@ -103,8 +84,5 @@ async function migrate(sys: System, conf: Configuration, paths: Paths): Promise<
       await sys.sleep(pauseMs(conf));
     }
     return EXIT.success;
-  } finally {
-    for (const connector of connectors) await connector.close();
-    connectors.clear();
-  }
+  });
 }

@@ -1,5 +1,6 @@
 /** `PBImageXmlWriter`: an image as `hdfs oiv -p XML` shows it. */
 
+import { REVISION } from '../../../hadoop-common/api.ts';
 import {
   DEFAULT_EC_POLICY,
   ERASURE_CODING_POLICIES,
@@ -10,12 +11,10 @@ import type { ImageContent, ImageInode } from '../../namenode/namesystem/image-c
 import { fromRedundancy } from '../../namenode/namesystem/inode.ts';
 import { blockIdText } from '../../protocols/block-names.ts';
 import { textOfHex, type XAttr } from '../../protocols/xattr.ts';
-import { type Element, inline } from './xml-record.ts';
+import { type Elements, inline } from './xml-record.ts';
 
 const STORAGE_POLICY_XATTR = 'system.hsm.block.storage.policy.id';
 const FIRST_STAMP = 1_000;
-/** Of Hadoop 3.3.6. */
-const REVISION = '1be78238728da9266a4f88195058f08fd012bf9c';
 /** `Long.MAX_VALUE` */
 const NO_QUOTA = '9223372036854775807';
 
@@ -64,23 +63,20 @@ export function imageXml(image: ImageContent, namespaceId: string, txid: number)
   const inodes = shownInodes(image);
   // The default policy is enabled by the configuration, and not in the image.
   const enabled = (image.tail().erasure[0]?.enabled ?? []).filter((id) => id !== DEFAULT_EC_POLICY);
-  const version = inline([
-    ['layoutVersion', -66],
-    ['onDiskVersion', 1],
-    ['oivRevision', REVISION],
-  ]);
-  const names = inline([
-    ['namespaceId', namespaceId],
-    ['genstampV1', FIRST_STAMP],
-    ['genstampV2', stamp],
-    ['genstampV1Limit', 0],
-    ['lastAllocatedBlockId', lastBlockId],
-    ['txid', txid],
-  ]);
+  const version = { layoutVersion: -66, onDiskVersion: 1, oivRevision: REVISION };
+  const names = {
+    namespaceId,
+    genstampV1: FIRST_STAMP,
+    genstampV2: stamp,
+    genstampV1Limit: 0,
+    lastAllocatedBlockId: lastBlockId,
+    txid,
+  };
   const open = inodes.filter(({ file }) => file?.writer);
+  const openXml = open.map(({ id, path }) => line({ inode: { id, path } })).join('');
   return `<?xml version="1.0"?>
-<fsimage><version>${version}</version>
-<NameSection>${names}</NameSection>
+<fsimage><version>${inline(version)}</version>
+<NameSection>${inline(names)}</NameSection>
 <ErasureCodingSection>
 ${[...ERASURE_CODING_POLICIES]
   .sort((a, b) => a.id - b.id)
@@ -91,25 +87,14 @@ ${[...ERASURE_CODING_POLICIES]
 <INodeSection><lastInodeId>${lastInodeId}</lastInodeId><numInodes>${inodes.length}</numInodes>${inodes.map(inodeXml).join('')}</INodeSection>
 <INodeReferenceSection></INodeReferenceSection><SnapshotSection><snapshotCounter>0</snapshotCounter><numSnapshots>0</numSnapshots></SnapshotSection>
 <INodeDirectorySection>${directories(inodes)}</INodeDirectorySection>
-<FileUnderConstructionSection>${open
-    .map(
-      ({ id, path }) =>
-        `${inline([
-          [
-            'inode',
-            [
-              ['id', id],
-              ['path', path],
-            ],
-          ],
-        ])}\n`,
-    )
-    .join('')}</FileUnderConstructionSection>
+<FileUnderConstructionSection>${openXml}</FileUnderConstructionSection>
 <SecretManagerSection><currentId>0</currentId><tokenSequenceNumber>0</tokenSequenceNumber><numDelegationKeys>0</numDelegationKeys><numTokens>0</numTokens></SecretManagerSection><CacheManagerSection><nextDirectiveId>1</nextDirectiveId><numDirectives>0</numDirectives><numPools>0</numPools></CacheManagerSection>
 </fsimage>
 
 `;
 }
+
+const line = (elements: Elements): string => `${inline(elements)}\n`;
 
 function policyXml(policy: ErasureCodingPolicy, isEnabled: boolean): string {
   const { id, name, codec, cellBytes, dataUnits, parityUnits } = policy;
@@ -127,18 +112,12 @@ function xattrsXml({ file, storagePolicy, xattrs }: ShownInode): string {
   const all = [...xattrs];
   if (!file && storagePolicy > 0) all.push({ name: STORAGE_POLICY_XATTR, value: policy });
   if (all.length === 0) return '';
-  const elements = all.map(({ name, value }): Element => {
+  const xattr = all.map(({ name, value }) => {
     const dot = name.indexOf('.');
-    return [
-      'xattr',
-      [
-        ['ns', name.slice(0, dot).toUpperCase()],
-        ['name', name.slice(dot + 1)],
-        ['val', mangle(textOfHex(value))],
-      ],
-    ];
+    const ns = name.slice(0, dot).toUpperCase();
+    return { ns, name: name.slice(dot + 1), val: mangle(textOfHex(value)) };
   });
-  return inline([['xattrs', elements]]);
+  return inline({ xattrs: { xattr } });
 }
 
 /** `XMLUtils.mangleXmlString`: characters that XML does not allow. */
@@ -150,55 +129,31 @@ function mangle(text: string): string {
 function inodeXml(inode: ShownInode): string {
   const { file, id, mtime, name, permissions, storagePolicy } = inode;
   const { owner, group, mode } = permissions;
-  const rights: Element = ['permission', `${owner}:${group}:${mode.toString(8).padStart(4, '0')}`];
+  const permission = `${owner}:${group}:${mode.toString(8).padStart(4, '0')}`;
   if (!file) {
-    const [names, space] = quotaOf(inode);
-    const quota: Element[] = [
-      ['nsquota', names],
-      ['dsquota', space],
-    ];
-    return `<inode>${inline([['id', id], ['type', 'DIRECTORY'], ['name', name], ['mtime', mtime], rights])}${xattrsXml(inode)}${inline(quota)}</inode>\n`;
+    const [nsquota, dsquota] = quotaOf(inode);
+    const start = inline({ id, type: 'DIRECTORY', name, mtime, permission });
+    return `<inode>${start}${xattrsXml(inode)}${inline({ nsquota, dsquota })}</inode>\n`;
   }
-  const { atime, blocks, blockSize, writer } = file;
+  const { atime, blocks, blockSize: preferredBlockSize, writer } = file;
   const { replication, ecPolicy } = fromRedundancy(file.replication);
-  const start = inline([
-    ['id', id],
-    ['type', 'FILE'],
-    ['name', name],
-    ['replication', replication],
-    ['mtime', mtime],
-    ['atime', atime],
-    ['preferredBlockSize', blockSize],
-    rights,
-  ]);
-  const lines = blocks.map(
-    ({ id, bytes, stamp }) =>
-      `${inline([
-        [
-          'block',
-          [
-            ['id', blockIdText(id)],
-            ['genstamp', stamp],
-            ['numBytes', bytes],
-          ],
-        ],
-      ])}\n`,
+  const start = inline({
+    id,
+    type: 'FILE',
+    name,
+    replication,
+    mtime,
+    atime,
+    preferredBlockSize,
+    permission,
+  });
+  const lines = blocks.map(({ id, bytes, stamp }) =>
+    line({ block: { id: blockIdText(id), genstamp: stamp, numBytes: bytes } }),
   );
   const stored = lines.length > 0 ? `<blocks>${lines.join('')}</blocks>\n` : '';
-  const striped = ecPolicy
-    ? `<blockType>STRIPED</blockType><erasureCodingPolicyId>${ecPolicy}</erasureCodingPolicyId>`
-    : '';
-  const open = writer
-    ? `${inline([
-        [
-          'file-under-construction',
-          [
-            ['clientName', writer.clientName],
-            ['clientMachine', writer.clientMachine],
-          ],
-        ],
-      ])}\n`
-    : '';
+  const striped = ecPolicy ? inline({ blockType: 'STRIPED', erasureCodingPolicyId: ecPolicy }) : '';
+  const client = writer && { clientName: writer.clientName, clientMachine: writer.clientMachine };
+  const open = client ? line({ 'file-under-construction': client }) : '';
   return `<inode>${start}${xattrsXml(inode)}${stored}<storagePolicyId>${storagePolicy}</storagePolicyId>${striped}${open}</inode>\n`;
 }
 
@@ -212,8 +167,7 @@ function directories(inodes: readonly ShownInode[]): string {
   return inodes
     .flatMap(({ id }) => {
       const own = children.get(id)?.sort((a, b) => (a.name < b.name ? -1 : 1));
-      const elements = own?.map((child): Element => ['child', child.id]);
-      return elements ? [`<directory>${inline([['parent', id], ...elements])}</directory>\n`] : [];
+      return own ? line({ directory: { parent: id, child: own.map((child) => child.id) } }) : [];
     })
     .join('');
 }

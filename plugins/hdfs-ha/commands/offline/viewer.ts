@@ -43,13 +43,7 @@ const SHARED = {
 
 export function viewerCommand(viewer: Viewer): CommandDefinition {
   const { summary, usage } = viewer;
-  return {
-    summary,
-    usage,
-    jvm: true,
-    startup: COMMAND_STARTUP,
-    main: (sys, args) => run(sys, args),
-  };
+  return { summary, usage, jvm: true, startup: COMMAND_STARTUP, main: run };
 
   function run(sys: System, args: readonly string[]): number {
     const options = { ...SHARED, ...viewer.options };

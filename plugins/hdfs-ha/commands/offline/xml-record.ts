@@ -2,25 +2,32 @@
 
 import { escapeMarkup } from '../../../hadoop-common/api.ts';
 
-/** The content is a text, a number, or elements. */
-export type Element = readonly [
-  name: string,
-  content: string | number | boolean | readonly Element[],
-];
+type Content = string | number | boolean | Elements;
+
+/** Contents by element name. An array repeats the element, and undefined leaves it out. */
+export interface Elements {
+  readonly [name: string]: Content | readonly Content[] | undefined;
+}
+
+function flatten(elements: Elements): [name: string, content: Content][] {
+  return Object.entries(elements).flatMap(([name, contents = []]) =>
+    [contents].flat().map((content): [string, Content] => [name, content]),
+  );
+}
 
 /** One element a line, indented by two blanks. */
-export function indented([name, content]: Element, indent = ''): string {
-  if (typeof content !== 'object') {
-    const text = escapeMarkup(String(content));
-    return text === '' ? `${indent}<${name}/>\n` : `${indent}<${name}>${text}</${name}>\n`;
-  }
-  const inner = content.map((element) => indented(element, `${indent}  `)).join('');
-  return `${indent}<${name}>\n${inner}${indent}</${name}>\n`;
+export function indented(elements: Elements, indent: string): string {
+  const lines = flatten(elements).map(([name, content]) => {
+    if (content === '') return `<${name}/>`;
+    if (typeof content !== 'object') return inline({ [name]: content });
+    return `<${name}>\n${indented(content, `${indent}  `)}${indent}</${name}>`;
+  });
+  return lines.map((line) => `${indent}${line}\n`).join('');
 }
 
 /** `<id>1</id><name></name>` */
-export function inline(elements: readonly Element[]): string {
-  return elements
+export function inline(elements: Elements): string {
+  return flatten(elements)
     .map(([name, content]) => {
       const text = typeof content === 'object' ? inline(content) : escapeMarkup(String(content));
       return `<${name}>${text}</${name}>`;

@@ -1,27 +1,23 @@
 /** `hdfs lsSnapshottableDir`: the directories that can have snapshots. */
 
-import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
-import { COMMAND_STARTUP, configureTool } from '../../../hadoop-common/api.ts';
+import type { HadoopProcess } from '../../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
-import { HDFS_SITE } from '../../keys/index.ts';
 import type { SnapshottableDirectory } from '../../protocols/client-protocol.ts';
 import { dateTime, permissionText } from '../fs/format.ts';
+import { hdfsTool } from '../hdfs-tool.ts';
 
 const USAGE = `Usage: 
 hdfs lsSnapshottableDir: 
 \tLists your directories that allow snapshots. The superuser sees all.
 `;
 
-export const lsSnapshottableDir: CommandDefinition = {
+export const lsSnapshottableDir = hdfsTool({
   summary: 'Lists the directories that can have snapshots: hdfs lsSnapshottableDir',
   usage: 'hdfs lsSnapshottableDir',
-  jvm: true,
-  startup: COMMAND_STARTUP,
-  main: run,
-};
+  run,
+});
 
-async function run(sys: System, words: readonly string[]): Promise<number> {
-  const { conf, args } = configureTool(sys, words, HDFS_SITE);
+async function run({ sys, conf }: HadoopProcess, args: readonly string[]): Promise<number> {
   if (args.length > 0) return sys.fail(1, USAGE);
   const { namenode } = DistributedFileSystem.of(sys, conf).client;
   const rows = (await namenode.getSnapshottableDirListing({})).map(columns);

@@ -28,7 +28,7 @@ export const getfacl: FsCommand = {
     }),
 };
 
-/** What the mask takes away. */
+/** The comment with the effective permission, if the mask reduces that of the entry. */
 function effective(entry: AclEntry, all: readonly AclEntry[]): string {
   const mask = all.find(({ isDefault, type }) => isDefault === entry.isDefault && type === 'mask');
   if (!mask || (entry.name === '' && entry.type !== 'group')) return '';

@@ -23,10 +23,8 @@ export const text: FsCommand = {
   run: (call) =>
     call.walk(call.args, (item) => {
       if (/\.(gz|bz2|deflate|lz4|snappy|zst|seq|avro)$/.test(item.path)) {
-        call.sys.caveat({
-          notModelled: 'hdfs dfs -text',
-          what: msg`[file-not-decoded] the file is not decoded`,
-        });
+        const what = msg`[file-not-decoded] the file is not decoded`;
+        call.sys.caveat({ notModelled: 'hdfs dfs -text', what });
       }
       return show(call, item, 0);
     }),

@@ -26,7 +26,7 @@ const THREADS = ['t', 'q'];
 /** What `-p` keeps: t(imes), o(wner), p(ermissions); on request also a(cl) and x(attrs). */
 const USUALLY_KEPT = 'top';
 
-/** The real client writes while it reads, so a fault in that time would reach it. */
+/** The real client writes while it reads, so slow input gets a caveat: faults in that time miss this one. */
 async function readInput({ sys }: Call, minBytesForNote: number): Promise<Uint8Array> {
   const startMs = sys.clock.monotonic();
   const content = await sys.stdin.readAll();
@@ -44,15 +44,13 @@ export const put: FsCommand = {
   },
   valued: THREADS,
   async run(call) {
-    const { sources, destination } = await ends(call, 'local');
+    const { sources, destination } = await findOperands(call, 'local');
     if (sources.length !== 1 || sources[0]!.text !== STDIN) {
-      return transferAll(call, sources, destination, (source) =>
-        copyTree(call, source, destination),
-      );
+      return transferAll(call, sources, destination);
     }
     const content = await readInput(call, 0);
     const read = async (from: number, bytes: number) => content.subarray(from, from + bytes);
-    await writeCopy(call, { read }, await placeOf(sources[0]!, destination));
+    await writeCopy(call, { read }, await targetOf(sources[0]!, destination));
   },
 };
 
@@ -66,8 +64,7 @@ export const get: FsCommand = {
   async run(call) {
     const [words, last] = split(call);
     const destination = await PathData.local(call.context.systems, last ?? '.');
-    const copy = (source: PathData) => copyTree(call, source, destination);
-    await transferAll(call, await call.find(words), destination, copy);
+    await transferAll(call, await call.find(words), destination);
   },
 };
 
@@ -82,17 +79,17 @@ export const cp: FsCommand = {
     return letters ? { ...line, values: new Map(line.values).set('p', letters) } : line;
   },
   async run(call) {
-    const { sources, destination } = await ends(call, 'pattern');
-    await transferAll(call, sources, destination, (source) => copyTree(call, source, destination));
+    const { sources, destination } = await findOperands(call, 'pattern');
+    await transferAll(call, sources, destination);
   },
 };
 
 export const mv: FsCommand = {
   min: 2,
   async run(call) {
-    const { sources, destination } = await ends(call, 'pattern');
+    const { sources, destination } = await findOperands(call, 'pattern');
     await transferAll(call, sources, destination, async (source) => {
-      const target = await placeOf(source, destination);
+      const target = await targetOf(source, destination);
       if (target.fs !== source.fs) throw pathIO(source.text, 'Does not match target filesystem');
       if (target.exists) throw exists(target.text);
       if (!(await target.fs.rename(source.path, target.path))) throw pathIO(source.text);
@@ -100,7 +97,7 @@ export const mv: FsCommand = {
   },
 };
 
-/** Hadoop has never written it. */
+/** Hadoop has never implemented this command. */
 export const moveToLocal: FsCommand = {
   min: 2,
   max: 2,
@@ -115,7 +112,7 @@ export const appendToFile: FsCommand = {
   async run(call) {
     const io = (text: string) => new JavaException(JAVA.io, text);
     if (call.args.length < 2) throw io('missing destination argument');
-    const { sources, destination } = await ends(call, 'local');
+    const { sources, destination } = await findOperands(call, 'local');
     const { fs, path } = destination;
     if (!destination.exists) await (await fs.create(path)).close();
     if (sources.length > 1 && sources.some(({ text }) => text === STDIN)) {
@@ -125,7 +122,7 @@ export const appendToFile: FsCommand = {
     try {
       for (const source of sources) {
         if (source.text === STDIN) await writer.write(await readInput(call, PACKET_BYTES));
-        else if (source.exists) await pour(await source.fs.open(source.path), writer);
+        else if (source.exists) await copyBytes(await source.fs.open(source.path), writer);
         else throw new JavaException('java.nio.file.NoSuchFileException', source.text);
       }
     } finally {
@@ -134,7 +131,7 @@ export const appendToFile: FsCommand = {
   },
 };
 
-/** Of a directory it takes the files directly in it. */
+/** For a directory, merges the files directly in it. */
 export const getmerge: FsCommand = {
   min: 2,
   max: 2,
@@ -149,7 +146,7 @@ export const getmerge: FsCommand = {
     if (call.exitCode !== 0) return;
     const writer = await fs.create(path, { overwrite: true });
     for (const file of found.filter(({ isDirectory }) => !isDirectory)) {
-      const isEmpty = (await pour(await file.fs.open(file.path), writer)) === 0;
+      const isEmpty = (await copyBytes(await file.fs.open(file.path), writer)) === 0;
       if (call.has('nl') && !(isEmpty && call.has('skip-empty-file')))
         await writer.write(Uint8Array.of(10));
     }
@@ -162,8 +159,8 @@ function split({ args }: Call): [sources: readonly string[], destination?: strin
   return args.length < 2 ? [args] : [args.slice(0, -1), args.at(-1)!];
 }
 
-/** For a destination in any file system; by default the home directory. */
-async function ends(call: Call, reading: 'local' | 'pattern') {
+/** Looks up the sources and the destination, which is the home directory by default. */
+async function findOperands(call: Call, reading: 'local' | 'pattern') {
   const { systems } = call.context;
   const [words, last] = split(call);
   const matches =
@@ -176,7 +173,7 @@ async function transferAll(
   call: Call,
   sources: readonly PathData[],
   destination: PathData,
-  transfer: (source: PathData) => Promise<void>,
+  transfer = (source: PathData) => copyTree(call, source, destination),
 ): Promise<void> {
   const { text, status } = destination;
   const isSeveral = sources.length > 1;
@@ -188,7 +185,7 @@ async function transferAll(
   }
   await call.visit(sources, async (source) => {
     const mayNest = source.isDirectory && source.fs === destination.fs;
-    const target = mayNest && (await placeOf(source, destination));
+    const target = mayNest && (await targetOf(source, destination));
     if (target && childOf(target.path, '').startsWith(childOf(source.path, ''))) {
       throw target.path === source.path
         ? pathIO(source.text, 'are identical', { target: target.qualified })
@@ -198,15 +195,15 @@ async function transferAll(
   });
 }
 
-async function placeOf(source: PathData, destination: PathData): Promise<PathData> {
+async function targetOf(source: PathData, destination: PathData): Promise<PathData> {
   return destination.isDirectory ? destination.child(source.name) : destination;
 }
 
 async function copyTree(call: Call, source: PathData, destination: PathData): Promise<void> {
-  let target = await placeOf(source, destination);
+  let target = await targetOf(source, destination);
   if (source.isDirectory) {
     // The real shell asks twice, which the counters of a NameNode show.
-    target = await placeOf(source, destination);
+    target = await targetOf(source, destination);
     if (!target.exists) {
       const isMade = await target.fs.mkdirs(target.path);
       if (!isMade) throw pathIO(target.text, undefined, { operation: 'mkdir' });
@@ -224,7 +221,7 @@ async function writeCopy(call: Call, reader: FileReader, target: PathData): Prom
   if (status && (status.isDirectory || !call.has('f'))) throw exists(text);
   const fill = async (file: string) => {
     const writer = await fs.create(file, { overwrite: true });
-    await pour(reader, writer);
+    await copyBytes(reader, writer);
     await writer.close();
   };
   if (call.has('d')) return fill(path);
@@ -238,15 +235,13 @@ async function writeCopy(call: Call, reader: FileReader, target: PathData): Prom
   });
   if (!error) return;
   if (await exceptionOf(async () => (await fs.status(draft.path)) && fs.delete(draft.path, true))) {
-    call.context.log.info(
-      'fs.FileSystem',
-      `Ignoring failure to deleteOnExit for path ${draft.path}`,
-    );
+    const ignoring = `Ignoring failure to deleteOnExit for path ${draft.path}`;
+    call.context.log.info('fs.FileSystem', ignoring);
   }
   throw error;
 }
 
-function pour(reader: FileReader, writer: FileWriter): Promise<number> {
+function copyBytes(reader: FileReader, writer: FileWriter): Promise<number> {
   return readThrough(reader, (bytes) => writer.write(bytes));
 }
 
@@ -263,9 +258,8 @@ async function keepAttributes(call: Call, source: PathData, target: PathData): P
     const entries = wholeAcl(await from().getAclStatus({ src: source.path }));
     await to().setAcl({ src: path, entries });
   }
-  for (const xattr of /x/.test(kept)
-    ? await from().getXAttrs({ src: source.path, names: [] })
-    : []) {
+  if (!/x/.test(kept)) return;
+  for (const xattr of await from().getXAttrs({ src: source.path, names: [] })) {
     await to().setXAttr({ src: path, xattr, flags: ['CREATE', 'REPLACE'] });
   }
 }

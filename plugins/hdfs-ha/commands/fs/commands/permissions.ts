@@ -1,7 +1,7 @@
 /** `-chmod`, `-chown` and `-chgrp`, each with `-R`. */
 
 import { illegalArgument } from '../../../../../core/java/index.ts';
-import { JAVA, JavaException } from '../../../../hadoop-common/api.ts';
+import { exceptionOf, JAVA, JavaException } from '../../../../hadoop-common/api.ts';
 import type { Call, FsCommand } from '../command.ts';
 import { changedMode, parseMode } from '../permission.ts';
 
@@ -10,12 +10,8 @@ const OWNER_AND_GROUP = new RegExp(`^(${NAME})?(?::(${NAME})?)?$`);
 const GROUP = new RegExp(`^(${NAME})$`);
 
 async function changing(what: string, path: string, task: () => Promise<void>): Promise<void> {
-  try {
-    await task();
-  } catch (error) {
-    if (!(error instanceof JavaException)) throw error;
-    throw new JavaException(JAVA.io, `changing ${what} of '${path}': ${error.message}`);
-  }
+  const error = await exceptionOf(task);
+  if (error) throw new JavaException(JAVA.io, `changing ${what} of '${path}': ${error.message}`);
 }
 
 export const chmod: FsCommand = {
@@ -42,7 +38,7 @@ export const chown: FsCommand = {
   run(call) {
     const [what = ''] = call.args;
     const [match, owner, group] = OWNER_AND_GROUP.exec(what) ?? [];
-    if (owner || group) return handOver(call, owner, group);
+    if (owner || group) return changeOwner(call, owner, group);
     const flaw =
       match === undefined ? 'match expected pattern for [owner][:group]' : 'specify owner or group';
     throw illegalArgument(`'${what}' does not ${flaw}.`);
@@ -54,12 +50,16 @@ export const chgrp: FsCommand = {
   flags: ['R'],
   run(call) {
     const [group = ''] = call.args;
-    if (GROUP.test(group)) return handOver(call, undefined, group);
+    if (GROUP.test(group)) return changeOwner(call, undefined, group);
     throw illegalArgument(`'${group}' does not match expected pattern for group`);
   },
 };
 
-function handOver(call: Call, user: string | undefined, team: string | undefined): Promise<void> {
+function changeOwner(
+  call: Call,
+  user: string | undefined,
+  team: string | undefined,
+): Promise<void> {
   return call.walk(call.args.slice(1), ({ fs, path, text }, status) => {
     const owner = user && user !== status.owner ? user : null;
     const group = team && team !== status.group ? team : null;

@@ -1,0 +1,87 @@
+/** The subcommands of `hdfs dfsadmin` that act on DataNodes. */
+
+import {
+  describeException,
+  exceptionOf,
+  FAILED,
+  JAVA,
+  JavaException,
+  parseAddress,
+  readSize,
+  resultOrException,
+} from '../../../hadoop-common/api.ts';
+import type { DFSClient } from '../../client/dfs-client.ts';
+import {
+  CLIENT_DATANODE_PROTOCOL,
+  type ClientDatanodeProtocol,
+} from '../../protocols/datanode-protocol.ts';
+import type { AdminCommand } from './admin.ts';
+
+function proxyOf({ rpc }: DFSClient, address: string) {
+  return rpc.proxy<ClientDatanodeProtocol>(CLIENT_DATANODE_PROTOCOL, parseAddress(address));
+}
+
+const setBalancerBandwidth: AdminCommand = {
+  arity: [1, 1],
+  async run({ sys, client }, [bandwidth = '']) {
+    const bytesPerSecond = readSize(bandwidth);
+    if (bytesPerSecond < 0) return sys.fail(FAILED, 'Bandwidth should be a non-negative integer');
+    try {
+      await client.namenode.setBalancerBandwidth({ bytesPerSecond });
+    } catch (error) {
+      if (error instanceof JavaException) sys.fail(FAILED, 'Balancer bandwidth is set failed.');
+      throw error;
+    }
+    sys.print(`Balancer bandwidth is set to ${bytesPerSecond}`);
+  },
+};
+
+const getBalancerBandwidth: AdminCommand = {
+  arity: [1, 1],
+  async run({ sys, client }, [datanode = '']) {
+    const proxy = proxyOf(client, datanode);
+    const answer = await resultOrException(() => proxy.getBalancerBandwidth({}));
+    if (answer instanceof JavaException) {
+      throw new JavaException(JAVA.io, `Datanode unreachable. ${describeException(answer)}`);
+    }
+    sys.print(`Balancer bandwidth is ${answer} bytes per second.`);
+  },
+};
+
+const refreshNamenodes: AdminCommand = {
+  arity: [1, 1],
+  usage: '[-refreshNamenodes datanode-host:ipc_port]',
+  async run({ client }, [datanode = '']) {
+    await proxyOf(client, datanode).refreshNamenodes({});
+  },
+};
+
+const triggerBlockReport: AdminCommand = {
+  arity: [1, 4],
+  async run({ sys, client }, args) {
+    const words = [...args];
+    const at = words.indexOf('-namenode');
+    const [, namenode] = at < 0 ? [] : words.splice(at, 2);
+    const incremental = words.includes('-incremental');
+    const [datanode, ...others] = words.filter((word) => word !== '-incremental');
+    if (datanode === undefined) return sys.fail(1, 'You must specify a host:port pair.');
+    if (others.length > 0) return sys.fail(1, `Can't understand arguments: ${others.join(' ')}`);
+    const error = await exceptionOf(() =>
+      proxyOf(client, datanode).triggerBlockReport({
+        incremental,
+        namenode: namenode === undefined ? null : parseAddress(namenode),
+      }),
+    );
+    if (error) return sys.fail(1, `triggerBlockReport error: ${error.text}`);
+    const kind = incremental ? 'an incremental' : 'a full';
+    const to = namenode === undefined ? '' : ` to namenode ${namenode}`;
+    sys.print(`Triggering ${kind} block report on ${datanode}${to}.`);
+  },
+};
+
+export const dataNodeCommands = {
+  setBalancerBandwidth,
+  getBalancerBandwidth,
+  refreshNamenodes,
+  triggerBlockReport,
+};
