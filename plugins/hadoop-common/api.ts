@@ -44,7 +44,6 @@ export { type AbsentRoutes, COMMON_ABSENT_ROUTES } from './http/absent-routes.ts
 export { htmlDocument, htmlTable } from './http/html-document.ts';
 export * from './http/http-client.ts';
 export * from './http/http-server.ts';
-export { ALL_METHODS, REST_ERROR, refusalPage } from './http/http-server.ts';
 export { jmxPage } from './http/jmx.ts';
 export * from './http/metrics.ts';
 export { addDefaultPages, addHomePage, addMonitoringPages } from './http/web-app.ts';
@@ -76,7 +75,7 @@ export * from './retry/retry-policy.ts';
 export { retryProxy } from './retry/retry-proxy.ts';
 export { runEnvFile } from './scripts/env-files.ts';
 export { formerScript } from './scripts/former-script.ts';
-export type { HadoopScript } from './scripts/hadoop-config.ts';
+export { type HadoopScript, runChild } from './scripts/hadoop-config.ts';
 export { hadoopScript } from './scripts/hadoop-script.ts';
 export { ScriptVariables } from './scripts/script-variables.ts';
 export * from './scripts/start-script.ts';

@@ -1,12 +1,10 @@
 /** Helpers for bytes: concatenation, hexadecimal text, and random UUIDs. */
 
+import { hexOf } from '../../core/java/index.ts';
 import type { System } from '../../core/plugin/index.ts';
 import { isZeros } from '../../core/plugin/internal.ts';
 
-/** Two lower-case hexadecimal digits for each byte. */
-export function hex(bytes: Uint8Array): string {
-  return [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
-}
+export { hexOf as hex };
 
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   if (parts.length === 1) return parts[0]!;
@@ -24,5 +22,5 @@ export function randomUuid(sys: System, label: string): string {
   const bytes = sys.random(label).bytes(16);
   bytes[6] = (bytes[6]! & 0x0f) | 0x40;
   bytes[8] = (bytes[8]! & 0x3f) | 0x80;
-  return hex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  return hexOf(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }

@@ -17,7 +17,7 @@ export class KeyChanges {
     this.hosts = plannedHosts(cluster);
   }
 
-  /** The value on the first host, as Hadoop reads it. */
+  /** The value on the first host, parsed as Hadoop does. */
   valueOf<T>(key: HadoopKey<T>): T | undefined {
     return this.hosts[0] && valueOn(this.hosts[0], key);
   }
@@ -50,7 +50,7 @@ function valueOn<T>(host: Planned, key: HadoopKey<T>): T | undefined {
   try {
     return text === undefined ? undefined : key.parse(text);
   } catch {
-    // The daemon that reads the value reports it.
+    // An invalid value is reported by the daemon that reads it.
     return undefined;
   }
 }

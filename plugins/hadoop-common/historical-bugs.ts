@@ -38,8 +38,8 @@ function isOldWithoutFault<N extends string>(bugs: Bugs<N>, bug: N, release?: Re
 }
 
 /**
- * Turns bugs into differences between releases: a release before the fix has the bug. If the modelled
- * release still has it, runs only note it as a caveat, and releases with the fix do not.
+ * Turns bugs into differences between releases: a release before the fix has the bug. A bug that the
+ * modelled release still has is only a caveat of the run, which releases with the fix leave out.
  */
 export function bugDifferences(bugs: Bugs<string>): ReleaseDifference[] {
   return Object.entries(bugs).flatMap(([bug, { fixedIn, story }]): ReleaseDifference[] => {

@@ -47,12 +47,12 @@ export function bareImage(): FileTree {
  * @param users `HDFS_NAMENODE_USER` and similar variables
  */
 export function defaultConfFiles(
-  { hosts }: ClusterPlan,
+  cluster: ClusterPlan,
   workerRole: string,
   users: readonly string[],
 ): FileTree {
-  const workers = hosts.filter(({ roles }) => roles.includes(workerRole));
-  const names = (workers.length > 0 ? workers : hosts).map(({ name }) => name);
+  const workers = hostsOf(cluster, workerRole);
+  const names = workers.length > 0 ? workers : cluster.hosts.map(({ name }) => name);
   const lines = users.map((user) => `${user}=root\n`);
   return {
     [`${HADOOP_CONF_DIR}/hadoop-env.sh`]: `${HADOOP_ENV}\nexport JAVA_HOME=${JAVA_HOME}\n${lines.join('')}`,
@@ -74,9 +74,7 @@ function serviceFolders(host: HostPlan, installations: readonly string[]): FileT
   );
   const above = folders
     .filter((path) => path.startsWith('/'))
-    .map((path) => {
-      return dirname(path) === '/' ? path : dirname(path);
-    });
+    .map((path) => (dirname(path) === '/' ? path : dirname(path)));
   const shared = { directory: true, shared: true } as const;
   const ofScripts = assignmentsOf(host).flatMap(([name, value]) => {
     // Daemons create the part after a variable themselves, as in `/var/log/hadoop/$USER`.

@@ -1,4 +1,4 @@
-/** What the procedures of HDFS, YARN and HBase share: who reads a key, and lists of masters and workers. */
+/** Helpers for the procedures of HDFS, YARN and HBase: the readers of each key, and lists of masters and workers. */
 
 import {
   type ClusterPlan,
@@ -11,6 +11,7 @@ import {
 } from '../../core/plugin/index.ts';
 import { hostsIn, plannedKeys } from './conf/planned.ts';
 import { readList } from './conf/values.ts';
+import { principalOnHost } from './security/auth-to-local.ts';
 
 /** The files that every daemon of Hadoop loads, also as a client of HDFS. */
 const COMMON_FILES = ['core-site.xml', 'hdfs-site.xml', 'hadoop-env.sh'];
@@ -42,7 +43,7 @@ export function readsOf(role: string, ...files: readonly string[]): Procedure['r
   };
 }
 
-/** The `refuses` of a role: each pattern of keys has its reason. */
+/** Builds the `refuses` of a role from patterns of keys, each with the reason for refusing a change. */
 export function refusing(
   ...rules: readonly (readonly [RegExp, string])[]
 ): NonNullable<Procedure['refuses']> {
@@ -53,7 +54,7 @@ export function refusing(
   return ({ key = '' }) => [security, ...rules].find(([pattern]) => pattern.test(key))?.[1];
 }
 
-/** Adding a directory to a list is an ordinary change. Taking one away leaves its data behind. */
+/** Whether the change removes a directory from a list, which leaves its data behind. */
 export function dropsDirectory({ before, after }: SettingChange): boolean {
   const paths = (value = '') =>
     readList(value).map((entry) => entry.replace(/^(\[\w+\])?(file:(\/\/)?)?|\/$/g, ''));
@@ -94,7 +95,7 @@ export function listIds(
   ];
 }
 
-/** The edits with which `host` knows the running masters as `peer` does, and `id` as `added` does. */
+/** The edits that give `host` the masters that `peer` lists, plus `id` with its keys from `added`. */
 export function listMaster(
   host: HostPlan,
   list: IdList,
@@ -105,7 +106,7 @@ export function listMaster(
   return edits.length > 0 ? [...edits, ...keysOfId(added, list, id)] : [];
 }
 
-/** The edits with which a client also tries a new master. If the id is in use, it gets another. */
+/** The edits that add a new master to a client's list. If its id is taken, `-new` is appended. */
 export function offerMaster(
   client: HostPlan,
   list: IdList,
@@ -150,7 +151,7 @@ export function listWorker(host: HostPlan, path: string, worker: HostPlan): Sett
   return [{ file: name, after: `${text.replace(/[^\n]$/, '$&\n')}${worker.name}\n` }];
 }
 
-/** The same for the list of allowed workers that this key names. An empty list allows all. */
+/** Like {@link listWorker}, for the file of allowed workers that `key` names. An empty list allows all. */
 export function allowWorker(host: HostPlan, key: string, worker: HostPlan): SettingEdit[] {
   const path = plannedKeys(host).get(key)?.trim();
   const file = Object.values(host.conf).find((candidate) => candidate.path === path);
@@ -164,8 +165,7 @@ export function withTicket(
   command: string,
 ): string {
   const keys = plannedKeys(host);
-  const principal = keys
-    .get(principalKey)
-    ?.replace(/\/_HOST(?=@|$)/, `/${host.name.toLowerCase()}`);
+  const template = keys.get(principalKey);
+  const principal = template && principalOnHost(template, host.name);
   return `kinit -kt ${keys.get(keytabKey)} ${principal} && ${command}`;
 }

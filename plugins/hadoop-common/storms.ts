@@ -21,7 +21,7 @@ export function decommissionCommands(exclusion: DecommissionOptions): OperatorCo
   const exclude = (text: string) => `echo ${text} > ${path}; sleep 1; ${refresh}`;
   const undo = onMasters(exclude("'#'"));
   return (workers.length > 1 ? workers : []).map((worker) => {
-    // A marker file records that the master listed the worker; it would not list one that it never saw.
+    // The audit applies only if the master has listed the worker before, which a marker file records.
     const [isListed, marker] = [`${list} | grep -qw ${worker}`, `${path}.${worker}`];
     const mark = list ? ` && ${isListed} && touch ${marker}` : '';
     const audit = {

@@ -2,7 +2,13 @@
 
 import { definePlugin } from '../../core/plugin/index.ts';
 import { rejectUnmodelledOptions } from '../../core/plugin/internal.ts';
-import { hadoopArchive, hadoopSite, siteFile, underHadoopHome } from '../hadoop-common/api.ts';
+import {
+  behaviourFault,
+  hadoopArchive,
+  hadoopSite,
+  siteFile,
+  underHadoopHome,
+} from '../hadoop-common/api.ts';
 import { ABSENT_OPTIONS } from './absent.ts';
 import { advice } from './advice/index.ts';
 import { erasureCoding } from './commands/admin/erasure-coding.ts';
@@ -24,7 +30,7 @@ import { dataNode } from './datanode/datanode-role.ts';
 import { dataNodeEvents } from './datanode/events.ts';
 import { hdfs as hdfsPath } from './expectations/hdfs.ts';
 import { failureModes } from './failure-modes/index.ts';
-import { behaviour } from './history/behaviour.ts';
+import { BUGS } from './history/bugs.ts';
 import { importing } from './import/index.ts';
 import { missingConf } from './import/missing-conf.ts';
 import { configured, FILES, formatted, running } from './install.ts';
@@ -96,7 +102,7 @@ export default definePlugin({
     OfflineImageViewerPB: imageViewer,
     SnapshotDiff: snapshotDiff,
   }),
-  faults: { 'hdfs-ha/behaviour': behaviour },
+  faults: { 'hdfs-ha/behaviour': behaviourFault('hdfs-ha', BUGS, 'HDFS-3561') },
   invariants,
   service,
   storms,

@@ -35,11 +35,8 @@ export const FILES: FileTree = {
 const DAEMONS = ['NAMENODE', 'DATANODE', 'SECONDARYNAMENODE', 'JOURNALNODE', 'ZKFC'];
 
 export function configured(cluster: ClusterPlan): FileTree {
-  return defaultConfFiles(
-    cluster,
-    'DataNode',
-    DAEMONS.map((daemon) => `HDFS_${daemon}_USER`),
-  );
+  const users = DAEMONS.map((daemon) => `HDFS_${daemon}_USER`);
+  return defaultConfFiles(cluster, 'DataNode', users);
 }
 
 /** Formats empty disks, so that all NameNodes have the same namespace. */

@@ -1,8 +1,9 @@
 /** The planned nameservices of a cluster and the hosts of their NameNodes. */
 
 import type { ClusterPlan, HostPlan } from '../../core/plugin/index.ts';
-import { plannedKeys } from '../hadoop-common/api.ts';
+import { partsOf, plannedHosts, plannedKeys } from '../hadoop-common/api.ts';
 import { assignmentsOf } from '../zookeeper/api.ts';
+import { hdfsKeys } from './keys/index.ts';
 import {
   hasAutomaticFailover,
   isLocalToPlan,
@@ -21,6 +22,16 @@ export function superuserOf({ hosts }: ClusterPlan): string {
   const first = hosts.find(runsNameNode);
   const user = first && new Map(assignmentsOf(first)).get('HDFS_NAMENODE_USER');
   return user && /^[\w.-]+$/.test(user) ? user : 'root';
+}
+
+/** Each nameservice with the ids of its NameNodes, once for every host that configures it. */
+export function nameservicesByHost(cluster: ClusterPlan) {
+  return plannedHosts(cluster).flatMap((planned) =>
+    partsOf(planned.get(hdfsKeys['dfs.nameservices'])).map((nameservice) => {
+      const ids = partsOf(planned.get(hdfsKeys['dfs.ha.namenodes'], nameservice));
+      return { planned, nameservice, ids };
+    }),
+  );
 }
 
 /** A nameservice and its NameNodes in the order of their ids. */

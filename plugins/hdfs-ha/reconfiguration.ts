@@ -1,11 +1,11 @@
 /** The server side of `dfsadmin -reconfig`: a running daemon applies some keys of its changed files. */
 
+import { illegalArgument } from '../../core/java/index.ts';
 import type { System } from '../../core/plugin/index.ts';
 import { msg, recordRefusal } from '../../core/plugin/internal.ts';
 import {
   Configuration,
   type HadoopKey,
-  JAVA,
   JavaException,
   type Logger,
   type RpcCall,
@@ -34,8 +34,8 @@ export interface ReconfigurationProtocol {
 }
 
 /**
- * How a daemon applies a key from the new files; it throws JavaException for an invalid value. A key
- * is `inert` if nothing in the simulation reads it, and `refused` if it is read only at the start.
+ * Applies a key from the new files, and throws JavaException for an invalid value. A key is `inert` if
+ * the simulation never reads it, and `refused` if the simulation reads it only at startup.
  */
 export type KeyHandler = ((next: Configuration) => void) | 'inert' | 'refused';
 
@@ -77,8 +77,7 @@ export function positive(
   return (next) => {
     const value = next.read(key);
     if (value > 0) return apply(value);
-    const text = typeof message === 'string' ? message : message(value);
-    throw new JavaException(JAVA.illegalArgument, text);
+    throw illegalArgument(typeof message === 'string' ? message : message(value));
   };
 }
 

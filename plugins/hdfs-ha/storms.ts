@@ -10,7 +10,7 @@ import { service } from './service.ts';
 
 const EXCLUDED = '/root/hdfs.exclude';
 
-/** Healing restarts a crashed NameNode, so no other check sees this. A failed rename is a disk error, not a bug. */
+/** Needed because healing restarts a crashed NameNode. "Unable to finalize" is a disk error, not a bug. */
 const NO_BROKEN_ASSERTION = {
   name: 'no NameNode ends by a failed assertion',
   expect: {

@@ -1,8 +1,9 @@
 /** The user's fencing and topology scripts, which site files refer to by path: import and advice. */
 
 import type { Advice, AdviceDefinition, HostPlan, MissingConf } from '../../core/plugin/index.ts';
-import { partsOf, plannedHosts, plannedKeys } from '../hadoop-common/api.ts';
+import { plannedKeys } from '../hadoop-common/api.ts';
 import { hdfsKeys } from './keys/index.ts';
+import { nameservicesByHost } from './placement.ts';
 
 const FENCING = 'dfs.ha.fencing.methods';
 const RACKS = 'net.topology.script.file.name';
@@ -40,18 +41,16 @@ export function missingScripts(
 export const fencingScript: AdviceDefinition = {
   summary: 'a fencing method names a script that is not there, so no NameNode takes over',
   *check(cluster): Iterable<Advice> {
-    for (const planned of plannedHosts(cluster)) {
+    for (const { planned, nameservice } of nameservicesByHost(cluster)) {
       if (!planned.host.roles.includes('DFSZKFailoverController')) continue;
-      for (const nameservice of partsOf(planned.get(hdfsKeys['dfs.nameservices']))) {
-        const methods = planned.get(hdfsKeys[FENCING], nameservice);
-        for (const path of fencingScripts(methods)) {
-          if (hasFile(planned.host, path)) continue;
-          yield {
-            reason: `\`${path}\` is not on this host, so this method fails: alone, it lets no NameNode take over`,
-            fix: `Write it below \`conf\`, as \`${path}: |\`, beginning with \`#!/bin/sh\`.`,
-            at: planned.at(hdfsKeys[FENCING], nameservice),
-          };
-        }
+      const methods = planned.get(hdfsKeys[FENCING], nameservice);
+      for (const path of fencingScripts(methods)) {
+        if (hasFile(planned.host, path)) continue;
+        yield {
+          reason: `\`${path}\` is not on this host, so this method fails: alone, it lets no NameNode take over`,
+          fix: `Write it below \`conf\`, as \`${path}: |\`, beginning with \`#!/bin/sh\`.`,
+          at: planned.at(hdfsKeys[FENCING], nameservice),
+        };
       }
     }
   },

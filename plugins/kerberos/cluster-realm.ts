@@ -1,6 +1,6 @@
 /**
- * The realm of a cluster as an administrator would have made it: each host has the key tables that its
- * configuration files name, and the database has their principals.
+ * Sets up the realm of a cluster as an administrator would: each host gets the keytabs that its
+ * configuration files name, and the database gets their principals.
  */
 
 import type { ClusterPlan, FileTree, HostPlan } from '../../core/plugin/index.ts';
@@ -24,9 +24,10 @@ export function realmFiles(host: HostPlan, cluster: ClusterPlan): FileTree {
   const kdcs = cluster.hosts.filter(({ roles }) => roles.includes('krb5kdc'));
   if (kdcs.length === 0) return {};
   const realm = realmOf(cluster);
-  const keytabs = [...keytabsOf(host, realm)].map(([path, names]) => {
-    return [path, formatKeytab([...names].map(entryOf))];
-  });
+  const keytabs = [...keytabsOf(host, realm)].map(([path, names]) => [
+    path,
+    formatKeytab([...names].map(entryOf)),
+  ]);
   return {
     [KRB5_CONF]: krb5Conf(realm),
     [REALM_FILE]: realmConf(realm, kdcs),
@@ -70,10 +71,10 @@ function realmOf(cluster: ClusterPlan): string {
 
 /** The realm that the files name most often. */
 function findRealm({ hosts }: ClusterPlan): string {
-  const own = hosts.flatMap(({ conf }) => {
-    return /^\s*default_realm\s*=\s*(\S+)/m.exec(conf['krb5.conf']?.text ?? '')?.[1] ?? [];
-  });
-  if (own[0] !== undefined) return own[0];
+  for (const { conf } of hosts) {
+    const own = /^\s*default_realm\s*=\s*(\S+)/m.exec(conf['krb5.conf']?.text ?? '')?.[1];
+    if (own !== undefined) return own;
+  }
   const counts = new Map<string, number>();
   for (const host of hosts) {
     for (const { principal } of namedKeytabs(host)) {
@@ -121,35 +122,33 @@ interface NamedKeytab {
 
 /** The key tables in the keys of Hadoop, as `dfs.namenode.keytab.file`, and in JAAS files. */
 function namedKeytabs({ conf }: HostPlan): NamedKeytab[] {
-  const keys = new Map(Object.values(conf).flatMap((file) => Object.entries(file.keys)));
-  const places = new Map(
-    Object.values(conf).flatMap(({ path, keys }) => {
-      return Object.keys(keys).map((key) => [key, path.slice(0, path.lastIndexOf('/'))]);
-    }),
-  );
-  const expanded = (value: string) => {
-    return value.replace(/\$\{([^}]+)\}/g, (all, name: string) => keys.get(name) ?? all).trim();
-  };
+  const files = Object.values(conf);
+  const keys = new Map(files.flatMap((file) => Object.entries(file.keys)));
+  const expanded = (value: string) =>
+    value.replace(/\$\{([^}]+)\}/g, (all, name: string) => keys.get(name) ?? all).trim();
   const named = [...keys].flatMap(([key, path]) => {
     const owner = /^(.*\.)(?:kerberos\.)?keytab(?:\.file)?$/.exec(key)?.[1];
     if (owner === undefined) return [];
-    const principals = [...keys].filter(([other]) => {
-      return other.startsWith(owner) && /\bprincipal$/.test(other);
-    });
+    const principals = [...keys].filter(
+      ([other]) => other.startsWith(owner) && /\bprincipal$/.test(other),
+    );
     const file = expanded(path);
     // Cloudera Manager starts daemons in the folder of their configuration.
-    const full = file.startsWith('/') ? file : `${places.get(key)}/${file}`;
+    const source = files.findLast(({ keys }) => Object.hasOwn(keys, key))!.path;
+    const full = file.startsWith('/')
+      ? file
+      : `${source.slice(0, source.lastIndexOf('/'))}/${file}`;
     return principals.map(([, value]) => ({ path: full, principal: expanded(value) }));
   });
-  const modules = Object.values(conf).flatMap(({ text }) => {
-    return text.includes('Krb5LoginModule') ? text.split(';') : [];
-  });
-  const option = (module: string, name: string) => {
-    return new RegExp(`\\b${name}\\s*=\\s*["']?([^"'\\s]+)`).exec(module)?.[1] ?? '';
-  };
-  const inJaas = modules.map((module) => {
-    return { path: option(module, 'keyTab'), principal: option(module, 'principal') };
-  });
+  const modules = files.flatMap(({ text }) =>
+    text.includes('Krb5LoginModule') ? text.split(';') : [],
+  );
+  const option = (module: string, name: string) =>
+    new RegExp(`\\b${name}\\s*=\\s*["']?([^"'\\s]+)`).exec(module)?.[1] ?? '';
+  const inJaas = modules.map((module) => ({
+    path: option(module, 'keyTab'),
+    principal: option(module, 'principal'),
+  }));
   return [...named, ...inJaas].filter(
     ({ path, principal }) => /^\//.test(path) && principal !== '',
   );

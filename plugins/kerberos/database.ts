@@ -14,7 +14,7 @@ export interface Principal {
   readonly key: string;
   readonly changedMs: number;
   readonly modifiedMs?: number;
-  /** Limits of this principal; those of the realm apply too. */
+  /** Limits of this principal, in addition to the limits of the realm. */
   readonly maxLifeMs?: number;
   readonly maxRenewableMs?: number;
   readonly expiresMs?: number;

@@ -1,6 +1,6 @@
 /** `kerberos`: a KDC, with which the daemons and users of a cluster must log in. */
 
-import { definePlugin, programHeader } from '../../core/plugin/index.ts';
+import { type ClusterPlan, definePlugin, programHeader } from '../../core/plugin/index.ts';
 import { kdcHost } from './advice.ts';
 import { realmFiles } from './cluster-realm.ts';
 import { KDC_CONF } from './database.ts';
@@ -41,19 +41,19 @@ export default definePlugin({
       ...(host.roles.includes('krb5kdc') && {
         '/usr/sbin/krb5kdc': program('start-krb5kdc'),
         '/usr/sbin/kadmin.local': program('kadmin.local'),
-        // As Red Hat and Debian call it.
+        // The unit has different names on Red Hat and on Debian.
         '/usr/lib/systemd/system/krb5kdc.service': UNIT,
         '/usr/lib/systemd/system/krb5-kdc.service': UNIT,
       }),
       ...realmFiles(host, cluster),
     }),
   },
-  formatted: ({ hosts }) => started(hosts),
-  running: ({ hosts }) => started(hosts),
+  formatted: started,
+  running: started,
 });
 
 /** Formatting needs tickets, so the KDC starts first. */
-function started(hosts: readonly { readonly name: string; readonly roles: readonly string[] }[]) {
+function started({ hosts }: ClusterPlan) {
   const kdcs = hosts.filter(({ roles }) => roles.includes('krb5kdc')).map(({ name }) => name);
   return kdcs.length === 0 ? [] : [{ host: kdcs, run: 'pgrep krb5kdc || krb5kdc' }];
 }

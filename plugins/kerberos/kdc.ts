@@ -37,9 +37,8 @@ export const kdc = {
         const request = reader.push(bytes);
         if (request === undefined) return;
         if (typeof request?.server === 'string') {
-          connection.write(
-            encodeKdcMessage(reply(sys, database, request, connection.remote.address)),
-          );
+          const answer = reply(sys, database, request, connection.remote.address);
+          connection.write(encodeKdcMessage(answer));
         }
         connection.close();
       };

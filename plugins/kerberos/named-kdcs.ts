@@ -1,4 +1,4 @@
-/** The KDCs in the `krb5.conf` of a host, which often names those of other realms, too. */
+/** Reads the KDCs from a host's `krb5.conf`, which often lists KDCs of other realms too. */
 
 import type { HostPlan, NamedHost } from '../../core/plugin/index.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A real daemon parses its numbers when it starts, also those that Quorate reads later or never. So a
- * daemon here checks all numbers that its files set, and notes those about which it cannot be sure.
+ * A real daemon parses its numeric keys at startup, including keys that Quorate reads later or never.
+ * So a daemon here checks all numbers in its files, and adds a caveat if the real one might refuse a value.
  */
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
@@ -8,7 +8,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 import type { HadoopProcess } from '../daemon/hadoop-process.ts';
 import { readFloat, readLong } from './values.ts';
 
-/** The values that a key may have, and what the daemon says of others. */
+/** A test for the valid values of a key, and the daemon's error for an invalid one. */
 export type Range = readonly [
   isGood: (value: number) => boolean,
   say: (name: string, value: string) => string,
@@ -33,9 +33,9 @@ export const HANDLER_COUNT: Range = [
 
 const NUMBER_KINDS = ['number', 'float', 'time', 'size'];
 const PLAIN_NUMBER = /^-?\d+(\.\d+)?f?$/;
-/** What one of Hadoop's parsers takes: perhaps with a unit of time or of size, or a list of such. */
+/** Anything that one of Hadoop's parsers accepts: numbers with an optional unit of time or size, or a list. */
 const SOME_NUMBER = /^([+-]?[\d.]+(e-?\d+)?([kmgtpefdsh]|[mun]s)?\s*(,\s*|$))+$/i;
-/** For these, 0 or -1 is a usual way to switch something off, or to wait for nothing. */
+/** Keys for which 0 or -1 commonly means "off" or "do not wait". */
 const SWITCHES =
   /safemode|accesstime|tail-edits|log-roll|retries|reserved|fs-limits|\.wait\.|-wait|sleep|ttl|port$|majorcompaction|cache\.size|max-completed|max\.exclude|slop/;
 
@@ -66,7 +66,7 @@ function isSwitchedOff(name: string, value: number): boolean {
   return SWITCHES.test(name) || (value === 0 && /timeout/i.test(name));
 }
 
-/** Of a key whose parser is not known. @throws JavaException if no parser takes the text */
+/** Parses the value of a key whose type is unknown. @throws JavaException if no parser accepts it */
 function numberIn(text: string): number {
   if (/^0x/i.test(text)) return readLong(text);
   return SOME_NUMBER.test(text) ? Number.parseFloat(text) : readFloat(text);

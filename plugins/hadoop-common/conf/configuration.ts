@@ -12,7 +12,7 @@ import {
   type System,
   SystemError,
 } from '../../../core/plugin/index.ts';
-import { msg, type Release, UNUSED_VALUE } from '../../../core/plugin/internal.ts';
+import { msg, UNUSED_VALUE } from '../../../core/plugin/internal.ts';
 import { dirname, resolvePath } from '../../zookeeper/api.ts';
 import { type Logger, loggerOf } from '../log/logger.ts';
 import { expandVariables } from './expand.ts';
@@ -31,8 +31,8 @@ export interface Property {
 }
 
 export class Configuration {
-  /** Warnings about deprecated names, in the order of the lookups. */
-  readonly deprecations: string[] = [];
+  /** The warnings about deprecated names that have been logged. */
+  private readonly deprecations = new Set<string>();
   /** Values from the files, without defaults; undefined hides a default. */
   private readonly values = new Map<string, string | undefined>();
   private readonly finals = new Set<string>();
@@ -40,16 +40,13 @@ export class Configuration {
   private readonly sources = new Map<string, string>();
   /** Values that were read without suffixes since the last change. */
   private readonly known = new Map<HadoopKey<unknown>, unknown>();
-  private readonly env: (name: string) => string | undefined;
   private readonly system: ReadonlyMap<string, string>;
   private readonly log: Logger;
-  private readonly release: Release;
 
   private constructor(
     private readonly sys: System,
     private readonly sites: readonly HadoopSite[],
   ) {
-    this.env = (name) => sys.env.get(name);
     const user = sys.env.get('USER') ?? 'root';
     this.system = new Map([
       ['user.name', user],
@@ -58,7 +55,6 @@ export class Configuration {
       ['java.io.tmpdir', '/tmp'],
     ]);
     this.log = loggerOf(sys);
-    this.release = sys.release;
   }
 
   /** Reads `core-site.xml` first; missing ones are empty. @throws JavaException RuntimeException */
@@ -74,7 +70,7 @@ export class Configuration {
   /** A value with its variables expanded. Accepts deprecated names and logs a warning. */
   get(name: string): string | undefined {
     const value = this.expanded(this.getRaw(this.currentName(name)));
-    // A key that `read-names.ts` lacks must not change a verdict in silence.
+    // The key is missing from `read-names.ts`, so its value was dropped. That could change a result.
     if (value === UNUSED_VALUE)
       this.sys.caveat({
         notModelled: name,
@@ -91,7 +87,8 @@ export class Configuration {
   }
 
   private parsed<T>(key: HadoopKey<T>, suffixes: readonly string[]): T {
-    if (this.release.missingKeys.includes(key.name)) return key.parse(this.defaultOf(key.name)!);
+    if (this.sys.release.missingKeys.includes(key.name))
+      return key.parse(this.defaultOf(key.name)!);
     for (let count = suffixes.length; count >= 0; count--) {
       const name = [key.name, ...suffixes.slice(0, count)].join('.');
       const value = this.get(name);
@@ -112,11 +109,7 @@ export class Configuration {
   }
 
   *entries(): Iterable<readonly [name: string, value: string]> {
-    const names = this.sites.flatMap(({ defaults }) => [...defaults.keys()]);
-    for (const name of new Set([...names, ...this.values.keys()])) {
-      const value = this.expanded(this.getRaw(name));
-      if (value !== undefined) yield [name, value];
-    }
+    for (const { name, value } of this.properties()) yield [name, this.expanded(value)!];
   }
 
   /** All properties, as `writeXml` writes them. */
@@ -135,7 +128,7 @@ export class Configuration {
     }
   }
 
-  /** The values that are not defaults, with their variables, for another process. */
+  /** The values that are not defaults, with their variables unexpanded. */
   *written(): Iterable<readonly [name: string, value: string]> {
     for (const [name, value] of this.values) if (value !== undefined) yield [name, value];
   }
@@ -143,11 +136,11 @@ export class Configuration {
   /** The declaration of a key, if Quorate models it, and its default. */
   about(name: string): { readonly declared?: HadoopKey<unknown>; readonly usual?: string } {
     const declared = this.sites.findLast(({ keys }) => Object.hasOwn(keys, name))?.keys[name];
-    const usual = this.ofRelease(name) ?? declared?.default ?? this.defaultOf(name);
+    const usual = this.releaseDefault(name) ?? declared?.default ?? this.defaultOf(name);
     return { declared, usual };
   }
 
-  /** Whether the real software has this key, and nothing here reads it. */
+  /** Whether the real software has this key, but the simulation does not read it. */
   isWithoutEffect(name: string): boolean {
     const { declared } = this.about(name);
     return declared
@@ -162,13 +155,13 @@ export class Configuration {
     return this.defaultOf(name);
   }
 
-  private ofRelease(name: string): string | undefined {
-    const { defaults } = this.release;
+  private releaseDefault(name: string): string | undefined {
+    const { defaults } = this.sys.release;
     return Object.hasOwn(defaults, name) ? defaults[name] : undefined;
   }
 
   private defaultOf(name: string): string | undefined {
-    const own = this.ofRelease(name);
+    const own = this.releaseDefault(name);
     if (own !== undefined) return own;
     for (let at = this.sites.length - 1; at >= 0; at--) {
       const usual = this.sites[at]!.defaults.get(name);
@@ -180,7 +173,7 @@ export class Configuration {
   private expanded(value: string | undefined): string | undefined {
     if (!value?.includes('$')) return value;
     const property = (name: string) => this.system.get(name) ?? this.getRaw(this.currentName(name));
-    return expandVariables(value, { env: this.env, property });
+    return expandVariables(value, { env: (name) => this.sys.env.get(name), property });
   }
 
   private currentName(name: string): string {
@@ -188,8 +181,8 @@ export class Configuration {
     const current = this.renamed(trimmed);
     if (current === undefined) return trimmed;
     const warning = `${trimmed} is deprecated. Instead, use ${current}`;
-    if (!this.deprecations.includes(warning)) {
-      this.deprecations.push(warning);
+    if (!this.deprecations.has(warning)) {
+      this.deprecations.add(warning);
       this.log.info('Configuration.deprecation', warning);
     }
     return current;
@@ -207,27 +200,28 @@ export class Configuration {
   private addDefaults({ file, defaults }: HadoopSite): void {
     for (const name of [...this.values.keys()]) {
       const usual = defaults.get(name);
-      if (usual !== undefined) this.load(name, this.ofRelease(name) ?? usual, defaultsOf(file));
+      if (usual !== undefined)
+        this.load(name, this.releaseDefault(name) ?? usual, defaultsOf(file));
     }
   }
 
   /** `addResource`: values of the file override earlier ones. A missing file is ignored. */
   addFile(sys: System, path: string): void {
     const name = path.slice(path.lastIndexOf('/') + 1);
-    const text = textOf(sys, path);
+    const text = readIfExists(sys, path);
     if (text === undefined) return;
     const read = text.includes('include')
       ? readHadoopXml(text, includesBeside(sys, path))
       : readWhole(text);
     if ('failure' in read) {
       const { line, column, why, missing } = read.failure;
-      if (missing !== undefined) {
-        const cause = new JavaException(JAVA.io, `${why} while loading 'file:${path}'`);
-        this.log.error('conf.Configuration', `error parsing conf ${name}`, cause);
-        throw new JavaException('java.lang.RuntimeException', cause.text);
-      }
-      const place = ` at [row,col,system-id]: [${line},${column},"file:${path}"]`;
-      const cause = new JavaException(PARSING, `${why}\n${place}`);
+      const cause =
+        missing === undefined
+          ? new JavaException(
+              PARSING,
+              `${why}\n at [row,col,system-id]: [${line},${column},"file:${path}"]`,
+            )
+          : new JavaException(JAVA.io, `${why} while loading 'file:${path}'`);
       this.log.error('conf.Configuration', `error parsing conf ${name}`, cause);
       throw new JavaException('java.lang.RuntimeException', cause.text);
     }
@@ -259,12 +253,12 @@ const defaultsOf = (file: string): string => file.replace('site', 'default');
 function includesBeside(sys: System, path: string): IncludeReader {
   return (href) => {
     const file = resolvePath(dirname(path), href.replace(/^file:(\/\/)?/, ''));
-    const text = textOf(sys, file);
+    const text = readIfExists(sys, file);
     return text === undefined ? undefined : { text, include: includesBeside(sys, file) };
   };
 }
 
-function textOf(sys: System, path: string): string | undefined {
+function readIfExists(sys: System, path: string): string | undefined {
   try {
     return sys.disk.readText(path);
   } catch (error) {

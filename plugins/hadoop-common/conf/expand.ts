@@ -39,6 +39,5 @@ function valueOfVariable(name: string, variables: Variables): string | undefined
   const [, variable = '', colon, instead] = /^env\.(.*?)(?:(:?)-(.*))?$/.exec(name) ?? [];
   const value = variables.env(variable);
   if (instead === undefined) return value;
-  const unset = colon === ':' ? value === undefined || value === '' : value === undefined;
-  return unset ? instead : value;
+  return value === undefined || (colon === ':' && value === '') ? instead : value;
 }

@@ -66,7 +66,7 @@ function spec<T, D extends Default>(
   return { kind, about, ...standard, ...more, parse } as KeySpec<ValueOf<T, D>>;
 }
 
-/** Creates the declaring function of a kind: `int(3, 'attempts')`. */
+/** Returns the function that declares keys of one kind, such as `int(3, 'attempts')`. */
 const kindOf =
   <T>(kind: KeyKind, parse: (text: string) => T, fixed: Partial<KeySpec<T>> = {}) =>
   <const D extends Default>(usual: D, about: string, options: KeyOptions = {}) =>

@@ -1,4 +1,4 @@
-/** Notes the keys that a real daemon would recover by, and ours does not read. Steps can write them, too. */
+/** Adds a caveat for each set key that affects the recovery of a real daemon but has no effect here. */
 
 import { msg, UNUSED_VALUE } from '../../../core/plugin/internal.ts';
 import type { HadoopProcess } from '../daemon/hadoop-process.ts';

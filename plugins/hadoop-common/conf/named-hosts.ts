@@ -1,4 +1,4 @@
-/** The hosts that the configuration files of a host name, and where. */
+/** Finds the host names in the configuration files of a host, each with its file and key or line. */
 
 import type { AdvicePlace, HostPlan, NamedHost } from '../../../core/plugin/index.ts';
 import { hostsIn, partsOf, plannedKeys, portIn } from './planned.ts';
@@ -12,7 +12,7 @@ export const QUORUMS = [
   'yarn.resourcemanager.zk-address',
   'hbase.zookeeper.quorum',
 ];
-/** Keys whose values are hosts, with or without a port, or URLs; and what runs there. */
+/** Keys whose values are hosts (with or without a port) or URLs, and the role that runs there. */
 const KEYS: readonly (readonly [key: RegExp, role?: string])[] = [
   [/^fs\.default(FS|\.name)$/, 'NameNode'],
   [/^dfs\.namenode\.rpc-address(\..+)?$/, 'NameNode'],
@@ -24,8 +24,8 @@ const KEYS: readonly (readonly [key: RegExp, role?: string])[] = [
   [/^mapreduce\.jobhistory\.address$/, 'JobHistoryServer'],
   [/^hbase\.master(\.hostname)?$/, 'HMaster'],
 ];
-/** Further addresses of one daemon, and the keys that say where it runs. */
-const FURTHER: readonly (readonly [key: RegExp, main: readonly string[]])[] = [
+/** Secondary addresses of a daemon, each with the keys that have its main address. */
+const SECONDARY_ADDRESSES: readonly (readonly [key: RegExp, main: readonly string[]])[] = [
   [
     /^dfs\.namenode\.(?:servicerpc|lifeline\.rpc|http)-address(.*)/,
     ['dfs.namenode.rpc-address', 'fs.defaultFS'],
@@ -36,7 +36,7 @@ const FURTHER: readonly (readonly [key: RegExp, main: readonly string[]])[] = [
   ],
 ];
 const LOCAL = /^(localhost(\.localdomain)?|127\..*|0\.0\.0\.0)$/i;
-/** Others are variables, or templates that nobody filled in. */
+/** Rejects variables and unfilled templates. */
 const HOST_NAME = /^(?!\d+$)[\w.-]+$/;
 
 interface PlacedHost extends NamedHost {
@@ -47,7 +47,7 @@ export function namedHosts(host: HostPlan): PlacedHost[] {
   return allNamed(host).filter(({ name }) => !LOCAL.test(name));
 }
 
-/** For an import: also `localhost`, where clients would look for a daemon. */
+/** Unlike {@link namedHosts}, includes `localhost` if clients would look for a daemon there. */
 export function hostsToImport(host: HostPlan): NamedHost[] {
   return allNamed(host).flatMap((placedHost) => {
     if (!LOCAL.test(placedHost.name)) return [placedHost];
@@ -76,12 +76,11 @@ function allNamed(host: HostPlan): PlacedHost[] {
   const isElsewhere = (key: string) => others.some((id) => `${key}.`.includes(`.${id}.`));
   for (const [file, { keys }] of Object.entries(host.conf)) {
     for (const key of Object.keys(keys)) {
-      const found = QUORUMS.includes(key)
-        ? [key, 'QuorumPeerMain']
-        : KEYS.find(([exp]) => exp.test(key));
-      if (!found || isElsewhere(key)) continue;
-      const role = found[1] as string | undefined;
-      const [beside] = FURTHER.flatMap(([further, main]) => {
+      const isQuorum = QUORUMS.includes(key);
+      const found = KEYS.find(([pattern]) => pattern.test(key));
+      if (!(isQuorum || found) || isElsewhere(key)) continue;
+      const role = isQuorum ? 'QuorumPeerMain' : found?.[1];
+      const [beside] = SECONDARY_ADDRESSES.flatMap(([further, main]) => {
         const suffix = further.exec(key)?.[1];
         return suffix === undefined
           ? []

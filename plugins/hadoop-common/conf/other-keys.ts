@@ -1,6 +1,6 @@
 /**
- * Keys that no list of the Apache release has, though real files have them: of earlier releases, of
- * distributions, and of programs that read the same files. `*` is a variable part.
+ * Keys that real files contain but the Apache release does not list. They come from earlier releases,
+ * from distributions, and from programs that read the same files. `*` is a variable part.
  */
 export const OTHER_KEYS: readonly string[] = [
   // Other file systems, and programs beside Hadoop.

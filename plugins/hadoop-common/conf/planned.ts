@@ -61,10 +61,7 @@ export function plannedHosts({ hosts }: ClusterPlan): readonly Planned[] {
 /** The site files of a host. `core-site.xml` is read first, so the others override it. */
 function siteFiles({ conf }: PlannedHost): readonly string[] {
   const files = Object.keys(conf).filter((file) => file.endsWith('-site.xml'));
-  return [
-    ...files.filter((file) => file !== CORE_SITE),
-    ...files.filter((file) => file === CORE_SITE),
-  ];
+  return files.sort((a, b) => Number(a === CORE_SITE) - Number(b === CORE_SITE));
 }
 
 function planned(host: HostPlan): Planned {
@@ -90,8 +87,8 @@ function planned(host: HostPlan): Planned {
 }
 
 /**
- * Whether `workers` lists the host; undefined without that file, and for that of the distribution,
- * which says `localhost`. Hadoop 2 called it `slaves`.
+ * Whether `workers` (`slaves` in Hadoop 2) lists the host. Undefined if the file is missing, or only
+ * says `localhost` as the shipped one does.
  */
 export function isWorker(host: PlannedHost): boolean | undefined {
   const listed = listedIn(workersText(host));
@@ -99,7 +96,7 @@ export function isWorker(host: PlannedHost): boolean | undefined {
   return [host.address, ...namesOf(host)].some((name) => listed.has(name.toLowerCase()));
 }
 
-/** Each of thousands of hosts looks itself up in the same list. */
+/** Cached, because each of thousands of hosts looks itself up in the same list. */
 const listedIn = remembered(
   (text): ReadonlySet<string> =>
     new Set(hostsIn(text).map((name) => name.toLowerCase().replace(/\.$/, ''))),

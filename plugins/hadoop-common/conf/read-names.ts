@@ -1,6 +1,6 @@
 /**
- * What the programs read besides their declared keys. `quorate assess` drops the values of all other keys and
- * variables. Keys that take numbers, truth values or Apache's classes need no entry.
+ * The keys and variables that programs read without declaring them. `quorate assess` drops the values of
+ * all other undeclared names. Keys with numbers, booleans or Apache's class names need no entry.
  */
 
 import { matchesNamePattern } from '../../../core/plugin/internal.ts';

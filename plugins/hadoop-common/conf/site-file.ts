@@ -1,17 +1,16 @@
 /** Hadoop's configuration files in a cluster file. Several plugins may declare keys of one file. */
 
 import { type ConfigurationFile, type Type, t } from '../../../core/plugin/index.ts';
-import type { HadoopKey, KeyKind, KeyTable } from './hadoop-key.ts';
+import type { HadoopKey, KeyTable } from './hadoop-key.ts';
 import type { HadoopSite } from './hadoop-site.ts';
 import { HADOOP_CONF_DIR } from './places.ts';
 import { readsName } from './read-names.ts';
 import { bearsOnRecovery } from './recovery-keys.ts';
 import { readBool, UNIT_NAMES } from './values.ts';
 
-const FORMS: Readonly<Record<Exclude<KeyKind, 'text' | 'list' | 'choice' | 'bool'>, string>> = {
+const FORMS: Readonly<Record<'number' | 'float' | 'size', string>> = {
   number: 'whole number',
   float: 'number',
-  time: 'time',
   size: 'size, as `64m`',
 };
 
@@ -30,11 +29,10 @@ function typeOf(key: HadoopKey<unknown>): Type<unknown> {
       return t.oneOf(key.choices ?? [], spec);
     case 'bool':
       return inAnyCase(t.oneOf(['true', 'false'], spec));
-    case 'time':
-      return t.form(
-        { kind: key.bare ? 'number without a unit' : 'time, as `30s`', parse: key.parse },
-        spec,
-      );
+    case 'time': {
+      const kind = key.bare ? 'number without a unit' : 'time, as `30s`';
+      return t.form({ kind, parse: key.parse }, spec);
+    }
     default:
       return t.form({ kind: FORMS[key.kind], parse: key.parse }, spec);
   }

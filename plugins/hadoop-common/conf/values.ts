@@ -1,6 +1,7 @@
 /** Parsers of `Configuration`, such as `getInt`, `getTimeDuration` and `getLongBytes`. */
 
 import {
+  illegalArgument,
   JAVA,
   JavaException,
   numberFormatException,
@@ -79,8 +80,7 @@ export function readSize(text: string): number {
   const power = PREFIXES.indexOf(last.toLowerCase());
   if (power < 0) {
     const allowed = 'Allowed prefixes are k, m, g, t, p, e(case insensitive)';
-    const message = `Invalid size prefix '${last}' in '${trimmed}'. ${allowed}`;
-    throw new JavaException(JAVA.illegalArgument, message);
+    throw illegalArgument(`Invalid size prefix '${last}' in '${trimmed}'. ${allowed}`);
   }
   return parseJavaLong(trimmed.slice(0, -1)) * 1024 ** (power + 1);
 }

@@ -3,18 +3,14 @@
 import type { System } from '../../../core/plugin/index.ts';
 
 export class DaemonLoop {
+  running = true;
   readonly stopped: Promise<void>;
-  private wake: () => void = () => {};
-  private isRunning = true;
+  private wake = () => {};
 
   constructor(private readonly sys: System) {
     this.stopped = sys.promise<void>((resolve) => {
-      this.wake = () => resolve();
+      this.wake = resolve;
     });
-  }
-
-  get running(): boolean {
-    return this.isRunning;
   }
 
   /** Returns after `ms`, or earlier when the loop is stopped. */
@@ -23,7 +19,7 @@ export class DaemonLoop {
   }
 
   stop(): void {
-    this.isRunning = false;
+    this.running = false;
     this.wake();
   }
 }

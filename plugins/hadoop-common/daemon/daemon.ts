@@ -36,13 +36,13 @@ export interface DaemonSpec extends Omit<RoleDefinition, 'main' | 'jvm' | 'alias
   readonly rpc?: Readonly<Record<string, readonly string[]>>;
   /** Checked before it starts. */
   readonly numbers?: Numbers;
-  /** The key table and the principal with which it logs in to Kerberos. */
+  /** Returns the keytab and the principal with which it logs in to Kerberos. */
   login?(
     daemon: DaemonProcess,
   ): readonly [keytab: string | undefined, principal: string | undefined];
-  /** The exception that a daemon of YARN makes of a failed login. */
+  /** Wraps the exception of a failed login, as the daemons of YARN do. */
   loginFailed?(why: JavaException): JavaException;
-  /** The id suffixes of these keys on this host. */
+  /** The id suffixes of the `rpc` keys on this host. */
   ids?(daemon: DaemonProcess): readonly string[];
   /** Replaces Hadoop's first lines in the log, its handlers of signals, and its last lines. */
   begin?(daemon: DaemonProcess): void;
@@ -102,7 +102,7 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
   try {
     if (spec.numbers) checkNumbers(process, spec.numbers);
     noteKeysWithoutEffect(process);
-    if (spec.login && hasKdc(sys.disk)) await logIn(spec, process, spec.login(process));
+    if (spec.login && hasKdc(sys.disk)) await logIn(spec, process);
     const started = await spec.start(process);
     if (typeof started === 'number') {
       if (!spec.begin) process.end();
@@ -118,7 +118,7 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
   return sys.forever();
 }
 
-/** Sizes that begin with no digit are left out: on the user's hosts, a template or a variable fills them in. */
+/** Ignores sizes that do not begin with a digit: they are templates or variables of the user's hosts. */
 function heapOptionsOf({ env }: System, command: string): string {
   const family = command.startsWith('hbase') ? 'HBASE' : 'HADOOP';
   const size = env.get(`${family}_HEAPSIZE_MAX`) || env.get(`${family}_HEAPSIZE`) || '';
@@ -140,13 +140,10 @@ function logPauses(process: DaemonProcess): void {
   });
 }
 
-async function logIn(
-  { loginFailed }: DaemonSpec,
-  { sys, conf }: DaemonProcess,
-  login: ReturnType<NonNullable<DaemonSpec['login']>>,
-): Promise<void> {
+async function logIn({ login, loginFailed }: DaemonSpec, process: DaemonProcess): Promise<void> {
+  const [keytab, principal] = login!(process);
   try {
-    await logInFromKeytab(sys, conf, ...login);
+    await logInFromKeytab(process.sys, process.conf, keytab, principal);
   } catch (error) {
     throw loginFailed && error instanceof JavaException ? loginFailed(error) : error;
   }

@@ -1,4 +1,4 @@
-/** What every Hadoop program uses besides the system. Each part is created on first use. */
+/** The log, the configuration and the RPC client of a Hadoop program. The last two are created on first use. */
 
 import type { SiteKeys, System } from '../../../core/plugin/index.ts';
 import { Configuration } from '../conf/configuration.ts';
@@ -27,7 +27,7 @@ export class HadoopProcess {
     return this.readConf;
   }
 
-  /** Sets keys over those of the files, as `-D` does. */
+  /** Overrides keys of the files, as `-D` does. */
   with(settings: SiteKeys): this {
     for (const [key, value] of Object.entries(settings)) this.conf.set(key, String(value));
     return this;

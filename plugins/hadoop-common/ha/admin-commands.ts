@@ -1,7 +1,7 @@
 /**
- * What the commands of `haadmin` and `rmadmin` do with HA services. Under automatic failover, a state
- * is changed only with `--forcemanual`. A service is made active only if all others say that they are
- * not, or with `--forceactive`.
+ * The commands that `haadmin` and `rmadmin` share. Under automatic failover, changing a state needs
+ * `--forcemanual`. A service is made active only if all other services report that they are not
+ * active, or with `--forceactive`.
  */
 
 import { isJava, JAVA, JavaException } from '../../../core/java/index.ts';
@@ -134,16 +134,15 @@ function origin({ flags }: AdminCall): { source: RequestSource } {
   return { source: flags.has('forcemanual') ? 'REQUEST_BY_USER_FORCED' : 'REQUEST_BY_USER' };
 }
 
-/** The target, if its state may be changed by hand. @throws Refusal */
+/** Returns the target if its state may be changed by hand. @throws Refusal */
 function manual({ context, flags }: AdminCall, target: HAServiceTarget): HAServiceTarget {
-  if (target.isAutoFailoverEnabled && !flags.has('forcemanual')) {
+  if (!target.isAutoFailoverEnabled) return target;
+  if (!flags.has('forcemanual')) {
     throw new Refusal(
       `Automatic failover is enabled for ${target}\nRefusing to manually manage HA state, since it may cause\na split-brain scenario or other incorrect state.\nIf you are very sure you know what you are doing, please \nspecify the --forcemanual flag.`,
     );
   }
-  if (target.isAutoFailoverEnabled) {
-    const text = `Proceeding with manual HA state management even though\nautomatic failover is enabled for ${target}`;
-    context.log.warn('ha.HAAdmin', text);
-  }
+  const text = `Proceeding with manual HA state management even though\nautomatic failover is enabled for ${target}`;
+  context.log.warn('ha.HAAdmin', text);
   return target;
 }

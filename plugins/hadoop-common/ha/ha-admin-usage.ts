@@ -33,21 +33,13 @@ export const HA_ADMIN_USAGE: UsageTable = {
   '-transitionToStandby': { args: '<serviceId>', help: 'Makes a service standby.' },
 };
 
-const bracketed = (name: string, { args }: UsageInfo): string =>
+export const synopsisOf = (name: string, { args }: UsageInfo): string =>
   args === undefined ? `[${name}]` : `[${name} ${args}]`;
 
 /** `printUsage`. @param title `Usage: haadmin [-ns <nameserviceId>]` */
-export function fullUsage(title: string, table: UsageTable): string {
-  const lines = Object.entries(table).map(([name, info]) => `    ${bracketed(name, info)}\n`);
+export function fullUsage(title: string): string {
+  const lines = Object.entries(HA_ADMIN_USAGE).map(
+    ([name, info]) => `    ${synopsisOf(name, info)}\n`,
+  );
   return `${title}\n${lines.join('')}\n${GENERIC_USAGE}`;
-}
-
-/** `printUsage` of one command. */
-export function commandUsage(title: string, name: string, info: UsageInfo): string {
-  return `${title} ${bracketed(name, info)}\n`;
-}
-
-/** `help`: `-failover [<args>]: description` */
-export function commandHelp(name: string, { args, help }: UsageInfo): string {
-  return args === undefined ? `${name}: ${help}\n` : `${name} [${args}]: ${help}\n`;
 }

@@ -4,7 +4,7 @@ import { JAVA, JavaException, tryCommandLine } from '../../../core/java/index.ts
 import { confirmPrompt } from '../tool/confirm-prompt.ts';
 import { FAILED } from '../tool/generic-options.ts';
 import { ADMIN_COMMANDS, Refusal } from './admin-commands.ts';
-import { commandHelp, commandUsage, fullUsage, HA_ADMIN_USAGE } from './ha-admin-usage.ts';
+import { fullUsage, HA_ADMIN_USAGE, synopsisOf } from './ha-admin-usage.ts';
 import type { HAContext } from './ha-context.ts';
 import type { HAServiceTarget } from './ha-service-target.ts';
 
@@ -39,9 +39,8 @@ export abstract class HAAdmin {
     } catch (error) {
       if (!(error instanceof JavaException) || error.javaClass === JAVA.illegalState) throw error;
       const isArgument = error.javaClass.endsWith('IllegalArgumentException');
-      return this.refuse(
-        `${isArgument ? 'Illegal argument' : 'Operation failed'}: ${error.message}`,
-      );
+      const kind = isArgument ? 'Illegal argument' : 'Operation failed';
+      return this.refuse(`${kind}: ${error.message}`);
     }
   }
 
@@ -51,7 +50,7 @@ export abstract class HAAdmin {
 
   protected refuseWithUsage(text?: string): number {
     if (text !== undefined) this.context.sys.stderr.write(`${text}\n`);
-    this.context.sys.stderr.write(fullUsage(this.usageTitle, HA_ADMIN_USAGE));
+    this.context.sys.stderr.write(fullUsage(this.usageTitle));
     return FAILED;
   }
 
@@ -92,22 +91,19 @@ export abstract class HAAdmin {
     const { sys } = this.context;
     const [, asked] = args;
     if (asked === undefined) {
-      sys.stdout.write(fullUsage(this.usageTitle, HA_ADMIN_USAGE));
+      sys.stdout.write(fullUsage(this.usageTitle));
       return 0;
     }
     if (args.length > 2) return this.refuseCommand('-help');
     const name = asked.startsWith('-') ? asked : `-${asked}`;
     const info = Object.hasOwn(HA_ADMIN_USAGE, name) ? HA_ADMIN_USAGE[name] : undefined;
     if (!info) return this.refuseWithUsage(`${name}: Unknown command`);
-    sys.stdout.write(commandHelp(name, info));
+    sys.print(`${name}${info.args === undefined ? '' : ` [${info.args}]`}: ${info.help}`);
     return 0;
   }
 
   private refuseCommand(command: string, why?: string): number {
-    const { stderr } = this.context.sys;
-    if (why !== undefined) stderr.write(`${command.slice(1)}: ${why}\n`);
-    const info = HA_ADMIN_USAGE[command];
-    if (info) stderr.write(commandUsage(this.usageTitle, command, info));
-    return FAILED;
+    if (why !== undefined) this.refuse(`${command.slice(1)}: ${why}`);
+    return this.refuse(`${this.usageTitle} ${synopsisOf(command, HA_ADMIN_USAGE[command]!)}`);
   }
 }

@@ -2,6 +2,7 @@
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
 import { socketAddressText } from '../ipc/net-utils.ts';
+import type { ProxyOptions } from '../ipc/rpc-settings.ts';
 import type { NetAddress, Remote } from '../ipc/types.ts';
 import { commonKeys } from '../keys.ts';
 import type { HAContext } from './ha-context.ts';
@@ -24,8 +25,10 @@ export interface Fencer {
   fence(from: HAServiceTarget, to?: HAServiceTarget): Promise<boolean>;
 }
 
-/** Every proxy of a target retries a failed connect once. */
-const CONNECT_RETRIES = 1;
+/** A proxy of a target retries a failed connect once. */
+function proxyOptions({ timeoutMs, key }: CallLimit): ProxyOptions {
+  return { rpcTimeoutMs: timeoutMs, rpcTimeoutKey: key, connectRetries: 1 };
+}
 
 /** By default a service with an embedded elector: no separate controller or external fencing. */
 export abstract class HAServiceTarget {
@@ -42,7 +45,7 @@ export abstract class HAServiceTarget {
 
   constructor(protected readonly context: HAContext) {}
 
-  /** Why it has no fencer although it needs one. */
+  /** The error to report if the service needs a fencer and has none. */
   get fencingProblem(): JavaException | undefined {
     return undefined;
   }
@@ -56,45 +59,29 @@ export abstract class HAServiceTarget {
     return this.addressText;
   }
 
-  proxy({ timeoutMs, key }: CallLimit): Remote<HAServiceProtocol> {
-    return this.context.rpc.proxy<HAServiceProtocol>(HA_SERVICE_PROTOCOL, this.address, {
-      rpcTimeoutMs: timeoutMs,
-      rpcTimeoutKey: key,
-      connectRetries: CONNECT_RETRIES,
-    });
+  proxy(limit: CallLimit): Remote<HAServiceProtocol> {
+    return this.context.rpc.proxy(HA_SERVICE_PROTOCOL, this.address, proxyOptions(limit));
   }
 
   /** For the old active, with few retries on connect timeouts. */
-  gracefulFenceProxy({ timeoutMs, key }: CallLimit): Remote<HAServiceProtocol> {
+  gracefulFenceProxy(limit: CallLimit): Remote<HAServiceProtocol> {
     const { conf, rpc, sys } = this.context;
     const retries = haMutant(sys, 'hdfs-3561')
       ? commonKeys['ipc.client.connect.max.retries.on.timeouts']
       : commonKeys['ha.failover-controller.graceful-fence.connection.retries'];
-    return rpc.proxy<HAServiceProtocol>(HA_SERVICE_PROTOCOL, this.address, {
-      rpcTimeoutMs: timeoutMs,
-      rpcTimeoutKey: key,
-      connectRetries: CONNECT_RETRIES,
-      connectRetriesOnTimeouts: conf.read(retries),
-    });
+    const options = { ...proxyOptions(limit), connectRetriesOnTimeouts: conf.read(retries) };
+    return rpc.proxy(HA_SERVICE_PROTOCOL, this.address, options);
   }
 
-  healthMonitorProxy({ timeoutMs, key }: CallLimit): Remote<HAServiceProtocol> {
+  healthMonitorProxy(limit: CallLimit): Remote<HAServiceProtocol> {
+    const { conf, rpc } = this.context;
     const address = this.healthMonitorAddress ?? this.address;
-    return this.context.rpc.proxy<HAServiceProtocol>(HA_SERVICE_PROTOCOL, address, {
-      rpcTimeoutMs: timeoutMs,
-      rpcTimeoutKey: key,
-      connectRetries: this.context.conf.read(
-        commonKeys['ha.health-monitor.rpc.connect.max.retries'],
-      ),
-    });
+    const connectRetries = conf.read(commonKeys['ha.health-monitor.rpc.connect.max.retries']);
+    return rpc.proxy(HA_SERVICE_PROTOCOL, address, { ...proxyOptions(limit), connectRetries });
   }
 
-  zkfcProxy({ timeoutMs, key }: CallLimit): Remote<ZKFCProtocol> {
-    return this.context.rpc.proxy<ZKFCProtocol>(ZKFC_PROTOCOL, this.zkfcAddress, {
-      rpcTimeoutMs: timeoutMs,
-      rpcTimeoutKey: key,
-      connectRetries: CONNECT_RETRIES,
-    });
+  zkfcProxy(limit: CallLimit): Remote<ZKFCProtocol> {
+    return this.context.rpc.proxy(ZKFC_PROTOCOL, this.zkfcAddress, proxyOptions(limit));
   }
 
   /** Parameters for fencing scripts: name without `target_` -> value. */

@@ -24,9 +24,9 @@ export interface HandOver {
   readonly forceActive: boolean;
 }
 
-interface Setback {
+interface Failure {
   readonly why: string;
-  /** Nobody is active now, and the old service is still able to be. */
+  /** No service is active now, and the old one can become active again. */
   readonly isReversible?: boolean;
 }
 
@@ -59,10 +59,10 @@ export async function askToStepDown(
   return false;
 }
 
-async function move(context: HAContext, plan: HandOver): Promise<Setback | undefined> {
+async function move(context: HAContext, plan: HandOver): Promise<Failure | undefined> {
   const { from, to, source } = plan;
   if (!from.fencer) throw new JavaException(JAVA.illegalArgument, 'failover requires a fencer');
-  const why = await objection(context, plan);
+  const why = await whyNotReady(context, plan);
   if (why !== undefined) return { why };
   const isGentle = (await askToStepDown(context, from, source)) && !plan.forceFence;
   if (!isGentle && !(await from.fencer.fence(from, to))) {
@@ -76,7 +76,7 @@ async function move(context: HAContext, plan: HandOver): Promise<Setback | undef
   return { why: `Unable to failover to ${to}`, isReversible: isGentle };
 }
 
-async function objection(
+async function whyNotReady(
   { conf, log }: HAContext,
   { from, to, forceActive }: HandOver,
 ): Promise<string | undefined> {
@@ -94,12 +94,12 @@ async function objection(
   if (!isReady) {
     log.warn(LOGGER, `Service is not ready to become active, but forcing: ${notReadyReason}`);
   }
-  const illness = await exceptionOf(() => service.monitorHealth({}));
-  if (isJava(illness, JAVA.healthCheckFailed)) return "Can't failover to an unhealthy service";
-  return illness && 'Got an IO exception';
+  const healthError = await exceptionOf(() => service.monitorHealth({}));
+  if (isJava(healthError, JAVA.healthCheckFailed)) return "Can't failover to an unhealthy service";
+  return healthError && 'Got an IO exception';
 }
 
-/** A refusal is quoted in the log line; any other exception is shown below it. */
+/** A `ServiceFailedException` is quoted in the log line; any other exception is printed below it. */
 function explained(error: JavaException): [why: string, shown?: JavaException] {
   return error.javaClass === JAVA.serviceFailed ? [error.message] : ['unable to connect', error];
 }

@@ -1,7 +1,7 @@
 /**
- * Asks the local service for its state and its health, again and again. The service is healthy if
- * it answers both, unhealthy if it says so, and otherwise not responding. The monitor waits for its
- * listener, which hears of bad news before the state, and of good news after it.
+ * Polls the state and the health of the local service. It is healthy if both calls succeed, unhealthy if
+ * the health check says so, and otherwise not responding. The monitor waits for its listener, which gets
+ * bad health before the state, and good health after it.
  */
 
 import { JAVA, type JavaException } from '../../../core/java/index.ts';
@@ -41,7 +41,7 @@ export interface HealthListener {
   state(state: HAServiceState): Promise<void>;
 }
 
-/** Returns the function that ends it. */
+/** Returns a function that stops the monitor. */
 export function monitorHealth(
   { conf, log, sys }: HAContext,
   target: HAServiceTarget,

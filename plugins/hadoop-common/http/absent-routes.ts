@@ -1,10 +1,10 @@
-/** Declares which routes of a real web server are not modelled, and finds the one that a request has. */
+/** Declares the routes of a real web server that are not modelled, and matches requests against them. */
 
 import { splitList } from '../../../core/plugin/internal.ts';
 
 /** In a path, `*` is any text within one part, and `/**` any further parts or none. */
 export interface AbsentRoutes {
-  /** Stands before the paths that do not begin with a slash. */
+  /** The prefix of paths that do not begin with a slash. */
   readonly root?: string;
   /** Separated by commas: `GET|PUT apps/*` */
   readonly refused: string;
@@ -12,7 +12,7 @@ export interface AbsentRoutes {
   readonly ignored?: Readonly<Record<string, string>>;
 }
 
-/** Of every daemon of Hadoop and HBase. */
+/** Routes that every daemon of Hadoop and HBase has. */
 export const COMMON_ABSENT_ROUTES = 'GET /logLevel, GET /logs/**, GET /static/**';
 
 /** The declared route with its full path: `PUT /ws/v1/cluster/scheduler-conf/**`. */

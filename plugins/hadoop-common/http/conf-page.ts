@@ -6,14 +6,12 @@ import type { Configuration, Property } from '../conf/configuration.ts';
 import type { HttpRequest, HttpResponse } from './http-server.ts';
 import { escapeMarkup, webPage } from './web-page.ts';
 
-type Headers = Readonly<Record<string, string>>;
-
 /** As XML, or as JSON for clients that accept it. `?name=` asks for one property. */
 export function confPage(
   sys: System,
   conf: Configuration,
   { query, headers: asked }: HttpRequest,
-  headers: Headers = {},
+  headers: Readonly<Record<string, string>>,
 ): HttpResponse {
   const isJson = asked.get('accept')?.includes('application/json') ?? false;
   const type = isJson ? 'application/json;charset=utf-8' : 'text/xml;charset=utf-8';
@@ -22,17 +20,15 @@ export function confPage(
   const chosen = name === '' ? all : all.filter((property) => property.name === name);
   if (chosen.length === 0) return webPage(sys, '', { status: 404, type, headers });
   if (!isJson) return webPage(sys, xmlOf(chosen), { type, headers });
-  const records = chosen.map(recordOf);
+  const records = chosen.map(({ name: key, value, isFinal, source: resource }) => ({
+    key,
+    value,
+    isFinal,
+    resource,
+  }));
   const body = name === '' ? { properties: records } : { property: records[0] };
   return webPage(sys, json(body), { type, headers });
 }
-
-const recordOf = ({ name, value, isFinal, source }: Property): object => ({
-  key: name,
-  value,
-  isFinal,
-  resource: source,
-});
 
 function xmlOf(properties: readonly Property[]): string {
   const lines = properties.map(({ name, value, isFinal, source }) => {

@@ -1,4 +1,4 @@
-/** The frame of the pages for people. Hadoop's own have scripts and pictures. */
+/** The layout of the HTML pages. Unlike Hadoop's, they have no scripts or images. */
 
 import { escapeMarkup } from './web-page.ts';
 

@@ -23,21 +23,21 @@ interface Route {
 interface ServerOptions {
   readonly port: number;
   readonly bind?: string;
-  /** The daemon, as messages name it, and what the real one has beside the routes given here. */
+  /** The name of the daemon in messages, and the routes of the real one that are not modelled. */
   readonly daemon: string;
   readonly absent?: AbsentRoutes;
 }
 
 export const ALL_METHODS = ['GET', 'PUT', 'POST', 'DELETE'];
 
-/** YARN answers so where others have 405 or 415: to a method or a content type that a route lacks. */
+/** YARN's response to an unsupported method or content type, where other servers send 405 or 415. */
 export const REST_ERROR: HttpResponse = {
   status: 500,
   headers: { 'Content-Type': 'application/json' },
   body: '{"RemoteException":{"exception":"WebApplicationException","javaClassName":"javax.ws.rs.WebApplicationException"}}',
 };
 
-/** The answer to a request that the real daemon would serve. */
+/** The 501 response to a request that the real daemon serves but Quorate does not model. */
 export function refusalPage(
   sys: System,
   daemon: string,
@@ -119,7 +119,7 @@ export class HttpServer {
     }
     const { handler, methods } = this.routeOf(path);
     if (methods.includes(method)) return handler({ ...request, method });
-    // The routes of the REST services are all known. What a servlet does with a method is not.
+    // All routes of the REST services are known, but not how each servlet treats other methods.
     const isRest = path.startsWith('/ws/') && ALL_METHODS.includes(method);
     return isRest ? REST_ERROR : refusalPage(sys, daemon, `${method} ${path}`);
   }

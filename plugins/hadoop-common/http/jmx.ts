@@ -8,14 +8,14 @@ import type { Bean } from './metrics.ts';
 import { matchesObjectName, parseObjectName } from './object-name.ts';
 import { webPage } from './web-page.ts';
 
-/** Answers with status 200 even if the question is wrong, as 3.3.6 does. */
+/** Responds with status 200 even to an invalid query, as 3.3.6 does. */
 export function jmxPage(
   sys: System,
   beans: readonly Bean[],
   { query }: HttpRequest,
   options: {
     readonly headers?: Readonly<Record<string, string>>;
-    /** The layout, unless it is that of Hadoop. */
+    /** Formats the JSON; by default as Hadoop does. */
     readonly write?: (value: object) => string;
   } = {},
 ): HttpResponse {
@@ -40,11 +40,8 @@ function answer(sys: System, beans: readonly Bean[], query: HttpRequest['query']
   if (!pattern) return {};
   const chosen = beans.filter((bean) => matchesObjectName(pattern, bean.name));
   if (chosen.length === 0) {
-    const notModelled = `/jmx for ${query.get('qry') ?? name}`;
-    sys.caveat({
-      notModelled,
-      what: msg`[real-daemon-may-such] the real daemon may have such a bean`,
-    });
+    const what = msg`[real-daemon-may-such] the real daemon may have such a bean`;
+    sys.caveat({ notModelled: `/jmx for ${query.get('qry') ?? name}`, what });
   }
   if (attribute === undefined) {
     return { beans: chosen.map((bean) => ({ ...headOf(bean), ...bean.attributes() })) };

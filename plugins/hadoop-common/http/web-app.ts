@@ -19,7 +19,7 @@ interface Monitored {
 }
 
 export interface WebApp extends Monitored {
-  /** The page for people, to which `/` leads: `dfshealth.html`. */
+  /** The HTML page that `/` redirects to: `dfshealth.html`. */
   readonly home: string;
   readonly title: string;
   /** What the page shows; by default, the beans. */
@@ -53,7 +53,7 @@ export function addDefaultPages(server: HttpServer, sys: System, app: WebApp): v
   addHomePage(server, sys, app);
 }
 
-/** Lists the beans for people. `/` leads there. */
+/** Adds the HTML page, which lists the beans by default, and the redirect to it from `/`. */
 export function addHomePage(server: HttpServer, sys: System, app: Omit<WebApp, 'conf'>): void {
   const { beans, home, title, headers = {}, links = [] } = app;
   const { body = () => beans().map(table).join('') } = app;

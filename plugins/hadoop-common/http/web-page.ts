@@ -1,6 +1,7 @@
 /** Responses with the headers that the web server of a daemon adds, and its error pages. */
 
-import { formatTime, type System } from '../../../core/plugin/index.ts';
+import { httpDate } from '../../../core/java/index.ts';
+import type { System } from '../../../core/plugin/index.ts';
 import type { HttpRequest, HttpResponse } from './http-server.ts';
 
 /** `dfs.xframe.enabled`: a header of NameNodes and DataNodes. */
@@ -15,7 +16,7 @@ interface PageOptions {
 
 export function webPage(sys: System, body: string, options: PageOptions = {}): HttpResponse {
   const { type = 'text/plain;charset=utf-8', status = 200, headers = {} } = options;
-  const now = formatTime(sys.clock.wall(), '%a, %d %b %Y %T GMT');
+  const now = httpDate(sys.clock.wall());
   return {
     status,
     headers: {
@@ -66,7 +67,7 @@ ${tableRows(rows)}</table>
   };
 }
 
-/** `IsActiveServlet`: by its status, a load balancer finds the active daemon. */
+/** `IsActiveServlet`: load balancers use its status to find the active daemon. */
 export function isActivePage(
   sys: System,
   request: HttpRequest,

@@ -1,6 +1,6 @@
 /**
- * The variables from which images write site files: `HDFS-SITE.XML_dfs.replication` in those of Apache,
- * `HDFS_CONF_dfs_replication` in those of Big Data Europe and their many descendants.
+ * The environment variables from which container images write site files: `HDFS-SITE.XML_dfs.replication`
+ * in Apache's images, `HDFS_CONF_dfs_replication` in Big Data Europe's and in images derived from them.
  */
 
 import type { Container, ImageKey } from '../../../core/plugin/index.ts';
@@ -11,7 +11,7 @@ const EUROPE = /^(CORE|HDFS|YARN|MAPRED|HBASE)_((?:SITE_)?CONF|SITE)_(?!DIR$)(.+
 const SPELLING: Readonly<Record<string, string>> = { '-': '___', _: '__', '.': '_' };
 const DAEMON_COMMAND =
   /\b(hdfs|yarn|mapred|hbase)\b.* \w*(node|manager|server|master|zkfc)\b(?!.* -(format|bootstrap))/;
-/** The first word of a key -> that of its file. */
+/** The first word of a key -> the first word of its site file. */
 const SITE_OF: Readonly<Record<string, string>> = {
   dfs: 'hdfs',
   yarn: 'yarn',
@@ -41,7 +41,7 @@ export function imageKeys({ variables, command, image, names, roles }: Container
   return [...(hasOwnAddress ? [own] : []), ...keys, ...commandKeys(command)];
 }
 
-/** `hdfs datanode -Ddfs.x=1`. The flags of a command that ends, as formatting does, are not the daemon's. */
+/** The keys in `hdfs datanode -Ddfs.x=1`. Ignores one-off commands such as `-format`. */
 function commandKeys(command: readonly string[]): ImageKey[] {
   const last =
     command

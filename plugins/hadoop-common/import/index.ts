@@ -14,7 +14,7 @@ import { racks, rackTable } from './racks.ts';
 import { releaseOf } from './release.ts';
 import { assumed } from './shared.ts';
 
-/** Which of several NameNodes or ResourceManagers a daemon is. */
+/** Keys that identify a daemon among several NameNodes or ResourceManagers. */
 const OWN_IDS = ['dfs.ha.namenode.id', 'dfs.nameservice.id', 'yarn.resourcemanager.ha.id'];
 
 export const importing: ImportHints = {
@@ -70,12 +70,8 @@ function quorumsBehindOneName({ conf }: HostPlan, { groups }: ImportSource): Mis
       if (!hosts) return [];
       const value =
         hosts.map((host) => host + rest.replace(/\/.*/, '')).join(',') + rest.replace(/^[^/]*/, '');
-      return [
-        {
-          why: `\`${name}\` stands for several servers of ZooKeeper. Clients get all their names instead.`,
-          conf: { [file]: { [key]: value } },
-        },
-      ];
+      const why = `\`${name}\` stands for several servers of ZooKeeper. Clients get all their names instead.`;
+      return [{ why, conf: { [file]: { [key]: value } } }];
     }),
   );
 }

@@ -39,30 +39,24 @@ export function installation({ hosts }: DraftCluster): MissingConf[] {
   return [...java, ...new Set(standIns)];
 }
 
-/** A script that asks the real host something, or that the simulated shell lacks a word for. */
+/** Replaces a script that inspects the real host, or that the simulated shell cannot run, with its assignments. */
 function standIn(name: string, text: string): MissingConf[] {
-  const findsJava = (text.match(JAVA_LINE) ?? []).some((line) =>
-    /`|\$\(|\{\{|=["']?[A-Z]:/.test(line),
-  );
-  const construct = refusedConstruct(text)?.construct;
-  const hasTemplates = /^[^#\n]*\{[{%]/m.test(text) && !text.includes('CDH_');
-  const reason = findsJava
-    ? 'looks for Java on the real host'
-    : hasTemplates
-      ? 'is a template'
-      : text.includes('\r\n')
-        ? 'has the line ends of Windows, with which a real shell fails'
-        : construct && `has what the simulated shell lacks (${construct})`;
+  const reason = whyNotRunnable(text);
   if (!reason) return [];
   const values = new Map(assignmentsOf({ conf: { [name]: { name, path: name, text, keys: {} } } }));
   const plain = [...values.set('JAVA_HOME', JAVA_HOME)].filter(
     ([variable, value]) => /^[A-Z]/.test(variable) && !/[`(){}]|\$(?![A-Z_]+OPTS)/.test(value),
   );
   const lines = plain.map(([variable, value]) => `export ${variable}="${value}"\n`);
-  return [
-    {
-      why: `\`${name}\` ${reason}. Its plain assignments stand in for it.`,
-      conf: { [name]: lines.join('') },
-    },
-  ];
+  const why = `\`${name}\` ${reason}. Its plain assignments stand in for it.`;
+  return [{ why, conf: { [name]: lines.join('') } }];
+}
+
+function whyNotRunnable(text: string): string | undefined {
+  const findsJava = text.match(JAVA_LINE)?.some((line) => /`|\$\(|\{\{|=["']?[A-Z]:/.test(line));
+  if (findsJava) return 'looks for Java on the real host';
+  if (/^[^#\n]*\{[{%]/m.test(text) && !text.includes('CDH_')) return 'is a template';
+  if (text.includes('\r\n')) return 'has the line ends of Windows, with which a real shell fails';
+  const construct = refusedConstruct(text)?.construct;
+  return construct && `has what the simulated shell lacks (${construct})`;
 }

@@ -1,4 +1,4 @@
-/** The racks of imported hosts. Scripts that tell them are often Python, so their tables are read instead. */
+/** Finds the racks of imported hosts. Topology scripts are often Python, so their tables are read instead. */
 
 import type {
   DraftCluster,
@@ -22,7 +22,7 @@ export function racks(host: HostPlan, { texts }: Pick<ImportSource, 'texts'>): R
     (kind) => keys.get(`net.topology.${kind}.file.name`)?.trim().split('/').at(-1) ?? [],
   );
   const script = named.map((name) => texts.get(name) ?? '').join('\n');
-  // Cloudera's and Ambari's, and those that the script reads.
+  // The tables of Cloudera Manager and Ambari, and any table that the script names.
   const tables = [...texts.keys()].filter(
     (name) =>
       /^topology(\.map|_mappings\.data)$/.test(name) ||
@@ -53,11 +53,6 @@ export function rackTable({ hosts }: DraftCluster): MissingConf[] {
     'net.topology.table.file.name': TABLE,
   };
   const why = 'A table tells the NameNodes the racks that the source names.';
-  return [
-    {
-      why,
-      conf: { 'core-site.xml': site, [TABLE]: lines.join('') },
-      without: ['hadoop-common/rack-script'],
-    },
-  ];
+  const conf = { 'core-site.xml': site, [TABLE]: lines.join('') };
+  return [{ why, conf, without: ['hadoop-common/rack-script'] }];
 }

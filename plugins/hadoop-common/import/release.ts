@@ -1,14 +1,14 @@
-/** Which Hadoop the files of an import were written for, and by whom. */
+/** Detects the major version of Hadoop that imported files were written for, and Cloudera's client files. */
 
 import type { HostPlan, ImportSource } from '../../../core/plugin/index.ts';
 
 export interface Release {
   readonly major: 2 | 3;
-  /** How it shows. */
+  /** The evidence, for a message. */
   readonly sign: string;
 }
 
-/** Undefined if nothing shows it. Clear signs come first: files are often kept through an upgrade. */
+/** Undefined without evidence. Reliable signs are tested first, because files often outlive an upgrade. */
 export function releaseOf({ conf }: HostPlan, { releases }: ImportSource): Release | undefined {
   const version = releases?.hadoop;
   if (version) return { major: version.startsWith('2.') ? 2 : 3, sign: version };

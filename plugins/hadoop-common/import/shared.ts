@@ -1,4 +1,4 @@
-/** What the imports of HDFS, YARN and HBase do alike. */
+/** Helpers that the imports of HDFS, YARN and HBase share. */
 
 import type {
   DraftCluster,
@@ -22,7 +22,7 @@ export function quorumOf(cluster: DraftCluster): string {
     .join(',');
 }
 
-/** Where workers of a role run that no list names: where the source shows them, or else on `usual`. */
+/** Places workers that no file lists: on the hosts where the source shows them, or else on `usual`. */
 export function placeWorkers(
   cluster: DraftCluster,
   role: string,
@@ -35,7 +35,7 @@ export function placeWorkers(
     : { hosts: usual, why: `No file says where ${role}s run. They are put ${where}.` };
 }
 
-/** Whether the addresses in a file are written by a tool, or by an image whose copy the source lacks. */
+/** Whether a management tool or a container image writes the addresses in this file. */
 export function isWrittenElsewhere(
   { isManaged, texts, listed }: ImportSource,
   file: string,
@@ -45,7 +45,7 @@ export function isWrittenElsewhere(
   return isManaged || (isInImage && !texts.has(file));
 }
 
-/** How several masters in containers fail over is decided by a file that only their image has. */
+/** Returns an error if several masters run in containers, and the file for their failover is only in the image. */
 export function hiddenFailover(
   { texts, listed }: ImportSource,
   file: string,
@@ -56,7 +56,7 @@ export function hiddenFailover(
   return `It runs ${masters.length} ${role}s, but has no \`${file}\` and no variables for one. Copy the configuration files out of a running container, and put them beside it.`;
 }
 
-/** The keys that a host does not have yet. */
+/** Returns those of `keys` that the host does not set yet. */
 export function unset(
   host: HostPlan,
   keys: Readonly<Record<string, string>>,
@@ -65,7 +65,7 @@ export function unset(
   return Object.fromEntries(Object.entries(keys).filter(([key]) => known.get(key) === undefined));
 }
 
-/** None if it would set nothing. */
+/** Wraps assumed keys as a `MissingConf`. Empty if there are no keys. */
 export function assumed(
   why: string,
   conf: Readonly<Record<string, Readonly<Record<string, string>>>>,
@@ -78,8 +78,8 @@ export function assumed(
 }
 
 /**
- * Files of clients name the principals of daemons, and no key table at all.
- * @param logins the key of a key table -> that of its principal
+ * Adds keytabs, because client files name the principals of daemons but no keytabs.
+ * @param logins the key of each keytab -> the key of its principal
  */
 export function keyTables(
   host: HostPlan,
@@ -102,7 +102,7 @@ export function keyTables(
   );
 }
 
-/** A file that was copied from one host has the id of that host. In life, each has its own. */
+/** Gives each host its own id, if the file with the id was copied from a single host. */
 export function ownIds(
   hosts: readonly DraftHost[],
   file: string,

@@ -13,10 +13,10 @@ import type {
 } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { joinBytes } from '../bytes-text.ts';
-import type { Logger } from '../log/logger.ts';
+import { loggerOf } from '../log/logger.ts';
 import type { KerberosUser } from '../security/kerberos-user.ts';
-import { FrameReader, type Framing, pingFrame } from './frames.ts';
-import { causeOf, channelText, wrapException } from './net-utils.ts';
+import { FrameReader, type Framing, pingFrame, readException } from './frames.ts';
+import { type Cause, causeOf, channelText, wrapException } from './net-utils.ts';
 import type { ConnectionId } from './rpc-settings.ts';
 import { SASL } from './sasl.ts';
 import { recoverLogin, saslConnect } from './sasl-rpc-client.ts';
@@ -24,19 +24,13 @@ import { hasBehaviour, type ServerAddress } from './server-address.ts';
 
 const LOGGER = 'ipc.Client';
 
-interface Cause {
-  readonly javaClass: string;
-  readonly message?: string;
-}
-
-interface PendingCall {
-  readonly frame: Uint8Array;
-  readonly resolve: (value: unknown) => void;
+interface Pending<T> {
+  readonly resolve: (value: T) => void;
   readonly reject: (error: JavaException) => void;
 }
 
 export class ClientConnection {
-  private readonly calls = new Map<number, PendingCall>();
+  private readonly calls = new Map<number, Pending<unknown> & { readonly frame: Uint8Array }>();
   private reader = new FrameReader();
   private socket: Connection | undefined;
   private isOpen = false;
@@ -46,17 +40,14 @@ export class ClientConnection {
   private idle: Timer | undefined;
   private lastActivity = 0;
   /** Waits for the server's answer during the login. */
-  private saslReply:
-    | { readonly resolve: (frame: Decoder) => void; readonly reject: (error: Error) => void }
-    | undefined;
+  private saslReply: Pending<Decoder> | undefined;
   private saslFailures = 0;
-  /** The end of the connection, while the client talked to the KDC. */
+  /** Set if the connection ended while the client was talking to the KDC. */
   private lost: JavaException | undefined;
 
   /** @param onGone called when the connection accepts no more calls */
   constructor(
     private readonly sys: System,
-    private readonly log: Logger,
     private readonly id: ConnectionId,
     private readonly server: ServerAddress,
     private readonly framing: Framing,
@@ -113,7 +104,7 @@ export class ClientConnection {
   private updateAddress(): boolean {
     const old = `${this.server}`;
     if (this.id.resolvesEachConnection || !this.server.refresh()) return false;
-    this.log.warn(LOGGER, `Address change detected. Old: ${old} New: ${this.server}`);
+    loggerOf(this.sys).warn(LOGGER, `Address change detected. Old: ${old} New: ${this.server}`);
     this.hasMoved = true;
     return true;
   }
@@ -127,7 +118,7 @@ export class ClientConnection {
       const message = `${waited} for connect. ch : ${channel}`;
       return this.fail({ javaClass: JAVA.connectTimeout, message });
     }
-    this.log.info(LOGGER, `${this.retrying(timeouts)}; maxRetries=${max}`);
+    loggerOf(this.sys).info(LOGGER, `${this.retrying(timeouts)}; maxRetries=${max}`);
     this.connect(failures, timeouts + 1);
   }
 
@@ -145,13 +136,16 @@ export class ClientConnection {
       const isUnknown = cause.javaClass === JAVA.unknownHost;
       const wrapped = isUnknown ? wrapException(this.sys, address, cause) : cause;
       if (!isNewAddress || hasBehaviour(this.sys, 'noExtraAttempt')) return this.fail(wrapped);
-      this.log.warn(LOGGER, `Exception when handle ConnectionFailure: ${wrapped.message}`);
+      loggerOf(this.sys).warn(
+        LOGGER,
+        `Exception when handle ConnectionFailure: ${wrapped.message}`,
+      );
       return this.connect(failures + 1, timeouts);
     }
     this.sys.timer(retryIntervalMs, () => {
       if (this.isGone) return;
       const policy = `RetryUpToMaximumCountWithFixedSleep(maxRetries=${max}, sleepTime=${retryIntervalMs} MILLISECONDS)`;
-      this.log.info(LOGGER, `${this.retrying(failures)}; retry policy is ${policy}`);
+      loggerOf(this.sys).info(LOGGER, `${this.retrying(failures)}; retry policy is ${policy}`);
       this.connect(failures + 1, timeouts);
     });
   }
@@ -173,14 +167,14 @@ export class ClientConnection {
   /** The SASL handshake. After a failure it starts over on a new connection. */
   private async logIn(socket: Connection, login: KerberosUser): Promise<void> {
     try {
-      await saslConnect(this.sys, login, this.id, (state, ...values) => {
-        return this.sys.promise((resolve, reject) => {
+      await saslConnect(this.sys, login, this.id, (state, ...values) =>
+        this.sys.promise((resolve, reject) => {
           if (this.lost) return reject(this.lost);
           this.saslReply = { resolve, reject };
           socket.write(this.framing.frameOf(SASL, state, ...values));
           this.waitForBytes();
-        });
-      });
+        }),
+      );
       this.saslFailures = 0;
       if (!this.isGone) this.begin(socket);
     } catch (error) {
@@ -240,7 +234,7 @@ export class ClientConnection {
   private received(bytes: Uint8Array): void {
     for (const frame of this.reader.push(bytes)) this.settle(frame);
     if (this.isGone) return;
-    // During the login, the client may now talk to the KDC, for longer than this server may take.
+    // During the login, the client may call the KDC next, which can take longer than this time-out.
     if (!this.isOpen) this.waiting?.cancel();
     else if (this.calls.size > 0) this.waitForBytes();
     else this.rest();
@@ -253,10 +247,7 @@ export class ClientConnection {
     if (!call) return;
     this.calls.delete(callId);
     if (frame.value() === true) call.resolve(frame.value());
-    else {
-      const javaClass = frame.value() as string;
-      call.reject(new JavaException(javaClass, frame.value() as string, { remote: true }));
-    }
+    else call.reject(readException(frame));
   }
 
   private settleLogin(frame: Decoder): void {
@@ -265,8 +256,7 @@ export class ClientConnection {
     if (reply) return reply.resolve(frame);
     // A server that demands a login refuses this client.
     frame.value();
-    const javaClass = frame.value() as string;
-    this.failWith(new JavaException(javaClass, frame.value() as string, { remote: true }));
+    this.failWith(readException(frame));
   }
 
   /** Stops reading while no calls are pending. The next call detects the end of the stream. */

@@ -7,6 +7,7 @@
  *   response  call id, true, result | call id, false, class of the exception, message
  */
 
+import { JavaException } from '../../../core/java/index.ts';
 import { Decoder, Encoder, type PlainValue } from '../../../core/plugin/index.ts';
 import { joinBytes } from '../bytes-text.ts';
 
@@ -61,6 +62,11 @@ class MessageDecoder extends Decoder {
     const number = this.varint();
     return number % 2 === 0 ? number / 2 : -(number + 1) / 2;
   }
+}
+
+/** Reads the class and the message of a server's exception. */
+export function readException(frame: Decoder): JavaException {
+  return new JavaException(frame.value() as string, frame.value() as string, { remote: true });
 }
 
 export function pingFrame(): Uint8Array {

@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.net.NetUtils`: network errors with Hadoop's messages. */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { illegalArgument, JAVA, JavaException } from '../../../core/java/index.ts';
 import { ERRNO_TEXT, type System, SystemError } from '../../../core/plugin/index.ts';
 import type { NetAddress } from './types.ts';
 
@@ -59,11 +59,10 @@ export function parseAddress(text: string, defaultPort = -1): NetAddress {
   const [, host, digits = ''] = AUTHORITY.exec(behindScheme ?? target.split(/[?#]/)[0]!) ?? [];
   const port = digits === '' ? defaultPort : Number(digits);
   if (host === undefined || port < 0 || port > LARGEST_INT) {
-    const message = `Does not contain a valid host:port authority: ${target}`;
-    throw new JavaException(JAVA.illegalArgument, message);
+    throw illegalArgument(`Does not contain a valid host:port authority: ${target}`);
   }
   if (port <= HIGHEST_PORT) return { host, port };
-  throw new JavaException(JAVA.illegalArgument, `port out of range:${port}`);
+  throw illegalArgument(`port out of range:${port}`);
 }
 
 /** The address that a server binds to; undefined means all addresses. */
@@ -81,7 +80,7 @@ export function channelText(sys: System, remote: string, localPort: number | 'pe
 }
 
 /** The Java exception for a failed system call; `message` undefined is Java's null. */
-interface Cause {
+export interface Cause {
   readonly javaClass: string;
   readonly message?: string;
 }

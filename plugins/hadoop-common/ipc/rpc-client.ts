@@ -3,8 +3,6 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { hex } from '../bytes-text.ts';
 import type { Configuration } from '../conf/configuration.ts';
-import type { Logger } from '../log/logger.ts';
-import { loggerOf } from '../log/logger.ts';
 import { type KerberosUser, kerberosUserOf } from '../security/kerberos-user.ts';
 import { ClientConnection } from './client-connection.ts';
 import { Framing } from './frames.ts';
@@ -48,7 +46,6 @@ function poolOf(sys: System): ConnectionPool {
 }
 
 export class RpcClient {
-  private readonly log: Logger;
   private readonly login: KerberosUser | undefined;
   private readonly user: string;
   private readonly isProxy: boolean;
@@ -63,7 +60,6 @@ export class RpcClient {
     /** A client that acts for another user has its own connections. */
     private readonly pool = other === undefined ? poolOf(sys) : new ConnectionPool(sys),
   ) {
-    this.log = loggerOf(sys);
     this.login = typeof other === 'object' ? other : kerberosUserOf(sys, conf);
     this.isProxy = typeof other === 'string';
     this.user = typeof other === 'string' ? other : (this.login?.shortName ?? userOf(sys, conf));
@@ -126,18 +122,10 @@ export class RpcClient {
     const { framing, connections } = this.pool;
     const isProxy = login ? [this.isProxy] : [];
     const header = framing.frameOf(this.user, this.clientId, id.protocol, ...isProxy);
-    const connection = new ClientConnection(
-      sys,
-      this.log,
-      id,
-      server,
-      framing,
-      header,
-      login,
-      () => {
-        if (connections.get(key) === connection) connections.delete(key);
-      },
-    );
+    const onGone = () => {
+      if (connections.get(key) === connection) connections.delete(key);
+    };
+    const connection = new ClientConnection(sys, id, server, framing, header, login, onGone);
     connections.set(key, connection);
     return connection;
   }
@@ -160,8 +148,8 @@ export function remoteOf<P>(
 }
 
 /**
- * `UserGroupInformation.getShortUserName`: who is logged in with Kerberos. Without security,
- * `HADOOP_USER_NAME`, or the user of the process.
+ * `UserGroupInformation.getShortUserName`: the user logged in with Kerberos. Without security, it is
+ * `HADOOP_USER_NAME`, or else the user of the process.
  */
 export function userOf(sys: System, conf?: Configuration): string {
   const login = kerberosUserOf(sys, conf);

@@ -61,7 +61,7 @@ export class RpcServer {
   private readonly handlers: number;
   private readonly protocols = new Map<string, RpcMethods>();
   private readonly queue: QueuedCall[] = [];
-  /** With the user, once it is known. */
+  /** Each connection with its user, once that is known. */
   private readonly connections = new Map<Connection, string | undefined>();
   private readonly calls = { received: 0, started: 0, answered: 0 };
   private readonly framing = new Framing();
@@ -104,7 +104,7 @@ export class RpcServer {
       `Using callQueue: class java.util.concurrent.LinkedBlockingQueue, queueCapacity: ${capacity}, scheduler: class org.apache.hadoop.ipc.DefaultRpcScheduler, ipcBackoff: false.`,
     );
     try {
-      const options = bind === undefined ? { backlog } : { address: bind, backlog };
+      const options = { address: bind, backlog };
       this.listener = this.sys.net.listen(port, (connection) => this.accept(connection), options);
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
@@ -138,6 +138,10 @@ export class RpcServer {
     const { checkToken } = this.options;
     const login = new SaslRpcServer(this.sys, connection, this.framing, this.port, checkToken);
     let caller: Caller | undefined;
+    const close = () => {
+      this.connections.delete(connection);
+      connection.close();
+    };
     connection.onData = (bytes) => {
       for (const frame of reader.push(bytes)) {
         if (caller) this.receive(connection, caller, frame);
@@ -146,27 +150,21 @@ export class RpcServer {
           if (first === SASL) login.receive(frame);
           else if (login.isDemanded && !login.client) return login.refuseSimple();
           else {
-            caller = callerOf(first as string, frame);
-            // A client may act for another user, as a DataNode does for those of WebHDFS.
+            const clientId = frame.value() as string;
+            caller = { user: first as string, clientId, protocol: frame.value() as string };
+            // A client may act for another user, as a DataNode does for WebHDFS.
             if (login.client && frame.value() !== true) caller = { ...caller, ...login.client };
             this.connections.set(connection, caller.user);
           }
         }
       }
-      if (!caller && reader.wanted > MAX_HEADER_BYTES) this.refuseStranger(connection, bytes);
+      if (caller || reader.wanted <= MAX_HEADER_BYTES) return;
+      // A browser or a TLS client has connected to the wrong port.
+      if (new TextDecoder().decode(bytes).startsWith('GET ')) connection.write(NOT_HTTP);
+      close();
     };
-    connection.onEnd = () => {
-      this.connections.delete(connection);
-      connection.close();
-    };
+    connection.onEnd = close;
     connection.onError = () => this.connections.delete(connection);
-  }
-
-  /** Browsers, and programs with TLS, have the wrong port. */
-  private refuseStranger(connection: Connection, bytes: Uint8Array): void {
-    if (new TextDecoder().decode(bytes).startsWith('GET ')) connection.write(NOT_HTTP);
-    this.connections.delete(connection);
-    connection.close();
   }
 
   private receive(connection: Connection, caller: Caller, frame: Decoder): void {
@@ -226,7 +224,7 @@ export class RpcServer {
     }
     if (methods[method]) return methods[method](params, call);
     const unknown = `Unknown method ${method} called on ${protocol} protocol.`;
-    // Apache's protocols have more methods than ours. Those of users' plugins are complete.
+    // Apache's protocols have methods that are not modelled. The protocol of a user's plugin has none.
     const message = protocol.startsWith('org.apache.')
       ? `${unknown} ${recordRefusal(this.sys, protocol.split('.').at(-1)!, method)}`
       : unknown;
@@ -235,8 +233,12 @@ export class RpcServer {
 
   /** Other errors are bugs of the simulation and are rethrown. */
   private fail(call: QueuedCall, error: unknown): void {
-    const thrown = javaExceptionOf(error);
-    if (!thrown) throw error;
+    // In Java, a system error that a method does not catch is an IOException.
+    const thrown =
+      error instanceof SystemError
+        ? new JavaException(JAVA.io, causeOf(error, false).message ?? '')
+        : error;
+    if (!(thrown instanceof JavaException)) throw error;
     const { callId, retryCount, protocol, method, connection } = call;
     const { host, address, port } = connection.remote;
     const what = `Call#${callId} Retry#${retryCount} ${protocol}.${method}`;
@@ -250,17 +252,4 @@ export class RpcServer {
     this.calls.answered += 1;
     if (connection.state === 'open') connection.write(this.framing.frameOf(callId, ...values));
   }
-}
-
-function callerOf(user: string, frame: Decoder): Caller {
-  const clientId = frame.value() as string;
-  return { user, clientId, protocol: frame.value() as string };
-}
-
-/** A system error that a method does not catch is an IOException in Java. */
-function javaExceptionOf(error: unknown): JavaException | undefined {
-  if (error instanceof JavaException) return error;
-  if (!(error instanceof SystemError)) return undefined;
-  const { message = '' } = causeOf(error, false);
-  return new JavaException(JAVA.io, message);
 }

@@ -21,17 +21,15 @@ export interface ProxyOptions {
   readonly readsWhileIdle?: boolean;
   /** Each connection looks up the name of the server, as in HBase's client. */
   readonly resolvesEachConnection?: boolean;
-  /** With Kerberos: whom the client expects, as `rm/_HOST@LAB`. Undefined: anybody. */
+  /** With Kerberos: the principal that the server must have, as `rm/_HOST@LAB`. Undefined accepts any. */
   readonly serverPrincipal?: string;
 }
 
 /** `Client.ConnectionId`: calls with equal ids share a connection. */
-export interface ConnectionId
-  extends Required<Omit<ProxyOptions, 'rpcTimeoutKey' | 'serverPrincipal'>>,
-    Pick<ProxyOptions, 'serverPrincipal'> {
+export interface ConnectionId extends Required<Omit<ProxyOptions, 'serverPrincipal'>> {
   readonly address: NetAddress;
   readonly protocol: string;
-  readonly rpcTimeoutKey: string;
+  readonly serverPrincipal: string | undefined;
   /** 0 disables pings; a silent server then times out after `rpcTimeoutMs`. */
   readonly pingIntervalMs: number;
 }
@@ -58,7 +56,7 @@ export function connectionId(
       conf.read(commonKeys['ipc.client.connect.max.retries.on.timeouts']),
     retryIntervalMs:
       options.retryIntervalMs ?? conf.read(commonKeys['ipc.client.connect.retry.interval']),
-    ...(options.serverPrincipal !== undefined && { serverPrincipal: options.serverPrincipal }),
+    serverPrincipal: options.serverPrincipal,
     maxIdleTimeMs:
       options.maxIdleTimeMs ?? conf.read(commonKeys['ipc.client.connection.maxidletime']),
     resolvesEachConnection: options.resolvesEachConnection ?? false,
@@ -71,8 +69,6 @@ export function connectionId(
 
 export function connectionKey(id: ConnectionId): string {
   const { address, protocol, rpcTimeoutMs, connectTimeoutMs } = id;
-  const retries = [id.connectRetries, id.connectRetriesOnTimeouts, id.retryIntervalMs];
-  return [address.host, address.port, protocol, rpcTimeoutMs, connectTimeoutMs, ...retries].join(
-    ' ',
-  );
+  const retries = `${id.connectRetries} ${id.connectRetriesOnTimeouts} ${id.retryIntervalMs}`;
+  return `${address.host} ${address.port} ${protocol} ${rpcTimeoutMs} ${connectTimeoutMs} ${retries}`;
 }

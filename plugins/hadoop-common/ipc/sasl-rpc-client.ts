@@ -1,4 +1,4 @@
-/** `SaslRpcClient`: logs in on a new connection, and what a client does after a refusal. */
+/** `SaslRpcClient`: logs in on a new connection, and logs in to Kerberos again after a refusal. */
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Decoder, System } from '../../../core/plugin/index.ts';
@@ -7,6 +7,7 @@ import { loggerOf } from '../log/logger.ts';
 import { principalOnHost } from '../security/auth-to-local.ts';
 import type { KerberosUser } from '../security/kerberos-user.ts';
 import { tokenForMaster } from '../security/token.ts';
+import { readException } from './frames.ts';
 import { addressOf, socketAddressText, wrapException } from './net-utils.ts';
 import type { ConnectionId } from './rpc-settings.ts';
 import { MECHANISMS, SASL_EXCEPTION, type SaslState } from './sasl.ts';
@@ -62,9 +63,7 @@ function checkServer(found: string, expected: string, { host }: NetAddress): voi
 
 /** @throws JavaException of the server */
 function finish(result: Decoder): void {
-  if ((result.value() as SaslState) === 'SUCCESS') return;
-  const javaClass = result.value() as string;
-  throw new JavaException(javaClass, result.value() as string, { remote: true });
+  if ((result.value() as SaslState) !== 'SUCCESS') throw readException(result);
 }
 
 function denied(message: string): JavaException {
@@ -83,18 +82,20 @@ export async function recoverLogin(
   attempts: number,
 ): Promise<void> {
   const server = socketAddressText(sys, address);
+  const wrapped = (javaClass: string, message: string, root = error) => {
+    const { message: text } = wrapException(sys, address, { javaClass, message });
+    return new JavaException(javaClass, text, { rootClass: root.javaClass });
+  };
   if (!user.hasTicket) {
     const what = `Exception encountered while connecting to the server ${server}`;
     loggerOf(sys).warn(LOGGER, what, asThrown(error));
-    throw error.remote ? error : wrapped(sys, address, JAVA.io, error.text, error);
+    throw error.remote ? error : wrapped(JAVA.io, error.text);
   }
-  if (error.rootClass === JAVA.illegalArgument) {
-    throw wrapped(sys, address, error.javaClass, error.message, error);
-  }
+  if (error.rootClass === JAVA.illegalArgument) throw wrapped(error.javaClass, error.message);
   if (attempts < MAX_RETRIES) {
     await user.logInAgain().catch((failure) => {
       if (!(failure instanceof JavaException)) throw failure;
-      throw wrapped(sys, address, failure.javaClass, failure.message, failure);
+      throw wrapped(failure.javaClass, failure.message, failure);
     });
     return sys.sleep(sys.random('handleSaslConnectionFailure').int(1, MAX_PAUSE_MS));
   }
@@ -104,22 +105,11 @@ export async function recoverLogin(
   // Java wraps this exception twice, and names the first one each time.
   const first = wrapException(sys, address, error);
   const caused = error.javaClass === SASL_EXCEPTION ? ` [Caused by ${error.text}]` : '';
-  throw wrapped(sys, address, error.javaClass, `${first.message}${caused}`, error);
+  throw wrapped(error.javaClass, `${first.message}${caused}`);
 }
 
 function asThrown(error: JavaException): JavaException {
   if (!error.remote) return error;
   const javaClass = `org.apache.hadoop.ipc.RemoteException(${error.javaClass})`;
   return new JavaException(javaClass, error.message);
-}
-
-function wrapped(
-  sys: System,
-  address: NetAddress,
-  javaClass: string,
-  message: string,
-  root: JavaException,
-): JavaException {
-  const { message: text } = wrapException(sys, address, { javaClass, message });
-  return new JavaException(javaClass, text, { rootClass: root.javaClass });
 }

@@ -48,7 +48,7 @@ export class SaslRpcServer {
     }
   }
 
-  /** `SaslDigestCallbackHandler`: who holds a token acts for its owner. */
+  /** `SaslDigestCallbackHandler`: the holder of a token acts as its owner. */
   private holder(self: KerberosUser, frame: Decoder) {
     const token = frame.value() as unknown as Token;
     if (!isGenuine(token)) {

@@ -7,7 +7,7 @@
  * The header and the calls follow, as without Kerberos.
  */
 
-/** `AuthProtocol.SASL`. It stands where other connections have the user, and answers the call id. */
+/** `AuthProtocol.SASL`. It takes the place of the user in a client's frame, and of the call id in a response. */
 export const SASL = -33;
 
 export type SaslState = 'NEGOTIATE' | 'SIMPLE' | 'INITIATE' | 'TOKEN' | 'SUCCESS' | 'ERROR';

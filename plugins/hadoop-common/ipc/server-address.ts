@@ -1,6 +1,6 @@
 /**
- * Where an IPC client believes its server to be. It keeps the address that the name once had, and looks
- * the name up again only after a failed connect. The releases differ in the details.
+ * The cached IP address of a server. An IPC client resolves the name again only after a failed connect.
+ * Releases differ in the details.
  */
 
 import type { System } from '../../../core/plugin/index.ts';

@@ -2,6 +2,7 @@
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { joinBytes } from '../bytes-text.ts';
 import type { Configuration } from '../conf/configuration.ts';
 import { commonKeys } from '../keys.ts';
 import type { Logger } from '../log/logger.ts';
@@ -9,7 +10,7 @@ import type { Logger } from '../log/logger.ts';
 export const DEFAULT_RACK = '/default-rack';
 const TABLE_MAPPING = 'org.apache.hadoop.net.TableMapping';
 
-interface Asking {
+interface Context {
   readonly sys: System;
   readonly log: Logger;
 }
@@ -17,13 +18,13 @@ interface Asking {
 type Resolve = (address: string) => Promise<string | undefined>;
 
 export class RackMapping {
-  /** `CachedDNSToSwitchMapping`: a host is asked for until it has an answer. */
+  /** `CachedDNSToSwitchMapping`: only successful lookups are cached. */
   private readonly known = new Map<string, string>();
 
   private constructor(private readonly resolve: Resolve) {}
 
   /** Undefined if all hosts are in {@link DEFAULT_RACK}. */
-  static of(process: Asking, conf: Configuration): RackMapping | undefined {
+  static of(process: Context, conf: Configuration): RackMapping | undefined {
     if (conf.read(commonKeys['net.topology.node.switch.mapping.impl']) === TABLE_MAPPING) {
       const table = readTable(process, conf.read(commonKeys['net.topology.table.file.name']));
       return new RackMapping(async (address) => table.get(address) ?? DEFAULT_RACK);
@@ -42,44 +43,31 @@ export class RackMapping {
 
 /** `ScriptBasedMapping`: the script prints one word for each of its arguments. */
 async function runScript(
-  { sys, log }: Asking,
+  { sys, log }: Context,
   script: string,
   address: string,
 ): Promise<string | undefined> {
   const failed = (error: JavaException) =>
-    log.warn('net.ScriptBasedMapping', `Exception running ${script} ${address} `, error);
-  const why = !sys.disk.exists(script)
-    ? '2, No such file or directory'
-    : sys.disk.stat(script).mode & 0o111
-      ? undefined
-      : '13, Permission denied';
-  if (why !== undefined) {
+    void log.warn('net.ScriptBasedMapping', `Exception running ${script} ${address} `, error);
+  const exists = sys.disk.exists(script);
+  if (!exists || !(sys.disk.stat(script).mode & 0o111)) {
+    const why = exists ? '13, Permission denied' : '2, No such file or directory';
     const message = `Cannot run program "${script}" (in directory "${sys.cwd}"): error=${why}`;
-    failed(new JavaException(JAVA.io, message));
-    return undefined;
+    return failed(new JavaException(JAVA.io, message));
   }
-  let out = '';
-  let complaints = '';
-  const decoder = new TextDecoder();
+  const out: Uint8Array[] = [];
+  const err: Uint8Array[] = [];
+  const decode = (chunks: Uint8Array[]) => new TextDecoder().decode(joinBytes(chunks));
   // The shell finds the program that the first line names.
   const { code } = await sys.spawn(['bash', '-c', '"$0" "$@"', script, address], {
     stdin: 'null',
-    stdout: {
-      collect: (bytes) => {
-        out += decoder.decode(bytes);
-      },
-    },
-    stderr: {
-      collect: (bytes) => {
-        complaints += decoder.decode(bytes);
-      },
-    },
+    stdout: { collect: (bytes) => out.push(bytes) },
+    stderr: { collect: (bytes) => err.push(bytes) },
   }).exited;
   if (code !== 0) {
-    failed(new JavaException('ExitCodeException', `exitCode=${code}: ${complaints}`));
-    return undefined;
+    return failed(new JavaException('ExitCodeException', `exitCode=${code}: ${decode(err)}`));
   }
-  const words = out.split(/\s+/).filter((word) => word !== '');
+  const words = decode(out).match(/\S+/g) ?? [];
   if (words.length === 1) return words[0];
   const text = `Script ${script} returned ${words.length} values when 1 were expected.`;
   log.error('net.ScriptBasedMapping', text);
@@ -87,7 +75,7 @@ async function runScript(
 }
 
 /** `TableMapping`: a host and its rack in each line. */
-function readTable({ sys, log }: Asking, file: string | undefined): ReadonlyMap<string, string> {
+function readTable({ sys, log }: Context, file: string | undefined): ReadonlyMap<string, string> {
   const table = new Map<string, string>();
   const warn = (text: string) => log.warn('net.TableMapping', text);
   const failed = (why: string) => {
@@ -97,10 +85,8 @@ function readTable({ sys, log }: Asking, file: string | undefined): ReadonlyMap<
   };
   if (!file) return failed('net.topology.table.file.name not configured. ');
   if (!sys.disk.exists(file)) return failed(`${file} cannot be read.`);
-  for (const line of sys.disk
-    .readText(file)
-    .split('\n')
-    .map((raw) => raw.trim())) {
+  for (const raw of sys.disk.readText(file).split('\n')) {
+    const line = raw.trim();
     if (line === '' || line.startsWith('#')) continue;
     const [host = '', rack, ...more] = line.split(/\s+/);
     if (rack === undefined || more.length > 0) {

@@ -33,23 +33,23 @@ const NOT_EXECUTED: readonly string[] = [
   JAVA.connectTimeout,
 ];
 
-/** Who may not do something, or has no ticket, may not do it on another server either. */
+/** Whether access was denied or the login failed. Another server would refuse the call too. */
 export function isDenied({ rootClass }: JavaException): boolean {
   return rootClass === JAVA.accessControl || rootClass === SASL_EXCEPTION;
 }
 
 /**
- * What follows each kind of failure. The pause doubles with the failovers or with all attempts. An
- * interrupted call may have run, but all modelled methods can be repeated safely.
+ * The action for each kind of failure. The pause doubles with each failover, or with each attempt. An
+ * interrupted call may have run, but all modelled methods are safe to repeat.
  */
-const REMEDIES = {
+const ACTIONS = {
   notExecuted: { decision: 'failover', growsWith: 'failovers' },
   interrupted: { decision: 'failover', growsWith: 'retries' },
   tooEarly: { decision: 'retry', growsWith: 'retries' },
   refused: undefined,
 } as const;
 
-function kindOf(error: JavaException): keyof typeof REMEDIES {
+function kindOf(error: JavaException): keyof typeof ACTIONS {
   const { javaClass, remote } = error;
   if (javaClass === JAVA.retriable) return 'tooEarly';
   // A connection error that the server reports is its answer.
@@ -62,7 +62,7 @@ function kindOf(error: JavaException): keyof typeof REMEDIES {
 export function failoverOnNetworkException(sys: System, limits: FailoverLimits): RetryPolicy {
   const random = sys.random('RetryPolicies');
   return (error, attempts) => {
-    const remedy = REMEDIES[kindOf(error)];
+    const remedy = ACTIONS[kindOf(error)];
     const inPlace = attempts.retries - attempts.failovers;
     const hasMore = attempts.failovers < limits.maxFailovers && inPlace <= limits.maxRetries;
     if (!remedy || !hasMore) return { decision: 'fail' };

@@ -52,11 +52,12 @@ export async function handleDaemon(call: JavaCall): Promise<number> {
   if (statusOf(sys, files.pid) === STATUS.running) {
     const pid = readPid(sys, files.pid);
     const hint = `Stop it first and ensure ${files.pid} file is empty before retry.`;
-    complain(sys, `${call.name} is running as process ${pid}.  ${hint}`);
-    return 1;
+    return sys.fail(1, `${call.name} is running as process ${pid}.  ${hint}`);
   }
   if (isFile(sys, files.pid)) sys.disk.remove(files.pid);
-  return daemonMode === 'start' ? start(call, files) : inForeground(call, files.pid);
+  if (daemonMode === 'start') return start(call, files);
+  // In the foreground, as for `hdfs namenode -format`, the pid file is not removed afterwards.
+  return runJava(call, (child) => writePid(call, files.pid, child));
 }
 
 function filesOf({ script, name }: JavaCall): DaemonFiles {
@@ -65,11 +66,6 @@ function filesOf({ script, name }: JavaCall): DaemonFiles {
   const log = `${variables.get('HADOOP_LOG_DIR')}/hadoop-${ident}-${name}-${sys.host.name}`;
   const pid = `${variables.get('HADOOP_PID_DIR')}/hadoop-${ident}-${name}.pid`;
   return { pid, out: `${log}.out`, log: `${log}.log` };
-}
-
-/** `hadoop_start_daemon`, also used by `hdfs namenode -format`. The pid file is not removed. */
-function inForeground(call: JavaCall, pidFile: string): Promise<number> {
-  return runJava(call, (child) => writePid(call, pidFile, child));
 }
 
 /** `hadoop_start_daemon_wrapper` */

@@ -4,15 +4,14 @@
  */
 
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
-import { complain } from './hadoop-config.ts';
-import { beginStartScript } from './start-script.ts';
-import { SCRIPT_STARTUP } from './timing.ts';
+import { complain, runChild } from './hadoop-config.ts';
+import { sbinScript } from './start-script.ts';
 
 interface FormerScript {
   readonly name: string;
   /** The script that replaces it: `hdfs`. */
   readonly now: string;
-  /** As its warning names them: `HDFS daemons`. */
+  /** The name of the daemons in its warning: `HDFS daemons`. */
   readonly daemons: string;
   /** Whether it runs on all workers. */
   readonly onWorkers?: boolean;
@@ -22,29 +21,25 @@ const MODES = ['start', 'stop', 'status'];
 
 export function formerScript({ name, now, daemons, onWorkers }: FormerScript): CommandDefinition {
   const options = onWorkers ? '[--config confdir] [--hosts hostlistfile]' : '[--config confdir]';
-  const usage = `Usage: ${name} ${options} (start|stop|status) <${now === 'yarn' ? 'yarn' : 'hadoop'}-command> <args...>`;
+  const help = `Usage: ${name} ${options} (start|stop|status) <${now === 'yarn' ? 'yarn' : 'hadoop'}-command> <args...>`;
   const workers = onWorkers ? ['--workers'] : [];
-  return {
+  return sbinScript({
     summary: `Replaced by \`${[now, ...workers, '--daemon'].join(' ')}\`, which it runs`,
     usage: `${name} start|stop|status DAEMON`,
-    startup: SCRIPT_STARTUP,
-    async main(sys) {
-      const script = await beginStartScript(sys, now, usage);
-      if (typeof script === 'number') return script;
+    program: now,
+    help,
+    async run(script, sys) {
       const [mode] = script.args;
       if (mode === undefined) {
-        sys.print(usage);
+        sys.print(help);
         return 1;
       }
       const replacement = [now, ...workers, '--daemon', mode];
+      const command = replacement.join(' ');
       complain(sys, `WARNING: Use of this script to ${mode} ${daemons} is deprecated.`);
-      complain(
-        sys,
-        `WARNING: Attempting to execute replacement "${replacement.join(' ')}" instead.`,
-      );
+      complain(sys, `WARNING: Attempting to execute replacement "${command}" instead.`);
       const rest = sys.argv.slice(1).filter((word) => !MODES.includes(word));
-      const argv = [`${script.home}/bin/${now}`, ...replacement.slice(1), ...rest];
-      return (await sys.spawn(argv, { env: script.variables.environment() }).exited).code;
+      return runChild(script, [`${script.home}/bin/${now}`, ...replacement.slice(1), ...rest]);
     },
-  };
+  });
 }

@@ -8,39 +8,34 @@ import { ScriptVariables } from './script-variables.ts';
 
 export type DaemonMode = 'default' | 'start' | 'stop' | 'status';
 
-export interface HadoopScript {
+/** The options that all scripts take. */
+interface ScriptOptions {
+  daemonMode: DaemonMode;
+  /** `--workers`: runs on the hosts of the workers file or on the given hosts. */
+  isWorkerMode?: boolean;
+  /** `--reexec`: root has already changed to the user of the daemon. */
+  isReexecuted?: boolean;
+  hostNames?: string;
+  hostsFile?: string;
+  confDir?: string;
+  logLevel?: string;
+  /** The arguments after these options. */
+  args: readonly string[];
+}
+
+export interface HadoopScript extends Readonly<ScriptOptions> {
   readonly name: string;
   readonly sys: System;
   readonly variables: ScriptVariables;
   /** `HADOOP_HOME`. */
   readonly home: string;
   readonly confDir: string;
-  readonly daemonMode: DaemonMode;
-  /** `--workers`: runs on the hosts of the workers file or on the given hosts. */
-  readonly isWorkerMode: boolean;
-  /** `--reexec`: root has already changed to the user of the daemon. */
-  readonly isReexecuted: boolean;
-  readonly hostNames: string | undefined;
-  readonly hostsFile: string | undefined;
-  /** Without the script's own options. */
-  readonly args: readonly string[];
 }
 
 /** An exit before the script runs a command; `usage` prints the help. */
 export interface ScriptEnd {
   readonly code: number;
   readonly usage?: boolean;
-}
-
-interface Parsed {
-  confDir: string | undefined;
-  daemonMode: DaemonMode;
-  isWorkerMode: boolean;
-  isReexecuted: boolean;
-  hostNames: string | undefined;
-  hostsFile: string | undefined;
-  logLevel: string | undefined;
-  args: readonly string[];
 }
 
 const HELP = ['--help', '-help', '-h', 'help', '--h', '-?'];
@@ -68,9 +63,14 @@ export async function hadoopConfig(sys: System, name: string): Promise<HadoopScr
   if (ended !== undefined) return { code: ended };
   replaceFormerNames(sys, name, variables);
   init(sys, variables);
-  const failed = findJava(sys, variables);
-  if (failed) return failed;
+  const problem = checkJava(sys, variables.get('JAVA_HOME'));
+  if (problem !== undefined) return { code: sys.fail(1, `ERROR: ${problem}`) };
   return { name, sys, variables, home, ...parsed, confDir: variables.get('HADOOP_CONF_DIR') };
+}
+
+/** Runs a program with the exported variables of the script. Returns its exit code. */
+export async function runChild({ sys, variables }: HadoopScript, argv: readonly string[]) {
+  return (await sys.spawn(argv, { env: variables.environment() }).exited).code;
 }
 
 /** `hadoop_error` */
@@ -79,21 +79,12 @@ export function complain(sys: System, text: string): void {
 }
 
 /** `hadoop_parse_args` */
-function parseArgs(sys: System, given: readonly string[]): Parsed | ScriptEnd {
-  const parsed: Parsed = {
-    confDir: undefined,
-    daemonMode: 'default',
-    isWorkerMode: false,
-    isReexecuted: false,
-    hostNames: undefined,
-    hostsFile: undefined,
-    logLevel: undefined,
-    args: [],
-  };
-  const refuse = (text: string): ScriptEnd => {
-    complain(sys, `ERROR: ${text}`);
-    return { code: 1, usage: true };
-  };
+function parseArgs(sys: System, given: readonly string[]): ScriptOptions | ScriptEnd {
+  const parsed: ScriptOptions = { daemonMode: 'default', args: [] };
+  const refuse = (text: string): ScriptEnd => ({
+    code: sys.fail(1, `ERROR: ${text}`),
+    usage: true,
+  });
   for (let at = 0; at < given.length; at++) {
     const option = given[at] as string;
     if (HELP.includes(option)) return { code: 0, usage: true };
@@ -188,22 +179,16 @@ function init(sys: System, variables: ScriptVariables): void {
   for (const name of [...homes, 'CLASSPATH']) variables.export(name);
 }
 
-/** Hosts have a JDK wherever the user's cluster has it, without a file for each place. */
+/** A path that looks like a JDK counts as one, so that a user's cluster needs no file there. */
 const JDK = /^\/.*(java|jdk|jre|jvm)[^/]*(\/[^/]*)?\/?$/i;
 
-/** `hadoop_java_setup` */
-function findJava(sys: System, variables: ScriptVariables): ScriptEnd | undefined {
-  const home = variables.get('JAVA_HOME');
-  const refuse = (text: string): ScriptEnd => {
-    complain(sys, `ERROR: ${text}`);
-    return { code: 1 };
-  };
-  if (home === '') return refuse('JAVA_HOME is not set and could not be found.');
-  if (!isDirectory(sys, home) && JDK.test(home)) return undefined;
-  if (!isDirectory(sys, home)) return refuse(`JAVA_HOME ${home} does not exist.`);
+/** `hadoop_java_setup`. Returns the error message, if any. */
+function checkJava(sys: System, home: string): string | undefined {
+  if (home === '') return 'JAVA_HOME is not set and could not be found.';
+  if (!isDirectory(sys, home))
+    return JDK.test(home) ? undefined : `JAVA_HOME ${home} does not exist.`;
   const java = `${home}/bin/java`;
-  if (!isFile(sys, java)) return refuse(`${java} is not executable.`);
-  return undefined;
+  return isFile(sys, java) ? undefined : `${java} is not executable.`;
 }
 
 /** The output of `hdfs classpath`. */

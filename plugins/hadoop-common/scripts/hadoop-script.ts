@@ -3,8 +3,8 @@
 import type { CommandDefinition, System } from '../../../core/plugin/index.ts';
 import { refuse } from '../../../core/plugin/internal.ts';
 import { handleDaemon } from './daemons.ts';
-import { complain, type HadoopScript, hadoopConfig, isFile } from './hadoop-config.ts';
-import { type JavaCall, javaClassOf, runJava } from './java.ts';
+import { complain, type HadoopScript, hadoopConfig, isFile, runChild } from './hadoop-config.ts';
+import { runJava } from './java.ts';
 import { findSubcommand, type Subcommands } from './subcommands.ts';
 import { SCRIPT_STARTUP } from './timing.ts';
 import { usageOf } from './usage.ts';
@@ -49,11 +49,8 @@ async function run(sys: System, spec: ScriptSpec): Promise<number> {
   const [name, ...args] = script.args;
   if (name === undefined) return usage(1);
   if (needsOtherUser(script, name)) {
-    return runAsItsUser(script, command, name, [
-      sys.argv[0] ?? '',
-      '--reexec',
-      ...sys.argv.slice(1),
-    ]);
+    const [path = '', ...given] = sys.argv;
+    return runAsItsUser(script, name, [path, '--reexec', ...given]);
   }
   if (refuseUser(script, name)) return 1;
   const replacement = Object.entries(spec.replaced ?? {}).find(([, names]) => names.includes(name));
@@ -66,33 +63,29 @@ async function run(sys: System, spec: ScriptSpec): Promise<number> {
   }
   if (name === 'classpath') return classpath(script, args);
   if (name === 'envvars') return envvars(script, spec.variables?.(script) ?? {});
-  const javaClass = javaClassOf(chosen, name);
-  if (javaClass === undefined) {
+  // A name with a dot is itself a class.
+  const javaClass = chosen ? chosen.javaClass : name.includes('.') && name;
+  if (!javaClass) {
     complain(sys, `ERROR: ${name} is not COMMAND nor fully qualified CLASSNAME.`);
     return usage(1);
   }
-  const call: JavaCall = {
-    script,
-    name,
-    javaClass,
-    args: chosen?.passesName ? [name, ...args] : args,
-  };
+  const call = { script, name, javaClass, args: chosen?.passesName ? [name, ...args] : args };
   return chosen?.daemon ? handleDaemon(call) : runJava(call);
 }
 
 async function runReplacement(
-  { sys, home, confDir, variables }: HadoopScript,
+  script: HadoopScript,
   other: string,
   name: string,
   args: readonly string[],
 ): Promise<number> {
+  const { sys, home, confDir } = script;
   const now = name.replace(/^(dfs|mr)groups$/, 'groups');
   complain(sys, `WARNING: Use of this script to execute ${name} is deprecated.`);
   complain(sys, `WARNING: Attempting to execute replacement "${other} ${now}" instead.\n`);
   const path = `${home}/bin/${other}`;
   if (!isFile(sys, path)) return sys.fail(1, `HADOOP_${other.toUpperCase()}_HOME not found!`);
-  const env = variables.environment();
-  return (await sys.spawn([path, '--config', confDir, now, ...args], { env }).exited).code;
+  return runChild(script, [path, '--config', confDir, now, ...args]);
 }
 
 /** Removes `--workers` and the host options before the command runs on the workers. */

@@ -1,4 +1,4 @@
-/** `java` as people type it: its version. The scripts start daemons and tools. */
+/** The command `java`, which only prints its version. Daemons and tools are started by their scripts. */
 
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { refuse } from '../../../core/plugin/internal.ts';
@@ -34,7 +34,6 @@ export const java: CommandDefinition = {
       return refuse(sys, 'java', 'a class or a jar', 'the scripts of each program start them');
     }
     const [code, ...lines] = answer;
-    for (const line of lines) sys.stderr.write(`${line}\n`);
-    return code;
+    return sys.fail(code, lines.join('\n'));
   },
 };

@@ -3,20 +3,14 @@
 import { type Child, type SpawnOptions, SystemError } from '../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../core/plugin/internal.ts';
 import { complain, type HadoopScript } from './hadoop-config.ts';
-import { programOf, type Subcommand } from './subcommands.ts';
+import { programOf } from './subcommands.ts';
 
-/** The arguments after the subcommand: `-format`. */
 export interface JavaCall {
   readonly script: HadoopScript;
   readonly name: string;
   readonly javaClass: string;
+  /** The arguments after the subcommand: `-format`. */
   readonly args: readonly string[];
-}
-
-/** The class of a subcommand. A name with a dot is itself a class. */
-export function javaClassOf(subcommand: Subcommand | undefined, name: string): string | undefined {
-  if (subcommand) return subcommand.javaClass;
-  return name.includes('.') ? name : undefined;
 }
 
 /** @returns undefined, after an error message, when the simulation has no such program */
@@ -35,19 +29,14 @@ export function launch(call: JavaCall, options: SpawnOptions): Child | undefined
   }
 }
 
-/** Variables of `hadoop-env.sh` (`hadoop_subcommand_opts`), and what helps to find a daemon in `ps -ef`. */
+/** The JVM options from `hadoop-env.sh` (`hadoop_subcommand_opts`), and the usual ones that `ps -ef` shows. */
 function ownOptions({ script, name }: JavaCall): readonly string[] {
   const own = [script.name, 'hadoop'].map((program) => `${program}_${name}_OPTS`.toUpperCase());
-  const given = ['HADOOP_OPTS', ...own].flatMap((variable) => {
-    return script.variables.get(variable).split(/\s+/);
-  });
-  const properties = {
-    'home.dir': script.home,
-    'id.str': 'root',
-    'policy.file': 'hadoop-policy.xml',
-  };
-  const usual = Object.entries(properties).map(([key, value]) => `-Dhadoop.${key}=${value}`);
-  return [...given.filter((word) => word !== ''), ...usual];
+  const given = ['HADOOP_OPTS', ...own].flatMap(
+    (name) => script.variables.get(name).match(/\S+/g) ?? [],
+  );
+  const usual = [`home.dir=${script.home}`, 'id.str=root', 'policy.file=hadoop-policy.xml'];
+  return [...given, ...usual.map((property) => `-Dhadoop.${property}`)];
 }
 
 /** Exit code for commands that work in real Hadoop but are not modelled. */

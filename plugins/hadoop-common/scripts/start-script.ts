@@ -3,11 +3,32 @@
  * class after another over ssh on the hosts from `hdfs getconf`.
  */
 
-import type { System } from '../../../core/plugin/index.ts';
+import type { CommandDefinition, System } from '../../../core/plugin/index.ts';
+import { joinBytes } from '../bytes-text.ts';
 import { type HadoopScript, hadoopConfig } from './hadoop-config.ts';
+import { SCRIPT_STARTUP } from './timing.ts';
 import { runAsItsUser } from './users.ts';
 
 export type StartMode = 'start' | 'stop';
+
+interface SbinScript extends Pick<CommandDefinition, 'summary' | 'usage'> {
+  /** The script whose configuration it reads: `hdfs`. */
+  readonly program: string;
+  /** Printed for `--help`; by default the usage. */
+  readonly help?: string;
+  run(script: HadoopScript, sys: System): Promise<number>;
+}
+
+export function sbinScript({ program, help, run, ...command }: SbinScript): CommandDefinition {
+  return {
+    ...command,
+    startup: SCRIPT_STARTUP,
+    async main(sys) {
+      const script = await beginStartScript(sys, program, help ?? `Usage: ${command.usage}`);
+      return typeof script === 'number' ? script : run(script, sys);
+    },
+  };
+}
 
 /** @returns the prepared script, or the exit code */
 export async function beginStartScript(
@@ -34,31 +55,19 @@ export class StartScript {
   }
 
   /** Without `hosts`, runs on the hosts of the workers file. */
-  protected async onHosts(
-    daemon: string,
-    hosts: string | undefined,
-    more: readonly string[] = [],
-  ): Promise<void> {
+  protected async onHosts(daemon: string, hosts: string | undefined): Promise<void> {
     const chosen = hosts === undefined ? [] : ['--hostnames', hosts];
-    await this.runFor(daemon, ['--workers', '--config', this.script.confDir, ...chosen], more);
+    await this.runFor(daemon, ['--workers', '--config', this.script.confDir, ...chosen]);
   }
 
   protected onThisHost(daemon: string): Promise<void> {
-    return this.runFor(daemon, ['--config', this.script.confDir], []);
+    return this.runFor(daemon, ['--config', this.script.confDir]);
   }
 
-  private async runFor(
-    daemon: string,
-    options: readonly string[],
-    more: readonly string[],
-  ): Promise<void> {
+  private async runFor(daemon: string, options: readonly string[]): Promise<void> {
     const { script, mode } = this;
-    const code = await runAsItsUser(script, script.name, daemon, [
-      `${script.home}/bin/${script.name}`,
-      ...options,
-      ...['--daemon', mode, daemon],
-      ...more,
-    ]);
+    const argv = [`${script.home}/bin/${script.name}`, ...options, '--daemon', mode, daemon];
+    const code = await runAsItsUser(script, daemon, argv);
     this.failures += code;
   }
 
@@ -72,16 +81,12 @@ export async function getconf(
   { home, sys, variables }: HadoopScript,
   ...args: readonly string[]
 ): Promise<string> {
-  let text = '';
-  const decoder = new TextDecoder();
-  const collect = (bytes: Uint8Array): void => {
-    text += decoder.decode(bytes, { stream: true });
-  };
+  const chunks: Uint8Array[] = [];
   const child = sys.spawn([`${home}/bin/hdfs`, 'getconf', ...args], {
     env: variables.environment(),
-    stdout: { collect },
+    stdout: { collect: (bytes) => chunks.push(bytes) },
     stderr: 'null',
   });
   await child.exited;
-  return text.trim();
+  return new TextDecoder().decode(joinBytes(chunks)).trim();
 }

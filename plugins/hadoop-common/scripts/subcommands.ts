@@ -37,7 +37,7 @@ export const subcommand = {
   }),
 };
 
-/** What each script answers by itself, and `version`. */
+/** The subcommands that every script has. */
 export const COMMON_SUBCOMMANDS: Subcommands = {
   classpath: { kind: 'client', about: 'show the class path' },
   envvars: { kind: 'client', about: 'show the variables that the script has set' },

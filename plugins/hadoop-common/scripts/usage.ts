@@ -1,6 +1,6 @@
 /** `hadoop_generate_usage`: the help of a script in two columns. */
 
-import type { Subcommand, SubcommandKind } from './subcommands.ts';
+import type { Subcommand } from './subcommands.ts';
 
 const COMMON_OPTIONS: Readonly<Record<string, string>> = {
   '--buildpaths': 'without effect',
@@ -13,11 +13,7 @@ const COMMON_OPTIONS: Readonly<Record<string, string>> = {
   '--workers': 'run on every worker, through ssh',
 };
 
-const KINDS: readonly (readonly [SubcommandKind, string])[] = [
-  ['admin', 'Admin'],
-  ['client', 'Client'],
-  ['daemon', 'Daemon'],
-];
+const KINDS = { admin: 'Admin', client: 'Client', daemon: 'Daemon' };
 
 export function usageOf(
   command: string,
@@ -28,7 +24,7 @@ export function usageOf(
   const all = Object.entries(subcommands);
   const names = Object.keys(subcommands);
   const options = Object.entries({ ...COMMON_OPTIONS, ...moreOptions });
-  const sections = KINDS.flatMap(([kind, title]) => {
+  const sections = Object.entries(KINDS).flatMap(([kind, title]) => {
     const ofKind = all.filter(([, subcommand]) => subcommand.kind === kind);
     if (ofKind.length === 0) return [];
     const rows = ofKind.map(([name, { about }]) => [name, about ?? 'not modelled'] as const);

@@ -25,8 +25,7 @@ export function refuseUser({ sys, variables, name }: HadoopScript, command: stri
 
 /** `hadoop_uservar_su`: root may start daemons only if the user variable is set. */
 export async function runAsItsUser(
-  { sys, variables }: HadoopScript,
-  program: string,
+  { sys, variables, name: program }: HadoopScript,
   command: string,
   argv: readonly string[],
 ): Promise<number> {
@@ -39,13 +38,11 @@ export async function runAsItsUser(
   const user = variables.get(variable);
   if (user === '') {
     complain(sys, `ERROR: Attempting to operate on ${program} ${command} as root`);
-    complain(sys, `ERROR: but there is no ${variable} defined. Aborting operation.`);
-    return 1;
+    return sys.fail(1, `ERROR: but there is no ${variable} defined. Aborting operation.`);
   }
   const account = accountOf(sys, user);
   if (!account) {
-    complain(sys, `ERROR: Refusing to run as root: ${user} account is not found. Aborting.`);
-    return 1;
+    return sys.fail(1, `ERROR: Refusing to run as root: ${user} account is not found. Aborting.`);
   }
   const child = sys.spawnProgram('bash', ['-bash', '-c', line], {
     env: loginEnvironment(account),

@@ -2,6 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { resolvePath } from '../../zookeeper/api.ts';
+import { LinePump } from '../log/line-pump.ts';
 import { complain, type HadoopScript, isFile } from './hadoop-config.ts';
 
 /** `hadoop_common_worker_mode_execute`. @param argv the command without its host options */
@@ -21,19 +22,16 @@ export async function runOnWorkers(script: HadoopScript, argv: readonly string[]
 
 function hostsOf({ sys, confDir, hostNames, hostsFile }: HadoopScript): string[] | undefined {
   if (hostNames !== undefined) return words(hostNames);
-  const path =
-    hostsFile === undefined ? `${confDir}/workers` : workersFile(sys, confDir, hostsFile);
-  if (path === undefined || !isFile(sys, path)) {
-    complain(sys, `ERROR: Cannot find hosts file "${hostsFile ?? path}"`);
+  // `hadoop_populate_workers_file`
+  const candidates =
+    hostsFile === undefined ? [`${confDir}/workers`] : [hostsFile, `${confDir}/${hostsFile}`];
+  const path = candidates.find((candidate) => isFile(sys, candidate));
+  if (path === undefined) {
+    complain(sys, `ERROR: Cannot find hosts file "${candidates[0]}"`);
     return undefined;
   }
   const lines = sys.disk.readText(resolvePath(sys.cwd, path)).split('\n');
   return lines.flatMap((line) => words(line.replace(/#.*/, '')));
-}
-
-/** `hadoop_populate_workers_file` */
-function workersFile(sys: System, confDir: string, file: string): string | undefined {
-  return [file, `${confDir}/${file}`].find((path) => isFile(sys, path));
 }
 
 /** Splits as bash does: a carriage return stays in the word, and no host has that name. */
@@ -41,20 +39,7 @@ const words = (text: string): string[] => text.split(/[ \t\n]+/).filter((word) =
 
 /** `ssh … 2>&1 | sed "s/^/$worker: /"` */
 export async function runOnHost(sys: System, host: string, argv: readonly string[]): Promise<void> {
-  const decoder = new TextDecoder();
-  let line = '';
-  const print = (text: string): void => {
-    const lines = `${line}${text}`.split('\n');
-    line = lines.pop() ?? '';
-    for (const whole of lines) sys.print(`${host}: ${whole}`);
-  };
-  const target = { collect: (bytes: Uint8Array) => print(decoder.decode(bytes, { stream: true })) };
-  const child = sys.spawn(argv, {
-    env: sys.env,
-    stdin: 'null',
-    stdout: target,
-    stderr: target,
-  });
-  await child.exited;
-  if (line !== '') print('\n');
+  const output = new LinePump((line) => sys.print(`${host}: ${line}`));
+  await sys.spawn(argv, { env: sys.env, stdin: 'null', stdout: output, stderr: output }).exited;
+  output.end();
 }

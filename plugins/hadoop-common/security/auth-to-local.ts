@@ -57,10 +57,8 @@ function readRule(take: (start: RegExp) => (string | undefined)[]): Rule | undef
   if (template === undefined) return undefined;
   const [filter = '.*'] = take(/^\((.*?)\)/s);
   const [from, to = '', flag] = take(/^s\/(.*?)\/(.*?)\/(g?)/s);
-  const [wanted, edited] = [
-    patternOf(`^(?:${filter})$`),
-    from === undefined ? undefined : patternOf(from, flag),
-  ];
+  const wanted = patternOf(`^(?:${filter})$`);
+  const edited = from === undefined ? undefined : patternOf(from, flag);
   return (parts) => {
     const text = template.replace(/\$(\d)/g, (_, at) => parts[Number(at)] ?? '');
     if (parts.length - 1 !== Number(count) || !wanted.test(text)) return undefined;

@@ -1,9 +1,9 @@
 /**
- * `UserGroupInformation` with Kerberos: who a process is for other daemons. In a cluster without a KDC,
- * `hadoop.security.authentication` has no effect, and there is no such user.
+ * `UserGroupInformation` with Kerberos: the identity that a process shows to other daemons. In a cluster
+ * without a KDC, `hadoop.security.authentication` has no effect, and there is no such user.
  */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { illegalArgument, JAVA, JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   hasKdc,
@@ -78,11 +78,11 @@ export async function logInFromKeytab(
 }
 
 export class KerberosUser {
-  /** The user of the system, if there is no ticket. */
+  /** The principal, or the user of the operating system if there is no ticket. */
   readonly name: string;
   /** The name for permissions: `alice`, `nn`. */
   readonly shortName: string;
-  /** Why nothing works: no rule turns the principal into a user. */
+  /** Set if no rule turns the principal into a user. Every call then fails with it. */
   readonly failure: JavaException | undefined;
   private readonly rules: AuthToLocal | undefined;
   private lastLoginMs: number;
@@ -91,7 +91,7 @@ export class KerberosUser {
     private readonly sys: System,
     private readonly conf: Configuration,
     private readonly login: JavaLogin | undefined,
-    /** Of messages about the login. */
+    /** The beginning of the message of a failed login. */
     what: string,
     readonly tokens: readonly Token[] = tokensOf(sys),
   ) {
@@ -169,10 +169,7 @@ export class KerberosUser {
 }
 
 function illegalName(principal: string, why: JavaException): JavaException {
-  return new JavaException(
-    JAVA.illegalArgument,
-    `Illegal principal name ${principal}: ${why.text}`,
-  );
+  return illegalArgument(`Illegal principal name ${principal}: ${why.text}`);
 }
 
 function kerberosAuthException(message: string): JavaException {

@@ -1,6 +1,6 @@
 /**
- * Delegation tokens: whoever holds one acts for its owner, without a ticket. The passwords of this
- * simulation are made with a key that all daemons have.
+ * Delegation tokens: the holder of a token acts as its owner, without a ticket. A password here is a
+ * plain hash of the identifier, so every daemon can check it.
  */
 
 import { createHash } from 'node:crypto';
@@ -41,7 +41,7 @@ export function tokenForMaster(owner: string): Token {
   return tokenFor({ kind: 'YARN_CLIENT_TOKEN', owner, ...none }, '');
 }
 
-/** Whether nobody has changed it. */
+/** Whether the password matches the identifier. */
 export function isGenuine({ identifier, password }: Token): boolean {
   return password === passwordOf(identifier);
 }

@@ -3,13 +3,13 @@
 export interface CommandHelp {
   /** As the real tool prints it: `-rmdir [--ignore-fail-on-non-empty] <dir> ...`. */
   readonly synopsis: string;
-  /** One line of ours. */
+  /** A one-line description in Quorate's own words. */
   readonly about: string;
 }
 
 export type HelpTable = ReadonlyMap<string, CommandHelp>;
 
-/** Takes the lines by their synopses, and returns them by the first word of those: `rmdir`. */
+/** Converts synopsis -> description to a table by command name, which is the first word: `rmdir`. */
 export function helpTable(lines: Readonly<Record<string, string>>): HelpTable {
   const entries = Object.entries(lines);
   return new Map(

@@ -14,8 +14,8 @@ const USERS: Readonly<Record<string, string>> = {
   DFSZKFailoverController: 'HDFS_ZKFC_USER',
 };
 
-/** `hadoop-env.sh`, and the scripts that the shell of a user reads. */
-function textOf(conf: HostPlan['conf']): string {
+/** The text of `hadoop-env.sh` and of the login scripts in `/etc`. */
+function environmentScripts(conf: HostPlan['conf']): string {
   return Object.values(conf)
     .filter(({ name, path }) => name === ENV || path.startsWith('/etc/'))
     .map(({ text }) => text)
@@ -28,7 +28,7 @@ export const daemonUser: AdviceDefinition = {
     const roles = new Set(hosts.flatMap((host) => host.roles));
     for (const { name: host, conf } of hosts) {
       if ((conf[ENV]?.text ?? '') === '') continue;
-      const text = textOf(conf);
+      const text = environmentScripts(conf);
       if (/^\s*(\.|source)\s/m.test(text)) continue;
       const missing = Object.entries(USERS).filter(
         ([role, variable]) =>
@@ -52,7 +52,7 @@ export const envElsewhere: AdviceDefinition = {
     for (const { name: host, conf } of hosts) {
       for (const { name: file, path } of Object.values(conf)) {
         if (!path.endsWith(`/${ENV}`) || path === `${HADOOP_CONF_DIR}/${ENV}`) continue;
-        if (textOf(conf).includes(path.slice(0, -ENV.length - 1))) continue;
+        if (environmentScripts(conf).includes(path.slice(0, -ENV.length - 1))) continue;
         yield {
           reason: `no script of Hadoop reads \`${path}\``,
           fix: `It stands at \`${HADOOP_CONF_DIR}/${ENV}\`; write \`${ENV}:\` under \`conf\`.`,
@@ -94,9 +94,8 @@ export const workersFile: AdviceDefinition = {
         };
       }
       for (const file of ['workers', 'slaves']) {
-        const line =
-          (conf[file]?.text ?? '').split('\n').findIndex((candidate) => candidate.endsWith('\r')) +
-          1;
+        const lines = (conf[file]?.text ?? '').split('\n');
+        const line = lines.findIndex((text) => text.endsWith('\r')) + 1;
         if (line === 0) continue;
         yield {
           reason:

@@ -8,6 +8,7 @@ import {
 } from '../../../core/plugin/index.ts';
 import { commonKeys, isLocal, partsOf, plannedHosts } from '../../hadoop-common/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
+import { nameservicesByHost } from '../placement.ts';
 
 const PROXY = 'dfs.client.failover.proxy.provider';
 const CONFIGURED = 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider';
@@ -15,17 +16,15 @@ const CONFIGURED = 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailover
 export const proxyProvider: AdviceDefinition = {
   summary: 'a nameservice has no failover proxy provider, so clients take its name for a host',
   *check(cluster): Iterable<Advice> {
-    for (const planned of plannedHosts(cluster)) {
-      for (const id of partsOf(planned.get(hdfsKeys['dfs.nameservices']))) {
-        const hasIds = planned.host.conf['hdfs-site.xml']?.keys[`dfs.ha.namenodes.${id}`];
-        const files = Object.values(planned.host.conf);
-        if (hasIds === undefined || files.some(({ keys }) => keys[`${PROXY}.${id}`])) continue;
-        yield {
-          reason: `\`${PROXY}.${id}\` is not set: every client takes \`${id}\` for a host (java.net.UnknownHostException: ${id})`,
-          fix: `Set it to \`${CONFIGURED}\`.`,
-          at: planned.at(hdfsKeys['dfs.ha.namenodes'], id),
-        };
-      }
+    for (const { planned, nameservice: id } of nameservicesByHost(cluster)) {
+      const hasIds = planned.host.conf['hdfs-site.xml']?.keys[`dfs.ha.namenodes.${id}`];
+      const files = Object.values(planned.host.conf);
+      if (hasIds === undefined || files.some(({ keys }) => keys[`${PROXY}.${id}`])) continue;
+      yield {
+        reason: `\`${PROXY}.${id}\` is not set: every client takes \`${id}\` for a host (java.net.UnknownHostException: ${id})`,
+        fix: `Set it to \`${CONFIGURED}\`.`,
+        at: planned.at(hdfsKeys['dfs.ha.namenodes'], id),
+      };
     }
   },
 };

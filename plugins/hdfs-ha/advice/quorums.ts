@@ -10,13 +10,13 @@ import type {
 import {
   commonKeys,
   hostNamed,
-  type Planned,
   partsOf,
   plannedAddress,
   plannedHosts,
   readDuration,
 } from '../../hadoop-common/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
+import { nameservicesByHost } from '../placement.ts';
 
 const ZOOKEEPER_PORT = 2181;
 const JOURNALNODE_PORT = 8485;
@@ -27,26 +27,19 @@ const QUORUMS = [
   { name: 'hbase.zookeeper.quorum', file: 'hbase-site.xml' },
 ];
 
-interface Journal {
-  readonly planned: Planned;
-  readonly nodes: readonly string[];
-  readonly at: AdvicePlace;
-}
-
 /** Every JournalNode quorum: `qjournal://m1:8485;m2:8485;m3:8485/journal`. */
-function journalsOf(cluster: ClusterPlan): readonly Journal[] {
+function journalsOf(cluster: ClusterPlan): { nodes: readonly string[]; at: AdvicePlace }[] {
+  const key = hdfsKeys['dfs.namenode.shared.edits.dir'];
   return plannedHosts(cluster).flatMap((planned) => {
-    const nameservices = partsOf(planned.get(hdfsKeys['dfs.nameservices']));
-    return ['', ...nameservices].flatMap((nameservice) => {
-      const ids =
-        nameservice === '' ? [] : partsOf(planned.get(hdfsKeys['dfs.ha.namenodes'], nameservice));
-      return [[], ...ids.map((id) => [id])].flatMap((id) => {
-        const suffixes = nameservice === '' ? [] : [nameservice, ...id];
-        const uri = planned.get(hdfsKeys['dfs.namenode.shared.edits.dir'], ...suffixes) ?? '';
-        const nodes = /^qjournal:\/\/([^/]+)/.exec(uri)?.[1]?.split(';') ?? [];
-        const at = planned.at(hdfsKeys['dfs.namenode.shared.edits.dir'], ...suffixes);
-        return nodes.length === 0 ? [] : [{ planned, nodes, at }];
-      });
+    const suffixed = partsOf(planned.get(hdfsKeys['dfs.nameservices'])).flatMap((nameservice) => {
+      const ids = partsOf(planned.get(hdfsKeys['dfs.ha.namenodes'], nameservice));
+      return [[nameservice], ...ids.map((id) => [nameservice, id])];
+    });
+    return [[], ...suffixed].flatMap((suffixes) => {
+      const nodes = /^qjournal:\/\/([^/]+)/
+        .exec(planned.get(key, ...suffixes) ?? '')?.[1]
+        ?.split(';');
+      return nodes ? [{ nodes, at: planned.at(key, ...suffixes) }] : [];
     });
   });
 }
@@ -61,11 +54,7 @@ export const journalCount: AdviceDefinition = {
       const noun = count === 1 ? '1 JournalNode survives' : `${count} JournalNodes survive`;
       const loss = survives === 0 ? 'the loss of none' : `the loss of ${survives}`;
       const as = count > 1 && count % 2 === 0 ? `, as ${count - 1} would` : '';
-      yield {
-        reason: `${noun} ${loss}${as}`,
-        fix: 'Use an odd number, three at least.',
-        at,
-      };
+      yield { reason: `${noun} ${loss}${as}`, fix: 'Use an odd number, three at least.', at };
     }
   },
 };
@@ -92,11 +81,7 @@ export const quorumAddress: AdviceDefinition = {
 };
 
 function advise(address: string, why: string, what: string, at: AdvicePlace): Advice {
-  return {
-    reason: `nobody is at \`${address}\`: ${why}`,
-    fix: `Name the address of ${what}.`,
-    at,
-  };
+  return { reason: `nobody is at \`${address}\`: ${why}`, fix: `Name the address of ${what}.`, at };
 }
 
 function whyNoServer(cluster: ClusterPlan, text: string, client: HostPlan): string | undefined {
@@ -129,18 +114,16 @@ function whyNoJournalNode(cluster: ClusterPlan, text: string): string | undefine
 export const nameNodeAddress: AdviceDefinition = {
   summary: 'a NameNode id has no address',
   *check(cluster): Iterable<Advice> {
-    for (const planned of plannedHosts(cluster)) {
-      for (const nameservice of partsOf(planned.get(hdfsKeys['dfs.nameservices']))) {
-        for (const id of partsOf(planned.get(hdfsKeys['dfs.ha.namenodes'], nameservice))) {
-          const key = `${'dfs.namenode.rpc-address'}.${nameservice}.${id}`;
-          const files = [planned.host.conf['hdfs-site.xml'], planned.host.conf['core-site.xml']];
-          if (files.some((file) => file?.keys[key] !== undefined)) continue;
-          yield {
-            reason: `\`${id}\` of \`${nameservice}\` has no address: nobody can be it, and nobody reaches it`,
-            fix: `Set \`${key}\`, as \`m1:8020\`.`,
-            at: planned.at(hdfsKeys['dfs.ha.namenodes'], nameservice),
-          };
-        }
+    for (const { planned, nameservice, ids } of nameservicesByHost(cluster)) {
+      for (const id of ids) {
+        const key = `dfs.namenode.rpc-address.${nameservice}.${id}`;
+        const files = [planned.host.conf['hdfs-site.xml'], planned.host.conf['core-site.xml']];
+        if (files.some((file) => file?.keys[key] !== undefined)) continue;
+        yield {
+          reason: `\`${id}\` of \`${nameservice}\` has no address: nobody can be it, and nobody reaches it`,
+          fix: `Set \`${key}\`, as \`m1:8020\`.`,
+          at: planned.at(hdfsKeys['dfs.ha.namenodes'], nameservice),
+        };
       }
     }
   },
@@ -154,8 +137,8 @@ export const sessionTimeout: AdviceDefinition = {
     const keys = server.conf['zoo.cfg']?.keys ?? {};
     const tick = Number(keys.tickTime ?? 3000);
     if (Number.isNaN(tick)) return;
-    const least = atLeast(keys.minSessionTimeout, 2 * tick);
-    const most = atLeast(keys.maxSessionTimeout, 20 * tick);
+    const least = positiveOr(keys.minSessionTimeout, 2 * tick);
+    const most = positiveOr(keys.maxSessionTimeout, 20 * tick);
     for (const planned of plannedHosts(cluster)) {
       const text = planned.get(commonKeys['ha.zookeeper.session-timeout.ms']);
       const asked = text !== undefined && /^\d+$/.test(text) ? readDuration(text, 'ms') : least;
@@ -171,7 +154,7 @@ export const sessionTimeout: AdviceDefinition = {
 };
 
 /** An unset value or `-1` means the default. */
-function atLeast(text: string | undefined, usual: number): number {
+function positiveOr(text: string | undefined, usual: number): number {
   const value = Number(text ?? -1);
   return value > 0 ? value : usual;
 }

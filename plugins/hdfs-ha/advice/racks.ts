@@ -1,4 +1,4 @@
-/** Advice about the script that tells the racks of hosts. Without its answer, all are in one rack. */
+/** Advice about the topology script. If it fails, all hosts are in one rack. */
 
 import type { Advice, AdviceDefinition } from '../../../core/plugin/index.ts';
 import { commonKeys, plannedHosts } from '../../hadoop-common/api.ts';

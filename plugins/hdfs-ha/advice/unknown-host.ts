@@ -9,7 +9,7 @@ const DAEMONS = /^(dfs\.namenode\.rpc-address|yarn\.resourcemanager\.hostname)(\
 export const unknownHost: AdviceDefinition = {
   summary: 'a file names a host that the cluster does not have',
   *check(cluster): Iterable<Advice> {
-    // In a large cluster, the files of each host have the same thousand names.
+    // A cache: in a large cluster, the files of every host have the same thousand names.
     const there = new Set<string>();
     // Hosts with the same files name the same hosts.
     const distinct = new Map(cluster.hosts.toReversed().map((host) => [host.conf, host]));

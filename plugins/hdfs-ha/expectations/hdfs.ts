@@ -2,6 +2,7 @@
 
 import { defineExpectation, type TraceValue, t, textOf } from '../../../core/plugin/index.ts';
 import { joinTexts, matcherText, msg, render } from '../../../core/plugin/internal.ts';
+import { hostsOf } from '../../hadoop-common/api.ts';
 
 type PathView = Readonly<Record<string, TraceValue>>;
 
@@ -23,15 +24,13 @@ export const hdfs = defineExpectation({
   example: { hdfs: '/reports/hosts', length: 'at least 1' },
   kinds: () => [],
   probes: ({ hdfs: argument }, { cluster }) =>
-    cluster.hosts
-      .filter(({ roles }) => roles.includes('NameNode'))
-      .map(({ name: host }) => ({
-        kind: 'view',
-        host,
-        program: 'NameNode',
-        view: 'path',
-        argument,
-      })),
+    hostsOf(cluster, 'NameNode').map((host) => ({
+      kind: 'view',
+      host,
+      program: 'NameNode',
+      view: 'path',
+      argument,
+    })),
   check(wanted, world, answers) {
     const path = wanted.hdfs;
     const active = (answers as readonly (PathView | null)[]).filter((view) => view?.serving);
@@ -43,11 +42,8 @@ export const hdfs = defineExpectation({
     const view = active.find((candidate) => candidate?.exists);
     if (!view) {
       const absent = wanted.exists ? `${path} never was there` : undefined;
-      return render({
-        holds: !wanted.exists,
-        saw: msg`[does-not-exist] ${path} does not exist`,
-        absent,
-      });
+      const saw = msg`[does-not-exist] ${path} does not exist`;
+      return render({ holds: !wanted.exists, saw, absent });
     }
     const wrong = PROPERTIES.flatMap((name) => {
       const [matcher, seen] = [wanted[name], view[name]];

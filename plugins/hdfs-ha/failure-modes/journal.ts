@@ -1,4 +1,4 @@
-/** Why a NameNode ends over its edit log, or answers from a wrong one. */
+/** Failures of the edit log: a NameNode aborts, or answers from stale edits. */
 
 import type { FailureMode } from '../../../core/plugin/index.ts';
 import { faultIs, KeyChanges, logsMatch, READ_BY_ZKFC } from '../../hadoop-common/api.ts';
@@ -39,7 +39,7 @@ export const journalModes: Readonly<Record<string, FailureMode>> = {
     ],
   },
   'stale-read': {
-    // HBase skips a log of which the old NameNode says that it does not exist.
+    // HBase skips a WAL file if the old NameNode reports that it does not exist.
     matches: ({ harms, invariant, measures }) =>
       (measures[STALE_READS] ?? 0) > 0 &&
       (harms.length > 0 || invariant?.includes('acknowledged') === true),

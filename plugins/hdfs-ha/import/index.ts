@@ -30,10 +30,10 @@ import {
 } from '../nameservices.ts';
 import { PROVIDER } from './missing-conf.ts';
 
-/** Names of hosts that do the work, and of hosts that only use the cluster. */
+/** Typical names of worker hosts, and of client hosts. */
 const WORKER = /worker|slave|data(?!base)|^dn\b|^dn\d/i;
 const USER = /client|edge|gateway|hive|spark|hue|jupyter|history/i;
-/** Small clusters have the third of these on a worker. */
+/** In small clusters, the third server of these quorums runs on a worker. */
 const VOTERS = ['QuorumPeerMain', 'JournalNode'];
 
 export const importing: ImportHints = {
@@ -64,7 +64,7 @@ export const importing: ImportHints = {
   complete: (cluster) => [...addresses(cluster), ...nameNodeIdsOf(cluster)],
 };
 
-/** A controller needs its NameNode, which the files can name on a host that the source lacks. */
+/** Keeps a controller only beside a NameNode, or where the source shows one. */
 function controllers(cluster: DraftCluster): Placement {
   const hosts = running(cluster, 'DFSZKFailoverController');
   return {
@@ -91,7 +91,7 @@ function dataNodes(cluster: DraftCluster): Placement | undefined {
   return { hosts: [first, ...listed], why };
 }
 
-/** Among containers whose scripts do not say what they start. */
+/** Guesses the DataNodes among containers whose scripts do not show which daemon they start. */
 function likelyWorkers(cluster: DraftCluster, nameNode: DraftHost): [DraftHost[], where: string] {
   const usable = cluster.hosts.filter(({ name, kind }) => kind !== undefined && !USER.test(name));
   const alike = usable.filter(({ kind }) => kind === nameNode.kind);
@@ -117,7 +117,7 @@ function likelyWorkers(cluster: DraftCluster, nameNode: DraftHost): [DraftHost[]
   return choices.find(([hosts]) => hosts.length > 0) ?? [[nameNode], 'beside the NameNode'];
 }
 
-/** NameNodes with a standby have none, whatever a key says. */
+/** An HA nameservice has no SecondaryNameNode, even if a key names one. */
 function secondary(cluster: DraftCluster): Placement | undefined {
   const [keys] = running(cluster, 'NameNode').map(plannedKeys);
   return keys && ownNameserviceIds(keys).some((id) => isHAEnabled(keys, id))

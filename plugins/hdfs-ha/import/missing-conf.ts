@@ -1,6 +1,6 @@
 /**
- * What the files of clients, or of one daemon, do not say about a cluster:
- * the workers, and where the edits of NameNodes are shared.
+ * Fills in the settings that the files of a client or of a single daemon lack, such as the list of
+ * workers and the shared edits directory.
  */
 
 import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
@@ -46,7 +46,7 @@ export function missingConf(host: HostPlan, texts: Texts, source: ImportSource):
   ];
 }
 
-/** Clients of HDFS need its address, where the files name another file system first, or none. */
+/** Sets `fs.defaultFS` if it is missing or names a file system other than HDFS. */
 function defaultFs(
   keys: Keys,
   { isManaged, named, listed, listsHosts }: ImportSource,
@@ -82,7 +82,7 @@ function defaultFs(
   });
 }
 
-/** Clients know neither the key tables of daemons, nor the ports that make a DataNode trusted. */
+/** Client files lack the keytabs of daemons and the privileged ports of DataNodes. */
 function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
   const tables = keyTables(host, source, 'hdfs-site.xml', LOGINS);
   const site = {
@@ -218,14 +218,13 @@ function listed({ conf }: HostPlan, keys: Keys, texts: Texts, named: readonly st
   return found && { why: `No file \`workers\`: these are from \`${found[0]}\`.`, names: found[1] };
 }
 
-/** One more than replicas, so that writes go on without one of them. */
+/** Makes up one more worker than there are replicas, so that writes survive the loss of one. */
 function invented(keys: Keys) {
   const most = Number(keys.get('dfs.replication') ?? 3) || 3;
   const names = Array.from({ length: most + 1 }, (_, at) => `worker${at + 1}`);
-  return {
-    why: 'No file names the workers, so they are made up. Copy the file `workers` too, or write the real hosts into the cluster file.',
-    names,
-  };
+  const why =
+    'No file names the workers, so they are made up. Copy the file `workers` too, or write the real hosts into the cluster file.';
+  return { why, names };
 }
 
 /** The first word of each line, without comments. */

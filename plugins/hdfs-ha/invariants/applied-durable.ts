@@ -5,7 +5,7 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { Namespaces, numberOf, TRACK_JOURNALS, TRACK_NAMENODES } from './namespaces.ts';
+import { Namespaces, numberOf, TRACK_NAMENODES } from './namespaces.ts';
 
 interface DurableEdits {
   /** The last transaction known to be durable. */
@@ -34,7 +34,7 @@ export const appliedDurable = defineInvariant({
   on: {
     ...TRACK_NAMENODES,
     'journalnode/formatted': (namespaces, event) => {
-      TRACK_JOURNALS['journalnode/formatted'](namespaces, event);
+      namespaces.recordJournal(event);
       namespaces.ofJournal(event)?.logs.set(event.hostIndex, 0);
     },
     'journalnode/edit-accepted': recordLogged,

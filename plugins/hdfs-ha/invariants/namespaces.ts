@@ -1,15 +1,11 @@
 /** Keeps an invariant's state for each namespace. A reformatted namespace has a new id and new state. */
 
 import type { TraceEvent } from '../../../core/plugin/index.ts';
-import { msg, type Text } from '../../../core/plugin/internal.ts';
+import type { Text } from '../../../core/plugin/internal.ts';
 
 export type Fail = (why: Text) => void;
 
 export const numberOf = (event: TraceEvent, field: string): number => event.data[field] as number;
-
-/** `1 to 42` */
-export const rangeOf = (event: TraceEvent): Text =>
-  msg`[range] ${numberOf(event, 'first')} to ${numberOf(event, 'last')}`;
 
 export class Namespaces<S> {
   private readonly states = new Map<number, S>();
@@ -44,12 +40,7 @@ export class Namespaces<S> {
   }
 }
 
-type OnStored = (namespaces: Namespaces<unknown>, event: TraceEvent) => void;
-
-export const TRACK_NAMENODES: { readonly 'storage-ids': OnStored } = {
-  'storage-ids': (namespaces, event) => namespaces.recordNameNode(event),
-};
-
-export const TRACK_JOURNALS: { readonly 'journalnode/formatted': OnStored } = {
-  'journalnode/formatted': (namespaces, event) => namespaces.recordJournal(event),
+export const TRACK_NAMENODES = {
+  'storage-ids': (namespaces: Namespaces<unknown>, event: TraceEvent) =>
+    namespaces.recordNameNode(event),
 };

@@ -19,10 +19,7 @@ function compare(state: State, event: TraceEvent, poolId: string | undefined, fa
   const id = numberOf(event, 'namespaceId');
   const clusterId = data.clusterId as string;
   const known = state.get(id);
-  if (!known) {
-    state.set(id, { clusterId, poolId, host });
-    return;
-  }
+  if (!known) return void state.set(id, { clusterId, poolId, host });
   const what = msg`[namespace] of namespace ${id} on ${host}`;
   if (known.clusterId !== clusterId) {
     fail(

@@ -5,7 +5,7 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Fail, Namespaces, numberOf, rangeOf, TRACK_NAMENODES } from './namespaces.ts';
+import { type Fail, Namespaces, numberOf, TRACK_NAMENODES } from './namespaces.ts';
 
 const MODULUS = 2 ** 32;
 
@@ -28,9 +28,8 @@ function extend(namespaces: Namespaces<Prefixes>, event: TraceEvent, fail: Fail)
   const known = prefixes.get(last);
   if (!known) prefixes.set(last, { digest, host: event.host });
   else if (known.digest !== digest) {
-    fail(
-      msg`[edits-not-those] the edits ${rangeOf(event)} on ${event.host} are not those on ${known.host}`,
-    );
+    const range = msg`[range] ${numberOf(event, 'first')} to ${last}`;
+    fail(msg`[edits-not-those] the edits ${range} on ${event.host} are not those on ${known.host}`);
   }
 }
 

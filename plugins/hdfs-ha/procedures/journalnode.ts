@@ -73,7 +73,7 @@ function checks(host: HostPlan, cluster: ClusterPlan) {
   });
 }
 
-/** A standby fails on its first call over a connection that the JournalNode has closed, and aborts if that is in a failover. */
+/** Waits after the restart: a standby's first call on a closed connection fails, and in a failover it then aborts. */
 function restart(host: HostPlan, rollout: Rollout): void {
   const { name } = host;
   const idleMs =
@@ -144,7 +144,7 @@ function listed(host: HostPlan, journals: readonly Journal[]): SettingEdit[] {
   );
 }
 
-/** As the NameNodes have them. */
+/** The journals in the files of the NameNodes. */
 function journalsOf(cluster: ClusterPlan): Journal[] {
   const journals = hostsWith('NameNode', cluster).flatMap((host) =>
     settingsOf(host, (key) => key.startsWith(SHARED_EDITS)).flatMap((setting) => {
@@ -153,11 +153,10 @@ function journalsOf(cluster: ClusterPlan): Journal[] {
       return authority ? { setting, addresses: authority.split(';'), id } : [];
     }),
   );
-  return [
-    ...new Map(
-      journals.map((journal) => [`${journal.setting.key} ${journal.id}`, journal]),
-    ).values(),
-  ];
+  const distinct = new Map(
+    journals.map((journal) => [`${journal.setting.key} ${journal.id}`, journal]),
+  );
+  return [...distinct.values()];
 }
 
 function journalsWith(host: HostPlan, cluster: ClusterPlan): Journal[] {

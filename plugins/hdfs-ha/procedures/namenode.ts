@@ -57,7 +57,7 @@ export const nameNode: Procedure = {
       ? 'the stored namespace would have to move'
       : refusesKey(change),
   refreshedWith(change, host, cluster) {
-    const { address } = placeOf(host);
+    const { address } = identityOf(host);
     if (change.key === undefined && isHostList(change, host, HOST_LISTS))
       return asAdmin(`hdfs dfsadmin -fs hdfs://${address} -refreshNodes`, host, cluster);
     if (!RECONFIGURABLE.includes(change.key ?? '')) return undefined;
@@ -67,11 +67,11 @@ export const nameNode: Procedure = {
   },
   // A NameNode leaves safe mode when it has loaded its image and the DataNodes have reported.
   checks(host, cluster) {
-    const line = `hdfs dfsadmin -fs hdfs://${placeOf(host).address} -safemode get | grep -q OFF`;
+    const line = `hdfs dfsadmin -fs hdfs://${identityOf(host).address} -safemode get | grep -q OFF`;
     const shows = `${ROLE} on ${host.name} has left safe mode`;
     return [{ host: host.name, run: asAdmin(line, host, cluster), shows }];
   },
-  group: (host) => placeOf(host).nameservice,
+  group: (host) => identityOf(host).nameservice,
   restart: (host, rollout) => restart(host, ROLE, rollout),
   add,
   remove,
@@ -110,7 +110,7 @@ function restart(host: HostPlan, due: string, rollout: Rollout): void {
 /** The new controller starts last: its NameNode must not become active before everyone knows it. */
 function add(host: HostPlan, rollout: Rollout): void {
   const { name } = host;
-  const { id = '', nameservice } = placeOf(host);
+  const { id = '', nameservice } = identityOf(host);
   const [peer] = peersOf(host, rollout.cluster);
   const list = idListOf(nameservice);
   if (!peer || idsOn(peer, list).length < 2)
@@ -139,7 +139,7 @@ function add(host: HostPlan, rollout: Rollout): void {
 }
 
 function remove(host: HostPlan, rollout: Rollout): void {
-  const { id, nameservice } = placeOf(host);
+  const { id, nameservice } = identityOf(host);
   const list = idListOf(nameservice);
   const ids = idsOn(host, list).filter((other) => other !== id);
   if (ids.length < 2) rollout.refuse('the last NameNode must stop to run without a standby');
@@ -159,7 +159,7 @@ function retire(host: HostPlan, rollout: Rollout): void {
 
 /** Makes another NameNode active, if there is one that can take over. */
 function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
-  const { id, nameservice } = placeOf(host);
+  const { id, nameservice } = identityOf(host);
   const keys = plannedKeys(host);
   const hasControllers = hasAutomaticFailover(keys, nameservice);
   const peer = peersOf(host, cluster).find(
@@ -167,7 +167,7 @@ function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
   );
   if (!peer) return [];
   const haadmin = `hdfs haadmin${ownNameserviceIds(keys).length > 1 ? ` -ns ${nameservice}` : ''}`;
-  const peerId = placeOf(peer).id;
+  const peerId = identityOf(peer).id;
   // `-failover` needs a fencing method, which a cluster without controllers may lack.
   const manual = `if ${haadmin} -getServiceState ${id} | grep -q active; then ${haadmin} -transitionToStandby ${id} && ${haadmin} -transitionToActive ${peerId}; fi`;
   const line = hasControllers ? `${haadmin} -failover ${id} ${peerId}` : manual;
@@ -176,9 +176,9 @@ function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
 }
 
 function peersOf(host: HostPlan, cluster: ClusterPlan): HostPlan[] {
-  const { nameservice } = placeOf(host);
+  const { nameservice } = identityOf(host);
   return hostsWith(ROLE, cluster).filter(
-    (other) => other.name !== host.name && placeOf(other).nameservice === nameservice,
+    (other) => other.name !== host.name && identityOf(other).nameservice === nameservice,
   );
 }
 
@@ -187,7 +187,7 @@ function idListOf(nameservice: string | undefined): IdList {
 }
 
 /** The ids and the RPC address of the NameNode of a host, by its own files. */
-function placeOf(host: HostPlan) {
+function identityOf(host: HostPlan) {
   const keys = plannedKeys(host);
   const places = orUnsuffixed(ownNameserviceIds(keys)).flatMap((nameservice) =>
     orUnsuffixed(nameNodeIds(keys, nameservice)).flatMap((id) => {

@@ -2,16 +2,9 @@
 
 import { formerScript } from '../../hadoop-common/api.ts';
 
+const HDFS = { now: 'hdfs', daemons: 'HDFS daemons' };
+
 export const formerScripts = {
-  'hadoop-daemon.sh': formerScript({
-    name: 'hadoop-daemon.sh',
-    now: 'hdfs',
-    daemons: 'HDFS daemons',
-  }),
-  'hadoop-daemons.sh': formerScript({
-    name: 'hadoop-daemons.sh',
-    now: 'hdfs',
-    daemons: 'HDFS daemons',
-    onWorkers: true,
-  }),
+  'hadoop-daemon.sh': formerScript({ ...HDFS, name: 'hadoop-daemon.sh' }),
+  'hadoop-daemons.sh': formerScript({ ...HDFS, name: 'hadoop-daemons.sh', onWorkers: true }),
 };

@@ -2,70 +2,57 @@
 
 import type { CommandDefinition, System } from '../../../core/plugin/index.ts';
 import {
-  beginStartScript,
   getconf,
   type HadoopScript,
+  runChild,
   runOnWorkers,
-  SCRIPT_STARTUP,
   type StartMode,
+  sbinScript,
 } from '../../hadoop-common/api.ts';
 
-type Run = (script: HadoopScript, sys: System) => Promise<number>;
+const runHdfs = (script: HadoopScript, ...args: string[]) =>
+  runChild(script, [`${script.home}/bin/hdfs`, ...args]);
 
-function sbinScript(name: string, options: string, summary: string, run: Run): CommandDefinition {
-  const usage = `${name} ${options}`.trimEnd();
-  return {
+function balancerScript(mode: StartMode, summary: string, options = ''): CommandDefinition {
+  return sbinScript({
     summary,
-    usage,
-    startup: SCRIPT_STARTUP,
-    async main(sys) {
-      const script = await beginStartScript(sys, 'hdfs', `Usage: ${usage}`);
-      return typeof script === 'number' ? script : run(script, sys);
-    },
-  };
-}
-
-/** Runs `bin/NAME` of the same installation, or a command of the PATH. */
-async function call({ sys, home, variables }: HadoopScript, ...argv: string[]): Promise<number> {
-  const [name = '', ...args] = argv;
-  const path = name === 'hdfs' ? `${home}/bin/hdfs` : name;
-  return (await sys.spawn([path, ...args], { env: variables.environment() }).exited).code;
-}
-
-function balancerScript(mode: StartMode): CommandDefinition {
-  const options = mode === 'start' ? '[-policy POLICY] [-threshold PERCENT]' : '';
-  const summary = mode === 'start' ? 'Starts the balancer as a daemon' : 'Stops the balancer';
-  return sbinScript(`${mode}-balancer.sh`, options, summary, (script) =>
-    call(script, 'hdfs', '--config', script.confDir, '--daemon', mode, 'balancer', ...script.args),
-  );
+    usage: `${mode}-balancer.sh${options}`,
+    program: 'hdfs',
+    run: (script) =>
+      runHdfs(script, '--config', script.confDir, '--daemon', mode, 'balancer', ...script.args),
+  });
 }
 
 export const sbinScripts = {
-  'start-balancer.sh': balancerScript('start'),
-  'stop-balancer.sh': balancerScript('stop'),
+  'start-balancer.sh': balancerScript(
+    'start',
+    'Starts the balancer as a daemon',
+    ' [-policy POLICY] [-threshold PERCENT]',
+  ),
+  'stop-balancer.sh': balancerScript('stop', 'Stops the balancer'),
 
-  'workers.sh': sbinScript(
-    'workers.sh',
-    '[--config DIR] COMMAND...',
-    'Runs a command on all workers over ssh',
-    async (script, sys) => {
+  'workers.sh': sbinScript({
+    summary: 'Runs a command on all workers over ssh',
+    usage: 'workers.sh [--config DIR] COMMAND...',
+    program: 'hdfs',
+    async run(script, sys) {
       if (script.args.length > 0) return runOnWorkers(script, script.args);
       sys.print('Usage: workers.sh [--config confdir] command...');
       return 1;
     },
-  ),
+  }),
 
-  'refresh-namenodes.sh': sbinScript(
-    'refresh-namenodes.sh',
-    '',
-    'Makes all NameNodes read their lists of hosts again',
-    async (script, sys) => {
+  'refresh-namenodes.sh': sbinScript({
+    summary: 'Makes all NameNodes read their lists of hosts again',
+    usage: 'refresh-namenodes.sh',
+    program: 'hdfs',
+    async run(script, sys) {
       const addresses = await getconf(script, '-nnRpcAddresses');
       let hasFailed = addresses === '';
       for (const address of addresses.split(/\s+/).filter(Boolean)) {
         sys.print(`Refreshing namenode [${address}]`);
         const args = ['dfsadmin', '-fs', `hdfs://${address}`, '-refreshNodes'];
-        if ((await call(script, 'hdfs', ...args)) !== 0) hasFailed = true;
+        if ((await runHdfs(script, ...args)) !== 0) hasFailed = true;
       }
       sys.print(
         hasFailed
@@ -74,14 +61,14 @@ export const sbinScripts = {
       );
       return hasFailed ? 1 : 0;
     },
-  ),
+  }),
 
-  'distribute-exclude.sh': sbinScript(
-    'distribute-exclude.sh',
-    'FILE',
-    'Copies a list of excluded hosts to all NameNodes',
-    distributeExclude,
-  ),
+  'distribute-exclude.sh': sbinScript({
+    summary: 'Copies a list of excluded hosts to all NameNodes',
+    usage: 'distribute-exclude.sh FILE',
+    program: 'hdfs',
+    run: distributeExclude,
+  }),
 };
 
 async function distributeExclude(script: HadoopScript, sys: System): Promise<number> {
@@ -104,7 +91,7 @@ async function distributeExclude(script: HadoopScript, sys: System): Promise<num
   let hasFailed = false;
   for (const host of (await getconf(script, '-namenodes')).split(/\s+/).filter(Boolean)) {
     sys.print(`    [${host}]`);
-    if ((await call(script, 'scp', file, `${host}:${remote}`)) !== 0) hasFailed = true;
+    if ((await runChild(script, ['scp', file, `${host}:${remote}`])) !== 0) hasFailed = true;
   }
   if (hasFailed) return fail('transfer of exclude file failed, see error messages above.');
   sys.print('Transfer of exclude file to all namenodes succeeded.');

@@ -1,37 +1,26 @@
 /** `sbin/start-dfs.sh` and `sbin/stop-dfs.sh`. */
 
-import type { CommandDefinition } from '../../../core/plugin/index.ts';
-import { beginStartScript, SCRIPT_STARTUP, StartScript } from '../../hadoop-common/api.ts';
+import { StartScript, sbinScript } from '../../hadoop-common/api.ts';
 
-export const startDfs: CommandDefinition = {
+const START_USAGE = 'start-dfs.sh [-upgrade|-rollback] [-clusterId]';
+
+export const startDfs = sbinScript({
   summary: 'Starts all daemons of HDFS',
-  usage: 'start-dfs.sh [-upgrade|-rollback] [-clusterId]',
-  startup: SCRIPT_STARTUP,
-  async main(sys) {
-    const script = await beginStartScript(
-      sys,
-      'hdfs',
-      'Usage: start-dfs.sh [-upgrade|-rollback] [-clusterId]',
-    );
-    if (typeof script === 'number') return script;
-    if (script.args.length > 0) {
-      sys.print('Usage: start-dfs.sh [-upgrade|-rollback] [-clusterId]');
-      return 1;
-    }
-    return new DfsScript(script, 'start').run();
+  usage: START_USAGE,
+  program: 'hdfs',
+  async run(script, sys) {
+    if (script.args.length === 0) return new DfsScript(script, 'start').run();
+    sys.print(`Usage: ${START_USAGE}`);
+    return 1;
   },
-};
+});
 
-export const stopDfs: CommandDefinition = {
+export const stopDfs = sbinScript({
   summary: 'Stops all daemons of HDFS',
   usage: 'stop-dfs.sh',
-  startup: SCRIPT_STARTUP,
-  async main(sys) {
-    const script = await beginStartScript(sys, 'hdfs', 'Usage: stop-dfs.sh');
-    if (typeof script === 'number') return script;
-    return new DfsScript(script, 'stop').run();
-  },
-};
+  program: 'hdfs',
+  run: (script) => new DfsScript(script, 'stop').run(),
+});
 
 class DfsScript extends StartScript {
   async run(): Promise<number> {

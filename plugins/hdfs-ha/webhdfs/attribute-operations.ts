@@ -10,7 +10,7 @@ import {
   type XAttrCodec,
   type XAttrSetFlag,
 } from '../protocols/xattr.ts';
-import type { Asked, Operation } from './operation.ts';
+import type { Operation } from './operation.ts';
 import { invalid } from './parameters.ts';
 import { fileNotFound } from './remote-exception.ts';
 
@@ -26,7 +26,7 @@ export const ATTRIBUTE_OPERATIONS = {
       const shown = (value: string) => (value === '' ? null : encodeXAttrValue(value, codec));
       return { XAttrs: found.map(({ name, value }) => ({ name, value: shown(value) })) };
     },
-    /** The list is a text. */
+    /** Hadoop sends the list as JSON inside a string. */
     async LISTXATTRS({ namenode, src, call }) {
       return { XAttrNames: json(await namenode.listXAttrs({ src }, call)) };
     },
@@ -52,48 +52,27 @@ export const ATTRIBUTE_OPERATIONS = {
       const words = parameters.text('flag')?.split(',') ?? [];
       const flags = words.map((word) => oneOf(FLAGS, 'flag', word.trim()));
       await namenode.setXAttr({ src, xattr: { name, value }, flags }, call);
-      return undefined;
     },
-    async REMOVEXATTR({ op, namenode, src, call, parameters }) {
-      const name = checkXAttrName(parameters.required(op, 'xattr.name'));
-      await namenode.removeXAttr({ src, name }, call);
-      return undefined;
-    },
-    async SETSTORAGEPOLICY({ op, namenode, src, call, parameters }) {
-      const policy = parameters.required(op, 'storagepolicy');
-      await namenode.setStoragePolicy({ src, policy }, call);
-      return undefined;
-    },
-    async SATISFYSTORAGEPOLICY({ namenode, src, call }) {
-      await namenode.satisfyStoragePolicy({ src }, call);
-      return undefined;
-    },
-    async SETECPOLICY({ op, namenode, src, call, parameters }) {
-      const policy = parameters.required(op, 'ecpolicy');
-      await namenode.setErasureCodingPolicy({ src, policy }, call);
-      return undefined;
-    },
-    ENABLEECPOLICY: (asked) => switchPolicy(asked, 'enableErasureCodingPolicy'),
-    DISABLEECPOLICY: (asked) => switchPolicy(asked, 'disableErasureCodingPolicy'),
+    REMOVEXATTR: ({ op, namenode, src, call, parameters }) =>
+      namenode.removeXAttr(
+        { src, name: checkXAttrName(parameters.required(op, 'xattr.name')) },
+        call,
+      ),
+    SETSTORAGEPOLICY: ({ op, namenode, src, call, parameters }) =>
+      namenode.setStoragePolicy({ src, policy: parameters.required(op, 'storagepolicy') }, call),
+    SATISFYSTORAGEPOLICY: ({ namenode, src, call }) => namenode.satisfyStoragePolicy({ src }, call),
+    SETECPOLICY: ({ op, namenode, src, call, parameters }) =>
+      namenode.setErasureCodingPolicy({ src, policy: parameters.required(op, 'ecpolicy') }, call),
+    ENABLEECPOLICY: ({ op, namenode, call, parameters }) =>
+      namenode.enableErasureCodingPolicy({ policy: parameters.required(op, 'ecpolicy') }, call),
+    DISABLEECPOLICY: ({ op, namenode, call, parameters }) =>
+      namenode.disableErasureCodingPolicy({ policy: parameters.required(op, 'ecpolicy') }, call),
   },
   POST: {
-    async UNSETSTORAGEPOLICY({ namenode, src, call }) {
-      await namenode.unsetStoragePolicy({ src }, call);
-      return undefined;
-    },
-    async UNSETECPOLICY({ namenode, src, call }) {
-      await namenode.unsetErasureCodingPolicy({ src }, call);
-      return undefined;
-    },
+    UNSETSTORAGEPOLICY: ({ namenode, src, call }) => namenode.unsetStoragePolicy({ src }, call),
+    UNSETECPOLICY: ({ namenode, src, call }) => namenode.unsetErasureCodingPolicy({ src }, call),
   },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, Operation>>>>;
-
-async function switchPolicy(
-  { op, namenode, call, parameters }: Asked,
-  method: 'disableErasureCodingPolicy' | 'enableErasureCodingPolicy',
-): Promise<undefined> {
-  await namenode[method]({ policy: parameters.required(op, 'ecpolicy') }, call);
-}
 
 function oneOf<T extends string>(all: readonly T[], name: string, text: string): T {
   const found = all.find((constant) => constant === text.toUpperCase());
@@ -104,7 +83,7 @@ function oneOf<T extends string>(all: readonly T[], name: string, text: string):
 /** `BlockStoragePolicy` in alphabetical order. */
 function storagePolicy(policy: StoragePolicy): object {
   return {
-    // Memory keeps only what has been written there.
+    // A policy with `RAM_DISK` can be set only when a file is created.
     copyOnCreateFile: policy.types.includes('RAM_DISK'),
     creationFallbacks: policy.creationFallbacks,
     id: policy.id,

@@ -26,19 +26,19 @@ import { remoteException, statusOfError } from './remote-exception.ts';
 import { tokenOf } from './web-login.ts';
 
 const FILE_PERMISSION = 0o644;
-/** Bytes of a checksum in the buffer that is printed whole. */
+/** Hadoop prints the whole buffer of a checksum, with its unused bytes. */
 const CHECKSUM_HEX_DIGITS = 64;
 const ANY_ORIGIN = { 'Access-Control-Allow-Origin': '*' } as const;
 const JSON_TYPE = { 'Content-Type': 'application/json; charset=utf-8' } as const;
 
-interface Asked {
+interface DataRequest {
   readonly request: HttpRequest;
   readonly parameters: WebHdfsParameters;
   readonly src: string;
   readonly client: DFSClient;
 }
 
-const OPERATIONS: Readonly<Record<string, (asked: Asked) => Promise<HttpResponse>>> = {
+const OPERATIONS: Readonly<Record<string, (asked: DataRequest) => Promise<HttpResponse>>> = {
   async 'PUT CREATE'({ request, parameters, src, client }) {
     const { conf } = client;
     const stream = await DFSOutputStream.create(client, src, {
@@ -60,12 +60,9 @@ const OPERATIONS: Readonly<Record<string, (asked: Asked) => Promise<HttpResponse
     const stream = await DFSInputStream.open(client, src);
     const offset = parameters.number('offset') ?? 0;
     const body = await stream.read(offset, parameters.number('length'));
-    const headers = { 'Access-Control-Allow-Methods': 'GET', ...ANY_ORIGIN };
-    return {
-      status: 200,
-      headers: { ...headers, 'Content-Type': 'application/octet-stream' },
-      body,
-    };
+    const type = { 'Content-Type': 'application/octet-stream' };
+    const headers = { 'Access-Control-Allow-Methods': 'GET', ...ANY_ORIGIN, ...type };
+    return { status: 200, headers, body };
   },
   async 'GET GETFILECHECKSUM'({ src, client }) {
     const status = await client.namenode.getFileInfo({ src });
@@ -83,19 +80,18 @@ export async function serveWebHdfsData(
   request: HttpRequest,
 ): Promise<HttpResponse> {
   const { method, target, address } = request;
-  let response: HttpResponse;
-  let logged: number;
+  const log = (status: number) =>
+    loggerOf(sys).info('datanode.webhdfs', `${address} ${method} ${target} ${status}`);
   try {
-    response = await answer(sys, conf, request);
-    logged = response.status;
+    const response = await answer(sys, conf, request);
+    log(response.status);
+    return response;
   } catch (error) {
     const thrown = ioException(error);
-    response = { status: statusOfError(thrown), headers: JSON_TYPE, body: remoteException(thrown) };
     // The log has this status for all errors.
-    logged = 500;
+    log(500);
+    return { status: statusOfError(thrown), headers: JSON_TYPE, body: remoteException(thrown) };
   }
-  loggerOf(sys).info('datanode.webhdfs', `${address} ${method} ${target} ${logged}`);
-  return response;
 }
 
 async function answer(

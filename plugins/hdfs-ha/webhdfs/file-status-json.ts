@@ -1,4 +1,4 @@
-/** `JsonUtil`: what clients of WebHDFS read about files. Members are in alphabetical order. */
+/** `JsonUtil`: the JSON forms of file metadata in WebHDFS. Members are in alphabetical order. */
 
 import { json } from '../../../core/java/index.ts';
 import { DEFAULT_RACK } from '../../hadoop-common/api.ts';
@@ -48,12 +48,8 @@ export function fileStatuses(entries: readonly FileStatus[]): string {
   return `{"FileStatuses":{"FileStatus":[${lines}\n]}}\n`;
 }
 
-export function aclStatus({
-  group,
-  owner,
-  mode,
-  acl = [],
-}: ReturnType<ClientProtocol['getAclStatus']>) {
+export function aclStatus(status: ReturnType<ClientProtocol['getAclStatus']>) {
+  const { group, owner, mode, acl = [] } = status;
   return {
     entries: acl.map(entryText),
     group,

@@ -58,12 +58,8 @@ export const OPERATIONS: Readonly<
       const located = await namenode.getBlockLocations({ src, offset, length }, call);
       return { BlockLocations: { BlockLocation: located ? blockLocations(located) : [] } };
     },
-    async GETHOMEDIRECTORY({ call }) {
-      return { Path: `/user/${call.user}` };
-    },
-    async GETTRASHROOT({ call }) {
-      return { Path: `/user/${call.user}/.Trash` };
-    },
+    GETHOMEDIRECTORY: ({ call }) => ({ Path: `/user/${call.user}` }),
+    GETTRASHROOT: ({ call }) => ({ Path: `/user/${call.user}/.Trash` }),
     async GETACLSTATUS({ namenode, src, call }) {
       return { AclStatus: aclStatus(await namenode.getAclStatus({ src }, call)) };
     },
@@ -109,7 +105,6 @@ export const OPERATIONS: Readonly<
     async SETPERMISSION({ namenode, src, call, parameters }) {
       const permission = parameters.permission(DIRECTORY_PERMISSION);
       await namenode.setPermission({ src, permission }, call);
-      return undefined;
     },
     async SETOWNER({ namenode, src, call, parameters }) {
       const owner = parameters.text('owner') ?? null;
@@ -117,13 +112,11 @@ export const OPERATIONS: Readonly<
       if (owner === null && group === null)
         throw illegalArgument('Both owner and group are empty.');
       await namenode.setOwner({ src, owner, group }, call);
-      return undefined;
     },
     async SETTIMES({ namenode, src, call, parameters }) {
       const modificationTime = parameters.number('modificationtime') ?? -1;
       const accessTime = parameters.number('accesstime') ?? -1;
       await namenode.setTimes({ src, modificationTime, accessTime }, call);
-      return undefined;
     },
     async RENEWDELEGATIONTOKEN({ op, namenode, call, parameters }) {
       const { identifier } = tokenOf(parameters.required(op, 'token'));
@@ -132,37 +125,17 @@ export const OPERATIONS: Readonly<
     async CANCELDELEGATIONTOKEN({ op, namenode, call, parameters }) {
       const { identifier } = tokenOf(parameters.required(op, 'token'));
       await namenode.cancelDelegationToken({ identifier }, call);
-      return undefined;
     },
-    async MODIFYACLENTRIES({ op, namenode, src, call, parameters }) {
-      await namenode.modifyAclEntries({ src, entries: parameters.aclSpec(op) }, call);
-      return undefined;
-    },
-    async REMOVEACLENTRIES({ op, namenode, src, call, parameters }) {
-      const entries = parameters.aclSpec(op, false);
-      await namenode.removeAclEntries({ src, entries }, call);
-      return undefined;
-    },
-    async REMOVEDEFAULTACL({ namenode, src, call }) {
-      await namenode.removeDefaultAcl({ src }, call);
-      return undefined;
-    },
-    async REMOVEACL({ namenode, src, call }) {
-      await namenode.removeAcl({ src }, call);
-      return undefined;
-    },
-    async SETACL({ op, namenode, src, call, parameters }) {
-      await namenode.setAcl({ src, entries: parameters.aclSpec(op) }, call);
-      return undefined;
-    },
-    async ALLOWSNAPSHOT({ namenode, src, call }) {
-      await namenode.allowSnapshot({ src }, call);
-      return undefined;
-    },
-    async DISALLOWSNAPSHOT({ namenode, src, call }) {
-      await namenode.disallowSnapshot({ src }, call);
-      return undefined;
-    },
+    MODIFYACLENTRIES: ({ op, namenode, src, call, parameters }) =>
+      namenode.modifyAclEntries({ src, entries: parameters.aclSpec(op) }, call),
+    REMOVEACLENTRIES: ({ op, namenode, src, call, parameters }) =>
+      namenode.removeAclEntries({ src, entries: parameters.aclSpec(op, false) }, call),
+    REMOVEDEFAULTACL: ({ namenode, src, call }) => namenode.removeDefaultAcl({ src }, call),
+    REMOVEACL: ({ namenode, src, call }) => namenode.removeAcl({ src }, call),
+    SETACL: ({ op, namenode, src, call, parameters }) =>
+      namenode.setAcl({ src, entries: parameters.aclSpec(op) }, call),
+    ALLOWSNAPSHOT: ({ namenode, src, call }) => namenode.allowSnapshot({ src }, call),
+    DISALLOWSNAPSHOT: ({ namenode, src, call }) => namenode.disallowSnapshot({ src }, call),
     async CREATESNAPSHOT({ namenode, src, call, parameters }) {
       const name = parameters.text('snapshotname') ?? '';
       return { Path: await namenode.createSnapshot({ src, name }, call) };
@@ -171,13 +144,11 @@ export const OPERATIONS: Readonly<
       const oldName = parameters.required(op, 'oldsnapshotname');
       const newName = parameters.required(op, 'snapshotname');
       await namenode.renameSnapshot({ src, oldName, newName }, call);
-      return undefined;
     },
     async SETQUOTA({ namenode, src, call, parameters }) {
       const names = parameters.number('namespacequota') ?? QUOTA_DONT_SET;
       const space = parameters.number('storagespacequota') ?? QUOTA_DONT_SET;
       await namenode.setQuota({ src, names, space }, call);
-      return undefined;
     },
   },
   POST: {
@@ -193,11 +164,8 @@ export const OPERATIONS: Readonly<
       const recursive = parameters.is('recursive');
       return { boolean: await namenode.delete({ src, recursive }, call) };
     },
-    async DELETESNAPSHOT({ op, namenode, src, call, parameters }) {
-      const name = parameters.required(op, 'snapshotname');
-      await namenode.deleteSnapshot({ src, name }, call);
-      return undefined;
-    },
+    DELETESNAPSHOT: ({ op, namenode, src, call, parameters }) =>
+      namenode.deleteSnapshot({ src, name: parameters.required(op, 'snapshotname') }, call),
   },
 };
 
@@ -216,7 +184,7 @@ export const ABSENT: Readonly<Record<HttpRequest['method'], readonly string[]>> 
   DELETE: [],
 };
 
-/** As text for an address. Undefined without Kerberos. @throws JavaException */
+/** Gets a delegation token, encoded for a URL. Undefined without Kerberos. @throws JavaException */
 export async function newToken(asked: Asked): Promise<string | undefined> {
   const { namenode, call, parameters, service } = asked;
   const renewer = parameters.text('renewer') ?? call.user;

@@ -51,10 +51,8 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
     throw new JavaException(JAVA.retriable, 'Namenode is in startup mode');
   }
   for (const name of IGNORED.filter((key) => parameters.text(key))) {
-    sys.caveat({
-      notModelled: msg`[webhdfs] ${name} of WebHDFS`,
-      what: msg`[answer-without] the answer is as without it`,
-    });
+    const what = msg`[answer-without] the answer is as without it`;
+    sys.caveat({ notModelled: msg`[webhdfs] ${name} of WebHDFS`, what });
   }
   const asked: Asked = {
     op,
@@ -77,9 +75,9 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
     return webPage(sys, '', { ...NO_CONTENT, status: 307, headers });
   }
   if (!operation) throw unknown(sys, method, op);
-  const told = await operation(asked);
-  if (told === undefined) return webPage(sys, '', NO_CONTENT);
-  return jsonPage(sys, typeof told === 'string' ? told : json(told));
+  const result = await operation(asked);
+  if (!result) return webPage(sys, '', NO_CONTENT);
+  return jsonPage(sys, typeof result === 'string' ? result : json(result));
 }
 
 function unknown(sys: System, method: HttpRequest['method'], op: string): JavaException {

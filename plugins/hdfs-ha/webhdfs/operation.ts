@@ -1,4 +1,4 @@
-/** What an operation of WebHDFS gets, and gives. */
+/** The input and the result of a WebHDFS operation. */
 
 import type { RpcCall, Served } from '../../hadoop-common/api.ts';
 import type { ClientProtocol } from '../protocols/client-protocol.ts';
@@ -17,6 +17,6 @@ export interface Asked {
   readonly service: string;
 }
 
-/** JSON, a text that is JSON already, or nothing. */
-type Answer = object | string | undefined;
-export type Operation = (asked: Asked) => Promise<Answer>;
+/** An object for JSON, a text that is JSON already, or nothing. */
+type Answer = object | string | null | void;
+export type Operation = (asked: Asked) => Answer | Promise<Answer>;

@@ -11,7 +11,7 @@ const USER = /^[A-Za-z_][A-Za-z0-9._-]*[$]?$/;
 
 const ACL_ENTRY = '(default:)?(user|group|mask|other):[[A-Za-z_][A-Za-z0-9._-]]*:([rwx-]{3})?';
 const ACL_DOMAIN = `^${ACL_ENTRY}(,${ACL_ENTRY})*$`;
-/** Java joins the classes of letters that stand inside each other. */
+/** Java reads nested character classes as their union. */
 const ACL_SPEC = new RegExp(ACL_DOMAIN.replaceAll('[[A-Za-z_][A-Za-z0-9._-]]', '[A-Za-z0-9._-]'));
 
 export class WebHdfsParameters {

@@ -57,7 +57,7 @@ export async function redirection(
   const holder = redirected.reads ? await holderOf(asked) : undefined;
   const { hostName, infoPort } = holder ?? anyNode(asked, redirects);
   const path = encodeURI(WEBHDFS + parameters.path).replace(/[?#]/g, encodeURIComponent);
-  const query = [
+  const values = [
     ['op', op],
     await credentials(asked, redirects.sys),
     ['namenoderpcaddress', redirects.authority],
@@ -65,9 +65,8 @@ export async function redirection(
       name,
       parameters.text(name) ?? usual,
     ]),
-  ]
-    .filter(([, value]) => value !== undefined)
-    .map(([name, value]) => `${name}=${value}`);
+  ];
+  const query = values.flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`));
   return `http://${hostName}:${infoPort}${path}?${query.join('&')}`;
 }
 
@@ -79,13 +78,8 @@ async function credentials(asked: Asked, sys: System): Promise<[string, string |
 }
 
 /** The first DataNode with the wanted block; undefined for an empty file or a directory. */
-async function holderOf({
-  op,
-  parameters,
-  src,
-  namenode,
-  call,
-}: Asked): Promise<DatanodeId | undefined> {
+async function holderOf(asked: Asked): Promise<DatanodeId | undefined> {
+  const { op, parameters, src, namenode, call } = asked;
   const status = await namenode.getFileInfo({ src }, call);
   if (!status) throw fileNotFound(`File ${src} not found.`);
   const { length } = status;

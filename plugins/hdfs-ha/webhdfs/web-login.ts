@@ -1,4 +1,4 @@
-/** Who sends a request to WebHDFS: `AuthFilter` and `JspHelper.getUGI`. */
+/** Finds the user of a WebHDFS request: `AuthFilter` and `JspHelper.getUGI`. */
 
 import {
   acceptTicket,
@@ -31,7 +31,7 @@ export interface Negotiation {
   readonly nowMs: number;
 }
 
-/** A client that does not even get JSON. */
+/** Refuses a request with an HTML error page instead of JSON. */
 export class NotAuthenticated extends Error {
   constructor(
     private readonly status: 401 | 403,

@@ -13,11 +13,10 @@ import {
 import { msg } from '../../../core/plugin/internal.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import { connectHdfs, type Hdfs, type HdfsWriter } from '../public/index.ts';
-import { countLines, verifyLines } from './lines.ts';
 import { persistently } from './persistence.ts';
 import { logInWorkload } from './workload-login.ts';
 
-/** Keeps the block reports for two files apart, since their order sets that of the next pipeline. */
+/** Separates the block reports of two files, because their order decides the order of the next pipeline. */
 const STAGGER_MS = 200;
 
 export const append = defineWorkload({
@@ -70,8 +69,8 @@ export const append = defineWorkload({
     for (const writer of writers) {
       const { tookPlace, twice, lost } = await writer.verify();
       found.tookPlace += tookPlace;
-      found.twice += twice.length;
-      found.lost += lost.length;
+      found.twice += twice;
+      found.lost += lost;
     }
     operations.measure('took-place', found.tookPlace);
     operations.measure('twice', found.twice);
@@ -155,12 +154,17 @@ class Appender {
     });
   }
 
-  async verify(): Promise<ReturnType<typeof verifyLines>> {
+  /** Counts the acknowledged lines that are missing, the unanswered ones that exist, and duplicates. */
+  async verify(): Promise<Record<'lost' | 'tookPlace' | 'twice', number>> {
+    const { acknowledged, unanswered } = this;
     const text = await persistently(this.sys, () => this.fs.readText(this.path));
-    const there = countLines(text);
-    const found = verifyLines(there, this.acknowledged, this.unanswered);
-    for (const line of found.lost) this.operations.get(line)?.countsAs('lost');
-    for (const line of found.twice) this.operations.get(line)?.countsAs('twice');
-    return found;
+    const counts = new Map<string, number>();
+    for (const line of text.split('\n')) counts.set(line, (counts.get(line) ?? 0) + 1);
+    const lost = acknowledged.filter((line) => !counts.has(line));
+    const twice = [...acknowledged, ...unanswered].filter((line) => (counts.get(line) ?? 0) > 1);
+    for (const line of lost) this.operations.get(line)?.countsAs('lost');
+    for (const line of twice) this.operations.get(line)?.countsAs('twice');
+    const tookPlace = unanswered.filter((line) => counts.has(line)).length;
+    return { lost: lost.length, tookPlace, twice: twice.length };
   }
 }

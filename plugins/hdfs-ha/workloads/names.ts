@@ -8,7 +8,7 @@ import {
   type System,
   t,
 } from '../../../core/plugin/index.ts';
-import { JavaException } from '../../hadoop-common/api.ts';
+import { resultOrException } from '../../hadoop-common/api.ts';
 import { childOf } from '../commands/fs/path.ts';
 import { connectHdfs, type Hdfs } from '../public/index.ts';
 import { persistently } from './persistence.ts';
@@ -78,18 +78,11 @@ class NameChanger {
   async change(operations: Operations): Promise<void> {
     const change = this.next();
     const operation = operations.begin(change.what);
-    try {
-      if (!(await change.make())) {
-        this.notDone++;
-        this.unsettle(change);
-        operation.unknown('the answer was no');
-        return;
-      }
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      this.unsettle(change);
-      operation.unknown(error.message);
-      return;
+    const isDone = await resultOrException(change.make);
+    if (isDone !== true) {
+      if (isDone === false) this.notDone++;
+      for (const name of Object.keys(change.after)) this.expected.set(name, 'either');
+      return operation.unknown(isDone === false ? 'the answer was no' : isDone.message);
     }
     for (const [name, expected] of Object.entries(change.after)) {
       this.expected.set(name, expected);
@@ -134,10 +127,6 @@ class NameChanger {
   private delete(name: string): Change {
     const make = () => this.fs.delete(this.at(name));
     return { what: `delete ${name}`, make, after: { [name]: 'gone' } };
-  }
-
-  private unsettle({ after }: Change): void {
-    for (const name of Object.keys(after)) this.expected.set(name, 'either');
   }
 
   private at(name: string): string {

@@ -7,8 +7,8 @@ import { DistributedFileSystem } from '../client/distributed-file-system.ts';
 const PAUSE_MS = 1_000;
 
 /**
- * Repeats a task until it succeeds. The task must be idempotent. If this user may not do it, the
- * superuser goes on, as `HADOOP_USER_NAME`; `renewed` then makes new clients.
+ * Repeats a task until it succeeds, so the task must be idempotent. If access is denied, the process
+ * continues as the superuser (`HADOOP_USER_NAME`), and `renewed` must create new clients.
  */
 export async function persistently<T>(
   sys: System,

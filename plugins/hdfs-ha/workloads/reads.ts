@@ -1,7 +1,7 @@
 /** `hdfs-ha/reads`: a client that only reads, and so stays with a NameNode for as long as it answers. */
 
 import { defineWorkload, t } from '../../../core/plugin/index.ts';
-import { JavaException } from '../../hadoop-common/api.ts';
+import { exceptionOf } from '../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../client/distributed-file-system.ts';
 import { logInWorkload } from './workload-login.ts';
 
@@ -17,13 +17,9 @@ export const reads = defineWorkload({
     const fs = DistributedFileSystem.of(sys);
     while (await operations.pause(every)) {
       const operation = operations.begin(`stat ${path}`);
-      try {
-        await fs.status(path);
-        operation.acknowledged();
-      } catch (error) {
-        if (!(error instanceof JavaException)) throw error;
-        operation.failed(error.message);
-      }
+      const error = await exceptionOf(() => fs.status(path));
+      if (error) operation.failed(error.message);
+      else operation.acknowledged();
     }
     operations.verified(0);
   },

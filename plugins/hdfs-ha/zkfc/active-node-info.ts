@@ -10,55 +10,40 @@ export interface ActiveNodeInfo {
   readonly zkfcPort: number;
 }
 
-const FIELDS: Readonly<Record<keyof ActiveNodeInfo, number>> = {
-  nameserviceId: 1,
-  namenodeId: 2,
-  hostname: 3,
-  port: 4,
-  zkfcPort: 5,
-};
+/** In the order of their field numbers, from 1. The first three are strings. */
+const FIELDS = ['nameserviceId', 'namenodeId', 'hostname', 'port', 'zkfcPort'] as const;
+const wireTypeOf = (number: number) => (number <= 3 ? WireType.LengthDelimited : WireType.Varint);
 
 export function encodeActiveNodeInfo(info: ActiveNodeInfo): Uint8Array {
   const out = new BinaryWriter();
-  out.tag(FIELDS.nameserviceId, WireType.LengthDelimited).string(info.nameserviceId);
-  out.tag(FIELDS.namenodeId, WireType.LengthDelimited).string(info.namenodeId);
-  out.tag(FIELDS.hostname, WireType.LengthDelimited).string(info.hostname);
-  out.tag(FIELDS.port, WireType.Varint).int32(info.port);
-  out.tag(FIELDS.zkfcPort, WireType.Varint).int32(info.zkfcPort);
+  for (const [at, name] of FIELDS.entries()) {
+    const value = info[name];
+    out.tag(at + 1, wireTypeOf(at + 1));
+    if (typeof value === 'string') out.string(value);
+    else out.int32(value);
+  }
   return out.finish();
 }
 
 /** Undefined for an invalid message; all fields are required. */
 export function decodeActiveNodeInfo(bytes: Uint8Array): ActiveNodeInfo | undefined {
-  const texts = new Map<number, string>();
-  const numbers = new Map<number, number>();
+  const info: Record<string, string | number> = {};
   try {
     const input = new BinaryReader(bytes);
     while (input.pos < input.len) {
-      const [field, type] = input.tag();
-      if (type === WireType.LengthDelimited && field <= FIELDS.hostname) {
-        texts.set(field, input.string());
-      } else if (type === WireType.Varint) numbers.set(field, input.int32());
-      else input.skip(type, field);
+      const [number, type] = input.tag();
+      const name = FIELDS[number - 1];
+      if (!name || type !== wireTypeOf(number)) input.skip(type, number);
+      else info[name] = type === WireType.Varint ? input.int32() : input.string();
     }
   } catch {
     // The reader throws various errors for truncated or invalid data.
     return undefined;
   }
-  const nameserviceId = texts.get(FIELDS.nameserviceId);
-  const namenodeId = texts.get(FIELDS.namenodeId);
-  const hostname = texts.get(FIELDS.hostname);
-  const port = numbers.get(FIELDS.port);
-  const zkfcPort = numbers.get(FIELDS.zkfcPort);
-  if (nameserviceId === undefined || namenodeId === undefined || hostname === undefined) {
-    return undefined;
-  }
-  if (port === undefined || zkfcPort === undefined) return undefined;
-  return { nameserviceId, namenodeId, hostname, port, zkfcPort };
+  return FIELDS.every((name) => name in info) ? (info as unknown as ActiveNodeInfo) : undefined;
 }
 
 /** The text format of protocol buffers: `nameserviceId: "hdfs-cluster"`, one field per line. */
 export function activeNodeInfoText(info: ActiveNodeInfo): string {
-  const fields = Object.keys(FIELDS) as (keyof ActiveNodeInfo)[];
-  return fields.map((name) => `${name}: ${JSON.stringify(info[name])}\n`).join('');
+  return FIELDS.map((name) => `${name}: ${JSON.stringify(info[name])}\n`).join('');
 }

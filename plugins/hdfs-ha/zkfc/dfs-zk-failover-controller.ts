@@ -63,7 +63,7 @@ export function localNameNode(context: HAContext): ControlledService {
     named: (name) => nameNodeNamed(context, name),
     rivals: () =>
       otherNameNodeIds(conf, scope, id).map(
-        (otherNameNodeId) => new NNHAServiceTarget(context, scope, otherNameNodeId),
+        (other) => new NNHAServiceTarget(context, scope, other),
       ),
     admit({ user, address }) {
       const access = `RPC access from ${user} (auth:SIMPLE) at ${address}`;
@@ -82,7 +82,7 @@ function nameNodeNamed(context: HAContext, name: Uint8Array): HAServiceTarget {
   const info = decodeActiveNodeInfo(name);
   if (!info) throw runtimeException(`Invalid data in ZK: ${hex(name)}`);
   const target = new NNHAServiceTarget(context, info.nameserviceId, info.namenodeId);
-  target.setZkfcPort(info.zkfcPort);
+  target.zkfcPort = info.zkfcPort;
   const ours = socketAddressText(context.sys, target.address);
   if (ours === socketAddressText(context.sys, { host: info.hostname, port: info.port }))
     return target;

@@ -1,12 +1,12 @@
 /** `org.apache.hadoop.hdfs.tools.NNHAServiceTarget`: a NameNode as an HA service. */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import {
   badFencingConfiguration,
   type Fencer,
   fencerFor,
   type HAContext,
   HAServiceTarget,
-  JAVA,
   JavaException,
   type NetAddress,
   socketAddressText,
@@ -25,9 +25,10 @@ export class NNHAServiceTarget extends HAServiceTarget {
   override readonly healthMonitorAddress: NetAddress | undefined;
   readonly isAutoFailoverEnabled: boolean;
   override readonly supportsObserver = true;
-  override readonly fencer: Fencer | undefined;
+  override readonly fencer: Fencer | undefined = undefined;
   private readonly fencingError: JavaException | undefined;
-  private zkfcPort: number;
+  /** From the configuration, or from the znode that the target's controller wrote. */
+  zkfcPort: number;
 
   /** @throws JavaException IllegalArgumentException for ids without an address */
   constructor(
@@ -41,31 +42,25 @@ export class NNHAServiceTarget extends HAServiceTarget {
     if (ns === undefined) throw undetermined(nameserviceIds(conf));
     const address = nameNodeServiceAddress(conf, ns, nameNodeId);
     if (!address) {
-      const message = `Unable to determine service address for namenode '${nameNodeId}'`;
-      throw new JavaException(JAVA.illegalArgument, message);
+      throw illegalArgument(`Unable to determine service address for namenode '${nameNodeId}'`);
     }
     this.nameserviceId = ns;
     this.address = address;
     this.healthMonitorAddress = nameNodeLifelineAddress(conf, ns, nameNodeId);
-    this.isAutoFailoverEnabled = conf.read(
-      hdfsKeys['dfs.ha.automatic-failover.enabled'],
-      ns,
-      nameNodeId,
-    );
-    this.zkfcPort = conf.read(hdfsKeys['dfs.ha.zkfc.port'], ns, nameNodeId);
-    const methods = conf.read(hdfsKeys['dfs.ha.fencing.methods'], ns, nameNodeId);
-    const made = methods === undefined ? {} : fencerOf(context, methods);
-    this.fencer = made.fencer;
-    this.fencingError = made.error;
+    const ids = [ns, nameNodeId];
+    this.isAutoFailoverEnabled = conf.read(hdfsKeys['dfs.ha.automatic-failover.enabled'], ...ids);
+    this.zkfcPort = conf.read(hdfsKeys['dfs.ha.zkfc.port'], ...ids);
+    const methods = conf.read(hdfsKeys['dfs.ha.fencing.methods'], ...ids);
+    try {
+      if (methods !== undefined) this.fencer = fencerFor(context, methods);
+    } catch (error) {
+      if (!(error instanceof JavaException)) throw error;
+      this.fencingError = error;
+    }
   }
 
   override get zkfcAddress(): NetAddress {
     return { host: this.address.host, port: this.zkfcPort };
-  }
-
-  /** The port comes from the data that the target's controller stored. */
-  setZkfcPort(port: number): void {
-    this.zkfcPort = port;
   }
 
   override get fencingProblem(): JavaException | undefined {
@@ -86,20 +81,9 @@ export class NNHAServiceTarget extends HAServiceTarget {
   }
 }
 
-function fencerOf(
-  context: HAContext,
-  methods: string,
-): { readonly fencer?: Fencer; readonly error?: JavaException } {
-  try {
-    return { fencer: fencerFor(context, methods) };
-  } catch (error) {
-    if (!(error instanceof JavaException)) throw error;
-    return { error };
-  }
-}
-
 function undetermined(ids: readonly string[]): JavaException {
-  const several = ` This is an HA configuration with multiple name services configured. ${'dfs.nameservices'} is set to [${ids.join(', ')}]. Please re-run with the -ns option.`;
-  const message = `Unable to determine the name service ID.${ids.length > 1 ? several : ''}`;
-  return new JavaException(JAVA.illegalArgument, message);
+  const several = ` This is an HA configuration with multiple name services configured. dfs.nameservices is set to [${ids.join(', ')}]. Please re-run with the -ns option.`;
+  return illegalArgument(
+    `Unable to determine the name service ID.${ids.length > 1 ? several : ''}`,
+  );
 }

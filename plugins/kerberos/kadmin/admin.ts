@@ -12,16 +12,19 @@ export interface Kadmin {
   readonly isQuiet: boolean;
 }
 
-/** Of all keys of this simulation. */
+/** The encryption type of all simulated keys. */
 export const CIPHER = 'aes256-cts-hmac-sha1-96';
 
 const KEY_BYTES = 32;
+
+/** Ends a request with this message. The exit code stays 0. */
+export class RequestError extends Error {}
 
 export function fullName(name: string, { realm }: Kadmin): string {
   return name.includes('@') ? name : `${name}@${realm}`;
 }
 
-/** A change survives a power loss. */
+/** Writes the database atomically, so that the change survives a power loss. */
 export async function save({ sys: { disk }, database }: Kadmin): Promise<void> {
   const written = `${DATABASE}.new`;
   disk.write(written, databaseText(database.values()));
@@ -37,7 +40,7 @@ export function randomKey(sys: System): string {
   return Buffer.from(sys.random('kadmin').bytes(KEY_BYTES)).toString('hex');
 }
 
-/** The principals of a pattern as for file names. Without a realm, that of this host is meant. */
+/** The principals that match a glob. A glob without a realm matches in the default realm. */
 export function matching(glob: string, { database, realm }: Kadmin): string[] {
   const full = glob.includes('@') || glob === '*' ? glob : `${glob}@${realm}`;
   const pattern = compilePattern(patternChars(full, false));

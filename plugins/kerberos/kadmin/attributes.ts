@@ -1,10 +1,11 @@
 /** Options of `addprinc`, `modprinc` and `cpw`: `-pw secret -maxlife "10 minutes" alice`. */
 
-import type { System } from '../../../core/plugin/index.ts';
 import { parseLifetimeMs } from '../../../core/plugin/kerberos.ts';
 import type { Principal } from '../database.ts';
+import { fullName, type Kadmin, RequestError } from './admin.ts';
 
 export interface Attributes {
+  /** With its realm. */
   readonly name: string;
   readonly isRandom: boolean;
   readonly password: string | undefined;
@@ -23,15 +24,17 @@ const USAGE: Readonly<Record<string, string>> = {
 \t\t[-expire expdate] [-maxlife maxtixlife] [-maxrenewlife maxrenewlife] [{+|-}allow_tix]`,
 };
 
-/** Options with a value that has no effect here. */
+/** Options that have no effect here, with a value and without. */
 const IGNORED = /^-(policy|e|x|pwexpire|kvno)$/;
+const FLAGS = /^([+-]((allow|requires|ok)_\w+|needchange)|-(clearpolicy|randkey|nokey|keepold))$/;
 
-/** Undefined, after a message, for a wrong option. */
+/** @throws RequestError with the usage, for a wrong option */
 export function readAttributes(
-  sys: System,
+  admin: Kadmin,
   args: readonly string[],
   request: string,
-): Attributes | undefined {
+): Attributes {
+  const { sys } = admin;
   const changes: Record<string, unknown> = {};
   let name: string | undefined;
   let password: string | undefined;
@@ -53,19 +56,15 @@ export function readAttributes(
     else if (word === '-expire') set('expiresMs', (text) => dateOf(text, sys.clock.wall()));
     else if (/^[+-]allow_tix$/.test(word)) changes.isLocked = word.startsWith('-');
     else if (IGNORED.test(word)) words.shift();
-    else if (
-      /^([+-]((allow|requires|ok)_\w+|needchange)|-(clearpolicy|randkey|nokey|keepold))$/.test(word)
-    )
-      continue;
+    else if (FLAGS.test(word)) continue;
     else if (word.startsWith('-') || name !== undefined) isWrong = true;
     else name = word;
   }
   if (name !== undefined && !isWrong) {
-    return { name, isRandom: args.includes('-randkey'), password, changes };
+    return { name: fullName(name, admin), isRandom: args.includes('-randkey'), password, changes };
   }
   const missing = request === 'change_password' ? `${request}: missing principal name\n` : '';
-  sys.stderr.write(`${missing}${USAGE[request]}\n`);
-  return undefined;
+  throw new RequestError(`${missing}${USAGE[request]}`);
 }
 
 /** `now`, `2026-12-31`, `12/31/2026 10:00`, or a time from now: `3 days`. Undefined for other text. */

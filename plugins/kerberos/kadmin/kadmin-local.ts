@@ -5,6 +5,7 @@ import { recordRefusal, splitList } from '../../../core/plugin/internal.ts';
 import { Krb5Conf } from '../../../core/plugin/kerberos.ts';
 import { DATABASE, readDatabase } from '../database.ts';
 import type { Kadmin } from './admin.ts';
+import { RequestError } from './admin.ts';
 import { ABSENT_REQUESTS, REQUESTS } from './requests.ts';
 
 const NAME = 'kadmin.local';
@@ -54,13 +55,17 @@ async function run(admin: Kadmin, [name = '', ...args]: readonly string[]): Prom
   if (splitList(ABSENT_REQUESTS).includes(name))
     return admin.sys.fail(1, recordRefusal(admin.sys, NAME, name));
   if (!request) return admin.sys.fail(1, `${NAME}: Command not found ${name}`);
-  await request.run(admin, args);
+  try {
+    await request.run(admin, args);
+  } catch (error) {
+    if (!(error instanceof RequestError)) throw error;
+    admin.sys.stderr.write(`${error.message}\n`);
+  }
   return 0;
 }
 
 /** Splits at blanks outside of quotes. */
 function wordsOf(line: string): string[] {
-  return [...line.matchAll(/(?:"[^"]*"?|'[^']*'?|[^\s"'])+/g)].map(([word]) => {
-    return word.replace(/"([^"]*)"?|'([^']*)'?/g, (_, double = '', single = '') => double + single);
-  });
+  const words = line.match(/(?:"[^"]*"?|'[^']*'?|[^\s"'])+/g) ?? [];
+  return words.map((word) => word.replace(/"([^"]*)"?|'([^']*)'?/g, '$1$2'));
 }

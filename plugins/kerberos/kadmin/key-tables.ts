@@ -4,10 +4,19 @@ import { type System, SystemError } from '../../../core/plugin/index.ts';
 import { formatKeytab, type KeytabEntry, readKeytab } from '../../../core/plugin/kerberos.ts';
 import { resolvePath } from '../../linux/api.ts';
 import type { Principal } from '../database.ts';
-import { CIPHER, confirm, fullName, type Kadmin, matching, randomKey, save } from './admin.ts';
+import {
+  CIPHER,
+  confirm,
+  fullName,
+  type Kadmin,
+  matching,
+  RequestError,
+  randomKey,
+  save,
+} from './admin.ts';
 
 const KTADD_USAGE =
-  'Usage: ktadd [-k[eytab] keytab] [-q] [-e keysaltlist] [-norandkey] [principal | -glob princ-exp] [...]\n';
+  'Usage: ktadd [-k[eytab] keytab] [-q] [-e keysaltlist] [-norandkey] [principal | -glob princ-exp] [...]';
 
 /** The path after `-k`, and the other words without `-q`. */
 function keytabIn(args: readonly string[]) {
@@ -18,15 +27,14 @@ function keytabIn(args: readonly string[]) {
   return { path, rest };
 }
 
-/** Gives each principal a new key, unless `-norandkey` is there: other key tables are then too old. */
+/** Without `-norandkey`, each principal gets a new key, which makes its other keytabs outdated. */
 export async function addToKeytab(admin: Kadmin, args: readonly string[]): Promise<void> {
   const { sys, database } = admin;
   const { path, rest } = keytabIn(args);
   const keepsKeys = rest.includes('-norandkey');
   const names = rest.filter((word) => !/^-(norandkey|glob)$/.test(word));
   if (path === undefined || names.length === 0 || names.some((name) => name.startsWith('-'))) {
-    sys.stderr.write(KTADD_USAGE);
-    return;
+    throw new RequestError(KTADD_USAGE);
   }
   const found = rest.includes('-glob') ? names.flatMap((glob) => matching(glob, admin)) : names;
   /** By the names as typed. */
@@ -42,7 +50,7 @@ export async function addToKeytab(admin: Kadmin, args: readonly string[]): Promi
   const entries = Array.from(added.values(), ({ name: principal, kvno, key }) => {
     return { principal, kvno, key, writtenMs: changedMs };
   });
-  if (!write(sys, path, [...entriesIn(sys, path), ...entries])) return;
+  write(sys, path, [...entriesIn(sys, path), ...entries]);
   if (!keepsKeys) {
     for (const principal of added.values()) database.set(principal.name, principal);
     await save(admin);
@@ -58,8 +66,7 @@ export function removeFromKeytab(admin: Kadmin, args: readonly string[]): void {
   const { path, rest } = keytabIn(args);
   const [typed, which = 'all'] = rest;
   if (path === undefined || typed === undefined) {
-    sys.stderr.write('Usage: ktremove [-k[eytab] keytab] [-q] principal [kvno|"all"|"old"]\n');
-    return;
+    throw new RequestError('Usage: ktremove [-k[eytab] keytab] [-q] principal [kvno|"all"|"old"]');
   }
   const name = fullName(typed, admin);
   const entries = entriesIn(sys, path);
@@ -69,13 +76,11 @@ export function removeFromKeytab(admin: Kadmin, args: readonly string[]): void {
     return which === 'all' || (which === 'old' ? kvno < newest : kvno === Number(which));
   });
   if (gone.length === 0) {
-    sys.stderr.write(
-      `kadmin.local: No entry for principal ${typed} exists in keytab WRFILE:${path}\n`,
-    );
-    return;
+    const why = `No entry for principal ${typed} exists in keytab WRFILE:${path}`;
+    throw new RequestError(`kadmin.local: ${why}`);
   }
   const left = entries.filter((entry) => !gone.includes(entry));
-  if (!write(sys, path, left)) return;
+  write(sys, path, left);
   for (const { kvno } of gone) {
     const what = `Entry for principal ${typed} with kvno ${kvno}`;
     confirm(admin, `${what} removed from keytab WRFILE:${path}.`);
@@ -87,16 +92,14 @@ function entriesIn({ disk, cwd }: System, path: string): readonly KeytabEntry[] 
   return disk.exists(file) ? readKeytab(disk, file) : [];
 }
 
-function write(sys: System, path: string, entries: readonly KeytabEntry[]): boolean {
+function write(sys: System, path: string, entries: readonly KeytabEntry[]): void {
   try {
     const file = resolvePath(sys.cwd, path);
     sys.disk.write(file, formatKeytab(entries));
     sys.disk.chmod(file, 0o600);
-    return true;
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
     const why = `Key table file '${path}' not found`;
-    sys.stderr.write(`kadmin.local: ${why} while adding key to keytab\n`);
-    return false;
+    throw new RequestError(`kadmin.local: ${why} while adding key to keytab`);
   }
 }

@@ -1,27 +1,35 @@
 /** Requests of `kadmin.local` for principals. */
 
-import { formatTime } from '../../../core/plugin/index.ts';
+import { javaDate } from '../../../core/java/index.ts';
+import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { keyFromPassword } from '../../../core/plugin/kerberos.ts';
 import { limitsOf, type Principal } from '../database.ts';
-import { CIPHER, confirm, fullName, type Kadmin, matching, randomKey, save } from './admin.ts';
+import {
+  CIPHER,
+  confirm,
+  fullName,
+  type Kadmin,
+  matching,
+  RequestError,
+  randomKey,
+  save,
+} from './admin.ts';
 import { type Attributes, readAttributes } from './attributes.ts';
+
+const DAY_MS = 86_400_000;
 
 export async function addPrincipal(admin: Kadmin, args: readonly string[]): Promise<void> {
   const { sys, database } = admin;
-  const wanted = readAttributes(sys, args, 'add_principal');
-  if (!wanted) return;
-  const name = fullName(wanted.name, admin);
+  const wanted = readAttributes(admin, args, 'add_principal');
+  const { name, changes } = wanted;
   if (!admin.isQuiet) {
     sys.stderr.write(`No policy specified for ${name}; defaulting to no policy\n`);
   }
-  const key = await newKey(admin, name, wanted, 'add_principal');
-  if (key === undefined) return;
+  const key = await newKey(sys, wanted, 'add_principal');
   if (database.has(name)) {
     const why = 'Principal or policy already exists';
-    sys.stderr.write(`add_principal: ${why} while creating "${name}".\n`);
-    return;
+    throw new RequestError(`add_principal: ${why} while creating "${name}".`);
   }
-  const { changes } = wanted;
   database.set(name, { name, kvno: 1, key, changedMs: sys.clock.wall(), ...changes });
   await save(admin);
   confirm(admin, `Principal "${name}" created.`);
@@ -29,12 +37,9 @@ export async function addPrincipal(admin: Kadmin, args: readonly string[]): Prom
 
 export async function modifyPrincipal(admin: Kadmin, args: readonly string[]): Promise<void> {
   const { sys, database } = admin;
-  const wanted = readAttributes(sys, args, 'modify_principal');
-  if (!wanted) return;
-  const name = fullName(wanted.name, admin);
+  const { name, changes } = readAttributes(admin, args, 'modify_principal');
   const old = existing(admin, name, 'modify_principal', `getting "${name}".`);
-  if (!old) return;
-  database.set(name, { ...old, ...wanted.changes, modifiedMs: sys.clock.wall() });
+  database.set(name, { ...old, ...changes, modifiedMs: sys.clock.wall() });
   await save(admin);
   confirm(admin, `Principal "${name}" modified.`);
 }
@@ -42,20 +47,14 @@ export async function modifyPrincipal(admin: Kadmin, args: readonly string[]): P
 export async function deletePrincipal(admin: Kadmin, args: readonly string[]): Promise<void> {
   const { sys, database } = admin;
   const [typed] = args.filter((arg) => arg !== '-force');
-  if (typed === undefined) {
-    sys.stderr.write('usage: delete_principal [-force] principal\n');
-    return;
-  }
+  if (typed === undefined) throw new RequestError('usage: delete_principal [-force] principal');
   const name = fullName(typed, admin);
   if (!args.includes('-force')) {
     sys.stdout.write(`Are you sure you want to delete the principal "${name}"? (yes/no): `);
     const reply = await sys.stdin.readLine();
-    if (reply !== 'yes') {
-      sys.stderr.write(`Principal "${name}" not deleted\n`);
-      return;
-    }
+    if (reply !== 'yes') throw new RequestError(`Principal "${name}" not deleted`);
   }
-  if (!existing(admin, name, 'delete_principal', `deleting principal "${name}"`)) return;
+  existing(admin, name, 'delete_principal', `deleting principal "${name}"`);
   database.delete(name);
   await save(admin);
   confirm(admin, `Principal "${name}" deleted.`);
@@ -64,27 +63,18 @@ export async function deletePrincipal(admin: Kadmin, args: readonly string[]): P
 
 export async function changePassword(admin: Kadmin, args: readonly string[]): Promise<void> {
   const { sys, database } = admin;
-  const wanted = readAttributes(sys, args, 'change_password');
-  if (!wanted) return;
-  const name = fullName(wanted.name, admin);
+  const wanted = readAttributes(admin, args, 'change_password');
+  const { name, isRandom } = wanted;
   const old = existing(admin, name, 'change_password', `changing password for "${name}".`);
-  const key = old && (await newKey(admin, name, wanted, 'change_password'));
-  if (!old || key === undefined) return;
+  const key = await newKey(sys, wanted, 'change_password');
   database.set(name, { ...old, key, kvno: old.kvno + 1, changedMs: sys.clock.wall() });
   await save(admin);
-  confirm(
-    admin,
-    wanted.isRandom ? `Key for "${name}" randomized.` : `Password for "${name}" changed.`,
-  );
+  confirm(admin, isRandom ? `Key for "${name}" randomized.` : `Password for "${name}" changed.`);
 }
 
-/** From the options, or typed twice. */
-async function newKey(
-  { sys }: Kadmin,
-  name: string,
-  { isRandom, password }: Attributes,
-  request: string,
-): Promise<string | undefined> {
+/** The key from `-randkey` or `-pw`, or from a password that is typed twice. */
+async function newKey(sys: System, wanted: Attributes, request: string): Promise<string> {
+  const { name, isRandom, password } = wanted;
   if (isRandom) return randomKey(sys);
   if (password !== undefined) return keyFromPassword(name, password);
   const typed: (string | undefined)[] = [];
@@ -96,34 +86,22 @@ async function newKey(
   const [first, second] = typed;
   if (first && first === second) return keyFromPassword(name, first);
   const why = first && second !== undefined ? 'Password mismatch' : 'Cannot read password';
-  sys.stderr.write(`${request}: ${why} while reading password for "${name}".\n`);
-  return undefined;
+  throw new RequestError(`${request}: ${why} while reading password for "${name}".`);
 }
 
-function existing(
-  { sys, database }: Kadmin,
-  name: string,
-  request: string,
-  doing: string,
-): Principal | undefined {
+function existing({ database }: Kadmin, name: string, request: string, doing: string): Principal {
   const found = database.get(name);
-  if (!found) sys.stderr.write(`${request}: Principal does not exist while ${doing}\n`);
-  return found;
+  if (found) return found;
+  throw new RequestError(`${request}: Principal does not exist while ${doing}`);
 }
 
 export function getPrincipal(admin: Kadmin, [typed]: readonly string[]): void {
   const { sys, realm } = admin;
-  if (typed === undefined) {
-    sys.stderr.write('usage: get_principal [-terse] principal\n');
-    return;
-  }
+  if (typed === undefined) throw new RequestError('usage: get_principal [-terse] principal');
   const name = fullName(typed, admin);
   const principal = existing(admin, name, 'get_principal', `retrieving "${name}".`);
-  if (!principal) return;
   const limits = limitsOf(sys, realm);
-  const date = (ms: number | undefined) => {
-    return ms === undefined ? '[never]' : formatTime(ms, '%a %b %d %H:%M:%S UTC %Y');
-  };
+  const date = (ms: number | undefined) => (ms === undefined ? '[never]' : javaDate(ms));
   const lines = [
     `Principal: ${name}`,
     `Expiration date: ${date(principal.expiresMs)}`,
@@ -146,10 +124,8 @@ export function getPrincipal(admin: Kadmin, [typed]: readonly string[]): void {
 
 /** `0 days 10:00:00` */
 function daysText(ms: number): string {
-  const seconds = Math.floor(ms / 1_000);
-  const parts = [Math.floor(seconds / 3_600) % 24, Math.floor(seconds / 60) % 60, seconds % 60];
-  const clock = parts.map((part) => String(part).padStart(2, '0')).join(':');
-  const days = Math.floor(seconds / 86_400);
+  const clock = formatTime(ms % DAY_MS, '%T');
+  const days = Math.floor(ms / DAY_MS);
   return `${days} ${days === 1 ? 'day' : 'days'} ${clock}`;
 }
 

@@ -1,10 +1,10 @@
 /**
  * Elects one active service by an ephemeral znode, the lock.
  *
- * A candidate sends two requests: it claims the lock (`create`), and it looks at it (`exists`, with
- * a watch). Replies and events are reduced to findings, and each finding has one row of moves in
- * `MOVES`. Findings are handled one at a time, so an elector that fences hears nothing meanwhile.
- * What a former session still hears is dropped.
+ * A candidate sends two requests: `claim` creates the lock, and `look` calls `exists` with a watch.
+ * Each reply or event is classified as a finding, and `MOVES` lists the moves for each finding.
+ * Findings are handled one at a time, so events wait while the elector fences. Events of a closed
+ * session are dropped.
  */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
@@ -25,11 +25,11 @@ import { codeName, isException, isUncertain, javaOf } from './keeper-errors.ts';
 import { ParentZnode } from './parent-znode.ts';
 import { ELECTOR_LOG, type ElectorSettings, openSession, type Session } from './session.ts';
 
-/** Gives the others a chance after this node has won and could not become active. */
+/** Lets another candidate win after this one has won but failed to become active. */
 const AFTER_FAILED_TAKEOVER_MS = 1_000;
 const BETWEEN_CONNECTS_MS = 5_000;
 
-/** The service that takes part. */
+/** The callbacks of the service that runs for election. */
 export interface ElectorCallbacks {
   /** @throws JavaException; the elector then gives up the lock */
   becomeActive(): Promise<void>;
@@ -50,7 +50,7 @@ type Move = Request | 'lead' | 'follow' | 'doubt' | 'doubt-if-leading' | 'start-
 const MOVES = {
   granted: ['lead', 'look'],
   taken: ['follow', 'look'],
-  /** Also after a repeated claim: the first one may have made the lock. */
+  /** Also after a retried claim, because the first attempt may have created the lock. */
   unclear: ['look'],
   ours: ['lead'],
   theirs: ['follow'],
@@ -61,14 +61,14 @@ const MOVES = {
 } as const satisfies Record<string, readonly Move[]>;
 type Finding = keyof typeof MOVES;
 
-/** Findings by which this node does not hold the lock. */
+/** The findings that show that this node does not hold the lock, with the reason for the trace. */
 const LOSSES: Partial<Record<Finding, string>> = {
   theirs: 'another session holds it',
   absent: 'the lock was deleted',
   deleted: 'the lock was deleted',
 };
 
-/** How the log speaks of a request that failed. */
+/** The words for each request in the log line of its failure. */
 const WORDS = {
   claim: { call: 'create', purpose: 'acquisition', activity: 'create' },
   look: { call: 'stat', purpose: 'monitoring', activity: 'monitoring' },
@@ -81,12 +81,12 @@ export class ActiveStandbyElector {
   private readonly turns: Lock;
   private readonly lockPath: string;
   private session: Session | undefined;
-  /** What the current session has begun. It ends with the session. */
+  /** The pending requests of the current session, and `lead` once it has won. Cleared with the session. */
   private readonly begun = new Set<Request | 'lead'>();
   /** The data for lock and breadcrumb; undefined until the service has joined once. */
   private name: Uint8Array | undefined;
-  /** What the service was last told. */
-  private told: 'lead' | 'follow' | 'doubt' | undefined;
+  /** The last state that the service was notified of. */
+  private notified: 'lead' | 'follow' | 'doubt' | undefined;
 
   constructor(
     private readonly context: HAContext,
@@ -104,7 +104,7 @@ export class ActiveStandbyElector {
   /** @throws KeeperException ConnectionLoss */
   async connect(): Promise<void> {
     this.session ??= await openSession(this.context, this.settings, (session, event) =>
-      this.inSession(session, () => this.hear(session, event)),
+      this.inSession(session, () => this.handleEvent(session, event)),
     );
   }
 
@@ -121,10 +121,10 @@ export class ActiveStandbyElector {
   /** @param needFence whether the next active must fence this one; the breadcrumb is then kept */
   async quitElection(needFence: boolean): Promise<void> {
     this.say('Yielding from election');
-    if (!needFence && this.told === 'lead' && this.session) {
+    if (!needFence && this.notified === 'lead' && this.session) {
       await removeBreadcrumb(this.context, this.crumb);
     }
-    this.told = undefined;
+    this.notified = undefined;
     await this.endSession('the election was quit');
   }
 
@@ -140,7 +140,7 @@ export class ActiveStandbyElector {
     }
   }
 
-  /** The zxid that made the lock, a fencing token. @throws KeeperException if this session does not hold it */
+  /** The zxid that created the lock, a fencing token. @throws KeeperException if this session does not hold it */
   async getLockZxid(): Promise<bigint> {
     const session = this.current;
     const stat = await session.insist((client) => client.exists(this.lockPath));
@@ -159,7 +159,7 @@ export class ActiveStandbyElector {
     });
   }
 
-  private async hear(session: Session, event: WatchedEvent): Promise<void> {
+  private async handleEvent(session: Session, event: WatchedEvent): Promise<void> {
     const { type, state } = event;
     if (type !== EventType.none) {
       return this.act(session, type === EventType.nodeDeleted ? 'deleted' : 'unclear');
@@ -184,19 +184,19 @@ export class ActiveStandbyElector {
     }
   }
 
-  /** Does not wait: the reply takes its turn among the events. Only one look is under way. */
+  /** Does not wait: the reply is queued with the events. At most one `look` is pending. */
   private send(request: Request, repeats = 0): void {
-    const { session, lockPath, begun } = this;
+    const { session, lockPath, begun: started } = this;
     if (!session) return;
-    if (request === 'look' && begun.has('look')) {
+    if (request === 'look' && started.has('look')) {
       return this.say('Ignore duplicate monitor lock-node request.');
     }
-    begun.add(request);
+    started.add(request);
     const { client } = session;
     const reply = (task: () => Promise<void>) =>
       session.inTurn(() =>
         this.inSession(session, () => {
-          if (request === 'look') begun.delete('look');
+          if (request === 'look') started.delete('look');
           return task();
         }),
       );
@@ -219,7 +219,7 @@ export class ActiveStandbyElector {
 
   private async failed(request: Request, code: number, repeats: number): Promise<void> {
     const { call, purpose, activity } = WORDS[request];
-    // The event of the expiry follows, and starts over.
+    // The expiry event follows, and its handler opens a new session.
     if (code === Code.sessionExpired) {
       return this.context.log.warn(ELECTOR_LOG, `Lock ${purpose} failed because session was lost`);
     }
@@ -239,23 +239,23 @@ export class ActiveStandbyElector {
 
   private async act(session: Session, finding: Finding): Promise<void> {
     for (const move of MOVES[finding]) {
-      if (move === 'follow' || move === 'claim') this.miss(LOSSES[finding]);
+      if (move === 'follow' || move === 'claim') this.lostLock(LOSSES[finding]);
       if (move === 'lead' && !(await this.lead(session))) {
         return this.startOver('the session was given up', AFTER_FAILED_TAKEOVER_MS);
       }
-      if (move === 'follow' && this.tell('follow')) await this.service.becomeStandby();
-      const doubts = move === 'doubt' || (move === 'doubt-if-leading' && this.told === 'lead');
-      if (doubts && this.tell('doubt')) this.service.enterNeutralMode();
+      if (move === 'follow' && this.markNotified('follow')) await this.service.becomeStandby();
+      const doubts = move === 'doubt' || (move === 'doubt-if-leading' && this.notified === 'lead');
+      if (doubts && this.markNotified('doubt')) this.service.enterNeutralMode();
       if (move === 'look') this.send('look');
       if (move === 'claim') await this.claim();
       if (move === 'start-over') await this.startOver('the session has expired', 0);
     }
   }
 
-  /** Whether it is news for the service. */
-  private tell(what: 'follow' | 'doubt'): boolean {
-    const isNews = this.told !== what;
-    this.told = what;
+  /** Returns whether this changes the state of the service. */
+  private markNotified(what: 'follow' | 'doubt'): boolean {
+    const isNews = this.notified !== what;
+    this.notified = what;
     return isNews;
   }
 
@@ -269,20 +269,20 @@ export class ActiveStandbyElector {
       context.sys.observe('hadoop-common/lock-won', { ...won, ...stale });
       context.sys.show({ takes: won.path, session: won.session });
     }
-    if (this.told === 'lead') return true;
+    if (this.notified === 'lead') return true;
     try {
       await inheritBreadcrumb(context, this.crumb, service.fenceOldActive?.bind(service));
       await service.becomeActive();
-      this.told = 'lead';
+      this.notified = 'lead';
     } catch (error) {
       if (!isException(error)) throw error;
       context.log.warn(ELECTOR_LOG, 'Exception handling the winning of election', javaOf(error));
     }
-    return this.told === 'lead';
+    return this.notified === 'lead';
   }
 
-  /** The znode is gone or another's. One that is only given up lasts as long as its session. */
-  private miss(why: string | undefined): void {
+  /** The znode is gone or belongs to another session. After a voluntary quit, it lasts until the session ends. */
+  private lostLock(why: string | undefined): void {
     if (why === undefined) return;
     if (this.begun.has('lead')) this.context.sys.show({ gives: this.lockPath });
     this.lose(why);
@@ -320,7 +320,7 @@ export class ActiveStandbyElector {
 
   private async giveUp(message: string): Promise<void> {
     this.context.log.error(ELECTOR_LOG, message);
-    this.told = undefined;
+    this.notified = undefined;
     await this.endSession(message);
     this.service.notifyFatalError(message);
   }

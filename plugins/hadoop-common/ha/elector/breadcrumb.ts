@@ -1,6 +1,6 @@
 /**
- * The breadcrumb is a persistent znode that names the last active. The next one fences whoever it
- * names, and only then puts its own name there. An active that leaves cleanly removes its name.
+ * The breadcrumb is a persistent znode that names the last active node. A new active fences that node
+ * before it writes its own name. An active that leaves cleanly deletes the breadcrumb.
  */
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';
@@ -21,7 +21,7 @@ export interface Crumb {
   readonly own: Uint8Array | undefined;
 }
 
-/** @throws KeeperException, also if the breadcrumb changed meanwhile; what `fence` throws */
+/** @throws KeeperException (also if the breadcrumb has changed meanwhile), or the error of `fence` */
 export async function inheritBreadcrumb(
   { log, sys }: HAContext,
   { session, path, acl, own }: Crumb,

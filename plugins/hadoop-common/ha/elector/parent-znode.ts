@@ -19,7 +19,7 @@ export class ParentZnode {
   /** @throws JavaException IOException */
   async exists(): Promise<boolean> {
     const { path } = this;
-    return throwing(`Couldn't determine existence of znode '${path}'`, async () => {
+    return asIoException(`Couldn't determine existence of znode '${path}'`, async () => {
       return (await this.session.client.exists(path)) !== undefined;
     });
   }
@@ -30,7 +30,7 @@ export class ParentZnode {
     const names = parentZnode.split('/').slice(1);
     for (let i = 1; i <= names.length; i++) {
       const path = `/${names.slice(0, i).join('/')}`;
-      await throwing(`Couldn't create ${path}`, async () => {
+      await asIoException(`Couldn't create ${path}`, async () => {
         try {
           const empty = new Uint8Array(0);
           await this.session.insist((client) => client.create(path, empty, { acl }));
@@ -45,7 +45,7 @@ export class ParentZnode {
 
   private ensureAcl(path: string): Promise<void> {
     const { acl } = this.settings;
-    return throwing(`Couldn't set ACLs on parent ZNode: ${path}`, () =>
+    return asIoException(`Couldn't set ACLs on parent ZNode: ${path}`, () =>
       this.session.insist(async (client) => {
         const { acl: found, stat } = await client.getACL(path);
         if (JSON.stringify(found) === JSON.stringify(acl)) return;
@@ -62,29 +62,23 @@ export class ParentZnode {
     const { log } = this.context;
     const { path } = this;
     log.info(ELECTOR_LOG, `Recursively deleting ${path} from ZK...`);
-    await throwing(`Couldn't clear parent znode ${path}`, () =>
+    await asIoException(`Couldn't clear parent znode ${path}`, () =>
       this.session.insist(async (client) => {
         const tree = [path];
         for (const node of tree) {
           const { children } = await client.getChildren(node);
           tree.push(...children.map((name) => `${node}/${name}`));
         }
-        await ignoring(client.multi(tree.reverse().map((node) => ({ delete: node }))));
+        await client.multi(tree.reverse().map((node) => ({ delete: node }))).catch((error) => {
+          if (!(error instanceof KeeperException)) throw error;
+        });
       }),
     );
     log.info(ELECTOR_LOG, `Successfully deleted ${path} from ZK.`);
   }
 }
 
-async function ignoring(deleted: Promise<unknown>): Promise<void> {
-  try {
-    await deleted;
-  } catch (error) {
-    if (!(error instanceof KeeperException)) throw error;
-  }
-}
-
-async function throwing<T>(message: string, task: () => Promise<T>): Promise<T> {
+async function asIoException<T>(message: string, task: () => Promise<T>): Promise<T> {
   try {
     return await task();
   } catch (error) {

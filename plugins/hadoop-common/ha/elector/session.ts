@@ -1,4 +1,4 @@
-/** One ZooKeeper session of an elector. What it hears is handled on a thread of its own. */
+/** One ZooKeeper session of an elector. Its events and replies are handled on its own thread. */
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import {
@@ -34,9 +34,9 @@ export interface ElectorSettings {
 
 export interface Session {
   readonly client: ZooKeeper;
-  /** Runs a task after all that this session has heard before. */
+  /** Runs a task after all earlier events and replies of this session. */
   inTurn(task: () => Promise<void>): void;
-  /** Repeats a call whose result is unknown, or is `alsoCode`. @throws KeeperException */
+  /** Retries a call whose result is unknown, or that fails with `alsoCode`. @throws KeeperException */
   insist<T>(call: (client: ZooKeeper) => Promise<T>, alsoCode?: number): Promise<T>;
   close(): Promise<void>;
 }
@@ -48,7 +48,7 @@ export interface Session {
 export async function openSession(
   { log, sys }: HAContext,
   settings: ElectorSettings,
-  hear: (session: Session, event: WatchedEvent) => Promise<void>,
+  onEvent: (session: Session, event: WatchedEvent) => Promise<void>,
 ): Promise<Session> {
   const { quorum, sessionTimeoutMs: timeoutMs, sessionTimeoutKey: key = '' } = settings;
   log.info(
@@ -58,11 +58,11 @@ export async function openSession(
   const thread = sys.thread('main-EventThread');
   let events = 0;
   let watcher = (_: WatchedEvent) => {};
-  const spoke = sys.promise<void>((resolve) => {
+  const firstEvent = sys.promise<void>((resolve) => {
     watcher = (event) => {
       events++;
       resolve();
-      thread.run(() => hear(session, event));
+      thread.run(() => onEvent(session, event));
     };
   });
   const client = newClient(sys, quorum, { timeoutMs, watcher });
@@ -87,7 +87,7 @@ export async function openSession(
   };
   for (const { scheme, auth } of settings.auth) client.addAuth(scheme, auth);
   const origin = { label: 'not connected to ZooKeeper', key, awaits: client.servers };
-  await sys.sleep(timeoutMs, spoke, origin);
+  await sys.sleep(timeoutMs, firstEvent, origin);
   if (events > 0) return session;
   const text = `Connection timed out: couldn't connect to ZooKeeper in ${timeoutMs} milliseconds`;
   log.error(ELECTOR_LOG, text);

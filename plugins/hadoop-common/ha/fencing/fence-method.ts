@@ -7,7 +7,7 @@ import type { HAServiceTarget } from '../ha-service-target.ts';
 /** Returns whether the target is fenced. */
 export type Fence = (context: HAContext, target: HAServiceTarget) => Promise<boolean>;
 
-/** @param argument what stands in brackets. @throws JavaException if it is invalid */
+/** @param argument the text in parentheses. @throws JavaException if it is invalid */
 export type FenceMethod = (argument: string | undefined) => Fence;
 
 export function badFencingConfiguration(message: string): JavaException {

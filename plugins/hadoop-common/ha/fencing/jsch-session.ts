@@ -14,7 +14,7 @@ import {
   SshFailure,
   type SshKey,
 } from '../../../linux/api.ts';
-import type { LinePump } from './line-pump.ts';
+import type { LinePump } from '../../log/line-pump.ts';
 
 export interface SshLogin {
   readonly user: string;
@@ -63,8 +63,8 @@ export class JSchSession {
     return throwingJSch(async () => {
       for (;;) {
         const frame = await this.channel.receive();
-        if (frame.kind === 'o') out.push(frame.payload);
-        else if (frame.kind === 'e') err.push(frame.payload);
+        if (frame.kind === 'o') out.collect(frame.payload);
+        else if (frame.kind === 'e') err.collect(frame.payload);
         else {
           out.end();
           err.end();

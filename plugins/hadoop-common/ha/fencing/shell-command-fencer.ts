@@ -6,8 +6,8 @@
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';
 import { SystemError } from '../../../../core/plugin/index.ts';
+import { LinePump } from '../../log/line-pump.ts';
 import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';
-import { LinePump } from './line-pump.ts';
 
 const LOGGER = 'ha.ShellCommandFencer';
 
@@ -33,21 +33,22 @@ export const shellFence: FenceMethod = (argument) => {
     for (const [name, value] of [...conf.entries(), ...variables]) {
       env.set(name.replaceAll('.', '_'), value);
     }
-    const out = new LinePump((line) => log.info(LOGGER, line));
-    const err = new LinePump((line) => log.warn(LOGGER, line));
+    let prefix = '';
+    const stdout = new LinePump((line) => log.info(LOGGER, prefix + line));
+    const stderr = new LinePump((line) => log.warn(LOGGER, prefix + line));
     try {
       const child = sys.spawn(['bash', '-e', '-c', command], {
         env,
         stdin: 'null',
-        stdout: { collect: (bytes) => out.push(bytes) },
-        stderr: { collect: (bytes) => err.push(bytes) },
+        stdout,
+        stderr,
       });
       log.info(LOGGER, `Launched fencing command '${command}' with pid ${child.pid}`);
-      // The log shows 20 characters of it.
+      // The log abbreviates the command to 20 characters.
       const short = command.replace(/^(.{8}).{4,}(.{9})$/s, '$1...$2');
-      for (const pump of [out, err]) pump.prefix = `[PID ${child.pid}] ${short}: `;
+      prefix = `[PID ${child.pid}] ${short}: `;
       const { code } = await child.exited;
-      for (const pump of [out, err]) pump.end();
+      for (const pump of [stdout, stderr]) pump.end();
       return code === 0;
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;

@@ -1,6 +1,6 @@
 /**
- * `sshfence([user][:port])` logs in to the host of the target and kills, with `fuser`, whatever has
- * the target's port. If `fuser` finds nothing, the target counts as fenced when `nc` cannot connect.
+ * `sshfence([user][:port])` logs in to the target's host, and kills the process on the target's port with
+ * `fuser`. If `fuser` finds no process, the target counts as fenced when `nc` cannot connect.
  */
 
 import { JavaException } from '../../../../core/java/index.ts';
@@ -8,10 +8,10 @@ import { resultOrException } from '../../async-helpers.ts';
 import { userOf } from '../../ipc/rpc-client.ts';
 import type { NetAddress } from '../../ipc/types.ts';
 import { commonKeys } from '../../keys.ts';
+import { LinePump } from '../../log/line-pump.ts';
 import type { HAContext } from '../ha-context.ts';
 import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';
 import { JSchSession, readIdentity } from './jsch-session.ts';
-import { LinePump } from './line-pump.ts';
 
 const LOGGER = 'ha.SshFenceByTcpPort';
 
@@ -40,20 +40,21 @@ export const sshFence: FenceMethod = (argument = '') => {
       return false;
     }
     log.info(LOGGER, `Connected to ${host}`);
-    const end = await resultOrException(() => clearPort(context, session, address));
-    if (end instanceof JavaException) {
-      log.warn(LOGGER, 'Unknown failure while trying to fence via ssh', end);
-    } else log.log(end.level ?? 'INFO', LOGGER, end.text);
+    const isFenced = await resultOrException(() => clearPort(context, session, address));
+    if (isFenced instanceof JavaException) {
+      log.warn(LOGGER, 'Unknown failure while trying to fence via ssh', isFenced);
+    }
     session.disconnect();
-    return !(end instanceof JavaException) && end.isFenced;
+    return isFenced === true;
   };
 };
 
+/** Returns whether the target is fenced. */
 async function clearPort(
   { log }: HAContext,
   session: JSchSession,
   { host, port }: NetAddress,
-): Promise<{ isFenced: boolean; text: string; level?: 'WARN' }> {
+): Promise<boolean> {
   const run = (command: string): Promise<number> =>
     session.execute(
       command,
@@ -64,17 +65,15 @@ async function clearPort(
   const code = await run(`PATH=$PATH:/sbin:/usr/sbin fuser -v -k -n tcp ${port}`);
   if (code !== 1) {
     const killed = `Successfully killed process that was listening on port ${port}`;
-    return { isFenced: code === 0, text: code === 0 ? killed : `rc: ${code}` };
+    log.info(LOGGER, code === 0 ? killed : `rc: ${code}`);
+    return code === 0;
   }
   log.info(
     LOGGER,
     'Indeterminate response from trying to kill service. Verifying whether it is running using nc...',
   );
-  return (await run(`nc -z ${host} ${port}`)) === 0
-    ? {
-        isFenced: false,
-        text: 'Unable to fence - it is running but we cannot kill it',
-        level: 'WARN',
-      }
-    : { isFenced: true, text: 'Verified that the service is down.' };
+  const isRunning = (await run(`nc -z ${host} ${port}`)) === 0;
+  if (isRunning) log.warn(LOGGER, 'Unable to fence - it is running but we cannot kill it');
+  else log.info(LOGGER, 'Verified that the service is down.');
+  return !isRunning;
 }

@@ -1,9 +1,9 @@
 /**
- * Keeps a service in the election while it is fit, and carries out what the election decides.
+ * Keeps a service in the election while it is eligible, and applies the result of the election to it.
  *
- * A service is fit if it is healthy, no observer, and not banned. It is banned for a while when
- * another controller asks for the role, or when two checks in a row find it in a state that this
- * controller did not give it. It leaves its breadcrumb behind unless it is known to be standby.
+ * A service is eligible if it is healthy, not an observer, and not banned. It is banned for a while when
+ * another controller asks it to cede, or when two checks in a row find it in an unexpected state. The
+ * breadcrumb is kept when the service leaves, unless the service is known to be standby.
  */
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';
@@ -38,7 +38,7 @@ export class Candidate implements HealthListener {
   readonly watchers = new Set<(takeover: Takeover) => void>();
   /** Undefined before the first check. */
   lastHealth: Health | undefined;
-  /** Held while the service is given an order, or its fitness is judged. */
+  /** Held during a call to the service, and while its eligibility is checked. */
   private readonly orders: Lock;
   private readonly target: HAServiceTarget;
   /** The state that the service should have; undefined outside the election. */
@@ -57,7 +57,7 @@ export class Candidate implements HealthListener {
     this.elector = new ActiveStandbyElector(context, settings, {
       becomeActive: () => withLock(this.orders, () => this.promote()),
       becomeStandby: () => withLock(this.orders, () => this.demote()),
-      fenceOldActive: (name) => withLock(this.orders, () => this.disarm(name)),
+      fenceOldActive: (name) => withLock(this.orders, () => this.fenceOld(name)),
       enterNeutralMode: () => {},
       notifyFatalError: giveUp,
     });
@@ -73,25 +73,25 @@ export class Candidate implements HealthListener {
   }
 
   state(found: HAServiceState): Promise<void> {
-    return this.atRest(async () => {
+    return this.withBothLocks(async () => {
       const { log, sys } = this.context;
-      const { given, trust } = this;
-      if (!given) return trust === 'expelled' ? this.enrolOrLeave() : undefined;
+      const { given: expectedState, trust } = this;
+      if (!expectedState) return trust === 'expelled' ? this.enrolOrLeave() : undefined;
       if (found === 'observer') return this.leave({ isStandby: false, as: 'observer' });
-      const isSurprise = found !== given && !haMutant(sys, 'hadoop-10251');
+      const isSurprise = found !== expectedState && !haMutant(sys, 'hadoop-10251');
       this.trust = !isSurprise ? 'full' : trust === 'surprised' ? 'expelled' : 'surprised';
       if (this.trust !== 'expelled') return;
       log.error(
         ZKFC_LOG,
-        `Local service ${this.target} has changed the serviceState to ${found}. Expected was ${given}. Quitting election marking fencing necessary.`,
+        `Local service ${this.target} has changed the serviceState to ${found}. Expected was ${expectedState}. Quitting election marking fencing necessary.`,
       );
       await this.leave({ isStandby: false, banMs: BAN_AFTER_SURPRISE_MS });
     });
   }
 
-  /** Another controller wants the role. Without a time, it lifts the ban that it asked for. */
+  /** Another controller asks for the active role. A `banMs` of 0 or less lifts an earlier ban. */
   async cede(banMs: number, { user, address }: RpcCall): Promise<void> {
-    await this.atRest(async () => {
+    await this.withBothLocks(async () => {
       if (banMs <= 0) {
         this.bannedUntilMs = 0;
         return;
@@ -108,7 +108,7 @@ export class Candidate implements HealthListener {
     await this.review();
   }
 
-  /** Why the service cannot take over now, if so. */
+  /** Returns the reason if the service cannot take over now. */
   handicap(): Promise<string | undefined> {
     return withLock(this.orders, () => {
       if (this.lastHealth !== 'SERVICE_HEALTHY') return 'is not currently healthy';
@@ -119,7 +119,7 @@ export class Candidate implements HealthListener {
   /** @throws JavaException */
   async lockHolder(): Promise<HAServiceTarget | undefined> {
     try {
-      const name = await this.atRest(() => this.elector.getActiveData());
+      const name = await this.withBothLocks(() => this.elector.getActiveData());
       return name && this.service.named(name);
     } catch (error) {
       if (!(error instanceof KeeperException)) throw error;
@@ -129,13 +129,13 @@ export class Candidate implements HealthListener {
 
   // --- in or out ---------------------------------------------------------------------------------
 
-  /** Runs while neither the election nor an order changes anything. */
-  private atRest<T>(task: () => Promise<T>): Promise<T> {
+  /** Runs `task` while holding the locks of both the elector and this controller. */
+  private withBothLocks<T>(task: () => Promise<T>): Promise<T> {
     return this.elector.exclusively(() => withLock(this.orders, task));
   }
 
   private review(): Promise<void> {
-    return this.atRest(() => this.enrolOrLeave());
+    return this.withBothLocks(() => this.enrolOrLeave());
   }
 
   private async enrolOrLeave(): Promise<void> {
@@ -223,7 +223,7 @@ export class Candidate implements HealthListener {
   }
 
   /** Asks the last active to step down, and fences it if it does not. @throws JavaException */
-  private async disarm(name: Uint8Array): Promise<void> {
+  private async fenceOld(name: Uint8Array): Promise<void> {
     const { context } = this;
     const error = await exceptionOf(async () => {
       const old = this.service.named(name);

@@ -1,7 +1,7 @@
 /**
- * `haadmin -failover` under controllers. The controller of the wanted service has all others banned
- * from the election, the active one last, so that only it can win. It lifts the bans once it has
- * tried to take over.
+ * `haadmin -failover` with controllers. The controller of the target bans all other services from the
+ * election, the active one last, so that only the target can win. It lifts the bans after its attempt
+ * to take over.
  */
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';

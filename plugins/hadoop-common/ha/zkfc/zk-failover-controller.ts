@@ -75,7 +75,7 @@ export async function runController(
     return end(EXIT.noFencing, text, target.fencingProblem);
   }
 
-  const server = takeOrders(context, candidate);
+  const server = startRpcServer(context, candidate);
   const stopMonitor = monitorHealth(context, target, candidate);
   const failure = runtimeException(`ZK Failover Controller failed: ${await givenUp}`);
   server.stop();
@@ -85,7 +85,7 @@ export async function runController(
   throw failure;
 }
 
-function takeOrders(context: HAContext, candidate: Candidate): RpcServer {
+function startRpcServer(context: HAContext, candidate: Candidate): RpcServer {
   const { service } = candidate;
   const { host: bind, port } = service.bind;
   context.log.info(ZKFC_LOG, `ZKFC RpcServer binding to /${bind}:${port}`);
@@ -121,9 +121,8 @@ async function format(
   flags: readonly string[],
 ): Promise<number> {
   const mayReplace = async () => {
-    if (flags.includes('-force') || flags.includes('-nonInteractive')) {
-      return flags.includes('-force');
-    }
+    if (flags.includes('-force')) return true;
+    if (flags.includes('-nonInteractive')) return false;
     const rule = '='.repeat(47);
     sys.stderr.write(
       `${rule}\nThe configured parent znode ${znode.path} already exists.\nAre you sure you want to clear all failover information from\nZooKeeper?\nWARNING: Before proceeding, ensure that all HDFS services and\nfailover controllers are stopped!\n${rule}\n`,

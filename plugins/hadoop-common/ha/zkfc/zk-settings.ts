@@ -28,7 +28,7 @@ export function electorSettings(
   const quorum = text(commonKeys['ha.zookeeper.quorum']);
   if (quorum === '') {
     throw illegalArgument(
-      `Missing required configuration '${'ha.zookeeper.quorum'}' for ZooKeeper quorum`,
+      "Missing required configuration 'ha.zookeeper.quorum' for ZooKeeper quorum",
     );
   }
   const sessionTimeoutMs = conf.read(commonKeys['ha.zookeeper.session-timeout.ms'], ...suffixes);
@@ -73,12 +73,11 @@ function aclOf(text: string): Acl {
   if (first < 0 || first === last)
     throw badFormat(`ACL '${text}' not of expected form scheme:id:perm`);
   let perms = 0;
-  for (const letter of text.slice(last + 1)) {
+  const letters = text.slice(last + 1);
+  for (const letter of letters) {
     const permission = PERMISSIONS[letter];
     if (permission === undefined) {
-      throw badFormat(
-        `Invalid permission '${letter}' in permission string '${text.slice(last + 1)}'`,
-      );
+      throw badFormat(`Invalid permission '${letter}' in permission string '${letters}'`);
     }
     perms |= permission;
   }
