@@ -3,16 +3,16 @@
 import { jsonMembers } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import type { HttpResponse } from './http-server.ts';
-import type { Bean, Metric, MetricsRecord } from './metrics.ts';
+import type { Bean, MetricsRecord } from './metrics.ts';
 import { webPage } from './web-page.ts';
 
 const TAG = 'tag.';
 /** The only tag that the page leaves out. */
 const PER_USER = 'numopenconnectionsperuser';
 
-/** The values of one metric, by their tags. Of several with the same tags, the last one counts. */
+/** The values of one metric, by their tags. A later value replaces one with the same tags. */
 interface Family {
-  readonly type: Metric;
+  readonly type: 'gauge' | 'counter';
   /** The name in the bean. Hadoop has a sentence here for some metrics. */
   readonly help: string;
   readonly values: Map<string, unknown>;
@@ -37,14 +37,11 @@ function collect(families: Map<string, Family>, record: MetricsRecord, attribute
   for (const [attribute, value] of jsonMembers(attributes)) {
     const tag = attribute.startsWith(TAG) && attribute.slice(TAG.length).toLowerCase();
     if (tag && tag !== PER_USER) tags.push(`${tag}="${value}"`);
-    const metric = record.metrics[attribute];
-    if (!metric) continue;
+    if (tag) continue;
     const name = prometheusName(record.name, attribute);
-    let family = families.get(name);
-    if (!family) {
-      family = { type: metric, help: attribute, values: new Map() };
-      families.set(name, family);
-    }
+    const type = record.counters?.includes(attribute) ? 'counter' : 'gauge';
+    const family = families.get(name) ?? { type, help: attribute, values: new Map() };
+    families.set(name, family);
     family.values.set(tags.join(','), value);
   }
 }

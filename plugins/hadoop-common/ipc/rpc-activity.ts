@@ -1,19 +1,13 @@
 /** `RpcMetrics`: the bean `RpcActivityForPort9000` of an RPC server. */
 
-import { type Bean, metricsBean, metricsRecord } from '../http/metrics.ts';
+import { type Bean, metricsBean } from '../http/metrics.ts';
 import type { RpcServer } from './rpc-server.ts';
 
-const RPC = metricsRecord('rpc', {
-  RpcProcessingTimeNumOps: 'counter',
-  RpcQueueTimeNumOps: 'counter',
-  TotalRequests: 'gauge',
-  NumOpenConnections: 'gauge',
-  CallQueueLength: 'gauge',
-});
+const RPC = { name: 'rpc', counters: ['RpcProcessingTimeNumOps', 'RpcQueueTimeNumOps'] };
 
 /**
  * @param daemon `NameNode`
- * @param name what the server calls itself, after its first protocol: `ClientNamenodeProtocol`
+ * @param name the server's name, which comes from its first protocol: `ClientNamenodeProtocol`
  */
 export function rpcActivity(daemon: string, name: string, server: RpcServer): Bean {
   const { hostName, port } = server;
