@@ -1,6 +1,7 @@
 /** Substitutes run-time variables into the options of a step: `more than ${{ token }}`. */
 
 import { msg, TranslatableError, term } from '../errors/message.ts';
+import { mapValues } from './collections.ts';
 import { type Parsed, parseDuration } from './duration.ts';
 import type { Matcher } from './matcher.ts';
 import type { NameResolver } from './pattern.ts';
@@ -38,9 +39,11 @@ export function fillQuantity(matcher: ComparisonMatcher, value: NameResolver): M
  * Expands `${{ … }}` in string options and in comparisons when a step begins. Text matchers are not expanded
  * here, because they must match the substituted values literally. @throws BoundNumberError
  */
-export function fillOptions<T extends object>(options: T, value: NameResolver): T {
-  const filled = Object.entries(options).map(([name, option]) => [name, fillOption(option, value)]);
-  return Object.fromEntries(filled) as T;
+export function fillOptions<T extends Readonly<Record<string, unknown>>>(
+  options: T,
+  value: NameResolver,
+): T {
+  return mapValues(options, (option) => fillOption(option, value)) as T;
 }
 
 function fillOption(option: unknown, value: NameResolver): unknown {
@@ -50,14 +53,12 @@ function fillOption(option: unknown, value: NameResolver): unknown {
 }
 
 /** Fills in the comparisons at any depth of a value. @throws BoundNumberError */
-function fillNumbers<T>(options: T, value: NameResolver): T {
-  if (Array.isArray(options)) return options.map((item) => fillNumbers(item, value)) as T;
-  if (!options || Object.getPrototypeOf(options) !== Object.prototype) return options;
-  const { kind } = options as { kind?: unknown };
-  if (kind === 'comparison')
-    return fillQuantity(options as unknown as ComparisonMatcher, value) as T;
-  const entries = Object.entries(options).map(([key, item]) => [key, fillNumbers(item, value)]);
-  return Object.fromEntries(entries) as T;
+function fillNumbers(option: unknown, value: NameResolver): unknown {
+  if (Array.isArray(option)) return option.map((item) => fillNumbers(item, value));
+  if (!option || Object.getPrototypeOf(option) !== Object.prototype) return option;
+  const fields = option as Record<string, unknown>;
+  if (fields.kind === 'comparison') return fillQuantity(option as ComparisonMatcher, value);
+  return mapValues(fields, (item) => fillNumbers(item, value));
 }
 
 function parse(text: string, unit: string): Parsed<number> {

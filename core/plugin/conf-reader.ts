@@ -5,7 +5,7 @@ import { ProgramError } from '../machine/system.ts';
 import type { ConfigurationFile } from './configuration-file.ts';
 import { typeOfKey } from './configuration-keys.ts';
 import { readDocument } from './document.ts';
-import { createScalarNode, NO_LOCATION } from './problem.ts';
+import { collectInto, createScalarNode, NO_LOCATION } from './problem.ts';
 import type { Registry } from './registry.ts';
 import type { Problem } from './source.ts';
 import { plainContext, type Type } from './type.ts';
@@ -20,58 +20,36 @@ export function createConfReader(registry: Registry, plugin: string, hosts: read
     if (piece?.plugin !== plugin) {
       throw new Error(`the plugin \`${plugin}\` declares no configuration file \`${name}\``);
     }
-    const { definition } = piece;
-    const text = read(definition.path);
-    if (definition.format === 'document') {
-      return readDocument(name, definition, text) as Readonly<Record<string, unknown>>;
-    }
-    const found = lastOfEach(readProperties(text ?? ''));
-    const given = new Map([...found].map(([key, property]) => [key, property.value]));
-    return parseValues(definition, given, { hosts, fileExists: text !== undefined });
+    const { definition: file } = piece;
+    const text = read(file.path);
+    const values =
+      file.format === 'document' ? readDocument(name, file, text) : readKeys(file, text, hosts);
+    return values as Readonly<Record<string, unknown>>;
   };
 }
 
-interface ReadSettings {
-  readonly hosts: readonly string[];
-  readonly fileExists: boolean;
-}
-
-function parseValues(
-  file: ConfigurationFile,
-  given: ReadonlyMap<string, string>,
-  { hosts, fileExists }: ReadSettings,
-): Readonly<Record<string, unknown>> {
-  const patterned = [...given.keys()].filter((key) => !Object.hasOwn(file.keys, key));
-  const plain = Object.keys(file.keys).filter((key) => !key.includes('*'));
+function readKeys(file: ConfigurationFile, text: string | undefined, hosts: readonly string[]) {
+  const { path } = file;
+  const given = lastOfEach(readProperties(text ?? ''));
   const values: Record<string, unknown> = {};
+  const plain = Object.keys(file.keys).filter((key) => !key.includes('*'));
+  const patterned = [...given.keys()].filter((key) => !Object.hasOwn(file.keys, key));
   for (const key of [...plain, ...patterned]) {
     const type = typeOfKey(file, key);
     if (!type) continue;
-    const text = given.get(key) ?? type.default;
-    if (text !== undefined) values[key] = readValue(file, key, type, text.trim(), hosts);
-    else if (!type.optional) {
-      const why = fileExists ? `\`${key}\` is not set` : 'No such file or directory';
-      throw new ProgramError(`${file.path}: ${why}`);
+    const written = given.get(key)?.value ?? type.default;
+    if (written !== undefined) {
+      const problems: Problem[] = [];
+      const context = plainContext(collectInto(problems), hosts);
+      const value = type.read(createScalarNode(written.trim(), NO_LOCATION), context);
+      if (problems[0]) throw new ProgramError(`${path}: \`${key}\`: ${problems[0].message}`);
+      values[key] = convertDurationToMillis(type, value);
+    } else if (!type.optional) {
+      const why = text === undefined ? 'No such file or directory' : `\`${key}\` is not set`;
+      throw new ProgramError(`${path}: ${why}`);
     }
   }
   return values;
-}
-
-function readValue(
-  file: ConfigurationFile,
-  key: string,
-  type: Type<unknown>,
-  text: string,
-  hosts: readonly string[],
-): unknown {
-  const problems: Problem[] = [];
-  const value = type.read(
-    createScalarNode(text, NO_LOCATION),
-    plainContext({ problem: (problem) => problems.push(problem) }, hosts),
-  );
-  const [problem] = problems;
-  if (problem) throw new ProgramError(`${file.path}: \`${key}\`: ${problem.message}`);
-  return convertDurationToMillis(type, value);
 }
 
 /** Converts a duration from microseconds (scenarios) to milliseconds (programs). Other values pass through. */

@@ -1,8 +1,9 @@
 /** `quorate/plugin/history`: checks whether a history of operations is linearizable. */
 
+import { groupBy } from './group-by.ts';
 import { type Counterexample, findCounterexample } from './history/counterexample.ts';
 import type { HistoryOperation, Model } from './history/model.ts';
-import { search } from './history/search.ts';
+import { Search } from './history/search.ts';
 import { valueKey } from './history/value-key.ts';
 
 export type { Counterexample } from './history/counterexample.ts';
@@ -38,9 +39,9 @@ export function checkLinearizable<State, Input, Output>(
   let steps = 0;
   let isDecided = true;
   let counterexample: Counterexample | undefined;
-  for (const part of splitByKey(model, operations)) {
+  for (const part of groupBy(operations, ({ input }) => valueKey(model.keyOf?.(input)))) {
     const specialized: Model = model.specialize?.(part) ?? model;
-    const result = search(specialized, part, budget);
+    const result = new Search(specialized, part).run(budget);
     steps += result.steps;
     if (result.linearizable === undefined) isDecided = false;
     if (result.linearizable !== false) continue;
@@ -59,15 +60,4 @@ export function checkLinearizable<State, Input, Output>(
 function checkTimes({ startMs, endMs }: HistoryOperation, index: number): void {
   if (Number.isFinite(startMs) && startMs <= (endMs ?? startMs)) return;
   throw new TypeError(`operation ${index} has \`startMs\` ${startMs} and \`endMs\` ${endMs}`);
-}
-
-function splitByKey<T extends HistoryOperation>(model: Model, operations: readonly T[]): T[][] {
-  const parts = new Map<string, T[]>();
-  for (const operation of operations) {
-    const key = valueKey(model.keyOf?.(operation.input));
-    const part = parts.get(key);
-    if (part) part.push(operation);
-    else parts.set(key, [operation]);
-  }
-  return [...parts.values()];
 }

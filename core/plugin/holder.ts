@@ -1,7 +1,7 @@
 /** The holder of a session: an id, a process, or a terminal (`owner: alice`). */
 
 import { msg } from '../errors/message.ts';
-import { type Matcher, readMatcher } from './matcher.ts';
+import { type Matcher, MatcherReader } from './matcher.ts';
 import { didYouMean } from './names.ts';
 import { formatList, report } from './problem.ts';
 import { looksLikeSelector, readSelector, type Selector } from './selector.ts';
@@ -27,7 +27,7 @@ export function readHolder(node: SourceNode, context: ReadContext): Holder | und
 }
 
 function readId(node: SourceNode, context: ReadContext): Holder | undefined {
-  const matcher = readMatcher(node, context);
+  const matcher = new MatcherReader(context).read(node);
   return matcher && { kind: 'id', matcher };
 }
 

@@ -16,6 +16,7 @@ export { recordRefusal, refuse } from '../machine/caveat.ts';
 export { EXAMINER_TERMINAL } from '../machine/control.ts';
 export { parseProgramHeader } from '../machine/image.ts';
 export { compareVersions, type Release } from '../machine/release.ts';
+export { joinBytes } from '../machine/streams.ts';
 export { BEHAVIOURS } from '../zookeeper/version.ts';
 export { matchesNamePattern, UNUSED_VALUE } from './configuration-keys.ts';
 export { matcherText } from './match.ts';

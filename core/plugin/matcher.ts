@@ -1,18 +1,19 @@
 /** Matchers: the expected values of a scenario. The runner fills in their `${{ … }}`. */
 
-import { msg } from '../errors/message.ts';
+import { msg, type Text } from '../errors/message.ts';
 import { didYouMean } from './names.ts';
 import { findWildcards, unknownWildcards, WILDCARDS } from './pattern.ts';
 import { checkPlaceholders } from './placeholders.ts';
 import {
   createScalarNode,
-  describeNodeKind,
   formatList,
+  type ProblemSink,
   report,
+  reportShape,
   substringSpan,
 } from './problem.ts';
 import { type Comparison, comparisonBounds, splitComparison } from './quantity.ts';
-import type { MapEntry, MapNode, ScalarNode, SourceNode } from './source.ts';
+import type { MapEntry, ScalarNode, SourceNode, Span } from './source.ts';
 import type { ReadContext, Type } from './type.ts';
 
 export type Matcher =
@@ -45,232 +46,166 @@ export const MATCHER_KEYS: readonly string[] = ['contains', 'matches', 'lines', 
 /** Types that are compared as numbers, so that a text is parsed as a quantity. */
 export const NUMERIC_KINDS: ReadonlySet<string> = new Set(['int', 'duration', 'bytes', 'percent']);
 
-/** Whether `<… as name>` is allowed. Capturing is possible only where the pattern has to match. */
-type Capturing = 'captures' | 'captures nothing';
+/** Parses matchers. Its methods return undefined or false after reporting a problem. */
+export class MatcherReader {
+  /**
+   * If `inner` is a numeric type, text is parsed as a quantity (`at most 6s`). Otherwise, text without
+   * wildcards must be a valid value of `inner`.
+   */
+  constructor(
+    private readonly context: ReadContext,
+    private readonly inner?: Type<unknown>,
+    private readonly canCapture = true,
+  ) {}
 
-/**
- * Parses a matcher. If `inner` is a numeric type, text is parsed as a quantity (`at most 6s`). Otherwise, text
- * without wildcards must be a valid value of `inner`.
- */
-export function readMatcher(
-  node: SourceNode,
-  context: ReadContext,
-  inner?: Type<unknown>,
-  capturing: Capturing = 'captures',
-): Matcher | undefined {
-  const numeric = inner !== undefined && NUMERIC_KINDS.has(inner.kind);
-  if (node.kind === 'list') {
-    const hint = msg`[use-lines-lines] use \`{ lines: [...] }\` for lines, or \`{ contains: [...] }\` for parts`;
-    return report(context, 'language/bad-matcher', { what: msg`[list] a list` }, node.at, hint);
+  /** Returns a reader that rejects `<… as name>`, for a pattern that need not match. */
+  withoutCaptures(): MatcherReader {
+    return new MatcherReader(this.context, this.inner, false);
   }
-  if (node.kind === 'scalar') {
-    return numeric
-      ? readQuantity(node, context, inner, capturing)
-      : readTextMatcher(node, context, inner, capturing);
-  }
-  return readMatcherMap(node, context, inner, capturing);
-}
 
-function readTextMatcher(
-  node: ScalarNode,
-  context: ReadContext,
-  inner: Type<unknown> | undefined,
-  capturing: Capturing,
-): Matcher | undefined {
-  if (!readTemplate(node, context, capturing)) return undefined;
-  const plain = findWildcards(node.text).length === 0 && !node.text.includes('${{');
-  if (inner && plain && inner.read(node, context) === undefined) return undefined;
-  return { kind: 'text', text: node.text };
-}
-
-/** Validates a text's placeholders and wildcards, and registers its captures. Returns false if it reported a problem. */
-export function readTemplate(
-  node: ScalarNode,
-  context: ReadContext,
-  capturing: Capturing = 'captures',
-): boolean {
-  let isValid = checkPlaceholders(node, context);
-  for (const { start, end, word, capture = '' } of unknownWildcards(node.text)) {
-    const known = Object.keys(WILDCARDS);
-    const hint = didYouMean(word, known);
-    const at = substringSpan(node, start, end - start);
-    report(context, 'language/unknown-wildcard', { word, name: capture }, at, hint);
-    isValid = false;
-  }
-  for (const { start, end, word, capture } of findWildcards(node.text)) {
-    if (capture === undefined) continue;
-    const at = substringSpan(node, start, end - start);
-    if (capturing === 'captures' && context.capture) {
-      isValid = context.capture(capture, word, at) && isValid;
-      continue;
+  read(node: SourceNode): Matcher | undefined {
+    if (node.kind === 'scalar') return this.isNumeric ? this.quantity(node) : this.text(node);
+    if (node.kind === 'list') {
+      const hint = msg`[use-lines-lines] use \`{ lines: [...] }\` for lines, or \`{ contains: [...] }\` for parts`;
+      return reportBadMatcher(this.context, msg`[list] a list`, node.at, hint);
     }
-    report(context, 'language/no-capture', { name: capture }, at);
-    isValid = false;
+    if (node.entries.length === 0) {
+      return reportBadMatcher(this.context, msg`[empty-map] an empty map`, node.at);
+    }
+    const matchers = node.entries.map((entry) => this.entry(entry));
+    if (!matchers.every((matcher) => matcher !== undefined)) return undefined;
+    return matchers.length === 1 ? matchers[0] : { kind: 'every', matchers };
   }
-  return isValid;
-}
 
-function readMatcherMap(
-  node: MapNode,
-  context: ReadContext,
-  inner: Type<unknown> | undefined,
-  capturing: Capturing,
-): Matcher | undefined {
-  const numeric = inner !== undefined && NUMERIC_KINDS.has(inner.kind);
-  if (node.entries.length === 0) {
-    return report(
-      context,
-      'language/bad-matcher',
-      { what: msg`[empty-map] an empty map` },
-      node.at,
-    );
+  /** Validates a text's placeholders and wildcards, and registers its captures. */
+  checkTemplate(node: ScalarNode): boolean {
+    const { context } = this;
+    let isValid = checkPlaceholders(node, context);
+    for (const { start, end, word, capture = '' } of unknownWildcards(node.text)) {
+      const hint = didYouMean(word, Object.keys(WILDCARDS));
+      const at = substringSpan(node, start, end - start);
+      report(context, 'language/unknown-wildcard', { word, name: capture }, at, hint);
+      isValid = false;
+    }
+    for (const { start, end, word, capture } of findWildcards(node.text)) {
+      if (capture === undefined) continue;
+      const at = substringSpan(node, start, end - start);
+      if (this.canCapture && context.capture) {
+        isValid = context.capture(capture, word, at) && isValid;
+        continue;
+      }
+      report(context, 'language/no-capture', { name: capture }, at);
+      isValid = false;
+    }
+    return isValid;
   }
-  const matchers = node.entries.map((entry) => {
-    if (numeric && entry.key !== 'not' && MATCHER_KEYS.includes(entry.key)) {
-      const what = msg`[number-because-compares] \`${entry.key}\` for a number, because it compares strings`;
-      const hint = msg`[use-least-most] use \`3\`, \`at least 2\`, \`at most 6s\`, \`more than 3\` or \`1..3\``;
-      return report(context, 'language/bad-matcher', { what }, entry.keyAt, hint);
-    }
-    return readPart(entry, context, inner, capturing);
-  });
-  if (!matchers.every((matcher) => matcher !== undefined)) return undefined;
-  return matchers.length === 1 ? matchers[0] : { kind: 'every', matchers };
-}
 
-function readPart(
-  { key, keyAt, value }: MapEntry,
-  context: ReadContext,
-  inner: Type<unknown> | undefined,
-  capturing: Capturing,
-): Matcher | undefined {
-  switch (key) {
-    case 'contains': {
-      const parts = readTexts(value, context, 'contains', capturing);
-      return parts && { kind: 'contains', parts };
+  /** Parses `at most 6s`: a comparison with numbers of the type `inner`. */
+  quantity(node: ScalarNode): Matcher | undefined {
+    const { context } = this;
+    const { text, at } = node;
+    const unit = this.inner!;
+    // `dataVersion: <int as v>` matches any number and captures it.
+    if (findWildcards(text).length > 0) return this.text(node);
+    if (!checkPlaceholders(node, context)) return undefined;
+    const split = splitComparison(text);
+    if ('wrong' in split) {
+      return report(context, 'language/bad-quantity', { text, why: split.wrong }, at, split.hint);
     }
-    case 'matches':
-      return readPattern(value, context);
-    case 'lines':
-      return readLines(value, context, capturing);
-    case 'not': {
-      const matcher = readMatcher(value, context, inner, 'captures nothing');
-      return matcher && { kind: 'not', matcher };
+    if (text.includes('${{'))
+      return { kind: 'comparison', comparison: split, unit: unit.kind, text };
+    const numbers = split.operands.map((part) => unit.read(createScalarNode(part, at), context));
+    const [first, second = first] = numbers;
+    if (typeof first !== 'number' || typeof second !== 'number') return undefined;
+    if (second < first) {
+      const why = msg`[end-before-start] has an end before its start`;
+      const hint = msg`[write-range] write \`${split.operands[1]}..${split.operands[0]}\``;
+      return report(context, 'language/bad-quantity', { text, why }, at, hint);
     }
-    default: {
+    return { kind: 'quantity', ...comparisonBounds(split.word, first, second), text };
+  }
+
+  private get isNumeric(): boolean {
+    return NUMERIC_KINDS.has(this.inner?.kind ?? '');
+  }
+
+  private text(node: ScalarNode): Matcher | undefined {
+    if (!this.checkTemplate(node)) return undefined;
+    const plain = findWildcards(node.text).length === 0 && !node.text.includes('${{');
+    if (this.inner && plain && this.inner.read(node, this.context) === undefined) return undefined;
+    return { kind: 'text', text: node.text };
+  }
+
+  private entry({ key, keyAt, value }: MapEntry): Matcher | undefined {
+    if (!MATCHER_KEYS.includes(key)) {
       const hint =
         didYouMean(key, MATCHER_KEYS) ??
         msg`[matcher-string-map] a matcher is a string, or a map with ${formatList(MATCHER_KEYS, 'or')}`;
-      return report(
-        context,
-        'language/unknown-key',
-        { key, where: msg`[matcher] a matcher` },
-        keyAt,
-        hint,
-      );
+      const where = msg`[matcher] a matcher`;
+      return report(this.context, 'language/unknown-key', { key, where }, keyAt, hint);
+    }
+    if (key === 'not') {
+      const matcher = this.withoutCaptures().read(value);
+      return matcher && { kind: 'not', matcher };
+    }
+    if (this.isNumeric) {
+      const what = msg`[number-because-compares] \`${key}\` for a number, because it compares strings`;
+      const hint = msg`[use-least-most] use \`3\`, \`at least 2\`, \`at most 6s\`, \`more than 3\` or \`1..3\``;
+      return reportBadMatcher(this.context, what, keyAt, hint);
+    }
+    if (key === 'matches') return this.regularExpression(value);
+    if (key === 'lines') return this.lines(value);
+    const parts = this.texts(value, 'contains');
+    return parts && { kind: 'contains', parts };
+  }
+
+  private texts(node: SourceNode, what: string): readonly string[] | undefined {
+    const texts = (node.kind === 'list' ? node.items : [node]).map((item) => {
+      if (item.kind === 'scalar') return this.checkTemplate(item) ? item.text : undefined;
+      const wanted = msg`[string-list-strings] a string or a list of strings`;
+      return reportShape(this.context, item, what, wanted);
+    });
+    return texts.every((text) => text !== undefined) ? texts : undefined;
+  }
+
+  private regularExpression(node: SourceNode): Matcher | undefined {
+    const wanted = msg`[regular-expression] a regular expression`;
+    if (node.kind !== 'scalar') return reportShape(this.context, node, 'matches', wanted);
+    try {
+      new RegExp(node.text, 'mu');
+      return { kind: 'matches', pattern: node.text };
+    } catch (error) {
+      const why = (error as Error).message.replace(/^Invalid regular expression: /, '');
+      return report(this.context, 'language/bad-pattern', { why }, node.at);
     }
   }
-}
 
-function readTexts(
-  node: SourceNode,
-  context: ReadContext,
-  what: string,
-  capturing: Capturing,
-): readonly string[] | undefined {
-  const nodes = node.kind === 'list' ? node.items : [node];
-  const texts = nodes.map((item) => {
-    if (item.kind === 'scalar') {
-      return readTemplate(item, context, capturing) ? item.text : undefined;
+  private lines(node: SourceNode): Matcher | undefined {
+    if (node.kind !== 'map') {
+      const texts = this.texts(node, 'lines');
+      const isBlock = node.kind === 'scalar' && node.text.includes('\n');
+      const all = texts && isBlock ? node.text.trimEnd().split('\n') : texts;
+      return all && { kind: 'lines', all, some: [], none: [] };
     }
-    const parameters = {
-      what,
-      wanted: msg`[string-list-strings] a string or a list of strings`,
-      got: describeNodeKind(item),
-    };
-    return report(context, 'language/wrong-shape', parameters, item.at);
-  });
-  return texts.every((text) => text !== undefined) ? texts : undefined;
-}
-
-function readPattern(node: SourceNode, context: ReadContext): Matcher | undefined {
-  if (node.kind !== 'scalar') {
-    const parameters = {
-      what: 'matches',
-      wanted: msg`[regular-expression] a regular expression`,
-      got: describeNodeKind(node),
-    };
-    return report(context, 'language/wrong-shape', parameters, node.at);
-  }
-  try {
-    new RegExp(node.text, 'mu');
-    return { kind: 'matches', pattern: node.text };
-  } catch (error) {
-    const why = (error as Error).message.replace(/^Invalid regular expression: /, '');
-    return report(context, 'language/bad-pattern', { why }, node.at);
-  }
-}
-
-function readLines(
-  node: SourceNode,
-  context: ReadContext,
-  capturing: Capturing,
-): Matcher | undefined {
-  if (node.kind !== 'map') {
-    const block = node.kind === 'scalar' && node.text.includes('\n');
-    const all = block
-      ? readTemplate(node, context, capturing)
-        ? node.text.trimEnd().split('\n')
-        : undefined
-      : readTexts(node, context, 'lines', capturing);
-    return all && { kind: 'lines', all, some: [], none: [] };
-  }
-  const found: { some: readonly string[]; none: readonly string[] } = { some: [], none: [] };
-  let isValid = true;
-  for (const { key, keyAt, value } of node.entries) {
-    if (key !== 'some' && key !== 'none') {
-      const hint =
-        didYouMean(key, ['some', 'none']) ??
-        msg`[lines-list-map] \`lines\` is a list, or a map with \`some\` or \`none\``;
-      report(context, 'language/unknown-key', { key, where: '`lines`' }, keyAt, hint);
-      isValid = false;
-      continue;
+    const found: { some: readonly string[]; none: readonly string[] } = { some: [], none: [] };
+    let isValid = true;
+    for (const { key, keyAt, value } of node.entries) {
+      if (key !== 'some' && key !== 'none') {
+        const hint =
+          didYouMean(key, ['some', 'none']) ??
+          msg`[lines-list-map] \`lines\` is a list, or a map with \`some\` or \`none\``;
+        report(this.context, 'language/unknown-key', { key, where: '`lines`' }, keyAt, hint);
+        isValid = false;
+        continue;
+      }
+      const texts = (key === 'none' ? this.withoutCaptures() : this).texts(value, key);
+      if (texts) found[key] = texts;
+      else isValid = false;
     }
-    const texts = readTexts(value, context, key, key === 'none' ? 'captures nothing' : capturing);
-    if (texts) found[key] = texts;
-    else isValid = false;
+    return isValid ? { kind: 'lines', all: undefined, ...found } : undefined;
   }
-  return isValid ? { kind: 'lines', all: undefined, ...found } : undefined;
 }
 
-/** Parses `at most 6s`: a comparison with numbers of type `unit`. */
-export function readQuantity(
-  node: ScalarNode,
-  context: ReadContext,
-  unit: Type<unknown>,
-  capturing: Capturing = 'captures',
-): Matcher | undefined {
-  // `dataVersion: <int as v>` matches any number and captures it.
-  if (findWildcards(node.text).length > 0)
-    return readTextMatcher(node, context, undefined, capturing);
-  if (!checkPlaceholders(node, context)) return undefined;
-  const split = splitComparison(node.text);
-  if ('wrong' in split) {
-    const parameters = { text: node.text, why: split.wrong };
-    return report(context, 'language/bad-quantity', parameters, node.at, split.hint);
-  }
-  if (node.text.includes('${{')) {
-    return { kind: 'comparison', comparison: split, unit: unit.kind, text: node.text };
-  }
-  const numbers = split.operands.map((text) => unit.read(createScalarNode(text, node.at), context));
-  const [first, second = first] = numbers;
-  if (typeof first !== 'number' || typeof second !== 'number') return undefined;
-  if (second < first) {
-    const hint = msg`[write-range] write \`${split.operands[1]}..${split.operands[0]}\``;
-    const parameters = {
-      text: node.text,
-      why: msg`[end-before-start] has an end before its start`,
-    };
-    return report(context, 'language/bad-quantity', parameters, node.at, hint);
-  }
-  return { kind: 'quantity', ...comparisonBounds(split.word, first, second), text: node.text };
+export function reportBadMatcher(to: ProblemSink, what: Text, at: Span, hint?: Text): undefined {
+  report(to, 'language/bad-matcher', { what }, at, hint);
 }

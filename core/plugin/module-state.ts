@@ -25,22 +25,15 @@ export function findModuleState(source: string): readonly ModuleState[] {
     if (depths[match.index] !== 0 || declared) continue;
     found.push({ offset: match.index, what: `\`${match[1]} ${match[2]}\`` });
   }
-  for (const { offset, name, kind } of containers(code, depths)) {
-    if (isMutated(code, depths, name)) found.push({ offset, what: `the ${kind} \`${name}\`` });
+  const containers =
+    /(?<![\w$.])const\s+([\w$]+)\s*(?::[^=;]*)?=\s*(new\s+(Map|Set|WeakMap|WeakSet|Array)\b|\[|\{)/g;
+  for (const match of code.matchAll(containers)) {
+    const [, name = '', start = '', className] = match;
+    if (depths[match.index] !== 0 || !isMutated(code, depths, name)) continue;
+    const kind = { '[': 'list', '{': 'object' }[start] ?? `\`${className}\``;
+    found.push({ offset: match.index, what: `the ${kind} \`${name}\`` });
   }
   return found.sort((a, b) => a.offset - b.offset).map(({ offset, what }) => place(offset, what));
-}
-
-/** Finds top-level containers: `const seen = new Map…`, `const all = [`. */
-function containers(code: string, depths: readonly number[]) {
-  const pattern =
-    /(?<![\w$.])const\s+([\w$]+)\s*(?::[^=;]*)?=\s*(new\s+(Map|Set|WeakMap|WeakSet|Array)\b|\[|\{)/g;
-  return [...code.matchAll(pattern)].flatMap((match) => {
-    if (depths[match.index] !== 0) return [];
-    const kinds: Readonly<Record<string, string>> = { '[': 'list', '{': 'object' };
-    const kind = kinds[match[2] ?? ''] ?? `\`${match[3]}\``;
-    return [{ offset: match.index, name: match[1] ?? '', kind }];
-  });
 }
 
 const MUTATING_METHODS = 'set|add|delete|clear|push|pop|shift|unshift|splice|fill';
@@ -49,10 +42,9 @@ const MUTATING_METHODS = 'set|add|delete|clear|push|pop|shift|unshift|splice|fil
 function isMutated(code: string, depths: readonly number[], name: string): boolean {
   const escaped = name.replace(/\$/g, '\\$&');
   // Skip a name that is declared more than once: resolving the scopes would need a compiler.
-  const declared = [...code.matchAll(new RegExp(`\\b(const|let|var)\\s+${escaped}\\b`, 'g'))]
-    .length;
+  const declarations = code.match(new RegExp(`\\b(const|let|var)\\s+${escaped}\\b`, 'g')) ?? [];
   const parameter = new RegExp(`[(,]\\s*${escaped}\\s*(:[^,()]*)?[,)][^;{]*(=>|\\{)`);
-  if (declared > 1 || parameter.test(code)) return false;
+  if (declarations.length > 1 || parameter.test(code)) return false;
   const changes = new RegExp(
     `(?<![\\w$.])${escaped}(\\.(${MUTATING_METHODS})\\s*\\(|(\\.[\\w$]+|\\[[^\\]]*\\])\\s*([-+*/|&^]?=(?![=>])|\\+\\+|--))`,
     'g',

@@ -43,8 +43,12 @@ function spellingDistance(a: string, b: string): number {
 
 /** Returns ``did you mean `run`?``, or undefined if no candidate is near. */
 export function didYouMean(word: string, candidates: Iterable<string>): Text | undefined {
-  const found = nearest(word, candidates);
-  return found === undefined ? undefined : msg`[did-you-mean] did you mean \`${found}\`?`;
+  return suggest(nearest(word, candidates));
+}
+
+/** Returns ``did you mean `run`?``, or undefined without a name. */
+export function suggest(name: string | undefined): Text | undefined {
+  return name === undefined ? undefined : msg`[did-you-mean] did you mean \`${name}\`?`;
 }
 
 /** Reports a word that is not among `choices`. `listed`: the choices as formatted for the message. */

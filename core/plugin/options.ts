@@ -1,10 +1,10 @@
 /** Parses the options of a fault or expectation, as declared with `t.*`. */
 
 import { msg, type Text } from '../errors/message.ts';
-import { nearSpelling } from './names.ts';
-import { createScalarNode, formatList, report } from './problem.ts';
-import type { MapEntry, SourceNode, Span } from './source.ts';
-import type { Options, ReadContext } from './type.ts';
+import { nearSpelling, suggest } from './names.ts';
+import { collectInto, createScalarNode, formatList, report } from './problem.ts';
+import type { MapEntry, Problem, SourceNode, Span } from './source.ts';
+import type { Options, ReadContext, Values } from './type.ts';
 
 export interface OptionSource {
   /** Names the fault or expectation in error messages: "fault `partition`". */
@@ -17,51 +17,47 @@ export interface OptionSource {
 }
 
 /** Returns the values by name, or undefined after reporting all problems. */
-export function readOptions(
-  options: Options,
+export function readOptions<O extends Options>(
+  options: O,
   { owner, entries, at, beside = [] }: OptionSource,
   context: ReadContext,
-): Readonly<Record<string, unknown>> | undefined {
+): Values<O> | undefined {
   const names = Object.keys(options);
   const values: Record<string, unknown> = {};
   const misspelt = new Set<string>();
   let isValid = true;
+  const read = (name: string, node: SourceNode) => {
+    values[name] = options[name]!.read(node, context);
+    if (values[name] === undefined) isValid = false;
+  };
+  const unset = names.filter((name) => !entries.some((entry) => entry.key === name));
   for (const { key, keyAt, value } of entries) {
-    const type = Object.hasOwn(options, key) ? options[key] : undefined;
-    if (type === undefined) {
-      const optionList =
-        names.length === 0
-          ? msg`[no-options] it has no options`
-          : msg`[options] its options are ${formatList(names)}`;
-      const unset = names.filter((name) => !entries.some((entry) => entry.key === name));
-      const meant =
-        nearSpelling(key, [...unset, ...beside]) ??
-        guessOptionByValue(options, unset, value, context);
-      const hint =
-        meant === undefined ? optionList : msg`[did-you-mean] did you mean \`${meant}\`?`;
-      if (meant !== undefined) misspelt.add(meant);
-      report(context, 'language/unknown-option', { option: key, owner }, keyAt, hint);
-      isValid = false;
+    if (Object.hasOwn(options, key)) {
+      read(key, value);
       continue;
     }
-    const read = type.read(value, context);
-    if (read === undefined) isValid = false;
-    else values[key] = read;
+    const optionList =
+      names.length === 0
+        ? msg`[no-options] it has no options`
+        : msg`[options] its options are ${formatList(names)}`;
+    const meant =
+      nearSpelling(key, [...unset, ...beside]) ??
+      guessOptionByValue(options, unset, value, context);
+    if (meant !== undefined) misspelt.add(meant);
+    const hint = suggest(meant) ?? optionList;
+    report(context, 'language/unknown-option', { option: key, owner }, keyAt, hint);
+    isValid = false;
   }
-  for (const name of names) {
-    const type = options[name];
-    if (type === undefined || entries.some((entry) => entry.key === name)) continue;
-    if (type.default !== undefined) {
-      const read = type.read(createScalarNode(type.default, at), context);
-      if (read === undefined) isValid = false;
-      else values[name] = read;
-    } else if (!type.optional && !misspelt.has(name)) {
+  for (const name of unset) {
+    const type = options[name]!;
+    if (type.default !== undefined) read(name, createScalarNode(type.default, at));
+    else if (!type.optional && !misspelt.has(name)) {
       const hint = type.about === '' ? undefined : `\`${name}\`: ${type.about}`;
       report(context, 'language/missing-option', { option: name, owner }, at, hint);
       isValid = false;
     }
   }
-  return isValid ? values : undefined;
+  return isValid ? (values as Values<O>) : undefined;
 }
 
 /** Guesses the intended option from the value: `role: QuorumPeerMain` means `process`. */
@@ -69,16 +65,12 @@ function guessOptionByValue(
   options: Options,
   names: readonly string[],
   value: SourceNode,
-  context: ReadContext,
+  { hosts, bound, roles }: ReadContext,
 ): string | undefined {
   const reads = (name: string): boolean => {
-    let isValid = true;
-    const problem = () => {
-      isValid = false;
-    };
-    const { hosts, bound, roles } = context;
-    const silent: ReadContext = { hosts, bound, roles, problem };
-    return options[name]?.read(value, silent) !== undefined && isValid;
+    const problems: Problem[] = [];
+    const silent: ReadContext = { hosts, bound, roles, ...collectInto(problems) };
+    return options[name]?.read(value, silent) !== undefined && problems.length === 0;
   };
   const needed = names.filter((name) => !options[name]?.optional && !options[name]?.default);
   return needed.find(reads) ?? (value.kind === 'scalar' ? undefined : names.find(reads));

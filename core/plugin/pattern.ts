@@ -72,10 +72,7 @@ export function matchText(
   value: NameResolver,
 ): Captures | undefined {
   if (LITERAL.test(expected)) return expected.trimEnd() === seen.trimEnd() ? {} : undefined;
-  const pattern = patternLines(expected, value);
-  const lines = contentLines(seen);
-  const captures: Record<string, string> = {};
-  return matchLines(pattern, lines, captures) ? captures : undefined;
+  return matchSegments(compileSegments(expected, value), contentLines(seen));
 }
 
 export function matchLine(
@@ -83,8 +80,7 @@ export function matchLine(
   seen: string,
   value: NameResolver,
 ): Captures | undefined {
-  const captures: Record<string, string> = {};
-  return lineMatches(compileLine(expected, value), seen.trimEnd(), captures) ? captures : undefined;
+  return captureFrom(seen.trimEnd(), compileLine(expected, value));
 }
 
 /** Returns the lines without trailing spaces and trailing empty lines. */
@@ -94,25 +90,31 @@ export function contentLines(text: string): string[] {
   return lines;
 }
 
-type PatternLine = 'any lines' | { readonly pattern: RegExp; readonly captures: readonly string[] };
-
-function patternLines(expected: string, value: NameResolver): PatternLine[] {
-  return contentLines(expected).flatMap((line) => {
-    if (line.trim() === '...') return ['any lines' as const];
-    // A placeholder that fills the whole line can expand to several lines.
-    const whole = /^\$\{\{[^}]*\}\}$/.test(line)
-      ? contentLines(expandPlaceholders(line, value))
-      : undefined;
-    if (whole && whole.length > 1) return whole.map((part) => literalLine(part));
-    return [compileLine(line, value)];
-  });
+interface LinePattern {
+  readonly pattern: RegExp;
+  /** The names of its capturing groups, in order. */
+  readonly captures: readonly string[];
 }
 
-function literalLine(line: string): PatternLine {
+/** Splits an expected text at its `...` lines, and compiles the other lines. */
+function compileSegments(expected: string, value: NameResolver): LinePattern[][] {
+  const segments: LinePattern[][] = [[]];
+  for (const line of contentLines(expected)) {
+    // A placeholder that fills the whole line can expand to several lines.
+    const isPlaceholder = /^\$\{\{[^}]*\}\}$/.test(line);
+    const filled = isPlaceholder ? contentLines(expandPlaceholders(line, value)) : [];
+    if (line.trim() === '...') segments.push([]);
+    else if (filled.length <= 1) segments.at(-1)!.push(compileLine(line, value));
+    else for (const part of filled) segments.at(-1)!.push(literalLine(part));
+  }
+  return segments;
+}
+
+function literalLine(line: string): LinePattern {
   return { pattern: new RegExp(`^${escapeRegExp(line)}$`, 'u'), captures: [] };
 }
 
-function compileLine(line: string, value: NameResolver): Exclude<PatternLine, 'any lines'> {
+function compileLine(line: string, value: NameResolver): LinePattern {
   const captures: string[] = [];
   const literal = (text: string) => escapeRegExp(expandPlaceholders(text, value));
   let source = '';
@@ -127,55 +129,25 @@ function compileLine(line: string, value: NameResolver): Exclude<PatternLine, 'a
   return { pattern: new RegExp(`^${source.replace(/\s+$/, '')}$`, 'u'), captures };
 }
 
-/** Segments between `...` match at the leftmost position. The first and last are anchored. */
-function matchLines(
-  pattern: readonly PatternLine[],
-  lines: readonly string[],
-  captures: Record<string, string>,
-): boolean {
-  const segments: Exclude<PatternLine, 'any lines'>[][] = [[]];
-  for (const line of pattern) {
-    if (line === 'any lines') segments.push([]);
-    else segments.at(-1)?.push(line);
+/** Matches each segment at its earliest position. The first segment must begin the text, and the last end it. */
+function matchSegments(segments: LinePattern[][], lines: readonly string[]): Captures | undefined {
+  const captures = {};
+  let at = 0;
+  for (const segment of segments) {
+    const lastStart = lines.length - segment.length;
+    const latest = segment === segments[0] ? Math.min(0, lastStart) : lastStart;
+    if (segment === segments.at(-1)) at = Math.max(at, lastStart);
+    while (at <= latest && !segment.every(({ pattern }, i) => pattern.test(lines[at + i]!))) at++;
+    if (at > latest) return undefined;
+    for (const line of segment) Object.assign(captures, captureFrom(lines[at++]!, line));
   }
-  const fits = (segment: (typeof segments)[number], at: number) =>
-    at >= 0 &&
-    at + segment.length <= lines.length &&
-    segment.every((line, i) => line.pattern.test(lines[at + i] ?? ''));
-  const capture = (segment: (typeof segments)[number], at: number) =>
-    segment.forEach((line, i) => {
-      lineMatches(line, lines[at + i] ?? '', captures);
-    });
-  const [first = [], ...others] = segments;
-  if (others.length === 0 && first.length !== lines.length) return false;
-  if (!fits(first, 0)) return false;
-  capture(first, 0);
-  let from = first.length;
-  const last = others.pop();
-  for (const segment of others) {
-    while (from <= lines.length && !fits(segment, from)) from++;
-    if (from > lines.length) return false;
-    capture(segment, from);
-    from += segment.length;
-  }
-  if (last === undefined) return true;
-  const at = lines.length - last.length;
-  if (at < from || !fits(last, at)) return false;
-  capture(last, at);
-  return true;
+  return captures;
 }
 
-function lineMatches(
-  line: Exclude<PatternLine, 'any lines'>,
-  seen: string,
-  captures: Record<string, string>,
-): boolean {
-  const match = line.pattern.exec(seen);
-  if (!match) return false;
-  line.captures.forEach((name, i) => {
-    captures[name] = match[i + 1] ?? '';
-  });
-  return true;
+function captureFrom(line: string, { pattern, captures }: LinePattern): Captures | undefined {
+  const match = pattern.exec(line);
+  if (!match) return undefined;
+  return Object.fromEntries(captures.map((name, i) => [name, match[i + 1] ?? '']));
 }
 
 function escapeRegExp(text: string): string {

@@ -25,14 +25,13 @@ export const PLACEHOLDER_FIELDS: Readonly<Record<BoundKind, readonly string[]>> 
   workload: [],
 };
 
+const PLACEHOLDER = /\$\{\{\s*([\w-]+)(?:\.([\w-]+))?\s*\}\}/g;
+
 export function findPlaceholders(text: string): Placeholder[] {
-  const found: Placeholder[] = [];
-  for (const match of text.matchAll(/\$\{\{\s*([\w-]+)(?:\.([\w-]+))?\s*\}\}/g)) {
-    const start = match.index;
+  return [...text.matchAll(PLACEHOLDER)].map((match) => {
     const [whole, name = '', field] = match;
-    found.push({ start, end: start + whole.length, name, field });
-  }
-  return found;
+    return { start: match.index, end: match.index + whole.length, name, field };
+  });
 }
 
 export function expandPlaceholders(
@@ -40,13 +39,7 @@ export function expandPlaceholders(
   value: (name: string, field?: string) => string,
 ): string {
   if (!text.includes('${{')) return text;
-  let result = '';
-  let from = 0;
-  for (const { start, end, name, field } of findPlaceholders(text)) {
-    result += text.slice(from, start) + value(name, field);
-    from = end;
-  }
-  return result + text.slice(from);
+  return text.replace(PLACEHOLDER, (_, name: string, field?: string) => value(name, field));
 }
 
 /** Reports placeholders that are malformed, unbound, or refer to an unknown field. */
@@ -66,14 +59,13 @@ export function checkPlaceholders(node: ScalarNode, context: ReadContext): boole
 
 function checkPlaceholder(
   node: ScalarNode,
-  placeholder: Placeholder,
+  { start, end, name, field }: Placeholder,
   context: ReadContext,
 ): boolean {
-  const { name, field } = placeholder;
-  const at = substringSpan(node, placeholder.start, placeholder.end - placeholder.start);
+  const at = substringSpan(node, start, end - start);
   if (name === 'params' || name === 'matrix') {
     // Scenarios substitute `params` and `matrix` earlier, so this placeholder is outside a scenario.
-    const written = node.text.slice(placeholder.start, placeholder.end);
+    const written = node.text.slice(start, end);
     const hint = msg`[can-used-only] \`${name}\` can be used only in a scenario: \`cluster: { extends: …, … }\``;
     report(context, 'language/unknown-value', { written }, at, hint);
     return false;
@@ -86,19 +78,17 @@ function checkPlaceholder(
   const kind = context.boundKind?.(name);
   if (kind === undefined) return true;
   const fields = PLACEHOLDER_FIELDS[kind];
-  if (field === undefined ? fields.length === 0 && kind === 'text' : fields.includes(field)) {
-    return true;
-  }
+  if (field === undefined ? kind === 'text' : fields.includes(field)) return true;
   const written = `${name}${field === undefined ? '' : `.${field}`}`;
-  const suggestions = fields.map((known) => `\${{ ${name}.${known} }}`);
-  const hint =
-    kind === 'text'
-      ? msg`[write-placeholder] write \`\${{ ${name} }}\``
-      : suggestions.length > 0
-        ? msg`[write-one-of] write ${formatList(suggestions, 'or')}`
-        : msg`[cannot-part-string] \`${name}\` is a ${kind === 'terminal' ? kind : 'step'} and cannot be part of a string`;
-  report(context, 'language/bad-field', { written }, at, hint);
+  report(context, 'language/bad-field', { written }, at, fieldHint(name, kind));
   return false;
+}
+
+function fieldHint(name: string, kind: BoundKind): Text {
+  if (kind === 'text') return msg`[write-placeholder] write \`\${{ ${name} }}\``;
+  const suggestions = PLACEHOLDER_FIELDS[kind].map((field) => `\${{ ${name}.${field} }}`);
+  if (suggestions.length > 0) return msg`[write-one-of] write ${formatList(suggestions, 'or')}`;
+  return msg`[cannot-part-string] \`${name}\` is a ${kind === 'terminal' ? kind : 'step'} and cannot be part of a string`;
 }
 
 function boundHint(context: ReadContext): Text {

@@ -1,5 +1,6 @@
 /** The names that plugins define, as plain data, for a shell that may run in another process. */
 
+import { mapValues } from './collections.ts';
 import { faultLasts } from './define.ts';
 import type { Registry } from './registry.ts';
 
@@ -15,25 +16,15 @@ export interface PluginNames {
   readonly expectations: readonly string[];
 }
 
-export function collectPluginNames({
-  faults,
-  roles,
-  commands,
-  events,
-  expectations,
-}: Registry): PluginNames {
+export function collectPluginNames(registry: Registry): PluginNames {
   return {
-    faults: Object.fromEntries(
-      [...faults].map(([name, { definition }]) => {
-        const options = Object.keys(definition.options);
-        return [name, { lasts: faultLasts(definition), options }];
-      }),
-    ),
-    roles: Object.fromEntries(
-      [...roles].map(([name, { definition }]) => [name, definition.states]),
-    ),
-    commands: [...commands.keys()],
-    events: [...events.keys()],
-    expectations: [...expectations.keys()],
+    faults: mapValues(Object.fromEntries(registry.faults), ({ definition }) => ({
+      lasts: faultLasts(definition),
+      options: Object.keys(definition.options),
+    })),
+    roles: mapValues(Object.fromEntries(registry.roles), ({ definition }) => definition.states),
+    commands: [...registry.commands.keys()],
+    events: [...registry.events.keys()],
+    expectations: [...registry.expectations.keys()],
   };
 }

@@ -73,10 +73,8 @@ function whyNoPlugin(value: unknown): string | undefined {
     return `its default export is a ${typeof value}`;
   }
   const { name } = value as { name?: unknown };
-  const isValid = typeof name === 'string' && /^[a-z][a-z0-9-]*$/.test(name);
-  return isValid
-    ? undefined
-    : 'its `name` is missing, or not of lower-case letters, digits and `-`';
+  if (typeof name === 'string' && /^[a-z][a-z0-9-]*$/.test(name)) return undefined;
+  return 'its `name` is missing, or not of lower-case letters, digits and `-`';
 }
 
 /** Freezes the definition with all plain objects and arrays in it. */

@@ -5,7 +5,7 @@ import { concat, type Facts, msg, render, type Text, term } from '../errors/mess
 import { errorTexts } from '../errors/quorate-error.ts';
 import { ERRORS, type ErrorCode } from '../errors/table.ts';
 import { WARNINGS, type WarningCode } from '../errors/warnings.ts';
-import type { Problem, SourceNode, Span } from './source.ts';
+import type { Problem, ScalarNode, SourceNode, Span } from './source.ts';
 
 /** Creates a problem. Without `hint`, the fix from the table is shown. */
 export function problem(code: ErrorCode, facts: Facts, at: Span, hint?: Text): Problem {
@@ -17,22 +17,37 @@ export interface ProblemSink {
   problem(problem: Problem): void;
 }
 
+/** Returns a sink that appends to `problems`. */
+export function collectInto(problems: Problem[]): ProblemSink {
+  return { problem: (found) => void problems.push(found) };
+}
+
 /** Reports a problem and returns undefined, so that a parser can write `return report(…)`. */
 export function report(to: ProblemSink, ...args: Parameters<typeof problem>): undefined {
   to.problem(problem(...args));
+}
+
+/** Reports that `what` must be `wanted`, and not a node of this kind. */
+export function reportShape(
+  to: ProblemSink,
+  node: SourceNode,
+  what: Text,
+  wanted: Text,
+  hint?: Text,
+): undefined {
+  report(to, 'language/wrong-shape', { what, wanted, got: describeNodeKind(node) }, node.at, hint);
+}
+
+/** Reports that `what` must be `wanted`, and not empty. */
+export function reportEmpty(to: ProblemSink, at: Span, what: Text, wanted: Text): undefined {
+  report(to, 'language/wrong-shape', { what, wanted, got: 'empty' }, at);
 }
 
 export function warning(code: WarningCode, facts: Facts, at: Span, hint?: Text): Problem {
   return fromEntry(code, WARNINGS[code], facts, at, hint);
 }
 
-function fromEntry(
-  code: string,
-  entry: ErrorEntry,
-  facts: Facts,
-  at: Span,
-  hint: Text | undefined,
-): Problem {
+function fromEntry(code: string, entry: ErrorEntry, facts: Facts, at: Span, hint?: Text): Problem {
   const texts = errorTexts(code, entry, facts);
   return render({ code, message: texts.message, at, hint: hint ?? texts.hint });
 }
@@ -48,18 +63,15 @@ export function formatList(names: readonly string[], word: 'and' | 'or' = 'and',
 
 /** Describes the type of a node, for messages such as "must be a map, not a list". */
 export function describeNodeKind(node: SourceNode): Text {
-  return node.kind === 'scalar'
-    ? msg`[string] a string`
-    : node.kind === 'map'
-      ? msg`[map] a map`
-      : msg`[list] a list`;
+  if (node.kind === 'scalar') return msg`[string] a string`;
+  return node.kind === 'map' ? msg`[map] a map` : msg`[list] a list`;
 }
 
 /** The location of a value that is not in a user's file. */
 export const NO_LOCATION: Span = { file: '', line: 1, column: 1, length: 1 };
 
 /** Creates a node for a value that is not in a file, such as a default. `at` is where the value is used. */
-export function createScalarNode(text: string, at: Span): SourceNode {
+export function createScalarNode(text: string, at: Span): ScalarNode {
   return { kind: 'scalar', text, at };
 }
 

@@ -5,21 +5,23 @@ import satisfies from 'semver/functions/satisfies.js';
 import validRange from 'semver/ranges/valid.js';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { hasKnownFormat, isKeysOnly } from './configuration-keys.ts';
-import type { Options, PluginDefinition, RoleDefinition } from './define.ts';
+import type { Options, PluginDefinition } from './define.ts';
 import { hasDocumentName, isDocument } from './document.ts';
 import { didYouMean, nearest } from './names.ts';
-import { createScalarNode, formatList, NO_LOCATION } from './problem.ts';
-import { BUILT_IN_PLUGINS, PLUGIN_API_VERSION, STEP_KEYS } from './reserved.ts';
+import { collectInto, createScalarNode, formatList, NO_LOCATION } from './problem.ts';
+import { BUILT_IN_PLUGINS, eventKind, PLUGIN_API_VERSION, STEP_KEYS } from './reserved.ts';
 import type { Standing } from './role.ts';
 import type { Problem } from './source.ts';
 import { plainContext } from './type.ts';
+
+type Errors = Iterable<QuorateError>;
 
 export function registrationErrors(plugins: readonly PluginDefinition[]): readonly QuorateError[] {
   const names = plugins.map((plugin) => plugin.name);
   const duplicates = names.filter((name, at) => names.indexOf(name) !== at);
   const kinds = new Set(
     plugins.flatMap(({ name, events }) =>
-      Object.keys(events ?? {}).map((key) => (key.includes('/') ? key : `${name}/${key}`)),
+      Object.keys(events ?? {}).map((key) => eventKind(name, key)),
     ),
   );
   return [
@@ -61,47 +63,34 @@ function checkRequirements(
   });
 }
 
-function checkOptionNames({
-  name: plugin,
-  faults = {},
-  expectations = {},
-  workloads = {},
-}: PluginDefinition) {
-  const reserved = (
-    what: string,
-    pieces: Readonly<Record<string, { readonly options: Options }>>,
-    words: readonly string[],
-  ) =>
-    Object.entries(pieces).flatMap(([name, { options }]) =>
-      Object.keys(options)
-        .filter((option) => words.includes(option))
-        .map((option) => {
-          const owner = `${what} \`${name}\``;
-          return new QuorateError('plugin/reserved', { plugin, owner, option });
-        }),
-    );
-  const subjects = Object.entries(expectations).flatMap(([key, { options }]) => {
+function* checkOptionNames(definition: PluginDefinition): Errors {
+  const { name: plugin, faults = {}, expectations = {}, workloads = {} } = definition;
+  const reserved = (owner: string, options: Options, words: readonly string[]) =>
+    Object.keys(options)
+      .filter((option) => words.includes(option))
+      .map((option) => new QuorateError('plugin/reserved', { plugin, owner, option }));
+  for (const [name, { options }] of Object.entries(faults)) {
+    yield* reserved(`fault \`${name}\``, options, STEP_KEYS);
+  }
+  for (const [name, { options }] of Object.entries(workloads)) {
+    yield* reserved(`workload \`${name}\``, options, ['workload', 'host']);
+  }
+  for (const [key, { options }] of Object.entries(expectations)) {
     const name = key.slice(key.lastIndexOf('/') + 1);
-    if (Object.hasOwn(options, name)) return [];
-    return [new QuorateError('plugin/no-subject', { plugin, name })];
-  });
-  return [
-    ...reserved('fault', faults, STEP_KEYS),
-    ...reserved('workload', workloads, ['workload', 'host']),
-    ...subjects,
-  ];
+    if (!Object.hasOwn(options, name))
+      yield new QuorateError('plugin/no-subject', { plugin, name });
+  }
 }
 
 /** Handlers of invariants and measures must refer to events of loaded plugins. */
-function checkHandlers(plugin: PluginDefinition, kinds: ReadonlySet<string>): QuorateError[] {
-  const { name, invariants = {}, measures = {} } = plugin;
-  const check = (what: string, on: Readonly<Record<string, unknown>>) =>
-    Object.keys(on).flatMap((key) => {
-      const kind = key.includes('/') ? key : `${name}/${key}`;
-      if (kinds.has(kind)) return [];
-      const own = Object.keys(plugin.events ?? {});
-      const hint = didYouMean(key, [...own, ...kinds]) ?? `its events are ${formatList(own)}`;
-      return [new QuorateError('plugin/unknown-event', { plugin: name, what, event: key }, hint)];
+function checkHandlers(definition: PluginDefinition, kinds: ReadonlySet<string>): Errors {
+  const { name: plugin, events = {}, invariants = {}, measures = {} } = definition;
+  const own = Object.keys(events);
+  const check = (what: string, on: object) =>
+    Object.keys(on).flatMap((event) => {
+      if (kinds.has(eventKind(plugin, event))) return [];
+      const hint = didYouMean(event, [...own, ...kinds]) ?? `its events are ${formatList(own)}`;
+      return new QuorateError('plugin/unknown-event', { plugin, what, event }, hint);
     });
   return [
     ...Object.entries(invariants).flatMap(([key, { on }]) => check(`invariant \`${key}\``, on)),
@@ -110,93 +99,76 @@ function checkHandlers(plugin: PluginDefinition, kinds: ReadonlySet<string>): Qu
 }
 
 /** Examples must use existing names, and defaults must be valid values of their type. */
-function checkExamples({ name: plugin, faults = {}, expectations = {} }: PluginDefinition) {
-  const check = (
-    what: string,
-    options: Options,
-    example: Readonly<Record<string, unknown>>,
-    others: readonly string[],
-  ) => {
-    const unknown = Object.keys(example).flatMap((option) => {
-      if (Object.hasOwn(options, option) || others.includes(option)) return [];
-      const hint = didYouMean(option, [...Object.keys(options), ...others]);
-      return [new QuorateError('plugin/bad-example', { plugin, what, option }, hint)];
-    });
-    return [...unknown, ...checkDefaults(plugin, what, options)];
-  };
-  return [
-    ...Object.entries(faults).flatMap(([name, { options, example }]) =>
-      check(`fault \`${name}\``, options, example, STEP_KEYS),
-    ),
-    ...Object.entries(expectations).flatMap(([name, { options, example }]) =>
-      check(`expectation \`${name}\``, options, example, [name, `${plugin}/${name}`]),
-    ),
-  ];
+function* checkExamples({
+  name: plugin,
+  faults = {},
+  expectations = {},
+}: PluginDefinition): Errors {
+  function* check(what: string, options: Options, example: object, others: readonly string[]) {
+    const known = [...Object.keys(options), ...others];
+    for (const option of Object.keys(example).filter((key) => !known.includes(key))) {
+      const hint = didYouMean(option, known);
+      yield new QuorateError('plugin/bad-example', { plugin, what, option }, hint);
+    }
+    yield* checkDefaults(plugin, what, options);
+  }
+  for (const [name, { options, example }] of Object.entries(faults)) {
+    yield* check(`fault \`${name}\``, options, example, STEP_KEYS);
+  }
+  for (const [name, { options, example }] of Object.entries(expectations)) {
+    yield* check(`expectation \`${name}\``, options, example, [name, `${plugin}/${name}`]);
+  }
 }
 
 /** Types whose values depend on the cluster or scenario. Their defaults are not checked. */
-const CONTEXT_DEPENDENT_KINDS: readonly string[] = [
-  'selector',
-  'matcher',
-  'host',
-  'handle',
-  'list',
-  'map',
-];
+const CONTEXT_DEPENDENT_KINDS = ['selector', 'matcher', 'host', 'handle', 'list', 'map'];
 
-function checkDefaults(plugin: string, what: string, options: Options): QuorateError[] {
-  return Object.entries(options).flatMap(([option, type]) => {
-    if (type.default === undefined || CONTEXT_DEPENDENT_KINDS.includes(type.kind)) return [];
+function* checkDefaults(plugin: string, what: string, options: Options): Errors {
+  for (const [option, type] of Object.entries(options)) {
+    if (type.default === undefined || CONTEXT_DEPENDENT_KINDS.includes(type.kind)) continue;
     const problems: Problem[] = [];
-    const reporter = { problem: (problem: Problem) => problems.push(problem) };
-    type.read(createScalarNode(type.default, NO_LOCATION), plainContext(reporter));
-    return problems.map(({ message: why, hint }) => {
-      return new QuorateError('plugin/bad-default', { plugin, what, option, why }, hint);
-    });
-  });
+    type.read(createScalarNode(type.default, NO_LOCATION), plainContext(collectInto(problems)));
+    for (const { message: why, hint } of problems) {
+      yield new QuorateError('plugin/bad-default', { plugin, what, option, why }, hint);
+    }
+  }
 }
 
-function checkStates({ name: plugin, roles = {} }: PluginDefinition): QuorateError[] {
-  return Object.entries(roles).flatMap(([role, { states, standing = {} }]) => [
-    ...states
-      .filter((state, at) => states.indexOf(state) !== at)
-      .map((state) => new QuorateError('plugin/doubled-state', { plugin, role, state })),
-    ...Object.entries(standing).flatMap(([state, is]) =>
-      states.includes(state) && STANDINGS.includes(is)
-        ? []
-        : [new QuorateError('plugin/bad-standing', { plugin, role, state, is })],
-    ),
-  ]);
+function* checkStates({ name: plugin, roles = {} }: PluginDefinition): Errors {
+  for (const [role, { states, standing = {} }] of Object.entries(roles)) {
+    for (const state of states.filter((state, at) => states.indexOf(state) !== at)) {
+      yield new QuorateError('plugin/doubled-state', { plugin, role, state });
+    }
+    for (const [state, is] of Object.entries(standing)) {
+      if (states.includes(state) && STANDINGS.includes(is)) continue;
+      yield new QuorateError('plugin/bad-standing', { plugin, role, state, is });
+    }
+  }
 }
 
 const STANDINGS: readonly string[] = ['leads', 'follows', 'seeks'] satisfies Standing[];
 
 /** Reports configuration files whose name implies no known format, and invalid defaults of keys-only files. */
-function checkFiles({ name: plugin, configuration = {} }: PluginDefinition): QuorateError[] {
-  return Object.entries(configuration).flatMap(([file, spec]) => {
-    const hasWrongExtension = isDocument(spec) && !hasDocumentName(file);
-    if (hasWrongExtension) return [new QuorateError('plugin/unknown-format', { plugin, file })];
-    if (!isKeysOnly(spec)) return [];
-    const what = `file \`${file}\``;
-    if (hasKnownFormat(file)) return checkDefaults(plugin, what, spec);
-    return [new QuorateError('plugin/unknown-format', { plugin, file })];
-  });
+function* checkFiles({ name: plugin, configuration = {} }: PluginDefinition): Errors {
+  for (const [file, spec] of Object.entries(configuration)) {
+    const hasWrongName = isKeysOnly(spec)
+      ? !hasKnownFormat(file)
+      : isDocument(spec) && !hasDocumentName(file);
+    if (hasWrongName) yield new QuorateError('plugin/unknown-format', { plugin, file });
+    else if (isKeysOnly(spec)) yield* checkDefaults(plugin, `file \`${file}\``, spec);
+  }
 }
 
 /** An alias must refer to only one role. */
-function checkAliases(plugins: readonly PluginDefinition[]): QuorateError[] {
-  const owners = new Map<string, { readonly plugin: string; readonly role: RoleDefinition }>();
-  const errors: QuorateError[] = [];
-  for (const { name: plugin, roles = {} } of plugins) {
-    for (const [name, role] of Object.entries(roles)) {
-      for (const word of new Set([name.toLowerCase(), ...(role.aliases ?? [])])) {
-        const first = owners.get(word);
-        const parameters = { first: first?.plugin ?? '', second: plugin };
-        const what = { what: 'the role name', name: word };
-        if (first) errors.push(new QuorateError('plugin/clash', { ...parameters, ...what }));
-        else owners.set(word, { plugin, role });
+function* checkAliases(plugins: readonly PluginDefinition[]): Errors {
+  const owners = new Map<string, string>();
+  for (const { name: second, roles = {} } of plugins) {
+    for (const [role, { aliases = [] }] of Object.entries(roles)) {
+      for (const name of new Set([role.toLowerCase(), ...aliases])) {
+        const first = owners.get(name);
+        if (first === undefined) owners.set(name, second);
+        else yield new QuorateError('plugin/clash', { first, second, what: 'the role name', name });
       }
     }
   }
-  return errors;
 }

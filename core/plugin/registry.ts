@@ -6,6 +6,7 @@
 
 import { QuorateError, throwAll } from '../errors/quorate-error.ts';
 import type { AdviceDefinition } from './advice.ts';
+import { mapValues } from './collections.ts';
 import { expandConfigurationSpec } from './configuration-keys.ts';
 import type {
   ClusterPlan,
@@ -24,6 +25,7 @@ import type {
 import type { ProgramPlan } from './programs.ts';
 import { registrationErrors } from './registration.ts';
 import { BUILT_IN_PLUGINS, rootPluginOf } from './reserved.ts';
+import type { ReadContext } from './type.ts';
 import type { MeasureDefinition, WorkloadDefinition } from './workload.ts';
 
 export { BUILT_IN_PLUGINS } from './reserved.ts';
@@ -34,7 +36,7 @@ export interface RegistryEntry<D> {
   readonly definition: D;
 }
 
-type Entries<D> = ReadonlyMap<string, RegistryEntry<D>>;
+export type Entries<D> = ReadonlyMap<string, RegistryEntry<D>>;
 
 export interface Registry {
   readonly plugins: readonly PluginDefinition[];
@@ -55,17 +57,10 @@ export interface Registry {
 /** Combines plugins, in order. @throws SeveralErrors with all conflicts */
 export function makeRegistry(plugins: readonly PluginDefinition[]): Registry {
   const errors: QuorateError[] = [...registrationErrors(plugins)];
-  const pieces = Object.keys(KINDS).map((kind) => [
-    kind,
-    collectEntries(plugins, kind as Kind, errors),
-  ]);
-  const registry = {
-    plugins,
-    configurationFiles: filesOf(plugins, errors),
-    ...(Object.fromEntries(pieces) as Pick<Registry, Kind>),
-  };
+  const entries = mapValues(KINDS, (_, kind) => collectEntries(plugins, kind as Kind, errors));
+  const configurationFiles = filesOf(plugins, errors);
   throwAll(errors);
-  return registry;
+  return { plugins, configurationFiles, ...(entries as Pick<Registry, Kind>) };
 }
 
 /** Adds the roles and the workload of a cluster's programs. */
@@ -169,7 +164,7 @@ export function qualifiedName(plugin: string, kind: Kind, key: string): string {
   return bare || key.includes('/') ? key : `${rootPluginOf(plugin)}/${key}`;
 }
 
-/** Returns `leader` for `scheduler/leader`. This is also the name of the subject option. */
+/** Returns `leader` for `scheduler/leader`. An expectation's subject is the option with this name. */
 export function subjectOf(name: string): string {
   return name.slice(name.lastIndexOf('/') + 1);
 }
@@ -185,9 +180,7 @@ export function eventsOf(registry: Registry, plugin: string): readonly string[] 
 }
 
 /** Role names and aliases in lower case, for selectors. */
-export function roleIndex(
-  roles: Entries<RoleDefinition>,
-): ReadonlyMap<string, { readonly role: string; readonly states: readonly string[] }> {
+export function roleIndex(roles: Entries<RoleDefinition>): ReadContext['roles'] {
   const index = new Map<string, { role: string; states: readonly string[] }>();
   for (const [role, { definition }] of roles) {
     const entry = { role, states: definition.states };

@@ -1,6 +1,7 @@
 /** Describes each supported software release by how it differs from the modelled release. */
 
 import { compareVersions, type Release, versionNumbers } from '../machine/release.ts';
+import { maxBy } from './collections.ts';
 
 /** Product -> version, as under `software:`. */
 export type Versions = Readonly<Record<string, string>>;
@@ -71,8 +72,7 @@ export function fullVersion({ covered }: Product, version: string): string {
 export function simulatedVersion({ covered }: Product, version: string): string {
   if (covered.some((known) => releaseLine(known) === releaseLine(version))) return version;
   const position = (of: string) => versionNumbers(of)[0] * 1_000 + versionNumbers(of)[1];
-  const distance = (known: string) => Math.abs(position(known) - position(version));
-  return covered.reduce((best, known) => (distance(known) < distance(best) ? known : best));
+  return maxBy(covered, (known) => -Math.abs(position(known) - position(version)))!;
 }
 
 /** Returns the release differences of a cluster. With `plugin`, uses the client versions that it bundles. */

@@ -35,6 +35,11 @@ export function rootPluginOf(plugin: string): string {
   return PARENTS.get(plugin) ?? plugin;
 }
 
+/** Returns the full name of an event. A name without `/` belongs to `plugin`. */
+export function eventKind(plugin: string, name: string): string {
+  return name.includes('/') ? name : `${plugin}/${name}`;
+}
+
 export function subPluginsOf(plugin: string): readonly string[] {
   return [...PARENTS.keys()].filter((part) => PARENTS.get(part) === plugin);
 }

@@ -7,7 +7,7 @@ import type { JsonSchema } from './json-schema.ts';
 import * as schemas from './json-schema.ts';
 import { reportChoice } from './names.ts';
 import { checkPlaceholders } from './placeholders.ts';
-import { describeNodeKind, formatList, report } from './problem.ts';
+import { formatList, report, reportShape } from './problem.ts';
 import { parseBandwidth, parseBytes, parsePercent } from './quantity.ts';
 import type { ScalarNode, SourceNode } from './source.ts';
 import { type Declared, declares, type ReadContext, type TypeSpec } from './type.ts';
@@ -18,9 +18,7 @@ export function scalarOf(
   context: ReadContext,
   wanted: Text = msg`[string] a string`,
 ): ScalarNode | undefined {
-  if (node.kind === 'scalar') return node;
-  const parameters = { what: 'this', wanted, got: describeNodeKind(node) };
-  return report(context, 'language/wrong-shape', parameters, node.at);
+  return node.kind === 'scalar' ? node : reportShape(context, node, 'this', wanted);
 }
 
 /** Creates a type that reads one scalar. `wanted` describes it in the error for a map or list. */
@@ -46,23 +44,13 @@ const text = scalarType('text', schemas.TEXT_SCHEMA, msg`[string] a string`, (sc
 );
 
 /** An absolute path of a file on a host, or of a znode. */
-const path = scalarType<string>(
-  'path',
-  schemas.PATH_SCHEMA,
-  msg`[path] a path`,
-  (scalar, context) => {
-    const { text, at } = scalar;
-    if (!checkPlaceholders(scalar, context)) return undefined;
-    if (/^(\/|\$\{\{)/.test(text)) return text;
-    return report(
-      context,
-      'language/bad-path',
-      { text },
-      at,
-      msg`[write-absolute-path] write \`/${text}\``,
-    );
-  },
-);
+const path = scalarType('path', schemas.PATH_SCHEMA, msg`[path] a path`, (scalar, context) => {
+  const { text, at } = scalar;
+  if (!checkPlaceholders(scalar, context)) return undefined;
+  if (/^(\/|\$\{\{)/.test(text)) return text;
+  const hint = msg`[write-absolute-path] write \`/${text}\``;
+  return report(context, 'language/bad-path', { text }, at, hint);
+});
 
 export interface IntSpec extends TypeSpec {
   readonly min?: number;

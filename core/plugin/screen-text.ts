@@ -1,5 +1,6 @@
 /** Compares the expected text of a transcript with the actual screen, and updates it. */
 
+import { maxBy } from './collections.ts';
 import { contentLines, matchLine, matchText, type NameResolver } from './pattern.ts';
 
 /** Returns the index of the first differing line, or `expected.length` if the screen has extra lines. */
@@ -48,11 +49,11 @@ export function rewriteScreen(
   const plans = new Map<number, Alignment>();
   const width = fresh.length + 1;
   for (let at = old.length; at >= 0; at--) {
-    for (let to = fresh.length; to >= 0; to--) {
-      plans.set(at * width + to, best(at, to));
-    }
+    for (let to = fresh.length; to >= 0; to--) plans.set(at * width + to, best(at, to));
   }
-  return linesOf(plans.get(0)?.lines);
+  const lines: string[] = [];
+  for (let list = plans.get(0)?.lines; list; list = list.next) lines.push(list.line);
+  return lines;
 
   function best(at: number, to: number): Alignment {
     const line = old[at];
@@ -63,7 +64,7 @@ export function rewriteScreen(
     if (line !== undefined) {
       const isAny = line.trim() === '...';
       // Removes an old line, or ends the lines that `...` matches.
-      options.push(isAny ? keep(line, plan(1, 0)) : { ...plan(1, 0) });
+      options.push(isAny ? keep(line, plan(1, 0)) : plan(1, 0));
       if (shown !== undefined && isAny) {
         const later = plan(0, 1);
         options.push({ score: later.score + ELLIPSIS_SCORE, lines: later.lines });
@@ -73,7 +74,7 @@ export function rewriteScreen(
       }
     }
     if (shown !== undefined) options.push(add(shown, plan(0, 1), INSERT_SCORE));
-    return options.reduce((top, option) => (option.score > top.score ? option : top));
+    return maxBy(options, ({ score }) => score)!;
   }
 
   function keep(line: string, rest: Alignment): Alignment {
@@ -91,10 +92,4 @@ function toPattern(line: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
   if (/[\x00-\x08\x0b-\x1f\x7f]/.test(line) || line.includes('${{')) return '<...>';
   return matchLine(line, line, plain) ? line : '<...>';
-}
-
-function linesOf(chain: LineList | undefined): string[] {
-  const lines: string[] = [];
-  for (let at = chain; at; at = at.next) lines.push(at.line);
-  return lines;
 }

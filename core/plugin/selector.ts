@@ -4,9 +4,9 @@
  */
 
 import { concat, msg, type Text } from '../errors/message.ts';
-import { didYouMean, findHostByName, nearest } from './names.ts';
-import { formatList, report } from './problem.ts';
-import type { ScalarNode, SourceNode } from './source.ts';
+import { didYouMean, findHostByName, nearest, suggest } from './names.ts';
+import { formatList, type ProblemSink, report } from './problem.ts';
+import type { ScalarNode, SourceNode, Span } from './source.ts';
 import type { ReadContext } from './type.ts';
 
 export type Quantifier =
@@ -45,20 +45,17 @@ export const SELECTOR_WORDS: readonly string[] = [
 
 /** Parses a text or a list of texts. Returns `undefined` after reporting a problem. */
 export function readSelector(node: SourceNode, context: ReadContext): Selector | undefined {
-  if (node.kind === 'map') {
-    return report(context, 'language/bad-selector', { text: msg`[map] a map` }, node.at);
-  }
+  if (node.kind === 'map') return reportBadSelector(context, msg`[map] a map`, node.at);
   if (node.kind === 'scalar') return readScalarSelector(node, context);
   if (node.items.length === 0) {
-    return report(
-      context,
-      'language/bad-selector',
-      { text: msg`[empty-list] an empty list` },
-      node.at,
-    );
+    return reportBadSelector(context, msg`[empty-list] an empty list`, node.at);
   }
   const items = node.items.map((item) => readSelector(item, context));
   return items.every((item) => item !== undefined) ? { kind: 'list', items } : undefined;
+}
+
+export function reportBadSelector(to: ProblemSink, text: Text, at: Span, hint?: Text): undefined {
+  report(to, 'language/bad-selector', { text }, at, hint);
 }
 
 function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | undefined {
@@ -69,17 +66,11 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
       ? msg`[use-without-braces] use \`${name}\` without braces`
       : name &&
         msg`[not-defined-parameter] \`${name}\` is not defined; a parameter is written \`\${{ params.${name} }}\``;
-    return report(
-      context,
-      'language/bad-selector',
-      { text: `\`${text}\`` },
-      node.at,
-      hint || undefined,
-    );
+    return reportBadSelector(context, `\`${text}\``, node.at, hint || undefined);
   }
   if (text.includes(',')) {
     const hint = msg`[use-list-several] use a list for several hosts: \`[${text.split(/\s*,\s*/).join(', ')}]\``;
-    return report(context, 'language/bad-selector', { text: `\`${text}\`` }, node.at, hint);
+    return reportBadSelector(context, `\`${text}\``, node.at, hint);
   }
   const words = text.split(/\s+/);
   if (words.length > 1) return readRole(words, node, context);
@@ -105,7 +96,7 @@ function hostHint(text: string, context: ReadContext): Text {
   if (meant === undefined || (context.hosts.includes(meant) && bare(meant) === bare(text))) {
     return msg`[hosts] the hosts are ${formatList(context.hosts)}`;
   }
-  return msg`[did-you-mean] did you mean \`${meant}\`?`;
+  return suggest(meant)!;
 }
 
 function readBound(name: string, node: ScalarNode, context: ReadContext): Selector | undefined {
@@ -114,7 +105,7 @@ function readBound(name: string, node: ScalarNode, context: ReadContext): Select
   const what = kind === 'text' || kind === 'terminal' ? kind : 'step';
   const text = msg`[names] \`${name}\`, which names a ${what},`;
   const hint = msg`[define-selector-let] define a selector: \`let: { name: leader Role }\``;
-  return report(context, 'language/bad-selector', { text }, node.at, hint);
+  return reportBadSelector(context, text, node.at, hint);
 }
 
 /** Removes an optional `of`: `leader of zookeeper` means `leader zookeeper`. */
@@ -127,17 +118,17 @@ function withoutOf(words: readonly string[], context: ReadContext): readonly str
   return of === 'of' && role !== '' && more.length === 0 && isStateOfRole ? [state, role] : words;
 }
 
-/** `[each | any | majority of | minority of | 2 of] [state [of]] Role [of group]` */
-function readRole(
-  words: readonly string[],
-  node: ScalarNode,
-  context: ReadContext,
-): Selector | undefined {
+/** Splits `[each | any | majority of | minority of | 2 of] [state [of]] Role [of group]`. */
+function splitRoleSelector(words: readonly string[], context: ReadContext) {
   const { quantifier, rest: written } = takeQuantifier(words);
   const rest = withoutOf(written, context);
   const ofAt = rest.indexOf('of');
   const group = ofAt > 0 ? rest.slice(ofAt + 1).join(' ') : undefined;
-  const named = ofAt > 0 ? rest.slice(0, ofAt) : rest;
+  return { quantifier, named: ofAt > 0 ? rest.slice(0, ofAt) : rest, group };
+}
+
+function readRole(words: string[], node: ScalarNode, context: ReadContext): Selector | undefined {
+  const { quantifier, named, group } = splitRoleSelector(words, context);
   const roleWord = named.at(-1) ?? '';
   const state = named.length > 1 ? named.slice(0, -1).join(' ') : undefined;
   const role = context.roles.get(roleWord.toLowerCase());
@@ -148,25 +139,35 @@ function readRole(
   }
   if (state === undefined) return { kind: 'role', quantifier, state, role: role.role, group };
   const known = role.states.find((candidate) => candidate.toLowerCase() === state.toLowerCase());
-  if (known === undefined) {
-    const meant = didYouMean(state, role.states);
-    const list = msg`[states] its states are ${formatList(role.states)}`;
-    const hint = meant === undefined ? list : concat`${meant} ${list}`;
-    return report(context, 'language/unknown-state', { role: role.role, state }, node.at, hint);
-  }
+  if (known === undefined) return reportUnknownState(context, role, state, node.at);
   return { kind: 'role', quantifier, state: known, role: role.role, group };
+}
+
+export function reportUnknownState(
+  to: ProblemSink,
+  { role, states }: { readonly role: string; readonly states: readonly string[] },
+  state: string,
+  at: Span,
+): undefined {
+  const meant = didYouMean(state, states);
+  const list = msg`[states] its states are ${formatList(states)}`;
+  report(
+    to,
+    'language/unknown-state',
+    { role, state },
+    at,
+    meant ? concat`${meant} ${list}` : list,
+  );
 }
 
 function takeQuantifier(words: readonly string[]): { quantifier: Quantifier; rest: string[] } {
   const [first = '', second] = words;
   if (first === 'each' || first === 'any') return { quantifier: first, rest: words.slice(1) };
-  if (second === 'of') {
-    if (first === 'majority' || first === 'minority') {
-      return { quantifier: first, rest: words.slice(2) };
-    }
-    if (/^[1-9]\d*$/.test(first)) {
-      return { quantifier: { count: Number(first) }, rest: words.slice(2) };
-    }
+  if (second === 'of' && (first === 'majority' || first === 'minority')) {
+    return { quantifier: first, rest: words.slice(2) };
+  }
+  if (second === 'of' && /^[1-9]\d*$/.test(first)) {
+    return { quantifier: { count: Number(first) }, rest: words.slice(2) };
   }
   return { quantifier: 'one', rest: [...words] };
 }
@@ -188,10 +189,7 @@ export function looksLikeSelector(text: string, context: ReadContext): boolean {
     const word = only === 'all' || only === 'rest';
     return context.hosts.includes(only) || word || bound || context.roles.has(only.toLowerCase());
   }
-  const { quantifier, rest: written } = takeQuantifier(words);
-  const rest = withoutOf(written, context);
-  const ofAt = rest.indexOf('of');
-  const named = ofAt > 0 ? rest.slice(0, ofAt) : rest;
+  const { quantifier, named } = splitRoleSelector(words, context);
   const role = named.at(-1) ?? '';
   if (context.roles.has(role.toLowerCase())) return true;
   if (named.length > 2) return false;

@@ -1,10 +1,31 @@
 /** Validates the structure of a plugin, since JavaScript does not detect misspelt keys. */
 
 import { QuorateError } from '../errors/quorate-error.ts';
-import { didYouMean, nearest } from './names.ts';
+import { nearest, suggest } from './names.ts';
 import { formatList } from './problem.ts';
 
-type Kind = 'text' | 'texts' | 'function' | 'bool' | 'map' | 'options' | 'texts by name' | 'model';
+const isText = (value: unknown) => typeof value === 'string';
+const isFunction = (value: unknown) => typeof value === 'function';
+const isType = (value: unknown) => isRecord(value) && isFunction(value.read);
+const isRecordOf = (fits: (item: unknown) => boolean) => (value: unknown) =>
+  isRecord(value) && Object.values(value).every(fits);
+
+/** Kind of value -> its description for messages, and its test. */
+const KINDS = {
+  text: ['a string', isText],
+  texts: ['a list of strings', (value) => Array.isArray(value) && value.every(isText)],
+  function: ['a function', isFunction],
+  bool: ['`true` or `false`', (value) => typeof value === 'boolean'],
+  map: ['an object', isRecord],
+  options: ['an object of `t.*` types', isRecordOf(isType)],
+  'texts by name': ['an object of strings', isRecordOf(isText)],
+  model: [
+    'a name, an object or a function',
+    (value) => isText(value) || isFunction(value) || isRecord(value),
+  ],
+} satisfies Record<string, [string, (value: unknown) => boolean]>;
+
+type Kind = keyof typeof KINDS;
 
 /** Key -> expected type; `!` marks required keys. */
 type Shape = Readonly<Record<string, Kind | `${Kind}!`>>;
@@ -183,103 +204,54 @@ const SERVICE: Shape = {
   cures: 'function',
 };
 
-const KIND_DESCRIPTIONS: Readonly<Record<Kind, string>> = {
-  text: 'a string',
-  texts: 'a list of strings',
-  function: 'a function',
-  bool: '`true` or `false`',
-  map: 'an object',
-  options: 'an object of `t.*` types',
-  'texts by name': 'an object of strings',
-  model: 'a name, an object or a function',
-};
-
 /** Returns all errors in the structure of a plugin. `plugin` is its name. */
 export function shapeErrors(value: object, plugin: string): readonly QuorateError[] {
-  const errors = checkShape(value, PLUGIN, { plugin, where: '' });
+  const errors = checkShape(value, PLUGIN, plugin);
   const { service, storms } = value as { service?: unknown; storms?: unknown };
-  if (isRecord(storms)) errors.push(...checkShape(storms, STORMS, { plugin, where: '`storms`' }));
-  if (isRecord(service))
-    errors.push(...checkShape(service, SERVICE, { plugin, where: '`service`' }));
+  if (isRecord(storms)) errors.push(...checkShape(storms, STORMS, plugin, 'its `storms`'));
+  if (isRecord(service)) errors.push(...checkShape(service, SERVICE, plugin, 'its `service`'));
   for (const [key, { noun, shape }] of Object.entries(SECTIONS)) {
     const definitions = (value as Record<string, unknown>)[key];
     if (!isRecord(definitions)) continue;
     for (const [name, definition] of Object.entries(definitions)) {
-      const where = `${noun} \`${name}\``;
-      if (isRecord(definition)) errors.push(...checkShape(definition, shape, { plugin, where }));
-      else errors.push(wrongShape(plugin, `its ${where}`, 'an object', definition));
+      const where = `its ${noun} \`${name}\``;
+      if (isRecord(definition)) errors.push(...checkShape(definition, shape, plugin, where));
+      else errors.push(wrongShape(plugin, where, 'an object', definition));
     }
   }
   return errors;
 }
 
-interface Place {
-  readonly plugin: string;
-  /** Empty for the plugin itself. */
-  readonly where: string;
-}
-
-function checkShape(value: object, shape: Shape, { plugin, where }: Place): QuorateError[] {
+/** `where` names the checked object in messages. The default is for the plugin itself. */
+function checkShape(value: object, shape: Shape, plugin: string, where = 'it'): QuorateError[] {
   const errors: QuorateError[] = [];
   const keys = Object.keys(shape);
-  const given = Object.entries(value).filter(([, field]) => field !== undefined);
-  const misspelt = new Set<string>();
-  for (const [key, field] of given) {
-    const wanted = shape[key];
-    if (wanted === undefined) {
-      const hint = didYouMean(key, keys);
-      if (hint !== undefined) misspelt.add(nearest(key, keys)!);
-      const parameters = { plugin, key, where: where === '' ? 'it' : `its ${where}` };
-      errors.push(
-        new QuorateError(
-          'plugin/unknown-key',
-          parameters,
-          hint ?? `its keys are ${formatList(keys)}`,
-        ),
-      );
+  const kindOf = (key: string) => KINDS[shape[key]!.replace('!', '') as Kind];
+  const missing = new Set(keys.filter((key) => shape[key]!.endsWith('!')));
+  for (const [key, field] of Object.entries(value)) {
+    if (field === undefined) continue;
+    if (shape[key] === undefined) {
+      // A misspelt key is not also reported as missing.
+      const meant = nearest(key, keys);
+      if (meant !== undefined) missing.delete(meant);
+      const hint = suggest(meant) ?? `its keys are ${formatList(keys)}`;
+      errors.push(new QuorateError('plugin/unknown-key', { plugin, key, where }, hint));
       continue;
     }
-    const kind = wanted.replace('!', '') as Kind;
-    const what = where === '' ? `\`${key}\`` : `\`${key}\` of its ${where}`;
-    if (!fits(field, kind)) errors.push(wrongShape(plugin, what, KIND_DESCRIPTIONS[kind], field));
+    missing.delete(key);
+    const [wanted, fits] = kindOf(key);
+    const what = where === 'it' ? `\`${key}\`` : `\`${key}\` of ${where}`;
+    if (!fits(field)) errors.push(wrongShape(plugin, what, wanted, field));
   }
-  for (const key of keys) {
-    const missing = shape[key]?.endsWith('!') && !given.some(([name]) => name === key);
-    if (!missing || misspelt.has(key)) continue;
-    const wanted = KIND_DESCRIPTIONS[shape[key]?.replace('!', '') as Kind];
-    const parameters = { plugin, where: where === '' ? 'it' : `its ${where}`, key, wanted };
-    errors.push(new QuorateError('plugin/missing-key', parameters));
+  for (const key of missing) {
+    const [wanted] = kindOf(key);
+    errors.push(new QuorateError('plugin/missing-key', { plugin, where, key, wanted }));
   }
   return errors;
 }
 
 function wrongShape(plugin: string, what: string, wanted: string, got: unknown): QuorateError {
   return new QuorateError('plugin/wrong-shape', { plugin, what, wanted, got: describeValue(got) });
-}
-
-function fits(value: unknown, kind: Kind): boolean {
-  switch (kind) {
-    case 'text':
-      return typeof value === 'string';
-    case 'texts':
-      return Array.isArray(value) && value.every((item) => typeof item === 'string');
-    case 'function':
-      return typeof value === 'function';
-    case 'bool':
-      return typeof value === 'boolean';
-    case 'map':
-      return isRecord(value);
-    case 'model':
-      return typeof value === 'string' || typeof value === 'function' || isRecord(value);
-    case 'options':
-      return isRecord(value) && Object.values(value).every(isType);
-    case 'texts by name':
-      return isRecord(value) && Object.values(value).every((item) => typeof item === 'string');
-  }
-}
-
-function isType(value: unknown): boolean {
-  return isRecord(value) && typeof value.read === 'function';
 }
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -289,7 +261,5 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
 function describeValue(value: unknown): string {
   if (value === null) return '`null`';
   if (Array.isArray(value)) return 'a list';
-  if (typeof value === 'object') return 'an object';
-  if (typeof value === 'string') return 'a string';
-  return `a ${typeof value}`;
+  return typeof value === 'object' ? 'an object' : `a ${typeof value}`;
 }

@@ -12,11 +12,11 @@ import {
   schemaRef,
   TEXT_SCHEMA,
 } from './json-schema.ts';
-import { type Matcher, NUMERIC_KINDS, readMatcher, readQuantity } from './matcher.ts';
+import { type Matcher, MatcherReader, NUMERIC_KINDS, reportBadMatcher } from './matcher.ts';
 import { didYouMean } from './names.ts';
-import { describeNodeKind, formatList, report } from './problem.ts';
+import { formatList, report, reportShape } from './problem.ts';
 import * as scalars from './scalars.ts';
-import { describeSelector, readSelector, type Selector } from './selector.ts';
+import { describeSelector, readSelector, reportBadSelector, type Selector } from './selector.ts';
 import type { SourceNode } from './source.ts';
 import {
   type Declared,
@@ -45,7 +45,9 @@ function matcher<const S extends TypeSpec = TypeSpec>(
   return declare(spec, {
     kind: 'matcher',
     read: (node, context) =>
-      inner?.kind === 'host' ? readHostMatcher(node, context) : readMatcher(node, context, inner),
+      inner?.kind === 'host'
+        ? readHostMatcher(node, context)
+        : new MatcherReader(context, inner).read(node),
     schema: () => matcherSchema(inner),
   });
 }
@@ -71,13 +73,7 @@ function readHostMatcher(node: SourceNode, context: ReadContext): Matcher | unde
       return inner && { kind: 'not', matcher: inner };
     }
     const hint = msg`[write-host-list] write a host, a list of hosts, or \`{ not: m1 }\``;
-    return report(
-      context,
-      'language/bad-matcher',
-      { what: msg`[this-map] this map` },
-      node.at,
-      hint,
-    );
+    return reportBadMatcher(context, msg`[this-map] this map`, node.at, hint);
   }
   const selected = readSelector(node, context);
   if (!selected) return undefined;
@@ -90,13 +86,7 @@ function readHostMatcher(node: SourceNode, context: ReadContext): Matcher | unde
     return { kind: 'text', text: hosts.length === 1 ? (hosts[0] ?? '') : `<${hosts.join('|')}>` };
   }
   const hint = msg`[bind-first-let] bind it first: \`let: { name: leader Role }\`, and write the name here`;
-  return report(
-    context,
-    'language/bad-matcher',
-    { what: msg`[selector] a selector` },
-    node.at,
-    hint,
-  );
+  return reportBadMatcher(context, msg`[selector] a selector`, node.at, hint);
 }
 
 /** The name of one host, as in events. Checks on such a field accept bound names. */
@@ -107,7 +97,7 @@ const host = declares<string>({
     const selected = readSelector(node, context);
     if (!selected || selected.kind === 'host') return selected?.name;
     const text = msg`[where-one-host] \`${describeSelector(selected)}\`, where one host is named,`;
-    return report(context, 'language/bad-selector', { text }, node.at);
+    return reportBadSelector(context, text, node.at);
   },
 });
 
@@ -153,8 +143,8 @@ function quantity<const S extends TypeSpec = TypeSpec>(
   return declare(spec, {
     kind: 'matcher',
     read: (node, context) => {
-      if (node.kind === 'scalar') return readQuantity(node, context, unit);
-      return readMatcher(node, context, unit);
+      const reader = new MatcherReader(context, unit);
+      return node.kind === 'scalar' ? reader.quantity(node) : reader.read(node);
     },
     schema: () => quantitySchema(unit.schema()),
   });
@@ -184,10 +174,7 @@ function map<T, const S extends TypeSpec = TypeSpec>(
   return declare(spec, {
     kind: 'map',
     read: (node, context) => {
-      if (node.kind !== 'map') {
-        const parameters = { what: 'this', wanted: msg`[map] a map`, got: describeNodeKind(node) };
-        return report(context, 'language/wrong-shape', parameters, node.at);
-      }
+      if (node.kind !== 'map') return reportShape(context, node, 'this', msg`[map] a map`);
       const values = node.entries.map(({ key, value }) => [key, inner.read(value, context)]);
       if (values.some(([, value]) => value === undefined)) return undefined;
       return Object.fromEntries(values) as Record<string, T>;

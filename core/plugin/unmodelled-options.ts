@@ -2,6 +2,7 @@
 
 import { recordRefusal } from '../machine/caveat.ts';
 import type { System } from '../machine/system.ts';
+import { mapValues } from './collections.ts';
 
 export interface UnmodelledOptions {
   /** The name of the command or role in its plugin: `DFSAdmin`. */
@@ -30,13 +31,12 @@ export function rejectUnmodelledOptions<T extends Readonly<Record<string, Runnab
   absent: readonly UnmodelledOptions[],
   programs: T,
 ): T {
-  const guarded = Object.entries(programs).map(([name, program]) => {
+  return mapValues(programs, (program, name) => {
     const own = absent.filter((entry) => entry.program === name);
     const main: Runnable['main'] = (sys, args) =>
       rejectIfUnmodelled(sys, own, args) ?? program.main(sys, args);
-    return [name, own.length === 0 ? program : { ...program, main }];
-  });
-  return Object.fromEntries(guarded);
+    return own.length === 0 ? program : { ...program, main };
+  }) as T;
 }
 
 function rejectIfUnmodelled(

@@ -53,19 +53,13 @@ export async function importUserModule(given: string): Promise<UserModule> {
     }
   };
   try {
-    return {
-      exports: await evaluateWithImports(evaluate),
-      reload: evaluate,
-      files: Object.keys(cache),
-    };
+    const exports = await evaluateWithImports(evaluate);
+    return { exports, reload: evaluate, files: Object.keys(cache) };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     // Retry asynchronously: this supports top-level `await`, and gives Node's better messages for syntax errors.
-    return {
-      exports: await evaluateWithImports(() => evaluate(true)),
-      reload: undefined,
-      files: Object.keys(cache),
-    };
+    const exports = await evaluateWithImports(() => evaluate(true));
+    return { exports, reload: undefined, files: Object.keys(cache) };
   }
 }
 
@@ -75,9 +69,8 @@ function publicModules(): Record<string, unknown> {
     has: (_, id: string) => id === 'quorate/plugin' || id.startsWith('quorate/plugin/'),
     get(_, id: string) {
       if (!(id in PUBLIC_MODULES)) {
-        throw new Error(
-          `there is no module \`${id}\`; ${didYouMean(id, Object.keys(PUBLIC_MODULES)) ?? 'see docs/plugin-api.md'}`,
-        );
+        const hint = didYouMean(id, Object.keys(PUBLIC_MODULES)) ?? 'see docs/plugin-api.md';
+        throw new Error(`there is no module \`${id}\`; ${hint}`);
       }
       if (!imported.has(id)) throw new NotImported(id);
       return imported.get(id);

@@ -1,7 +1,8 @@
 /** Combines verdicts, and creates verdicts from the matchers in options. */
 
-import { joinTexts, mapText, messageAt, msg, render } from '../errors/message.ts';
+import { joinTexts, mapText, messageAt, msg, render, type Text } from '../errors/message.ts';
 import type { TraceValue } from '../machine/system.ts';
+import { mapValues } from './collections.ts';
 import type {
   BoundMatcher,
   BoundValues,
@@ -18,13 +19,6 @@ import type { Values } from './type.ts';
 export function allOf(verdicts: readonly Verdict[]): Verdict {
   const failing = verdicts.filter(({ holds }) => !holds);
   const shown = failing.length > 0 ? failing : verdicts;
-  const rendered = () =>
-    render({
-      saw: joinTexts(
-        shown.map((verdict) => messageAt(verdict, 'saw')),
-        '\n',
-      ),
-    });
   return {
     holds: failing.length === 0,
     about: shown.find((verdict) => verdict.about)?.about,
@@ -36,7 +30,7 @@ export function allOf(verdicts: readonly Verdict[]): Verdict {
       return shown.map((verdict) => verdict.saw).join('\n');
     },
     get messages() {
-      return rendered().messages;
+      return render({ saw: joinObservations(shown, '\n') }).messages;
     },
     get evidence() {
       return collectEvidence(shown);
@@ -45,6 +39,12 @@ export function allOf(verdicts: readonly Verdict[]): Verdict {
       return failing.flatMap(({ violations = [] }) => violations);
     },
   };
+}
+
+/** Joins the `saw` texts of verdicts, and keeps them translatable. */
+export function joinObservations(verdicts: readonly Verdict[], separator: string): Text {
+  const texts = verdicts.map((verdict) => messageAt(verdict, 'saw'));
+  return joinTexts(texts, separator);
 }
 
 export function collectEvidence(verdicts: readonly Verdict[]): readonly EventPlace[] {
@@ -65,11 +65,10 @@ export function bindMatchers<O extends Options>(
   values: Values<O>,
   world: MatchContext,
 ): BoundValues<O> {
-  const bound = Object.entries(values).map(([name, value]) => {
+  return mapValues<unknown, unknown>(values, (value, name) => {
     const isMatcher = types[name]?.kind === 'matcher' && value !== undefined;
-    return [name, isMatcher ? bind(name, value as Matcher, world) : value];
-  });
-  return Object.fromEntries(bound) as BoundValues<O>;
+    return isMatcher ? bind(name, value as Matcher, world) : value;
+  }) as BoundValues<O>;
 }
 
 function bind(name: string, matcher: Matcher, world: MatchContext): BoundMatcher {

@@ -1,14 +1,15 @@
 /** Validates a steps file on its own, ignoring problems that depend on the scenario that uses it. */
 
+import { collectInto } from '../plugin/problem.ts';
 import type { MapNode, Problem, SourceNode } from '../plugin/source.ts';
 import { Scope } from './check/scope.ts';
-import { emptyScopeContext } from './check/scope-context.ts';
 import { entryOf } from './check/shape.ts';
 import { readSteps } from './check/steps.ts';
+import { ClusterLoader, type LoadContext } from './cluster-loader.ts';
 import { type Param, readParams } from './expand/params.ts';
-import { substitute } from './expand/substitute.ts';
+import { substituteParams } from './expand/substitute.ts';
+import { toSourceNode } from './load/plain.ts';
 import { checkStepsFileKeys } from './load/steps-files.ts';
-import type { ScenarioLoadContext } from './scenario-loader.ts';
 
 /** Codes of problems that depend on the caller's cluster, plugins or names. */
 const CALLER_DEPENDENT_CODES =
@@ -17,32 +18,23 @@ const CALLER_DEPENDENT_CODES =
 export async function checkStepsFile(
   file: string,
   root: MapNode,
-  loading: ScenarioLoadContext,
+  context: LoadContext,
 ): Promise<readonly Problem[]> {
   const problems: Problem[] = [];
-  const reporter = { problem: (problem: Problem) => void problems.push(problem) };
-  checkStepsFileKeys(root, reporter.problem);
-  const params = readParams(root, reporter);
+  checkStepsFileKeys(root, collectInto(problems));
+  const params = readParams(root, collectInto(problems));
   const { at } = root;
-  const hosts: SourceNode = { kind: 'list', items: [{ kind: 'scalar', text: 'm1', at }], at };
-  const dummyCluster: MapNode = {
-    kind: 'map',
-    entries: [{ key: 'hosts', keyAt: at, value: hosts }],
-    at,
-  };
-  const cluster = await loading.clusters([]).loadCluster(file, dummyCluster, [file]);
+  const dummyCluster = toSourceNode({ hosts: ['m1'] }, at) as MapNode;
+  const cluster = await new ClusterLoader(context, []).loadCluster(file, dummyCluster, [file]);
   const body = entryOf(root, 'steps');
   if (!cluster || !body) return problems;
   const values = params.map((param) => ({ key: param.name, keyAt: at, value: sampleValue(param) }));
-  const filled = new Map<string, SourceNode>([
-    ['params', { kind: 'map', entries: values, at }],
-    ['matrix', { kind: 'map', entries: [], at }],
-  ]);
-  const context = { ...emptyScopeContext(), use: loading.use, chain: [file] };
-  const { model, registry } = cluster;
   const own: Problem[] = [];
-  const scope = new Scope(model, registry, own, new Map(), new Map(), context);
-  readSteps(substitute(body.value, filled, scope), scope);
+  const scope = new Scope(cluster.model, cluster.registry, own, {
+    use: context.use,
+    chain: [file],
+  });
+  readSteps(substituteParams(body.value, values, scope), scope);
   return [...problems, ...own.filter(({ code }) => !CALLER_DEPENDENT_CODES.test(code))];
 }
 

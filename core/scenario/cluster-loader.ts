@@ -4,9 +4,10 @@ import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { msg } from '../errors/message.ts';
 import { allErrors, QuorateError } from '../errors/quorate-error.ts';
+import { getOrCreate } from '../machine/threads.ts';
 import type { PluginDefinition } from '../plugin/define.ts';
 import { ALWAYS_LOADED, type PluginSource, requiredBuiltIns } from '../plugin/plugin-source.ts';
-import { problem, report } from '../plugin/problem.ts';
+import { collectInto, report } from '../plugin/problem.ts';
 import { makeRegistry, type Registry, withPrograms } from '../plugin/registry.ts';
 import type { Versions } from '../plugin/releases.ts';
 import { subPluginsOf } from '../plugin/reserved.ts';
@@ -16,8 +17,8 @@ import { InvalidConfValue } from './check/invalid-conf-value.ts';
 import { mergeClusters } from './check/merge.ts';
 import type { ConfOrigins } from './check/origins.ts';
 import { readPrograms } from './check/programs.ts';
-import { emptyScopeContext, type ScopeContext, type StepSources } from './check/scope-context.ts';
-import { entryOf, expectMap, readScalars } from './check/shape.ts';
+import type { ScopeContext, StepSources } from './check/scope-context.ts';
+import { entryOf, expectMap, scalarsAt } from './check/shape.ts';
 import { withSoftware } from './check/software.ts';
 import { readStages, type Stages } from './check/stages.ts';
 import { Warnings } from './check/warnings.ts';
@@ -57,18 +58,22 @@ export class ClusterCache {
   readonly loaded = new Map<string, LoadedCluster>();
 }
 
+/** The settings and caches that all files of one command share. */
+export interface LoadContext {
+  readonly sources: Sources;
+  readonly plugins: PluginSource;
+  readonly use: ScopeContext['use'];
+  readonly known: ClusterCache;
+  /** The releases of the command line, which override those of the cluster. */
+  readonly software: Versions;
+  /** Parameter name -> its value on the command line. */
+  readonly params: ReadonlyMap<string, string>;
+}
+
 export class ClusterLoader {
-  /**
-   * `use`: loads files of steps for stages. `known`: the cache shared with other scenarios.
-   * `software`: the releases of the command line, which override those of the cluster.
-   */
   constructor(
-    private readonly sources: Sources,
-    private readonly plugins: PluginSource,
+    private readonly context: LoadContext,
     private readonly problems: Problem[],
-    private readonly use: ScopeContext['use'] = emptyScopeContext().use,
-    private readonly known = new ClusterCache(),
-    private readonly software: Versions = {},
   ) {}
 
   problem(problem: Problem): void {
@@ -81,22 +86,18 @@ export class ClusterLoader {
       const found = this.#clusterFile(node, [file]);
       return found && this.#named(found.file, found.root, file);
     }
-    const map = expectMap(
-      node,
-      '`cluster`',
-      this,
-      msg`[path-map-extends] a path, or a map with \`extends:\` or \`hosts:\``,
-    );
+    const wanted = msg`[path-map-extends] a path, or a map with \`extends:\` or \`hosts:\``;
+    const map = expectMap(node, '`cluster`', this, wanted);
     return map && this.loadCluster(file, map, [file]);
   }
 
   async #named(file: string, root: MapNode, from: string): Promise<LoadedCluster | undefined> {
-    const known = this.known.loaded.get(file);
+    const known = this.context.known.loaded.get(file);
     if (known) return known;
     const problems = this.problems.length;
     const cluster = await this.loadCluster(file, root, [from, file]);
     // An invalid cluster is not cached, so that each scenario reports its problems.
-    if (cluster && this.problems.length === problems) this.known.loaded.set(file, cluster);
+    if (cluster && this.problems.length === problems) this.context.known.loaded.set(file, cluster);
     return cluster;
   }
 
@@ -110,12 +111,14 @@ export class ClusterLoader {
     if (!extended) return undefined;
     const plugins = await this.#loadPlugins(extended);
     if (!plugins) return undefined;
-    const fallbackName = nameFrom(file);
-    const { registry } = plugins;
-    const root = withSoftware(extended, this.software, registry);
+    const { sources, software, use } = this.context;
+    const { registry, folders } = plugins;
+    const root = withSoftware(extended, software, registry);
     const warnings = new Warnings(root, registry, this);
-    const checkDocument = await this.#documentChecker(plugins, root);
-    const { sources } = this;
+    const checkDocument = await documentChecker(registry, folders, sources).catch((error) =>
+      this.#reportError(error, entryOf(root, 'plugins')?.keyAt ?? root.at),
+    );
+    const fallbackName = nameFrom(file);
     const source = { file, fallbackName, root, reporter: warnings, sources, checkDocument };
     const origins: ConfOrigins = new Map();
     const claims = new Map<string, Span>();
@@ -124,10 +127,7 @@ export class ClusterLoader {
       if (!model) return undefined;
       warnings.advise(model, origins);
       const written: StepSources = new Map();
-      const stages = readStages(
-        { root, cluster: model, registry, use: this.use, written },
-        this.problems,
-      );
+      const stages = readStages({ root, cluster: model, registry, use, written }, this.problems);
       const { found, without } = warnings;
       return { model, root, registry, stages, origins, claims, warnings: found, without, written };
     } catch (error) {
@@ -139,56 +139,44 @@ export class ClusterLoader {
   }
 
   #extended(map: MapNode, chain: readonly string[]): MapNode | undefined {
-    const entry = entryOf(map, 'extends');
-    if (!entry) return map;
-    const [path] = readScalars(entry.value, '`extends`', this);
+    if (!entryOf(map, 'extends')) return map;
+    const [path] = scalarsAt(map, 'extends', this);
     const below = path && this.#clusterFile(path, chain);
     const base = below && this.#extended(below.root, [...chain, below.file]);
     return base && mergeClusters(base, map);
   }
 
-  #clusterFile(path: ScalarNode, chain: readonly string[]) {
-    const file = this.sources.resolveFrom(path.at.file, path.text);
+  #clusterFile({ text: path, at }: ScalarNode, chain: readonly string[]) {
+    const { sources, known } = this.context;
+    const file = sources.resolveFrom(at.file, path);
     if (chain.includes(file)) {
       const cycle = [...chain.slice(chain.indexOf(file)), file].join(' → ');
-      return report(this, 'cluster/cyclic-extends', { chain: cycle }, path.at);
+      return report(this, 'cluster/cyclic-extends', { chain: cycle }, at);
     }
-    const read = this.sources.read(file);
-    if (!read || 'why' in read) {
-      const missing = problem('cluster/not-found', { path: path.text }, path.at);
-      const why = read && 'why' in read ? read.why : '';
-      const unreadable = problem('input/unreadable', { path: path.text, why }, path.at);
-      this.problem(read ? unreadable : missing);
-      return undefined;
-    }
-    const yaml = this.known.read.get(file) ?? readYaml(file, read.text);
-    this.known.read.set(file, yaml);
+    const read = sources.read(file);
+    if (!read) return report(this, 'cluster/not-found', { path }, at);
+    if ('why' in read) return report(this, 'input/unreadable', { path, why: read.why }, at);
+    const yaml = getOrCreate(known.read, file, () => readYaml(file, read.text));
     for (const problem of yaml.problems) this.problem(problem);
-    if (!yaml.root) return undefined;
-    const root = expectMap(
-      yaml.root,
-      msg`[cluster-file] a cluster file`,
-      this,
-      msg`[map-hosts] a map with \`hosts:\``,
-    );
-    if (root && entryOf(root, 'timeline')) {
-      return report(this, 'cluster/is-scenario', { path: path.text }, path.at);
-    }
+    const wanted = msg`[map-hosts] a map with \`hosts:\``;
+    const root =
+      yaml.root && expectMap(yaml.root, msg`[cluster-file] a cluster file`, this, wanted);
+    if (root && entryOf(root, 'timeline')) return report(this, 'cluster/is-scenario', { path }, at);
     return root && { file, root };
   }
 
-  async #documentChecker({ registry, folders }: LoadedPlugins, root: MapNode) {
-    try {
-      return await documentChecker(registry, folders, this.sources);
-    } catch (error) {
-      this.problems.push(...problemsOf(error, entryOf(root, 'plugins')?.keyAt ?? root.at));
-      return undefined;
+  /** Reports a `QuorateError` at the given location. Rethrows anything else. */
+  #reportError(error: unknown, at: Span): undefined {
+    if (!(error instanceof QuorateError)) throw error;
+    for (const { code, message, exit, detail, hint } of allErrors(error)) {
+      this.problem({ code, message, at, hint: exit === 2 ? (detail ?? hint) : hint });
     }
   }
 
   async #loadPlugins(root: MapNode) {
+    const { sources, plugins: source } = this.context;
     const entry = entryOf(root, 'plugins');
-    const written = entry ? readScalars(entry.value, '`plugins`', this) : [];
+    const written = scalarsAt(root, 'plugins', this);
     const at = entry?.keyAt ?? root.at;
     const wanted = entry ? written : DEFAULT_PLUGINS.map((text) => ({ text, at }));
     const names: string[] = [];
@@ -196,9 +184,9 @@ export class ClusterLoader {
     const folders = new Map<string, string>();
     let isValid = true;
     const add = async (text: string, from: Span): Promise<void> => {
-      const resolved = this.plugins.resolve(text, this.sources.folderOf(from.file));
+      const resolved = source.resolve(text, sources.folderOf(from.file));
       if (names.includes(resolved)) return;
-      const plugin = await this.plugins.load(resolved);
+      const plugin = await source.load(resolved);
       if (plugins.includes(plugin)) return;
       for (const needed of requiredBuiltIns(plugin)) await add(needed, from);
       // Check again: loading the required parent plugin may have loaded this sub-plugin too.
@@ -208,54 +196,33 @@ export class ClusterLoader {
       folders.set(plugin.name, folderOf(resolved));
       for (const part of subPluginsOf(plugin.name)) await add(part, from);
     };
-    const added = (this.plugins.added ?? []).map((text) => ({ text, at }));
+    const added = (source.added ?? []).map((text) => ({ text, at }));
     for (const { text, at } of [{ text: ALWAYS_LOADED, at: root.at }, ...wanted, ...added]) {
       try {
         await add(text, at);
         for (const part of IMPLIED_PLUGINS[text] ?? []) await add(part, at);
       } catch (error) {
-        this.problems.push(...problemsOf(error, at));
+        this.#reportError(error, at);
         isValid = false;
       }
     }
     if (!isValid) return undefined;
     try {
       const loaded = makeRegistry(plugins);
-      const problem = (found: Problem) => this.problem(found);
-      const { sources } = this;
+      const { problem } = collectInto(this.problems);
       const programs = readPrograms({ cluster: root, registry: loaded, sources, problem });
       if (!programs) return undefined;
-      const registry = withPrograms(loaded, programs);
-      return {
-        registry,
-        folders,
-        programs,
-        plugins: names.filter((name) => name !== ALWAYS_LOADED),
-      };
+      const listed = names.filter((name) => name !== ALWAYS_LOADED);
+      return { registry: withPrograms(loaded, programs), folders, programs, plugins: listed };
     } catch (error) {
-      this.problems.push(...problemsOf(error, at));
-      return undefined;
+      return this.#reportError(error, at);
     }
   }
-}
-
-interface LoadedPlugins {
-  readonly registry: Registry;
-  readonly folders: ReadonlyMap<string, string>;
 }
 
 /** The folder of a resolved plugin, which is a path or a file URL. */
 function folderOf(resolved: string): string {
   return dirname(resolved.startsWith('file:') ? fileURLToPath(resolved) : resolved);
-}
-
-/** Converts a `QuorateError` to problems at the given location. Rethrows anything else. */
-function problemsOf(error: unknown, at: Problem['at']): readonly Problem[] {
-  if (!(error instanceof QuorateError)) throw error;
-  return allErrors(error).map((error) => {
-    const hint = error.exit === 2 && error.detail !== undefined ? error.detail : error.hint;
-    return { code: error.code, message: error.message, at, hint };
-  });
 }
 
 /** `clusters/zk-ensemble/cluster.yaml` gives `zk-ensemble`; other files give their own name. */

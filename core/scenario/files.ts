@@ -43,24 +43,15 @@ export function findFiles(
     const kind = sources.files.kindOf(resolve(sources.cwd, path));
     if (kind === 'folder') add(glob(YAML_FILES, resolve(sources.cwd, path)), false);
     else if (kind) add([path], true);
-    else if (isDynamicPattern(path)) addGlob(path, sources, add, problems);
-    else problems.push(missingFileProblem(path, sources));
+    else if (isDynamicPattern(path)) {
+      const found = glob(path, sources.cwd);
+      add(found, false);
+      if (found.length > 0) continue;
+      const paths = `\`${path}\``;
+      problems.push(problem('input/nothing-matched', { paths }, syntheticSpan(path)));
+    } else problems.push(missingFileProblem(path, sources));
   }
   return { files: [...files.values()], problems };
-}
-
-function addGlob(
-  pattern: string,
-  sources: Sources,
-  add: (names: readonly string[], named: boolean) => void,
-  problems: Problem[],
-): void {
-  const found = glob(pattern, sources.cwd);
-  if (found.length > 0) add(found, false);
-  else
-    problems.push(
-      problem('input/nothing-matched', { paths: `\`${pattern}\`` }, syntheticSpan(pattern)),
-    );
 }
 
 function glob(pattern: string, cwd: string): string[] {

@@ -1,27 +1,33 @@
 /** Loads found files, follows `cluster:` and `extends:`, and returns all problems together. */
 
 import { msg } from '../errors/message.ts';
+import { unique } from '../plugin/collections.ts';
 import { didYouMean } from '../plugin/names.ts';
 import type { PluginSource } from '../plugin/plugin-source.ts';
-import { formatList, problem } from '../plugin/problem.ts';
+import { collectInto, formatList, problem } from '../plugin/problem.ts';
 import type { Registry } from '../plugin/registry.ts';
 import type { Versions } from '../plugin/releases.ts';
 import type { Problem } from '../plugin/source.ts';
-import { entryOf } from './check/shape.ts';
+import { entryOf, expectMap } from './check/shape.ts';
 import { checkStepsFile } from './check-steps-file.ts';
-import { ClusterCache, ClusterLoader, type LoadedCluster } from './cluster-loader.ts';
+import {
+  ClusterCache,
+  ClusterLoader,
+  type LoadContext,
+  type LoadedCluster,
+} from './cluster-loader.ts';
 import type { Param } from './expand/params.ts';
 import type { FoundFile } from './files.ts';
 import { syntheticSpan } from './load/plain.ts';
 import { readYaml } from './load/read-yaml.ts';
 import type { Sources } from './load/sources.ts';
-import { isQuorateStepsFile, isStepsFile, StepsFiles } from './load/steps-files.ts';
+import { createStepsLoader, isQuorateStepsFile, isStepsFile } from './load/steps-files.ts';
 import { misspeltCommands } from './misspelt-command.ts';
 import { allSteps, type ClusterModel, type ScenarioModel } from './model.ts';
 import {
   type LoadedScenario,
+  type LoadedScenarioFile,
   loadScenarioFile,
-  type ScenarioLoadContext,
 } from './scenario-loader.ts';
 
 /** The paths on a command line, and the files that they expand to. */
@@ -73,18 +79,11 @@ export async function loadFiles(
   sources: Sources,
   options: LoadFilesOptions,
 ): Promise<LoadedFiles> {
-  const { plugins } = options;
+  const { plugins, known = new ClusterCache(), software = {} } = options;
   const problems = [...searchProblems];
   const given = new Map(Object.entries(options.params ?? {}));
-  const { use } = new StepsFiles(sources);
-  const { known = new ClusterCache() } = options;
-  const loading: ScenarioLoadContext = {
-    clusters: (problems) =>
-      new ClusterLoader(sources, plugins, problems, use, known, options.software),
-    use,
-    params: given,
-    linesOf: (file) => (sources.texts.get(file) ?? '').trimEnd().split('\n').length,
-  };
+  const use = createStepsLoader(sources);
+  const context: LoadContext = { sources, plugins, use, known, software, params: given };
   const scenarios: ScenarioModel[] = [];
   const clusters: ClusterModel[] = [];
   const params: DeclaredParam[] = [];
@@ -97,7 +96,7 @@ export async function loadFiles(
       if (hasTimeline(file, sources)) unread.push(file.name);
       continue;
     }
-    const loaded = await loadFile(file, sources, loading, options.checkSteps ?? false);
+    const loaded = await loadFile(file, context, options.checkSteps ?? false);
     problems.push(...loaded.problems);
     details.push(...loaded.scenarios, ...(loaded.cluster ? [loaded.cluster] : []));
     if (loaded.isSteps) stepsFiles.push(file.name);
@@ -125,11 +124,9 @@ export async function loadFiles(
   }
   const unknown = unread.length > 0 ? [] : unknownParams(given, params);
   problems.push(...unknown);
-  // With an unknown parameter, nothing runs, since the result would not be the intended one.
-  const runnable = unknown.length > 0 ? [] : scenarios;
-  const { texts } = sources;
   return {
-    scenarios: runnable,
+    // With an unknown parameter, nothing runs, since the result would not be the intended one.
+    scenarios: unknown.length > 0 ? [] : scenarios,
     clusters,
     loaded: details,
     stepsFiles,
@@ -137,7 +134,7 @@ export async function loadFiles(
     params,
     problems: sortProblems(problems),
     warnings: sortProblems(details.flatMap(warningsOf)),
-    sources: texts,
+    sources: sources.texts,
     registries,
   };
 }
@@ -163,69 +160,57 @@ function unknownParams(
   given: ReadonlyMap<string, string>,
   declared: readonly DeclaredParam[],
 ): Problem[] {
-  const names = [...new Set(declared.map(({ name }) => name))];
+  const names = unique(declared.map(({ name }) => name));
+  const none = msg`[none-them-declares] none of them declares any under \`params:\``;
+  const known =
+    names.length === 0 ? none : msg`[parameters] the parameters are ${formatList(names)}`;
   return [...given.keys()].flatMap((name) => {
     if (names.includes(name)) return [];
-    const none = msg`[none-them-declares] none of them declares any under \`params:\``;
-    const known =
-      names.length === 0 ? none : msg`[parameters] the parameters are ${formatList(names)}`;
     const hint = didYouMean(name, names) ?? known;
-    return [
-      problem('command-line/no-such-param', { name, names: known }, syntheticSpan('.'), hint),
-    ];
+    return problem('command-line/no-such-param', { name, names: known }, syntheticSpan('.'), hint);
   });
 }
 
-interface LoadedFile {
-  readonly params: readonly Param[];
-  readonly scenarios: readonly LoadedScenario[];
+interface LoadedFile extends LoadedScenarioFile {
   readonly cluster?: LoadedCluster | undefined;
   readonly isSteps?: boolean;
-  readonly problems: readonly Problem[];
 }
 
 async function loadFile(
   { name, named }: FoundFile,
-  sources: Sources,
-  loading: ScenarioLoadContext,
+  context: LoadContext,
   checkSteps: boolean,
 ): Promise<LoadedFile> {
   const failed = (...problems: Problem[]) => ({ params: [], scenarios: [], problems });
-  const read = sources.read(name);
+  const read = context.sources.read(name);
   if (!read || 'why' in read) {
-    const why = read && 'why' in read ? read.why : msg`[gone] it is gone`;
+    const why = read?.why ?? msg`[gone] it is gone`;
     return failed(problem('input/unreadable', { path: name, why }, syntheticSpan(name)));
   }
   const { text } = read;
   // Skip YAML files of other tools in a folder. Quorate's files have at least one of these keys.
   if (!named && !/^["']?(timeline|hosts|cluster|extends|steps)["']?\s*:/m.test(text))
     return failed();
-  const { root, problems } = readYaml(name, text);
+  const yaml = readYaml(name, text);
+  const problems = [...yaml.problems];
+  const wanted = msg`[map-timeline-hosts] a map with \`timeline:\` or \`hosts:\``;
+  const root =
+    yaml.root && expectMap(yaml.root, msg`[a-file] a file`, collectInto(problems), wanted);
   if (!root) return failed(...problems);
-  if (root.kind !== 'map') {
-    const got = root.kind === 'list' ? msg`[list] a list` : msg`[string] a string`;
-    const parameters = {
-      what: msg`[a-file] a file`,
-      wanted: msg`[map-timeline-hosts] a map with \`timeline:\` or \`hosts:\``,
-      got,
-    };
-    return failed(...problems, problem('language/wrong-shape', parameters, root.at));
-  }
   if (entryOf(root, 'timeline') || entryOf(root, 'cluster')) {
-    const loaded = await loadScenarioFile(name, root, loading);
+    const loaded = await loadScenarioFile(name, root, context);
     const scenarios = problems.length > 0 ? [] : loaded.scenarios;
     return { ...loaded, scenarios, problems: [...problems, ...loaded.problems] };
   }
   if (isStepsFile(root)) {
     if (checkSteps && (named || isQuorateStepsFile(root))) {
-      const own = await checkStepsFile(name, root, loading);
+      const own = await checkStepsFile(name, root, context);
       return { ...failed(...problems, ...own), isSteps: true };
     }
     return named ? failed(problem('input/only-steps', { path: name }, root.at)) : failed();
   }
-  const own = [...problems];
-  const cluster = await loading.clusters(own).loadCluster(name, root, [name]);
-  return { params: [], scenarios: [], cluster, problems: own };
+  const cluster = await new ClusterLoader(context, problems).loadCluster(name, root, [name]);
+  return { params: [], scenarios: [], cluster, problems };
 }
 
 /** Syntax problems that suppress other problems only at the same column, not on the whole line. */
@@ -250,7 +235,7 @@ function sortProblems(problems: readonly Problem[]): Problem[] {
     seen.add(identity);
     return code.startsWith('yaml/') || !(lines.has(line) || places.has(place));
   });
-  const files = [...new Set(kept.map((problem) => problem.at.file))];
+  const files = unique(kept.map((problem) => problem.at.file));
   return kept.sort(
     (a, b) =>
       files.indexOf(a.at.file) - files.indexOf(b.at.file) ||

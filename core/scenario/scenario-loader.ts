@@ -1,13 +1,13 @@
 /** Loads a scenario file: resolves parameters, expands the matrix, and checks each scenario. */
 
 import { msg } from '../errors/message.ts';
-import { problem } from '../plugin/problem.ts';
+import { collectInto, problem } from '../plugin/problem.ts';
 import type { MapNode, Problem, SourceNode } from '../plugin/source.ts';
 import { readScenario } from './check/scenario.ts';
-import type { ScopeContext, StepSources } from './check/scope-context.ts';
+import type { StepSources } from './check/scope-context.ts';
 import { entryOf } from './check/shape.ts';
-import type { ClusterLoader, LoadedCluster } from './cluster-loader.ts';
-import { axesOf, cellTitle, type MatrixCell, mergeProblems, readMatrix } from './expand/matrix.ts';
+import { ClusterLoader, type LoadContext, type LoadedCluster } from './cluster-loader.ts';
+import { axesOf, cellTitle, mergeProblems, readMatrix } from './expand/matrix.ts';
 import { type Param, paramValues, parseParamFlag, readParams } from './expand/params.ts';
 import { substitute, substituteInMap } from './expand/substitute.ts';
 import type { ScenarioModel } from './model.ts';
@@ -18,7 +18,7 @@ export interface LoadedScenario {
   readonly root: MapNode;
   readonly cluster: LoadedCluster;
   readonly params: readonly Param[];
-  readonly values: SourceNode | undefined;
+  readonly values: MapNode;
   readonly written: StepSources;
 }
 
@@ -29,22 +29,14 @@ export interface LoadedScenarioFile {
   readonly problems: readonly Problem[];
 }
 
-export interface ScenarioLoadContext {
-  readonly clusters: (problems: Problem[]) => ClusterLoader;
-  readonly use: ScopeContext['use'];
-  /** Name -> value, from the command line. */
-  readonly params: ReadonlyMap<string, string>;
-  readonly linesOf: (file: string) => number;
-}
-
 /** Reads and checks a scenario file. Errors in the file never throw. */
 export async function loadScenarioFile(
   file: string,
   root: MapNode,
-  loading: ScenarioLoadContext,
+  context: LoadContext,
 ): Promise<LoadedScenarioFile> {
   const problems: Problem[] = [];
-  const reporter = { problem: (found: Problem) => void problems.push(found) };
+  const reporter = collectInto(problems);
   const first = root.entries[0]?.keyAt ?? root.at;
   for (const [key, example] of [
     ['timeline', '[…]'],
@@ -55,120 +47,65 @@ export async function loadScenarioFile(
     problems.push(problem('language/missing-key', parameters, first));
   }
   const params = readParams(root, reporter);
-  const given = new Map(
-    params.flatMap((param) => {
-      const text = loading.params.get(param.name);
-      return text === undefined ? [] : [[param.name, text] as const];
-    }),
-  );
+  const given = new Map<string, string>();
+  for (const { name } of params) {
+    if (context.params.has(name)) given.set(name, context.params.get(name)!);
+  }
   const flag = (param: Param) => {
     const text = given.get(param.name);
     return text === undefined ? undefined : parseParamFlag(param, text);
   };
-  const values = new Map<string, SourceNode>([['params', paramValues(params, flag, reporter)]]);
+  const values = paramValues(params, flag, reporter);
   const matrix = entryOf(root, 'matrix');
-  const filled = matrix && { ...matrix, value: substitute(matrix.value, values, reporter) };
-  const cells = readMatrix(filled, root, reporter);
+  const filled = matrix && substitute(matrix.value, new Map([['params', values]]), reporter);
+  const cells = readMatrix(filled && { ...matrix, value: filled }, root, reporter);
   if (!entryOf(root, 'cluster')) return { params, scenarios: [], problems };
-  const loader = new CellLoader(file, root, params, given, values, loading);
-  const loaded: CellResult[] = [];
-  const axes = axesOf(cells);
-  for (const cell of cells) loaded.push(await loader.load(cell, axes));
-  return {
-    params,
-    scenarios: loaded.flatMap((result) =>
-      result.scenario && result.problems.length === 0 && problems.length === 0
-        ? [result.scenario]
-        : [],
-    ),
-    problems: [...problems, ...mergeProblems(loaded)],
+  // `params` and `matrix` declare the values, so nothing is substituted in them.
+  const entries = root.entries.filter(({ key }) => key !== 'params' && key !== 'matrix');
+  const loadCluster = cachedClusterLoader(file, context);
+  const timelineEnd = lastTimelineLine(root, context.sources.texts.get(file) ?? '');
+  const shared = { file, timelineEnd, axes: axesOf(cells), use: context.use, given };
+  const scenarios: LoadedScenario[] = [];
+  const results = cells.map((cell) => ({ cell, problems: [] as Problem[] }));
+  for (const { cell, problems: own } of results) {
+    const substitutions = new Map(Object.entries({ params: values, matrix: cell.values }));
+    const expanded = substituteInMap({ ...root, entries }, substitutions, collectInto(own));
+    const node = entryOf(expanded, 'cluster')?.value;
+    const cluster = node && (await loadCluster(node, own));
+    if (!cluster) continue;
+    const written: StepSources = new Map();
+    const scenario = { root: expanded, cluster, params, values, written };
+    const title = cellTitle(cell, matrixNamesInTitle(root));
+    const model = readScenario({ ...shared, ...scenario, cell: cell.texts, title }, own);
+    if (own.length === 0 && problems.length === 0) scenarios.push({ model, ...scenario });
+  }
+  return { params, scenarios, problems: [...problems, ...mergeProblems(results)] };
+}
+
+function lastTimelineLine({ entries }: MapNode, text: string): number {
+  const at = entries.findIndex(({ key }) => key === 'timeline');
+  const next = entries[at + 1]?.keyAt.line;
+  if (next === undefined) return text.trimEnd().split('\n').length;
+  return Math.max(entries[at]?.keyAt.line ?? 1, next - 1);
+}
+
+/** Lets the cells of a matrix share one copy of their cluster. Each cell still gets the cluster's problems. */
+function cachedClusterLoader(file: string, context: LoadContext) {
+  const loaded = new Map<SourceNode, { cluster: LoadedCluster | undefined; own: Problem[] }>();
+  return async (node: SourceNode, problems: Problem[]) => {
+    if (!loaded.has(node)) {
+      const own: Problem[] = [];
+      const cluster = await new ClusterLoader(context, own).clusterOf(file, node);
+      loaded.set(node, { cluster, own });
+    }
+    const { cluster, own } = loaded.get(node)!;
+    problems.push(...own);
+    return cluster;
   };
 }
 
-function timelineEnd({ entries }: MapNode, lines: number): number {
-  const at = entries.findIndex(({ key }) => key === 'timeline');
-  const next = entries[at + 1]?.keyAt.line;
-  return next === undefined ? lines : Math.max(entries[at]?.keyAt.line ?? 1, next - 1);
-}
-
-interface CellResult {
-  readonly cell: MatrixCell;
-  readonly scenario: LoadedScenario | undefined;
-  readonly problems: readonly Problem[];
-}
-
-/** Loads the cells of a matrix in order. Cells with the same cluster share one loaded copy. */
-class CellLoader {
-  readonly #clusters = new Map<
-    SourceNode,
-    { readonly cluster: LoadedCluster | undefined; readonly problems: readonly Problem[] }
-  >();
-  readonly #root: MapNode;
-  readonly #timelineEnd: number;
-
-  constructor(
-    private readonly file: string,
-    root: MapNode,
-    private readonly params: readonly Param[],
-    private readonly given: ReadonlyMap<string, string>,
-    private readonly values: ReadonlyMap<string, SourceNode>,
-    private readonly loading: ScenarioLoadContext,
-  ) {
-    // `params` and `matrix` declare the values, so nothing is substituted in them.
-    const entries = root.entries.filter(({ key }) => key !== 'params' && key !== 'matrix');
-    this.#root = { ...root, entries };
-    this.#timelineEnd = timelineEnd(root, loading.linesOf(file));
-  }
-
-  async load(cell: MatrixCell, axes: ReturnType<typeof axesOf>): Promise<CellResult> {
-    const problems: Problem[] = [];
-    const reporter = { problem: (found: Problem) => void problems.push(found) };
-    const values = new Map([...this.values, ['matrix', cell.values] as const]);
-    const root = substituteInMap(this.#root, values, reporter);
-    const node = entryOf(root, 'cluster')?.value;
-    const cluster = node && (await this.#clusterOf(node, problems));
-    if (!cluster) return { cell, scenario: undefined, problems };
-    const written: StepSources = new Map();
-    const model = readScenario(
-      {
-        file: this.file,
-        fallbackName: this.file.replace(/^.*\//, '').replace(/\.ya?ml$/, ''),
-        root,
-        cluster: cluster.model,
-        registry: cluster.registry,
-        stages: cluster.stages,
-        timelineEnd: this.#timelineEnd,
-        cell: cell.texts,
-        axes,
-        title: cellTitle(cell, this.#mentioned()),
-        use: this.loading.use,
-        written,
-        params: this.params,
-        given: this.given,
-        values: values.get('params'),
-      },
-      problems,
-    );
-    const params = this.params;
-    const own = { model, root, cluster, params, values: values.get('params'), written };
-    return { cell, scenario: own, problems };
-  }
-
-  async #clusterOf(node: SourceNode, problems: Problem[]): Promise<LoadedCluster | undefined> {
-    let found = this.#clusters.get(node);
-    if (!found) {
-      const own: Problem[] = [];
-      const cluster = await this.loading.clusters(own).clusterOf(this.file, node);
-      found = { cluster, problems: own };
-      this.#clusters.set(node, found);
-    }
-    problems.push(...found.problems);
-    return found.cluster;
-  }
-
-  #mentioned(): string[] {
-    const name = entryOf(this.#root, 'name')?.value;
-    if (name?.kind !== 'scalar') return [];
-    return [...name.text.matchAll(/\$\{\{\s*matrix\.([\w-]+)/g)].map(([, key = '']) => key);
-  }
+function matrixNamesInTitle(root: MapNode): string[] {
+  const name = entryOf(root, 'name')?.value;
+  if (name?.kind !== 'scalar') return [];
+  return [...name.text.matchAll(/\$\{\{\s*matrix\.([\w-]+)/g)].map(([, key = '']) => key);
 }

@@ -60,15 +60,7 @@ interface Configuration extends Frontier {
 /** This many characters of a key, or comparisons with earlier visits, count as one step. */
 const WORK_PER_STEP = 64;
 
-export function search(
-  model: SearchModel,
-  operations: readonly HistoryOperation[],
-  budget: number,
-): SearchResult {
-  return new Search(model, entriesOf(operations)).run(budget);
-}
-
-class Search {
+export class Search {
   private readonly completed: readonly Entry[];
   private readonly groups: readonly Group[];
   /** Frontier and state -> the `used` mask of each earlier visit. */
@@ -77,13 +69,12 @@ class Search {
 
   constructor(
     private readonly model: SearchModel,
-    entries: readonly Entry[],
+    operations: readonly HistoryOperation[],
   ) {
+    const entries = entriesOf(operations);
+    const timedOut = entries.filter(({ operation }) => !isComplete(operation));
     this.completed = entries.filter(({ operation }) => isComplete(operation));
-    this.groups = groupsOf(
-      entries.filter(({ operation }) => !isComplete(operation)),
-      model,
-    );
+    this.groups = groupsOf(timedOut, model);
   }
 
   run(budget: number): SearchResult {
@@ -107,12 +98,8 @@ class Search {
       push(tries === 'completed' ? this.applyCompleted(from) : this.applyTimedOut(from));
     }
     const stuckAt = furthest.open[0]!.operation;
-    return {
-      linearizable: false,
-      steps: this.steps,
-      order: orderOf(furthest, this.model),
-      stuckAt,
-    };
+    const order = orderOf(furthest, this.model);
+    return { linearizable: false, steps: this.steps, order, stuckAt };
   }
 
   private applyCompleted(from: Configuration): Configuration[] {
@@ -127,23 +114,17 @@ class Search {
   }
 
   private applyTimedOut(from: Configuration): Configuration[] {
-    const { next, open, used } = from;
+    const { next, open } = from;
     return this.groups.flatMap(({ input, mask, byBit }) => {
-      const unused = mask & ~used;
+      const unused = mask & ~from.used;
       const lowestBit = unused & -unused;
       const entry = byBit.get(lowestBit);
       if (!entry || entry.operation.startMs > open[0]!.endMs) return [];
       const state = this.step(from, entry, input);
       if (state === undefined) return [];
       const last = { entry, before: from };
-      return this.visit({
-        next,
-        open,
-        state,
-        stateKey: valueKey(state),
-        used: used | lowestBit,
-        last,
-      });
+      const used = from.used | lowestBit;
+      return this.visit({ next, open, state, stateKey: valueKey(state), used, last });
     });
   }
 

@@ -4,6 +4,7 @@
  */
 
 import { msg } from '../../errors/message.ts';
+import { mapValues } from '../../plugin/collections.ts';
 import { derivedKeys } from '../../plugin/configuration-keys.ts';
 import type { ClusterPlan, ConfPlan, HostPlan, WrittenKeys } from '../../plugin/define.ts';
 import { readOptions } from '../../plugin/options.ts';
@@ -13,7 +14,7 @@ import type { Registry } from '../../plugin/registry.ts';
 import { clusterView } from '../../plugin/registry.ts';
 import { releaseOf } from '../../plugin/releases.ts';
 import type { MapNode, Span } from '../../plugin/source.ts';
-import { plainContext } from '../../plugin/type.ts';
+import { type Options, plainContext } from '../../plugin/type.ts';
 import { type ReadContext, t, type Values } from '../../plugin/types.ts';
 import { CLUSTER_KEYS, SCENARIO_KEYS } from '../grammar/index.ts';
 import type { ClusterModel } from '../model.ts';
@@ -29,7 +30,7 @@ import { type HostSource, readHosts } from './hosts.ts';
 import { withValueTracking } from './invalid-conf-value.ts';
 import { type ConfOrigins, type FileOrigins, originsOf } from './origins.ts';
 import { DISK_OPTIONS, LIMITS_OPTIONS, NETWORK_OPTIONS } from './sections.ts';
-import { checkKeys, entryOf, expectMap } from './shape.ts';
+import { checkKeys, entryOf, mapAt } from './shape.ts';
 import { readSoftware, warnOfMissingKeys } from './software.ts';
 import { readSystemd } from './systemd.ts';
 
@@ -89,33 +90,23 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   };
 }
 
-type Types = Parameters<typeof readOptions>[0];
-
-function readSection<const O extends Types>(
+function readSection<O extends Options>(
   key: string,
   options: O,
   root: MapNode,
   readContext: ReadContext,
 ): Values<O> | undefined {
   const entry = entryOf(root, key);
-  const map = entry ? expectMap(entry.value, `\`${key}\``, readContext) : undefined;
+  const map = mapAt(root, key, readContext);
   if (entry && !map) return undefined;
   const source = { owner: `\`${key}\``, entries: map?.entries ?? [], at: entry?.keyAt ?? root.at };
-  return readOptions(options, source, readContext) as Values<O> | undefined;
+  return readOptions(options, source, readContext);
 }
 
-function readStartup(
-  key: string,
-  root: MapNode,
-  readContext: ReadContext,
-): ClusterModel['startup'] {
+function readStartup(key: string, root: MapNode, context: ReadContext): ClusterModel['startup'] {
   const entry = entryOf(root, key);
-  const ranges = entry ? t.map(t.durationRange()).read(entry.value, readContext) : undefined;
-  const inMs = Object.entries(ranges ?? {}).map(([program, { min, max }]) => [
-    program,
-    { minMs: min / 1000, maxMs: max / 1000 },
-  ]);
-  return Object.fromEntries(inMs);
+  const ranges = entry && t.map(t.durationRange()).read(entry.value, context);
+  return mapValues(ranges ?? {}, ({ min, max }) => ({ minMs: min / 1000, maxMs: max / 1000 }));
 }
 
 const DEFAULT_EPOCH_MS = Date.UTC(2025, 0, 1);
@@ -123,9 +114,8 @@ const DEFAULT_EPOCH_MS = Date.UTC(2025, 0, 1);
 /** `clock: 2025-01-01T00:00:00Z`; UTC if there is no zone. Returns milliseconds since 1970. */
 function readClock(root: MapNode, readContext: ReadContext): number {
   const entry = entryOf(root, 'clock');
-  if (!entry) return DEFAULT_EPOCH_MS;
-  const text = t.text().read(entry.value, readContext);
-  if (text === undefined) return DEFAULT_EPOCH_MS;
+  const text = entry && t.text().read(entry.value, readContext);
+  if (!entry || text === undefined) return DEFAULT_EPOCH_MS;
   const form = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:\d\d)?)?$/;
   const [, date = '', time = '00:00:00', zone = 'Z'] = form.exec(text) ?? [];
   const ms = date === '' ? Number.NaN : Date.parse(`${date}T${time}${zone}`);
@@ -139,12 +129,11 @@ function planHosts(hosts: readonly HostSource[], source: ClusterSource): HostPla
   const shared = readConf(entryOf(source.root, 'conf'), source);
   const own = hosts.map((host) => readConf(host.conf, source, host.name));
   const defaults = defaultFiles(hosts, [shared, ...own], source);
-  const layers = hosts.map((_, at) => [defaults, shared, own[at] ?? new Map()]);
+  const layers = own.map((files) => [defaults, shared, files]);
   const first = planEach(hosts, layers, source);
   const derived = derivedFiles(first, source);
   if (derived.size === 0) return withImpliedRoles(first, hosts, source);
-  const below = first.map((host) => filesNeededOn(derived, host, registry));
-  const all = layers.map((stack, at) => [below[at] ?? new Map(), ...stack]);
+  const all = first.map((host, at) => [filesNeededOn(derived, host, registry), ...layers[at]!]);
   return withImpliedRoles(planEach(hosts, all, source), hosts, source);
 }
 
@@ -266,7 +255,7 @@ function planFiles(
   return Object.fromEntries(plans);
 }
 
-/** The plugins' default configuration for the given roles, overridden by the cluster's keys. */
+/** Asks the plugins for their default configuration, given the roles and the keys that the cluster sets. */
 function defaultFiles(
   hosts: readonly HostSource[],
   given: readonly LayeredFiles[],

@@ -6,12 +6,14 @@
 import type { ErrorObject } from 'ajv';
 import { isMap, isScalar, LineCounter, parseDocument, stringify } from 'yaml';
 import { concat, msg, type Text } from '../../errors/message.ts';
+import { mapValues } from '../../plugin/collections.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/define.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { problem, report } from '../../plugin/problem.ts';
+import { report } from '../../plugin/problem.ts';
 import { isRecord } from '../../plugin/shape.ts';
 import type { SourceNode, Span } from '../../plugin/source.ts';
-import type { ConfContext, Layer } from './conf-layers.ts';
+import type { ConfContext, Layer, TextLayer } from './conf-layers.ts';
+import { entryOf } from './shape.ts';
 
 type Path = readonly string[];
 
@@ -30,7 +32,7 @@ export function planDocument(
   let data: unknown = file.contents ?? {};
   for (const layer of layers.slice(Math.max(start, 0))) {
     if ('text' in layer) {
-      const read = readText(layer.text, layer.placeAt);
+      const read = readText(layer);
       if ('why' in read) report(reporter, 'cluster/conf-value', { name, why: read.why }, read.at);
       else data = read.data;
       if ('find' in read) finders.unshift(read.find);
@@ -40,17 +42,11 @@ export function planDocument(
       finders.unshift((path, key) => findNode(map, path, key));
     }
   }
-  const locate: Finder = (path, key) => {
-    for (const find of finders) {
-      const found = find(path, key);
-      if (found) return found;
-    }
-    return undefined;
-  };
+  const locate: Finder = (path, key) => finders.map((find) => find(path, key)).find(Boolean);
   for (const error of context.checkDocument?.(name, data) ?? []) {
     const { path, key, why, hint } = describeSchemaError(error);
     const place = locate(path, key) ?? locate(path.slice(0, -1)) ?? at;
-    reporter.problem(problem('cluster/conf-value', { name, why }, place, hint));
+    report(reporter, 'cluster/conf-value', { name, why }, place, hint);
   }
   const last = layers.at(-1);
   const isAsWritten = last !== undefined && 'text' in last;
@@ -65,14 +61,8 @@ interface SchemaError {
   readonly hint?: Text | undefined;
 }
 
-function describeSchemaError({
-  instancePath,
-  keyword,
-  params,
-  message,
-  data,
-  parentSchema,
-}: ErrorObject): SchemaError {
+function describeSchemaError(error: ErrorObject): SchemaError {
+  const { instancePath, keyword, params, message, data, parentSchema } = error;
   const path = instancePath
     .split('/')
     .slice(1)
@@ -81,12 +71,8 @@ function describeSchemaError({
   if (keyword === 'additionalProperties') {
     const key = String(params.additionalProperty);
     const known = Object.keys((parentSchema?.properties as object) ?? {});
-    return {
-      path,
-      key,
-      why: msg`[not-known-key] \`${key}\` is not a known key`,
-      hint: didYouMean(key, known),
-    };
+    const why = msg`[not-known-key] \`${key}\` is not a known key`;
+    return { path, key, why, hint: didYouMean(key, known) };
   }
   if (keyword === 'required')
     return { path, why: msg`[lacks-key] ${what} has no \`${params.missingProperty}\`` };
@@ -104,10 +90,7 @@ type ParsedText =
   | { readonly why: string; readonly at: Span };
 
 /** Parses JSON or YAML. One parser is enough, since JSON is a subset of YAML. */
-function readText(
-  text: string,
-  placeAt: (line: number, column?: number, length?: number) => Span,
-): ParsedText {
+function readText({ text, placeAt }: TextLayer): ParsedText {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines });
   const [error] = document.errors;
@@ -133,17 +116,10 @@ function readText(
 }
 
 function findNode(node: SourceNode, [first, ...rest]: Path, key?: string): Span | undefined {
-  if (first !== undefined) {
-    const inner =
-      node.kind === 'map'
-        ? node.entries.find((entry) => entry.key === first)?.value
-        : node.kind === 'list'
-          ? node.items[Number(first)]
-          : undefined;
-    return inner && findNode(inner, rest, key);
-  }
-  if (key === undefined) return node.at;
-  return node.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.keyAt : undefined;
+  const entryAt = (name: string) => (node.kind === 'map' ? entryOf(node, name) : undefined);
+  if (first === undefined) return key === undefined ? node.at : entryAt(key)?.keyAt;
+  const inner = node.kind === 'list' ? node.items[Number(first)] : entryAt(first)?.value;
+  return inner && findNode(inner, rest, key);
 }
 
 function dataOf(node: SourceNode): unknown {
@@ -154,6 +130,5 @@ function dataOf(node: SourceNode): unknown {
 
 function deepMerge(below: unknown, above: unknown): unknown {
   if (!isRecord(below) || !isRecord(above)) return above;
-  const changed = Object.entries(above).map(([key, value]) => [key, deepMerge(below[key], value)]);
-  return { ...below, ...Object.fromEntries(changed) };
+  return { ...below, ...mapValues(above, (value, key) => deepMerge(below[key], value)) };
 }

@@ -7,7 +7,13 @@ import { distance } from 'fastest-levenshtein';
 import { msg } from '../../errors/message.ts';
 import type { ConfigurationFile } from '../../plugin/define.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { describeNodeKind, report, warning } from '../../plugin/problem.ts';
+import {
+  describeNodeKind,
+  type ProblemSink,
+  report,
+  reportShape,
+  warning,
+} from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type {
   MapEntry,
@@ -19,12 +25,10 @@ import type {
 } from '../../plugin/source.ts';
 import type { DocumentChecker } from '../document-schemas.ts';
 import type { Sources } from '../load/sources.ts';
-import { asList, type ProblemSink } from './shape.ts';
+import { asList } from './shape.ts';
 
 /** A layer of a file: its whole text, or keys that override lower layers. */
-export type Layer = { readonly host?: string | undefined } & LayerContent;
-
-type LayerContent = TextLayer | KeyLayer;
+export type Layer = { readonly host?: string | undefined } & (TextLayer | KeyLayer);
 
 export interface TextLayer {
   readonly text: string;
@@ -98,8 +102,7 @@ function readFolder(node: SourceNode, context: ConfContext, host: string | undef
   const files: Files = new Map();
   if (node.kind !== 'scalar') {
     const wanted = msg`[map-file-names] a map of file names, or the path of a folder`;
-    const parameters = { what: '`conf`', wanted, got: describeNodeKind(node) };
-    report(reporter, 'language/wrong-shape', parameters, node.at);
+    reportShape(reporter, node, '`conf`', wanted);
     return files;
   }
   const folder = sources.resolveFrom(node.at.file, node.text);
@@ -110,10 +113,8 @@ function readFolder(node: SourceNode, context: ConfContext, host: string | undef
   for (const path of found ?? []) {
     const name = path.slice(path.lastIndexOf('/') + 1);
     if (!registry.configurationFiles.has(name)) {
-      const hint = didYouMean(
-        name,
-        names.filter((known) => isMisspelt(name, known)),
-      );
+      const similar = names.filter((known) => isMisspelt(name, known));
+      const hint = didYouMean(name, similar);
       if (hint) reporter.warning(warning('conf/unknown-file', { name }, node.at, hint));
       continue;
     }
@@ -135,9 +136,8 @@ function readFolder(node: SourceNode, context: ConfContext, host: string | undef
 function readLayer(name: string, node: SourceNode, context: ConfContext): Layer | undefined {
   const format = context.registry.configurationFiles.get(name)?.definition.format ?? 'text';
   if (node.kind === 'scalar') {
-    return node.block || node.text.includes('\n')
-      ? inlineTextLayer(node.text, node)
-      : readPath(name, context.sources.resolveFrom(node.at.file, node.text), node, context);
+    if (node.block || node.text.includes('\n')) return textLayer(node.text, node.at, node.origin);
+    return readPath(name, context.sources.resolveFrom(node.at.file, node.text), node, context);
   }
   const wanted = msg`[path-text-file] a path, or the text of the file as a block below \`|\``;
   if (node.kind === 'list' || format === 'text') {
@@ -147,26 +147,24 @@ function readLayer(name: string, node: SourceNode, context: ConfContext): Layer 
   if (format === 'document') return { keys: [], map: node };
   const keys = node.entries.flatMap(({ key, value }): [string, string][] => {
     if (value.kind === 'scalar') return [[key, value.text]];
-    const parameters = {
-      what: `\`${key}\``,
-      wanted: msg`[string] a string`,
-      got: describeNodeKind(value),
-    };
-    const dotted =
+    const hint =
       value.kind === 'map'
         ? msg`[write-value-key] write \`${key}.…: value\`, key by key`
         : undefined;
-    report(context.reporter, 'language/wrong-shape', parameters, value.at, dotted);
+    reportShape(context.reporter, value, `\`${key}\``, msg`[string] a string`, hint);
     return [];
   });
   return { keys, map: node };
 }
 
-function inlineTextLayer(text: string, { at, origin }: ScalarNode): Layer {
-  const whole = lineLengths(text);
-  const placeAt: TextLayer['placeAt'] = (line, column = 1, length = whole(line, column)) =>
+/** `origin`: the position of the text's first character in `file`, if it is known. */
+function textLayer(text: string, at: Span, origin: ScalarNode['origin'], file = at.file): Layer {
+  const lines = text.split('\n');
+  const restOfLine = (line: number, column: number) =>
+    Math.max(1, (lines[line - 1] ?? '').slice(column - 1).trim().length);
+  const placeAt: TextLayer['placeAt'] = (line, column = 1, length = restOfLine(line, column)) =>
     origin
-      ? { file: at.file, line: origin.line + line - 1, column: origin.column + column - 1, length }
+      ? { file, line: origin.line + line - 1, column: origin.column + column - 1, length }
       : at;
   return { text, at, placeAt };
 }
@@ -186,17 +184,7 @@ function readPath(
     return report(reporter, 'cluster/conf-not-found', { path, name }, node.at, own);
   }
   if ('why' in read) return report(reporter, 'input/unreadable', { path, why: read.why }, node.at);
-  const whole = lineLengths(read.text);
-  const placeAt: TextLayer['placeAt'] = (line, column = 1, length = whole(line, column)) => {
-    return { file, line, column, length };
-  };
-  return { text: read.text, at: node.at, placeAt };
-}
-
-/** Returns a function that gives the length of a line from a column on, without surrounding spaces. */
-function lineLengths(text: string): (line: number, column: number) => number {
-  const lines = text.split('\n');
-  return (line, column) => Math.max(1, (lines[line - 1] ?? '').slice(column - 1).trim().length);
+  return textLayer(read.text, node.at, { line: 1, column: 1 }, file);
 }
 
 /** Returns the last complete text, and the keys that override it. Without a text, `base` is used. */

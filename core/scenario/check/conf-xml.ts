@@ -9,54 +9,37 @@ import {
   type XmlProperty,
 } from '../../formats/hadoop-xml.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/define.ts';
-import { report, warning } from '../../plugin/problem.ts';
+import { suggest } from '../../plugin/names.ts';
+import { createScalarNode, report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { Problem, Span } from '../../plugin/source.ts';
 import { plainContext } from '../../plugin/type.ts';
 import type { Sources } from '../load/sources.ts';
-import {
-  type ConfContext,
-  type ConfReporter,
-  flattenLayers,
-  type Layer,
-  type TextLayer,
-} from './conf-layers.ts';
+import { type ConfContext, type ConfReporter, flattenLayers, type Layer } from './conf-layers.ts';
 import { KeyNames } from './key-names.ts';
 
 export function planXml(
   name: string,
   declared: ConfigurationFile,
   layers: readonly Layer[],
-  { registry, reporter, sources, placeholders = new Set() }: ConfContext,
+  context: ConfContext,
 ): ConfPlan {
-  const file = withSiblingKeys(declared, registry);
+  const { reporter, sources } = context;
   const includes: Record<string, string> = {};
   const includeFor = (layer: Layer | undefined): IncludeReader => {
     const from = layer && 'text' in layer ? layer.placeAt(1).file : '';
     return includesBeside(sources, from, declared.path, includes);
   };
   const written = layers.flatMap((layer) => propertiesIn(name, layer, includeFor(layer), reporter));
-  checkKeys(name, file, written, new KeyNames(file), placeholders, reporter);
-  const top = flattenLayers(layers, file.base);
+  checkXmlKeys(name, declared, written, context);
+  const top = flattenLayers(layers, declared.base);
   const text =
     top.text === undefined ? writeHadoopXml(top.keys) : addToHadoopXml(top.text, top.keys);
   const own = layers.findLast((layer) => 'text' in layer);
   const read = readHadoopXml(text, includeFor(own));
-  const keys = 'failure' in read ? {} : effectiveKeys(file, read.properties);
+  const keys = 'failure' in read ? {} : effectiveKeys(declared, read.properties);
   const hasIncludes = Object.keys(includes).length > 0;
-  return { name, path: file.path, text, keys, ...(hasIncludes && { includes }) };
-}
-
-/** Checks keys that are not part of a planned file. */
-export function checkXmlKeys(
-  name: string,
-  declared: ConfigurationFile,
-  written: readonly LocatedProperty[],
-  registry: Registry,
-  reporter: ConfReporter,
-): void {
-  const file = withSiblingKeys(declared, registry);
-  checkKeys(name, file, written, new KeyNames(file), new Set(), reporter);
+  return { name, path: declared.path, text, keys, ...(hasIncludes && { includes }) };
 }
 
 /** Resolves includes relative to the user's file, and adds each to `placed` under its path on the host. */
@@ -121,17 +104,12 @@ function propertiesIn(
     else report(reporter, 'cluster/xml-include', { name, path: missing }, at);
     return [];
   }
-  return read.properties.map((property) => locateProperty(property, layer));
-}
-
-function locateProperty(
-  { name, value, final, nameAt, valueAt }: XmlProperty,
-  layer: TextLayer,
-): LocatedProperty {
-  const keyAt = layer.placeAt(nameAt.line, nameAt.column, name.length);
-  const [first = ''] = (value ?? '').trim().split('\n');
-  const at = layer.placeAt(valueAt.line, valueAt.column, first.length || undefined);
-  return { name, value, final, keyAt, at };
+  return read.properties.map(({ name, value, final, nameAt, valueAt }) => {
+    const keyAt = layer.placeAt(nameAt.line, nameAt.column, name.length);
+    const [first = ''] = (value ?? '').trim().split('\n');
+    const at = layer.placeAt(valueAt.line, valueAt.column, first.length || undefined);
+    return { name, value, final, keyAt, at };
+  });
 }
 
 /** Applies Hadoop's rules: the last value wins unless an earlier one is final. */
@@ -149,28 +127,37 @@ function effectiveKeys(
   return Object.fromEntries(keys);
 }
 
-function checkKeys(
+/** Checks each value by the type of its key. Warns about keys that are deprecated, final or unknown. */
+export function checkXmlKeys(
   name: string,
-  file: ConfigurationFile,
+  declared: ConfigurationFile,
   written: readonly LocatedProperty[],
-  names: KeyNames,
-  placeholders: ReadonlySet<string>,
-  reporter: ConfReporter,
+  { registry, reporter, placeholders }: Pick<ConfContext, 'registry' | 'reporter' | 'placeholders'>,
 ): void {
+  const file = withSiblingKeys(declared, registry);
+  const { renamed = {} } = file;
+  const names = new KeyNames(file);
   const finals = new Map<string, string | undefined>();
-  for (const property of written) {
-    const current = Object.hasOwn(file.renamed ?? {}, property.name)
-      ? file.renamed?.[property.name]
-      : undefined;
-    const key = current ?? property.name;
-    if (current !== undefined) {
-      reporter.warning(warning('conf/deprecated', { old: property.name, current }, property.keyAt));
+  for (const { name: old, value, final, keyAt, at } of written) {
+    const isRenamed = Object.hasOwn(renamed, old);
+    const key = isRenamed ? renamed[old]! : old;
+    if (isRenamed) reporter.warning(warning('conf/deprecated', { old, current: key }, keyAt));
+    if (finals.has(key) && finals.get(key) !== value) {
+      reporter.warning(warning('conf/final', { name, key }, keyAt));
     }
-    if (finals.has(key) && finals.get(key) !== property.value) {
-      reporter.warning(warning('conf/final', { name, key }, property.keyAt));
+    if (final && !finals.has(key)) finals.set(key, value);
+    if (placeholders?.has(old)) continue;
+    const type = names.typeOf(key);
+    if (type) {
+      const isLiteral = value !== undefined && !value.includes('${');
+      if (isLiteral) type.read(createScalarNode(value.trim(), at), plainContext(reporter));
+      if (type.inert) reporter.warning(notModelledWarning(file, old, keyAt));
+    } else if (names.isKnown(key)) reporter.warning(notModelledWarning(file, old, keyAt));
+    else if (file.known) {
+      const hint = suggest(names.suggest(key));
+      const unknown = warning('conf/unknown-key', { key: old, name }, keyAt, hint);
+      reporter.warning(file.bearsOnRecovery?.(old) ? { ...unknown, recoveryKey: old } : unknown);
     }
-    if (property.final && !finals.has(key)) finals.set(key, property.value);
-    if (!placeholders.has(property.name)) checkKey(name, file, key, property, names, reporter);
   }
 }
 
@@ -179,32 +166,4 @@ export function notModelledWarning(file: ConfigurationFile, key: string, at: Spa
   if (!file.bearsOnRecovery?.(key)) return warning('conf/not-modelled', { key }, at);
   const hint = 'A real cluster may recover in another way or time than the simulated one.';
   return { ...warning('conf/not-modelled', { key }, at, hint), recoveryKey: key };
-}
-
-/** Checks a value by the type of its key, or warns if the key is unknown. */
-function checkKey(
-  name: string,
-  file: ConfigurationFile,
-  key: string,
-  { name: old, value, keyAt, at }: LocatedProperty,
-  names: KeyNames,
-  reporter: ConfReporter,
-): void {
-  const type = names.typeOf(key);
-  if (type) {
-    const isVariable = value?.includes('${') ?? true;
-    if (!isVariable)
-      type.read({ kind: 'scalar', text: (value ?? '').trim(), at }, plainContext(reporter));
-    if (type.inert) reporter.warning(notModelledWarning(file, old, keyAt));
-    return;
-  }
-  if (!file.known) return;
-  if (names.isKnown(key)) {
-    reporter.warning(notModelledWarning(file, old, keyAt));
-    return;
-  }
-  const meant = names.suggest(key);
-  const hint = meant === undefined ? undefined : `did you mean \`${meant}\`?`;
-  const unknown = warning('conf/unknown-key', { key: old, name }, keyAt, hint);
-  reporter.warning(file.bearsOnRecovery?.(old) ? { ...unknown, recoveryKey: old } : unknown);
 }

@@ -4,7 +4,7 @@ import { msg } from '../../errors/message.ts';
 import { lastOfEach, propertyLine, readProperties } from '../../formats/properties.ts';
 import { typeOfKey } from '../../plugin/configuration-keys.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/define.ts';
-import { didYouMean, nearSpelling } from '../../plugin/names.ts';
+import { didYouMean, nearSpelling, suggest } from '../../plugin/names.ts';
 import { formatList, problem, report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { Problem, ScalarNode, Span } from '../../plugin/source.ts';
@@ -98,17 +98,15 @@ export function checkChangedKeys(
       const { at } = value ?? key;
       return { name: key.text, value: value?.text, final: false, keyAt: key.at, at };
     });
-    checkXmlKeys(name, file, written, registry, reporter);
+    checkXmlKeys(name, file, written, { registry, reporter });
     return;
   }
   for (const { key, value } of literal) {
     const known = value?.text.includes('${{') ? undefined : value;
     checkProperty(name, file, key.text, key.at, known, reporter);
     if (file.closed || typeOfKey(file, key.text)) continue;
-    const meant = nearSpelling(key.text, Object.keys(file.keys));
-    if (meant === undefined) continue;
-    const hint = msg`[did-you-mean] did you mean \`${meant}\`?`;
-    reporter.warning(warning('conf/unknown-key', { key: key.text, name }, key.at, hint));
+    const hint = suggest(nearSpelling(key.text, Object.keys(file.keys)));
+    if (hint) reporter.warning(warning('conf/unknown-key', { key: key.text, name }, key.at, hint));
   }
 }
 

@@ -10,7 +10,7 @@ import type { MapNode, ScalarNode, SourceNode } from '../../plugin/source.ts';
 import { type ExpectedFailure, FAILURE_KINDS } from '../fails.ts';
 import { allSteps, type ScenarioModel, type Step } from '../model.ts';
 import type { Scope } from './scope.ts';
-import { asList, checkKeys, entryOf, expectMap } from './shape.ts';
+import { asList, checkKeys, entryOf, expectMap, mapAt } from './shape.ts';
 
 export interface FailsSource {
   readonly root: MapNode;
@@ -25,40 +25,28 @@ export interface FailsSource {
 /** Returns the required failure, or undefined if there is none for these matrix values. */
 export function readFails(source: FailsSource, scope: Scope): ExpectedFailure | undefined {
   const entry = entryOf(source.root, 'fails');
-  const map =
-    entry &&
-    expectMap(
-      entry.value,
-      '`fails`',
-      scope,
-      msg`[map-plugin-invariant] a map, as \`{ by: plugin/invariant }\``,
-    );
+  const wanted = msg`[map-plugin-invariant] a map, as \`{ by: plugin/invariant }\``;
+  const map = mapAt(source.root, 'fails', scope, wanted);
   if (!entry || !map) return undefined;
   checkKeys(map, ['by', 'at', 'when'], '`fails`', scope);
   const applies = readWhen(map, source, scope);
-  const by = entryOf(map, 'by');
-  if (!by) {
+  if (!entryOf(map, 'by')) {
     const parameters = { where: '`fails`', key: 'by', example: 'zookeeper/agreement' };
     return scope.report('language/missing-key', parameters, entry.keyAt);
   }
-  const cause = scope.scalar(by.value, '`by`');
-  const named = cause && isValidCause(cause, source, scope);
-  const place = readStepName(map, source, scope);
-  if (!cause || !named || place === 'wrong' || !applies) return undefined;
-  return { by: cause.text, step: place?.text, at: by.value.at };
+  const cause = scope.scalarAt(map, 'by');
+  const isValid = cause && isValidCause(cause, source, scope);
+  const step = readStepName(map, source, scope);
+  if (!isValid || (entryOf(map, 'at') && step === undefined) || !applies) return undefined;
+  return { by: cause.text, step, at: cause.at };
 }
 
 function isValidCause({ text, at }: ScalarNode, source: FailsSource, scope: Scope): boolean {
   const invariants = [...scope.registry.invariants.keys()];
-  const exception = source.without.find(({ invariant }) => invariant === text);
-  if (exception) {
+  if (source.without.some(({ invariant }) => invariant === text)) {
     const keys = msg`[fails-without-same] \`fails: { by: ${text} }\` and \`without\` of the same invariant`;
-    scope.report(
-      'language/both',
-      { keys },
-      at,
-      msg`[invariant-off-cannot] a disabled invariant cannot fail`,
-    );
+    const hint = msg`[invariant-off-cannot] a disabled invariant cannot fail`;
+    scope.report('language/both', { keys }, at, hint);
     return false;
   }
   const names = [...FAILURE_KINDS, ...invariants, ...stepNames(source.steps)];
@@ -68,25 +56,15 @@ function isValidCause({ text, at }: ScalarNode, source: FailsSource, scope: Scop
   return false;
 }
 
-function readStepName(
-  map: MapNode,
-  { steps }: FailsSource,
-  scope: Scope,
-): ScalarNode | undefined | 'wrong' {
-  const entry = entryOf(map, 'at');
-  const scalar =
-    entry &&
-    scope.scalar(entry.value, '`at`', msg`[handle-name-step] the handle or the name of a step`);
-  if (!entry) return undefined;
-  if (!scalar) return 'wrong';
+function readStepName(map: MapNode, { steps }: FailsSource, scope: Scope): string | undefined {
+  const name = scope.scalarAt(map, 'at', msg`[handle-name-step] the handle or the name of a step`);
   const names = stepNames(steps);
-  if (names.includes(scalar.text)) return scalar;
+  if (!name || names.includes(name.text)) return name?.text;
   const none = msg`[give-step-breaks] name the step that must fail: \`as: hit\``;
   const known =
     names.length === 0 ? none : msg`[steps-called] the steps are called ${formatList(names)}`;
-  const hint = didYouMean(scalar.text, names) ?? known;
-  scope.report('language/unknown-step', { name: scalar.text }, scalar.at, hint);
-  return 'wrong';
+  const hint = didYouMean(name.text, names) ?? known;
+  return scope.report('language/unknown-step', { name: name.text }, name.at, hint);
 }
 
 function readWhen(map: MapNode, source: FailsSource, scope: Scope): boolean {

@@ -15,7 +15,7 @@ import type { ValueType } from '../grammar/word.ts';
 import type { Goal, Step } from '../model.ts';
 import { readChecks } from './checks.ts';
 import type { Scope } from './scope.ts';
-import { asList, checkKeys, entryOf, textAt } from './shape.ts';
+import { asList, checkKeys, entryOf } from './shape.ts';
 import { readStep } from './steps.ts';
 
 const GOAL_KEYS = ['goal', 'zh', 'points', 'holds'];
@@ -84,8 +84,8 @@ function readGoal(node: SourceNode, scope: Scope): Goal {
     scope.report('language/missing-key', parameters, map.at);
   }
   return {
-    name: textAt(map, word, scope),
-    zh: textAt(map, 'zh', scope),
+    name: scope.textAt(map, word),
+    zh: scope.textAt(map, 'zh'),
     points: word === 'keep' ? 0 : ((points && POINTS.read(points, scope)) ?? 1),
     steps: holds ? itemsOf(holds).flatMap((item) => readCheckOrCommand(item, scope)) : [],
   };

@@ -2,13 +2,13 @@
 
 import { msg } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { formatList, report } from '../../plugin/problem.ts';
+import { formatList, type ProblemSink, report } from '../../plugin/problem.ts';
 import { type Registry, roleIndex } from '../../plugin/registry.ts';
 import { SELECTOR_WORDS } from '../../plugin/selector.ts';
-import type { MapEntry, MapNode, ScalarNode } from '../../plugin/source.ts';
+import type { MapEntry, MapNode, ScalarNode, Span } from '../../plugin/source.ts';
 import { HOST_KEYS } from '../grammar/index.ts';
 import { toHostMap } from './merge.ts';
-import { checkKeys, entryOf, expectMap, type ProblemSink, readScalars } from './shape.ts';
+import { checkKeys, entryOf, expectMap, reportNameTaken, scalarsAt } from './shape.ts';
 
 export interface HostSource {
   readonly name: string;
@@ -22,8 +22,7 @@ export interface HostSource {
   readonly isExact: boolean;
 }
 
-/** The network of hosts without an explicit address. The first host is 192.168.0.2. */
-const SUBNET = '192.168.0.';
+/** Hosts without an explicit address get 192.168.0.2, 192.168.0.3 and so on. */
 const FIRST_OCTET = 2;
 const LAST_OCTET = 254;
 
@@ -40,87 +39,65 @@ export function readHosts(
       report(reporter, 'cluster/no-hosts', {}, (entry ?? cluster.entries[0])?.keyAt ?? cluster.at);
     return [];
   }
-  const entries = map.entries.filter(({ key, keyAt }) => checkName(key, keyAt, reporter));
-  const bodies = entries.map(({ key, value }) => {
-    const body = expectMap(
-      value,
-      msg`[host] host \`${key}\``,
-      reporter,
-      msg`[map-ip] a map, as \`{ ip: 192.168.0.2 }\``,
+  const entries = map.entries.filter(({ key, keyAt }) => checkHostKey(key, keyAt, reporter));
+  const bodies = entries.map(({ key, value }): MapNode => {
+    const wanted = msg`[map-ip] a map, as \`{ ip: 192.168.0.2 }\``;
+    const body = expectMap(value, msg`[host] host \`${key}\``, reporter, wanted);
+    if (!body) return { kind: 'map', entries: [], at: value.at };
+    checkKeys(body, HOST_KEYS, msg`[a-host] a host`, reporter, (key) =>
+      key === 'address' || key === 'addr' ? msg`[write-ip] write \`ip:\`` : undefined,
     );
-    if (body) checkHostKeys(body, reporter);
     return body;
   });
-  const addresses = addressesOf(entries, bodies, reporter);
+  const addresses = assignAddresses(entries, bodies, reporter);
   return entries.map((entry, at) => {
-    const body = bodies[at];
-    const daemons = body && entryOf(body, 'daemons');
-    const roles = daemons ?? (body && entryOf(body, 'roles'));
+    const body = bodies[at]!;
+    const isExact = entryOf(body, 'daemons') !== undefined;
+    const aliases = scalarsAt(body, 'aliases', reporter);
     return {
       name: entry.key,
-      address: addresses[at] ?? `${SUBNET}${FIRST_OCTET + at}`,
-      aliases: body ? readAliases(body, reporter) : [],
+      address: addresses[at]!,
+      aliases: aliases.flatMap(({ text, at }) => (checkHostName(text, at, reporter) ? text : [])),
       index: at + 1,
-      conf: body && entryOf(body, 'conf'),
-      claims: roles ? readClaims(roles, registry, reporter) : [],
-      isExact: daemons !== undefined,
+      conf: entryOf(body, 'conf'),
+      claims: readClaims(body, isExact ? 'daemons' : 'roles', registry, reporter),
+      isExact,
     };
   });
 }
 
-function checkName(name: string, at: MapEntry['keyAt'], reporter: ProblemSink): boolean {
-  if (SELECTOR_WORDS.includes(name) || name === 'localhost') {
-    const parameters = { name, what: msg`[word-selectors] a selector keyword` };
-    const what =
-      name === 'localhost'
-        ? { name, what: msg`[every-host-itself] every host itself` }
-        : parameters;
-    report(reporter, 'language/name-taken', what, at);
-    return false;
+function checkHostKey(name: string, at: Span, reporter: ProblemSink): boolean {
+  if (SELECTOR_WORDS.includes(name)) {
+    return reportNameTaken(reporter, name, msg`[word-selectors] a selector keyword`, at);
   }
-  if (isHostName(name)) return true;
-  report(reporter, 'language/bad-name', { name }, at, HOST_NAME_HINT);
+  if (name !== 'localhost') return checkHostName(name, at, reporter);
+  return reportNameTaken(reporter, name, msg`[every-host-itself] every host itself`, at);
+}
+
+/** RFC 1123 allows a digit at the start. Some tools allow `_`, which Java then rejects. */
+export const HOST_NAME_PATTERN = /^(?=.*[A-Za-z_-])[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$/;
+
+function checkHostName(name: string, at: Span, reporter: ProblemSink): boolean {
+  if (HOST_NAME_PATTERN.test(name)) return true;
+  const hint = msg`[use-letters-digits] Use letters, digits, \`-\`, \`_\` and dots. Not only digits.`;
+  report(reporter, 'language/bad-name', { name }, at, hint);
   return false;
 }
 
-const HOST_NAME_HINT = msg`[use-letters-digits] Use letters, digits, \`-\`, \`_\` and dots. Not only digits.`;
-
-/** RFC 1123 allows a digit at the start. Some tools allow `_`, which Java then rejects. */
-function isHostName(name: string): boolean {
-  return /^[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$/.test(name) && /[A-Za-z_-]/.test(name);
-}
-
-function readAliases(body: MapNode, reporter: ProblemSink): string[] {
-  const entry = entryOf(body, 'aliases');
-  return (entry ? readScalars(entry.value, '`aliases`', reporter) : []).flatMap(({ text, at }) => {
-    if (isHostName(text)) return [text];
-    report(reporter, 'language/bad-name', { name: text }, at, HOST_NAME_HINT);
-    return [];
-  });
-}
-
-function checkHostKeys(body: MapNode, reporter: ProblemSink): void {
-  checkKeys(body, HOST_KEYS, msg`[a-host] a host`, reporter, (key) =>
-    key === 'address' || key === 'addr' ? msg`[write-ip] write \`ip:\`` : undefined,
-  );
-}
-
 /** Explicit addresses are assigned first. Other hosts get the lowest free ones, in file order. */
-function addressesOf(
+function assignAddresses(
   entries: readonly MapEntry[],
-  bodies: readonly (MapNode | undefined)[],
+  bodies: readonly MapNode[],
   reporter: ProblemSink,
 ): string[] {
   const owners = new Map<string, string>();
   const given = bodies.map((body, at) => {
-    const ip = body && entryOf(body, 'ip');
-    if (!ip) return undefined;
-    const [scalar] = readScalars(ip.value, '`ip`', reporter);
+    const [scalar] = scalarsAt(body, 'ip', reporter);
     if (!scalar) return undefined;
     if (!isAddress(scalar.text)) {
       return report(reporter, 'cluster/bad-address', { text: scalar.text }, scalar.at);
     }
-    const host = entries[at]?.key ?? '';
+    const host = entries[at]!.key;
     const other = owners.get(scalar.text);
     if (other !== undefined) {
       const parameters = { host, other, address: scalar.text };
@@ -130,12 +107,10 @@ function addressesOf(
     return scalar.text;
   });
   let next = FIRST_OCTET;
-  return given.map((address, at) => {
+  return given.map((address) => {
     if (address !== undefined) return address;
     while (owners.has(freeAddress(next))) next++;
-    const free = freeAddress(next++);
-    owners.set(free, entries[at]?.key ?? '');
-    return free;
+    return freeAddress(next++);
   });
 }
 
@@ -153,14 +128,13 @@ function isAddress(text: string): boolean {
   return isWellFormed && !text.startsWith('127.') && !text.startsWith('0.');
 }
 
-function readClaims(entry: MapEntry, registry: Registry, reporter: ProblemSink) {
+function readClaims(host: MapNode, key: string, registry: Registry, reporter: ProblemSink) {
   const roles = roleIndex(registry.roles);
-  return readScalars(entry.value, `\`${entry.key}\``, reporter).flatMap((node) => {
+  return scalarsAt(host, key, reporter).flatMap((node) => {
     const known = roles.get(node.text.toLowerCase());
     if (known) return [{ role: known.role, node }];
     const names = [...registry.roles.keys()];
     const hint = didYouMean(node.text, names) ?? msg`[roles] the roles are ${formatList(names)}`;
-    report(reporter, 'language/unknown-role', { role: node.text }, node.at, hint);
-    return [];
+    return report(reporter, 'language/unknown-role', { role: node.text }, node.at, hint) ?? [];
   });
 }

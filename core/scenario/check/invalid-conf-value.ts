@@ -1,6 +1,7 @@
 /** Locates the invalid configuration value when a plugin function throws. */
 
 import type { AdvicePlace } from '../../plugin/advice.ts';
+import { mapValues } from '../../plugin/collections.ts';
 import type { ConfPlan, HostPlan } from '../../plugin/define.ts';
 
 type Host = Omit<HostPlan, 'roles'>;
@@ -41,8 +42,7 @@ function lastRead<H extends Host>(
     return { ...file, keys: new Proxy(file.keys, { get }) };
   };
   const watched = hosts.map((host) => {
-    const files = Object.entries(host.conf).map(([name, file]) => [name, watch(host.name, file)]);
-    return { ...host, conf: Object.fromEntries(files) };
+    return { ...host, conf: mapValues(host.conf, (file) => watch(host.name, file)) };
   });
   try {
     call(watched);

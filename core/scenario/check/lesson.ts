@@ -7,7 +7,7 @@ import { continuousChecks } from '../grammar/value-types.ts';
 import type { ValueType } from '../grammar/word.ts';
 import type { SectionText } from '../step-parts.ts';
 import type { Scope } from './scope.ts';
-import { checkKeys, entryOf, expectMap, textAt } from './shape.ts';
+import { checkKeys, entryOf, expectMap, mapAt } from './shape.ts';
 
 export const lessonType: ValueType<SectionText> = {
   kind: 'lesson',
@@ -15,27 +15,19 @@ export const lessonType: ValueType<SectionText> = {
     if (node.kind === 'scalar') {
       return { text: node.text.trim(), zh: readChinese(undefined, scope), done: [] };
     }
-    const map = expectMap(
-      node,
-      what,
-      scope,
-      msg`[string-map-text] a string, or a map with \`text\``,
-    );
+    const wanted = msg`[string-map-text] a string, or a map with \`text\``;
+    const map = expectMap(node, what, scope, wanted);
     if (!map) return undefined;
     checkKeys(map, ['text', 'done', 'zh'], what, scope);
     if (!entryOf(map, 'text')) {
       const parameters = { where: what, key: 'text', example: 'Start the servers.' };
       scope.report('language/missing-key', parameters, map.at);
     }
-    const [done, zh] = [entryOf(map, 'done')?.value, entryOf(map, 'zh')?.value];
-    return {
-      text: textAt(map, 'text', scope) ?? '',
-      zh: readChinese(
-        zh && expectMap(zh, '`zh`', scope, msg`[map-name-text] a map with \`name\` and \`text\``),
-        scope,
-      ),
-      done: (done && continuousChecks.read(done, scope, '`done`')) ?? [],
-    };
+    const text = scope.textAt(map, 'text') ?? '';
+    const chinese = mapAt(map, 'zh', scope, msg`[map-name-text] a map with \`name\` and \`text\``);
+    const zh = readChinese(chinese, scope);
+    const done = entryOf(map, 'done')?.value;
+    return { text, zh, done: (done && continuousChecks.read(done, scope, '`done`')) ?? [] };
   },
   schema: () =>
     ifThenElse(
@@ -66,5 +58,5 @@ export const lessonType: ValueType<SectionText> = {
 
 function readChinese(map: MapNode | undefined, scope: Scope): SectionText['zh'] {
   if (map) checkKeys(map, ['name', 'text'], '`zh`', scope);
-  return { name: map && textAt(map, 'name', scope), text: map && textAt(map, 'text', scope) };
+  return { name: map && scope.textAt(map, 'name'), text: map && scope.textAt(map, 'text') };
 }

@@ -25,11 +25,8 @@ export function measureOptions(
   const periods = others.filter(({ key }) => ['outside', 'during', 'since'].includes(key));
   const [period, second] = periods;
   if (second) {
-    return scope.report(
-      'language/both',
-      { keys: msg`[and] \`${period!.key}\` and \`${second.key}\`` },
-      second.keyAt,
-    );
+    const keys = msg`[and] \`${period!.key}\` and \`${second.key}\``;
+    return scope.report('language/both', { keys }, second.keyAt);
   }
   if (period && period.key !== 'since' && !isFault(period, scope)) return undefined;
   const own = name.slice(name.indexOf('.') + 1);

@@ -6,30 +6,16 @@
 import type { ListNode, MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 import { asList } from './shape.ts';
 
+/** The sections whose keys are merged. The value of each key is replaced as a whole. */
+const SECTIONS = /^(network|disk|systemd|limits|startup|restart-times|software|stages)$/;
+
 export function mergeClusters(base: MapNode, over: MapNode): MapNode {
   return mergeMaps(base, over, (key, below, above) => {
-    switch (key) {
-      case 'hosts':
-        return mergeInner(toHostMap(below), toHostMap(above), mergeHosts);
-      case 'conf':
-        return mergeConf(below, above);
-      case 'programs':
-        return mergeInner(below, above, mergePrograms);
-      case 'network':
-      case 'disk':
-      case 'systemd':
-      case 'limits':
-      case 'startup':
-      case 'restart-times':
-      case 'software':
-      case 'stages':
-        return mergeInner(below, above, (_key, _below, value) => value);
-      case 'plugins':
-      case 'without':
-        return concatLists(below, above);
-      default:
-        return above;
-    }
+    if (key === 'hosts') return mergeInner(toHostMap(below), toHostMap(above), mergeHosts);
+    if (key === 'conf') return mergeConf(below, above);
+    if (key === 'programs') return mergeInner(below, above, mergePrograms);
+    if (key === 'plugins' || key === 'without') return concatLists(below, above);
+    return SECTIONS.test(key) ? mergeInner(below, above, replace) : above;
   });
 }
 
@@ -46,6 +32,8 @@ export function toHostMap(node: SourceNode): SourceNode {
 
 type Combine = (key: string, below: SourceNode, above: SourceNode) => SourceNode;
 
+const replace: Combine = (_key, _below, above) => above;
+
 const mergeHosts: Combine = (_host, below, above) =>
   mergeInner(below, above, (key, lower, upper) =>
     key === 'conf' ? mergeConf(lower, upper) : upper,
@@ -54,16 +42,14 @@ const mergeHosts: Combine = (_host, below, above) =>
 /** Merges maps at every depth, except that each state and operation is replaced as a whole. */
 const mergePrograms: Combine = (key, below, above) => {
   const hasLines = key === 'states' || key === 'exclusive' || key === 'operations';
-  return mergeInner(below, above, hasLines ? (_state, _lower, upper) => upper : mergePrograms);
+  return mergeInner(below, above, hasLines ? replace : mergePrograms);
 };
 
 /** Merges file by file. A folder is a layer for all files in it. */
 function mergeConf(below: SourceNode, above: SourceNode): SourceNode {
-  const maps = below.kind === 'map' && above.kind === 'map';
-  return maps ? mergeInner(below, above, mergeLayers) : concatLists(below, above);
+  if (below.kind !== 'map' || above.kind !== 'map') return concatLists(below, above);
+  return mergeMaps(below, above, (_file, lower, upper) => concatLists(lower, upper));
 }
-
-const mergeLayers: Combine = (_file, below, above) => concatLists(below, above);
 
 function concatLists(below: SourceNode, above: SourceNode): ListNode {
   return { kind: 'list', items: [...asList(below), ...asList(above)], at: above.at };

@@ -3,43 +3,29 @@
 import { msg } from '../../errors/message.ts';
 import { didYouMean, reportChoice } from '../../plugin/names.ts';
 import { readOptions } from '../../plugin/options.ts';
+import { reportBadSelector } from '../../plugin/selector.ts';
 import type { MapNode, SourceNode } from '../../plugin/source.ts';
-import type { Values } from '../../plugin/types.ts';
 import { isStaticSelector, NEMESIS_OPTIONS, type Nemesis } from '../nemesis.ts';
 import type { Scope } from './scope.ts';
-import { asList, entryOf, expectMap, formatOneLine, readWithout } from './shape.ts';
+import { formatOneLine, itemsAt, mapAt, readWithout } from './shape.ts';
 
 export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
-  const node = entryOf(root, 'nemesis')?.value;
-  const map =
-    node &&
-    expectMap(
-      node,
-      '`nemesis`',
-      scope,
-      msg`[map-spare-majority] a map, as \`{ spare: majority of JournalNode }\``,
-    );
+  const wanted = msg`[map-spare-majority] a map, as \`{ spare: majority of JournalNode }\``;
+  const map = mapAt(root, 'nemesis', scope, wanted);
   if (!map) return undefined;
   const entries = map.entries.filter(({ key }) => key !== 'accept');
   const source = { owner: '`nemesis`', entries, at: map.at, beside: ['accept'] };
-  const values = readOptions(NEMESIS_OPTIONS, source, scope) as
-    | Values<typeof NEMESIS_OPTIONS>
-    | undefined;
-  const itemsOf = (key: string): readonly SourceNode[] => {
-    const value = entryOf(map, key)?.value;
-    return value ? asList(value) : [];
-  };
-  for (const item of [...itemsOf('kinds'), ...itemsOf('except')]) checkKind(item, scope);
+  const values = readOptions(NEMESIS_OPTIONS, source, scope);
+  for (const item of [...itemsAt(map, 'kinds'), ...itemsAt(map, 'except')]) checkKind(item, scope);
   for (const key of ['targets', 'spare'] as const) {
     for (const [at, selector] of values?.[key]?.entries() ?? []) {
-      const item = itemsOf(key)[at]!;
+      const item = itemsAt(map, key)[at]!;
       const text = msg`[in] \`${formatOneLine(item)}\` in \`${key}\``;
       const hint = msg`[name-host-role] name a host, or a role without a state`;
-      if (!isStaticSelector(selector))
-        scope.report('language/bad-selector', { text }, item.at, hint);
+      if (!isStaticSelector(selector)) reportBadSelector(scope, text, item.at, hint);
     }
   }
-  for (const files of itemsOf('keys')) checkFiles(files, scope);
+  for (const files of itemsAt(map, 'keys')) checkFiles(files, scope);
   const accept = readWithout(map, 'cause', 'hdfs-ha/stale-read', scope, 'accept').map(
     ({ name, because }) => ({ cause: name.text, because }),
   );

@@ -2,7 +2,7 @@
 
 import type { Text } from '../../errors/message.ts';
 import { listOrOne, schemaRef } from '../../plugin/json-schema.ts';
-import { type Matcher, readMatcher } from '../../plugin/matcher.ts';
+import { type Matcher, MatcherReader } from '../../plugin/matcher.ts';
 import { readOptions } from '../../plugin/options.ts';
 import { declares, type Options, type Values } from '../../plugin/type.ts';
 import { optionsSchema } from '../schema/words.ts';
@@ -14,7 +14,7 @@ export const linePatterns = declares<readonly Matcher[]>({
   schema: () => listOrOne(schemaRef('matcher')),
   read(node, context) {
     const matchers = asList(node).map((item): Matcher | undefined => {
-      const matcher = readMatcher(item, context, undefined, 'captures nothing');
+      const matcher = new MatcherReader(context).withoutCaptures().read(item);
       return matcher?.kind === 'text' ? { kind: 'contains', parts: [matcher.text] } : matcher;
     });
     return matchers.every((matcher) => matcher !== undefined) ? matchers : undefined;
@@ -32,7 +32,7 @@ export function mapWithKeys<const O extends Options>(owner: Text, options: O) {
     }),
     read(node, context) {
       const map = expectMap(node, owner, context);
-      return map && (readOptions(options, { owner, ...map }, context) as Values<O> | undefined);
+      return map && readOptions(options, { owner, ...map }, context);
     },
   });
 }

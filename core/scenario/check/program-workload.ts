@@ -5,13 +5,13 @@ import { msg } from '../../errors/message.ts';
 import { MODELS, type ModelName } from '../../plugin/history/models.ts';
 import { didYouMean } from '../../plugin/names.ts';
 import { findPlaceholders } from '../../plugin/placeholders.ts';
-import { formatList, report } from '../../plugin/problem.ts';
+import { formatList, type ProblemSink, report } from '../../plugin/problem.ts';
 import type { AnswerPattern, OperationPlan, WorkloadPlan } from '../../plugin/programs.ts';
-import type { MapEntry, MapNode } from '../../plugin/source.ts';
+import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 import { declares, type ReadContext } from '../../plugin/type.ts';
 import { t } from '../../plugin/types.ts';
 import { linePatterns, mapWithKeys } from './program-types.ts';
-import { entryOf, type ProblemSink } from './shape.ts';
+import { entryOf } from './shape.ts';
 
 /** Model -> operation -> the input fields that its request must carry. The read operation is first. */
 const OPERATIONS: Readonly<Record<ModelName, Readonly<Record<string, readonly string[]>>>> = {
@@ -47,8 +47,7 @@ const answer = declares<AnswerPattern>({
   },
 })();
 
-const answers = ({ about }: { readonly about: string }) =>
-  t.list(answer, { about, optional: true });
+const answers = (about: string) => t.list(answer, { about, optional: true });
 
 /** A string in which the workload fills in `${{ key }}` and other input fields. */
 const template = declares<string>({
@@ -71,23 +70,21 @@ const operation = mapWithKeys(msg`[operation] an operation`, {
     about: 'the field of a JSON answer that has the result, as `data.value`',
     optional: true,
   }),
-  ok: answers({
-    about: 'answers that mean success; default: the statuses 200 to 299, or exit code 0',
-  }),
-  empty: answers({ about: 'answers that mean that there is no value' }),
-  mismatch: answers({ about: 'answers that mean that a compare-and-set has found another value' }),
-  failed: answers({ about: 'answers after which the operation will never take effect' }),
-  unknown: answers({
-    about: 'answers after which it may still take effect; the default for unlisted answers',
-  }),
+  ok: answers('answers that mean success; default: the statuses 200 to 299, or exit code 0'),
+  empty: answers('answers that mean that there is no value'),
+  mismatch: answers('answers that mean that a compare-and-set has found another value'),
+  failed: answers('answers after which the operation will never take effect'),
+  unknown: answers(
+    'answers after which it may still take effect; the default for unlisted answers',
+  ),
 });
 
 const { most } = SIZE_LIMITS.clients;
+const MODEL_NAMES = Object.keys(MODELS);
+const MODEL_LIST = formatList(MODEL_NAMES, 'or');
 
 export const workloadType = mapWithKeys('`workload`', {
-  model: t.text({
-    about: `${formatList(Object.keys(MODELS), 'or')}, or the path of a script that exports a model`,
-  }),
+  model: t.text({ about: `${MODEL_LIST}, or the path of a script that exports a model` }),
   operations: t.map(operation(), { about: 'how each operation of the model is sent' }),
   clients: t.int({ about: 'the number of clients', min: 1, max: most, default: '3' }),
   keys: t.int({ about: 'the number of keys', min: 1, max: most, default: '3' }),
@@ -103,23 +100,18 @@ type WorkloadOptions = NonNullable<ReturnType<ReturnType<typeof workloadType>['r
 
 interface Context extends ProblemSink {
   readonly program: MapNode;
-  findScript(entry: MapEntry): string | undefined;
+  findScript(node: SourceNode): string | undefined;
 }
 
 /** Checks that the operations fit the model, and that each has a valid request. */
 export function planWorkload(written: WorkloadOptions, context: Context): WorkloadPlan | undefined {
   const node = entryOf(context.program, 'workload')!.value as MapNode;
-  const modelEntry = entryOf(node, 'model')!;
-  const isBuiltIn = Object.hasOwn(MODELS, written.model);
+  const modelNode = entryOf(node, 'model')!.value;
+  const isBuiltIn = MODEL_NAMES.includes(written.model);
   if (!isBuiltIn && !/[./]/.test(written.model)) {
-    const hint = didYouMean(written.model, Object.keys(MODELS));
-    return report(
-      context,
-      'cluster/unknown-model',
-      { name: written.model, builtIn: formatList(Object.keys(MODELS), 'or') },
-      modelEntry.value.at,
-      hint,
-    );
+    const parameters = { name: written.model, builtIn: MODEL_LIST };
+    const hint = didYouMean(written.model, MODEL_NAMES);
+    return report(context, 'cluster/unknown-model', parameters, modelNode.at, hint);
   }
   const known = isBuiltIn ? OPERATIONS[written.model as ModelName] : undefined;
   const [readOperation] = Object.keys(known ?? {});
@@ -137,17 +129,11 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
     return { ...request, name, fields, isFinal: !known || name === readOperation };
   });
   if (!operations.some(({ isFinal }) => isFinal)) {
-    const key = readOperation ?? 'read';
+    const parameters = { where: '`operations`', key: readOperation ?? 'read', example: '' };
     const hint = msg`[without-operation-reads] without an operation that reads, every history is linearizable`;
-    report(
-      context,
-      'language/missing-key',
-      { where: '`operations`', key, example: '' },
-      keyAt,
-      hint,
-    );
+    report(context, 'language/missing-key', parameters, keyAt, hint);
   }
-  const model = isBuiltIn ? written.model : context.findScript(modelEntry);
+  const model = isBuiltIn ? written.model : context.findScript(modelNode);
   return model === undefined ? undefined : { ...written, model, operations };
 }
 
@@ -174,14 +160,8 @@ function checkFields(
   const names = Object.keys(known);
   if (!names.includes(name)) {
     const hint = didYouMean(name, names) ?? msg`[there-are] there are ${formatList(names)}`;
-    report(
-      reporter,
-      'cluster/undeclared',
-      { name, what: msg`[operation-model] an operation of this model` },
-      keyAt,
-      hint,
-    );
-    return;
+    const what = msg`[operation-model] an operation of this model`;
+    return report(reporter, 'cluster/undeclared', { name, what }, keyAt, hint);
   }
   for (const field of known[name]!.filter((needed) => !fields.includes(needed))) {
     report(reporter, 'cluster/field-not-sent', { name, field: `\${{ ${field} }}` }, keyAt);

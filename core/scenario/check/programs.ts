@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { msg, type Text } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { formatList, report } from '../../plugin/problem.ts';
+import { formatList, type ProblemSink, report } from '../../plugin/problem.ts';
 import type { ProgramPlan } from '../../plugin/programs.ts';
 import { type Registry, roleIndex } from '../../plugin/registry.ts';
 import { SELECTOR_WORDS } from '../../plugin/selector.ts';
@@ -14,7 +14,7 @@ import type { Sources } from '../load/sources.ts';
 import { toHostMap } from './merge.ts';
 import { linePatterns, mapWithKeys } from './program-types.ts';
 import { planWorkload, workloadType } from './program-workload.ts';
-import { entryOf, expectMap, type ProblemSink } from './shape.ts';
+import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
 
 const START = {
   args: t.list(t.text(), { about: 'the arguments of the script', optional: true }),
@@ -66,9 +66,9 @@ export function readPrograms(context: Context): readonly ProgramPlan[] | undefin
   };
   const checking = { ...context, problem };
   const wanted = msg`[map-names-api] a map of names, as \`{ Api: { script: ./server.js } }\``;
-  const entries = expectMap(entry.value, '`programs`', checking, wanted)?.entries ?? [];
+  const entries = mapAt(context.cluster, 'programs', checking, wanted)?.entries ?? [];
   const programs = entries.flatMap((entry, at) => {
-    checkName(entry, entries.slice(0, at), checking);
+    checkProgramName(entry, entries.slice(0, at), checking);
     return readProgram(entry, checking) ?? [];
   });
   const served = entries.flatMap(
@@ -79,10 +79,8 @@ export function readPrograms(context: Context): readonly ProgramPlan[] | undefin
 }
 
 function readProgram({ key: name, value }: MapEntry, context: Context): ProgramPlan | undefined {
-  const values = mapWithKeys(msg`[program] program \`${name}\``, PROGRAM_OPTIONS)().read(
-    value,
-    plainContext(context),
-  );
+  const type = mapWithKeys(msg`[program] program \`${name}\``, PROGRAM_OPTIONS)();
+  const values = type.read(value, plainContext(context));
   if (value.kind !== 'map') return undefined;
   const states = keysOf(value, 'states');
   for (const state of states) checkSelectorName(state, context);
@@ -101,11 +99,10 @@ function readProgram({ key: name, value }: MapEntry, context: Context): ProgramP
     planWorkload(clients, {
       problem: context.problem,
       program: value,
-      findScript: (entry) => findScript(entry.value, context),
+      findScript: (node) => findScript(node, context),
     });
-  return script === undefined
-    ? undefined
-    : { ...others, name, script, ...(plan && { workload: plan }) };
+  if (script === undefined) return undefined;
+  return { ...others, name, script, ...(plan && { workload: plan }) };
 }
 
 function keysOf(map: MapNode, key: string): readonly MapEntry[] {
@@ -124,32 +121,21 @@ function findScript(node: SourceNode, context: Context): string | undefined {
 
 /** Names of roles and states must be usable in selectors. */
 function checkSelectorName({ key: name, keyAt }: MapEntry, reporter: ProblemSink): void {
-  if (!/^[A-Za-z][\w-]*$/.test(name)) report(reporter, 'language/bad-name', { name }, keyAt);
+  checkName(name, keyAt, reporter);
   if (SELECTOR_WORDS.includes(name.toLowerCase())) {
-    report(
-      reporter,
-      'language/name-taken',
-      { name, what: msg`[word-selectors] a selector keyword` },
-      keyAt,
-    );
+    reportNameTaken(reporter, name, msg`[word-selectors] a selector keyword`, keyAt);
   }
 }
 
-function checkName(entry: MapEntry, earlier: readonly MapEntry[], context: Context): void {
+function checkProgramName(entry: MapEntry, earlier: readonly MapEntry[], context: Context): void {
   const { key: name, keyAt } = entry;
   const { roles, commands } = context.registry;
   const word = name.toLowerCase();
   checkSelectorName(entry, context);
   const isRole =
     roleIndex(roles).has(word) || earlier.some(({ key }) => key.toLowerCase() === word);
-  if (isRole || commands.has(name)) {
-    report(
-      context,
-      'language/name-taken',
-      { name, what: isRole ? msg`[role] a role` : msg`[command] a command` },
-      keyAt,
-    );
-  }
+  if (isRole) reportNameTaken(context, name, msg`[role] a role`, keyAt);
+  else if (commands.has(name)) reportNameTaken(context, name, msg`[command] a command`, keyAt);
 }
 
 function checkDeclared(

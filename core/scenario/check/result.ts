@@ -3,7 +3,7 @@
 import { msg } from '../../errors/message.ts';
 import { MATCHER_KEYS } from '../../plugin/matcher.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { formatList } from '../../plugin/problem.ts';
+import { formatList, reportEmpty } from '../../plugin/problem.ts';
 import type { MapNode, SourceNode } from '../../plugin/source.ts';
 import { t } from '../../plugin/types.ts';
 import { RESULT_WORDS } from '../grammar/value-words.ts';
@@ -24,12 +24,20 @@ export function readResult(
 ): ExpectedResult | undefined {
   if (node.kind === 'map' && node.entries.length === 0) {
     const wanted = msg`[string-matcher-map] a string, a matcher, or a map with ${formatList(RESULTS, 'or')}`;
-    const parameters = { what: '`expect`', wanted, got: 'empty' };
-    return scope.report('language/wrong-shape', parameters, node.at);
+    return reportEmpty(scope, node.at, '`expect`', wanted);
   }
-  const isMatcher =
-    node.kind !== 'map' || node.entries.some((entry) => MATCHER_KEYS.includes(entry.key));
-  if (isMatcher) return readMain(node, main, scope);
+  const entries = node.kind === 'map' ? node.entries : [];
+  const matcherKey = entries.find(({ key }) => MATCHER_KEYS.includes(key))?.key;
+  const stream = entries.find(({ key }) => RESULTS.includes(key));
+  if (matcherKey && stream) {
+    const keys = msg`[and] \`${matcherKey}\` and \`${stream.key}\``;
+    const hint = msg`[say-stream] name the stream: \`${main}: { ${matcherKey}: … }\``;
+    return scope.report('language/both', { keys }, stream.keyAt, hint);
+  }
+  if (node.kind !== 'map' || matcherKey) {
+    const matcher = t.matcher().read(node, scope);
+    return matcher && { [main]: matcher, exit: undefined, at: node.at };
+  }
   const expect: { -readonly [K in keyof RunExpectation]: RunExpectation[K] } = {};
   let exit: ExitMatcher | undefined;
   let isValid = true;
@@ -56,26 +64,8 @@ function reportUnknownResult(key: string, at: MapNode['at'], scope: Scope): void
     ? msg`[check-about-world] a check of the cluster is a separate step: \`- expect: { … }\``
     : (didYouMean(key, [...RESULTS, ...MATCHER_KEYS]) ??
       msg`[command-may-expected] \`expect\` of a command takes ${formatList(RESULTS)}`);
-  scope.report(
-    'language/unknown-key',
-    { key, where: msg`[expect-command] \`expect\` of a command` },
-    at,
-    hint,
-  );
-}
-
-function readMain(node: SourceNode, main: MainStream, scope: Scope): ExpectedResult | undefined {
-  if (node.kind === 'map') {
-    const mixed = node.entries.find((entry) => RESULTS.includes(entry.key));
-    if (mixed) {
-      const matcher = node.entries.find((entry) => MATCHER_KEYS.includes(entry.key))?.key;
-      const keys = msg`[and] \`${matcher}\` and \`${mixed.key}\``;
-      const hint = msg`[say-stream] name the stream: \`${main}: { ${matcher}: … }\``;
-      return scope.report('language/both', { keys }, mixed.keyAt, hint);
-    }
-  }
-  const matcher = t.matcher().read(node, scope);
-  return matcher && { [main]: matcher, exit: undefined, at: node.at };
+  const where = msg`[expect-command] \`expect\` of a command`;
+  scope.report('language/unknown-key', { key, where }, at, hint);
 }
 
 export function readExit(node: SourceNode, scope: Scope): ExitMatcher | undefined {

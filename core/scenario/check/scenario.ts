@@ -2,19 +2,19 @@
 
 import { msg } from '../../errors/message.ts';
 import { nameHint } from '../../plugin/names.ts';
-import type { Registry } from '../../plugin/registry.ts';
 import { readSelector } from '../../plugin/selector.ts';
-import type { MapNode, Problem, SourceNode } from '../../plugin/source.ts';
+import type { MapNode, Problem } from '../../plugin/source.ts';
+import type { LoadedCluster } from '../cluster-loader.ts';
 import type { Param } from '../expand/params.ts';
 import { SCENARIO_KEYS } from '../grammar/index.ts';
 import { SCENARIO_WORDS } from '../grammar/scenario-words.ts';
 import { readKeyword } from '../grammar/word.ts';
-import type { ClusterModel, ScenarioModel } from '../model.ts';
+import type { ScenarioModel } from '../model.ts';
 import { checkExercise } from './exercise.ts';
 import { type FailsSource, readFails } from './fails.ts';
 import { readNemesis } from './nemesis.ts';
 import { Scope } from './scope.ts';
-import { emptyScopeContext, type ScopeContext, type StepSources } from './scope-context.ts';
+import type { ScopeContext, StepSources } from './scope-context.ts';
 import { checkKeys, entryOf, namesMatching, readWithout } from './shape.ts';
 import { initialState, type Stages, stagePath, unknownStage } from './stages.ts';
 import { readSteps } from './steps.ts';
@@ -22,12 +22,9 @@ import { readWorkloads } from './workloads.ts';
 
 export interface ScenarioSource {
   readonly file: string;
-  readonly fallbackName: string;
   readonly root: MapNode;
   readonly timelineEnd: number;
-  readonly cluster: ClusterModel;
-  readonly registry: Registry;
-  readonly stages: Stages;
+  readonly cluster: LoadedCluster;
   /** The matrix values of this scenario, which are added to its title. */
   readonly cell: ScenarioModel['cell'];
   readonly axes: FailsSource['axes'];
@@ -37,19 +34,14 @@ export interface ScenarioSource {
   readonly params: readonly Param[];
   /** Parameters from the command line. */
   readonly given: ReadonlyMap<string, string>;
-  readonly values: SourceNode | undefined;
+  readonly values: MapNode;
 }
 
 /** Returns the model and adds all problems to `problems`. A model with problems must not run. */
 export function readScenario(source: ScenarioSource, problems: Problem[]): ScenarioModel {
-  const { file, root, cluster, registry } = source;
-  const context = {
-    ...emptyScopeContext(),
-    use: source.use,
-    written: source.written,
-    chain: [file],
-  };
-  const scope = new Scope(cluster, registry, problems, new Map(), new Map(), context);
+  const { file, root, cell, axes, use, written } = source;
+  const { model: cluster, registry, stages } = source.cluster;
+  const scope = new Scope(cluster, registry, problems, { use, written, chain: [file] });
   const read = <K extends keyof typeof SCENARIO_WORDS>(key: K) =>
     readKeyword(SCENARIO_WORDS, key, root, scope);
   checkKeys(root, SCENARIO_KEYS, msg`[scenario] a scenario`, scope, (key) =>
@@ -58,16 +50,14 @@ export function readScenario(source: ScenarioSource, problems: Problem[]): Scena
       : undefined,
   );
   checkSelectors(source, scope);
-  const name = read('name') ?? source.fallbackName;
-  const beginning = readStart(root, source.stages, scope);
+  const name = read('name') ?? file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
+  const beginning = readStart(root, stages, scope);
   const bindings = read('let') ?? [];
   const workloads = readWorkloads(root, scope);
   // Continuous checks see only names bound before the timeline; final checks see all names.
-  const [always = [], never = [], sometimes = []] = [
-    read('always'),
-    read('never'),
-    read('sometimes'),
-  ];
+  const always = read('always') ?? [];
+  const never = read('never') ?? [];
+  const sometimes = read('sometimes') ?? [];
   const timelineEntry = entryOf(root, 'timeline');
   const timeline = timelineEntry ? readSteps(timelineEntry.value, scope, '`timeline`') : [];
   const without = readDisabledInvariants(root, scope);
@@ -78,7 +68,7 @@ export function readScenario(source: ScenarioSource, problems: Problem[]): Scena
     at: (entryOf(root, 'name') ?? root.entries[0])?.keyAt ?? root.at,
     note: read('note'),
     tags: read('tags') ?? [],
-    cell: source.cell,
+    cell,
     params: Object.fromEntries(source.given),
     seed: read('seed') ?? DEFAULT_SEED,
     skip: read('skip'),
@@ -96,10 +86,7 @@ export function readScenario(source: ScenarioSource, problems: Problem[]): Scena
     without,
     nemesis: readNemesis(root, scope),
     exercise: read('exercise'),
-    fails: readFails(
-      { root, steps: timeline, without, cell: source.cell, axes: source.axes },
-      scope,
-    ),
+    fails: readFails({ root, steps: timeline, without, cell, axes }, scope),
   };
 }
 
@@ -108,16 +95,14 @@ const DEFAULT_SEED = 1;
 /** Validates parameters of type `selector`. Unlike other parameters, they need the cluster's hosts. */
 function checkSelectors({ params, values }: ScenarioSource, scope: Scope): void {
   for (const { name, type } of params) {
-    if (type !== 'selector' || values?.kind !== 'map') continue;
     const value = entryOf(values, name)?.value;
-    if (value) readSelector(value, scope);
+    if (type === 'selector' && value) readSelector(value, scope);
   }
 }
 
 /** The stage at which the timeline begins; default: `running`. */
 function readStart(root: MapNode, stages: Stages, scope: Scope) {
-  const entry = entryOf(root, 'start');
-  const node = entry && scope.scalar(entry.value, '`start`', msg`[name-stage] the name of a stage`);
+  const node = scope.scalarAt(root, 'start', msg`[name-stage] the name of a stage`);
   const start = node?.text ?? 'running';
   const path = stagePath(start, stages);
   if (path) return { start, ...initialState(path) };

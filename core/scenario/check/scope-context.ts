@@ -1,9 +1,9 @@
 /** The context of a scope: enclosing loops and files, and the remaining number of steps. */
 
 import { SIZE_LIMITS } from '../../errors/limits.ts';
-import { problem } from '../../plugin/problem.ts';
+import { type ProblemSink, report } from '../../plugin/problem.ts';
 import type { Selector } from '../../plugin/selector.ts';
-import type { MapNode, Problem, ScalarNode, SourceNode } from '../../plugin/source.ts';
+import type { MapNode, ScalarNode, SourceNode } from '../../plugin/source.ts';
 import type { WorkloadDefinition } from '../../plugin/workload.ts';
 import type { StepBase } from '../step-parts.ts';
 
@@ -25,7 +25,7 @@ export interface ScopeContext {
   readonly use: (
     path: ScalarNode,
     chain: readonly string[],
-    report: (problem: Problem) => void,
+    reporter: ProblemSink,
   ) => StepsFile | undefined;
   /** The files entered through `use` to reach this point, outermost first. */
   readonly chain: readonly string[];
@@ -40,10 +40,8 @@ export interface ScopeContext {
 /** The context for steps that are not in a user's file. They cannot `use` other files. */
 export function emptyScopeContext(): ScopeContext {
   return {
-    use: (path, _, report) => {
-      report(problem('language/no-use-here', { path: path.text }, path.at));
-      return undefined;
-    },
+    use: ({ text, at }, _, reporter) =>
+      report(reporter, 'language/no-use-here', { path: text }, at),
     chain: [],
     loops: new Map(),
     budget: { steps: SIZE_LIMITS.steps.most },

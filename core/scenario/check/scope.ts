@@ -1,9 +1,11 @@
 /** Tracks the names that are bound at a point of a scenario, and collects problems. */
 
 import { SIZE_LIMITS } from '../../errors/limits.ts';
-import { msg, type Text } from '../../errors/message.ts';
-import { describeNodeKind, problem } from '../../plugin/problem.ts';
-import { type Registry, roleIndex } from '../../plugin/registry.ts';
+import { type Message, msg, type Text } from '../../errors/message.ts';
+import type { ErrorCode } from '../../errors/table.ts';
+import { nameHint } from '../../plugin/names.ts';
+import { problem, reportShape } from '../../plugin/problem.ts';
+import { type Entries, type Registry, roleIndex } from '../../plugin/registry.ts';
 import { SELECTOR_WORDS, type Selector } from '../../plugin/selector.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../../plugin/source.ts';
 import type { BoundKind, ReadContext } from '../../plugin/types.ts';
@@ -16,6 +18,7 @@ import {
   type ScopeContext,
   type StepsFile,
 } from './scope-context.ts';
+import { checkName, entryOf, reportNameTaken } from './shape.ts';
 
 /** The name of a host's default terminal. */
 const MAIN_TERMINAL = 'main';
@@ -23,28 +26,28 @@ const MAIN_TERMINAL = 'main';
 export class Scope implements ReadContext {
   readonly hosts: readonly string[];
   readonly roles: ReadContext['roles'];
+  private readonly context: ScopeContext;
   readonly #names: Map<string, BoundKind>;
-  readonly #captured: Map<string, string>;
+  #captured = new Map<string, string>();
   /** Captures of the current step, which are bound when it ends. */
   readonly #pending = new Map<string, { readonly wildcard: string; readonly at: Span }>();
   readonly #boundHere = new Map<string, Span>();
   readonly #usedTerminals = new Map<string, Span>();
   #capturing = true;
   /** Names that are bound elsewhere but not available here, with the reason. */
-  readonly #outOfScope = new Map<string, Text>();
+  #outOfScope = new Map<string, Text>();
 
   constructor(
     readonly cluster: ClusterModel,
     readonly registry: Registry,
     private readonly problems: Problem[],
-    names: ReadonlyMap<string, BoundKind> = new Map(),
-    captured: ReadonlyMap<string, string> = new Map(),
-    private readonly context: ScopeContext = emptyScopeContext(),
+    context: Partial<ScopeContext> = {},
+    names: Iterable<readonly [string, BoundKind]> = [],
   ) {
     this.hosts = cluster.hosts.map((host) => host.name);
     this.roles = roleIndex(registry.roles);
+    this.context = { ...emptyScopeContext(), ...context };
     this.#names = new Map(names);
-    this.#captured = new Map(captured);
   }
 
   get terminals(): ReadonlySet<string> {
@@ -79,26 +82,25 @@ export class Scope implements ReadContext {
 
   /** Creates a scope for a branch of `parallel`. It inherits existing names; new names stay local. */
   branch(): Scope {
-    return this.#inner(this.#names, this.context);
+    return this.#inner(this.#names);
   }
 
   /** Creates a scope for a loop round. It inherits existing names and the loop values; new names stay local. */
   inLoop(values: ReadonlyMap<string, SourceNode>): Scope {
-    const loops = new Map([...this.context.loops, ...values]);
-    return this.#inner(this.#names, { ...this.context, loops });
+    return this.#inner(this.#names, { loops: new Map([...this.context.loops, ...values]) });
   }
 
   /** Creates a scope for a file included with `use`. It inherits only `names`. */
   inFile(file: string, names: readonly string[]): Scope {
-    const seen = new Map([...this.#names].filter(([name]) => names.includes(name)));
-    const chain = [...this.context.chain, file];
-    return this.#inner(seen, { ...this.context, chain, loops: new Map() });
+    const seen = [...this.#names].filter(([name]) => names.includes(name));
+    return this.#inner(seen, { chain: [...this.context.chain, file], loops: new Map() });
   }
 
-  #inner(names: ReadonlyMap<string, BoundKind>, context: ScopeContext): Scope {
-    const { cluster, registry } = this;
-    const inner = new Scope(cluster, registry, this.problems, names, this.#captured, context);
-    for (const [name, why] of this.#outOfScope) inner.#outOfScope.set(name, why);
+  #inner(names: Iterable<[string, BoundKind]>, changes?: Partial<ScopeContext>): Scope {
+    const context = { ...this.context, ...changes };
+    const inner = new Scope(this.cluster, this.registry, this.problems, context, names);
+    inner.#captured = new Map(this.#captured);
+    inner.#outOfScope = new Map(this.#outOfScope);
     return inner;
   }
 
@@ -111,8 +113,7 @@ export class Scope implements ReadContext {
   }
 
   use(path: ScalarNode): StepsFile | undefined {
-    const { use, chain } = this.context;
-    return use(path, chain, (problem) => this.problem(problem));
+    return this.context.use(path, this.context.chain, this);
   }
 
   loopValue(name: string): SourceNode | undefined {
@@ -136,11 +137,8 @@ export class Scope implements ReadContext {
     if (!this.hasStepBudget) return false;
     this.context.budget.steps--;
     if (this.hasStepBudget) return true;
-    const parameters = {
-      what: msg`[timeline] the timeline`,
-      count: msg`[too-many] too many`,
-      things: 'steps',
-    };
+    const what = msg`[timeline] the timeline`;
+    const parameters = { what, count: msg`[too-many] too many`, things: 'steps' };
     this.report('language/too-many', { ...parameters, limit: SIZE_LIMITS.steps.most }, at);
     return false;
   }
@@ -151,11 +149,8 @@ export class Scope implements ReadContext {
     for (const branch of branches) {
       for (const [name, at] of branch.#boundHere) {
         if (bound.has(name)) {
-          this.report(
-            'language/name-taken',
-            { name, what: msg`[something-another-branch] something in another branch` },
-            at,
-          );
+          const what = msg`[something-another-branch] something in another branch`;
+          reportNameTaken(this, name, what, at);
         }
         bound.add(name);
         this.#boundHere.set(name, at);
@@ -179,8 +174,7 @@ export class Scope implements ReadContext {
   openTerminal(name: string, host: Selector | undefined, at: Span): boolean {
     if (name === MAIN_TERMINAL) {
       const what = msg`[terminal-every-host] the terminal that every host has`;
-      this.report('language/name-taken', { name, what }, at);
-      return false;
+      return reportNameTaken(this, name, what, at);
     }
     if (!this.bind(name, 'terminal', at)) return false;
     this.context.terminals.set(name, { host });
@@ -199,12 +193,7 @@ export class Scope implements ReadContext {
       return false;
     }
     if (this.#pending.has(name)) {
-      this.report(
-        'language/name-taken',
-        { name, what: msg`[capture-step] a capture of this step` },
-        at,
-      );
-      return false;
+      return reportNameTaken(this, name, msg`[capture-step] a capture of this step`, at);
     }
     if (!this.#isFree(name, this.#captured.get(name) === wildcard, at)) return false;
     this.#pending.set(name, { wildcard, at });
@@ -239,16 +228,9 @@ export class Scope implements ReadContext {
   }
 
   #isFree(name: string, rebindable: boolean, at: Span): boolean {
-    if (!/^[A-Za-z][\w-]*$/.test(name)) {
-      this.report('language/bad-name', { name }, at);
-      return false;
-    }
+    if (!checkName(name, at, this)) return false;
     const what = this.#describeOwner(name, rebindable);
-    if (what !== undefined) {
-      this.report('language/name-taken', { name, what }, at);
-      return false;
-    }
-    return true;
+    return what === undefined || reportNameTaken(this, name, what, at);
   }
 
   #describeOwner(name: string, rebindable: boolean): Text | undefined {
@@ -272,16 +254,24 @@ export class Scope implements ReadContext {
   }
 
   /** Returns the scalar, or undefined after reporting the expected kind. */
-  scalar(
-    node: SourceNode,
-    what: string,
-    wanted: Text = msg`[string] a string`,
-  ): ScalarNode | undefined {
-    if (node.kind === 'scalar') return node;
-    return this.report(
-      'language/wrong-shape',
-      { what, wanted, got: describeNodeKind(node) },
-      node.at,
-    );
+  scalar(node: SourceNode, what: string, wanted = msg`[string] a string`): ScalarNode | undefined {
+    return node.kind === 'scalar' ? node : reportShape(this, node, what, wanted);
+  }
+
+  /** Like `scalar`, for the value of `key`. Undefined if the key is missing. */
+  scalarAt(map: MapNode, key: string, wanted?: Message): ScalarNode | undefined {
+    const node = entryOf(map, key)?.value;
+    return node && this.scalar(node, `\`${key}\``, wanted);
+  }
+
+  textAt(map: MapNode, key: string): string | undefined {
+    return this.scalarAt(map, key, msg`[text] a text`)?.text.trim();
+  }
+
+  /** Returns the definition with this name, or reports `code`. `things`: the noun for a list of all names. */
+  lookUp<D>(entries: Entries<D>, { text, at }: ScalarNode, code: ErrorCode, things: string) {
+    const found = entries.get(text);
+    if (found) return found.definition;
+    return this.report(code, { name: text }, at, nameHint(text, [...entries.keys()], things));
   }
 }

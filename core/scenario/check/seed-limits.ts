@@ -1,7 +1,7 @@
 /** Reads `over-seeds: { measure: writer.p99, median: at most 5ms, most: at most 1s }`. */
 
 import { msg } from '../../errors/message.ts';
-import { readQuantity } from '../../plugin/matcher.ts';
+import { MatcherReader } from '../../plugin/matcher.ts';
 import { didYouMean } from '../../plugin/names.ts';
 import { formatList } from '../../plugin/problem.ts';
 import type { SourceNode } from '../../plugin/source.ts';
@@ -10,16 +10,13 @@ import type { ValueType } from '../grammar/word.ts';
 import { type SeedLimit, STATISTICS, type Statistic } from '../over-seeds.ts';
 import { readMeasure } from './measure.ts';
 import type { Scope } from './scope.ts';
-import { entryOf, expectMap } from './shape.ts';
+import { asList, entryOf, expectMap } from './shape.ts';
 
 const NAMES = Object.keys(STATISTICS);
 
 export const seedLimitsType: ValueType<readonly SeedLimit[]> = {
   kind: 'seed limits',
-  read(node, scope) {
-    const maps = node.kind === 'list' ? node.items : [node];
-    return maps.flatMap((sourceNode) => readLimits(sourceNode, scope));
-  },
+  read: (node, scope) => asList(node).flatMap((item) => readLimits(item, scope)),
   schema() {
     const quantity = { type: ['string', 'integer'], description: 'How much: `at most 6s`, `0`.' };
     const limit = {
@@ -57,16 +54,12 @@ function readLimits(node: SourceNode, scope: Scope): readonly SeedLimit[] {
   return limits.flatMap(({ key, keyAt, value }): readonly SeedLimit[] => {
     if (!NAMES.includes(key)) {
       const hint = didYouMean(key, NAMES) ?? msg`[limits] the limits are ${formatList(NAMES)}`;
-      return (
-        scope.report('language/unknown-key', { key, where: '`over-seeds`' }, keyAt, hint) ?? []
-      );
+      scope.report('language/unknown-key', { key, where: '`over-seeds`' }, keyAt, hint);
+      return [];
     }
-    const text = scope.scalar(
-      value,
-      `\`${key}\``,
-      msg`[quantity-most] a quantity, as \`at most 6s\``,
-    );
-    const is = text && readQuantity(text, scope, number, 'captures nothing');
+    const wanted = msg`[quantity-most] a quantity, as \`at most 6s\``;
+    const text = scope.scalar(value, `\`${key}\``, wanted);
+    const is = text && new MatcherReader(scope, number).withoutCaptures().quantity(text);
     return is ? [{ measure: measure.name, statistic: key as Statistic, is, at: keyAt }] : [];
   });
 }

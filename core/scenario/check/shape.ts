@@ -2,11 +2,8 @@
 
 import { msg, type Text } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { describeNodeKind, formatList, type ProblemSink, report } from '../../plugin/problem.ts';
-import type { MapEntry, MapNode, ScalarNode, SourceNode } from '../../plugin/source.ts';
-import type { Scope } from './scope.ts';
-
-export type { ProblemSink };
+import { formatList, type ProblemSink, report, reportShape } from '../../plugin/problem.ts';
+import type { MapEntry, MapNode, ScalarNode, SourceNode, Span } from '../../plugin/source.ts';
 
 export function entryOf(map: MapNode, key: string): MapEntry | undefined {
   return map.entries.find((entry) => entry.key === key);
@@ -18,9 +15,41 @@ export function expectMap(
   reporter: ProblemSink,
   wanted: Text = msg`[map] a map`,
 ): MapNode | undefined {
-  if (node.kind === 'map') return node;
-  const parameters = { what, wanted, got: describeNodeKind(node) };
-  return report(reporter, 'language/wrong-shape', parameters, node.at);
+  return node.kind === 'map' ? node : reportShape(reporter, node, what, wanted);
+}
+
+/** Returns the map under `key`. Undefined if the key is missing, or after reporting another kind of value. */
+export function mapAt(map: MapNode, key: string, to: ProblemSink, wanted?: Text) {
+  const node = entryOf(map, key)?.value;
+  return node && expectMap(node, `\`${key}\``, to, wanted);
+}
+
+/** Returns the value of `key` as a list, which is empty if the key is missing. */
+export function itemsAt(map: MapNode, key: string): readonly SourceNode[] {
+  const node = entryOf(map, key)?.value;
+  return node ? asList(node) : [];
+}
+
+/** Like {@link readScalars}, for the value of `key`. Empty if the key is missing. */
+export function scalarsAt(map: MapNode, key: string, reporter: ProblemSink): ScalarNode[] {
+  const node = entryOf(map, key)?.value;
+  return node ? readScalars(node, `\`${key}\``, reporter) : [];
+}
+
+/** The form of the names that users choose, except for host names. */
+export const NAME_PATTERN = /^[A-Za-z][\w-]*$/;
+
+/** Returns false after reporting an invalid name. */
+export function checkName(name: string, at: Span, reporter: ProblemSink): boolean {
+  const isValid = NAME_PATTERN.test(name);
+  if (!isValid) report(reporter, 'language/bad-name', { name }, at);
+  return isValid;
+}
+
+/** Reports that a name is already used for `what`, and returns false. */
+export function reportNameTaken(to: ProblemSink, name: string, what: Text, at: Span): false {
+  report(to, 'language/name-taken', { name, what }, at);
+  return false;
 }
 
 /** Reports unknown keys. `hintFor` returns a hint for a common mistake. */
@@ -47,22 +76,15 @@ export function readWithout(
   reporter: ProblemSink,
   word = 'without',
 ): { readonly name: ScalarNode; readonly because: string }[] {
-  const node = entryOf(root, word)?.value;
-  return (node ? asList(node) : []).flatMap((item) => {
-    const where = `\`${word}\``;
-    const map = expectMap(
-      item,
-      where,
-      reporter,
-      msg`[map-because] a map, as \`{ ${name}: ${example}, because: … }\``,
-    );
+  const where = `\`${word}\``;
+  const wanted = msg`[map-because] a map, as \`{ ${name}: ${example}, because: … }\``;
+  return itemsAt(root, word).flatMap((item) => {
+    const map = expectMap(item, where, reporter, wanted);
     if (!map) return [];
     checkKeys(map, [name, 'because'], where, reporter);
     const text = (key: string, sample: string) => {
-      const entry = entryOf(map, key);
-      if (entry) return readScalars(entry.value, `\`${key}\``, reporter)[0];
-      const parameters = { where, key, example: sample };
-      return report(reporter, 'language/missing-key', parameters, map.at);
+      if (entryOf(map, key)) return scalarsAt(map, key, reporter)[0];
+      return report(reporter, 'language/missing-key', { where, key, example: sample }, map.at);
     };
     const [named, because] = [text(name, example), text('because', 'the reason')];
     return named && because ? [{ name: named, because: because.text }] : [];
@@ -85,13 +107,8 @@ export function asList(node: SourceNode): readonly SourceNode[] {
 export function readScalars(node: SourceNode, what: string, reporter: ProblemSink): ScalarNode[] {
   return asList(node).flatMap((item) => {
     if (item.kind === 'scalar') return [item];
-    const parameters = {
-      what,
-      wanted: msg`[string-list-strings] a string or a list of strings`,
-      got: describeNodeKind(item),
-    };
-    report(reporter, 'language/wrong-shape', parameters, item.at);
-    return [];
+    const wanted = msg`[string-list-strings] a string or a list of strings`;
+    return reportShape(reporter, item, what, wanted) ?? [];
   });
 }
 
@@ -117,9 +134,4 @@ function firstLine(text: string): string {
   const lines = text.trimEnd().split('\n');
   const [first = ''] = lines;
   return lines.length > 1 ? `${first} …` : first;
-}
-
-export function textAt(map: MapNode, key: string, scope: Scope): string | undefined {
-  const node = entryOf(map, key)?.value;
-  return node && scope.scalar(node, `\`${key}\``, msg`[text] a text`)?.text.trim();
 }

@@ -18,7 +18,7 @@ import { syntheticSpan, toSourceNode } from '../load/plain.ts';
 import type { ConfReporter } from './conf-layers.ts';
 import { mergeClusters } from './merge.ts';
 import type { ConfOrigins } from './origins.ts';
-import { entryOf, expectMap } from './shape.ts';
+import { mapAt } from './shape.ts';
 
 /** Applies `--software` to a cluster, ignoring products that the cluster does not run. */
 export function withSoftware(root: MapNode, given: Versions, { plugins }: Registry): MapNode {
@@ -34,15 +34,8 @@ export function readSoftware(
   { plugins }: Registry,
   reporter: ConfReporter,
 ): Versions | undefined {
-  const node = entryOf(root, 'software')?.value;
-  const map =
-    node &&
-    expectMap(
-      node,
-      '`software`',
-      reporter,
-      msg`[map-such-hadoop] a map such as \`{ hadoop: 3.4.2 }\``,
-    );
+  const wanted = msg`[map-such-hadoop] a map such as \`{ hadoop: 3.4.2 }\``;
+  const map = mapAt(root, 'software', reporter, wanted);
   const products = productsOf(plugins);
   const versions: Record<string, string> = {};
   for (const { key: name, keyAt, value } of map?.entries ?? []) {

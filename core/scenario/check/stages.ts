@@ -6,16 +6,16 @@
 import { msg } from '../../errors/message.ts';
 import type { PluginDefinition } from '../../plugin/define.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { formatList, problem } from '../../plugin/problem.ts';
+import { collectInto, formatList, problem } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import { rootPluginOf } from '../../plugin/reserved.ts';
-import type { MapEntry, MapNode, Problem, ScalarNode, Span } from '../../plugin/source.ts';
+import type { MapEntry, MapNode, Problem, Span } from '../../plugin/source.ts';
 import { syntheticSpan, toSourceNode } from '../load/plain.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../model.ts';
 import { withValueTracking } from './invalid-conf-value.ts';
 import { Scope } from './scope.ts';
-import { emptyScopeContext, type ScopeContext, type StepSources } from './scope-context.ts';
-import { checkKeys, entryOf, expectMap } from './shape.ts';
+import type { ScopeContext, StepSources } from './scope-context.ts';
+import { checkKeys, checkName, entryOf, expectMap, mapAt } from './shape.ts';
 import { defaultStartSteps, sortByDependencies } from './start-roles.ts';
 import { readSteps } from './steps.ts';
 
@@ -48,20 +48,13 @@ export interface StagesSource {
 /** Returns all stages of a cluster. Invalid ones are reported and omitted. */
 export function readStages(source: StagesSource, problems: Problem[]): Stages {
   const stages = new Map(builtInStages(source, problems).map((stage) => [stage.name, stage]));
-  const report = (problem: Problem) => void problems.push(problem);
-  const entry = entryOf(source.root, 'stages');
   const wanted = msg`[map-loaded-from] a map, as \`{ loaded: { from: running, steps: [{ wait: 1s }] } }\``;
-  const map = entry && expectMap(entry.value, '`stages`', { problem: report }, wanted);
-  const froms: { readonly stage: Stage; readonly node: ScalarNode | undefined }[] = [];
-  for (const entry of map?.entries ?? []) {
-    const read = readStage(entry, source, problems);
-    if (!read) continue;
-    stages.set(entry.key, read.stage);
-    froms.push(read);
-  }
-  for (const { stage, node } of froms) {
-    const why = stage.from !== undefined && checkReachable(stages, stage);
-    if (why) report(node ? { ...why, at: node.at } : why);
+  const map = mapAt(source.root, 'stages', collectInto(problems), wanted);
+  const own = (map?.entries ?? []).flatMap((entry) => readStage(entry, source, problems) ?? []);
+  for (const { stage } of own) stages.set(stage.name, stage);
+  for (const { stage, fromAt } of own) {
+    const why = checkReachable(stages, stage, fromAt);
+    if (why) problems.push(why);
   }
   return stages;
 }
@@ -84,16 +77,20 @@ function pluginSteps(
   { cluster, registry, written }: StagesSource,
   problems: Problem[],
 ): Step[] {
-  const context = { ...emptyScopeContext(), written };
-  const scope = new Scope(cluster, registry, problems, new Map(), new Map(), context);
+  const scope = new Scope(cluster, registry, problems, { written });
   return sortByDependencies(registry.plugins).flatMap((plugin: PluginDefinition) => {
     const defaults = stage === 'running' ? defaultStartSteps(plugin, cluster) : [];
     const { hosts } = cluster;
     const own = withValueTracking(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
     const steps = own ?? defaults;
-    const node = toSourceNode(steps, syntheticSpan(`(plugin ${rootPluginOf(plugin.name)})`));
+    const node = toSourceNode(steps, pluginSpan(rootPluginOf(plugin.name)));
     return readSteps(node, scope, msg`[key-of] \`${stage}\` of ${plugin.name}`);
   });
+}
+
+/** The location of the steps that a plugin contributes to a stage. */
+export function pluginSpan(name: string): Span {
+  return syntheticSpan(`(plugin ${name})`);
 }
 
 const KEYS = ['from', 'steps'];
@@ -101,34 +98,31 @@ const KEYS = ['from', 'steps'];
 function readStage(entry: MapEntry, source: StagesSource, problems: Problem[]) {
   const { key: name, keyAt: at, value } = entry;
   const { cluster, registry, use, written } = source;
-  const context = { ...emptyScopeContext(), use, written, chain: [at.file] };
-  const scope = new Scope(cluster, registry, problems, new Map(), new Map(), context);
+  const scope = new Scope(cluster, registry, problems, { use, written, chain: [at.file] });
   if (name === 'bare') return scope.report('cluster/fixed-stage', { name }, at);
-  if (!/^[A-Za-z][\w-]*$/.test(name)) return scope.report('language/bad-name', { name }, at);
+  if (!checkName(name, at, scope)) return undefined;
   const before = PREVIOUS_STAGE[name] ?? 'running';
   const what = msg`[stage] stage \`${name}\``;
   if (value.kind === 'list') {
     const steps = readSteps(value, scope, what);
-    return { stage: { name, from: before, steps, at }, node: undefined };
+    return { stage: { name, from: before, steps, at }, fromAt: at };
   }
   const wanted = msg`[list-steps-map] a list of steps, or a map with \`from\` and \`steps\``;
   const map = expectMap(value, what, scope, wanted);
   if (!map) return undefined;
   checkKeys(map, KEYS, msg`[a-stage] a stage`, scope);
-  const from = entryOf(map, 'from');
-  const node = from && scope.scalar(from.value, '`from`', msg`[name-stage] the name of a stage`);
+  const from = scope.scalarAt(map, 'from', msg`[name-stage] the name of a stage`);
   const body = entryOf(map, 'steps');
   if (!body) {
     const parameters = { where: what, key: 'steps', example: '[{ wait: 1s }]' };
     return scope.report('language/missing-key', parameters, at);
   }
   const steps = readSteps(body.value, scope);
-  return { stage: { name, from: node?.text ?? before, steps, at }, node };
+  return { stage: { name, from: from?.text ?? before, steps, at }, fromAt: from?.at ?? at };
 }
 
 /** Returns why a stage cannot be reached: an unknown name or a cycle. */
-function checkReachable(stages: Stages, stage: Stage): Problem | undefined {
-  const at = stage.at ?? syntheticSpan(stage.name);
+function checkReachable(stages: Stages, stage: Stage, at: Span): Problem | undefined {
   const chain = [stage.name];
   for (let from = stage.from; from !== undefined; from = stages.get(from)?.from) {
     if (!stages.has(from)) {

@@ -19,7 +19,7 @@ export function readStandaloneStep(
   { cluster, registry, place }: StandaloneStepContext,
 ): Step | readonly Problem[] {
   const problems: Problem[] = [];
-  const scope = new Scope(cluster, registry, problems, new Map(place.names));
+  const scope = new Scope(cluster, registry, problems, {}, place.names);
   for (const { name, host } of place.terminals) {
     scope.openTerminal(name, { kind: 'host', name: host }, syntheticSpan(node.at.file));
   }

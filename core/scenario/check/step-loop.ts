@@ -2,6 +2,7 @@
 
 import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { msg } from '../../errors/message.ts';
+import { reportEmpty } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 import { blankStep } from '../blank.ts';
 import { type Axis, combinations } from '../expand/combinations.ts';
@@ -14,6 +15,7 @@ import type { Scope } from './scope.ts';
 import { entryOf, expectMap, formatOneLine } from './shape.ts';
 
 const MAX_INVALID_ROUNDS = 3;
+const BODY_KEYS = ['steps', 'always', 'never', 'choose'];
 
 interface Round {
   readonly title: string;
@@ -21,10 +23,8 @@ interface Round {
 }
 
 export function isLoop(map: MapNode): boolean {
-  return (
-    group.choice!.of.some((key) => entryOf(map, key) !== undefined) &&
-    entryOf(map, 'steps') !== undefined
-  );
+  const has = (key: string) => entryOf(map, key) !== undefined;
+  return has('steps') && group.choice!.of.some(has);
 }
 
 export type WrittenStep = Pick<StepSource, 'verb' | 'map' | 'base'>;
@@ -39,13 +39,14 @@ export function readLoop(
   const word = repeat ?? entryOf(map, 'each')!;
   const rounds = repeat ? readRepeat(repeat, scope) : readEach(word, scope);
   if (!rounds) return undefined;
+  const body = { ...map, entries: map.entries.filter(({ key }) => BODY_KEYS.includes(key)) };
   const steps: Step[] = [];
   let invalidRounds = 0;
   for (const { title, values } of rounds) {
     if (invalidRounds >= MAX_INVALID_ROUNDS || !scope.hasStepBudget) break;
     const before = scope.problemCount;
     const filled = new Map<string, SourceNode>(values.map(({ key, value }) => [key, value]));
-    const own = substituteInMap(bodyOf(map), filled, scope);
+    const own = substituteInMap(body, filled, scope);
     const round = {
       verb: entryOf(own, 'steps') ?? verb,
       map: own,
@@ -54,21 +55,12 @@ export function readLoop(
     const inner = scope.inLoop(filled);
     const group = readRound(round, inner);
     if (group) steps.push({ ...group, names: 'closed' } as Step);
-    scope.hideNamesOf(
-      inner,
-      msg`[round-loop-keeps] names bound in a round of a loop are local to it`,
-    );
+    const why = msg`[round-loop-keeps] names bound in a round of a loop are local to it`;
+    scope.hideNamesOf(inner, why);
     if (scope.problemCount > before) invalidRounds++;
   }
   const title = `steps, ${word.key}: ${formatOneLine(word.value)}`;
   return { ...base, title, verb: 'steps', steps, always: [], never: [], names: 'open' };
-}
-
-function bodyOf(map: MapNode): MapNode {
-  const entries = map.entries.filter(({ key }) =>
-    ['steps', 'always', 'never', 'choose'].includes(key),
-  );
-  return { ...map, entries };
 }
 
 function readRepeat({ value }: MapEntry, scope: Scope): Round[] | undefined {
@@ -86,21 +78,11 @@ function readEach(entry: MapEntry, scope: Scope): Round[] | undefined {
     return axis && scope.isFreeForLoop(entry.key, entry.keyAt) ? [axis] : [];
   });
   if (map.entries.length === 0) {
-    const parameters = {
-      what: '`each`',
-      wanted: msg`[a-map-of-lists] a map of lists`,
-      got: 'empty',
-    };
-    return scope.report('language/wrong-shape', parameters, map.at);
+    return reportEmpty(scope, map.at, '`each`', msg`[a-map-of-lists] a map of lists`);
   }
   if (axes.length < map.entries.length) return undefined;
-  const found = combinations(axes, SIZE_LIMITS.rounds.most);
-  if (!found) {
-    const count = axes.reduce((product, { values }) => product * values.length, 1);
-    const parameters = { what: '`each`', count, things: 'rounds', limit: SIZE_LIMITS.rounds.most };
-    return scope.report('language/too-many', parameters, entry.keyAt);
-  }
-  return found.map((values) => ({
+  const limit = { what: '`each`', things: 'rounds', max: SIZE_LIMITS.rounds.most };
+  return combinations(axes, limit, entry.keyAt, scope)?.map((values) => ({
     title: values.map(({ key, text }) => `${key}: ${text}`).join(', '),
     values,
   }));

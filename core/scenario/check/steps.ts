@@ -2,7 +2,7 @@
 
 import { msg, type Text } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { describeNodeKind, formatList } from '../../plugin/problem.ts';
+import { formatList, reportShape } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 import { readKeyword, readKeywords } from '../grammar/word.ts';
 import { WRONG_KEY_HINTS } from '../grammar/wrong-keys.ts';
@@ -27,47 +27,27 @@ export function readSteps(node: SourceNode, scope: Scope, what: Text = '`steps`'
   if (node.kind !== 'list') {
     const hint =
       node.kind === 'map' ? msg`[begin-each-step] begin each step with \`- \`` : undefined;
-    const parameters = {
-      what,
-      wanted: msg`[list-steps] a list of steps`,
-      got: describeNodeKind(node),
-    };
-    scope.report('language/wrong-shape', parameters, node.at, hint);
-    return [];
+    return reportShape(scope, node, what, msg`[list-steps] a list of steps`, hint) ?? [];
   }
-  return node.items.flatMap((item) => {
-    if (!scope.countStep(item.at)) return [];
-    const step = readStep(item, scope);
-    return step ? [step] : [];
-  });
+  return node.items.flatMap((item) => (scope.countStep(item.at) && readStep(item, scope)) || []);
 }
 
 export function readStep(node: SourceNode, scope: Scope): Step | undefined {
   const [, glued, rest] = (node.kind === 'scalar' && /^([a-z]+):(\S.*)$/.exec(node.text)) || [];
   if (glued !== undefined && isVerb(glued)) {
     const why = msg`[space-missing-after] a space is missing after the colon`;
-    return scope.report(
-      'yaml/syntax',
-      { why },
-      node.at,
-      msg`[write-key-value] write \`${glued}: ${rest}\``,
-    );
+    const hint = msg`[write-key-value] write \`${glued}: ${rest}\``;
+    return scope.report('yaml/syntax', { why }, node.at, hint);
   }
-  const map = expectMap(
-    node,
-    msg`[step] a step`,
-    scope,
-    msg`[map-host-run] a map, as \`{ host: m1, run: jps }\``,
-  );
+  const wanted = msg`[map-host-run] a map, as \`{ host: m1, run: jps }\``;
+  const map = expectMap(node, msg`[step] a step`, scope, wanted);
   if (!map) return undefined;
   const skip = entryOf(map, 'skip');
   if (!skip) return readMap(map, scope);
   const inner = scope.branch();
   const step = readMap(map, inner);
-  scope.hideNamesOf(
-    inner,
-    msg`[step-binds-line] the step that binds it, in line ${skip.keyAt.line}, is skipped`,
-  );
+  const why = msg`[step-binds-line] the step that binds it, in line ${skip.keyAt.line}, is skipped`;
+  scope.hideNamesOf(inner, why);
   return step;
 }
 

@@ -4,10 +4,10 @@ import { msg } from '../../errors/message.ts';
 import { reportChoice } from '../../plugin/names.ts';
 import { readOptions } from '../../plugin/options.ts';
 import type { MapNode } from '../../plugin/source.ts';
-import type { ReadContext, Values } from '../../plugin/types.ts';
+import type { ReadContext } from '../../plugin/types.ts';
 import type { ClusterModel } from '../model.ts';
 import { SYSTEMD_OPTIONS } from './sections.ts';
-import { entryOf, expectMap, readScalars } from './shape.ts';
+import { entryOf, mapAt, scalarsAt } from './shape.ts';
 
 export function readSystemd(
   root: MapNode,
@@ -16,20 +16,17 @@ export function readSystemd(
 ): Pick<ClusterModel, 'systemd'> {
   const entry = entryOf(root, 'systemd');
   const wanted = msg`[map-restart-failure] a map, as \`{ restart: on-failure }\``;
-  const map = entry && expectMap(entry.value, '`systemd`', readContext, wanted);
-  if (!map) return {};
+  const map = mapAt(root, 'systemd', readContext, wanted);
+  if (!entry || !map) return {};
   const known = {
     hosts: planned.map(({ name }) => name),
     roles: [...new Set(planned.flatMap(({ roles }) => roles))],
   };
   const source = { owner: '`systemd`', entries: map.entries, at: entry.keyAt };
-  const systemd = readOptions(SYSTEMD_OPTIONS, source, readContext) as
-    | Values<typeof SYSTEMD_OPTIONS>
-    | undefined;
+  const systemd = readOptions(SYSTEMD_OPTIONS, source, readContext);
   if (!systemd) return {};
   for (const [key, names] of Object.entries(known)) {
-    const node = entryOf(map, key)?.value;
-    for (const name of node ? readScalars(node, `\`${key}\``, readContext) : []) {
+    for (const name of scalarsAt(map, key, readContext)) {
       if (!names.includes(name.text)) reportChoice(readContext, name, names);
     }
   }

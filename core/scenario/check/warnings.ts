@@ -4,14 +4,14 @@ import { WARNINGS } from '../../errors/warnings.ts';
 import type { Advice } from '../../plugin/advice.ts';
 import type { ClusterPlan } from '../../plugin/define.ts';
 import { nameHint } from '../../plugin/names.ts';
-import { report, warning } from '../../plugin/problem.ts';
+import { type ProblemSink, report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { MapNode, Problem, Span } from '../../plugin/source.ts';
 import type { ConfReporter } from './conf-layers.ts';
 import { withValueTracking } from './invalid-conf-value.ts';
 import type { ConfOrigins } from './origins.ts';
 import { findPortConflicts } from './ports.ts';
-import { entryOf, namesMatching, type ProblemSink, readWithout } from './shape.ts';
+import { entryOf, namesMatching, readWithout } from './shape.ts';
 
 export class Warnings implements ConfReporter {
   /** The warnings that the cluster disables. */

@@ -1,5 +1,6 @@
 /** Combinations of several lists of values, for the cells of a matrix and the rounds of a loop. */
 
+import { type ProblemSink, report } from '../../plugin/problem.ts';
 import type { MapEntry, SourceNode, Span } from '../../plugin/source.ts';
 import { uniqueValueNames } from './value-names.ts';
 
@@ -13,11 +14,18 @@ export interface AxisValue extends MapEntry {
   readonly text: string;
 }
 
-/** The last axis varies fastest. Returns `undefined` if there are more than `limit`. */
-export function combinations(axes: readonly Axis[], limit: number): AxisValue[][] | undefined {
+/** The last axis varies fastest. Reports more than `max` combinations, in the words `what` and `things`. */
+export function combinations(
+  axes: readonly Axis[],
+  { what, things, max }: { readonly what: string; readonly things: string; readonly max: number },
+  keyAt: Span,
+  reporter: ProblemSink,
+): AxisValue[][] | undefined {
+  const count = axes.reduce((product, { values }) => product * values.length, 1);
+  if (count > max)
+    return report(reporter, 'language/too-many', { what, count, things, limit: max }, keyAt);
   let found: AxisValue[][] = [[]];
   for (const { name, at, values } of axes) {
-    if (found.length * values.length > limit) return undefined;
     const texts = uniqueValueNames(values);
     const choices = values.map((value, i) => ({ key: name, keyAt: at, value, text: texts[i]! }));
     found = found.flatMap((before) => choices.map((choice) => [...before, choice]));

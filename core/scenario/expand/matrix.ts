@@ -10,10 +10,11 @@ import {
   type Text,
   term,
 } from '../../errors/message.ts';
-import { report } from '../../plugin/problem.ts';
+import { mapValues, unique } from '../../plugin/collections.ts';
+import { type ProblemSink, reportEmpty, reportShape } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, Problem } from '../../plugin/source.ts';
-import { expectMap, type ProblemSink } from '../check/shape.ts';
-import { type Axis, type AxisValue, combinations } from './combinations.ts';
+import { checkName, expectMap } from '../check/shape.ts';
+import { type Axis, combinations } from './combinations.ts';
 
 /** One combination of matrix values. A scenario without a matrix has one empty cell. */
 export interface MatrixCell {
@@ -28,44 +29,25 @@ export function readMatrix(
   root: MapNode,
   reporter: ProblemSink,
 ): MatrixCell[] {
-  const none: MatrixCell = { values: { kind: 'map', entries: [], at: root.at }, texts: {} };
-  if (!entry) return [none];
   const wanted = msg`[map-lists-hit] a map of lists, as \`{ hit: [pause, kill] }\``;
-  const map = expectMap(entry.value, '`matrix`', reporter, wanted);
-  if (!map) return [none];
-  const axes = map.entries.flatMap((entry) => readAxis(entry, 'matrix', reporter) ?? []);
-  if (axes.length < map.entries.length) return firstOf(axes, none);
-  const cells = combinations(axes, SIZE_LIMITS.matrixCells.most);
-  if (cells) return cells.map(cellOf(map));
-  const count = axes.reduce((product, { values }) => product * values.length, 1);
-  const parameters = {
-    what: '`matrix`',
-    count,
-    things: 'scenarios',
-    limit: SIZE_LIMITS.matrixCells.most,
-  };
-  report(reporter, 'language/too-many', parameters, entry.keyAt);
-  return firstOf(axes, none);
-}
-
-/** Returns only the first combination, so that the scenario can be checked despite an invalid matrix. */
-function firstOf(axes: readonly Axis[], none: MatrixCell): MatrixCell[] {
+  const map = entry && expectMap(entry.value, '`matrix`', reporter, wanted);
+  const axes = (map?.entries ?? []).flatMap((entry) => readAxis(entry, 'matrix', reporter) ?? []);
+  const limit = { what: '`matrix`', things: 'scenarios', max: SIZE_LIMITS.matrixCells.most };
+  const isValid = entry && map && axes.length === map.entries.length;
+  const cells = isValid && combinations(axes, limit, entry.keyAt, reporter);
+  if (isValid && cells) {
+    return cells.map((entries) => ({
+      values: { kind: 'map', entries, at: map.at },
+      texts: Object.fromEntries(entries.map(({ key, text }) => [key, text])),
+    }));
+  }
+  // The first combination is enough to check the scenario despite an invalid matrix.
   const entries = axes.map(({ name, at, values }) => ({ key: name, keyAt: at, value: values[0]! }));
-  return [{ ...none, values: { ...none.values, entries } }];
-}
-
-function cellOf(map: MapNode) {
-  return (entries: readonly AxisValue[]): MatrixCell => ({
-    values: { kind: 'map', entries, at: map.at },
-    texts: Object.fromEntries(entries.map(({ key, text }) => [key, text])),
-  });
+  return [{ values: { kind: 'map', entries, at: root.at }, texts: {} }];
 }
 
 export function axesOf(cells: readonly MatrixCell[]): Readonly<Record<string, readonly string[]>> {
-  const names = Object.keys(cells[0]?.texts ?? {});
-  return Object.fromEntries(
-    names.map((name) => [name, [...new Set(cells.map(({ texts }) => texts[name]!))]]),
-  );
+  return mapValues(cells[0]!.texts, (_, name) => unique(cells.map(({ texts }) => texts[name]!)));
 }
 
 export function readAxis(
@@ -73,24 +55,17 @@ export function readAxis(
   word: string,
   reporter: ProblemSink,
 ): Axis | undefined {
+  if (!checkName(key, keyAt, reporter)) return undefined;
   const what = `\`${word}.${key}\``;
-  if (!/^[A-Za-z][\w-]*$/.test(key)) {
-    return report(reporter, 'language/bad-name', { name: key }, keyAt);
-  }
-  if (value.kind !== 'list' || value.items.length === 0) {
-    const got =
-      value.kind === 'list'
-        ? 'empty'
-        : value.kind === 'map'
-          ? msg`[map] a map`
-          : msg`[string] a string`;
+  const wanted = msg`[list-values] a list of values`;
+  if (value.kind !== 'list') {
     const hint =
       value.kind === 'scalar' && value.text !== ''
         ? msg`[write-list] write \`${key}: [${value.text.split(/\s*,\s*/).join(', ')}]\``
         : undefined;
-    const parameters = { what, wanted: msg`[list-values] a list of values`, got };
-    return report(reporter, 'language/wrong-shape', parameters, value.at, hint);
+    return reportShape(reporter, value, what, wanted, hint);
   }
+  if (value.items.length === 0) return reportEmpty(reporter, value.at, what, wanted);
   return { name: key, at: keyAt, values: value.items };
 }
 
@@ -112,24 +87,16 @@ export function mergeProblems(
     if (owner.cells.length === cells.length) return owner.problem;
     const message = messageAt(owner.problem, 'message');
     const cellNames = describeCells(owner.cells);
-    return render({
-      ...owner.problem,
-      message: msg`[with] ${message}, with ${cellNames}`,
-    });
+    return render({ ...owner.problem, message: msg`[with] ${message}, with ${cellNames}` });
   });
 }
 
 /** Describes cells by the values that they share, or by the first cell's values if they share none. */
 function describeCells(cells: readonly MatrixCell[]): Text {
-  const [first] = cells;
-  const shared = Object.entries(first?.texts ?? {}).filter(([name, text]) =>
-    cells.every((cell) => cell.texts[name] === text),
-  );
-  const shown = shared.length > 0 ? shared : Object.entries(first?.texts ?? {});
-  return joinTexts(
-    shown.map(([name, text]) => `\`${name}: ${text}\``),
-    concat` ${term('and')} `,
-  );
+  const first = Object.entries(cells[0]!.texts);
+  const shared = first.filter(([name, text]) => cells.every((cell) => cell.texts[name] === text));
+  const shown = (shared.length > 0 ? shared : first).map(([name, text]) => `\`${name}: ${text}\``);
+  return joinTexts(shown, concat` ${term('and')} `);
 }
 
 /** Returns `[hit: pause, n: 3]` without the names `mentioned` in the title. */

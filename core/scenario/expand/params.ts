@@ -5,11 +5,12 @@
 
 import { msg } from '../../errors/message.ts';
 import { reportChoice } from '../../plugin/names.ts';
-import { describeNodeKind, report } from '../../plugin/problem.ts';
+import { type ProblemSink, report, reportShape } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, ScalarNode, SourceNode, Span } from '../../plugin/source.ts';
 import { plainContext } from '../../plugin/type.ts';
 import { type Type, t } from '../../plugin/types.ts';
-import { checkKeys, entryOf, expectMap, type ProblemSink, readScalars } from '../check/shape.ts';
+import { checkKeys, checkName, entryOf, expectMap, mapAt, scalarsAt } from '../check/shape.ts';
+import { syntheticSpan } from '../load/plain.ts';
 
 const TYPES = {
   text: t.text(),
@@ -37,15 +38,14 @@ export interface Param {
 }
 
 export function readParams(root: MapNode, reporter: ProblemSink): Param[] {
-  const entry = entryOf(root, 'params');
   const wanted = msg`[map-cut-type] a map, as \`{ cut: { type: duration, default: 90s } }\``;
-  const map = entry && expectMap(entry.value, '`params`', reporter, wanted);
+  const map = mapAt(root, 'params', reporter, wanted);
   return (map?.entries ?? []).flatMap((entry) => readParam(entry, reporter) ?? []);
 }
 
 function readParam(entry: MapEntry, reporter: ProblemSink): Param | undefined {
   const { key: name, keyAt, value } = entry;
-  if (!/^[A-Za-z][\w-]*$/.test(name)) return report(reporter, 'language/bad-name', { name }, keyAt);
+  if (!checkName(name, keyAt, reporter)) return undefined;
   const bare = { name, about: undefined, choices: undefined, at: keyAt };
   if (value.kind === 'scalar')
     return validateDefault({ ...bare, type: 'text', default: value }, reporter);
@@ -53,30 +53,18 @@ function readParam(entry: MapEntry, reporter: ProblemSink): Param | undefined {
   const map = expectMap(value, msg`[parameter] the parameter \`${name}\``, reporter, wanted);
   if (!map) return undefined;
   checkKeys(map, KEYS, msg`[a-parameter] a parameter`, reporter);
-  const scalar = (key: string) => {
-    const found = entryOf(map, key);
-    return found && readScalars(found.value, `\`${key}\``, reporter)[0];
-  };
-  const choices = entryOf(map, 'choices');
-  const type = readType(scalar('type'), reporter);
-  return validateDefault(
-    {
-      ...bare,
-      type,
-      about: scalar('about')?.text,
-      default: entryOf(map, 'default')?.value,
-      choices: choices && readScalars(choices.value, '`choices`', reporter).map(({ text }) => text),
-    },
-    reporter,
-  );
+  const type = readType(scalarsAt(map, 'type', reporter)[0], reporter);
+  const about = scalarsAt(map, 'about', reporter)[0]?.text;
+  const choices =
+    entryOf(map, 'choices') && scalarsAt(map, 'choices', reporter).map(({ text }) => text);
+  const fallback = entryOf(map, 'default')?.value;
+  return validateDefault({ ...bare, type, about, default: fallback, choices }, reporter);
 }
 
 function readType(node: ScalarNode | undefined, reporter: ProblemSink): ParamType {
-  if (!node) return 'text';
-  const known = PARAM_TYPES.find((paramType) => paramType === node.text);
-  if (known) return known;
-  reportChoice(reporter, node, PARAM_TYPES);
-  return 'text';
+  const known = PARAM_TYPES.find((paramType) => paramType === node?.text);
+  if (node && !known) reportChoice(reporter, node, PARAM_TYPES);
+  return known ?? 'text';
 }
 
 function validateDefault(param: Param, reporter: ProblemSink): Param {
@@ -101,9 +89,8 @@ export function checkValue(
   if (type === 'selector' && value.kind === 'list') return true;
   if (value.kind !== 'scalar') {
     const what = msg`[parameter] the parameter \`${param.name}\``;
-    const parameters = { what, wanted: msg`[string] a string`, got: describeNodeKind(value) };
     const hint = msg`[list-map-belongs] a list or map belongs in \`matrix\` or \`each\``;
-    report(reporter, 'language/wrong-shape', parameters, value.at, hint);
+    reportShape(reporter, value, what, msg`[string] a string`, hint);
     return false;
   }
   if (choices && !choices.includes(value.text)) {
@@ -120,17 +107,14 @@ export function paramValues(
   given: (param: Param) => SourceNode | undefined,
   reporter: ProblemSink,
 ): MapNode {
-  const entries = params.flatMap((param): MapEntry[] => {
+  const entries = params.map((param): MapEntry => {
     const own = given(param);
     const isValid = !own || checkValue(param, own, reporter);
     const value = isValid ? (own ?? param.default) : errorPlaceholder(param);
-    if (value) return [{ key: param.name, keyAt: param.at, value }];
-    report(reporter, 'language/missing-param', { name: param.name }, param.at);
-    // A placeholder avoids follow-up errors where the parameter is used.
-    return [{ key: param.name, keyAt: param.at, value: errorPlaceholder(param) }];
+    if (!value) report(reporter, 'language/missing-param', { name: param.name }, param.at);
+    return { key: param.name, keyAt: param.at, value: value ?? errorPlaceholder(param) };
   });
-  const [first] = params;
-  return { kind: 'map', entries, at: first?.at ?? { file: '', line: 1, column: 1, length: 0 } };
+  return { kind: 'map', entries, at: params[0]?.at ?? syntheticSpan('') };
 }
 
 /** A placeholder for a missing value. Errors that follow from it are suppressed. */

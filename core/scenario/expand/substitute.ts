@@ -8,12 +8,13 @@ import { didYouMean } from '../../plugin/names.ts';
 import {
   describeNodeKind,
   formatList,
+  type ProblemSink,
   problem,
   report,
   substringSpan,
 } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, ScalarNode, SourceNode, Span } from '../../plugin/source.ts';
-import { formatOneLine, type ProblemSink } from '../check/shape.ts';
+import { formatOneLine } from '../check/shape.ts';
 
 /** First word of a placeholder -> its values. Other placeholders are left unchanged. */
 export type Substitutions = ReadonlyMap<string, SourceNode>;
@@ -30,6 +31,13 @@ export function substitute(
   if (node.kind === 'map') return substituteInMap(node, values, reporter);
   const items = node.items.map((item) => substitute(item, values, reporter));
   return items.every((item, at) => item === node.items[at]) ? node : { ...node, items };
+}
+
+/** Fills in the parameters of a steps file. Such a file has no matrix. */
+export function substituteParams(node: SourceNode, entries: MapEntry[], reporter: ProblemSink) {
+  const params: MapNode = { kind: 'map', entries, at: node.at };
+  const matrix = { ...params, entries: [] };
+  return substitute(node, new Map(Object.entries({ params, matrix })), reporter);
 }
 
 export function substituteInMap(
@@ -75,9 +83,9 @@ function substituteInScalar(
   let from = 0;
   let hasError = false;
   for (const match of found) {
-    const [written, name = '', path = ''] = match;
+    const [written] = match;
     const place = substringSpan(node, match.index, written.length);
-    const value = valueAt(values, name, path, written, place, reporter);
+    const value = valueAt(values, match, place, reporter);
     if (value && written === node.text.trim()) return relocate(value, written, node.at);
     text += node.text.slice(from, match.index);
     from = match.index + written.length;
@@ -120,9 +128,7 @@ function notAStringProblem(written: string, value: SourceNode, at: Span) {
 
 function valueAt(
   values: Substitutions,
-  name: string,
-  path: string,
-  written: string,
+  [written, name = '', path = '']: RegExpExecArray,
   at: Span,
   reporter: ProblemSink,
 ): SourceNode | undefined {
@@ -133,12 +139,7 @@ function valueAt(
     const next = fields.find((entry) => entry.key === field);
     if (!next) {
       const names = fields.map((entry) => entry.key);
-      const has =
-        names.length === 0
-          ? msg`[no-fields] \`${known}\` has no fields`
-          : msg`[there-are] there are ${formatList(names)}`;
-      const hint =
-        didYouMean(field, names) ?? (isNamespace(known) ? undeclared(known, names) : has);
+      const hint = didYouMean(field, names) ?? describeFields(known, names);
       return report(reporter, 'language/unknown-value', { written }, at, hint);
     }
     value = next.value;
@@ -153,8 +154,11 @@ function isNamespace(name: string): boolean {
   return name === 'params' || name === 'matrix';
 }
 
-function undeclared(word: string, names: readonly string[]): Text {
-  if (names.length === 0)
-    return msg`[nothing-declared-under] nothing is declared under \`${word}:\` here`;
-  return msg`[known-fields] \`${word}\` has ${formatList(names)}`;
+function describeFields(owner: string, names: readonly string[]): Text {
+  if (names.length === 0) {
+    if (!isNamespace(owner)) return msg`[no-fields] \`${owner}\` has no fields`;
+    return msg`[nothing-declared-under] nothing is declared under \`${owner}:\` here`;
+  }
+  if (!isNamespace(owner)) return msg`[there-are] there are ${formatList(names)}`;
+  return msg`[known-fields] \`${owner}\` has ${formatList(names)}`;
 }

@@ -99,7 +99,7 @@ function explainStage({ name, from, steps, at }: Stage, cluster: LoadedCluster):
 
 function paramsOf({ model, params, values }: LoadedScenario): ExplainedParam[] {
   return params.map(({ name, type, about }) => {
-    const node = values?.kind === 'map' ? entryOf(values, name)?.value : undefined;
+    const node = entryOf(values, name)?.value;
     const value = node ? formatOneLine(node) : '';
     const from = Object.hasOwn(model.params, name) ? 'command line' : 'default';
     return { name, type, value, from, about };
@@ -122,12 +122,7 @@ function checksOf(model: ScenarioModel): ExplainedCheck[] {
     .map(({ title, at }) => ({ title: title.replace('eventually: ', ''), at }));
   const all = { ...model, eventually };
   return (['always', 'never', 'eventually', 'sometimes'] as const).flatMap((when) =>
-    all[when].map(({ title, at }) => ({
-      when,
-      check: title,
-      file: at.file,
-      line: at.line,
-    })),
+    all[when].map(({ title, at }) => ({ when, check: title, file: at.file, line: at.line })),
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { formatList } from '../../plugin/problem.ts';
 import { describeSelector, type Selector } from '../../plugin/selector.ts';
-import type { ClusterModel, ScenarioModel, Step } from '../model.ts';
+import type { ClusterModel, ScenarioModel } from '../model.ts';
 
 type RoleSelector = Extract<Selector, { kind: 'role' }>;
 
@@ -12,16 +12,9 @@ export function explainSelectors(
 ): { readonly text: string; readonly meaning: string }[] {
   const { cluster } = scenario;
   const found = new Map<string, string>();
-  const parts = [
-    scenario.bindings,
-    scenario.workloads,
-    scenario.timeline,
-    scenario.always,
-    scenario.never,
-    scenario.eventually,
-    scenario.sometimes,
-  ];
-  for (const selector of parts.flatMap(selectorsIn)) {
+  const { bindings, workloads, timeline, always, never, eventually, sometimes } = scenario;
+  const parts = [bindings, workloads, timeline, always, never, eventually, sometimes];
+  for (const selector of selectorsIn(parts)) {
     const meaning = meaningOf(selector, cluster);
     const text = describeSelector(selector);
     if (meaning !== undefined && !found.has(text)) found.set(text, meaning);
@@ -34,8 +27,7 @@ function selectorsIn(value: unknown): Selector[] {
   // `count` only counts matches, so its selector needs no explanation.
   if ('expectation' in value && value.expectation === 'count') return [];
   if (isSelector(value)) return value.kind === 'list' ? selectorsIn(value.items) : [value];
-  const inner = value as Readonly<Record<string, unknown>> & Partial<Step>;
-  return Object.values(inner).flatMap(selectorsIn);
+  return Object.values(value).flatMap(selectorsIn);
 }
 
 function isSelector(value: object): value is Selector {

@@ -2,6 +2,7 @@
 
 import type { MapEntry, MapNode } from '../../plugin/source.ts';
 import type { StepSources } from '../check/scope-context.ts';
+import { toSourceNode } from '../load/plain.ts';
 import { entryLines, writeItem } from '../load/write-yaml.ts';
 import type { Step } from '../model.ts';
 import { COMMON_STEP_KEYS } from '../verbs/common.ts';
@@ -50,10 +51,5 @@ function groupYaml(step: Step<'steps'> | Step<'parallel'>, map: MapNode | undefi
 
 /** Builds the source of a generated step, such as one for `eventually`. */
 function sourceFromTitle({ at, title, verb }: Step): MapNode {
-  const text = title.replace(`${verb}: `, '');
-  return {
-    kind: 'map',
-    entries: [{ key: verb, keyAt: at, value: { kind: 'scalar', text, at } }],
-    at,
-  };
+  return toSourceNode({ [verb]: title.replace(`${verb}: `, '') }, at) as MapNode;
 }

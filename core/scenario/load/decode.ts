@@ -17,20 +17,16 @@ export function decodeText(name: string, bytes: Uint8Array): DecodeResult {
   if (first === 0xfe && second === 0xff) return { text: asUtf8(decode('utf-16be', bytes) ?? '') };
   const head = new TextDecoder('latin1').decode(bytes.subarray(0, 200));
   const encoding = XML_ENCODING.exec(head)?.[3];
+  const why = encoding
+    ? msg`[not-first-line] it is not ${encoding}, as its first line says`
+    : msg`[not-utf] it is not UTF-8`;
   if (encoding !== undefined && !UTF_8.test(encoding)) {
     const text = decode(encoding, bytes);
-    if (text === undefined)
-      return { why: msg`[not-first-line] it is not ${encoding}, as its first line says` };
-    return { text: asUtf8(text) };
+    return text === undefined ? { why } : { text: asUtf8(text) };
   }
   const text = decode('utf-8', bytes);
   if (text !== undefined) return { text };
-  if (LATIN1_EXTENSIONS.test(name)) return { text: decode('latin1', bytes) ?? '' };
-  return {
-    why: encoding
-      ? msg`[not-first-line] it is not ${encoding}, as its first line says`
-      : msg`[not-utf] it is not UTF-8`,
-  };
+  return LATIN1_EXTENSIONS.test(name) ? { text: decode('latin1', bytes) ?? '' } : { why };
 }
 
 /**

@@ -1,15 +1,17 @@
 /** The loader's `Files` on the real file system. */
 
-import { readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { registerInputFile } from '../../output/inputs.ts';
 import type { Files } from './files.ts';
 
 export const DISK_FILES: Files = {
   kindOf(path) {
-    const stat = statOf(path);
-    if (!stat) return undefined;
-    return stat.isDirectory() ? 'folder' : 'file';
+    try {
+      return statSync(path).isDirectory() ? 'folder' : 'file';
+    } catch {
+      return undefined;
+    }
   },
   read(path) {
     registerInputFile(path);
@@ -21,11 +23,3 @@ export const DISK_FILES: Files = {
     return files.map((entry) => resolve(entry.parentPath, entry.name));
   },
 };
-
-function statOf(path: string): Stats | undefined {
-  try {
-    return statSync(path, { throwIfNoEntry: false });
-  } catch {
-    return undefined;
-  }
-}

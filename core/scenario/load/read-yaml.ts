@@ -18,9 +18,11 @@ import {
   type YAMLMap,
 } from 'yaml';
 import { SIZE_LIMITS } from '../../errors/limits.ts';
-import { msg } from '../../errors/message.ts';
+import { type Facts, msg, type Text } from '../../errors/message.ts';
+import type { ErrorCode } from '../../errors/table.ts';
 import { createScalarNode, problem } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, Problem, SourceNode, Span } from '../../plugin/source.ts';
+import { asList } from '../check/shape.ts';
 import { SpanFinder } from './span-finder.ts';
 import { syntaxProblems } from './syntax-problems.ts';
 import { findTruncatedText } from './truncated-text.ts';
@@ -56,8 +58,8 @@ export function readYaml(file: string, source: string): ParsedYaml {
     return { root: undefined, problems };
   }
   if (!trustworthy) return { root: undefined, problems };
-  const walk = new Walk(document, places, problems);
-  return { root: walk.node(document.contents, [], []), problems };
+  const converter = new NodeConverter(document, places, problems);
+  return { root: converter.node(document.contents, [], []), problems };
 }
 
 function parse(text: string, lineCounter: LineCounter): Document.Parsed[] {
@@ -75,7 +77,7 @@ function parse(text: string, lineCounter: LineCounter): Document.Parsed[] {
 
 type Path = readonly string[];
 
-class Walk {
+class NodeConverter {
   #nodes = 0;
 
   constructor(
@@ -97,29 +99,30 @@ class Walk {
     return this.#scalar(node as Scalar, path);
   }
 
+  /** Reports a problem, and returns an empty text in place of the invalid node. */
+  #invalid(code: ErrorCode, facts: Facts, at: Span, hint?: Text): SourceNode {
+    this.problems.push(problem(code, facts, at, hint));
+    return createScalarNode('', at);
+  }
+
   #tooMany(node: Node): SourceNode {
     const at = this.places.ofNode(node);
-    if (this.#nodes === SIZE_LIMITS.yamlValues.most + 1) {
-      const why = msg`[aliases-unfold-more] the aliases expand to more than ${SIZE_LIMITS.yamlValues.most} values`;
-      this.problems.push(problem('yaml/alias', { why }, at));
-    }
-    return createScalarNode('', at);
+    if (this.#nodes > SIZE_LIMITS.yamlValues.most + 1) return createScalarNode('', at);
+    const why = msg`[aliases-unfold-more] the aliases expand to more than ${SIZE_LIMITS.yamlValues.most} values`;
+    return this.#invalid('yaml/alias', { why }, at);
   }
 
   #alias(node: Alias, path: Path, aliases: readonly string[]): SourceNode {
     const target = node.resolve(this.document);
     const at = this.places.ofNode(node);
-    if (target && !aliases.includes(node.source)) {
-      return this.node(target, path, [...aliases, node.source]);
+    if (!target) {
+      const why = msg`[repeats-what-no] \`*${node.source}\` has no earlier anchor \`&${node.source}\``;
+      const hint = msg`[string-starts-must] a string that starts with \`*\` must be quoted`;
+      return this.#invalid('yaml/alias', { why }, at, hint);
     }
-    const why = target
-      ? msg`[stands-inside-itself] \`*${node.source}\` is used inside \`&${node.source}\` itself`
-      : msg`[repeats-what-no] \`*${node.source}\` has no earlier anchor \`&${node.source}\``;
-    const hint = target
-      ? undefined
-      : msg`[string-starts-must] a string that starts with \`*\` must be quoted`;
-    this.problems.push(problem('yaml/alias', { why }, at, hint));
-    return createScalarNode('', at);
+    if (!aliases.includes(node.source)) return this.node(target, path, [...aliases, node.source]);
+    const why = msg`[stands-inside-itself] \`*${node.source}\` is used inside \`&${node.source}\` itself`;
+    return this.#invalid('yaml/alias', { why }, at);
   }
 
   #refuseTag(node: Node): void {
@@ -132,11 +135,7 @@ class Walk {
 
   #scalar(node: Scalar, path: Path): SourceNode {
     const { at, origin } = this.places.ofScalar(node);
-    if (node.value === null) {
-      if (mayBeEmpty(path)) return { kind: 'map', entries: [], at };
-      this.problems.push(problem('yaml/empty', {}, at));
-      return createScalarNode('', at);
-    }
+    if (node.value === null) return this.#missing(at, path, false);
     const cut = findTruncatedText(node, path);
     if (cut) this.problems.push(problem('yaml/text-cut', { rest: cut.rest }, at, cut.hint));
     const block = node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED';
@@ -176,14 +175,13 @@ class Walk {
     return { kind: 'map', entries: [...entries.values()], at: this.places.ofNode(node) };
   }
 
-  /** `{ a }` in a flow map: a key without a value. */
+  /** Handles a key without a value: `a:`, or `{ a }` in a flow map. */
   #missing(at: Span, path: Path, isAfterComma: boolean): SourceNode {
     if (mayBeEmpty(path)) return { kind: 'map', entries: [], at };
     const hint = isAfterComma
       ? msg`[inside-comma-ends] inside \`{ }\`, a comma ends a text: quote the text, or write the keys on lines of their own`
       : undefined;
-    this.problems.push(problem('yaml/empty', {}, at, hint));
-    return createScalarNode('', at);
+    return this.#invalid('yaml/empty', {}, at, hint);
   }
 
   #key(pair: Pair<Node, unknown>) {
@@ -193,19 +191,14 @@ class Walk {
       return { name, quoted: key.type !== 'PLAIN', at: this.places.ofScalar(key).at };
     }
     const at = this.places.ofNode(key);
-    const written = isMap(key)
-      ? msg`[map] a map`
-      : isAlias(key)
-        ? msg`[alias] an alias`
-        : msg`[list] a list`;
+    const got = isAlias(key) ? msg`[alias] an alias` : msg`[list] a list`;
     if (isMap(key)) this.problems.push(problem('yaml/braces', {}, at));
-    else this.problems.push(problem('yaml/bad-key', { got: written }, at));
+    else this.problems.push(problem('yaml/bad-key', { got }, at));
     return undefined;
   }
 
   #merge(pair: Pair<Node, Node | null>, path: Path, aliases: readonly string[]): MapEntry[] {
-    const value = pair.value ? this.node(pair.value, path, aliases) : undefined;
-    const sources = value?.kind === 'list' ? value.items : value ? [value] : [];
+    const sources = pair.value ? asList(this.node(pair.value, path, aliases)) : [];
     return sources.flatMap((source) => {
       if (source.kind === 'map') return source.entries;
       const why = msg`[takes-map-list] \`<<\` takes a map, or a list of maps`;

@@ -1,9 +1,10 @@
 /** Loads files of steps, which `use:` runs with parameters. */
 
-import { msg } from '../../errors/message.ts';
-import { problem } from '../../plugin/problem.ts';
-import type { MapNode, Problem, ScalarNode } from '../../plugin/source.ts';
-import type { StepsFile } from '../check/scope-context.ts';
+import { msg, type Text } from '../../errors/message.ts';
+import { getOrCreate } from '../../machine/threads.ts';
+import { type ProblemSink, report } from '../../plugin/problem.ts';
+import type { MapNode } from '../../plugin/source.ts';
+import type { ScopeContext } from '../check/scope-context.ts';
 import { checkKeys, entryOf, expectMap } from '../check/shape.ts';
 import { STEPS_FILE_WORDS } from '../grammar/steps-file-words.ts';
 import { isVerb } from '../verbs/index.ts';
@@ -26,75 +27,43 @@ export function isQuorateStepsFile(root: MapNode): boolean {
   return verb === true && root.entries.every(({ key }) => KEYS.includes(key));
 }
 
-export function checkStepsFileKeys(root: MapNode, report: (problem: Problem) => void): void {
-  checkKeys(root, KEYS, msg`[file-steps] a file of steps`, { problem: report });
+export function checkStepsFileKeys(root: MapNode, reporter: ProblemSink): void {
+  checkKeys(root, KEYS, msg`[file-steps] a file of steps`, reporter);
 }
 
-export class StepsFiles {
-  readonly #read = new Map<string, ParsedYaml>();
-
-  constructor(private readonly sources: Sources) {}
-
-  /** Loads the steps file at `path`. `chain` lists the files that led to this one, to detect cycles. */
-  readonly use = (
-    path: ScalarNode,
-    chain: readonly string[],
-    report: (problem: Problem) => void,
-  ): StepsFile | undefined => {
-    const file = this.sources.resolveFrom(path.at.file, path.text);
+/** Returns the function that loads the file of a `use` step. It parses each file only once. */
+export function createStepsLoader(sources: Sources): ScopeContext['use'] {
+  const parsed = new Map<string, ParsedYaml>();
+  return ({ text: path, at }, chain, reporter) => {
+    const file = sources.resolveFrom(at.file, path);
     if (chain.includes(file)) {
       const cycle = [...chain.slice(chain.indexOf(file)), file].join(' → ');
-      report(problem('language/cyclic-use', { chain: cycle }, path.at));
-      return undefined;
+      return report(reporter, 'language/cyclic-use', { chain: cycle }, at);
     }
-    const yaml = this.#file(file, path, report);
-    for (const found of yaml?.problems ?? []) report(found);
-    if (!yaml?.root) return undefined;
-    const wanted = msg`[map-steps] a map with \`steps:\``;
-    const root = expectMap(
-      yaml.root,
-      msg`[file-steps] a file of steps`,
-      { problem: report },
-      wanted,
-    );
-    if (!root) return undefined;
-    if (isStepsFile(root)) {
-      checkStepsFileKeys(root, report);
-      return { file, root };
-    }
-    const got = entryOf(root, 'timeline')
-      ? msg`[scenario] a scenario`
-      : entryOf(root, 'hosts') && msg`[cluster] a cluster`;
-    const parameters = {
-      path: path.text,
-      got: got || msg`[map-without-steps] a map without \`steps:\``,
-    };
-    report(problem('language/no-steps-file', parameters, path.at));
-    return undefined;
-  };
-
-  #file(
-    file: string,
-    path: ScalarNode,
-    report: (problem: Problem) => void,
-  ): ParsedYaml | undefined {
-    const known = this.#read.get(file);
-    if (known) return known;
-    const read = this.sources.read(file);
+    const read = sources.read(file);
     if (!read) {
-      const from = msg`[path-taken-from] the path is taken from the folder of ${path.at.file}`;
-      const hint = path.text.startsWith('/')
+      const hint = path.startsWith('/')
         ? msg`[nothing-path] there is nothing at this path`
-        : from;
-      report(problem('input/no-such-file', { path: path.text }, path.at, hint));
-      return undefined;
+        : msg`[path-taken-from] the path is taken from the folder of ${at.file}`;
+      return report(reporter, 'input/no-such-file', { path }, at, hint);
     }
-    if ('why' in read) {
-      report(problem('input/unreadable', { path: path.text, why: read.why }, path.at));
-      return undefined;
+    if ('why' in read) return report(reporter, 'input/unreadable', { path, why: read.why }, at);
+    const yaml = getOrCreate(parsed, file, () => readYaml(file, read.text));
+    for (const found of yaml.problems) reporter.problem(found);
+    const what = msg`[file-steps] a file of steps`;
+    const wanted = msg`[map-steps] a map with \`steps:\``;
+    const root = yaml.root && expectMap(yaml.root, what, reporter, wanted);
+    if (!root) return undefined;
+    if (!isStepsFile(root)) {
+      return report(reporter, 'language/no-steps-file', { path, got: describeFile(root) }, at);
     }
-    const yaml = readYaml(file, read.text);
-    this.#read.set(file, yaml);
-    return yaml;
-  }
+    checkStepsFileKeys(root, reporter);
+    return { file, root };
+  };
+}
+
+function describeFile(root: MapNode): Text {
+  if (entryOf(root, 'timeline')) return msg`[scenario] a scenario`;
+  if (entryOf(root, 'hosts')) return msg`[cluster] a cluster`;
+  return msg`[map-without-steps] a map without \`steps:\``;
 }

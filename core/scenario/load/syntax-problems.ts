@@ -102,11 +102,8 @@ function diagnoseByLine(
     const hint = value.startsWith('[..]')
       ? msg`[wildcard-any-part] the wildcard for any part of a line is \`<...>\``
       : msg`[write-single-quotes] write it in single quotes, or as a block below \`|\``;
-    return diagnosis(
-      'yaml/first-character',
-      { character: msg`[begins-list] \`[\`, which begins a list,` },
-      hint,
-    );
+    const character = msg`[begins-list] \`[\`, which begins a list,`;
+    return diagnosis('yaml/first-character', { character }, hint);
   }
   return undefined;
 }
@@ -185,12 +182,8 @@ function diagnoseEarlierCause(
     if (!glued) return undefined;
     const at = places.span(start, line.trim().length);
     const why = msg`[blank-missing-after] a space is missing after the colon`;
-    return problem(
-      'yaml/syntax',
-      { why },
-      at,
-      msg`[write-key-value] write \`${glued[2]}: ${glued[3]}\``,
-    );
+    const hint = msg`[write-key-value] write \`${glued[2]}: ${glued[3]}\``;
+    return problem('yaml/syntax', { why }, at, hint);
   }
   return undefined;
 }

@@ -4,11 +4,12 @@ import { msg } from '../../errors/message.ts';
 import type { ConfigurationFile } from '../../plugin/define.ts';
 import { nameHint } from '../../plugin/names.ts';
 import { checkPlaceholders } from '../../plugin/placeholders.ts';
+import { createScalarNode } from '../../plugin/problem.ts';
 import type { MapNode, Problem, ScalarNode } from '../../plugin/source.ts';
 import { t } from '../../plugin/types.ts';
 import { checkChangedKeys } from '../check/conf.ts';
 import type { Scope } from '../check/scope.ts';
-import { entryOf, formatOneLine, readScalars } from '../check/shape.ts';
+import { entryOf, formatOneLine, scalarsAt } from '../check/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { host } from './modifiers.ts';
 import { hostOf } from './place.ts';
@@ -33,11 +34,8 @@ export const configure = defineVerb({
   read(step, scope) {
     const { verb, map, base } = step;
     const selector = hostOf(step, scope);
-    const name = scope.scalar(
-      verb.value,
-      '`configure`',
-      msg`[name-conf-file] the name of a configuration file`,
-    );
+    const wanted = msg`[name-conf-file] the name of a configuration file`;
+    const name = scope.scalar(verb.value, '`configure`', wanted);
     const file = name && findFile(name, scope);
     const changes = ['set', 'unset'].flatMap((key) => entryOf(map, key) ?? []);
     if (changes.length === 0) {
@@ -50,20 +48,16 @@ export const configure = defineVerb({
       problem: (problem) => scope.problem(problem),
       warning: (warning) => void warnings.push(warning),
     });
-    const title = [
-      base.title,
-      ...changes.map(({ key, value }) => `${key} ${formatOneLine(value)}`),
-    ];
-    return (
-      selector && {
-        title: title.join(', '),
-        host: selector,
-        file,
-        set: step.beside.set ?? {},
-        unset: keys.flatMap(({ key, value }) => (value ? [] : key.text)),
-        warnings,
-      }
-    );
+    if (!selector) return undefined;
+    const details = changes.map(({ key, value }) => `${key} ${formatOneLine(value)}`);
+    return {
+      title: [base.title, ...details].join(', '),
+      host: selector,
+      file,
+      set: step.beside.set ?? {},
+      unset: keys.flatMap(({ key, value }) => (value ? [] : key.text)),
+      warnings,
+    };
   },
 });
 
@@ -79,12 +73,8 @@ function findFile({ text, at }: ScalarNode, scope: Scope): string | undefined {
   if (found) {
     const wanted = msg`[xml-or-properties] an XML or properties file`;
     const parameters = { what: '`configure`', wanted, got: `\`${text}\`` };
-    return scope.report(
-      'language/wrong-shape',
-      parameters,
-      at,
-      msg`[change-with-write] change this file with \`write\``,
-    );
+    const hint = msg`[change-with-write] change this file with \`write\``;
+    return scope.report('language/wrong-shape', parameters, at, hint);
   }
   const names = files.flatMap(([name, { definition }]) => (hasKeys(definition) ? name : []));
   return scope.report('cluster/no-conf', { name: text }, at, nameHint(text, names, 'files'));
@@ -92,13 +82,11 @@ function findFile({ text, at }: ScalarNode, scope: Scope): string | undefined {
 
 /** Returns the keys of `set` with their values, followed by the keys of `unset`. */
 function readKeys(step: MapNode, scope: Scope): { key: ScalarNode; value?: ScalarNode }[] {
-  const [set, unset] = [entryOf(step, 'set')?.value, entryOf(step, 'unset')?.value];
+  const set = entryOf(step, 'set')?.value;
   const assigned = (set?.kind === 'map' ? set.entries : []).flatMap(({ key, keyAt, value }) =>
-    value.kind === 'scalar'
-      ? [{ key: { kind: 'scalar', text: key, at: keyAt } as const, value }]
-      : [],
+    value.kind === 'scalar' ? { key: createScalarNode(key, keyAt), value } : [],
   );
-  const removed = (unset ? readScalars(unset, '`unset`', scope) : []).map((key) => ({ key }));
+  const removed = scalarsAt(step, 'unset', scope).map((key) => ({ key }));
   for (const { key } of [...assigned, ...removed]) checkPlaceholders(key, scope);
   for (const { key } of removed) {
     if (!assigned.some((other) => other.key.text === key.text)) continue;

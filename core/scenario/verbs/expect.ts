@@ -58,13 +58,9 @@ export const expect = defineVerb({
     const throughout = entryOf(map, 'for');
     if (throughout) {
       const owners = msg`[expect-checks] \`expect\` of checks`;
-      const parameters = {
-        key: 'for',
-        verb: msg`[expect-terminal] \`expect\` of a terminal`,
-        owners,
-      };
+      const verb = msg`[expect-terminal] \`expect\` of a terminal`;
       const hint = msg`[wait-first-then] wait first, then expect what it has printed`;
-      scope.report('language/misplaced', parameters, throughout.keyAt, hint);
+      scope.report('language/misplaced', { key: 'for', verb, owners }, throughout.keyAt, hint);
     }
     if (!place || !result) return undefined;
     return { ...common, checks: [], screen: { terminal: place.terminal, result } };

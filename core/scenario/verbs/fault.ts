@@ -2,7 +2,6 @@
 
 import { createMessage, msg, render } from '../../errors/message.ts';
 import { faultLasts } from '../../plugin/define.ts';
-import { nameHint } from '../../plugin/names.ts';
 import { readOptions } from '../../plugin/options.ts';
 import { t } from '../../plugin/types.ts';
 import { entryOf, formatOneLine } from '../check/shape.ts';
@@ -46,22 +45,14 @@ export const fault = defineVerb({
     const name = scope.scalar(verb.value, '`fault`', msg`[name-fault] the name of a fault`);
     if (!name) return undefined;
     const { faults } = scope.registry;
-    const definition = faults.get(name.text)?.definition;
-    if (!definition) {
-      const names = [...faults.keys()];
-      const hint = nameHint(name.text, names, 'faults');
-      return scope.report('language/unknown-fault', { name: name.text }, name.at, hint);
-    }
+    const definition = scope.lookUp(faults, name, 'language/unknown-fault', 'faults');
+    if (!definition) return undefined;
     const owner = msg`[fault] the fault \`${name.text}\``;
     const lasts = entryOf(map, 'for');
     if (lasts && !faultLasts(definition)) {
       const hint = msg`[over-once-undo] this fault is instantaneous; undo it with a separate step`;
-      scope.report(
-        'language/misplaced',
-        { key: 'for', verb: owner, owners: '' },
-        lasts.keyAt,
-        hint,
-      );
+      const parameters = { key: 'for', verb: owner, owners: '' };
+      scope.report('language/misplaced', parameters, lasts.keyAt, hint);
     }
     const beside = [...Object.keys(step.beside), ...Object.keys(COMMON_STEP_KEYS)];
     const source = { owner, entries: others, at: name.at, beside };

@@ -6,7 +6,7 @@ import { reportChoice } from '../../plugin/names.ts';
 import type { SourceNode } from '../../plugin/source.ts';
 import { readHandle, t } from '../../plugin/types.ts';
 import type { Scope } from '../check/scope.ts';
-import { entryOf, readScalars } from '../check/shape.ts';
+import { entryOf, scalarsAt } from '../check/shape.ts';
 import type { ValueType } from '../grammar/word.ts';
 import { defineVerb } from './define-verb.ts';
 
@@ -52,7 +52,7 @@ export const heal = defineVerb({
       return scope.report('language/misplaced', parameters, entry.keyAt);
     }
     const known = [...new Set(scope.cluster.hosts.flatMap((host) => host.roles))];
-    for (const name of readScalars(entry.value, '`roles`', scope)) {
+    for (const name of scalarsAt(map, 'roles', scope)) {
       if (!known.includes(name.text)) reportChoice(scope, name, known);
     }
     return { ...value, roles };
@@ -64,11 +64,7 @@ export function readFaultHandle(node: SourceNode, scope: Scope): string | undefi
   if (handle === undefined) return undefined;
   const kind = scope.boundKind(handle);
   if (kind === 'fault') return handle;
-  const got =
-    kind === 'run'
-      ? msg`[command] a command`
-      : kind === 'workload'
-        ? msg`[workload] a workload`
-        : msg`[step] a step`;
+  const other = kind === 'workload' ? msg`[workload] a workload` : msg`[step] a step`;
+  const got = kind === 'run' ? msg`[command] a command` : other;
   return scope.report('language/wrong-handle', { name: handle, got }, node.at);
 }

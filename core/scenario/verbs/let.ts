@@ -15,12 +15,8 @@ import { defineVerb } from './define-verb.ts';
 export const bindings: ValueType<readonly Binding[]> = {
   kind: 'bindings',
   read(node, scope, what) {
-    const map = expectMap(
-      node,
-      what,
-      scope,
-      msg`[map-old-leader] a map, as \`{ old: leader QuorumPeerMain }\``,
-    );
+    const wanted = msg`[map-old-leader] a map, as \`{ old: leader QuorumPeerMain }\``;
+    const map = expectMap(node, what, scope, wanted);
     return map?.entries.flatMap((entry) => readBinding(entry, scope) ?? []);
   },
   schema: () => schemaRef('bindings'),
@@ -35,9 +31,7 @@ function readBinding({ key, keyAt, value }: MapEntry, scope: Scope): Binding | u
   const text = scope.scalar(value, `\`${key}\``, msg`[selector-text] a selector or a text`);
   const isValid = text && checkPlaceholders(text, scope);
   const bound = scope.bind(key, 'text', keyAt);
-  return text && isValid && bound
-    ? { name: key, value: { text: text.text }, at: keyAt }
-    : undefined;
+  return isValid && bound ? { name: key, value: { text: text.text }, at: keyAt } : undefined;
 }
 
 export const bind = defineVerb({

@@ -69,8 +69,6 @@ interface StepWithLimit {
 
 export function readTimeLimit({ beside, map }: StepWithLimit): TimeLimit | undefined {
   const at = entryOf(map, 'within')?.keyAt;
-  return (
-    beside.within &&
-    at && { ...beside.within, every: beside.every ?? SECOND, since: beside.since, at }
-  );
+  if (!beside.within || !at) return undefined;
+  return { ...beside.within, every: beside.every ?? SECOND, since: beside.since, at };
 }

@@ -60,10 +60,8 @@ export const steps = defineVerb({
     if (choose === undefined) return { ...group, steps: readSteps(verb.value, scope) };
     const inner = scope.inLoop(new Map());
     const steps = readSteps(verb.value, inner);
-    scope.hideNamesOf(
-      inner,
-      msg`[group-choose-keeps] names bound in a group with \`choose\` are local to it`,
-    );
+    const why = msg`[group-choose-keeps] names bound in a group with \`choose\` are local to it`;
+    scope.hideNamesOf(inner, why);
     return { ...group, steps };
   },
 });

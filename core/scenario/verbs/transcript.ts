@@ -1,7 +1,7 @@
 /** `transcript`: a pasted terminal session with prompts, commands and expected output. */
 
 import { msg } from '../../errors/message.ts';
-import { readTemplate } from '../../plugin/matcher.ts';
+import { MatcherReader } from '../../plugin/matcher.ts';
 import { findHostByName } from '../../plugin/names.ts';
 import { formatList, substringSpan } from '../../plugin/problem.ts';
 import type { ScalarNode } from '../../plugin/source.ts';
@@ -16,14 +16,7 @@ const PROMPTS: readonly RegExp[] = [
   /^\[(?<user>[\w.-]+)@(?<host>[\w.-]+)\s+(?<directory>[^\]]+)\]\s?[#$](?: (?<text>.*))?$/,
 ];
 
-interface Prompt {
-  readonly user: string;
-  readonly host: string;
-  readonly directory: string;
-  readonly text: string;
-}
-
-function promptOf(line: string): Prompt | undefined {
+function parsePrompt(line: string) {
   for (const shape of PROMPTS) {
     const found = shape.exec(line)?.groups;
     if (!found) continue;
@@ -48,10 +41,10 @@ export const transcript = defineVerb({
     const wanted = msg`[session-pasted-below] a session, pasted below \`|\``;
     const node = scope.scalar(verb.value, '`transcript`', wanted);
     if (!node) return undefined;
-    const isValid = readTemplate(node, scope);
+    const isValid = new MatcherReader(scope).checkTemplate(node);
     const lines = linesOf(node);
     const first = lines.find(({ text }) => text.trim() !== '');
-    if (!first || !promptOf(first.text)) {
+    if (!first || !parsePrompt(first.text)) {
       const example = `root@${scope.hosts[0] ?? 'm1'}:~# hostname`;
       return scope.report('language/no-prompt', { example }, first?.at ?? node.at);
     }
@@ -80,13 +73,13 @@ function linesOf(node: ScalarNode): PastedLine[] {
 }
 
 function nextPrompt(lines: readonly PastedLine[], from: number): number {
-  const next = lines.findIndex(({ text }, at) => at > from && promptOf(text) !== undefined);
+  const next = lines.findIndex(({ text }, at) => at > from && parsePrompt(text) !== undefined);
   return next < 0 ? lines.length : next;
 }
 
 function readCommand(lines: readonly PastedLine[], scope: Scope): PastedCommand | undefined {
   const [line] = lines;
-  const prompt = line && promptOf(line.text);
+  const prompt = line && parsePrompt(line.text);
   if (!line || !prompt) return undefined;
   const { user, directory } = prompt;
   const host = findHostByName(prompt.host, scope.hosts);
@@ -106,14 +99,8 @@ function readCommand(lines: readonly PastedLine[], scope: Scope): PastedCommand 
     text += `\n${lines[typed]!.text.replace(/^> ?/, '')}`;
     typed++;
   }
-  return {
-    host,
-    directory,
-    text,
-    at: line.at,
-    typedUntil: lines[typed - 1]!.at,
-    output: lines.slice(typed),
-  };
+  const typedUntil = lines[typed - 1]!.at;
+  return { host, directory, text, at: line.at, typedUntil, output: lines.slice(typed) };
 }
 
 function partOf({ text, at }: PastedLine, part: string): PastedLine['at'] {

@@ -2,9 +2,9 @@
 
 import { msg } from '../../errors/message.ts';
 import { TEXT_SCHEMA } from '../../plugin/json-schema.ts';
-import { nameHint } from '../../plugin/names.ts';
-import type { MapEntry } from '../../plugin/source.ts';
+import type { MapEntry, ScalarNode } from '../../plugin/source.ts';
 import { t } from '../../plugin/types.ts';
+import { readEvent } from '../check/checks.ts';
 import type { Scope } from '../check/scope.ts';
 import { checkKeys, entryOf, expectMap } from '../check/shape.ts';
 import { readKeywords, type ValueType } from '../grammar/word.ts';
@@ -33,17 +33,7 @@ const TRIGGER_CALLS: readonly string[] = [
 
 const event: ValueType<string> = {
   kind: 'event',
-  read(node, scope, what) {
-    const name = scope.scalar(node, what, msg`[name-event] the name of an event`)?.text;
-    const names = [...scope.registry.events.keys()];
-    if (name === undefined || names.includes(name)) return name;
-    return scope.report(
-      'language/unknown-event',
-      { name },
-      node.at,
-      nameHint(name, names, 'events'),
-    );
-  },
+  read: (node, scope) => readEvent(node, scope) && (node as ScalarNode).text,
   schema: () => TEXT_SCHEMA,
 };
 
@@ -78,11 +68,8 @@ export function readTrigger(
   checkKeys(map, Object.keys(TRIGGER_WORDS), where, scope);
   const [callEntry, eventEntry] = [entryOf(map, 'call'), entryOf(map, 'event')];
   if (callEntry && eventEntry) {
-    return scope.report(
-      'language/both',
-      { keys: msg`[call-event] \`call\` and \`event\`` },
-      eventEntry.keyAt,
-    );
+    const keys = msg`[call-event] \`call\` and \`event\``;
+    return scope.report('language/both', { keys }, eventEntry.keyAt);
   }
   if (!callEntry && !eventEntry) {
     return scope.report('language/missing-key', { where, key: 'call', example: 'fsync' }, keyAt);

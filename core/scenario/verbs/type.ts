@@ -30,11 +30,8 @@ export const type = defineVerb({
     const line = value?.replace(/\n$/, '');
     if (line?.includes('\n')) scope.report('language/one-line', {}, verb.value.at);
     if (!entryOf(map, 'terminal')) {
-      const parameters = {
-        where: msg`[the-step] the step \`${base.title}\``,
-        key: 'terminal',
-        example: 'alice',
-      };
+      const where = msg`[the-step] the step \`${base.title}\``;
+      const parameters = { where, key: 'terminal', example: 'alice' };
       scope.report('language/missing-key', parameters, verb.keyAt);
     }
     const place = terminalOf(step, scope);

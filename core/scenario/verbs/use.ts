@@ -2,13 +2,13 @@
 
 import { msg } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { formatList } from '../../plugin/problem.ts';
+import { formatList, reportEmpty } from '../../plugin/problem.ts';
 import { readSelector } from '../../plugin/selector.ts';
-import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
+import type { MapEntry, SourceNode } from '../../plugin/source.ts';
 import type { Scope } from '../check/scope.ts';
 import { entryOf, expectMap, formatOneLine } from '../check/shape.ts';
 import { checkValue, errorPlaceholder, type Param, readParams } from '../expand/params.ts';
-import { substitute } from '../expand/substitute.ts';
+import { substituteParams } from '../expand/substitute.ts';
 import { defineVerb } from './define-verb.ts';
 import type { GroupNames } from './steps.ts';
 
@@ -24,38 +24,25 @@ export const use = defineVerb({
     },
   },
   read({ verb, map, base, readSteps }, scope) {
-    const path = scope.scalar(
-      verb.value,
-      '`use`',
-      msg`[path-file-steps] the path of a file of steps`,
-    );
-    if (path?.text === '') {
-      const parameters = {
-        what: '`use`',
-        wanted: msg`[path-file-steps] the path of a file of steps`,
-        got: 'empty',
-      };
-      return scope.report('language/wrong-shape', parameters, path.at);
-    }
+    const wanted = msg`[path-file-steps] the path of a file of steps`;
+    const path = scope.scalar(verb.value, '`use`', wanted);
+    if (path?.text === '') return reportEmpty(scope, path.at, '`use`', wanted);
     const used = path && scope.use(path);
     if (!used) return undefined;
     const { file, root } = used;
     const params = readParams(root, scope);
-    const values = readWith(entryOf(map, 'with'), params, path.text, verb, scope);
-    const filled = new Map<string, SourceNode>([
-      ['params', { kind: 'map', entries: values, at: root.at }],
-      ['matrix', { kind: 'map', entries: [], at: root.at }],
-    ]);
+    const given = entryOf(map, 'with');
+    const values = readWith(given, params, path.text, verb, scope);
     const body = entryOf(root, 'steps');
     const seen = mentionedNames(values, scope);
     const inner = scope.inFile(file, seen);
-    const steps = body ? readSteps(substitute(body.value, filled, scope), inner) : [];
+    const steps = body ? readSteps(substituteParams(body.value, values, scope), inner) : [];
     scope.hideNamesOf(inner, msg`[keeps-what-binds] names bound in ${file} are local to it`);
     const text = (key: string) => {
       const value = entryOf(root, key)?.value;
       return value?.kind === 'scalar' ? value.text : undefined;
     };
-    const title = titleOf(path.text, entryOf(map, 'with'));
+    const title = given ? `use: ${path.text}, ${formatOneLine(given.value)}` : `use: ${path.text}`;
     const name = base.name ?? text('name');
     return {
       verb: 'steps',
@@ -69,10 +56,6 @@ export const use = defineVerb({
     };
   },
 });
-
-function titleOf(path: string, given: MapEntry | undefined): string {
-  return given ? `use: ${path}, ${formatOneLine(given.value)}` : `use: ${path}`;
-}
 
 function readWith(
   entry: MapEntry | undefined,
@@ -119,7 +102,6 @@ function mentionedNames(values: readonly MapEntry[], scope: Scope): string[] {
 
 function wordsOf(node: SourceNode): string[] {
   if (node.kind === 'scalar') return node.text.match(/[\w-]+/g) ?? [];
-  const inner: readonly SourceNode[] =
-    node.kind === 'list' ? node.items : (node as MapNode).entries.map(({ value }) => value);
+  const inner = node.kind === 'list' ? node.items : node.entries.map(({ value }) => value);
   return inner.flatMap(wordsOf);
 }

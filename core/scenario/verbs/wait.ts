@@ -4,7 +4,7 @@ import { msg } from '../../errors/message.ts';
 import { parseDuration } from '../../plugin/duration.ts';
 import { schemaRef } from '../../plugin/json-schema.ts';
 import { readChecks } from '../check/checks.ts';
-import { entryOf } from '../check/shape.ts';
+import { entryOf, NAME_PATTERN } from '../check/shape.ts';
 import type { ValueType } from '../grammar/word.ts';
 import type { Check } from '../step-parts.ts';
 import { defineVerb } from './define-verb.ts';
@@ -33,7 +33,7 @@ const until: ValueType<Until> = {
     const wanted = msg`[duration-handle-fault] a duration, the handle of a fault, a workload, or \`{ event: … }\``;
     const text = scope.scalar(node, what, wanted)?.text;
     if (text === undefined) return undefined;
-    if (/^[A-Za-z][\w-]*$/.test(text)) {
+    if (NAME_PATTERN.test(text)) {
       const isWorkload = scope.boundKind(text) === 'workload';
       const handle = isWorkload ? text : readFaultHandle(node, scope);
       return handle === undefined ? undefined : { handle };
@@ -60,13 +60,9 @@ export const wait = defineVerb({
   read(step, scope) {
     const limit = entryOf(step.map, 'within');
     if (limit && step.value && 'duration' in step.value) {
-      const parameters = {
-        key: 'within',
-        verb: msg`[wait-duration] a \`wait\` for a duration`,
-        owners: '',
-      };
+      const verb = msg`[wait-duration] a \`wait\` for a duration`;
       const hint = msg`[pause-lasts-exactly] a pause lasts exactly as long as it says; leave it out`;
-      scope.report('language/misplaced', parameters, limit.keyAt, hint);
+      scope.report('language/misplaced', { key: 'within', verb, owners: '' }, limit.keyAt, hint);
     }
     const orSkip = step.beside['if possible'] && { orSkip: true };
     return step.value && { until: step.value, within: readTimeLimit(step), ...orSkip };
