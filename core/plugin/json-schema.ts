@@ -14,12 +14,11 @@ export function schemaRef(name: string): JsonSchema {
 }
 
 /** A string that matches the whole pattern or has a placeholder. `message` is shown otherwise. */
-export function patternSchema(pattern: string, message: string, more: JsonSchema = {}): JsonSchema {
+export function patternSchema(pattern: string, message: string): JsonSchema {
   return {
     type: 'string',
     pattern: `^\\s*(${pattern})\\s*$|${PLACEHOLDER_PATTERN}`,
     errorMessage: message,
-    ...more,
   };
 }
 

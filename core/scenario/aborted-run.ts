@@ -34,7 +34,9 @@ export function abortedFailure(
   steps: readonly StepResult[],
   timeMs: number,
 ): Failure {
-  const current = currentStep(scenario, steps);
+  const ended = new Set(steps.map(({ path }) => path));
+  const current =
+    firstUnfinished(scenario.setup, '0.', ended) ?? firstUnfinished(scenario.timeline, '', ended);
   const { code, message, exit, detail } = error;
   return render({
     ...blankFailure({ kind: code, by: code, message, at: current?.step.at ?? scenario.at }),
@@ -47,25 +49,11 @@ export function abortedFailure(
   });
 }
 
-interface StepWithPath {
-  readonly step: Step;
-  readonly path: string;
-}
-
-function currentStep(
-  scenario: ScenarioModel,
-  ended: readonly StepResult[],
-): StepWithPath | undefined {
-  const paths = new Set(ended.map(({ path }) => path));
-  const inSetup = firstUnfinished(scenario.setup, '0.', paths);
-  return inSetup ?? firstUnfinished(scenario.timeline, '', paths);
-}
-
 function firstUnfinished(
   steps: readonly Step[],
   prefix: string,
   ended: ReadonlySet<string>,
-): StepWithPath | undefined {
+): { readonly step: Step; readonly path: string } | undefined {
   for (const [at, step] of steps.entries()) {
     const path = `${prefix}${at + 1}`;
     if (ended.has(path)) continue;

@@ -25,7 +25,7 @@ export function misspeltCommands({ model, cluster }: LoadedScenario): Problem[] 
   const commands = allSteps(model.timeline).filter((step) => step.verb === 'run');
   return commands.flatMap(({ at, text, result }) => {
     const word = FIRST_WORD.exec(text)?.[1];
-    const meant = word !== undefined && result.exit === undefined && suggestCommand(word, cluster);
+    const meant = word && result.exit === undefined && suggestCommand(word, cluster.registry);
     if (!word || !meant) return [];
     return [warning(CODE, { command: word }, at, `did you mean \`${meant}\`?`)];
   });
@@ -34,7 +34,7 @@ export function misspeltCommands({ model, cluster }: LoadedScenario): Problem[] 
 /** Suggests a fix if this output shows that a command or service was not found. */
 export function hintForNotFound(output = '', registry: Registry): Text | undefined {
   const word = /(\S+): command not found/.exec(output)?.[1];
-  const meant = word ? suggestCommand(word, { registry }) : commandOfService(output, registry);
+  const meant = word ? suggestCommand(word, registry) : commandOfService(output, registry);
   return meant ? msg`[failure-write] Write \`${meant}\`.` : undefined;
 }
 
@@ -57,10 +57,7 @@ function commandOfService(output: string, registry: Registry): string | undefine
   return undefined;
 }
 
-function suggestCommand(
-  word: string,
-  { registry }: { readonly registry: Registry },
-): string | undefined {
+function suggestCommand(word: string, registry: Registry): string | undefined {
   const isKnown = SHELL_WORDS.has(word) || registry.commands.has(word);
   return isKnown ? undefined : nearSpelling(word, registry.commands.keys());
 }

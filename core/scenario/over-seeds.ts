@@ -4,10 +4,12 @@
  */
 
 import { render, type Translatable } from '../errors/message.ts';
+import { mapValues } from '../plugin/collections.ts';
+import { groupBy } from '../plugin/group-by.ts';
 import type { Matcher } from '../plugin/matcher.ts';
-import { formatValueOrLowerBound, type MeasureUnit } from '../plugin/measurement.ts';
+import { formatValueOrLowerBound } from '../plugin/measurement.ts';
 import type { Span } from '../plugin/source.ts';
-import type { ScenarioResult } from './result.ts';
+import type { MeasureResult, ScenarioResult } from './result.ts';
 
 /** The name in `over-seeds` -> its quantile. */
 export const STATISTICS = { least: 0, median: 0.5, p99: 0.99, most: 1 } as const;
@@ -35,36 +37,29 @@ type Measured = Pick<ScenarioResult, 'seed' | 'workloads' | 'measures'>;
 
 /** Returns the distribution of each measure, ignoring runs without a value. */
 export function distributions(runs: readonly Measured[]): ReadonlyMap<string, Distribution> {
-  const found = new Map<string, Omit<Quantile, 'text'>[]>();
-  const units = new Map<string, MeasureUnit>();
-  for (const { seed, workloads, measures } of runs) {
+  const samples = runs.flatMap(({ seed, workloads, measures }) => {
     const own = workloads.flatMap(({ name, measures }) =>
       Object.entries(measures).map(([measure, result]) => [`${name}.${measure}`, result] as const),
     );
-    for (const [name, { value, unit, isOpen }] of [...own, ...Object.entries(measures)]) {
-      units.set(name, unit);
-      found.set(name, [...(found.get(name) ?? []), { value, seed, ...(isOpen && { isOpen }) }]);
-    }
-  }
-  return new Map(
-    [...found].map(([name, values]) => [name, distribution(values, units.get(name)!)]),
-  );
+    return [...own, ...Object.entries(measures)].map(([name, result]) => ({
+      ...result,
+      name,
+      seed,
+    }));
+  });
+  const groups = groupBy(samples, ({ name }) => name);
+  return new Map(groups.map((group) => [group[0]!.name, distribution(group)]));
 }
 
-function distribution(values: readonly Omit<Quantile, 'text'>[], unit: MeasureUnit): Distribution {
+function distribution(samples: readonly (MeasureResult & { seed: number })[]): Distribution {
   const rank = ({ isOpen = false }) => Number(isOpen);
-  const sorted = values.toSorted(
+  const sorted = samples.toSorted(
     (a, b) => rank(a) - rank(b) || a.value - b.value || a.seed - b.seed,
   );
-  const quantiles = Object.entries(STATISTICS).map(([name, share]) => {
-    const sample = sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)]!;
-    return [
-      name,
-      render({
-        ...sample,
-        text: formatValueOrLowerBound(sample.value, unit, sample.isOpen),
-      }),
-    ];
-  });
-  return Object.fromEntries(quantiles) as Distribution;
+  return mapValues(STATISTICS, (share) => {
+    const { value, seed, unit, isOpen } =
+      sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)]!;
+    const text = formatValueOrLowerBound(value, unit, isOpen);
+    return render({ value, seed, ...(isOpen && { isOpen }), text });
+  }) as Distribution;
 }

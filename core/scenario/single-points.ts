@@ -2,6 +2,7 @@
 
 import { concat, joinTexts, msg, render, type Translatable, term } from '../errors/message.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
+import { unique } from '../plugin/collections.ts';
 import type { Registry } from '../plugin/registry.ts';
 import { leadingStates } from '../plugin/service.ts';
 
@@ -41,18 +42,17 @@ export function findSinglePoints(
     const lost = all.filter((host) => isLost(host, role));
     const left = all.length - lost.length;
     if (lost.length === 0 || left > (needs === 'one' ? 0 : all.length / 2)) return [];
-    const where = [...new Set(lost)];
+    const where = unique(lost);
     const share =
       all.length === 1
         ? msg`[the-only] the only ${role}`
         : msg`[some-of-role] ${lost.length} of the ${all.length} ${role}s`;
     const what = msg`[hosts-have] ${joinTexts(where, concat` ${term('and')} `)} ${where.length > 1 ? 'have' : 'has'} ${share}`;
-    const add =
-      lost.length > 1
-        ? msg`[place-them-apart] Place them apart`
-        : needs === 'one'
-          ? msg`[add-second] Add a second ${role}`
-          : msg`[run-three-since] Run three ${role}s, since a majority must be left`;
+    const more =
+      needs === 'one'
+        ? msg`[add-second] Add a second ${role}`
+        : msg`[run-three-since] Run three ${role}s, since a majority must be left`;
+    const add = lost.length > 1 ? msg`[place-them-apart] Place them apart` : more;
     return [render({ role, advice: msg`[so-no-key] ${what}, so no key helps. ${add}.` })];
   });
 }

@@ -9,6 +9,7 @@ import type { FaultBar, HostChart, OutageBar, RunChart, StateSpan, TimedScreen }
 import type { ScreenPart } from '../result.ts';
 import { buildMessagesAndLocks, endedSessionField, type PictureSources } from './chart-picture.ts';
 import type { FaultState } from './view/fault-state.ts';
+import { PROCESS_KINDS } from './view/world-view.ts';
 
 export interface ChartSources extends PictureSources {
   readonly alterations: FaultState;
@@ -18,15 +19,10 @@ export interface ChartSources extends PictureSources {
 const FAULT = { began: 'timeline/fault', ended: 'timeline/healed' } as const;
 
 const CHARTED = new Set<string>([
-  ...[
-    EVENT_KIND.booted,
-    EVENT_KIND.poweredOff,
-    EVENT_KIND.started,
-    EVENT_KIND.exited,
-    EVENT_KIND.stopped,
-    EVENT_KIND.continued,
-  ],
-  ...[EVENT_KIND.state, EVENT_KIND.output, EVENT_KIND.fired, FAULT.began, FAULT.ended],
+  ...PROCESS_KINDS,
+  EVENT_KIND.output,
+  EVENT_KIND.fired,
+  ...Object.values(FAULT),
 ]);
 
 export function isCharted(kind: string, registry: Registry): boolean {

@@ -59,7 +59,7 @@ export function isCoverageKind(kind: string): boolean {
 export function readCoverage(trace: readonly TraceRecord[], sources: Sources): RunCoverage {
   const reader = new CoverageReader(sources);
   for (const record of trace) reader.apply(record);
-  return reader.reach;
+  return reader.coverage;
 }
 
 class CoverageReader {
@@ -76,7 +76,7 @@ class CoverageReader {
 
   constructor(private readonly sources: Sources) {}
 
-  get reach(): RunCoverage {
+  get coverage(): RunCoverage {
     const { roles } = this.sources.registry;
     const led = [...this.daemons.values()].flatMap(({ role, state }) =>
       roles.get(role)!.definition.standing?.[state] === 'leads' ? role : [],

@@ -43,7 +43,7 @@ export async function buildMachines(
   lanes: readonly number[],
   source: PluginSource,
 ): Promise<Machine[]> {
-  const { hosts } = spec.cluster;
+  const { hosts, disk, epochMs, startup, limits, systemd } = spec.cluster;
   const first = await registryOf(spec, source);
   const shared = first.plugins.every(isShareable) ? first : undefined;
   const sharedPrograms = shared && programsOf(shared, spec);
@@ -54,14 +54,23 @@ export async function buildMachines(
     const registry = shared ?? (await registryOf(spec, source));
     const host = hosts[lane - 1]!;
     const image = getOrCreate(images, host.name, () => imageOf(spec, host, registry));
-    const { systemd } = spec.cluster;
-    machines.push(
-      buildMachine(spec, host, systemd ? [...image, unitFiles(systemd, host, registry)] : image, {
-        network,
-        programs: sharedPrograms ?? programsOf(registry, spec),
-        services: registry.plugins.flatMap((plugin) => plugin.services ?? []),
-      }),
-    );
+    const options: MachineOptions = {
+      self: { lane: host.index, name: host.name, address: host.address },
+      lookahead: spec.lookahead,
+      disk,
+      epochMs,
+      startup,
+      limits: {
+        instant: SIZE_LIMITS.eventsAtOnce.most,
+        events: limits.events,
+        bytes: limits.bytes,
+      },
+      network,
+      programs: sharedPrograms ?? programsOf(registry, spec),
+      services: registry.plugins.flatMap((plugin) => plugin.services ?? []),
+    };
+    const trees = systemd ? [...image, unitFiles(systemd, host, registry)] : image;
+    machines.push(new Machine(options, trees));
   }
   return machines;
 }
@@ -96,38 +105,13 @@ function registryOfPlugins(plugins: readonly string[], source: PluginSource): Pr
   if (!areBuiltIn(plugins)) return load();
   const known = registries.get(source) ?? new Map<string, Promise<Registry>>();
   registries.set(source, known);
-  const key = plugins.join();
-  const registry = known.get(key) ?? load();
-  known.set(key, registry);
-  return registry;
-}
-
-function buildMachine(
-  spec: RunSpecification,
-  host: HostPlan,
-  image: readonly FileTree[],
-  parts: Pick<MachineOptions, 'network' | 'programs' | 'services'>,
-): Machine {
-  const { cluster, lookahead } = spec;
-  const { limits } = cluster;
-  const options = {
-    self: { lane: host.index, name: host.name, address: host.address },
-    lookahead,
-    disk: cluster.disk,
-    epochMs: cluster.epochMs,
-    startup: cluster.startup,
-    limits: { instant: SIZE_LIMITS.eventsAtOnce.most, events: limits.events, bytes: limits.bytes },
-    ...parts,
-  };
-  return new Machine(options, image);
+  return getOrCreate(known, plugins.join(), load);
 }
 
 export function networkOf({ cluster, seed, outside }: RunSpecification): NetworkOptions {
-  const { latency, jitter, bytesPerSecond, unreachable } = cluster.network;
   const peers = cluster.hosts.map(({ name, address, index }) => ({ lane: index, name, address }));
-  const links = { latency, jitter, bytesPerSecond, unreachable };
-  const others = outside.map((host) => ({ ...host, isOutside: true }));
-  return { seed, hosts: [...peers, ...others], portObservers: outside.slice(0, 1), ...links };
+  const hosts = [...peers, ...outside.map((host) => ({ ...host, isOutside: true }))];
+  return { seed, hosts, portObservers: outside.slice(0, 1), ...cluster.network };
 }
 
 /** The images of all stages, in order. */

@@ -8,6 +8,7 @@ import { ProgressBoard } from '../../executor/watch.ts';
 import type { Executor } from '../../kernel/executor.ts';
 import type { TraceRecord } from '../../kernel/trace.ts';
 import { IMPORT_SOURCE } from '../../plugin/loader.ts';
+import type { PluginSource } from '../../plugin/plugin-source.ts';
 import { areBuiltIn } from '../../plugin/reserved.ts';
 import type { RunChart } from '../chart.ts';
 import type { ScenarioModel } from '../model.ts';
@@ -42,8 +43,7 @@ export async function runScenario(
   // Must precede the loading of plugins, which may keep references to the blocked functions.
   if (options.fenced) setCurrentExecutor(undefined);
   const progress = new ProgressBoard(options.watch);
-  const makeHosts = (spec: RunSpecification) =>
-    createExecutor(spec, { ...options, plugins }, progress);
+  const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
   const run = { ...options, plugins, makeHosts, progress, yieldToEventLoop: periodicYield() };
   const { result, past, errors } = await simulate(scenario, run);
   return {
@@ -63,13 +63,8 @@ function periodicYield(): () => Promise<void> | undefined {
 
 async function createExecutor(
   spec: RunSpecification,
-  {
-    executor,
-    perThread = 1,
-    fenced,
-    plugins,
-    abort,
-  }: RunOptions & Required<Pick<RunOptions, 'plugins'>>,
+  { executor, perThread = 1, fenced, abort }: RunOptions,
+  plugins: PluginSource,
   watch: ProgressBoard,
 ): Promise<Executor> {
   if (executor === 'threads') {

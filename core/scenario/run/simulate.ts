@@ -17,7 +17,7 @@ import type { PluginSource } from '../../plugin/plugin-source.ts';
 import { blankResult } from '../blank.ts';
 import type { ScenarioModel } from '../model.ts';
 import type { CaveatResult, ScenarioResult } from '../result.ts';
-import { applyExpectedFailure, type FinalOutcome } from './checks/expected-failure.ts';
+import { applyExpectedFailure } from './checks/expected-failure.ts';
 import { sometimesFailure } from './checks/final-checks.ts';
 import { watchInvariants } from './checks/invariants.ts';
 import { explainFailure } from './failure/failure.ts';
@@ -75,28 +75,16 @@ export async function simulate(
   timeline.lane.progress = options.progress;
   const maxEvents = outside ? MAX_KEPT : Number.POSITIVE_INFINITY;
   const view = new WorldView(timeline, names, maxEvents);
-  const { seed, onStep } = options;
-  const rewrites = options.update ? [] : undefined;
-  const director = new TimelineRunner({
-    timeline,
-    view,
-    registry,
-    scenario,
-    seed,
-    rewrites,
-    onStep,
-  });
-  director.slack = options.realTime && options.realTime.slackMs * 1_000;
-  director.keepsStates = options.keepStates ?? false;
-  director.workloads.keepsOutages = options.keepOutages ?? false;
+  const runner = new TimelineRunner(timeline, view, registry, scenario, options);
+  runner.slack = options.realTime && options.realTime.slackMs * 1_000;
   // Real neighbours produce no events, so invariants over the whole cluster cannot be checked.
   const seesAll = outside === undefined || outside.neighbours.length === 0;
-  const vacuousInvariants = seesAll && !options.realTime ? watchInvariants(director) : () => [];
-  endOnFailure(director, names);
-  if (!outside) endAtLimit(director, scenario);
+  const vacuousInvariants = seesAll && !options.realTime ? watchInvariants(runner) : () => [];
+  endOnFailure(runner, names);
+  if (!outside) endAtLimit(runner);
   timeline.lane.at(0, () => {
     timeline.lane.markWoken();
-    director.run().catch((error: unknown) => failOnException(director, error));
+    runner.run().catch((error: unknown) => failOnException(runner, error));
   });
   const coordinator = new Coordinator(executor, timeline, {
     lanes: names.length,
@@ -107,78 +95,89 @@ export async function simulate(
     inputs: outside?.inputs,
     yieldToEventLoop: options.yieldToEventLoop,
     interrupted: (time) => {
-      options.onProgress(time, director.current);
+      options.onProgress(time, runner.current);
       return options.interrupted();
     },
   });
-  const pastOf = (read: TraceReaderSources['read'], end = timeline.lane.now): TraceReader =>
+  const createReader = (read: TraceReaderSources['read'], end = timeline.lane.now): TraceReader =>
     new TraceReader({
       read,
       names,
       registry,
       cluster: scenario.cluster,
       endMs: end / 1_000,
-      alterations: director.alterations,
-      outages: () => director.workloads.outageBars,
+      alterations: runner.alterations,
+      outages: () => runner.workloads.outageBars,
       asides: () => coordinator.annotations(end),
-      stepAt: (path) => director.stepTracker.stepAt(path),
+      stepAt: (path) => runner.stepTracker.stepAt(path),
     });
   if (options.visitor) {
-    const past = () => pastOf((wants) => coordinator.visibleRecords(wants));
-    director.visit = new InteractiveSession(director, options.visitor, past, executor);
+    const readTrace = () => createReader((wants) => coordinator.visibleRecords(wants));
+    runner.session = new InteractiveSession(runner, options.visitor, readTrace, executor);
   }
   if (outside)
-    serve(director, outside, coordinator, () => pastOf(() => coordinator.tail().records));
+    serve(runner, outside, coordinator, () => createReader(() => coordinator.tail().records));
   try {
-    const histories = new Histories(director);
+    const histories = new Histories(runner);
     await histories.open();
     const outcome = await coordinator.run();
-    if (outcome.reason === 'idle') failIdle(director, scenario, outcome);
+    if (outcome.reason === 'idle') failIdle(runner, outcome);
     const interrupted =
-      outcome.reason === 'interrupted' || director.serving?.wasStoppedEarly === true;
+      outcome.reason === 'interrupted' || runner.serving?.wasStoppedEarly === true;
     if (outcome.reason === 'ended' && !interrupted && !options.ofSweep)
-      director.failure ??= sometimesFailure(director, outcome.end);
-    if (!interrupted) failByHistory(director, histories.check(outcome.end, options.progress));
-    const past = pastOf((wants) => outcome.log.merged(wants), outcome.end);
-    const failure = await explainFailure(director, outcome, past, coordinator, names);
+      runner.failure ??= sometimesFailure(runner.sightings, outcome.end);
+    if (!interrupted) failByHistory(runner, histories.check(outcome.end, options.progress));
+    const past = createReader((wants) => outcome.log.merged(wants), outcome.end);
+    const found = await explainFailure(runner, outcome, past, coordinator, names);
     const fails = interrupted ? undefined : scenario.fails;
-    const judgement = applyExpectedFailure(fails, failure, director.failedIn);
-    const result = summarize(scenario, options, director, outcome, judgement, {
+    const { failure, expectedFailure } = applyExpectedFailure(fails, found, runner.failedIn);
+    const lanes = scenario.cluster.hosts.map(({ index }) => index);
+    const vacuous = runner.monitors.flatMap((monitor) => monitor.vacuous);
+    const result: ScenarioResult = {
+      ...blankResult(scenario, options),
       interrupted,
-      vacuous: failure
-        ? []
-        : [...director.monitors.vacuous, ...vacuousInvariants(), ...histories.vacuous],
-      workloads: director.workloads.results.map((result) => histories.addTo(result)),
-      ...caveatsOf(outcome.log.annotations(outcome.end), names),
-      ...(failure &&
-        options.keepWarnings && {
-          warnings: await lastWarnings(coordinator, scenario.cluster.hosts, outcome.end),
-        }),
+      vacuous: found ? [] : [...vacuous, ...vacuousInvariants(), ...histories.vacuous],
+      workloads: runner.workloads.results.map((result) => histories.addTo(result)),
+      ...collectCaveats(outcome.log.annotations(outcome.end), names),
+      ...(found &&
+        options.keepWarnings && { warnings: await lastWarnings(coordinator, lanes, outcome.end) }),
       wallTimeMs: performance.now() - startedAt,
-    });
+      passed: failure === undefined && !interrupted,
+      steps: runner.steps,
+      failure,
+      expectedFailure,
+      brokeAsTold: expectedFailure,
+      sightings: runner.sightings,
+      measures: runner.measures.results,
+      takeovers: runner.measures.takeovers,
+      rewrites: runner.commands.rewrites,
+      traceHash: outcome.hash,
+      traceEvents: outcome.events,
+      virtualTimeMs: outcome.end / 1_000,
+    };
     if (!options.keepErrors) return { result, past };
-    return { result, past, errors: await loggedErrors(coordinator, scenario.cluster.hosts) };
+    return { result, past, errors: await loggedErrors(coordinator, lanes) };
   } finally {
     await executor.stop();
   }
 }
 
 function serve(
-  director: TimelineRunner,
+  runner: TimelineRunner,
   { live }: ExternalPeers,
   coordinator: Coordinator,
-  past: () => TraceReader,
+  readTrace: () => TraceReader,
 ): void {
-  const inspector = new RunInspector(director, past);
-  const serving = new Serving(director, live, (error) => failOnException(director, error));
-  director.serving = serving;
+  const inspector = new RunInspector(runner, readTrace);
+  const serving = new Serving(runner, live, (error) => failOnException(runner, error));
+  runner.serving = serving;
   live?.onStart({
     inspector,
-    ports: clientPorts(director),
-    webPorts: () => webPorts(director),
+    ports: clientPorts(runner),
+    webPorts: () => webPorts(runner),
     programs: serving.programs,
     place: () => ({
-      ...inspector.place(director.names),
+      ...inspector.place(runner.names),
       why: 'end',
       step: undefined,
       failure: undefined,
@@ -203,41 +202,41 @@ async function makeExecutor(spec: RunSpecification, options: SimulationOptions):
 }
 
 /** Ends the run when the timeline learns of a defect in a host's code. */
-function endOnFailure(director: TimelineRunner, names: readonly string[]): void {
-  director.timeline.on(FAILED_EVENT, (record) => {
+function endOnFailure(runner: TimelineRunner, names: readonly string[]): void {
+  runner.timeline.on(FAILED_EVENT, (record) => {
     const error = errorOfFailedEvent(record.data);
-    director.fail({
+    runner.fail({
       kind: error.code,
       message: messageAt(error, 'message'),
-      at: director.currentAt,
+      at: runner.currentAt,
       actual: names[record.lane],
-      about: { lane: record.lane, sequence: record.sequence },
+      about: record,
       exit: 3,
       cure: messageAt(error, 'hint'),
     });
   });
 }
 
-function endAtLimit(director: TimelineRunner, scenario: ScenarioModel): void {
-  const { timeline } = director;
+function endAtLimit(runner: TimelineRunner): void {
+  const { timeline, scenario } = runner;
   const { time } = scenario.cluster.limits;
   timeline.lane.at(time, () =>
-    director.fail({
+    runner.fail({
       kind: 'kernel/too-long',
       message: msg`[run-reached-limit] the run reached the limit of ${time / 1e6} s of virtual time`,
-      at: director.currentAt,
+      at: runner.currentAt,
       exit: 3,
       cure: msg`[shorten-scenario-raise] Shorten the scenario, or raise \`limits.time\` in the cluster file, or \`--max-time\`.`,
     }),
   );
 }
 
-function failOnException(director: TimelineRunner, error: unknown): void {
+function failOnException(runner: TimelineRunner, error: unknown): void {
   const thrown = error instanceof Error ? error : new Error(String(error));
-  director.fail({
+  runner.fail({
     kind: 'machine/program-threw',
     message: msg`[timeline-threw] the timeline threw ${thrown.name}: ${thrown.message}`,
-    at: director.scenario.at,
+    at: runner.scenario.at,
     exit: 3,
     cure: msg`[defect-quorate-plugin] This is a defect of Quorate, or of a plugin whose check or fault it is.`,
     detail: thrown.stack,
@@ -245,73 +244,38 @@ function failOnException(director: TimelineRunner, error: unknown): void {
 }
 
 /** Fails the run if a step waits but no further event can occur. */
-function failIdle(director: TimelineRunner, scenario: ScenarioModel, outcome: RunOutcome): void {
-  director.failure ??= {
+function failIdle(runner: TimelineRunner, outcome: RunOutcome): void {
+  runner.failure ??= {
     kind: 'expectation',
-    message: msg`[nothing-happens-any] no further event can occur, but this step still waits: ${director.current}`,
-    at: scenario.at,
+    message: msg`[nothing-happens-any] no further event can occur, but this step still waits: ${runner.current}`,
+    at: runner.scenario.at,
     exit: 1,
     time: outcome.end,
   };
 }
 
 /** Records a linearizability violation. It replaces a failed check, because the violation happened earlier. */
-function failByHistory(director: TimelineRunner, failure: FailureDraft | undefined): void {
-  const known = director.failure;
+function failByHistory(runner: TimelineRunner, failure: FailureDraft | undefined): void {
+  const known = runner.failure;
   if (!failure || (known && (known.exit !== 1 || failure.exit !== 1))) return;
-  director.failure = failure;
-  director.failedIn = [];
+  runner.failure = failure;
+  runner.failedIn = [];
 }
 
-function caveatsOf(
-  asides: readonly Annotation[],
+function collectCaveats(
+  annotations: readonly Annotation[],
   lanes: readonly string[],
 ): Pick<ScenarioResult, 'caveats'> {
   const byName = new Map<string, CaveatResult>();
-  for (const { time, lane, words } of asides) {
+  for (const { time, lane, words } of annotations) {
     if (words[0] === DIAGRAM_TAG) continue;
     const [kind, name, text, program] = words as [CaveatResult['kind'], string, string, string];
+    const message = messageFromNotes(words, text);
     const first =
       byName.get(name) ??
-      render({
-        kind,
-        name,
-        text: messageFromNotes(words, text),
-        program,
-        atMs: time / 1_000,
-        hosts: [],
-      });
+      render({ kind, name, text: message, program, atMs: time / 1_000, hosts: [] });
     const certain = words[4] === CERTAIN_BUG && { isCertain: true };
     byName.set(name, { ...first, ...certain, hosts: [...first.hosts, lanes[lane]!] });
   }
   return byName.size > 0 ? { caveats: [...byName.values()] } : {};
-}
-
-function summarize(
-  scenario: ScenarioModel,
-  options: SimulationOptions,
-  director: TimelineRunner,
-  outcome: RunOutcome,
-  { failure, expectedFailure }: FinalOutcome,
-  more: Pick<
-    ScenarioResult,
-    'interrupted' | 'vacuous' | 'workloads' | 'caveats' | 'warnings' | 'wallTimeMs'
-  >,
-): ScenarioResult {
-  return {
-    ...blankResult(scenario, options),
-    ...more,
-    passed: failure === undefined && !more.interrupted,
-    steps: director.steps,
-    failure,
-    expectedFailure,
-    brokeAsTold: expectedFailure,
-    sightings: director.monitors.sightings,
-    measures: director.measures.results,
-    takeovers: director.measures.takeovers,
-    rewrites: director.commands.rewrites,
-    traceHash: outcome.hash,
-    traceEvents: outcome.events,
-    virtualTimeMs: outcome.end / 1_000,
-  };
 }

@@ -7,7 +7,7 @@ import type { Registry } from '../../plugin/registry.ts';
 import type { Selector } from '../../plugin/selector.ts';
 import type { Span } from '../../plugin/source.ts';
 import type { ScenarioModel, Step } from '../model.ts';
-import type { Rewrite, StepResult } from '../result.ts';
+import type { Sighting, StepResult } from '../result.ts';
 import { titleOf } from '../step-parts.ts';
 import { Commands } from './actions/commands.ts';
 import { Edits } from './actions/edits.ts';
@@ -16,9 +16,10 @@ import { Terminals } from './actions/terminals.ts';
 import { collectChecks, eventKindsForFaults, eventKindsOf } from './checks/check-run.ts';
 import { FaultEffectChecker } from './checks/effects.ts';
 import { checkEventually, requireTriggered } from './checks/final-checks.ts';
-import { Monitors } from './checks/monitors.ts';
-import type { InteractiveSession, NextPath } from './live/interactive-session.ts';
+import { Monitor } from './checks/monitor.ts';
+import type { InteractiveSession } from './live/interactive-session.ts';
 import type { Serving } from './live/serving.ts';
+import type { RunOptions } from './options.ts';
 import {
   type FailureDraft,
   type FailureReason,
@@ -43,11 +44,9 @@ import { Workloads } from './workloads/workloads.ts';
 /** Steps that may stop a daemon on purpose. They turn off the automatic restarts after `heal: everything`. */
 const DISRUPTIVE_VERBS: readonly Step['verb'][] = ['fault', 'run', 'type', 'transcript'];
 
+type RunnerOptions = Pick<RunOptions, 'seed' | 'update' | 'keepStates' | 'keepOutages' | 'onStep'>;
+
 export class TimelineRunner implements StepContext {
-  readonly timeline: TimelineHost;
-  readonly view: WorldView;
-  readonly registry: Registry;
-  readonly scenario: ScenarioModel;
   readonly questions: ProbeWatcher;
   readonly commands: Commands;
   readonly terminals: Terminals;
@@ -59,7 +58,7 @@ export class TimelineRunner implements StepContext {
   readonly workloads: Workloads;
   readonly measures: Measures;
   readonly stepTracker = new StepTracker();
-  readonly monitors = new Monitors(this);
+  readonly monitors: Monitor[] = [];
   /** Armed faults that have not been triggered yet, by id. */
   readonly armed = new Map<string, ArmedStep>();
   readonly steps: StepResult[] = [];
@@ -69,70 +68,58 @@ export class TimelineRunner implements StepContext {
   startedAt = 0;
   current: Text = '';
   currentAt: Span;
-  keepsStates = false;
   /** Only with real hosts: how late a step with `at` may begin, in microseconds. */
   slack: number | undefined;
-  visit: InteractiveSession | undefined;
+  session: InteractiveSession | undefined;
   serving: Serving | undefined;
   readonly worldSources: WorldSources;
-  private readonly onStep: (step: StepResult) => void;
   private faults = 0;
 
-  constructor(options: {
-    readonly timeline: TimelineHost;
-    readonly view: WorldView;
-    readonly registry: Registry;
-    readonly scenario: ScenarioModel;
-    readonly seed: number;
-    readonly rewrites: Rewrite[] | undefined;
-    readonly onStep: (step: StepResult) => void;
-  }) {
-    this.timeline = options.timeline;
-    this.view = options.view;
-    this.registry = options.registry;
-    this.scenario = options.scenario;
-    this.currentAt = options.scenario.at;
-    this.onStep = options.onStep;
+  constructor(
+    readonly timeline: TimelineHost,
+    readonly view: WorldView,
+    readonly registry: Registry,
+    readonly scenario: ScenarioModel,
+    private readonly options: RunnerOptions,
+  ) {
+    this.currentAt = scenario.at;
     this.worldSources = {
-      timeline: options.timeline,
-      view: options.view,
+      timeline,
+      view,
       alterations: this.alterations,
-      cluster: options.scenario.cluster,
-      workloads: (name) => this.workloads.processes(name, this.view.processes()),
+      cluster: scenario.cluster,
+      workloads: (name) => this.workloads.processes(name, view.processes()),
       measure: (name, within, names) => this.measures.read(name, within, names),
-      roles: new Map([...options.registry.roles].map(([name, role]) => [name, role.definition])),
+      roles: new Map([...registry.roles].map(([name, role]) => [name, role.definition])),
       seed: options.seed,
     };
-    this.questions = new ProbeWatcher(this.timeline);
-    this.commands = new Commands(this.timeline, options.rewrites);
+    this.questions = new ProbeWatcher(timeline);
+    this.commands = new Commands(timeline, options.update ? [] : undefined);
     this.terminals = new Terminals(this.commands);
-    this.edits = new Edits(this.timeline);
-    this.workloads = new Workloads(this);
+    this.edits = new Edits(timeline);
+    this.workloads = new Workloads(this, options.keepOutages);
     this.measures = new Measures(this, this.workloads);
     // Events are recorded from the start, since a later check may refer to earlier ones.
-    const kinds = [
-      ...eventKindsOf(this.registry, collectChecks(this.scenario)),
-      ...eventKindsForFaults(this.registry),
-    ];
-    for (const kind of kinds) this.view.keep(this.timeline, kind);
+    const kinds = eventKindsOf(registry, collectChecks(scenario));
+    for (const kind of [...kinds, ...eventKindsForFaults(registry)]) view.keep(timeline, kind);
+  }
+
+  get sightings(): Sighting[] {
+    return this.monitors.flatMap((monitor) => monitor.sightings);
   }
 
   async run(): Promise<void> {
-    const { scenario, timeline } = this;
+    const { scenario, timeline, names } = this;
     let { at } = scenario;
     try {
-      await this.runSteps(scenario.setup, {
-        names: new BoundNames(),
-        path: '0',
-        depth: 0,
-        setup: true,
-      });
+      const setup = { names: new BoundNames(), path: '0', depth: 0, setup: true };
+      await this.runSteps(scenario.setup, setup);
       this.startedAt = timeline.now;
       this.supervisor.begin(this.slack !== undefined);
       this.serving?.notifyReady();
       for (const binding of scenario.bindings) {
         at = binding.at;
-        await this.bind([binding], this.names);
+        await this.bind([binding], names);
       }
       at = scenario.at;
       await this.workloads.start();
@@ -141,13 +128,9 @@ export class TimelineRunner implements StepContext {
         this.startedAt = timeline.now;
         this.workloads.countFromNow();
       }
-      const monitor = this.monitors.open(scenario, this.names);
-      await this.runSteps(scenario.timeline, {
-        names: this.names,
-        path: '',
-        depth: 0,
-        setup: false,
-      });
+      const monitor = new Monitor(this, scenario, names);
+      this.monitors.push(monitor);
+      await this.runSteps(scenario.timeline, { names, path: '', depth: 0, setup: false });
       requireTriggered(this);
       await this.workloads.stop();
       this.effects.allEnded();
@@ -161,12 +144,15 @@ export class TimelineRunner implements StepContext {
   }
 
   async runSteps(steps: readonly Step[], scope: StepScope): Promise<void> {
-    const nextPath = pathsBelow(scope.path);
+    // Typed steps take numbers too, so a step's path can differ from its position in the file.
+    const prefix = scope.path === '' ? '' : `${scope.path}.`;
+    let count = 0;
+    const nextPath = () => `${prefix}${++count}`;
     for (const [at, step] of steps.entries()) {
-      await this.visit?.before(step, scope, nextPath, pathBelow(scope.path, at + 1));
+      await this.session?.before(step, scope, nextPath, `${prefix}${at + 1}`);
       await this.runStep(step, { ...scope, path: nextPath() });
     }
-    if (scope.path === '') await this.visit?.atEnd(scope, nextPath);
+    if (scope.path === '') await this.session?.atEnd(scope, nextPath);
   }
 
   async runStep(step: Step, scope: StepScope): Promise<StepOutcome> {
@@ -176,7 +162,7 @@ export class TimelineRunner implements StepContext {
     this.current = titleOf(step);
     if (!scope.setup) this.currentAt = step.at;
     const started = timeline.now;
-    this.visit?.begins(step, scope);
+    this.session?.begins(step, scope);
     timeline.lane.cause = undefined;
     timeline.lane.emit('timeline/step', { path: scope.path, title: step.title });
     this.stepTracker.begins(scope.path, step);
@@ -188,7 +174,7 @@ export class TimelineRunner implements StepContext {
     } catch (error) {
       if (error instanceof StepFailure) outcome = { commands: error.commands };
       this.report(step, scope, started, outcome, false);
-      if (error instanceof Error) await this.visit?.atFailure(step, scope, error);
+      if (error instanceof Error) await this.session?.atFailure(step, scope, error);
       const remark = describeTimeLimit(step, scope.names);
       if (!scope.byHand) this.failed(error, step.at, scope.path, remark);
       throw error;
@@ -248,18 +234,11 @@ export class TimelineRunner implements StepContext {
   private async waitUntil(step: Step, moment: number): Promise<void> {
     const time = this.startedAt + moment;
     if (time + (this.slack ?? 0) < this.timeline.now) {
-      throw new StepFailure(
-        msg`[already-past-since] \`at\` is already past: it is ${this.sinceStart()} since the start`,
-        {
-          at: step.at,
-        },
-      );
+      const elapsed = `${((this.timeline.now - this.startedAt) / 1e6).toFixed(3)} s`;
+      const message = msg`[already-past-since] \`at\` is already past: it is ${elapsed} since the start`;
+      throw new StepFailure(message, { at: step.at });
     }
     await this.timeline.sleepUntil(time);
-  }
-
-  private sinceStart(): string {
-    return `${((this.timeline.now - this.startedAt) / 1e6).toFixed(3)} s`;
   }
 
   failed(error: unknown, at: Span, step: string | undefined, remark?: Text): void {
@@ -268,14 +247,8 @@ export class TimelineRunner implements StepContext {
     if (!isStepError(error)) throw error;
     const draft =
       error instanceof StepFailure ? error.draft : { kind: isBound ? 'bound-number' : 'selector' };
-    this.fail({
-      kind: 'expectation',
-      message: messageAt(error, 'message'),
-      at,
-      step,
-      remark,
-      ...draft,
-    });
+    const message = messageAt(error, 'message');
+    this.fail({ kind: 'expectation', message, at, step, remark, ...draft });
   }
 
   private states(): string[] {
@@ -313,19 +286,9 @@ export class TimelineRunner implements StepContext {
       commands: outcome.commands ?? [],
       ...((step.verb === 'write' || step.verb === 'configure') &&
         outcome.hosts && { hosts: outcome.hosts }),
-      ...(this.keepsStates && { states: this.states() }),
+      ...(this.options.keepStates && { states: this.states() }),
     };
     this.steps.push(result);
-    this.onStep(result);
+    this.options.onStep(result);
   }
-}
-
-/** Generates step paths: `1`, `2`, … at the top level, or `2.1`, `2.2`, … below `2`. */
-function pathsBelow(path: string): NextPath {
-  let number = 0;
-  return () => pathBelow(path, ++number);
-}
-
-function pathBelow(path: string, number: number): string {
-  return path === '' ? `${number}` : `${path}.${number}`;
 }

@@ -5,6 +5,7 @@ import { FAILED_EVENT } from '../../kernel/failure.ts';
 import { Lane } from '../../kernel/lane.ts';
 import type { TraceRecord } from '../../kernel/trace.ts';
 import { encodeHostCommand, type HostCommand } from '../../machine/control.ts';
+import { getOrCreate } from '../../machine/threads.ts';
 import type { Step } from '../model.ts';
 
 const LIMITS = { instant: 1_000_000, events: Number.MAX_SAFE_INTEGER };
@@ -24,12 +25,13 @@ export class TimelineHost implements Timeline {
   readonly lane: Lane;
   endedAt: number | undefined;
   onInput: (input: TimelineInput) => void = () => {};
-  private readonly lanes: ReadonlyMap<string, number>;
   private readonly listeners = new Map<string, Listener[]>();
   private waiters: Waiter[] = [];
 
-  constructor(hosts: ReadonlyMap<string, number>, lookahead: number) {
-    this.lanes = hosts;
+  constructor(
+    private readonly lanes: ReadonlyMap<string, number>,
+    lookahead: number,
+  ) {
     this.lane = new Lane({ index: 0, name: 'the timeline', lookahead, limits: LIMITS });
     this.lane.receive = ({ body }) => {
       if (Array.isArray(body)) this.onInput(body as unknown as TimelineInput);
@@ -53,9 +55,7 @@ export class TimelineHost implements Timeline {
 
   /** Calls the listener for every event of a kind, in order of registration. */
   on(kind: string, listener: Listener): void {
-    const known = this.listeners.get(kind);
-    if (known) known.push(listener);
-    else this.listeners.set(kind, [listener]);
+    getOrCreate(this.listeners, kind, () => []).push(listener);
   }
 
   laneOf(host: string): number {
@@ -90,16 +90,12 @@ export class TimelineHost implements Timeline {
         over = true;
         resolve(value);
       };
-      const waiter: Waiter = {
-        kinds,
-        poll: () => {
-          if (over) return true;
-          const value = probe();
-          if (value !== undefined) settle(value);
-          return over;
-        },
+      const poll = () => {
+        const value = over ? undefined : probe();
+        if (value !== undefined) settle(value);
+        return over;
       };
-      this.waiters.push(waiter);
+      this.waiters.push({ kinds, poll });
       if (deadline < Number.POSITIVE_INFINITY) {
         this.lane.at(deadline, () => {
           if (!over) settle(undefined);

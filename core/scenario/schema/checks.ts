@@ -3,18 +3,24 @@
  * the expectation registered earlier wins. `event` wins over all, since its fields can have any name.
  */
 
+import { mapValues } from '../../plugin/collections.ts';
 import type { ExpectationDefinition } from '../../plugin/define.ts';
 import { choiceSchema, ifThenElse, type JsonSchema, schemaRef } from '../../plugin/json-schema.ts';
 import { type Registry, subjectOf } from '../../plugin/registry.ts';
-import { type Type, t } from '../../plugin/types.ts';
+import type { Options } from '../../plugin/type.ts';
+import { t } from '../../plugin/types.ts';
 import { COMBINATOR_WORDS } from '../grammar/value-words.ts';
 import { toFlowYaml } from './examples.ts';
 import { eventTemplate } from './sentences.ts';
 import {
   allOfRules,
   asSentence,
+  byFirstKey,
   closedObject,
+  definitionName,
+  described,
   descriptionSchema,
+  has,
   keywordSchema,
   mapLike,
   optionSchema,
@@ -28,14 +34,14 @@ import { measureSchema } from './workloads.ts';
 const COMBINATORS = Object.keys(COMBINATOR_WORDS) as (keyof typeof COMBINATOR_WORDS)[];
 
 export function checkDefinitions(registry: Registry): Record<string, JsonSchema> {
-  const subjects = subjectsOf(registry);
   const definitions: Record<string, JsonSchema> = {
     checks: mapLike(schemaRef('check'), 'A check, or a list of checks that must all hold.', {
       type: ['object', 'string', 'array'],
       minItems: 1,
       items: schemaRef('check'),
     }),
-    check: checkSchema(subjects),
+    check: checkSchema(checkSubjects(registry)),
+    'check-without-subject': missingSubjectSchema(registry),
   };
   for (const [name, { definition }] of registry.expectations) {
     definitions[checkName(name)] =
@@ -45,10 +51,8 @@ export function checkDefinitions(registry: Registry): Record<string, JsonSchema>
   }
   for (const word of COMBINATORS) {
     const properties = { [word]: keywordSchema(word, COMBINATOR_WORDS[word]) };
-    definitions[checkName(word)] = closedObject(
-      properties,
-      `\`${word}\` takes checks, and no options.`,
-    );
+    const message = `\`${word}\` takes checks, and no options.`;
+    definitions[checkName(word)] = closedObject(properties, message);
   }
   for (const [kind, { definition }] of registry.events) {
     definitions[eventName(kind)] = fieldsSchema(registry, kind, definition.fields);
@@ -57,27 +61,17 @@ export function checkDefinitions(registry: Registry): Record<string, JsonSchema>
 }
 
 /** Returns the keys that can be the subject of a check, in order of precedence. */
-function subjectsOf({ expectations }: Registry): string[] {
+function checkSubjects({ expectations }: Registry): string[] {
   const names = [...expectations.keys()];
   const isEvent = (name: string) => subjectOf(name) === 'event';
   return [...names.filter(isEvent), ...names.filter((name) => !isEvent(name)), ...COMBINATORS];
 }
 
-function checkName(subject: string): string {
-  return `check-${subject.replaceAll('/', '.')}`;
-}
-
-function eventName(kind: string): string {
-  return `event-${kind.replaceAll('/', '.')}`;
-}
+const checkName = (subject: string) => definitionName('check', subject);
+const eventName = (kind: string) => definitionName('event', kind);
 
 function checkSchema(subjects: readonly string[]): JsonSchema {
-  const has = (name: string) => ({ required: [name] });
-  const cases = subjects.map((name, at) => {
-    const before = subjects.slice(0, at).map(has);
-    const condition = before.length === 0 ? has(name) : { ...has(name), not: { anyOf: before } };
-    return ifThenElse(condition, schemaRef(checkName(name)));
-  });
+  const cases = byFirstKey(subjects, checkName);
   const none = ifThenElse(
     { not: { anyOf: subjects.map(has) } },
     schemaRef('check-without-subject'),
@@ -85,9 +79,9 @@ function checkSchema(subjects: readonly string[]): JsonSchema {
   return mapLike({ allOf: [...cases, none] }, 'A check is a map: `{ count: leader Role, is: 1 }`.');
 }
 
-export function missingSubjectSchema(registry: Registry): JsonSchema {
+function missingSubjectSchema(registry: Registry): JsonSchema {
   const properties: Record<string, JsonSchema> = {};
-  for (const name of subjectsOf(registry)) {
+  for (const name of checkSubjects(registry)) {
     const definition = registry.expectations.get(name)?.definition;
     properties[name] = definition
       ? subjectSchema(name, definition)
@@ -110,7 +104,7 @@ function subjectSchema(name: string, { summary, options, example }: ExpectationD
 function subjectCheck(name: string, definition: ExpectationDefinition): JsonSchema {
   const { options } = definition;
   const subject = subjectOf(name);
-  const others = Object.fromEntries(Object.entries(options).filter(([key]) => key !== subject));
+  const { [subject]: _, ...others } = options;
   const properties = {
     [name]: subjectSchema(name, definition),
     ...optionsSchema(others),
@@ -123,27 +117,22 @@ function subjectCheck(name: string, definition: ExpectationDefinition): JsonSche
     beside.length === 0
       ? `\`${name}\` takes no options.`
       : `\`${name}\` takes ${quotedList(beside)}.`;
-  return { ...closedObject(properties, message), ...allOfRules(missing(name, others)) };
+  return { ...closedObject(properties, message), ...allOfRules(requiredOptionRules(name, others)) };
 }
 
 /** One rule per required option, so that each has its own message. */
-function missing(name: string, options: Readonly<Record<string, Type<unknown>>>): JsonSchema[] {
+function requiredOptionRules(name: string, options: Options): JsonSchema[] {
   return requiredOptionNames(options).map((key) => {
     const about = options[key]?.about ?? '';
     return requiredKeys([key], `\`${name}\` needs \`${key}\`${about === '' ? '.' : `: ${about}.`}`);
   });
 }
 
-function eventCheck(
-  { events }: Registry,
-  name: string,
-  definition: ExpectationDefinition,
-): JsonSchema {
-  const others = Object.fromEntries(
-    Object.entries(definition.options).filter(([key]) => key !== subjectOf(name)),
-  );
+function eventCheck({ events }: Registry, name: string, definition: ExpectationDefinition) {
+  const { [subjectOf(name)]: _, ...others } = definition.options;
   const kinds = [...events.keys()];
-  const abouts = kinds.map((kind) => quoted(eventTemplate(events.get(kind)!.definition)));
+  const templates = [...events.values()].map((entry) => eventTemplate(entry.definition));
+  const abouts = templates.map((sentence) => sentence && `\`${sentence}\``);
   const subject = {
     ...subjectSchema(name, definition),
     ...choiceSchema(kinds, abouts, 'No such event of the loaded plugins.'),
@@ -157,30 +146,19 @@ function eventCheck(
   return {
     type: 'object',
     properties: { [name]: subject, ...optionsSchema(others) },
-    allOf: [...missing(name, others), ...cases],
+    allOf: [...requiredOptionRules(name, others), ...cases],
   };
 }
 
-function quoted(sentence: string | undefined): string | undefined {
-  return sentence && `\`${sentence}\``;
-}
-
-function fieldsSchema(
-  { expectations }: Registry,
-  kind: string,
-  fields: Readonly<Record<string, Type<unknown>>>,
-): JsonSchema {
+function fieldsSchema({ expectations }: Registry, kind: string, fields: Options): JsonSchema {
   const options = expectations.get('event')?.definition.options ?? {};
   const own = Object.entries(fields).filter(([name]) => !(name in options));
-  const properties: Record<string, unknown> = {};
-  for (const name of Object.keys(options)) properties[name] = true;
+  const properties: Record<string, unknown> = mapValues(options, () => true);
   for (const [name, type] of own) {
     const about = type.about === '' ? `Its ${name}` : type.about;
-    properties[name] = { ...optionSchema(name, t.matcher(type)), ...descriptionSchema(about) };
+    properties[name] = described(optionSchema(name, t.matcher(type)), about);
   }
-  const names = [
-    ...own.map(([name]) => name),
-    ...Object.keys(options).filter((n) => n !== 'event'),
-  ];
+  const others = Object.keys(options).filter((name) => name !== 'event');
+  const names = [...own.map(([name]) => name), ...others];
   return closedObject(properties, `\`event: ${kind}\` takes ${quotedList(names)}.`);
 }

@@ -1,6 +1,7 @@
 /** JSON Schema of cluster files. */
 
 import { WARNINGS } from '../../errors/warnings.ts';
+import { mapValues } from '../../plugin/collections.ts';
 import { matchesNamePattern } from '../../plugin/configuration-keys.ts';
 import type { ConfigurationFile, Options } from '../../plugin/define.ts';
 import {
@@ -14,6 +15,7 @@ import {
 } from '../../plugin/json-schema.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import { productsOf } from '../../plugin/releases.ts';
+import { HOST_NAME_PATTERN } from '../check/hosts.ts';
 import { PROGRAM_OPTIONS } from '../check/programs.ts';
 import {
   DISK_OPTIONS,
@@ -26,12 +28,16 @@ import { CLUSTER_KEYS, HOST_KEYS } from '../grammar/index.ts';
 import {
   asSentence,
   closedObject,
-  descriptionSchema,
+  described,
+  exceptionSchema,
+  exceptionsSchema,
+  has,
   keywordsSchema,
   optionSchema,
   optionsSchema,
   quotedList,
   requiredKeys,
+  summaries,
   withWildcards,
 } from './words.ts';
 
@@ -39,12 +45,12 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
   const definitions: Record<string, JsonSchema> = {
     'cluster-map': {
       ...closedObject(
-        keywordsSchema(CLUSTER_WORDS, CLUSTER_KEYS),
+        keywordsSchema(CLUSTER_WORDS),
         `Unknown key. A cluster has ${quotedList(CLUSTER_KEYS)}.`,
       ),
       allOf: [
         ifThenElse(
-          { not: { anyOf: [{ required: ['hosts'] }, { required: ['extends'] }] } },
+          { not: { anyOf: [has('hosts'), has('extends')] } },
           requiredKeys(['hosts'], 'A cluster has hosts: `hosts: { m1: {}, m2: {} }`.'),
         ),
       ],
@@ -60,10 +66,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
     },
     hosts: hostsSchema(),
     host: {
-      ...closedObject(
-        keywordsSchema(HOST_WORDS, HOST_KEYS),
-        `A host has ${quotedList(HOST_KEYS)}.`,
-      ),
+      ...closedObject(keywordsSchema(HOST_WORDS), `A host has ${quotedList(HOST_KEYS)}.`),
       type: ['object', 'null'],
     },
     roles: rolesSchema(registry),
@@ -75,12 +78,9 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
     software: softwareSchema(registry),
     startup: { type: 'object', additionalProperties: schemaRef('range') },
     stages: { type: 'object', additionalProperties: stageSchema() },
-    unwarned: {
-      type: ['object', 'array'],
-      items: schemaRef('meant-warning'),
-      errorMessage: 'A map with `warning` and `because`, or a list of these.',
-      allOf: [ifThenElse({ type: 'object' }, schemaRef('meant-warning'))],
-    },
+    unwarned: exceptionsSchema('warning', 'meant-warning'),
+    'conf-text': CONF_TEXT,
+    stage: STAGE,
     'meant-warning': warningSchema(registry),
   };
   for (const [name, { definition }] of registry.configurationFiles) {
@@ -93,8 +93,8 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
 /** A list of steps, optionally with the previous stage. */
 function stageSchema(): JsonSchema {
   const properties = {
-    from: { ...schemaRef('stage'), ...descriptionSchema('The stage that comes before it') },
-    steps: { ...schemaRef('steps'), ...descriptionSchema('The steps that lead to it') },
+    from: described(schemaRef('stage'), 'The stage that comes before it'),
+    steps: described(schemaRef('steps'), 'The steps that lead to it'),
   };
   const map = closedObject(properties, 'A stage has `from` and `steps`.', {
     steps: 'Give the steps that lead to it: `steps: […]`.',
@@ -106,7 +106,7 @@ function stageSchema(): JsonSchema {
   };
 }
 
-const HOST_NAME = '^(?=.*[A-Za-z_-])[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$';
+const HOST_NAME = HOST_NAME_PATTERN.source;
 
 function hostsSchema(): JsonSchema {
   const name = 'A host is named by letters, digits, `-` and `.`, and begins with a letter.';
@@ -143,57 +143,36 @@ function fileName(name: string): string {
 }
 
 function warningSchema({ advice }: Registry): JsonSchema {
-  const own = Object.entries(WARNINGS).map(([name, { message }]) => [name, message] as const);
-  const rules = [...advice].map(([name, { definition }]) => [name, definition.summary] as const);
-  const all = [...own, ...rules];
-  const abouts = all.map(([, about]) => asSentence(about));
-  const names = all.map(([name]) => name);
-  const properties = {
-    warning: {
-      ...choiceSchema(withWildcards(names), abouts),
-      ...descriptionSchema('The code of the warning'),
-    },
-    because: { ...TEXT_SCHEMA, ...descriptionSchema('The reason') },
-  };
-  return closedObject(properties, 'A map with `warning` and `because`.', {
-    warning: 'Name the warning: `warning: conf/deprecated`.',
-    because: 'Give the reason: `because: …`.',
-  });
+  const names = withWildcards([...Object.keys(WARNINGS), ...advice.keys()]);
+  const own = Object.values(WARNINGS).map(({ message }) => asSentence(message));
+  const code = described(
+    choiceSchema(names, [...own, ...summaries(advice)]),
+    'The code of the warning',
+  );
+  return exceptionSchema('warning', code, 'conf/deprecated');
 }
 
 /** A map by file name, a folder with the files, or a list of layers. */
 function confSchema(registry: Registry): JsonSchema {
-  const message = 'A map of file names, the path of a folder, or a list of these.';
+  const allOf = [ifThenElse({ type: 'object' }, filesSchema(registry))];
   return {
     type: ['object', 'string', 'array'],
-    errorMessage: message,
-    items: {
-      type: ['object', 'string'],
-      allOf: [ifThenElse({ type: 'object' }, filesSchema(registry))],
-    },
-    allOf: [ifThenElse({ type: 'object' }, filesSchema(registry))],
+    errorMessage: 'A map of file names, the path of a folder, or a list of these.',
+    items: { type: ['object', 'string'], allOf },
+    allOf,
   };
 }
 
 function filesSchema({ configurationFiles }: Registry): JsonSchema {
-  const names = [...configurationFiles.keys()];
-  const files = names.map((name) => {
-    const { path } = configurationFiles.get(name)?.definition ?? {};
-    return [
-      name,
-      { title: name, ...descriptionSchema(`On a host: \`${path}\``), ...schemaRef(fileName(name)) },
-    ];
-  });
-  return {
-    ...closedObject(
-      Object.fromEntries(files),
-      `No loaded plugin knows this file. The files are ${quotedList(names)}; write other files with their absolute path.`,
-    ),
-    patternProperties: { '^/': schemaRef('conf-text') },
-  };
+  const files = mapValues(Object.fromEntries(configurationFiles), ({ definition }, name) => ({
+    ...described({ title: name }, `On a host: \`${definition.path}\``),
+    ...schemaRef(fileName(name)),
+  }));
+  const message = `No loaded plugin knows this file. The files are ${quotedList(Object.keys(files))}; write other files with their absolute path.`;
+  return { ...closedObject(files, message), patternProperties: { '^/': schemaRef('conf-text') } };
 }
 
-export const CONF_TEXT: JsonSchema = {
+const CONF_TEXT: JsonSchema = {
   ...TEXT_LIST_SCHEMA,
   errorMessage: 'A path, or the text of the file as a block below `|`.',
 };
@@ -235,18 +214,18 @@ function fileSchema(name: string, file: ConfigurationFile): JsonSchema {
 
 /** Converts `server.*` to `^server\..+$`, excluding names that are declared separately. */
 function patternOf(key: string, names: readonly string[]): string {
-  const parts = key.split('*').map(literally);
-  const others = names.filter((name) => matchesNamePattern(key, name)).map(literally);
+  const parts = key.split('*').map(escapeRegExp);
+  const others = names.filter((name) => matchesNamePattern(key, name)).map(escapeRegExp);
   const but = others.length === 0 ? '' : `(?!(${others.join('|')})$)`;
   return `^${but}${parts.join('.+')}$`;
 }
 
-function literally(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[.$^()[\]{}|\\+?]/g, '\\$&');
 }
 
 /** Suggests the known stages. Clusters can define others. */
-export const STAGE: JsonSchema = {
+const STAGE: JsonSchema = {
   ...patternSchema(
     '[A-Za-z][\\w-]*',
     'A stage: `bare`, `configured`, `formatted`, `running`, or one of the cluster’s own.',

@@ -1,16 +1,15 @@
 /** Formats the examples of plugin parts as YAML. */
 
+import { isRecord } from '../../plugin/shape.ts';
+
 export function toFlowYaml(example: Readonly<Record<string, unknown>>): string {
-  return `{ ${Object.entries(example)
-    .map(([key, value]) => `${key}: ${flowValue(value)}`)
-    .join(', ')} }`;
+  const entries = Object.entries(example).map(([key, value]) => `${key}: ${flowValue(value)}`);
+  return `{ ${entries.join(', ')} }`;
 }
 
 function flowValue(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flowValue).join(', ')}]`;
-  if (typeof value === 'object' && value !== null) {
-    return toFlowYaml(value as Readonly<Record<string, unknown>>);
-  }
+  if (isRecord(value)) return toFlowYaml(value);
   const text = String(value);
   return /^[\w./%-][\w ./:%-]*$/.test(text) && !/: |\s$/.test(text) ? text : JSON.stringify(text);
 }

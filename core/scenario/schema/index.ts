@@ -7,12 +7,12 @@
 import { type JsonSchema, schemaRef } from '../../plugin/json-schema.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { ValueShape } from '../grammar/word.ts';
-import { checkDefinitions, missingSubjectSchema } from './checks.ts';
-import { CONF_TEXT, clusterDefinitions, STAGE } from './cluster.ts';
+import { checkDefinitions } from './checks.ts';
+import { clusterDefinitions } from './cluster.ts';
 import { scenarioDefinitions } from './scenario.ts';
 import { shareRepeatedRules } from './share.ts';
 import { stepDefinitions } from './steps.ts';
-import { linesSchema, valueDefinitions } from './values.ts';
+import { valueDefinitions } from './values.ts';
 import { shapeName } from './words.ts';
 import { workloadDefinitions } from './workloads.ts';
 
@@ -75,10 +75,6 @@ function definitionsOf(registry: Registry): Readonly<Record<string, JsonSchema>>
     ...clusterDefinitions(registry),
     ...scenarioDefinitions(registry),
     ...workloadDefinitions(registry),
-    'check-without-subject': missingSubjectSchema(registry),
-    'conf-text': CONF_TEXT,
-    lines: linesSchema(),
-    stage: STAGE,
   };
 }
 
@@ -88,12 +84,11 @@ function reachable(roots: readonly JsonSchema[], all: Readonly<Record<string, Js
   const walk = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return;
     for (const [key, inner] of Object.entries(value)) {
-      if (key === '$ref') follow(String(inner));
-      else walk(inner);
+      if (key !== '$ref') walk(inner);
+      else follow(String(inner).replace('#/definitions/', ''));
     }
   };
-  const follow = (pointer: string): void => {
-    const name = pointer.replace('#/definitions/', '');
+  const follow = (name: string): void => {
     if (found.has(name)) return;
     found.add(name);
     walk(all[name]);

@@ -18,21 +18,22 @@ import { SCENARIO_WORDS } from '../grammar/scenario-words.ts';
 import { STEPS_FILE_WORDS } from '../grammar/steps-file-words.ts';
 import { NEMESIS_OPTIONS } from '../nemesis.ts';
 import {
-  asSentence,
   closedObject,
-  descriptionSchema,
+  described,
+  exceptionSchema,
+  exceptionsSchema,
   keywordsSchema,
+  NAME_KEYS,
   optionsSchema,
   quotedList,
+  summaries,
   withWildcards,
 } from './words.ts';
-
-const NAME_PATTERN = '^[A-Za-z][\\w-]*$';
 
 export function scenarioDefinitions(registry: Registry): Record<string, JsonSchema> {
   return {
     scenario: closedObject(
-      keywordsSchema(SCENARIO_WORDS, SCENARIO_KEYS),
+      keywordsSchema(SCENARIO_WORDS),
       `Unknown key. A scenario has ${quotedList(SCENARIO_KEYS)}. Keys of the cluster belong in \`cluster: { extends: …, … }\`.`,
       {
         cluster: 'A scenario has a cluster: `cluster: ./cluster.yaml`.',
@@ -47,13 +48,8 @@ export function scenarioDefinitions(registry: Registry): Record<string, JsonSche
     params: paramsSchema(),
     matrix: axesSchema('{ hit: [pause, kill], n: [3, 5] }'),
     each: axesSchema('{ n: [3, 4, 5] }'),
-    exceptions: {
-      type: ['object', 'array'],
-      items: schemaRef('exception'),
-      errorMessage: 'A map with `invariant` and `because`, or a list of these.',
-      allOf: [ifThenElse({ type: 'object' }, schemaRef('exception'))],
-    },
-    exception: exceptionSchema(registry),
+    exceptions: exceptionsSchema('invariant', 'exception'),
+    exception: exceptionSchema('invariant', invariantSchema(registry), 'zookeeper/agreement'),
     nemesis: nemesisSchema(),
     fails: failsSchema(registry),
   };
@@ -62,20 +58,14 @@ export function scenarioDefinitions(registry: Registry): Record<string, JsonSche
 /** A parameter is either a scalar, the default of a text parameter, or a map with a full declaration. */
 function paramsSchema(): JsonSchema {
   const properties = {
-    type: {
-      ...choiceSchema(PARAM_TYPES),
-      ...descriptionSchema('The type of its values; by default `text`'),
-    },
-    default: {
-      ...TEXT_LIST_SCHEMA,
-      ...descriptionSchema('The default value; without it, a value must be given'),
-    },
-    about: { ...TEXT_SCHEMA, ...descriptionSchema('What the parameter is for') },
-    choices: { ...schemaRef('texts'), ...descriptionSchema('The allowed values') },
+    type: described(choiceSchema(PARAM_TYPES), 'The type of its values; by default `text`'),
+    default: described(TEXT_LIST_SCHEMA, 'The default value; without it, a value must be given'),
+    about: described(TEXT_SCHEMA, 'What the parameter is for'),
+    choices: described(schemaRef('texts'), 'The allowed values'),
   };
   return {
     type: 'object',
-    propertyNames: { pattern: NAME_PATTERN, errorMessage: 'A name begins with a letter.' },
+    propertyNames: NAME_KEYS,
     additionalProperties: {
       anyOf: [ifThenElse({ type: ['array', 'null'] }, { type: 'string' })],
       allOf: [
@@ -95,7 +85,7 @@ function axesSchema(example: string): JsonSchema {
   return {
     type: 'object',
     minProperties: 1,
-    propertyNames: { pattern: NAME_PATTERN, errorMessage: 'A name begins with a letter.' },
+    propertyNames: NAME_KEYS,
     additionalProperties: {
       type: ['array', 'string'],
       pattern: PLACEHOLDER_PATTERN,
@@ -107,62 +97,26 @@ function axesSchema(example: string): JsonSchema {
 }
 
 function nemesisSchema(): JsonSchema {
-  const properties = {
-    cause: {
-      ...TEXT_SCHEMA,
-      ...descriptionSchema('The name of the cause, as the report prints it'),
-    },
-    because: { ...TEXT_SCHEMA, ...descriptionSchema('The reason') },
-  };
-  const accepted = closedObject(properties, 'A map with `cause` and `because`.', {
-    cause: 'Name the cause: `cause: hdfs-ha/stale-read`.',
-    because: 'Give the reason: `because: …`.',
-  });
-  const accept = {
-    ...listOrOne(accepted),
-    ...descriptionSchema('Known causes, which are no failure'),
-  };
+  const cause = described(TEXT_SCHEMA, 'The name of the cause, as the report prints it');
+  const accepted = exceptionSchema('cause', cause, 'hdfs-ha/stale-read');
+  const accept = described(listOrOne(accepted), 'Known causes, which are no failure');
   const all = { ...optionsSchema(NEMESIS_OPTIONS), accept };
   return closedObject(all, `\`nemesis\` has ${quotedList(Object.keys(all))}.`);
 }
 
-function invariantNames({ invariants }: Registry): JsonSchema {
-  const abouts = [...invariants.values()].map(({ definition }) => asSentence(definition.summary));
-  return choiceSchema(withWildcards([...invariants.keys()]), abouts);
-}
-
-function exceptionSchema(registry: Registry): JsonSchema {
-  const properties = {
-    invariant: {
-      ...invariantNames(registry),
-      ...descriptionSchema('The invariant, with its plugin'),
-    },
-    because: { ...TEXT_SCHEMA, ...descriptionSchema('The reason') },
-  };
-  return closedObject(properties, 'A map with `invariant` and `because`.', {
-    invariant: 'Name the invariant: `invariant: zookeeper/agreement`.',
-    because: 'Give the reason: `because: …`.',
-  });
+function invariantSchema({ invariants }: Registry): JsonSchema {
+  const names = choiceSchema(withWildcards([...invariants.keys()]), summaries(invariants));
+  return described(names, 'The invariant, with its plugin');
 }
 
 /** Suggests invariants, but also allows the handle or name of a step. */
 function failsSchema({ invariants }: Registry): JsonSchema {
+  const by = 'What makes it fail: an invariant, a kind of check, or a step by its handle or name';
+  const when = 'The values of the matrix for which it fails; with others it must pass';
   const properties = {
-    by: {
-      ...TEXT_SCHEMA,
-      ...descriptionSchema(
-        'What makes it fail: an invariant, a kind of check, or a step by its handle or name',
-      ),
-      examples: [...FAILURE_KINDS, ...invariants.keys()],
-    },
-    at: {
-      ...TEXT_SCHEMA,
-      ...descriptionSchema('The step that is running when it fails, by its handle or name'),
-    },
-    when: {
-      type: 'object',
-      ...descriptionSchema('The values of the matrix for which it fails; with others it must pass'),
-    },
+    by: { ...described(TEXT_SCHEMA, by), examples: [...FAILURE_KINDS, ...invariants.keys()] },
+    at: described(TEXT_SCHEMA, 'The step that is running when it fails, by its handle or name'),
+    when: described({ type: 'object' }, when),
   };
   return closedObject(properties, '`fails` has `by`, `at` and `when`.', {
     by: 'Name what makes it fail: `by: plugin/invariant`.',

@@ -1,41 +1,33 @@
 /** Formats an event's report sentence with field names: `elected server <leader>`. */
 
+import { mapValues } from '../../plugin/collections.ts';
 import type { EventDefinition } from '../../plugin/define.ts';
 
 /** Returns undefined if the sentence requires real data. */
-export function eventTemplate({ fields, sentence }: EventDefinition): string | undefined {
-  const names = Object.entries(fields);
-  const texts = names.map(([name, { kind }]) => [
-    name,
+export function eventTemplate(event: EventDefinition): string | undefined {
+  const texts = mapValues(event.fields, ({ kind }, name) =>
     kind === 'list' ? ['', named(name)] : named(name),
-  ]);
-  return render(sentence, Object.fromEntries(texts)) ?? renderWithNumbers({ fields, sentence });
+  );
+  return render(event.sentence, texts) ?? renderWithNumbers(event);
 }
 
 const named = (name: string) => `<${name}>`;
 
 /** For sentences that compute with fields: inserts unique numbers, then replaces them by names. */
 function renderWithNumbers({ fields, sentence }: EventDefinition): string | undefined {
-  const placeholders = Object.entries(fields).map(([name, { kind }], at) => {
-    const number = 7_654_321_000 + at;
-    const value =
-      kind === 'long'
-        ? BigInt(number)
-        : kind === 'int'
-          ? number
-          : kind === 'bool'
-            ? true
-            : named(name);
-    return { name, value, written: [String(number), `0x${number.toString(16)}`] };
+  const names = Object.keys(fields);
+  const numberFor = (name: string) => 7_654_321_000 + names.indexOf(name);
+  const data = mapValues(fields, ({ kind }, name) => {
+    if (kind === 'long') return BigInt(numberFor(name));
+    if (kind === 'int') return numberFor(name);
+    return kind === 'bool' ? true : named(name);
   });
-  const data = Object.fromEntries(placeholders.map(({ name, value }) => [name, value]));
-  return placeholders.reduce<string | undefined>(
-    (rendered, { name, written }) =>
-      written
-        .toReversed()
-        .reduce((text, number) => text?.replaceAll(number, named(name)), rendered),
-    render(sentence, data),
-  );
+  let text = render(sentence, data);
+  for (const name of names) {
+    text = text?.replaceAll(`0x${numberFor(name).toString(16)}`, named(name));
+    text = text?.replaceAll(String(numberFor(name)), named(name));
+  }
+  return text;
 }
 
 function render(sentence: EventDefinition['sentence'], data: object): string | undefined {

@@ -1,6 +1,7 @@
 /** Replaces rules that a schema repeats with a `$ref` to one definition. */
 
 import { createHash } from 'node:crypto';
+import { mapValues } from '../../plugin/collections.ts';
 import { type JsonSchema, schemaRef } from '../../plugin/json-schema.ts';
 
 type Definitions = Readonly<Record<string, JsonSchema>>;
@@ -57,13 +58,4 @@ function mapChildren(schema: JsonSchema, change: (child: JsonSchema) => JsonSche
     if (HOLDS_LIST.has(key)) return (value as unknown[]).map(child);
     return HOLDS_MAP.has(key) ? mapValues(value as JsonSchema, child) : value;
   });
-}
-
-function mapValues<T, U>(
-  record: Readonly<Record<string, T>>,
-  change: (value: T, key: string) => U,
-): Record<string, U> {
-  return Object.fromEntries(
-    Object.entries(record).map(([key, value]) => [key, change(value, key)]),
-  );
 }

@@ -23,8 +23,11 @@ import { toFlowYaml } from './examples.ts';
 import {
   allOfRules,
   asSentence,
+  byFirstKey,
   closedObject,
+  definitionName,
   forbiddenKeys,
+  has,
   keywordSchema,
   keywordsSchema,
   mapLike,
@@ -32,9 +35,8 @@ import {
   quotedList,
   requiredKeys,
   requiredOptionNames,
+  summaries,
 } from './words.ts';
-
-const has = (key: string): JsonSchema => ({ required: [key] });
 
 export function stepDefinitions(registry: Registry): Record<string, JsonSchema> {
   const definitions: Record<string, JsonSchema> = {
@@ -55,34 +57,24 @@ export function stepDefinitions(registry: Registry): Record<string, JsonSchema> 
     'step-expect-screen': verbSchema('expect', registry, {
       expect: keywordSchema('expect', VERBS.type.beside.expect),
     }),
-    fault: faultName(registry),
+    fault: choiceSchema([...registry.faults.keys()], summaries(registry.faults)),
   };
   for (const verb of VERB_NAMES) definitions[`step-${verb}`] = verbSchema(verb, registry);
   for (const [name, { definition }] of registry.faults) {
-    definitions[faultDefinition(name)] = faultSchema(name, definition);
+    definitions[definitionName('fault', name)] = faultSchema(name, definition);
   }
   return definitions;
 }
 
 function stepSchema(): JsonSchema {
-  const verbs = byPrecedence().map((verb, at, order) => {
-    const before = order.slice(0, at).map(has);
-    const condition = before.length === 0 ? has(verb) : { ...has(verb), not: { anyOf: before } };
-    return ifThenElse(
-      condition,
-      schemaRef(verb === 'expect' ? 'step-expect-anywhere' : `step-${verb}`),
-    );
-  });
-  const none = ifThenElse({ not: { anyOf: VERB_NAMES.map(has) } }, schemaRef('step-without-verb'));
-  return mapLike(
-    { allOf: [...verbs, none] },
-    'A step is a map with one verb: `{ host: m1, run: jps }`.',
+  // `expect` is last, since it is also a modifier of other verbs.
+  const order = [...VERB_NAMES.filter((verb) => verb !== 'expect'), 'expect'];
+  const verbs = byFirstKey(order, (verb) =>
+    verb === 'expect' ? 'step-expect-anywhere' : `step-${verb}`,
   );
-}
-
-/** Returns the verbs in order of precedence. `expect` is last, since it is also a modifier of other verbs. */
-function byPrecedence(): readonly Verb[] {
-  return [...VERB_NAMES.filter((verb) => verb !== 'expect'), 'expect'];
+  const none = ifThenElse({ not: { anyOf: VERB_NAMES.map(has) } }, schemaRef('step-without-verb'));
+  const message = 'A step is a map with one verb: `{ host: m1, run: jps }`.';
+  return mapLike({ allOf: [...verbs, none] }, message);
 }
 
 function noVerb(): JsonSchema {
@@ -108,7 +100,7 @@ function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): J
   const own = Object.keys(words);
   const rivals = VERB_NAMES.filter((other) => other !== verb && !own.includes(other));
   const hints = Object.entries(definition.instead ?? {});
-  const checkedElsewhere = [...rivals, ...hints.map(([key]) => key), ...modifiersOfOtherVerbs(own)];
+  const checkedElsewhere = [...rivals, ...hints.map(([key]) => key), ...mistakenKeys(own)];
   const all = [
     ...commonMistakes(own),
     ...hints.map(([key, hint]) => forbiddenKeys([key], asSentence(hint))),
@@ -127,7 +119,7 @@ function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): J
     const kinds = [...registry.faults.keys()].map((name) =>
       ifThenElse(
         { ...has('fault'), properties: { fault: { const: name } } },
-        schemaRef(faultDefinition(name)),
+        schemaRef(definitionName('fault', name)),
       ),
     );
     return { type: 'object', properties, allOf: [...all, ...kinds] };
@@ -144,12 +136,12 @@ function allowKeys(keys: readonly string[]): JsonSchema {
   return Object.fromEntries(keys.map((key) => [key, true]));
 }
 
-function modifiersOfOtherVerbs(own: readonly string[]): string[] {
+function mistakenKeys(own: readonly string[]): string[] {
   return Object.keys(WRONG_KEY_HINTS).filter((key) => !own.includes(key));
 }
 
 function commonMistakes(own: readonly string[]): JsonSchema[] {
-  return modifiersOfOtherVerbs(own).map((key) =>
+  return mistakenKeys(own).map((key) =>
     forbiddenKeys([key], asSentence(WRONG_KEY_HINTS[key] ?? '')),
   );
 }
@@ -178,36 +170,20 @@ function oneOf(keys: readonly string[], message: string): JsonSchema {
 
 // --- faults ----------------------------------------------------------------------------------
 
-function faultDefinition(name: string): string {
-  return `fault-${name.replaceAll('/', '.')}`;
-}
-
-function faultName({ faults }: Registry): JsonSchema {
-  const abouts = [...faults.values()].map(({ definition }) => asSentence(definition.summary));
-  return choiceSchema([...faults.keys()], abouts);
-}
-
 function faultSchema(name: string, fault: FaultDefinition): JsonSchema {
   const { options, example } = fault;
-  const lasts = faultLasts(fault);
   const modifiers = Object.keys(modifiersOf('fault')).filter((key) => !(key in options));
   const others = VERB_NAMES.filter((key) => !(key in options));
-  const known = [...modifiers, ...others, ...modifiersOfOtherVerbs(Object.keys(options))];
+  const known = [...modifiers, ...others, ...mistakenKeys(Object.keys(options))];
   const names = Object.keys(options);
-  const has = names.length === 0 ? 'It has no options' : `Its options are ${quotedList(names)}`;
-  const message = `Unknown option of the fault \`${name}\`. ${has}: \`${toFlowYaml(example)}\`.`;
-  return {
-    ...closedObject({ ...optionsSchema(options), ...allowKeys(known) }, message),
-    ...allOfRules([
-      ...(lasts
-        ? []
-        : [forbiddenKeys(['for'], 'This fault does not last. Undo it with another step.')]),
-      ...requiredOptionNames(options).map((key) =>
-        requiredKeys(
-          [key],
-          `The fault \`${name}\` needs \`${key}\`: ${options[key]?.about ?? ''}.`,
-        ),
-      ),
-    ]),
-  };
+  const listed = names.length === 0 ? 'It has no options' : `Its options are ${quotedList(names)}`;
+  const message = `Unknown option of the fault \`${name}\`. ${listed}: \`${toFlowYaml(example)}\`.`;
+  const rules = requiredOptionNames(options).map((key) =>
+    requiredKeys([key], `The fault \`${name}\` needs \`${key}\`: ${options[key]!.about}.`),
+  );
+  if (!faultLasts(fault)) {
+    rules.unshift(forbiddenKeys(['for'], 'This fault does not last. Undo it with another step.'));
+  }
+  const properties = { ...optionsSchema(options), ...allowKeys(known) };
+  return { ...closedObject(properties, message), ...allOfRules(rules) };
 }

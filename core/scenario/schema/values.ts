@@ -17,10 +17,19 @@ import {
   TEXT_LIST_SCHEMA,
   TEXT_SCHEMA,
 } from '../../plugin/json-schema.ts';
+import { MATCHER_KEYS } from '../../plugin/matcher.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import { MATCHER_WORDS, RESULT_WORDS } from '../grammar/value-words.ts';
 import { TRIGGER_WORDS } from '../verbs/trigger.ts';
-import { closedObject, forbiddenKeys, keywordsSchema, quotedList, requiredKeys } from './words.ts';
+import {
+  closedObject,
+  forbiddenKeys,
+  has,
+  keywordsSchema,
+  NAME_KEYS,
+  quotedList,
+  requiredKeys,
+} from './words.ts';
 
 const NAME = '[A-Za-z][\\w-]*';
 
@@ -54,7 +63,8 @@ export function valueDefinitions(registry: Registry): Record<string, JsonSchema>
     targets: listOrOne({ type: 'string' }),
     handle: patternSchema(NAME, 'The handle of an earlier step, which its `as:` sets.'),
     exit: exitSchema(),
-    matcher: matcherSchema(),
+    matcher: textOrMap(matcherWords(), `A text, or a map with ${quotedList(MATCHER_KEYS, 'or')}.`),
+    lines: linesSchema(),
     result: resultSchema(),
     quantity: quantitySchema(durationSchema()),
     until: untilSchema(),
@@ -62,7 +72,7 @@ export function valueDefinitions(registry: Registry): Record<string, JsonSchema>
     bindings: {
       type: 'object',
       minProperties: 1,
-      propertyNames: { pattern: `^${NAME}$`, errorMessage: 'A name begins with a letter.' },
+      propertyNames: NAME_KEYS,
       additionalProperties: TEXT_LIST_SCHEMA,
     },
   };
@@ -97,13 +107,8 @@ function exitSchema(): JsonSchema {
 }
 
 function matcherWords() {
-  return {
-    ...keywordsSchema(MATCHER_WORDS),
-    lines: {
-      ...keywordsSchema(MATCHER_WORDS).lines,
-      ...schemaRef('lines'),
-    },
-  };
+  const words = keywordsSchema(MATCHER_WORDS);
+  return { ...words, lines: { ...words.lines, ...schemaRef('lines') } };
 }
 
 /** Accepts any text, or a map with these keys, which editors do not insert automatically. */
@@ -117,15 +122,8 @@ function textOrMap(
   return { anyOf: [ifThenElse({ type: ['array', 'null'] }, text)], allOf: [map, ...more] };
 }
 
-function matcherSchema(): JsonSchema {
-  const keys = quotedList(Object.keys(MATCHER_WORDS), 'or');
-  return {
-    ...textOrMap(matcherWords(), `A text, or a map with ${keys}.`),
-  };
-}
-
 /** `lines` is a list, a block, or a map with `some` and `none`. */
-export function linesSchema(): JsonSchema {
+function linesSchema(): JsonSchema {
   return {
     anyOf: [ifThenElse({ type: 'null' }, { type: 'string' })],
     allOf: [
@@ -144,24 +142,19 @@ export function linesSchema(): JsonSchema {
 
 /** A text or matcher applies to stdout; a map has one entry per stream. */
 function resultSchema(): JsonSchema {
-  const matchers = Object.keys(MATCHER_WORDS);
   const results = Object.keys(RESULT_WORDS);
   const mixed = forbiddenKeys(results, 'Name the stream: `stdout: { contains: … }`.');
-  return {
-    ...textOrMap(
-      { ...keywordsSchema(RESULT_WORDS), ...matcherWords() },
-      `A text, or a map with ${quotedList([...results, ...matchers], 'or')}. A check of the cluster is a separate step.`,
-      [ifThenElse({ type: 'object', anyOf: matchers.map((key) => ({ required: [key] })) }, mixed)],
-    ),
-  };
+  return textOrMap(
+    { ...keywordsSchema(RESULT_WORDS), ...matcherWords() },
+    `A text, or a map with ${quotedList([...results, ...MATCHER_KEYS], 'or')}. A check of the cluster is a separate step.`,
+    [ifThenElse({ type: 'object', anyOf: MATCHER_KEYS.map(has) }, mixed)],
+  );
 }
 
 /** A duration, the handle of a fault or step, or an event. */
 function untilSchema(): JsonSchema {
-  const needsEvent = requiredKeys(
-    ['event'],
-    'To wait until something holds, write `expect:` with `within:`.',
-  );
+  const hint = 'To wait until something holds, write `expect:` with `within:`.';
+  const needsEvent = requiredKeys(['event'], hint);
   return {
     ...patternSchema(
       `${DURATION_PATTERN}|${NAME}`,
@@ -175,12 +168,9 @@ function untilSchema(): JsonSchema {
 
 function triggerSchema({ events }: Registry): JsonSchema {
   const { call, event, nth } = keywordsSchema(TRIGGER_WORDS);
-  const kinds = choiceSchema([...events.keys()]);
+  const properties = { call, event: { ...event, ...choiceSchema([...events.keys()]) }, nth };
   return {
-    ...closedObject(
-      { call, event: { ...event, ...kinds }, nth },
-      'A map with `call` or `event`, and `nth`.',
-    ),
-    oneOf: [{ required: ['call'] }, { required: ['event'] }],
+    ...closedObject(properties, 'A map with `call` or `event`, and `nth`.'),
+    oneOf: [has('call'), has('event')],
   };
 }

@@ -1,13 +1,18 @@
 /** Converts keywords of the grammar tables to JSON Schema: description, example and type. */
 
 import { english, type Text } from '../../errors/message.ts';
+import { mapValues } from '../../plugin/collections.ts';
 import {
   ifThenElse,
   type JsonSchema,
   PLACEHOLDER_PATTERN,
   schemaRef,
+  TEXT_SCHEMA,
 } from '../../plugin/json-schema.ts';
+import type { Entries } from '../../plugin/registry.ts';
+import type { Options } from '../../plugin/type.ts';
 import type { Type } from '../../plugin/types.ts';
+import { NAME_PATTERN } from '../check/shape.ts';
 import type { Keyword, Keywords, ValueShape } from '../grammar/word.ts';
 
 /** Returns the definition name of a shape: `text-map` for `text map`. */
@@ -22,13 +27,13 @@ export function keywordSchema(name: string, word: Keyword): JsonSchema {
   return { title: name, ...value, ...descriptionSchema(about, example, usual) };
 }
 
-export function keywordsSchema(words: Keywords, listed: readonly string[] = Object.keys(words)) {
-  return Object.fromEntries(
-    listed.flatMap((name) => {
-      const word = words[name];
-      return word ? [[name, keywordSchema(name, word)]] : [];
-    }),
-  );
+export function keywordsSchema(words: Keywords): Record<string, JsonSchema> {
+  return mapValues(words, (word, name) => keywordSchema(name, word));
+}
+
+/** Adds a description to a schema. */
+export function described(schema: JsonSchema, about: string): JsonSchema {
+  return { ...schema, ...descriptionSchema(about) };
 }
 
 export function descriptionSchema(about: string, example?: string, more: readonly string[] = []) {
@@ -48,18 +53,45 @@ export function optionSchema(name: string, type: Type<unknown>): JsonSchema {
   return { title: name, ...type.schema(), ...descriptionSchema(type.about, undefined, more) };
 }
 
-export function optionsSchema(options: Readonly<Record<string, Type<unknown>>>) {
-  return Object.fromEntries(
-    Object.entries(options).map(([name, type]) => [name, optionSchema(name, type)]),
-  );
+export function optionsSchema(options: Options): Record<string, JsonSchema> {
+  return mapValues(options, (type, name) => optionSchema(name, type));
 }
 
-export function requiredOptionNames(options: Readonly<Record<string, Type<unknown>>>): string[] {
-  return Object.keys(options).filter((name) => {
-    const type = options[name];
-    return type !== undefined && !type.optional && type.default === undefined;
+export function requiredOptionNames(options: Options): string[] {
+  const isRequired = (type: Type<unknown>) => !type.optional && type.default === undefined;
+  return Object.keys(options).filter((name) => isRequired(options[name]!));
+}
+
+/** Returns the summary of each definition as a sentence. */
+export function summaries(entries: Entries<{ readonly summary: string }>): string[] {
+  return [...entries.values()].map(({ definition }) => asSentence(definition.summary));
+}
+
+/** Returns the name under `definitions` for a part of a plugin: `fault-hdfs-ha.stall`. */
+export function definitionName(kind: string, name: string): string {
+  return `${kind}-${name.replaceAll('/', '.')}`;
+}
+
+export function has(key: string): JsonSchema {
+  return { required: [key] };
+}
+
+/** Applies to a map the definition for the first of `keys` that it has. */
+export function byFirstKey(keys: readonly string[], nameFor: (key: string) => string) {
+  return keys.map((key, at) => {
+    const condition = {
+      ...has(key),
+      ...(at > 0 && { not: { anyOf: keys.slice(0, at).map(has) } }),
+    };
+    return ifThenElse(condition, schemaRef(nameFor(key)));
   });
 }
+
+/** The rule for `propertyNames` of a map whose keys users choose. */
+export const NAME_KEYS = {
+  pattern: NAME_PATTERN.source,
+  errorMessage: 'A name begins with a letter.',
+};
 
 /** `where the file is` -> `Where the file is.` */
 export function asSentence(text: Text): string {
@@ -95,6 +127,25 @@ export function closedObject(
 
 export function allOfRules(all: readonly JsonSchema[]): JsonSchema {
   return all.length === 0 ? {} : { allOf: all };
+}
+
+/** An entry of `without` or `accept`: a name under `key`, and the reason. */
+export function exceptionSchema(key: string, name: JsonSchema, example: string): JsonSchema {
+  const properties = { [key]: name, because: described(TEXT_SCHEMA, 'The reason') };
+  return closedObject(properties, `A map with \`${key}\` and \`because\`.`, {
+    [key]: `Name the ${key}: \`${key}: ${example}\`.`,
+    because: 'Give the reason: `because: …`.',
+  });
+}
+
+/** One entry of `without`, or a list of entries. */
+export function exceptionsSchema(key: string, definition: string): JsonSchema {
+  return {
+    type: ['object', 'array'],
+    items: schemaRef(definition),
+    errorMessage: `A map with \`${key}\` and \`because\`, or a list of these.`,
+    allOf: [ifThenElse({ type: 'object' }, schemaRef(definition))],
+  };
 }
 
 export function mapLike(rule: JsonSchema, message: string, more: JsonSchema = {}): JsonSchema {

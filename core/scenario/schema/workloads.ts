@@ -12,23 +12,24 @@ import {
 import type { Registry } from '../../plugin/registry.ts';
 import type { WorkloadDefinition } from '../../plugin/workload.ts';
 import {
-  asSentence,
   closedObject,
+  definitionName,
   descriptionSchema,
   mapLike,
+  NAME_KEYS,
   optionsSchema,
   quotedList,
   requiredKeys,
   requiredOptionNames,
+  summaries,
 } from './words.ts';
 
 export function workloadDefinitions({ workloads }: Registry): Record<string, JsonSchema> {
   const kinds = [...workloads.keys()];
-  const abouts = kinds.map((kind) => asSentence(workloads.get(kind)?.definition.summary ?? ''));
   const properties = {
     workload: {
       ...descriptionSchema('The workload'),
-      ...choiceSchema(kinds, abouts, 'Unknown workload.'),
+      ...choiceSchema(kinds, summaries(workloads), 'Unknown workload.'),
     },
     host: {
       ...descriptionSchema('The host, or hosts, on which it runs'),
@@ -38,7 +39,7 @@ export function workloadDefinitions({ workloads }: Registry): Record<string, Jso
   const cases = kinds.map((kind) =>
     ifThenElse(
       { required: ['workload'], properties: { workload: { const: kind } } },
-      schemaRef(definitionOf(kind)),
+      schemaRef(definitionName('workload', kind)),
     ),
   );
   const workload = {
@@ -53,18 +54,14 @@ export function workloadDefinitions({ workloads }: Registry): Record<string, Jso
     workloads: {
       type: 'object',
       errorMessage: 'A map: `{ writer: { workload: plugin/name, host: m1 } }`.',
-      propertyNames: { pattern: '^[A-Za-z][\\w-]*$', errorMessage: 'A name begins with a letter.' },
+      propertyNames: NAME_KEYS,
       additionalProperties: mapLike(workload, 'A map: `{ workload: plugin/name, host: m1 }`.'),
     },
   };
   for (const [kind, { definition }] of workloads) {
-    definitions[definitionOf(kind)] = kindSchema(kind, definition);
+    definitions[definitionName('workload', kind)] = kindSchema(kind, definition);
   }
   return definitions;
-}
-
-function definitionOf(kind: string): string {
-  return `workload-${kind.replaceAll('/', '.')}`;
 }
 
 function kindSchema(kind: string, { options }: WorkloadDefinition): JsonSchema {
@@ -77,9 +74,8 @@ function kindSchema(kind: string, { options }: WorkloadDefinition): JsonSchema {
 
 /** Accepts a number, duration or rate, since the unit depends on the workload. */
 export function measureSchema(): JsonSchema {
-  const count = intSchema();
   return quantitySchema({
-    ...count,
+    ...intSchema(),
     type: ['string', 'number'],
     pattern: `^\\s*(\\d+(\\.\\d+)?|${DURATION_PATTERN})\\s*$|`,
     errorMessage: 'A number, or a duration with its unit.',

@@ -31,13 +31,12 @@ export interface InputWait {
   readonly prompt: string;
 }
 
-export interface LineOptions {
-  readonly stdin: string | undefined;
-  readonly env: Readonly<Record<string, string>>;
-  readonly dir: string | undefined;
+/** The input, environment and working directory for one command line. */
+export interface CommandOptions {
+  readonly stdin?: string | undefined;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly dir?: string | undefined;
 }
-
-const DEFAULT_LINE_OPTIONS: LineOptions = { stdin: undefined, env: {}, dir: undefined };
 
 export const MAIN_TERMINAL = 'main';
 
@@ -57,7 +56,7 @@ export class Commands {
     timeline.on(EVENT_KIND.waits, (record) => {
       const command = this.typed.get(record.data.id as number);
       if (!command) return;
-      const prompt = rawOutput(command).split('\n').at(-1) ?? '';
+      const prompt = textIn(command.output).split('\n').at(-1) ?? '';
       command.waits = { program: record.data.program as string, prompt };
       settle(command, record);
     });
@@ -80,51 +79,35 @@ export class Commands {
     }
   }
 
-  type(
-    host: string,
-    text: string,
-    options = DEFAULT_LINE_OPTIONS,
-    terminal = MAIN_TERMINAL,
-  ): TypedCommand {
-    const command = this.begin({ id: this.nextId++, host, terminal, text });
-    this.timeline.send(host, {
-      verb: 'type',
-      terminal,
-      id: command.id,
-      text,
-      stdin: options.stdin ?? null,
-      env: { ...options.env },
-      dir: options.dir ?? null,
-    });
-    return command;
+  type(host: string, text: string, terminal = MAIN_TERMINAL, options: CommandOptions = {}) {
+    const { stdin = null, env = {}, dir = null } = options;
+    const id = this.nextId++;
+    this.timeline.send(host, { verb: 'type', terminal, id, text, stdin, env, dir });
+    return this.begin({ id, host, terminal, text });
   }
 
   input(host: string, terminal: string, input: TerminalInput): TypedCommand {
-    const text = 'line' in input ? input.line : input.key;
-    const command = this.begin({ id: this.nextId++, host, terminal, text });
-    this.timeline.send(host, { verb: 'input', terminal, id: command.id, input });
-    return command;
+    const id = this.nextId++;
+    this.timeline.send(host, { verb: 'input', terminal, id, input });
+    return this.begin({ id, host, terminal, text: 'line' in input ? input.line : input.key });
   }
 
   /** Starts a new record that collects further output of the command `before`. */
   listen(before: TypedCommand): TypedCommand {
     const { id, host, terminal, waits, exit } = before;
     const prompt = waits?.prompt ?? '';
-    const behindPrompt = prompt !== '' && rawOutput(before).endsWith(prompt);
+    const behindPrompt = prompt !== '' && textIn(before.output).endsWith(prompt);
     const still = before.behindPrompt && before.output.length === 0;
     const next = this.begin({ id, host, terminal, text: '' }, behindPrompt || still);
     return Object.assign(next, { waits, exit, endedAt: this.timeline.now });
   }
 
   private begin(
-    { id, host, terminal, text }: Pick<TypedCommand, 'id' | 'host' | 'terminal' | 'text'>,
+    identity: Pick<TypedCommand, 'id' | 'host' | 'terminal' | 'text'>,
     behindPrompt = false,
   ): TypedCommand {
     const command: TypedCommand = {
-      id,
-      host,
-      terminal,
-      text,
+      ...identity,
       startedAt: this.timeline.now,
       output: [],
       behindPrompt,
@@ -161,16 +144,12 @@ function appendOutput(output: ScreenPart[], part: ScreenPart): void {
   } else output.push({ stream: part.stream, text: part.text });
 }
 
-export function rawOutput(command: TypedCommand, stream?: 'stdout' | 'stderr'): string {
-  return textIn(command.output, stream);
-}
-
-/** Like {@link rawOutput}, without the prompt of a waiting program and the final line end. */
+/** Returns the output without the prompt of a waiting program, and without the newline that ends a prompt. */
 export function visibleOutput(command: TypedCommand, stream?: 'stdout' | 'stderr'): string {
   return textIn(visibleParts(command), stream);
 }
 
-function textIn(parts: readonly ScreenPart[], stream: string | undefined): string {
+function textIn(parts: readonly ScreenPart[], stream?: string): string {
   return parts
     .filter((part) => (stream ? part.stream === stream : part.stream !== 'typed'))
     .map(({ text }) => text)

@@ -59,13 +59,13 @@ export class FaultInjector extends StepWorld implements FaultWorld {
 
   link(rule: LinkRule): void {
     this.sources.alterations.addRule(rule, this.id);
-    for (const host of this.hostNames) this.deliver(host, { verb: 'link', rule });
+    this.broadcast({ verb: 'link', rule });
     for (const host of [...rule.from, ...rule.to]) this.touched.add(host);
   }
 
   unlink(id: string): void {
     this.sources.alterations.removeRule(id);
-    for (const host of this.hostNames) this.deliver(host, { verb: 'unlink', id });
+    this.broadcast({ verb: 'unlink', id });
   }
 
   setAddress(host: string, address?: string): void {
@@ -79,7 +79,7 @@ export class FaultInjector extends StepWorld implements FaultWorld {
 
   private announce(change: AddressChange): void {
     this.touched.add(change.host);
-    for (const host of this.hostNames) this.deliver(host, { verb: 'address', change });
+    this.broadcast({ verb: 'address', change });
   }
 
   disk(host: string, fault: DiskFault | undefined, directory?: string): void {
@@ -105,6 +105,10 @@ export class FaultInjector extends StepWorld implements FaultWorld {
 
   command(process: ProcessView, name: string, argument: TraceValue): void {
     this.sendTo(process.host, { verb: 'command', pid: process.pid, name, argument });
+  }
+
+  private broadcast(control: HostCommand): void {
+    for (const host of this.hostNames) this.deliver(host, control);
   }
 
   private sendTo(host: string, control: HostCommand): void {

@@ -87,7 +87,7 @@ export class Supervisor {
     await Promise.all(hosts.map((host) => this.start(host, isWanted)));
   }
 
-  /** While on, restarts daemons that exit. After healing, many exit on noticing that they were replaced. */
+  /** While enabled, restarts daemons that exit. After healing, many daemons exit because they were replaced. */
   keepRunning(isOn: boolean): void {
     this.isHealing = isOn;
     if (isOn) this.restarts.clear();
@@ -135,7 +135,7 @@ export class Supervisor {
         for (const _ of host.roles.filter((candidate) => candidate === role)) {
           if (!view.isPowered(host.name) || !isMissing(role)) break;
           const text = startCommand(role, definition);
-          await untilSettled(timeline, commands.type(host.name, text, undefined, TERMINAL));
+          await untilSettled(timeline, commands.type(host.name, text, TERMINAL));
           await timeline.sleepUntil(timeline.now + START_DELAY_US);
         }
       }

@@ -1,6 +1,6 @@
 /** Evaluates checks during a step, and again whenever a host's answer to a query changes. */
 
-import { joinTexts, messageAt, render } from '../../../errors/message.ts';
+import { render } from '../../../errors/message.ts';
 import type { EventRef } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import { fillOptions } from '../../../plugin/bound-options.ts';
@@ -12,26 +12,20 @@ import type {
 } from '../../../plugin/define.ts';
 import { eventsOf, type Registry } from '../../../plugin/registry.ts';
 import type { Values } from '../../../plugin/types.ts';
-import { allOf, bindMatchers, collectEvidence, missingSubjects } from '../../../plugin/verdict.ts';
+import {
+  allOf,
+  bindMatchers,
+  collectEvidence,
+  joinObservations,
+  missingSubjects,
+} from '../../../plugin/verdict.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../model.ts';
 import type { Check } from '../../step-parts.ts';
 import type { RunContext } from '../run-context.ts';
 import type { ProbeWatcher, WatchedProbe } from '../view/probe-watcher.ts';
 import type { StepWorld } from '../view/step-world.ts';
+import { PROCESS_KINDS } from '../view/world-view.ts';
 import { WORKLOAD_KIND } from '../workloads/operations.ts';
-
-const PROCESS_KINDS: readonly string[] = [
-  EVENT_KIND.booted,
-  EVENT_KIND.poweredOff,
-  EVENT_KIND.started,
-  EVENT_KIND.exited,
-  EVENT_KIND.stopped,
-  EVENT_KIND.continued,
-  EVENT_KIND.state,
-];
-
-/** Events that can affect any check. */
-const WORLD_KINDS: readonly string[] = [...PROCESS_KINDS, EVENT_KIND.answered];
 
 /** Checks whose verdicts change only when processes start, end or change, or links are cut. */
 const PROCESS_EXPECTATIONS: ReadonlySet<string> = new Set(['cluster', 'count', 'process', 'role']);
@@ -106,10 +100,6 @@ export class CheckRun {
     this.world.names.bindCaptures(this.world.captured);
   }
 
-  get now(): number {
-    return this.world.now;
-  }
-
   get failing(): Check | undefined {
     return this.checks.find((check) => !this.evaluateOne(check).holds);
   }
@@ -125,15 +115,10 @@ export class CheckRun {
     if (check.kind === 'check') return this.evaluateLeaf(check);
     const verdicts = check.checks.map((inner) => this.evaluateOne(inner));
     if (check.kind === 'all') return allOf(verdicts);
-    const saw = joinTexts(
-      verdicts.map((verdict) => messageAt(verdict, 'saw')),
-      '; ',
-    );
+    const saw = joinObservations(verdicts, '; ');
     const absent = missingSubjects(verdicts);
-    const isAny = check.kind === 'any';
-    const holds = isAny
-      ? verdicts.some((verdict) => verdict.holds)
-      : !verdicts.every((verdict) => verdict.holds);
+    const holding = verdicts.filter((verdict) => verdict.holds).length;
+    const holds = check.kind === 'any' ? holding > 0 : holding < verdicts.length;
     return render({ holds, saw, absent, evidence: collectEvidence(verdicts) });
   }
 
@@ -155,7 +140,7 @@ export function evidenceOf({ evidence = [] }: Verdict): EventRef[] {
 }
 
 export function eventKindsOf(registry: Registry, checks: readonly Check[]): ReadonlySet<string> {
-  const kinds = [...leaves(checks)].flatMap(({ expectation, options }) => {
+  const kinds = leaves(checks).flatMap(({ expectation, options }) => {
     const { definition, plugin } = registry.expectations.get(expectation)!;
     return definition.kinds?.(options as Values<Options>) ?? eventsOf(registry, plugin);
   });
@@ -166,7 +151,7 @@ export function eventKindsAffectingChecks(
   registry: Registry,
   checks: readonly Check[],
 ): ReadonlySet<string> {
-  return new Set([...WORLD_KINDS, ...eventKindsOf(registry, checks)]);
+  return new Set([...PROCESS_KINDS, EVENT_KIND.answered, ...eventKindsOf(registry, checks)]);
 }
 
 export function eventKindsForFaults(registry: Registry): readonly string[] {
@@ -179,25 +164,15 @@ export function eventKindsForFaults(registry: Registry): readonly string[] {
 export function collectChecks(scenario: ScenarioModel): Check[] {
   const { setup, timeline, always, never, sometimes, eventually } = scenario;
   const ofStep = (step: Step): readonly Check[] => {
-    switch (step.verb) {
-      case 'expect':
-        return step.checks;
-      case 'wait':
-        return 'event' in step.until ? [step.until.event] : [];
-      case 'steps':
-        return [...step.always, ...step.never];
-      default:
-        return [];
-    }
+    if (step.verb === 'expect') return step.checks;
+    if (step.verb === 'steps') return [...step.always, ...step.never];
+    return step.verb === 'wait' && 'event' in step.until ? [step.until.event] : [];
   };
   const ofSteps = (steps: readonly Step[]) => allSteps(steps).flatMap(ofStep);
   const last = eventually.flatMap(({ steps }) => ofSteps(steps));
   return [...ofSteps([...setup, ...timeline]), ...always, ...never, ...sometimes, ...last];
 }
 
-function* leaves(checks: readonly Check[]): Generator<Leaf> {
-  for (const check of checks) {
-    if (check.kind === 'check') yield check;
-    else yield* leaves(check.checks);
-  }
+function leaves(checks: readonly Check[]): Leaf[] {
+  return checks.flatMap((check) => (check.kind === 'check' ? check : leaves(check.checks)));
 }

@@ -32,16 +32,12 @@ export function compareResult(
   const wrong = compareExit(command, result, exit);
   if (wrong) return wrong;
   const took = command.endedAt - command.startedAt;
-  const parts: [string, Matcher | undefined, () => string | number][] = [
-    ['stdout', result.stdout, () => visibleOutput(command, 'stdout')],
-    ['stderr', result.stderr, () => visibleOutput(command, 'stderr')],
-    ['output', result.output, () => visibleOutput(command)],
-    ['took', result.took, () => took],
-  ];
   const captured: Record<string, string> = {};
-  for (const [what, matcher, read] of parts) {
+  for (const what of ['stdout', 'stderr', 'output', 'took'] as const) {
+    const matcher = result[what];
     if (!matcher) continue;
-    const seen = read();
+    const stream = what === 'stdout' || what === 'stderr' ? what : undefined;
+    const seen = what === 'took' ? took : visibleOutput(command, stream);
     const captures = matchValue(matcher, seen, names.text);
     if (captures) Object.assign(captured, captures);
     else {
@@ -100,24 +96,16 @@ function compareExit(
   const exit = result.exit ?? otherwise;
   const [first = ''] = command.text.split('\n');
   const about = first === '' ? msg`[failure-program] the program` : first;
+  const expected = msg`[exit] exit ${typeof exit === 'string' ? exit : exit.join(' or ')}`;
   if (command.exit !== undefined) {
     if (exitHolds(exit, command.exit)) return undefined;
-    return {
-      message: msg`[ended] ${about} ended with ${command.exit}`,
-      expected: msg`[exit] exit ${describeExit(exit)}`,
-      actual: withOutput(msg`[exit] exit ${command.exit}`, command),
-    };
+    const actual = withOutput(msg`[exit] exit ${command.exit}`, command);
+    return { message: msg`[ended] ${about} ended with ${command.exit}`, expected, actual };
   }
   if (result.exit === undefined || result.exit === 'any') return undefined;
-  return {
-    at: result.at,
-    message: msg`[failure-not-ended] ${about} has not ended`,
-    expected: msg`[exit] exit ${describeExit(exit)}`,
-    actual: withOutput(
-      msg`[waits-for-keyboard] ${command.waits?.program ?? 'it'} waits for the keyboard`,
-      command,
-    ),
-  };
+  const message = msg`[failure-not-ended] ${about} has not ended`;
+  const waits = msg`[waits-for-keyboard] ${command.waits?.program ?? 'it'} waits for the keyboard`;
+  return { at: result.at, message, expected, actual: withOutput(waits, command) };
 }
 
 function withOutput(firstLine: Text, command: TypedCommand): Text {
@@ -129,27 +117,21 @@ function exitHolds(exit: ExitMatcher, code: number): boolean {
   return exit === 'nonzero' ? code !== 0 : exit.includes(code);
 }
 
-function describeExit(exit: ExitMatcher): string {
-  return typeof exit === 'string' ? exit : exit.join(' or ');
-}
-
 export function mismatchFailure(
   command: TypedCommand,
   attempts: number,
-  mismatch: Mismatch,
+  { message, at, ...texts }: Mismatch,
   looks?: Attempts,
 ): StepFailure {
-  return new StepFailure(mismatch.message, {
-    expected: mismatch.expected,
-    actual: mismatch.actual,
+  return new StepFailure(message, {
+    ...texts,
     comparable: true,
     attempts,
     looks: looks?.summary,
     about: command.ended,
-    cure: mismatch.cure,
     // `fails` must not accept a failure that is due to the simulation.
     ...(command.refused.size > 0 && { by: NOT_MODELLED_FAILURE }),
-    ...(mismatch.at && { at: mismatch.at }),
+    ...(at && { at }),
   });
 }
 

@@ -1,6 +1,7 @@
 /** Checks that each fault had an effect, by calling its `tookEffect` with the events since it began. */
 
 import { english, msg } from '../../../errors/message.ts';
+import type { BoundValues, Options } from '../../../plugin/define.ts';
 import type { Step } from '../../model.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
@@ -9,7 +10,7 @@ interface Pending {
   readonly step: Step<'fault'>;
   readonly path: string;
   readonly beganAt: number;
-  readonly options: never;
+  readonly options: BoundValues<Options>;
 }
 
 export class FaultEffectChecker {
@@ -18,7 +19,7 @@ export class FaultEffectChecker {
 
   constructor(private readonly context: RunContext) {}
 
-  began(id: string, step: Step<'fault'>, path: string, options: never): void {
+  began(id: string, step: Step<'fault'>, path: string, options: BoundValues<Options>): void {
     const { registry, timeline } = this.context;
     if (!registry.faults.get(step.fault)!.definition.tookEffect) return;
     this.pending.set(id, { step, path, options, beganAt: timeline.now });

@@ -3,6 +3,7 @@
 import { concat, messageAt, msg, term } from '../../../errors/message.ts';
 import { EXAMINER_TERMINAL } from '../../../machine/control.ts';
 import type { Goal } from '../../model.ts';
+import type { Sighting } from '../../result.ts';
 import { type FailureDraft, StepFailure } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
 
@@ -39,19 +40,18 @@ export async function checkGoal(context: StepContext, goal: Goal, byHand = false
 
 /** Returns a failure if a `sometimes` check never held. The failure is not recorded in the trace. */
 export function sometimesFailure(
-  { monitors }: StepContext,
+  sightings: readonly Sighting[],
   time: number,
 ): FailureDraft | undefined {
-  const missed = monitors.sightings.find(({ seenMs }) => seenMs === undefined);
-  return (
-    missed && {
-      kind: 'sometimes',
-      message: msg`[never-so] it never held: ${missed.check}`,
-      at: missed.at,
-      expected: msg`[failure-once] once: ${missed.check}`,
-      actual: messageAt(missed, 'saw'),
-      exit: 1,
-      time,
-    }
-  );
+  const missed = sightings.find(({ seenMs }) => seenMs === undefined);
+  if (!missed) return undefined;
+  return {
+    kind: 'sometimes',
+    message: msg`[never-so] it never held: ${missed.check}`,
+    at: missed.at,
+    expected: msg`[failure-once] once: ${missed.check}`,
+    actual: messageAt(missed, 'saw'),
+    exit: 1,
+    time,
+  };
 }

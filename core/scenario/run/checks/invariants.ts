@@ -2,6 +2,7 @@
 
 import { concat } from '../../../errors/message.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
+import { eventKind } from '../../../plugin/reserved.ts';
 import type { VacuousCheck } from '../../result.ts';
 import type { RunContext } from '../run-context.ts';
 
@@ -15,14 +16,12 @@ export function watchInvariants(context: RunContext): () => readonly VacuousChec
     const role = registry.roles.get(String(data.program));
     if (role) active.add(role.plugin);
   });
-  for (const [name, entry] of registry.invariants) {
+  for (const [name, { plugin, definition }] of registry.invariants) {
     if (disabled.has(name)) continue;
-    silent.set(name, entry.plugin);
-    const { definition } = entry;
+    silent.set(name, plugin);
     const state = definition.start();
     for (const [key, handler] of Object.entries(definition.on)) {
-      const kind = key.includes('/') ? key : `${entry.plugin}/${key}`;
-      timeline.on(kind, (record) => {
+      timeline.on(eventKind(plugin, key), (record) => {
         silent.delete(name);
         handler(state, view.event(record), (why) =>
           context.fail({
@@ -32,7 +31,7 @@ export function watchInvariants(context: RunContext): () => readonly VacuousChec
             at: scenario.at,
             expected: definition.summary,
             actual: why,
-            about: { lane: record.lane, sequence: record.sequence },
+            about: record,
           }),
         );
       });

@@ -2,27 +2,23 @@
 
 import { concat, messageAt, msg, render, type Text, term } from '../../../errors/message.ts';
 import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
+import type { Verdict } from '../../../plugin/world.ts';
 import type { Sighting, VacuousCheck } from '../../result.ts';
 import type { Check } from '../../step-parts.ts';
 import type { RunContext } from '../run-context.ts';
 import type { BoundNames } from '../view/names.ts';
 import { CheckRun, eventKindsAffectingChecks, evidenceOf } from './check-run.ts';
 
-export interface MonitoredChecks {
-  readonly always: readonly Check[];
-  readonly never: readonly Check[];
-  readonly sometimes?: readonly Check[];
-}
+const WORDS = ['always', 'never', 'sometimes'] as const;
 
 interface Watch {
-  readonly word: 'always' | 'never' | 'sometimes';
+  readonly word: (typeof WORDS)[number];
   readonly check: Check;
   readonly run: CheckRun;
   /** Describes the check's subject if every evaluation so far found it missing; otherwise undefined. */
   absent: string | undefined;
-  seenAt: number | undefined;
+  seenMs?: number;
   saw: Text;
-  evidence: readonly EventRef[];
 }
 
 export class Monitor {
@@ -31,29 +27,17 @@ export class Monitor {
 
   constructor(
     private readonly context: RunContext,
-    watched: MonitoredChecks,
+    watched: { readonly [W in Watch['word']]?: readonly Check[] },
     names: BoundNames,
   ) {
-    const { always, never, sometimes = [] } = watched;
-    const open = (word: Watch['word']) => (check: Check) => {
-      const world = context.world({ names }, 'monitor', context.timeline.now);
-      world.isWatching = word !== 'sometimes';
-      const run = new CheckRun(context, [check], world);
-      return {
-        word,
-        check,
-        run,
-        absent: 'nothing happened',
-        seenAt: undefined,
-        saw: '',
-        evidence: [],
-      };
-    };
-    this.watches = [
-      ...always.map(open('always')),
-      ...never.map(open('never')),
-      ...sometimes.map(open('sometimes')),
-    ];
+    this.watches = WORDS.flatMap((word) =>
+      (watched[word] ?? []).map((check) => {
+        const world = context.world({ names }, 'monitor', context.timeline.now);
+        world.isWatching = word !== 'sometimes';
+        const run = new CheckRun(context, [check], world);
+        return { word, check, run, absent: 'nothing happened', saw: '' };
+      }),
+    );
     if (this.watches.length === 0) return;
     const checks = this.watches.map(({ check }) => check);
     for (const kind of eventKindsAffectingChecks(context.registry, checks)) {
@@ -71,14 +55,7 @@ export class Monitor {
   get sightings(): Sighting[] {
     return this.watches
       .filter(({ word }) => word === 'sometimes')
-      .map(({ check, seenAt, saw }) =>
-        render({
-          check: check.title,
-          at: check.at,
-          seenMs: seenAt === undefined ? undefined : seenAt / 1_000,
-          saw,
-        }),
-      );
+      .map(({ check, seenMs, saw }) => render({ check: check.title, at: check.at, seenMs, saw }));
   }
 
   get vacuous(): VacuousCheck[] {
@@ -90,24 +67,20 @@ export class Monitor {
   private evaluate(record: TraceRecord | undefined): void {
     if (this.closed) return;
     for (const watch of this.watches) {
-      if (!watch.run.ready || watch.seenAt !== undefined) continue;
+      if (!watch.run.ready || watch.seenMs !== undefined) continue;
       const verdict = watch.run.evaluate();
       if (watch.absent !== undefined) watch.absent = verdict.absent;
       watch.saw = messageAt(verdict, 'saw');
-      watch.evidence = evidenceOf(verdict);
       if (watch.word === 'sometimes') {
-        if (verdict.holds) watch.seenAt = this.context.timeline.now;
+        if (verdict.holds) watch.seenMs = this.context.timeline.now / 1_000;
       } else if (verdict.holds !== (watch.word === 'always')) {
-        this.reportViolation(watch, record);
+        this.reportViolation(watch, verdict, record);
         return;
       }
     }
   }
 
-  private reportViolation(
-    { word, check, saw, evidence }: Watch,
-    record: TraceRecord | undefined,
-  ): void {
+  private reportViolation({ word, check, saw }: Watch, verdict: Verdict, about?: EventRef): void {
     const isAlways = word === 'always';
     this.context.fail({
       kind: word,
@@ -117,8 +90,8 @@ export class Monitor {
       at: check.at,
       expected: concat`${term(word)} ${check.title}`,
       actual: saw,
-      evidence: evidence.slice(-2),
-      about: record && { lane: record.lane, sequence: record.sequence },
+      evidence: evidenceOf(verdict).slice(-2),
+      about,
     });
   }
 }

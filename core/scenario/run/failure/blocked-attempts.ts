@@ -2,6 +2,7 @@
 
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
+import { maxBy } from '../../../plugin/collections.ts';
 import type { HostProgram, TraceIndex } from './trace-index.ts';
 
 export interface BlockedAttempt {
@@ -44,7 +45,7 @@ export function blockedAttempts(
 }
 
 /**
- * Returns the longest blocked attempt that the process retried, as a ZKFC does if it cannot fence.
+ * Returns the longest blocked attempt that the process retried (the latest on a tie), as a ZKFC does if it cannot fence.
  * Time-outs alone do not count, since many daemons also wait for peers that they do not need.
  */
 export function retriedAttempt(
@@ -62,12 +63,10 @@ export function retriedAttempt(
       kind === next?.kind && time >= obstacle.time && time < last!.time;
     return actions.some(isSame);
   };
-  return blockedAttempts(history, actor)
-    .filter((blocked) => isAction(blocked.attempt[0]!) && isRetried(blocked))
-    .reduce<BlockedAttempt | undefined>(
-      (best, blocked) => (best && best.attempt.length > blocked.attempt.length ? best : blocked),
-      undefined,
-    );
+  const retried = blockedAttempts(history, actor).filter(
+    (blocked) => isAction(blocked.attempt[0]!) && isRetried(blocked),
+  );
+  return maxBy(retried.reverse(), ({ attempt }) => attempt.length);
 }
 
 /** Returns the last event of the livelocked process, which need not be the process that hit the limit. */

@@ -106,22 +106,21 @@ export class CauseAnalyzer {
 
   /** Explains why a daemon exited, was paused, or has just changed its state. */
   private diagnoseChange(record: TraceRecord): Diagnosis {
-    const { history, health: needs } = this;
+    const { history, health } = this;
     const role = history.programOf(record);
-    const below = history.exitedWithError(record)
-      ? needs.brokenDependencies(history.pluginOf(record))
-      : [];
-    const own = { ...this.directCause(record), repeats: history.exitedWithError(record) ? 1 : 0 };
+    const hasError = history.exitedWithError(record);
+    const below = hasError ? health.brokenDependencies(history.pluginOf(record)) : [];
+    const own = { ...this.directCause(record), repeats: hasError ? 1 : 0 };
     const isCause = (event: TraceRecord) =>
       isFault(event) || (event !== record && history.failed(event));
     // The daemon may have exited for lack of a quorum, so include all members of the quorum roles it requires.
-    const asked = history.exitedWithError(record)
-      ? needs.requiredRoles(history.pluginOf(record)).filter((name) => needs.isMajority(name))
+    const asked = hasError
+      ? health.requiredRoles(history.pluginOf(record)).filter((name) => health.isMajority(name))
       : [];
     const needed = own.events.some(isCause) ? undefined : below[0];
     return {
       parts: needed ? [own, ...this.diagnoseRole(needed).parts] : this.withLastFault(own),
-      concerned: this.membersOf([...below, ...asked, ...(needs.isBroken(role) ? [role] : [])]),
+      concerned: this.membersOf([...below, ...asked, ...(health.isBroken(role) ? [role] : [])]),
     };
   }
 
@@ -142,28 +141,23 @@ export class CauseAnalyzer {
 
   /** Explains why a running daemon does not become ready or take the lead. */
   private diagnoseStuck(member: DaemonStatus): Diagnosis {
-    const { history, health: needs } = this;
+    const { history, health } = this;
     const { program, lane, change, state = 'starting' } = member;
     const plugin = history.pluginOf(change);
-    const broken = needs.rolesOf(plugin).filter((role) => needs.isBroken(role));
-    const leaders = needs.isMaster(program) ? [] : broken.filter((role) => needs.isMaster(role));
-    const below = [...needs.brokenDependencies(plugin), ...leaders];
+    const broken = health.rolesOf(plugin).filter((role) => health.isBroken(role));
+    const leaders = health.isMaster(program) ? [] : broken.filter((role) => health.isMaster(role));
+    const below = [...health.brokenDependencies(plugin), ...leaders];
     // The masters of a plugin on one host depend on each other, as a NameNode and its ZKFC do.
-    const masters = this.membersOf(needs.rolesOf(plugin).filter((role) => needs.isMaster(role)));
-    const partners = needs.isMaster(program)
+    const masters = this.membersOf(health.rolesOf(plugin).filter((role) => health.isMaster(role)));
+    const partners = health.isMaster(program)
       ? masters.filter((master) => master.lane === lane)
       : [member];
-    const rivals = needs.isLeaderless(program) ? masters : partners;
+    const rivals = health.isLeaderless(program) ? masters : partners;
     const concerned = [...partners, ...this.membersOf([...broken, ...below])];
     const still: ChainPart = { events: [change], words: msg`[still] is still ${state}` };
-    const diagnosis = (parts: readonly ChainPart[], stuck = partners) => ({
-      parts,
-      concerned,
-      stuck,
-    });
     for (const rival of rivals.filter(({ isDown }) => !isDown)) {
       const attempt = retriedAttempt(history, rival);
-      if (attempt) return diagnosis([still, this.partOf(attempt)], [rival]);
+      if (attempt) return { parts: [still, this.partOf(attempt)], concerned, stuck: [rival] };
     }
     const own = [member, ...partners]
       .map((daemon) => this.reactionChain(daemon.change))
@@ -176,20 +170,19 @@ export class CauseAnalyzer {
         .filter(({ isDown }) => isDown)
         .map((partner) => () => this.diagnoseChange(partner.change).parts),
       ...below
-        .filter((role) => !own || needs.isDown(role))
+        .filter((role) => !own || health.isDown(role))
         .map((role) => () => this.diagnoseRole(role).parts),
       ...[member, ...partners].map((daemon) => () => this.lastBlockedAttempt(daemon, change.time)),
       () => (member.activeFault ? [this.effectOf(member.activeFault, [member])] : []),
     );
-    if (causes) return diagnosis([still, ...causes]);
+    if (causes) return { parts: [still, ...causes], concerned, stuck: partners };
     if (own) {
       const parts = own.events[0] === change ? [own] : [still, own];
-      return diagnosis(parts, own.events.some(isFault) ? [] : partners);
+      return { parts, concerned, stuck: own.events.some(isFault) ? [] : partners };
     }
     const fault = this.faults.findLast((candidate) => concerned.some(candidate.hits));
-    return diagnosis(
-      fault ? [still, this.effectOf(fault, concerned)] : [this.reactionChain(change)],
-    );
+    const parts = fault ? [still, this.effectOf(fault, concerned)] : [this.reactionChain(change)];
+    return { parts, concerned, stuck: partners };
   }
 
   private diagnoseRole(role: string): Diagnosis {
@@ -206,19 +199,19 @@ export class CauseAnalyzer {
 
   /** Explains why an operation failed or still waits, or why a workload makes no progress. */
   private diagnoseOperation(record: TraceRecord): Diagnosis {
-    const { history, health: needs } = this;
+    const { history, health } = this;
     const client = history.actorOf(record);
     const plugin = history.pluginOf(record);
-    const roles = needs.rolesOf(plugin);
+    const roles = health.rolesOf(plugin);
     const broken = [
-      ...needs.brokenDependencies(plugin),
-      ...roles.filter((role) => needs.isBroken(role)),
+      ...health.brokenDependencies(plugin),
+      ...roles.filter((role) => health.isBroken(role)),
     ];
-    const workers = this.membersOf(roles.filter((role) => !needs.isMaster(role)));
+    const workers = this.membersOf(roles.filter((role) => !health.isMaster(role)));
     const concerned = [
       client,
       ...workers,
-      ...this.membersOf([...broken, ...roles.filter((role) => needs.isMajority(role))]),
+      ...this.membersOf([...broken, ...roles.filter((role) => health.isMajority(role))]),
     ];
     const words = describeUnfinished(record);
     const own = words ? { events: [record], words } : this.reactionChain(record);
@@ -238,21 +231,18 @@ export class CauseAnalyzer {
       ...broken.map((role) => () => this.diagnoseRole(role).parts),
       faultOn([client, ...workers]),
       faultOn(this.membersOf(roles)),
-      () => this.lastCommand(this.membersOf([...roles, ...needs.requiredRoles(plugin)]), until),
+      () => this.lastCommand(this.membersOf([...roles, ...health.requiredRoles(plugin)]), until),
     );
     // Keeps only the client's events: the server's work on a rejected operation is not a cause.
-    const first = {
-      ...own,
-      events: own.events.filter((event) => history.isEventOf(event, client)),
-    };
-    return { parts: [first, ...(causes ?? [])], concerned, stuck };
+    const events = own.events.filter((event) => history.isEventOf(event, client));
+    return { parts: [{ ...own, events }, ...(causes ?? [])], concerned, stuck };
   }
 
   /** Explains why a workload found that acknowledged operations were lost or duplicated. */
   private diagnoseDataLoss(record: TraceRecord): Diagnosis {
-    const { history, health: needs } = this;
+    const { history, health } = this;
     const ended = history.countedBy(record);
-    const concerned = this.membersOf(needs.rolesOf(history.pluginOf(record)));
+    const concerned = this.membersOf(health.rolesOf(history.pluginOf(record)));
     const all = this.faults.filter((candidate) => concerned.some(candidate.hits));
     const later = all.filter(({ from }) => from >= (ended?.time ?? 0));
     const loses = ({ effects }: InjectedFault) =>
@@ -288,8 +278,8 @@ export class CauseAnalyzer {
     const chain = this.reactionChain(record);
     const other = chain.events.find((event) => !history.isEventOf(event, actor));
     if (other && history.disturbances.lasts(other)) return chain;
-    const trouble = blockedAttempts(history, actor, record.time).at(-1);
-    return trouble?.attempt[0] === record ? this.partOf(trouble) : chain;
+    const blocked = blockedAttempts(history, actor, record.time).at(-1);
+    return blocked?.attempt[0] === record ? this.partOf(blocked) : chain;
   }
 
   /** If a chain contains no fault, adds the last healable fault that hit its daemons. */
@@ -312,15 +302,13 @@ export class CauseAnalyzer {
   }
 
   private lastBlockedAttempt(actor: HostProgram, since: number): ChainPart[] {
-    const trouble = blockedAttempts(this.history, actor, since).at(-1);
-    return trouble ? [this.partOf(trouble)] : [];
+    const blocked = blockedAttempts(this.history, actor, since).at(-1);
+    return blocked ? [this.partOf(blocked)] : [];
   }
 
   private partOf({ attempt, obstacle }: BlockedAttempt): ChainPart {
-    return {
-      events: [...attempt, ...this.reactionChain(obstacle).events],
-      repeats: attempt.length,
-    };
+    const events = [...attempt, ...this.reactionChain(obstacle).events];
+    return { events, repeats: attempt.length };
   }
 
   /** The last action that a command caused in one of these daemons, such as entering safe mode. */

@@ -6,6 +6,7 @@
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { LinkRule } from '../../../machine/network/links.ts';
+import { maxBy } from '../../../plugin/collections.ts';
 import { type ClusterPlan, faultLasts } from '../../../plugin/define.ts';
 import type { Registry } from '../../../plugin/registry.ts';
 import type { FaultState } from '../view/fault-state.ts';
@@ -67,7 +68,7 @@ export class Disturbances {
         begin(`exit/${lane}/${data.program}`, record);
       } else if (kind === EVENT_KIND.started) end(`exit/${lane}/${data.program}`, record);
       const { holds } = sources.registry.events.get(kind)?.definition ?? {};
-      if (holds !== undefined) this.holders.set(nameOf(data[holds]), record);
+      if (holds !== undefined) this.holders.set(formatResource(data[holds]), record);
     }
   }
 
@@ -101,10 +102,7 @@ export class Disturbances {
       const peer = this.parsePeer(name);
       return (peer && this.silencerOf(peer, timeOut)) ?? [];
     });
-    return found.reduce<TraceRecord | undefined>(
-      (last, record) => (last && last.time >= record.time ? last : record),
-      undefined,
-    );
+    return maxBy(found, ({ time }) => time);
   }
 
   /** Returns the first disturbance that began while the peer was silent, or else the last earlier disturbance. */
@@ -148,14 +146,10 @@ export class Disturbances {
   }
 
   /** Whether the event is from the awaited program: the role on the port, or else the waiter's role. */
-  private isAwaitedProgram(
-    record: TraceRecord,
-    { lane, port }: Peer,
-    timeOut: TraceRecord,
-  ): boolean {
+  private isAwaitedProgram(record: TraceRecord, { lane, port }: Peer, timeOut: TraceRecord) {
     const program = this.sources.programOf(record);
     if (port === undefined) return program === this.sources.programOf(timeOut);
-    const host = this.sources.cluster.hosts.find(({ index }) => index === lane);
+    const host = this.sources.cluster.hosts[lane - 1];
     const role = this.sources.registry.roles.get(program)?.definition;
     return host !== undefined && role?.port?.(host) === port;
   }
@@ -169,7 +163,7 @@ export class Disturbances {
   }
 
   private hostOf(lane: number): string {
-    return this.sources.cluster.hosts.find(({ index }) => index === lane)?.name ?? '';
+    return this.sources.cluster.hosts[lane - 1]?.name ?? '';
   }
 
   /** Parses `m1`, `m1:2181`, `m1:2181/1003`, or the name of a held object. */
@@ -207,6 +201,6 @@ export function lastsUntilHealed(
 }
 
 /** Formats ids in hexadecimal. */
-function nameOf(held: unknown): string {
+function formatResource(held: unknown): string {
   return typeof held === 'bigint' ? `0x${held.toString(16)}` : String(held);
 }

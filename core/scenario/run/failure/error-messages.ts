@@ -43,7 +43,7 @@ export function findConfKey(
   { lane }: TraceRecord,
   { registry, cluster }: KeySources,
 ): { readonly key: string; readonly value: string | undefined } | undefined {
-  const host = cluster.hosts.find(({ index }) => index === lane);
+  const host = cluster.hosts[lane - 1];
   for (const [name, { definition }] of registry.configurationFiles) {
     const key = words.find((word) => Object.hasOwn(definition.keys, word));
     if (key === undefined) continue;

@@ -22,7 +22,7 @@ import type { Step } from '../../model.ts';
 import type { CauseLink } from '../../result.ts';
 import { titleOf } from '../../step-parts.ts';
 import { WORKLOAD_KIND } from '../workloads/operations.ts';
-import { condense, type RankedLink } from './condense.ts';
+import { condense } from './condense.ts';
 import {
   findConfKey,
   type KeySources,
@@ -99,11 +99,8 @@ export class Explainer {
       const ranked = events.flatMap((record, at) => {
         if (at === 0 && words) return { link: { ...this.link(record, words), timeMs: endMs } };
         if (!this.isWorthShowing(record)) return [];
-        const { link, ...ranking } = this.rankedLink(
-          record,
-          at === 0 || at < repeats,
-          at < repeats,
-        );
+        const isRepeated = at < repeats;
+        const { link, ...ranking } = this.rankedLink(record, at === 0 || isRepeated, isRepeated);
         const { event: _, ...plain } = link;
         return { link: plain, ...ranking };
       });
@@ -154,11 +151,9 @@ export class Explainer {
 
   /** Returns the last state change of a daemon on these lanes. Exits of commands do not count. */
   lastChange(lanes: ReadonlySet<number>): EventRef | undefined {
-    const { trace } = this.sources;
-    const found = trace.findLast(
+    return this.sources.trace.findLast(
       (record) => lanes.has(record.lane) && this.history.changes.has(record),
     );
-    return found && { lane: found.lane, sequence: found.sequence };
   }
 
   linkTo(record: TraceRecord): CauseLink {
@@ -175,20 +170,13 @@ export class Explainer {
   }
 
   /** Builds a link, with a repeat count for a failed operation if `isFirst`, and for any event if `isRepeated`. */
-  private rankedLink(
-    record: TraceRecord,
-    isFirst: boolean,
-    isRepeated = false,
-  ): RankedLink<ChainLink> {
-    const { lane, sequence, kind, data } = record;
-    const isRefusal = isFirst && kind === WORKLOAD_KIND.ended && data.why !== '';
-    const more = isRefusal
-      ? this.countSameErrors(record)
-      : isRepeated
-        ? this.repeats(record)
-        : undefined;
+  private rankedLink(record: TraceRecord, isFirst: boolean, isRepeated = false) {
+    const link = this.link(record);
+    const isRefusal = isFirst && record.kind === WORKLOAD_KIND.ended && record.data.why !== '';
+    if (isRefusal) Object.assign(link, this.countSameErrors(record));
+    else if (isRepeated) Object.assign(link, this.repeats(record));
     return {
-      link: { ...this.link(record), ...more, event: { lane, sequence } },
+      link: { ...link, event: { lane: record.lane, sequence: record.sequence } },
       importance: this.history.importanceOf(record),
       isUsers: this.isUsers(record),
     };
@@ -245,7 +233,7 @@ export class Explainer {
       host: lane === 0 ? '' : this.sources.names[lane]!,
       process: this.history.programOf(record),
       ...render({ sentence }),
-      key: keyOf(record, this.sources),
+      key: describeTimeoutKey(record, this.sources),
       ...(awaits.length > 0 && { awaits }),
       place: place && { file: place.file, line: place.line },
     };
@@ -270,14 +258,11 @@ export class Explainer {
         facts.label = messageFromNotes(record.awaits, String(data.label));
       if (what !== undefined) {
         const id = `\`${what}\``;
-        return createMessage(
-          kind,
-          { ...facts, id },
-          sentence.replace(/^operation \d+/, () => id),
-        );
+        const text = sentence.replace(/^operation \d+/, () => id);
+        return createMessage(kind, { ...facts, id }, text);
       }
       const event = createMessage(kind, facts, sentence);
-      return concat`${event}${lossIn(record)}${this.firstCounted(record)}`;
+      return concat`${event}${describeLostFiles(record)}${this.firstCounted(record)}`;
     }
     if (kind === 'timeline/step') {
       const step = this.sources.stepAt(String(data.path));
@@ -307,7 +292,7 @@ export function lostFilesOf({ awaits }: TraceRecord): string[] {
   return names.map((name) => name.slice(UNSYNCED_PREFIX.length));
 }
 
-function lossIn(record: TraceRecord): Text {
+function describeLostFiles(record: TraceRecord): Text {
   const files = lostFilesOf(record);
   if (files.length === 0) return '';
   const more =
@@ -331,14 +316,11 @@ function sampleEvenly<T>(items: readonly T[], maxItems: number): readonly T[] {
   });
 }
 
-function keyIn(data: TraceRecord['data']): string | undefined {
-  return typeof data.key === 'string' && data.key !== '' ? data.key : undefined;
-}
-
 /** Formats the key of a time-out with its value: `syncLimit * tickTime = 10000 ms`. */
-function keyOf(record: TraceRecord, sources: KeySources): string | undefined {
-  const key = keyIn(record.data);
-  if (key === undefined || record.data.ms === undefined) return key;
+function describeTimeoutKey(record: TraceRecord, sources: KeySources): string | undefined {
+  const { key } = record.data;
+  if (typeof key !== 'string' || key === '') return undefined;
+  if (record.data.ms === undefined) return key;
   const ms = Math.round(Number(record.data.ms));
   // The time-out may differ from the key's value: HDFS, for example, adds time for each DataNode in a pipeline.
   const value = Number(findConfKey([key], record, sources)?.value);

@@ -14,6 +14,7 @@ import type { Coordinator, RunOutcome } from '../../../kernel/coordinator.ts';
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { LinkRule } from '../../../machine/network/links.ts';
+import { unique } from '../../../plugin/collections.ts';
 import type { Span } from '../../../plugin/source.ts';
 import { hintForNotFound } from '../../misspelt-command.ts';
 import type { CauseLink, Failure } from '../../result.ts';
@@ -33,22 +34,22 @@ const MAX_OPERATION_ERRORS = 3;
 const LIVELOCK_KINDS = ['kernel/too-many-events', 'kernel/livelock'];
 
 export async function explainFailure(
-  director: TimelineRunner,
+  runner: TimelineRunner,
   outcome: RunOutcome,
-  past: TraceReader,
+  reader: TraceReader,
   coordinator: Coordinator,
   names: readonly string[],
 ): Promise<Failure | undefined> {
-  const draft = director.failure;
+  const draft = runner.failure;
   if (!draft) return undefined;
-  const { explainer } = past;
+  const { explainer } = reader;
   const { history } = explainer;
   const atMs = Math.min(draft.time, outcome.end) / 1_000;
   const evidence = (draft.evidence ?? []).flatMap((ref) => history.origins.find(ref) ?? []);
   const errors = evidence.filter(isOperationError).toReversed().slice(0, MAX_OPERATION_ERRORS);
   const ofDaemons = evidence.filter((record) => !isOfWorkload(record));
-  const outages = director.workloads.checkedOutages.map(({ model, outage }) =>
-    explainOutage(model, outage, past),
+  const outages = runner.workloads.checkedOutages.map(({ model, outage }) =>
+    explainOutage(model, outage, reader),
   );
   const analyzer = new CauseAnalyzer(history, atMs * 1_000);
   const diagnosis = diagnoseFailure(draft, evidence, history, analyzer);
@@ -60,12 +61,12 @@ export async function explainFailure(
       : explainer.joinParts(diagnosis?.parts ?? [], atMs);
   const { violations = [] } = draft;
   const keys = events.flatMap(({ kind, data }) => (kind === EVENT_KIND.timeout && data.key) || []);
-  const timeouts = [...new Set(keys.map(String))];
+  const timeouts = unique(keys.map(String));
   const lanes = events[0]?.lane ? [events[0].lane] : [...names.keys()].slice(1);
   const links = (records: readonly TraceRecord[]) =>
     records.map((record) => explainer.linkTo(record));
   const quote = (some: readonly LogSource[]) => quoteLog(coordinator, names, some, outcome.end);
-  const state = describeFinalState(director);
+  const state = describeFinalState(runner);
   const failure = render({
     kind: draft.kind,
     by: draft.by ?? (draft.kind === 'selector' ? 'expectation' : draft.kind),
@@ -85,26 +86,26 @@ export async function explainFailure(
     ...(errors.length > 0 && { said: links(errors) }),
     ...(outages.length > 0 && { outages }),
     ...(draft.history && { history: draft.history }),
-    causes: withoutItself(causes, placeOf(director, draft)),
+    causes: withoutItself(causes, runner.stepTracker.stepAt(draft.step ?? '')?.at),
     ...(faults.length > 0 && { faults: links(faults) }),
     lastEvents: draft.kind === 'sometimes' ? [] : explainer.lastEvents(new Set(lanes)),
     log:
-      (await quote(workloadLogs(director, draft))) ??
-      (await quote(relevantLogs(director, draft, diagnosis, history))),
+      (await quote(workloadLogs(runner, draft))) ??
+      (await quote(relevantLogs(runner, draft, diagnosis, history))),
     state: joinTexts(state, '\n'),
     exit: draft.exit,
     cure:
-      singlePointAdvice(director, draft) ??
+      singlePointAdvice(runner, draft) ??
       draft.cure ??
-      hintForNotFound(english(draft.actual ?? ''), director.registry),
+      hintForNotFound(english(draft.actual ?? ''), runner.registry),
     detail: draft.detail ?? (draft.about && outcome.details.get(draft.about.lane)),
   });
   return { ...failure, state: state.map(english) };
 }
 
 /** Advises adding a standby if clients are waiting for a master that has none. No time-out would fix that. */
-function singlePointAdvice(director: TimelineRunner, { kind }: FailureDraft): Text | undefined {
-  const { scenario, registry, view, workloads, alterations } = director;
+function singlePointAdvice(runner: TimelineRunner, { kind }: FailureDraft): Text | undefined {
+  const { scenario, registry, view, workloads, alterations } = runner;
   const waits =
     workloads.failedProcesses.length > 0 ||
     workloads.checkedOutages.some(({ outage }) => !outage.endedBy);
@@ -114,12 +115,8 @@ function singlePointAdvice(director: TimelineRunner, { kind }: FailureDraft): Te
   const faultyHosts = [...alterations.injected.values()].flatMap(({ hosts }) => hosts);
   const isLost = (host: string, role: string) => faultyHosts.includes(host) && !works(host, role);
   const points = findSinglePoints(scenario.cluster, registry, isLost);
-  return (
-    joinTexts(
-      points.map((point) => messageAt(point, 'advice')),
-      ' ',
-    ) || undefined
-  );
+  const advice = points.map((point) => messageAt(point, 'advice'));
+  return joinTexts(advice, ' ') || undefined;
 }
 
 /**
@@ -162,16 +159,13 @@ function diagnoseFailure(
 }
 
 /** The logs of workloads that exited early or did not stop. They are the most informative. */
-function workloadLogs(
-  { scenario, workloads }: TimelineRunner,
-  { kind, exit }: FailureDraft,
-): LogSource[] {
-  if (exit !== 1 || kind !== 'expectation') return [];
-  return workloads.failedProcesses.flatMap(({ host, program }) =>
-    scenario.cluster.hosts.flatMap(({ name, index }) =>
-      name === host ? [{ lane: index, program, since: 0 }] : [],
-    ),
-  );
+function workloadLogs({ timeline, workloads }: TimelineRunner, draft: FailureDraft): LogSource[] {
+  if (draft.exit !== 1 || draft.kind !== 'expectation') return [];
+  return workloads.failedProcesses.map(({ host, program }) => ({
+    lane: timeline.laneOf(host),
+    program,
+    since: 0,
+  }));
 }
 
 /** Selects the logs to quote: a daemon that exited with an error, else the stuck daemons, else all daemons. */
@@ -205,10 +199,7 @@ function isOperationError({ kind, data }: TraceRecord): boolean {
   return kind === WORKLOAD_KIND.ended && data.why !== '';
 }
 
-function placeOf({ stepTracker }: TimelineRunner, { step }: FailureDraft): Span | undefined {
-  return step === undefined ? undefined : stepTracker.stepAt(step)?.at;
-}
-
+/** Drops a chain that consists only of the failed step itself. */
 function withoutItself(causes: readonly CauseLink[], step: Span | undefined): readonly CauseLink[] {
   const [only, more] = causes;
   const isItself = step && only?.place?.file === step.file && only.place.line === step.line;

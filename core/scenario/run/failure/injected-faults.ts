@@ -32,14 +32,14 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
   const effects = trace.filter(({ kind }) => EFFECTS.has(kind));
   const roots = new Map(effects.map((effect) => [effect, origins.reactions(effect).at(-1)]));
   const starts = [...changes].filter(({ kind }) => kind === EVENT_KIND.started);
-  return trace.filter(isFault).flatMap((begin): InjectedFault[] => {
+  return trace.filter(isFault).flatMap((begin): InjectedFault | [] => {
     const id = String(begin.data.id);
     const step = origins.stepOfFault(id);
     const injected = alterations.injected.get(id);
     const rules = alterations.linksOf.get(id);
     if (!step || !injected || rules?.every((rule) => !canCauseTimeout(rule, MIN_TIMEOUT_MS)))
       return [];
-    const hosts = hostsOf(id, history);
+    const hosts = affectedHosts(id, history);
     const { programs } = injected;
     const hits = ({ lane, program }: HostProgram) =>
       hosts.includes(cluster.hosts[lane - 1]?.name ?? '') &&
@@ -53,22 +53,16 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
     const end = isHealable
       ? healings.find(({ data }) => data.id === id)
       : restarts.find(({ lane }) => allBack && lane === lanes.at(-1));
-    const own = effects.filter((effect) => roots.get(effect) === step);
-    const isOfLinks = alterations.linksOf.has(id);
-    const isDelay = rules?.every(({ cut, lossPpm }) => !cut && !lossPpm) ?? false;
-    const to = end?.time ?? Number.POSITIVE_INFINITY;
-    return [
-      {
-        step,
-        from: begin.time,
-        to,
-        isHealable,
-        affectsLinks: isOfLinks,
-        isDelay,
-        effects: own,
-        hits,
-      },
-    ];
+    return {
+      step,
+      from: begin.time,
+      to: end?.time ?? Number.POSITIVE_INFINITY,
+      isHealable,
+      affectsLinks: rules !== undefined,
+      isDelay: rules?.every(({ cut, lossPpm }) => !cut && !lossPpm) ?? false,
+      effects: effects.filter((effect) => roots.get(effect) === step),
+      hits,
+    };
   });
 }
 
@@ -77,7 +71,10 @@ export function isStillActive({ to }: InjectedFault): boolean {
 }
 
 /** Returns the hosts that a fault hit. For a link fault, returns the side with fewer servers. */
-function hostsOf(id: string, { sources: { alterations, cluster } }: TraceIndex): readonly string[] {
+function affectedHosts(
+  id: string,
+  { sources: { alterations, cluster } }: TraceIndex,
+): readonly string[] {
   const servers = (names: readonly string[]) =>
     cluster.hosts.filter(({ name, roles }) => roles.length > 0 && names.includes(name)).length;
   const sides = alterations.linksOf.get(id)?.flatMap(({ from, to }) => {

@@ -4,6 +4,7 @@ import type { Coordinator } from '../../../kernel/coordinator.ts';
 import { encodeHostCommand, type HostProbe } from '../../../machine/control.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import { type LogWarning, WARNING_LEVEL } from '../../../machine/log-warnings.ts';
+import { maxBy } from '../../../plugin/collections.ts';
 import type { LogQuote } from '../../result.ts';
 
 const MAX_LINES = 5;
@@ -23,22 +24,16 @@ export async function quoteLog(
   sources: readonly LogSource[],
   end: number,
 ): Promise<LogQuote | undefined> {
-  let last: { readonly source: LogSource; readonly complaints: readonly LogWarning[] } | undefined;
-  for (const source of sources) {
-    const { lane, program, since, until = end } = source;
-    const complaints = (await probeLog(coordinator, lane, { kind: 'complaints', program })).filter(
-      ([time]) => time >= since && time <= until && time < end,
-    );
-    const [time = -1] = complaints.at(-1) ?? [];
-    if (time > (last?.complaints.at(-1)?.[0] ?? -1)) last = { source, complaints };
+  const logs = [];
+  for (const { lane, program, since, until = end } of sources) {
+    const all = await readLogs(coordinator, [lane], { kind: 'complaints', program });
+    const warnings = all.filter(([time]) => time >= since && time <= until && time < end);
+    if (warnings.length > 0) logs.push({ lane, program, warnings });
   }
+  const last = maxBy(logs, ({ warnings }) => warnings.at(-1)![0]);
   if (!last) return undefined;
-  const lines = last.complaints.flatMap(([, text]) => text.split('\n'));
-  return {
-    host: names[last.source.lane]!,
-    process: last.source.program,
-    lines: lastLines(lines),
-  };
+  const lines = last.warnings.flatMap(([, text]) => text.split('\n'));
+  return { host: names[last.lane]!, process: last.program, lines: lastLines(lines) };
 }
 
 /** Returns the last lines. If they begin in the middle of a log entry, also keeps the entry's first line. */
@@ -48,34 +43,26 @@ function lastLines(lines: readonly string[]): string[] {
   return isCut ? [lines[head]!, ...lines.slice(1 - MAX_LINES)] : lines.slice(-MAX_LINES);
 }
 
-/** The last warnings and errors of each log on these hosts. */
-export async function lastWarnings(
-  coordinator: Coordinator,
-  hosts: readonly { readonly index: number }[],
-  end: number,
-): Promise<string[]> {
-  const all: LogWarning[] = [];
-  for (const { index } of hosts)
-    all.push(...(await probeLog(coordinator, index, { kind: 'all-complaints' })));
+/** The last warnings and errors of each log on these lanes, before `end`. */
+export async function lastWarnings(coordinator: Coordinator, lanes: number[], end: number) {
+  const all = await readLogs(coordinator, lanes, { kind: 'all-complaints' });
   return all.flatMap(([time, text]) => (time < end ? text : []));
 }
 
-/** The distinct ERROR and FATAL entries of the logs on these hosts. */
-export async function loggedErrors(
-  coordinator: Coordinator,
-  hosts: readonly { readonly index: number }[],
-): Promise<string[]> {
-  const all: LogWarning[] = [];
-  for (const { index } of hosts)
-    all.push(...(await probeLog(coordinator, index, { kind: 'errors' })));
-  return all.map(([, text]) => text);
+/** The distinct ERROR and FATAL entries of the logs on these lanes. */
+export async function loggedErrors(coordinator: Coordinator, lanes: number[]): Promise<string[]> {
+  return (await readLogs(coordinator, lanes, { kind: 'errors' })).map(([, text]) => text);
 }
 
-async function probeLog(coordinator: Coordinator, lane: number, probe: HostProbe) {
-  const question = encodeHostCommand({ verb: 'probe', id: 0, probe, watch: false });
-  const records = await coordinator.queryHost(lane, question);
-  const answer = records.findLast(
-    ({ kind, data }) => kind === EVENT_KIND.answered && data.id === 0,
-  );
-  return (answer?.data.answer ?? []) as unknown as readonly LogWarning[];
+async function readLogs(coordinator: Coordinator, lanes: number[], probe: HostProbe) {
+  const entries: LogWarning[] = [];
+  for (const lane of lanes) {
+    const question = encodeHostCommand({ verb: 'probe', id: 0, probe, watch: false });
+    const records = await coordinator.queryHost(lane, question);
+    const answer = records.findLast(
+      ({ kind, data }) => kind === EVENT_KIND.answered && data.id === 0,
+    );
+    entries.push(...((answer?.data.answer ?? []) as unknown as readonly LogWarning[]));
+  }
+  return entries;
 }

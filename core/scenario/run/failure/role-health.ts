@@ -92,11 +92,10 @@ export class RoleHealth {
   requiredRoles(plugin: string | undefined): string[] {
     const { plugins } = this.history.sources.registry;
     const required = new Set([plugin]);
-    for (const name of required)
-      for (const more of Object.keys(
-        plugins.find((definition) => definition.name === name)?.requires ?? {},
-      ))
-        required.add(more);
+    for (const name of required) {
+      const { requires = {} } = plugins.find((definition) => definition.name === name) ?? {};
+      for (const more of Object.keys(requires)) required.add(more);
+    }
     return sortByDependencies(plugins)
       .filter(({ name }) => name !== plugin && required.has(name))
       .flatMap(({ name }) => this.rolesOf(name));

@@ -27,13 +27,13 @@ const PING_INTERVAL = 60_000_000;
 export function explainOutage(
   { name, workload }: WorkloadModel,
   outage: Outage,
-  past: TraceReader,
+  reader: TraceReader,
 ): OutageResult {
   const { from, to, subject, endedBy } = outage;
-  const lastError = past.explainer.history.origins.find(outageEvidence(outage).at(-1));
+  const lastError = reader.explainer.history.origins.find(outageEvidence(outage).at(-1));
   // If operations fail, their error is more informative than unrelated time-outs in the service.
   const isRefused = Boolean(lastError?.data.why);
-  const waits = waitsIn(outage, workload, isRefused, past).filter(
+  const waits = waitsIn(outage, workload, isRefused, reader).filter(
     ({ rank }) => !isRefused || rank > RANK.ofService,
   );
   return {
@@ -51,12 +51,17 @@ export function explainOutage(
   };
 }
 
-function waitsIn(outage: Outage, workload: string, isRefused: boolean, past: TraceReader): Wait[] {
-  const { history } = past.explainer;
+function waitsIn(
+  outage: Outage,
+  workload: string,
+  isRefused: boolean,
+  reader: TraceReader,
+): Wait[] {
+  const { history } = reader.explainer;
   const { registry } = history.sources;
   const { plugin } = registry.workloads.get(workload)!;
   const roleOf = (record: TraceRecord) => registry.roles.get(history.programOf(record));
-  const during = past.trace.filter(({ time }) => outage.from < time && time <= outage.to);
+  const during = reader.trace.filter(({ time }) => outage.from < time && time <= outage.to);
   // A client that waits for a silent server without a time-out stays stuck, whatever else the service does.
   const isStuck = during.some(
     (record) =>
@@ -139,13 +144,8 @@ function divideOutage(outage: Period, waits: readonly Wait[]): TimeSpent[] {
     );
     const name = `${best.key ?? best.what} ${best.limitMs}`;
     const { what, key, limitMs, ms = 0, to } = { ...best, ...shares.get(name) };
-    shares.set(name, {
-      ms: ms + share(best) / 1_000,
-      what,
-      key,
-      limitMs,
-      to: Math.max(to, best.to),
-    });
+    const total = ms + share(best) / 1_000;
+    shares.set(name, { ms: total, what, key, limitMs, to: Math.max(to, best.to) });
     free = free.flatMap((part) => subtract(part, best));
   }
   return [...shares.values()].sort((a, b) => a.to - b.to).map(({ to: _, ...spent }) => spent);

@@ -118,8 +118,8 @@ export type InteractiveEvent =
 
 export interface InteractiveClient {
   readonly stops: Breakpoints;
-  ask(place: PauseState): Promise<InteractiveRequest>;
-  notify(news: InteractiveEvent): void;
+  ask(state: PauseState): Promise<InteractiveRequest>;
+  notify(event: InteractiveEvent): void;
   /** For a client in the run's own thread: provides the trace so far, to be read during a pause. */
-  attachTrace?(past: () => TraceReader): void;
+  attachTrace?(readTrace: () => TraceReader): void;
 }

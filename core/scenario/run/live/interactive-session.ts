@@ -48,13 +48,13 @@ export class InteractiveSession {
 
   constructor(
     private readonly context: StepContext,
-    private readonly visitor: InteractiveClient,
-    past: () => TraceReader,
+    private readonly client: InteractiveClient,
+    readTrace: () => TraceReader,
     private readonly executor: Executor,
   ) {
-    this.inspector = new RunInspector(context, past);
-    visitor.attachTrace?.(past);
-    const { timeMs } = visitor.stops;
+    this.inspector = new RunInspector(context, readTrace);
+    client.attachTrace?.(readTrace);
+    const { timeMs } = client.stops;
     if (timeMs !== undefined) {
       context.timeline.lane.at(Math.round(timeMs * 1_000), () => {
         this.timedPause = this.pauseAtTime();
@@ -62,7 +62,7 @@ export class InteractiveSession {
     }
     context.timeline.on(EVENT_KIND.output, ({ lane, data }) => {
       const { terminal, ...part } = data as unknown as { terminal: string } & ScreenPart;
-      this.visitor.notify({ kind: 'output', host: context.view.hostOf(lane), terminal, part });
+      this.client.notify({ kind: 'output', host: context.view.hostOf(lane), terminal, part });
     });
     context.timeline.on(EVENT_KIND.exited, ({ lane, data }) => {
       const ended = { host: context.view.hostOf(lane), program: String(data.program) };
@@ -81,12 +81,12 @@ export class InteractiveSession {
 
   async atEnd(scope: StepScope, nextPath: NextPath): Promise<void> {
     await this.timedPause;
-    if (this.visitor.stops.end) await this.pause('end', undefined, scope, nextPath);
+    if (this.client.stops.end) await this.pause('end', undefined, scope, nextPath);
   }
 
   /** Called when a step of the file has failed. The run ends afterwards. */
   async atFailure(step: Step, scope: StepScope, failure: Error): Promise<void> {
-    if (!this.visitor.stops.failure || scope.setup || scope.byHand || scope.beside) return;
+    if (!this.client.stops.failure || scope.setup || scope.byHand || scope.beside) return;
     await this.pause('failure', step, scope, typedPaths(scope.path), toStepError(failure));
   }
 
@@ -97,11 +97,11 @@ export class InteractiveSession {
 
   begins(step: Step, scope: StepScope): void {
     if (scope.setup || scope.byHand) return;
-    this.visitor.notify({ kind: 'begins', step: refOf(step, scope) });
+    this.client.notify({ kind: 'begins', step: refOf(step, scope) });
   }
 
   private stopsAt(step: Step, path: string): boolean {
-    const { at, every, path: wanted } = this.visitor.stops;
+    const { at, every, path: wanted } = this.client.stops;
     if (wanted === path) return true;
     if (step.verb === 'parallel' && wanted?.startsWith(`${path}.`)) return true;
     const { file, line, column } = step.at;
@@ -122,8 +122,9 @@ export class InteractiveSession {
     for (;;) {
       // A monitor or invariant has ended the run at this event.
       if (timeline.endedAt !== undefined) return new Promise(() => {});
-      const place = { ...this.place(why, step, scope), failure };
-      const request = await timeline.lane.hold(this.visitor.ask(place));
+      const seen = { ...this.inspector.place(scope.names), values: this.namesIn(scope).values() };
+      const state = { ...seen, why, step: step && refOf(step, scope), failure };
+      const request = await timeline.lane.hold(this.client.ask(state));
       if (request.kind === 'continue') return;
       if (request.kind === 'next') {
         this.stepwise = true;
@@ -135,14 +136,14 @@ export class InteractiveSession {
         await this.runTyped(request.step, { ...scope, path: nextPath() });
       else if (request.kind === 'goals') await this.checkGoals(step, arrivedAt);
       else if (request.kind === 'look') {
-        this.visitor.notify({ kind: 'seen', answer: await this.read(request.host, request.probe) });
+        this.client.notify({ kind: 'seen', answer: await this.read(request.host, request.probe) });
       } else if (request.kind === 'bind') {
-        this.visitor.notify({ kind: 'tasks', hold: [await this.bind(request.bindings, scope)] });
+        this.client.notify({ kind: 'tasks', hold: [await this.bind(request.bindings, scope)] });
       } else if (request.kind === 'tasks') {
         const hold: boolean[] = [];
         for (const check of request.checks) hold.push(await this.holds(check, scope));
-        this.visitor.notify({ kind: 'tasks', hold });
-      } else this.visitor.notify(this.inspect(request));
+        this.client.notify({ kind: 'tasks', hold });
+      } else this.client.notify(this.inspect(request));
     }
   }
 
@@ -152,11 +153,11 @@ export class InteractiveSession {
       const { commands } = await this.context.runStep(step, { ...scope, byHand: true });
       const last = commands?.at(-1);
       const errors = last?.exit ? { errors: await this.errorsOf(last) } : {};
-      this.visitor.notify({ kind: 'done', exit: last?.exit, ...errors });
+      this.client.notify({ kind: 'done', exit: last?.exit, ...errors });
     } catch (error) {
       if (!(error instanceof StepFailure || error instanceof SelectionError)) throw error;
       const why = error instanceof StepFailure ? error.draft.kind : undefined;
-      this.visitor.notify({ kind: 'failed', why, ...toStepError(error) });
+      this.client.notify({ kind: 'failed', why, ...toStepError(error) });
     }
   }
 
@@ -165,7 +166,7 @@ export class InteractiveSession {
     if (step?.as !== undefined) this.context.names.setHandle(step.as, { endedAt: arrivedAt });
     for (const goal of this.context.scenario.eventually) {
       const holds = await passes(() => checkGoal(this.context, goal, true));
-      this.visitor.notify({ kind: 'goal', holds });
+      this.client.notify({ kind: 'goal', holds });
     }
   }
 
@@ -211,10 +212,10 @@ export class InteractiveSession {
     const printed = output.flatMap((part) => (part.stream === 'typed' ? [] : part.text)).join('');
     const texts = [printed.slice(-MAX_ERROR_CHARS)];
     for (const { host, program } of this.failedPrograms.values()) {
-      const logged = (await this.read(host, { kind: 'complaints', program })) as
-        | LogWarning[]
-        | null;
-      for (const [time, text] of logged ?? []) if (time >= startMs * 1_000) texts.push(text);
+      const logged = await this.read(host, { kind: 'complaints', program });
+      for (const [time, text] of (logged ?? []) as unknown as LogWarning[]) {
+        if (time >= startMs * 1_000) texts.push(text);
+      }
     }
     return texts.join('\n');
   }
@@ -226,12 +227,6 @@ export class InteractiveSession {
     if (request.kind === 'roles') return { kind: 'roles', hosts: inspector.hosts() };
     if (request.kind === 'why') return { kind: 'why', links: inspector.why(request.host) };
     return { kind: 'trace', links: inspector.lastEvents(request.host, request.count) };
-  }
-
-  private place(why: PauseState['why'], step: Step | undefined, scope: StepScope): PauseState {
-    const seen = this.inspector.place(scope.names);
-    const values = this.namesIn(scope).values();
-    return { ...seen, values, why, step: step && refOf(step, scope), failure: undefined };
   }
 }
 

@@ -13,7 +13,7 @@ export class RunInspector {
 
   constructor(
     private readonly context: RunContext,
-    private readonly past: () => TraceReader,
+    private readonly readTrace: () => TraceReader,
   ) {
     const { timeline, registry, view } = context;
     // Keeps all event kinds, since a check typed later may refer to earlier events.
@@ -58,12 +58,12 @@ export class RunInspector {
   }
 
   why(host: string | undefined): CauseLink[] {
-    const { explainer } = this.past();
+    const { explainer } = this.readTrace();
     return explainer.causes(explainer.lastChange(this.lanes(host)));
   }
 
   lastEvents(host: string | undefined, count: number): CauseLink[] {
-    return this.past().explainer.lastEvents(this.lanes(host), count);
+    return this.readTrace().explainer.lastEvents(this.lanes(host), count);
   }
 
   private lanes(host: string | undefined): ReadonlySet<number> {

@@ -30,7 +30,7 @@ export interface ExternalPeers {
 export interface LiveConnection {
   readonly pace: Pacer;
   gateOf(lane: number): OutsideGate;
-  onStart(desk: ServedRunApi): void;
+  onStart(api: ServedRunApi): void;
   /** Called when the start stage is reached. The run is in real time from `at` (microseconds). */
   onReady(at: number): void;
   /** Called when a requested step has ended. `asked` is the request's number, starting at 1. */
@@ -110,9 +110,8 @@ export class Serving {
   private async runStep(asked: number, step: Step): Promise<void> {
     const { context } = this;
     const path = `+${asked}`;
-    const { names } = context;
     const scope: StepScope = {
-      names,
+      names: context.names,
       path,
       depth: 0,
       setup: false,
@@ -120,7 +119,7 @@ export class Serving {
       byHand: true,
       outside: true,
     };
-    let error: unknown;
+    let error: Error | undefined;
     let outcome: StepOutcome = {};
     try {
       outcome = await context.runStep(step, scope);
@@ -132,7 +131,7 @@ export class Serving {
       passed: error === undefined,
       step: context.steps.findLast((result) => result.path === path),
       hosts: outcome.hosts ?? [],
-      failure: error === undefined ? undefined : toStepError(error as Error),
+      failure: error && toStepError(error),
       why: error instanceof StepFailure ? error.draft.kind : undefined,
     });
   }

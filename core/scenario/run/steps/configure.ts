@@ -50,9 +50,8 @@ async function editFile(
   const before = await readFile(context, host, path);
   const parsed = file.format === 'hadoop-xml' && before.trim() !== '' && readHadoopXml(before);
   if (parsed && 'failure' in parsed) {
-    throw new StepFailure(
-      msg`[invalid-xml] ${path} on ${host} is not valid XML: ${parsed.failure.why}`,
-    );
+    const { why } = parsed.failure;
+    throw new StepFailure(msg`[invalid-xml] ${path} on ${host} is not valid XML: ${why}`);
   }
   const after = changes.reduce((text, change) => applyChange(file, text, change), before);
   // Save the main file even if unchanged: a host without power reads as a missing file, and only saving fails.

@@ -2,7 +2,6 @@
 
 import { messageAt, msg, type Text } from '../../../errors/message.ts';
 import { formatSeconds } from '../../../kernel/time.ts';
-import type { Step } from '../../model.ts';
 import { Attempts } from '../checks/attempts.ts';
 import { CheckRun, evidenceOf } from '../checks/check-run.ts';
 import { StepFailure } from '../outcome.ts';
@@ -18,7 +17,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<void> {
   try {
     await context.timeline.until(() => (run.ready ? true : undefined));
     if (step.within) await waitUntilTrue(running, run);
-    else assertHolds(run, step);
+    else assertHolds(running, run);
     if (step.throughout !== undefined) await staysTrue(running, run);
     run.bindCaptures();
   } finally {
@@ -27,62 +26,45 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<void> {
 }
 
 /** Waits until the check holds. Fails if that happens outside the bounds of `within`. */
-async function waitUntilTrue(
-  { context: { timeline }, step, scope }: RunningStep<'expect'>,
-  run: CheckRun,
-): Promise<void> {
-  const within = step.within!;
-  const start = timeLimitStart(within, scope, timeline.now);
+async function waitUntilTrue(running: RunningStep<'expect'>, run: CheckRun): Promise<void> {
+  const { timeline } = running.context;
+  const { min, max } = running.step.within!;
+  const start = timeLimitStart(running);
   const attempts = new Attempts('looked');
   const evaluate = () => {
     const verdict = run.evaluate();
     attempts.record(timeline.now, () => verdict.saw);
     return verdict.holds ? true : undefined;
   };
-  const held = await timeline.until(evaluate, start + within.max, run.changesAfter);
-  if (!held)
-    assertHolds(run, step, attempts, msg`[time-limit]  within ${formatSeconds(within.max)}`);
-  if (timeline.now - start < within.min) {
-    const after = formatSeconds(timeline.now - start);
-    throw new StepFailure(
-      msg`[held-after-sooner] it held after ${after}, sooner than ${formatSeconds(within.min)}`,
-      {
-        expected: titles(step),
-        actual: messageAt(run.evaluate(), 'saw'),
-        looks: attempts.summary,
-      },
-    );
-  }
+  const held = await timeline.until(evaluate, start + max, run.changesAfter);
+  if (!held) assertHolds(running, run, msg`[time-limit]  within ${formatSeconds(max)}`, attempts);
+  if (timeline.now - start >= min) return;
+  const after = formatSeconds(timeline.now - start);
+  const message = msg`[held-after-sooner] it held after ${after}, sooner than ${formatSeconds(min)}`;
+  const actual = messageAt(run.evaluate(), 'saw');
+  throw new StepFailure(message, { expected: titles(running), actual, looks: attempts.summary });
 }
 
-async function staysTrue({ context, step }: RunningStep<'expect'>, run: CheckRun): Promise<void> {
-  const { timeline } = context;
+async function staysTrue(running: RunningStep<'expect'>, run: CheckRun): Promise<void> {
+  const { timeline } = running.context;
   const start = timeline.now;
-  const isViolated = await timeline.until(
-    () => (run.evaluate().holds ? undefined : true),
-    start + step.throughout!,
-  );
-  if (isViolated)
-    assertHolds(
-      run,
-      step,
-      undefined,
-      msg`[only] , only for ${formatSeconds(timeline.now - start)}`,
-    );
+  const isViolated = () => (run.evaluate().holds ? undefined : true);
+  if (!(await timeline.until(isViolated, start + running.step.throughout!))) return;
+  assertHolds(running, run, msg`[only] , only for ${formatSeconds(timeline.now - start)}`);
 }
 
 function assertHolds(
+  running: RunningStep<'expect'>,
   run: CheckRun,
-  step: Step<'expect'>,
-  attempts?: Attempts,
   addition: Text = '',
+  attempts?: Attempts,
 ): void {
   const verdict = run.evaluate();
   if (verdict.holds) return;
-  attempts?.record(run.now, () => verdict.saw);
+  attempts?.record(running.context.timeline.now, () => verdict.saw);
   throw new StepFailure(msg`[not-as-expected] not as expected${addition}`, {
     ...(run.failing && { at: run.failing.at }),
-    expected: titles(step),
+    expected: titles(running),
     actual: messageAt(verdict, 'saw'),
     looks: attempts?.summary,
     evidence: evidenceOf(verdict),
@@ -90,6 +72,6 @@ function assertHolds(
   });
 }
 
-function titles(step: Step<'expect'>): string {
+function titles({ step }: RunningStep<'expect'>): string {
   return step.checks.map(({ title }) => title).join('\n');
 }

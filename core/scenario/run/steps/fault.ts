@@ -38,32 +38,37 @@ async function inject(running: RunningStep<'fault'>): Promise<readonly string[]>
   const options = boundOptions(step, definition, injector);
   const noEffectReason = definition.noEffect?.(injector, options);
   if (noEffectReason !== undefined) {
-    throw new StepFailure(
-      msg`[fault-would-no] the fault \`${step.fault}\` would have no effect: ${noEffectReason}`,
-      {
-        kind: 'fault',
-      },
-    );
+    const message = msg`[fault-would-no] the fault \`${step.fault}\` would have no effect: ${noEffectReason}`;
+    throw new StepFailure(message, { kind: 'fault' });
   }
-  const handle = makeHandle(context, step, definition, injector, options);
+  const lasts = faultLasts(definition);
+  const handle: StepHandle = { endedAt: undefined, beganAt: undefined };
+  if (lasts) {
+    handle.heal = () => {
+      if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
+      handle.endedAt = timeline.now;
+      context.alterations.active.delete(id);
+      timeline.lane.emit('timeline/healed', { id, fault: step.fault });
+      definition.end?.(injector, options);
+      context.effects.ended(id);
+      timeline.pollWaiters();
+    };
+  }
   // The handle is stored only after the targets are resolved: until then there is nothing to heal.
   const keepHandle = () => {
     if (step.as !== undefined) scope.names.setHandle(step.as, handle);
-    else if (faultLasts(definition)) scope.names.setHandle(`\0${id}`, handle);
+    else if (lasts) scope.names.setHandle(`\0${id}`, handle);
   };
   if (step.armed) {
     const hosts = arm(running, definition, id, handle);
     keepHandle();
     return hosts;
   }
-  const { lane } = timeline;
   handle.beganAt = timeline.now;
-  const lasts = faultLasts(definition);
-  lane.emit('timeline/fault', { id: injector.id, fault: step.fault, lasts });
+  timeline.lane.emit('timeline/fault', { id, fault: step.fault, lasts });
   definition.begin(injector, options);
   keepHandle();
-  if (lasts) markActive(context, injector.id, step);
-  scheduleEnd(running, definition, handle);
+  trackFault(running, id, handle);
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
   recordFault(running, injector);
   await untilEffectVisible(context);
@@ -75,38 +80,26 @@ export function untilEffectVisible({ timeline }: StepContext): Promise<void> {
   return timeline.sleepUntil(timeline.now + 2 * timeline.lane.lookahead + 1);
 }
 
-function boundOptions(
-  step: Step<'fault'>,
-  definition: FaultDefinition,
-  world: FaultInjector,
-): never {
-  const options = fillOptions(step.options, world.names.text);
-  return bindMatchers(definition.options, options, world) as never;
+function boundOptions(step: Step<'fault'>, definition: FaultDefinition, world: FaultInjector) {
+  return bindMatchers(definition.options, fillOptions(step.options, world.names.text), world);
 }
 
-/** Ends an instantaneous fault now, and schedules the end of one with `for`. */
-function scheduleEnd(
-  { context: { timeline }, step }: RunningStep<'fault'>,
-  definition: FaultDefinition,
-  handle: MutableHandle,
-): void {
-  if (!faultLasts(definition)) handle.endedAt = timeline.now;
-  else if (step.lasts !== undefined) {
-    timeline.lane.at(timeline.now + step.lasts, () => handle.heal?.());
+/** Ends an instantaneous fault now. Marks a lasting fault as active, and schedules its end if it has `for`. */
+function trackFault({ context, step }: RunningStep<'fault'>, id: string, handle: StepHandle): void {
+  const { timeline, alterations } = context;
+  if (!handle.heal) {
+    handle.endedAt = timeline.now;
+    return;
   }
+  alterations.active.set(id, { title: faultTitle(step), beganAt: timeline.now });
+  if (step.lasts !== undefined) timeline.lane.at(timeline.now + step.lasts, handle.heal);
 }
 
-function recordFault(
-  { context, step, scope }: RunningStep<'fault'>,
-  injector: FaultInjector,
-): void {
-  const record = {
+function recordFault({ context, step, scope }: RunningStep<'fault'>, injector: FaultInjector) {
+  context.alterations.injected.set(injector.id, {
     name: step.fault,
     title: faultTitle(step),
     path: scope.path,
-  };
-  context.alterations.injected.set(injector.id, {
-    ...record,
     hosts: injector.targetHosts(),
     programs: injector.targetPrograms(),
   });
@@ -117,43 +110,12 @@ function faultTitle({ title, messages }: Step<'fault'>): Text {
   return messages?.title ? createMessage('timeline/fault', messages.title.facts, text) : text;
 }
 
-function markActive({ alterations, timeline }: StepContext, id: string, step: Step<'fault'>): void {
-  alterations.active.set(id, {
-    title: faultTitle(step),
-    beganAt: timeline.now,
-  });
-}
-
-type MutableHandle = { -readonly [K in keyof StepHandle]: StepHandle[K] };
-
-function makeHandle(
-  context: StepContext,
-  step: Step<'fault'>,
-  definition: FaultDefinition,
-  injector: FaultInjector,
-  options: never,
-): MutableHandle {
-  const { timeline } = context;
-  const handle: MutableHandle = { endedAt: undefined, beganAt: undefined };
-  if (!faultLasts(definition)) return handle;
-  handle.heal = () => {
-    if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
-    handle.endedAt = timeline.now;
-    context.alterations.active.delete(injector.id);
-    timeline.lane.emit('timeline/healed', { id: injector.id, fault: step.fault });
-    definition.end?.(injector, options);
-    context.effects.ended(injector.id);
-    timeline.pollWaiters();
-  };
-  return handle;
-}
-
 /** Arms the fault on the first host it affects. The other hosts get it once the timeline sees it fire. */
 function arm(
   running: RunningStep<'fault'>,
   definition: FaultDefinition,
   id: string,
-  handle: MutableHandle,
+  handle: StepHandle,
 ): readonly string[] {
   const { context, step, scope } = running;
   const { timeline } = context;
@@ -183,26 +145,16 @@ function arm(
       heal();
     };
   }
-  timeline.send(place, {
-    verb: 'arm',
-    trap: {
-      id,
-      ...pid,
-      when,
-      subject: 'call' in subject ? subject.call : subject.event,
-      nth,
-      actions: own,
-    },
-  });
+  const trigger = { when, subject: 'call' in subject ? subject.call : subject.event, nth };
+  timeline.send(place, { verb: 'arm', trap: { id, ...pid, ...trigger, actions: own } });
   timeline.on(EVENT_KIND.fired, ({ data }) => {
     // The fault may have been healed while this event was in transit.
     if (data.id !== id || handle.endedAt !== undefined) return;
     context.armed.delete(id);
     handle.beganAt = timeline.now;
     if (!scope.outside) context.effects.began(id, step, scope.path, options);
-    if (faultLasts(definition)) markActive(context, id, step);
     for (const { host, control } of others) timeline.send(host, control);
-    scheduleEnd(running, definition, handle);
+    trackFault(running, id, handle);
   });
   return planner.targetHosts();
 }

@@ -2,10 +2,12 @@
 
 import { RandomStream } from '../../../kernel/random.ts';
 import type { Step } from '../../model.ts';
+import { Monitor } from '../checks/monitor.ts';
 import type { RunningStep } from './step-context.ts';
 
 export async function runGroup({ context, step, scope }: RunningStep<'steps'>): Promise<void> {
-  const monitor = context.monitors.open(step, scope.names);
+  const monitor = new Monitor(context, step, scope.names);
+  context.monitors.push(monitor);
   const names = step.names === 'open' ? scope.names : scope.names.inner(step.names);
   const steps = chosen(step, new RandomStream(context.worldSources.seed, `timeline/${scope.path}`));
   await context.runSteps(steps, { ...scope, names, depth: scope.depth + 1 });
@@ -20,11 +22,8 @@ function chosen({ steps, choose }: Step<'steps'>, random: RandomStream): readonl
 }
 
 /** All branches begin at once, so that every `wait` is active before anything runs. */
-export async function runParallel({
-  context,
-  step,
-  scope,
-}: RunningStep<'parallel'>): Promise<void> {
+export async function runParallel(running: RunningStep<'parallel'>): Promise<void> {
+  const { context, step, scope } = running;
   const names = step.steps.map(() => scope.names.branch());
   const branches = step.steps.map((branch, at) =>
     context.runStep(branch, {

@@ -31,9 +31,7 @@ function endFault(name: string, names: BoundNames): void {
     throw new StepFailure(msg`[is-no-fault-that] \`${name}\` is not a lasting fault`);
   // A fault that was skipped by `if possible` counts as ended, but may still be healed.
   if (handle.endedAt !== undefined && !handle.wasSkipped) {
-    throw new StepFailure(msg`[already-ended] \`${name}\` has already ended`, {
-      kind: 'fault',
-    });
+    throw new StepFailure(msg`[already-ended] \`${name}\` has already ended`, { kind: 'fault' });
   }
   handle.heal();
 }

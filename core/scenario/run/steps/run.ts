@@ -1,11 +1,11 @@
 /** `run`: types a command into a host's terminal. With `within`, repeats it until it matches. */
 
 import { english, msg } from '../../../errors/message.ts';
+import { mapValues } from '../../../plugin/collections.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
 import type { CommandResult } from '../../result.ts';
 import {
   commandResult,
-  type LineOptions,
   type TypedCommand,
   untilSettled,
   visibleOutput,
@@ -49,7 +49,7 @@ async function runOnHost(
   const { context, step, scope } = running;
   const { timeline } = context;
   const { within } = step;
-  const start = within ? timeLimitStart(within, scope, timeline.now) : timeline.now;
+  const start = timeLimitStart(running);
   const attemptLog = new Attempts('typed');
   for (let attempts = 1; ; attempts++) {
     const command = await typeOnce(running, host);
@@ -76,35 +76,30 @@ async function runOnHost(
 }
 
 async function typeOnce(running: RunningStep<'run'>, host: string): Promise<TypedCommand> {
-  const { context, step, scope } = running;
-  const text = expandPlaceholders(step.text, scope.names.text).trimEnd();
-  const command = context.commands.type(host, text, lineOptions(running), scope.terminal);
+  const { context, scope } = running;
+  const { text, options } = fillCommand(running);
+  const command = context.commands.type(host, text, scope.terminal, options);
   await untilSettled(context.timeline, command);
   return command;
 }
 
-export function lineOptions({ context, step, scope }: RunningStep<'run'>): LineOptions {
+/** Returns the command line of a step and its options, with their placeholders filled in. */
+export function fillCommand({ context, step, scope }: RunningStep<'run'>) {
+  const fill = (text: string) => expandPlaceholders(text, scope.names.text);
   // Hidden from `history`, which would show a learner how the exercise broke the cluster.
   const isSecret = context.scenario.exercise !== undefined && !scope.byHand && !scope.setup;
-  const env = Object.entries(isSecret ? { ...step.env, HISTSIZE: '0' } : step.env);
-  const fill = (text: string) => expandPlaceholders(text, scope.names.text);
-  return {
-    stdin: step.stdin === undefined ? undefined : fill(step.stdin),
-    env: Object.fromEntries(env.map(([key, value]) => [key, fill(value)])),
-    dir: step.dir,
-  };
+  const env = mapValues(isSecret ? { ...step.env, HISTSIZE: '0' } : step.env, fill);
+  const stdin = step.stdin && fill(step.stdin);
+  return { text: fill(step.text).trimEnd(), options: { stdin, env, dir: step.dir } };
 }
 
 /** Builds the failure for a program that waits for input in the default terminal, which has no keyboard. */
 function inputWaitFailure(command: TypedCommand): StepFailure {
-  const program = command.waits?.program;
-  return new StepFailure(
-    msg`[waits-keyboard-nobody] \`${program}\` waits for the keyboard, and nobody types`,
-    {
-      kind: 'terminal',
-      actual: visibleOutput(command).trimEnd(),
-      about: command.ended,
-      cure: msg`[give-stdin-open] Give it \`stdin:\`, or open it in a \`terminal:\` and \`type:\` there: a text, or \`^C\` to end it.`,
-    },
-  );
+  const message = msg`[waits-keyboard-nobody] \`${command.waits?.program}\` waits for the keyboard, and nobody types`;
+  return new StepFailure(message, {
+    kind: 'terminal',
+    actual: visibleOutput(command).trimEnd(),
+    about: command.ended,
+    cure: msg`[give-stdin-open] Give it \`stdin:\`, or open it in a \`terminal:\` and \`type:\` there: a text, or \`^C\` to end it.`,
+  });
 }

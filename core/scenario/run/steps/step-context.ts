@@ -7,7 +7,7 @@ import type { Commands } from '../actions/commands.ts';
 import type { Edits } from '../actions/edits.ts';
 import type { Supervisor } from '../actions/supervisor.ts';
 import type { FaultEffectChecker } from '../checks/effects.ts';
-import type { Monitors } from '../checks/monitors.ts';
+import type { Monitor } from '../checks/monitor.ts';
 import type { StepOutcome, StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
@@ -33,7 +33,8 @@ export interface StepContext extends RunContext {
   readonly supervisor: Supervisor;
   readonly alterations: FaultState;
   readonly effects: FaultEffectChecker;
-  readonly monitors: Monitors;
+  /** All monitors so far, including closed ones. */
+  readonly monitors: Monitor[];
   readonly steps: readonly StepResult[];
   readonly worldSources: WorldSources;
   readonly armed: Map<string, ArmedStep>;

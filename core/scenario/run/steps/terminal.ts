@@ -16,13 +16,13 @@ import {
   tooSoonFailure,
 } from '../checks/compare-result.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
-import { lineOptions } from './run.ts';
+import { fillCommand } from './run.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 import { timeLimitStart } from './within.ts';
 
 export async function runInTerminal(running: RunningStep<'run'>): Promise<StepOutcome> {
-  const { context, step, scope } = running;
-  const terminal = terminalOf(running, step.terminal!);
+  const { context, step } = running;
+  const terminal = openTerminal(running, step.terminal!);
   const { waiting } = terminal;
   if (waiting !== undefined) {
     const message = msg`[waits-keyboard-terminal] \`${waiting}\` waits for the keyboard in the terminal \`${terminal.name}\``;
@@ -31,41 +31,31 @@ export async function runInTerminal(running: RunningStep<'run'>): Promise<StepOu
       cure: msg`[write-type-type] Write \`type:\` to type a line to \`${waiting}\`, or end it first.`,
     });
   }
-  const text = expandPlaceholders(step.text, scope.names.text).trimEnd();
-  const options = lineOptions(running);
-  const type = () => context.commands.type(terminal.host, text, options, terminal.name);
+  const { text, options } = fillCommand(running);
+  const type = () => context.commands.type(terminal.host, text, terminal.name, options);
   return typeAndCompare(running, terminal, type);
 }
 
 export async function runType(running: RunningStep<'type'>): Promise<StepOutcome> {
   const { context, step, scope } = running;
-  const terminal = terminalOf(running, step.terminal);
+  const terminal = openTerminal(running, step.terminal);
   const { host, name, waiting } = terminal;
   const { commands } = context;
-  const type = () => {
-    const { input } = step;
-    if ('key' in input) {
-      // At the prompt of a shell, Ctrl-D is equivalent to `exit`.
-      if (waiting === undefined && input.key === '^D')
-        return commands.type(host, 'exit', undefined, name);
-      return commands.input(host, name, input);
-    }
-    const line = expandPlaceholders(input.line, scope.names.text);
-    if (waiting === undefined) return commands.type(host, line, undefined, name);
-    return commands.input(host, name, { line });
-  };
-  if (waiting === undefined && 'key' in step.input && step.input.key === '^C') {
+  const { input } = step;
+  if (waiting === undefined && 'key' in input && input.key === '^C') {
     const message = msg`[nothing-runs-terminal] nothing runs in the terminal \`${name}\` that Ctrl-C could end`;
     throw new StepFailure(message, { kind: 'terminal' });
   }
-  return typeAndCompare(running, terminal, type);
+  return typeAndCompare(running, terminal, () => {
+    const line = 'line' in input ? expandPlaceholders(input.line, scope.names.text) : undefined;
+    // At the prompt of a shell, Ctrl-D is equivalent to `exit`.
+    if (waiting === undefined) return commands.type(host, line ?? 'exit', name);
+    return commands.input(host, name, line === undefined ? input : { line });
+  });
 }
 
-export async function runExpectScreen({
-  context,
-  step,
-  scope,
-}: RunningStep<'expect'>): Promise<StepOutcome> {
+export async function runExpectScreen(running: RunningStep<'expect'>): Promise<StepOutcome> {
+  const { context, step, scope } = running;
   const { terminal: name, result } = step.screen!;
   const terminal = context.terminals.get(name);
   const command = terminal?.since;
@@ -73,10 +63,8 @@ export async function runExpectScreen({
     throw new StepFailure(
       msg`[nothing-been-typed] nothing has been typed in the terminal \`${name}\` yet`,
     );
-  const { within } = step;
-  const start = within ? timeLimitStart(within, scope, context.timeline.now) : context.timeline.now;
   const check = () => compareResult(command, result, scope.names, 'any');
-  const wrong = await waitForMatch(context, command, check, within, start);
+  const wrong = await waitForMatch(context, command, check, step.within, timeLimitStart(running));
   const commands = [commandResult(command, 0)];
   if (wrong) throw withCommands(wrong(1), commands);
   terminal.settled(command);
@@ -85,13 +73,14 @@ export async function runExpectScreen({
 }
 
 async function typeAndCompare(
-  { context, step, scope }: RunningStep<'run' | 'type'>,
+  running: RunningStep<'run' | 'type'>,
   terminal: NamedTerminal,
   type: () => TypedCommand,
 ): Promise<StepOutcome> {
+  const { context, step, scope } = running;
   const { timeline } = context;
   const { within } = step;
-  const start = within ? timeLimitStart(within, scope, timeline.now) : timeline.now;
+  const start = timeLimitStart(running);
   const before = terminal.since;
   for (let attempts = 1; ; attempts++) {
     const command = type();
@@ -148,12 +137,8 @@ async function waitForMatch(
   return undefined;
 }
 
-function terminalOf(
-  { context, step, scope }: RunningStep<'run' | 'type'>,
-  name: string,
-): NamedTerminal {
-  const hosts = () => context.world(scope, scope.path).hosts(step.host);
-  return context.terminals.at(name, hosts);
+function openTerminal({ context, step, scope }: RunningStep<'run' | 'type'>, name: string) {
+  return context.terminals.at(name, () => context.world(scope, scope.path).hosts(step.host));
 }
 
 function withCommands(failure: StepFailure, commands: readonly CommandResult[]): StepFailure {

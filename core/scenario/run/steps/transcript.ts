@@ -36,7 +36,7 @@ interface TranscriptRun extends RunningStep<'transcript'> {
   readonly commands: CommandResult[];
 }
 
-interface Typed {
+interface TypedLine {
   readonly command: TypedCommand;
   readonly at: PastedLine['at'];
 }
@@ -46,7 +46,7 @@ async function runPasted(pasted: PastedCommand, run: TranscriptRun): Promise<voi
   const { host } = pasted;
   const text = expandPlaceholders(pasted.text, run.scope.names.text);
   const first = { command: commands.type(host, text), at: pasted.typedUntil };
-  let typed: Typed = first;
+  let typed: TypedLine = first;
   let left = pasted.output;
   for (;;) {
     await settled(typed.command, run);
@@ -70,7 +70,11 @@ async function settled(command: TypedCommand, { context, commands }: TranscriptR
   commands.push(commandResult(command, 0));
 }
 
-function compare({ command, at }: Typed, pasted: readonly PastedLine[], run: TranscriptRun): void {
+function compare(
+  { command, at }: TypedLine,
+  pasted: readonly PastedLine[],
+  run: TranscriptRun,
+): void {
   const { context, step, scope } = run;
   const expected = pasted.map(({ text }) => text);
   const seen = visibleOutput(command);
@@ -89,19 +93,17 @@ function compare({ command, at }: Typed, pasted: readonly PastedLine[], run: Tra
   const wrong = firstDifference(expected, seen, scope.names.text) ?? 0;
   const [title = ''] = command.text.split('\n');
   const location = pasted[Math.min(wrong, pasted.length - 1)]?.at ?? at;
-  throw new StepFailure(
-    msg`[screen-not-pasted] the screen of \`${title}\` on ${command.host} is not as pasted`,
-    {
-      at: location,
-      expected: expected.join('\n').trimEnd(),
-      actual: seen.trimEnd(),
-      comparable: true,
-      about: command.ended,
-      cure: step.rewritable
-        ? msg`[change-block-quorate] Change the block; \`quorate run -u\` writes what the screen shows.`
-        : msg`[change-text-below] Change the text; below \`|\`, \`quorate run -u\` writes what the screen shows.`,
-    },
-  );
+  const message = msg`[screen-not-pasted] the screen of \`${title}\` on ${command.host} is not as pasted`;
+  throw new StepFailure(message, {
+    at: location,
+    expected: expected.join('\n').trimEnd(),
+    actual: seen.trimEnd(),
+    comparable: true,
+    about: command.ended,
+    cure: step.rewritable
+      ? msg`[change-block-quorate] Change the block; \`quorate run -u\` writes what the screen shows.`
+      : msg`[change-text-below] Change the text; below \`|\`, \`quorate run -u\` writes what the screen shows.`,
+  });
 }
 
 /** Checks that the pasted prompt shows the shell's current directory, since commands may depend on it. */
@@ -111,15 +113,9 @@ function checkStepDirectory(pasted: PastedCommand, { output, host }: TypedComman
   const real = /:(\S*?)[#$] $/.exec(prompt)?.[1];
   const { directory } = pasted;
   if (real === undefined || directory === '' || isSameDirectory(directory, real)) return;
-  throw new StepFailure(
-    msg`[prompt-stands-but] the prompt shows ${directory}, but the shell of ${host} is in ${real}`,
-    {
-      at: pasted.at,
-      expected: directory,
-      actual: real,
-      cure: msg`[go-first-cd] Go there first, with \`cd ${directory}\`.`,
-    },
-  );
+  const message = msg`[prompt-stands-but] the prompt shows ${directory}, but the shell of ${host} is in ${real}`;
+  const cure = msg`[go-first-cd] Go there first, with \`cd ${directory}\`.`;
+  throw new StepFailure(message, { at: pasted.at, expected: directory, actual: real, cure });
 }
 
 /** Compares the directory of a prompt, which is `~`, a path, or only the last part of a path. */
@@ -131,16 +127,18 @@ function isSameDirectory(pasted: string, real: string): boolean {
   return whole.split('/').at(-1) === pasted;
 }
 
-function inputWaitFailure({ command, at }: Typed, program: string, prompt: string): StepFailure {
+function inputWaitFailure(
+  { command, at }: TypedLine,
+  program: string,
+  prompt: string,
+): StepFailure {
   const behind = prompt.trim() === '' ? '' : msg`[behind] , behind \`${prompt.trim()}\``;
-  return new StepFailure(
-    msg`[waits-keyboard-nothing] \`${program}\` waits for the keyboard${behind}, and nothing is typed`,
-    {
-      kind: 'terminal',
-      at,
-      actual: visibleOutput(command).trimEnd(),
-      about: command.ended,
-      cure: msg`[paste-what-typed] Paste what was typed to it as well, up to its end.`,
-    },
-  );
+  const message = msg`[waits-keyboard-nothing] \`${program}\` waits for the keyboard${behind}, and nothing is typed`;
+  return new StepFailure(message, {
+    kind: 'terminal',
+    at,
+    actual: visibleOutput(command).trimEnd(),
+    about: command.ended,
+    cure: msg`[paste-what-typed] Paste what was typed to it as well, up to its end.`,
+  });
 }

@@ -4,14 +4,14 @@ import { msg, type Text } from '../../../errors/message.ts';
 import { formatSeconds } from '../../../kernel/time.ts';
 import { formatDuration } from '../../../plugin/duration.ts';
 import type { Step } from '../../model.ts';
-import type { TimeLimit } from '../../step-parts.ts';
-import { StepFailure, type StepScope } from '../outcome.ts';
+import { StepFailure } from '../outcome.ts';
 import type { BoundNames } from '../view/names.ts';
+import type { RunningStep } from './step-context.ts';
 
-export function timeLimitStart(within: TimeLimit, scope: StepScope, now: number): number {
-  if (within.since === undefined) return now;
-  const handle = scope.names.handle(within.since);
-  const since = handle?.beganAt ?? handle?.endedAt;
+export function timeLimitStart(running: RunningStep<'run' | 'type' | 'expect'>): number {
+  const { within } = running.step;
+  if (within?.since === undefined) return running.context.timeline.now;
+  const since = running.scope.names.timeOf(within.since);
   if (since === undefined)
     throw new StepFailure(msg`[not-ended-yet] \`${within.since}\` has not ended yet`);
   return since;
@@ -27,8 +27,7 @@ export function describeTimeLimit(step: Step, names: BoundNames): Text | undefin
   const { min, max, since } = within;
   const range = min === 0 ? formatDuration(max) : `${formatDuration(min)}..${formatDuration(max)}`;
   if (since === undefined) return msg`[within] within ${range}`;
-  const handle = names.handle(since);
-  const from = handle?.beganAt ?? handle?.endedAt;
+  const from = names.timeOf(since);
   const when = from === undefined ? '' : msg`[at-time]  (at ${formatSeconds(from)})`;
   return msg`[within-since] within ${range} since \`${since}\`${when}`;
 }

@@ -2,47 +2,28 @@
 
 import { msg } from '../../../errors/message.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
-import type { Step } from '../../model.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 
-export async function runWrite({
-  context,
-  step,
-  scope,
-}: RunningStep<'write'>): Promise<StepOutcome> {
+export async function runWrite(running: RunningStep<'write'>): Promise<StepOutcome> {
+  const { context, step, scope } = running;
+  const { content, append } = step.source;
+  const fill = (text: string) => expandPlaceholders(text, scope.names.text);
   const hosts = context.world(scope, scope.path).hosts(step.host);
   for (const host of hosts) {
-    for (const target of step.targets) {
-      const { path, content, append } = resolveTarget(
-        context,
-        step,
-        host,
-        expandPlaceholders(target, scope.names.text),
-      );
-      await saveFile(context, host, path, expandPlaceholders(content, scope.names.text), append);
+    const { conf } = context.scenario.cluster.hosts.find(({ name }) => name === host)!;
+    for (const written of step.targets) {
+      const target = fill(written);
+      const file = Object.values(conf).find(({ name, path }) => name === target || path === target);
+      const text = content ?? append ?? file?.text;
+      if (text === undefined) {
+        const message = msg`[cluster-conf-no] the cluster's conf has no ${target} for ${host}`;
+        throw new StepFailure(message, { exit: 2 });
+      }
+      await saveFile(context, host, file?.path ?? target, fill(text), append !== undefined);
     }
   }
   return { hosts };
-}
-
-function resolveTarget(
-  context: StepContext,
-  { source }: Step<'write'>,
-  host: string,
-  target: string,
-) {
-  const plan = context.scenario.cluster.hosts.find(({ name }) => name === host)!;
-  const conf = Object.values(plan.conf).find(
-    ({ name, path }) => name === target || path === target,
-  );
-  const path = conf?.path ?? target;
-  if (source.content !== undefined) return { path, content: source.content, append: false };
-  if (source.append !== undefined) return { path, content: source.append, append: true };
-  if (conf) return { path, content: conf.text, append: false };
-  throw new StepFailure(msg`[cluster-conf-no] the cluster's conf has no ${target} for ${host}`, {
-    exit: 2,
-  });
 }
 
 export async function saveFile(

@@ -16,16 +16,15 @@ export interface StepHandle {
     readonly output: string;
     readonly exit: number;
   };
-  readonly heal?: () => void;
+  heal?: () => void;
   readonly wasSkipped?: boolean;
 }
 
 export class BoundNames {
-  private readonly hosts = new Map<string, readonly string[]>();
-  /** The configured ids of the roles on bound hosts, in the same order. */
-  private readonly ids = new Map<string, readonly string[]>();
-  private readonly texts = new Map<string, string>();
-  private readonly handles = new Map<string, StepHandle>();
+  /** Name -> its hosts, and the configured ids of the selected role on these hosts. */
+  private hosts = new Map<string, { hosts: readonly string[]; ids: readonly string[] }>();
+  private texts = new Map<string, string>();
+  private handles = new Map<string, StepHandle>();
 
   constructor(
     /** All faults of the run in order of their start, for `heal: all`. */
@@ -36,7 +35,7 @@ export class BoundNames {
   inner(seen: 'closed' | readonly string[]): BoundNames {
     const copy = this.branch();
     if (seen === 'closed') return copy;
-    for (const names of [copy.hosts, copy.ids, copy.texts, copy.handles]) {
+    for (const names of [copy.hosts, copy.texts, copy.handles]) {
       for (const name of names.keys()) if (!seen.includes(name)) names.delete(name);
     }
     return copy;
@@ -44,17 +43,15 @@ export class BoundNames {
 
   branch(): BoundNames {
     const copy = new BoundNames(this.faults);
-    for (const [name, value] of this.hosts) copy.hosts.set(name, value);
-    for (const [name, value] of this.ids) copy.ids.set(name, value);
-    for (const [name, value] of this.texts) copy.texts.set(name, value);
-    for (const [name, value] of this.handles) copy.handles.set(name, value);
+    copy.hosts = new Map(this.hosts);
+    copy.texts = new Map(this.texts);
+    copy.handles = new Map(this.handles);
     return copy;
   }
 
   bindHosts(name: string, hosts: readonly string[], ids: readonly string[] = hosts): void {
     this.texts.delete(name);
-    this.hosts.set(name, hosts);
-    this.ids.set(name, ids);
+    this.hosts.set(name, { hosts, ids });
   }
 
   bindText(name: string, text: string): void {
@@ -70,9 +67,8 @@ export class BoundNames {
   join(branches: readonly BoundNames[]): void {
     const before = this.branch();
     for (const branch of branches) {
-      for (const [name, hosts] of branch.hosts) {
-        if (before.hosts.get(name) === hosts) continue;
-        this.bindHosts(name, hosts, branch.ids.get(name));
+      for (const [name, { hosts, ids }] of branch.hosts) {
+        if (before.hostsOf(name) !== hosts) this.bindHosts(name, hosts, ids);
       }
       for (const [name, text] of branch.texts) {
         if (before.texts.get(name) !== text) this.bindText(name, text);
@@ -87,11 +83,17 @@ export class BoundNames {
   }
 
   hostsOf(name: string): readonly string[] | undefined {
-    return this.hosts.get(name);
+    return this.hosts.get(name)?.hosts;
   }
 
   handle(name: string): StepHandle | undefined {
     return this.handles.get(name);
+  }
+
+  /** Returns when the step with this handle ended or, for a fault, when it began. */
+  timeOf(name: string): number | undefined {
+    const handle = this.handles.get(name);
+    return handle?.beganAt ?? handle?.endedAt;
   }
 
   bound(): (readonly [name: string, kind: BoundKind])[] {
@@ -107,7 +109,7 @@ export class BoundNames {
   values(): NameValues {
     const entries = [...this.hosts.keys(), ...this.texts.keys()].map((name) => [
       name,
-      { text: this.text(name), id: this.text(name, 'id'), hosts: this.hosts.get(name) },
+      { text: this.text(name), id: this.text(name, 'id'), hosts: this.hostsOf(name) },
     ]);
     return Object.fromEntries(entries);
   }
@@ -126,8 +128,8 @@ export class BoundNames {
   text = (name: string, field?: string): string => {
     const text = this.texts.get(name);
     if (text !== undefined) return text;
-    const hosts = this.hosts.get(name);
-    if (hosts) return (field === 'id' ? (this.ids.get(name) ?? hosts) : hosts).join(' ');
+    const bound = this.hosts.get(name);
+    if (bound) return (field === 'id' ? bound.ids : bound.hosts).join(' ');
     const command = this.handles.get(name)?.command;
     if (!command) return '';
     if (field === 'exit') return String(command.exit);

@@ -25,21 +25,11 @@ export class ProbeWatcher {
     });
   }
 
-  ask(probe: Probe): WatchedProbe {
-    const question: WatchedProbe = {
-      id: this.nextId++,
-      host: probe.host,
-      answered: false,
-      answer: null,
-    };
-    this.open.set(question.id, question);
-    const { host, ...asked } = probe;
-    this.timeline.send(host, {
-      verb: 'probe',
-      id: question.id,
-      probe: asked,
-      watch: true,
-    });
+  ask({ host, ...probe }: Probe): WatchedProbe {
+    const id = this.nextId++;
+    const question: WatchedProbe = { id, host, answered: false, answer: null };
+    this.open.set(id, question);
+    this.timeline.send(host, { verb: 'probe', id, probe, watch: true });
     return question;
   }
 

@@ -1,12 +1,15 @@
 /** Resolves selectors among running processes, ordered by the rank that their role reports. */
 
 import { concat, msg, type Text, TranslatableError } from '../../../errors/message.ts';
+import { unique } from '../../../plugin/collections.ts';
 import type { ProcessView } from '../../../plugin/define.ts';
-import { describeSelector, type Selector } from '../../../plugin/selector.ts';
+import { describeSelector, type Quantifier, type Selector } from '../../../plugin/selector.ts';
 
 export class SelectionError extends TranslatableError {
   override readonly name = 'SelectionError';
 }
+
+type RoleSelector = Extract<Selector, { kind: 'role' }>;
 
 export interface Selectable {
   readonly hostNames: readonly string[];
@@ -47,7 +50,7 @@ export function resolveHosts(
 }
 
 export function resolveProcesses(
-  selector: Extract<Selector, { kind: 'role' }>,
+  selector: RoleSelector,
   world: Selectable,
   hosts?: readonly string[],
 ): readonly ProcessView[] {
@@ -55,11 +58,11 @@ export function resolveProcesses(
   const { quantifier } = selector;
   const words = describeSelector(selector);
   const where = hosts ? msg`[on-hosts]  on ${hosts.join(', ')}` : '';
-  if (quantifier === 'each') {
-    if (found.length === 0) throw noMatchError(concat`${words}${where}`, selector.role, world);
-    return found;
+  if (quantifier === 'each' || quantifier === 'one') {
+    const wanted = concat`${words}${where}`;
+    if (found.length === 0) throw noMatchError(wanted, selector.role, world);
+    return quantifier === 'each' ? found : [selectOne(found, wanted, selector)];
   }
-  if (quantifier === 'one') return [selectOne(found, concat`${words}${where}`, selector, world)];
   const wanted = quantity(quantifier, found.length);
   if (found.length < wanted || wanted === 0) {
     throw new SelectionError(
@@ -70,7 +73,7 @@ export function resolveProcesses(
 }
 
 export function matchingProcesses(
-  { role, state }: Extract<Selector, { kind: 'role' }>,
+  { role, state }: RoleSelector,
   processes: readonly ProcessView[],
   hosts?: readonly string[],
 ): readonly ProcessView[] {
@@ -82,13 +85,7 @@ export function matchingProcesses(
   );
 }
 
-function selectOne(
-  found: readonly ProcessView[],
-  words: Text,
-  selector: Extract<Selector, { kind: 'role' }>,
-  world: Selectable,
-): ProcessView {
-  if (found.length === 0) throw noMatchError(words, selector.role, world);
+function selectOne(found: readonly ProcessView[], words: Text, selector: RoleSelector) {
   const highest = Math.max(...found.map(({ rank }) => rank));
   const best = selector.state === undefined ? found : found.filter(({ rank }) => rank === highest);
   if (best.length === 1) return best[0]!;
@@ -106,16 +103,9 @@ function noMatchError(words: Text, role: string, world: Selectable): SelectionEr
   );
 }
 
-function quantity(
-  quantifier: 'any' | 'majority' | 'minority' | { readonly count: number },
-  of: number,
-): number {
+function quantity(quantifier: Exclude<Quantifier, 'one' | 'each'>, of: number): number {
   if (quantifier === 'any') return 1;
   if (quantifier === 'majority') return Math.floor(of / 2) + 1;
   if (quantifier === 'minority') return Math.ceil(of / 2) - 1;
   return quantifier.count;
-}
-
-export function unique(names: readonly string[]): readonly string[] {
-  return [...new Set(names)];
 }

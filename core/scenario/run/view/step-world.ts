@@ -5,6 +5,7 @@ import { RandomStream } from '../../../kernel/random.ts';
 import type { DiskFault } from '../../../machine/disk/device.ts';
 import type { LinkRule } from '../../../machine/network/links.ts';
 import type { TraceValue } from '../../../machine/system.ts';
+import { unique } from '../../../plugin/collections.ts';
 import type {
   CheckWorld,
   ClusterPlan,
@@ -18,6 +19,7 @@ import { matchValue } from '../../../plugin/match.ts';
 import type { Matcher } from '../../../plugin/matcher.ts';
 import type { Measurement } from '../../../plugin/measurement.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
+import { eventKind } from '../../../plugin/reserved.ts';
 import { describeSelector, type Selector } from '../../../plugin/selector.ts';
 import { allOf } from '../../../plugin/verdict.ts';
 import type { TimelineHost } from '../timeline.ts';
@@ -29,7 +31,6 @@ import {
   resolveProcesses,
   type Selectable,
   SelectionError,
-  unique,
 } from './selection.ts';
 import type { WorldView } from './world-view.ts';
 
@@ -115,7 +116,7 @@ export class StepWorld implements CheckWorld, Selectable {
     return this.sources.alterations.addresses.current(this.cluster, host);
   }
 
-  clockOf(host: string): { readonly offsetMs: number; readonly ratePpm: number } {
+  clockOf(host: string) {
     return this.sources.alterations.clockOf(host);
   }
 
@@ -157,7 +158,7 @@ export class StepWorld implements CheckWorld, Selectable {
   }
 
   private named(kind: string): readonly TraceEvent[] {
-    return this.eventsOfRun(kind.includes('/') ? kind : `${this.caller.plugin}/${kind}`);
+    return this.eventsOfRun(eventKind(this.caller.plugin, kind));
   }
 
   // --- selectors -------------------------------------------------------------------------------
@@ -172,12 +173,9 @@ export class StepWorld implements CheckWorld, Selectable {
   }
 
   groups(selectors: readonly Selector[]): readonly (readonly string[])[] {
-    const eventsOfKind = selectors.map((selector) =>
-      selector.kind === 'rest' ? [] : this.hosts(selector),
-    );
-    const all = eventsOfKind.flat();
-    return selectors.map((selector, at) =>
-      selector.kind === 'rest' ? resolveHosts(selector, this, all) : eventsOfKind[at]!,
+    const named = selectors.flatMap((item) => (item.kind === 'rest' ? [] : this.hosts(item)));
+    return selectors.map((item) =>
+      item.kind === 'rest' ? resolveHosts(item, this, named) : this.hosts(item),
     );
   }
 
@@ -245,10 +243,8 @@ export class StepWorld implements CheckWorld, Selectable {
     return true;
   }
 
-  /** When the step with this handle ended or, for a fault, when it began. */
   endOf(name: string): number {
-    const handle = this.names.handle(name);
-    return handle?.beganAt ?? handle?.endedAt ?? 0;
+    return this.names.timeOf(name) ?? 0;
   }
 
   boundHosts(name: string): readonly string[] | undefined {

@@ -6,11 +6,22 @@ import type { EventPlace, ProcessView, TraceEvent } from '../../../plugin/define
 import { MAIN_TERMINAL } from '../actions/commands.ts';
 import type { TimelineHost } from '../timeline.ts';
 
-type LivingProcess = { -readonly [K in keyof ProcessView]: ProcessView[K] } & {
+/** The events that change a process, or the power of a host. */
+export const PROCESS_KINDS: readonly string[] = [
+  EVENT_KIND.booted,
+  EVENT_KIND.poweredOff,
+  EVENT_KIND.started,
+  EVENT_KIND.exited,
+  EVENT_KIND.stopped,
+  EVENT_KIND.continued,
+  EVENT_KIND.state,
+];
+
+interface LivingProcess extends ProcessView {
   readonly lane: number;
   /** Inherited from the parent shell; undefined for the default terminal. */
   readonly terminal: string | undefined;
-};
+}
 
 export class WorldView {
   /** By lane, ascending by pid. */
@@ -165,10 +176,7 @@ export class WorldView {
     const process = this.find(lane, pid);
     if (!process) return;
     const place = this.changed(record, process.program);
-    if (!edit) {
-      this.living[lane] = this.living[lane]!.filter((livingProcess) => livingProcess !== process);
-      return;
-    }
-    this.put({ ...process, ...edit, changed: place });
+    if (edit) this.put({ ...process, ...edit, changed: place });
+    else this.living[lane] = this.living[lane]!.filter((other) => other !== process);
   }
 }

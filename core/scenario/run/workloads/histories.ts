@@ -120,14 +120,13 @@ export class Histories {
       const result = checkLinearizable(withWatchdog(model, progress), [...operations.values()]);
       const { linearizable, counterexample } = result;
       this.results.set(name, { operations: operations.size, linearizable });
-      if (counterexample) return { ...failureOf(name, counterexample), at };
+      if (counterexample) return { ...linearizabilityFailure(name, counterexample), at };
       if (linearizable) return undefined;
       return noVerdict(new QuorateError('history/undecided', { workload: name }));
     } catch (error) {
       const parameters = { workload: name, why: String(error) };
-      return noVerdict(
-        new QuorateError('history/model-threw', parameters, (error as Error)?.stack),
-      );
+      const stack = (error as Error)?.stack;
+      return noVerdict(new QuorateError('history/model-threw', parameters, stack));
     }
   }
 }
@@ -154,12 +153,12 @@ function withWatchdog(model: Model, progress: ProgressListener | undefined): Mod
   };
 }
 
-function failureOf(
+function linearizabilityFailure(
   workload: string,
   { operation, before }: Counterexample,
 ): Omit<FailureDraft, 'at'> {
   const impossible = displayOperation(operation);
-  const { lane, sequence, time } = (operation as Recorded).end!;
+  const end = (operation as Recorded).end!;
   const { what, output } = impossible;
   return {
     kind: 'invariant',
@@ -174,9 +173,9 @@ function failureOf(
       })),
       impossible,
     ],
-    about: { lane, sequence },
+    about: end,
     exit: 1,
-    time,
+    time: end.time,
   };
 }
 

@@ -3,6 +3,7 @@
 import { msg, render } from '../../../errors/message.ts';
 import type { Measurement } from '../../../plugin/measurement.ts';
 import { measurementOf } from '../../../plugin/measurement.ts';
+import { eventKind } from '../../../plugin/reserved.ts';
 import type { Period } from '../../../plugin/workload.ts';
 import type { MeasureResult, TakeoverResult } from '../../result.ts';
 import type { RunContext } from '../run-context.ts';
@@ -22,8 +23,7 @@ export class Measures {
       const state = definition.start();
       this.states.set(name, state);
       for (const [key, handler] of Object.entries(definition.on)) {
-        const kind = key.includes('/') ? key : `${plugin}/${key}`;
-        timeline.on(kind, (record) => handler(state, view.event(record)));
+        timeline.on(eventKind(plugin, key), (record) => handler(state, view.event(record)));
       }
     }
   }
@@ -39,12 +39,8 @@ export class Measures {
     const own = context.registry.measures.get(name)?.definition;
     if (!own) {
       const dot = name.indexOf('.');
-      const found = this.workloads.checked(
-        name.slice(0, dot),
-        name.slice(dot + 1),
-        filter,
-        within.soFar,
-      );
+      const [workload, measure] = [name.slice(0, dot), name.slice(dot + 1)];
+      const found = this.workloads.checked(workload, measure, filter, within.soFar);
       return within.soFar && 'value' in found ? { ...found, isOpen: false } : found;
     }
     const value = own.value(this.states.get(name), periods, now);
@@ -80,8 +76,7 @@ function periodsOf(
   now: number,
 ): PeriodFilter | undefined {
   if (since !== undefined) {
-    const step = names.handle(since);
-    const from = step?.beganAt ?? step?.endedAt ?? now;
+    const from = names.timeOf(since) ?? now;
     return { counted: 'inside', periods: (whole) => clip(whole, from, whole.to) };
   }
   const handle = during ?? outside;

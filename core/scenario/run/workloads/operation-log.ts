@@ -2,7 +2,10 @@
 
 import { type Message, msg, type Text } from '../../../errors/message.ts';
 import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
-import type { MeasureUnit, MeasureValue } from '../../../plugin/measurement.ts';
+import { getOrCreate } from '../../../machine/threads.ts';
+import { maxBy } from '../../../plugin/collections.ts';
+import { groupBy } from '../../../plugin/group-by.ts';
+import type { MeasureValue } from '../../../plugin/measurement.ts';
 import type { Period } from '../../../plugin/workload.ts';
 import { STANDARD_MEASURES } from '../../../plugin/workload.ts';
 import { messageSignature } from '../failure/error-messages.ts';
@@ -29,22 +32,21 @@ export class OperationLog {
   started(source: string, dueAt: number, event: EventRef): void {
     this.starts.set(source, event);
     this.dueAt.set(source, dueAt);
-    this.subjectOf(source, '').waitFrom(dueAt);
+    this.findOrAddSubject(source, '').waitFrom(dueAt);
   }
 
-  began(source: string, id: number, name: Text, { time, lane, sequence }: TraceRecord): void {
+  began(source: string, name: Text, { time, lane, sequence, data }: TraceRecord): void {
     const dueAt = this.dueAt.get(source);
     if (this.dueAt.delete(source)) this.subjects.delete(`${source}/`);
-    const subject = this.subjectOf(source, name);
+    const subject = this.findOrAddSubject(source, name);
     // If the client was slow to prepare, count its wait from when its first operation was due.
     if (dueAt !== undefined) subject.waitFrom(dueAt);
-    this.operations.set(`${source}/${id}`, subject.begin(time, { lane, sequence }));
+    this.operations.set(`${source}/${data.id}`, subject.begin(time, { lane, sequence }));
   }
 
-  ended(source: string, id: number, record: TraceRecord): void {
-    const operation = this.operations.get(`${source}/${id}`);
+  ended(source: string, { time, data, lane, sequence }: TraceRecord): void {
+    const operation = this.operations.get(`${source}/${data.id}`);
     if (!operation) return;
-    const { time, data, lane, sequence } = record;
     operation.answer = { why: data.why as string, event: { lane, sequence } };
     operation.subject.end(operation, data.end as LoggedOperation['end'], time);
   }
@@ -88,9 +90,8 @@ export class OperationLog {
       case 'acknowledged':
         return acknowledged.length;
       case 'failed':
-        return operations.filter(({ end }) => end === 'failed').length;
       case 'unknown':
-        return operations.filter(({ end }) => end === 'unknown').length;
+        return operations.filter(({ end }) => end === name).length;
       case 'longest-gap':
         return lengthOf(longestGap(acknowledged, periods));
       case 'rate': {
@@ -111,10 +112,7 @@ export class OperationLog {
     const isWhole = extent.counted === 'all';
     const all = subjects.flatMap((subject) => subject.outages(extent.now, isWhole));
     const parts = isWhole ? all : extent.periods.flatMap((period) => clipOutages(all, period));
-    return parts.reduce<Outage | undefined>(
-      (longest, part) => (longest && lengthOf(longest) >= lengthOf(part) ? longest : part),
-      undefined,
-    );
+    return maxBy(parts, lengthOf);
   }
 
   /**
@@ -125,10 +123,8 @@ export class OperationLog {
     if (name === 'lost' || !(name in STANDARD_MEASURES))
       return this.eventsOf(name).filter(numberIn).slice(0, 1);
     if (name === 'longest-outage' || name === 'unserved') {
-      const outage = this.longestOutage(
-        extent,
-        name === 'unserved' ? this.unserved(extent) : undefined,
-      );
+      const subjects = name === 'unserved' ? this.unserved(extent) : undefined;
+      const outage = this.longestOutage(extent, subjects);
       if (!outage) return [];
       const answers = outageEvidence(outage);
       const { operations, source } = outage.subject;
@@ -148,18 +144,22 @@ export class OperationLog {
   private unserved(extent: MeasureExtent): OperationSubject[] {
     return [...this.subjects.values()].filter(
       ({ operations }) =>
-        !operations.findLast((operation) => isAcknowledged(operation) && counts(operation, extent)),
+        !operations.findLast(
+          (operation) => isAcknowledged(operation) && isInExtent(operation, extent),
+        ),
     );
   }
 
-  private subjectOf(source: string, name: Text): OperationSubject {
-    const subject = this.subjects.get(`${source}/${name}`) ?? new OperationSubject(source, name);
-    this.subjects.set(`${source}/${name}`, subject);
-    return subject;
+  private findOrAddSubject(source: string, name: Text): OperationSubject {
+    return getOrCreate(
+      this.subjects,
+      `${source}/${name}`,
+      () => new OperationSubject(source, name),
+    );
   }
 
   private operationsIn(extent: MeasureExtent): readonly LoggedOperation[] {
-    return [...this.operations.values()].filter((operation) => counts(operation, extent));
+    return [...this.operations.values()].filter((operation) => isInExtent(operation, extent));
   }
 
   private eventsOf(name: string): TraceRecord[] {
@@ -196,16 +196,9 @@ function answersIn(
 }
 
 function firstOfEachError(operations: readonly LoggedOperation[]): readonly EventRef[] {
-  const answers = new Map<string, { first: EventRef; count: number }>();
-  for (const { end, answer } of operations) {
-    if (!answer || end === 'acknowledged') continue;
-    const key = messageSignature(answer.why);
-    const known = answers.get(key);
-    if (known) known.count += 1;
-    else answers.set(key, { first: answer.event, count: 1 });
-  }
-  const rising = [...answers.values()].sort((a, b) => a.count - b.count);
-  return rising.map(({ first }) => first);
+  const failed = operations.flatMap(({ end, answer }) => (end !== 'acknowledged' && answer) || []);
+  const groups = groupBy(failed, ({ why }) => messageSignature(why));
+  return groups.sort((a, b) => a.length - b.length).map(([first]) => first!.event);
 }
 
 function clipOutages(outages: readonly Outage[], { from, to }: Period): readonly Outage[] {
@@ -222,7 +215,7 @@ function isAcknowledged({ end }: LoggedOperation): boolean {
   return end === 'acknowledged';
 }
 
-function counts(operation: LoggedOperation, { periods, counted }: MeasureExtent): boolean {
+function isInExtent(operation: LoggedOperation, { periods, counted }: MeasureExtent): boolean {
   const { beganAt, endedAt = Number.POSITIVE_INFINITY } = operation;
   if (counted === 'all') return true;
   return periods.some(({ from, to }) =>
@@ -236,8 +229,7 @@ function longestGap(acknowledged: readonly LoggedOperation[], periods: readonly 
     const moments = [from, ...ends.sort((a, b) => a - b), to];
     return moments.slice(1).map((moment, at) => ({ from: moments[at]!, to: moment }));
   });
-  const none = { from: 0, to: 0 };
-  return gaps.reduce((longest, gap) => (lengthOf(gap) > lengthOf(longest) ? gap : longest), none);
+  return maxBy([{ from: 0, to: 0 }, ...gaps], lengthOf)!;
 }
 
 /** Uses the nearest-rank method. */
@@ -250,12 +242,4 @@ function percentile(acknowledged: readonly LoggedOperation[], percent: number): 
 
 function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, value) => total + value, 0);
-}
-
-export function unitOf(
-  name: string,
-  own: Readonly<Record<string, { readonly unit: MeasureUnit }>>,
-): MeasureUnit {
-  const all: typeof own = { ...own, ...STANDARD_MEASURES };
-  return all[name]?.unit ?? 'count';
 }

@@ -52,7 +52,7 @@ class ProcessOperations implements Operations {
   private readonly onStop = new Set<() => void>();
   /** Measure -> the id of the earliest operation that it counts. */
   private readonly counted = new Map<string, number>();
-  private isStopping = false;
+  stopping = false;
   private nextId = 1;
   private values = 0;
 
@@ -66,13 +66,9 @@ class ProcessOperations implements Operations {
     sys.onCommand(STOP_COMMAND, () => this.stop());
   }
 
-  get stopping(): boolean {
-    return this.isStopping;
-  }
-
   pause(everyMs: number): Promise<boolean> {
     const { sys } = this;
-    if (this.isStopping) return Promise.resolve(false);
+    if (this.stopping) return Promise.resolve(false);
     const micros = Math.round(everyMs * 1_000);
     const random = sys.random(`workload/${this.workload}`);
     const ms = random.int(Math.ceil(micros / 2), Math.ceil((micros * 3) / 2)) / 1_000;
@@ -83,7 +79,7 @@ class ProcessOperations implements Operations {
       };
       const timer = sys.timer(ms, () => {
         this.onStop.delete(end);
-        resolve(!this.isStopping);
+        resolve(!this.stopping);
       });
       this.onStop.add(end);
     });
@@ -99,7 +95,7 @@ class ProcessOperations implements Operations {
     // The subject is a note, which is not hashed, so that stored recordings keep their trace hash.
     sys.observe(
       WORKLOAD_KIND.begun,
-      { workload, id, what, ...(call && { client: `${call.client}`, input: jsonOf(call.input) }) },
+      { workload, id, what, ...(call && { client: `${call.client}`, input: toJson(call.input) }) },
       subject === undefined
         ? []
         : [`${SUBJECT_PREFIX}${english(subject)}`, ...messageToNotes(subject)],
@@ -108,7 +104,7 @@ class ProcessOperations implements Operations {
     const end = (how: string, why: string, output?: unknown) => {
       if (!open) return;
       open = false;
-      const recorded = call && output !== undefined && { output: jsonOf(output) };
+      const recorded = call && output !== undefined && { output: toJson(output) };
       sys.observe(WORKLOAD_KIND.ended, { workload, id, end: how, why, ...recorded });
     };
     return {
@@ -122,26 +118,27 @@ class ProcessOperations implements Operations {
   }
 
   verified(lost: number): void {
-    this.sys.observe(
-      WORKLOAD_KIND.verified,
-      { workload: this.workload, lost },
-      this.firstOf('lost'),
-    );
+    const { sys, workload } = this;
+    sys.observe(WORKLOAD_KIND.verified, { workload, lost }, this.firstCountedNote('lost'));
   }
 
   measure(measure: string, value: number): void {
     const { sys, workload } = this;
-    sys.observe(WORKLOAD_KIND.measured, { workload, measure, value }, this.firstOf(measure));
+    sys.observe(
+      WORKLOAD_KIND.measured,
+      { workload, measure, value },
+      this.firstCountedNote(measure),
+    );
   }
 
-  private firstOf(measure: string): string[] {
+  private firstCountedNote(measure: string): string[] {
     const id = this.counted.get(measure);
     return id === undefined ? [] : [`${COUNTED_PREFIX}${id}`];
   }
 
   private stop(): void {
-    if (this.isStopping) return;
-    this.isStopping = true;
+    if (this.stopping) return;
+    this.stopping = true;
     this.sys.observe(WORKLOAD_KIND.stopping, { workload: this.workload });
     for (const notify of this.onStop) notify();
     this.onStop.clear();
@@ -149,7 +146,7 @@ class ProcessOperations implements Operations {
 }
 
 /** Serializes to JSON. `JSON.stringify` alone turns every `Map` into `{}`, so different answers would be equal. */
-function jsonOf(data: unknown): string {
+function toJson(data: unknown): string {
   return JSON.stringify(data ?? null, (_, value: unknown) => {
     const type = Object.prototype.toString.call(value);
     if (/ (Object|Array|String|Number|Boolean|Null|Undefined)]$/.test(type)) return value;

@@ -10,21 +10,24 @@ import {
 } from '../../../errors/message.ts';
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
+import { mapValues } from '../../../plugin/collections.ts';
 import type { ProcessView } from '../../../plugin/define.ts';
 import {
   formatValueOrLowerBound,
   type Measurement,
   measurementOf,
 } from '../../../plugin/measurement.ts';
+import type { NameResolver } from '../../../plugin/pattern.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
-import { type Period, STANDARD_MEASURES } from '../../../plugin/workload.ts';
+import { isRecord } from '../../../plugin/shape.ts';
+import { type MeasureSpec, type Period, STANDARD_MEASURES } from '../../../plugin/workload.ts';
 import type { OutageBar } from '../../chart.ts';
 import type { WorkloadModel } from '../../model.ts';
 import type { MeasureResult, WorkloadResult } from '../../result.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepHandle } from '../view/names.ts';
-import { type MeasureExtent, OperationLog, unitOf } from './operation-log.ts';
+import { type MeasureExtent, OperationLog } from './operation-log.ts';
 import { STOP_COMMAND, SUBJECT_PREFIX, WORKLOAD_KIND } from './operations.ts';
 import { lengthOf, type Outage } from './subject.ts';
 
@@ -53,7 +56,7 @@ interface RunningWorkload {
   readonly model: WorkloadModel;
   readonly log: OperationLog;
   readonly workers: readonly Worker[];
-  readonly handle: { -readonly [K in keyof StepHandle]: StepHandle[K] };
+  readonly handle: StepHandle;
   startedAt: number;
   stoppedAt: number | undefined;
   isGapChecked?: boolean;
@@ -61,10 +64,12 @@ interface RunningWorkload {
 }
 
 export class Workloads {
-  keepsOutages = false;
   private readonly running = new Map<string, RunningWorkload>();
 
-  constructor(private readonly context: RunContext) {
+  constructor(
+    private readonly context: RunContext,
+    private readonly keepsOutages = false,
+  ) {
     if (context.scenario.workloads.length > 0) this.listen();
   }
 
@@ -126,15 +131,13 @@ export class Workloads {
     if (endless) throw stillWaits(model, endless);
     const where = workers.filter((worker) => !worker.exitedAt).map(({ host }) => host);
     const seconds = STOP_TIMEOUT_US / 1e6;
-    throw new StepFailure(
-      msg`[workload-did-not] the workload \`${model.name}\` did not end within ${seconds} s of being asked to`,
-      {
-        at: model.at,
-        violations: [{ kind: 'stuck-workload', workload: model.name }],
-        actual: msg`[still-runs] it still runs on ${where.join(', ')}`,
-        about: workers.find((worker) => !worker.exitedAt)?.start,
-      },
-    );
+    const message = msg`[workload-did-not] the workload \`${model.name}\` did not end within ${seconds} s of being asked to`;
+    throw new StepFailure(message, {
+      at: model.at,
+      violations: [{ kind: 'stuck-workload', workload: model.name }],
+      actual: msg`[still-runs] it still runs on ${where.join(', ')}`,
+      about: workers.find((worker) => !worker.exitedAt)?.start,
+    });
   }
 
   /** The processes that exited by themselves, or did not stop when asked to. */
@@ -149,12 +152,9 @@ export class Workloads {
 
   processes(name: string, all: readonly ProcessView[]): readonly ProcessView[] | undefined {
     const workers = this.running.get(name)?.workers;
-    return (
-      workers &&
-      all.filter(({ host, pid }) =>
-        workers.some((worker) => worker.host === host && worker.pid === pid),
-      )
-    );
+    const isWorker = ({ host, pid }: ProcessView) =>
+      workers?.some((worker) => worker.host === host && worker.pid === pid);
+    return workers && all.filter(isWorker);
   }
 
   /** Returns a measure for a check. With `soFar`, an outage is 0 while no operation has begun. */
@@ -188,7 +188,8 @@ export class Workloads {
     if (isMessage(value)) return render({ missing: value });
     const evidence = () =>
       log.evidence(name, extent).map(({ lane, sequence }) => ({ hostIndex: lane, sequence }));
-    return { ...measurementOf(value, unitOf(name, this.ownMeasures(model))), evidence };
+    const specs: Record<string, MeasureSpec> = { ...this.ownMeasures(model), ...STANDARD_MEASURES };
+    return { ...measurementOf(value, specs[name]?.unit ?? 'count'), evidence };
   }
 
   get results(): WorkloadResult[] {
@@ -246,10 +247,7 @@ export class Workloads {
       }));
   }
 
-  private hiddenByGap(
-    running: RunningWorkload,
-    measures: WorkloadResult['measures'],
-  ): Text | undefined {
+  private hiddenByGap(running: RunningWorkload, measures: WorkloadResult['measures']) {
     if (!running.isGapChecked || running.isOutageChecked) return undefined;
     const outage = running.log.longestOutage(this.extentOf(running));
     const gap = measures['longest-gap']?.value ?? 0;
@@ -286,41 +284,35 @@ export class Workloads {
         worker.pid = pid;
       }
     });
-    this.onWorkerEvent(WORKLOAD_KIND.started, ({ running, worker, source, time, record }) => {
+    this.onWorkerEvent(WORKLOAD_KIND.started, (record, worker, { log, model }) => {
       worker.start = record;
       // The first operation follows a pause of at most 1.5 times `every`.
-      running.log.started(
-        source,
-        time + 1_500 * (Number(running.model.options.every) || 0),
-        record,
-      );
+      const dueAt = record.time + 1_500 * (Number(model.options.every) || 0);
+      log.started(sourceOf(worker), dueAt, record);
     });
-    this.onWorkerEvent(WORKLOAD_KIND.begun, ({ running, source, data, record }) => {
-      const subject = messageFromNotes(
-        record.awaits,
-        record.awaits[0]?.slice(SUBJECT_PREFIX.length) ?? '',
-      );
-      running.log.began(source, data.id as number, subject, record);
+    this.onWorkerEvent(WORKLOAD_KIND.begun, (record, worker, { log }) => {
+      const name = record.awaits[0]?.slice(SUBJECT_PREFIX.length) ?? '';
+      log.began(sourceOf(worker), messageFromNotes(record.awaits, name), record);
     });
-    this.onWorkerEvent(WORKLOAD_KIND.ended, ({ running, worker, source, data, record }) => {
+    this.onWorkerEvent(WORKLOAD_KIND.ended, (record, worker, { log }) => {
       worker.endless = undefined;
-      running.log.ended(source, data.id as number, record);
+      log.ended(sourceOf(worker), record);
     });
-    this.onWorkerEvent(EVENT_KIND.timeout, ({ worker, record }) => {
+    this.onWorkerEvent(EVENT_KIND.timeout, (record, worker) => {
       worker.endless = record.data.ms === 0 ? record : undefined;
     });
-    this.onWorkerEvent(WORKLOAD_KIND.verified, ({ running, source, record }) =>
-      running.log.measured(source, 'lost', record),
+    this.onWorkerEvent(WORKLOAD_KIND.verified, (record, worker, { log }) =>
+      log.measured(sourceOf(worker), 'lost', record),
     );
-    this.onWorkerEvent(WORKLOAD_KIND.measured, ({ running, source, data, record }) =>
-      running.log.measured(source, data.measure as string, record),
+    this.onWorkerEvent(WORKLOAD_KIND.measured, (record, worker, { log }) =>
+      log.measured(sourceOf(worker), record.data.measure as string, record),
     );
-    this.onWorkerEvent(EVENT_KIND.exited, ({ running, worker, source, time, data }) => {
+    this.onWorkerEvent(EVENT_KIND.exited, ({ time, data }, worker, running) => {
       worker.exitedAt = time;
       const gaveUp = running.stoppedAt === undefined && data.signal === '' && data.code !== 0;
-      running.log.exited(source, time, gaveUp);
+      running.log.exited(sourceOf(worker), time, gaveUp);
       if (running.stoppedAt === undefined || data.signal !== '') {
-        worker.early = howEnded(data);
+        worker.early = describeExit(data);
         worker.hasEndedByItself = !data.signal;
       }
       if (running.workers.every((other) => other.exitedAt !== undefined)) {
@@ -329,16 +321,13 @@ export class Workloads {
     });
   }
 
-  private onWorkerEvent(kind: string, listener: (event: WorkerEvent) => void): void {
+  private onWorkerEvent(kind: string, listener: WorkerListener): void {
     const { timeline, view } = this.context;
     timeline.on(kind, (record) => {
-      const { lane, pid, time, data } = record;
-      const host = view.hostOf(lane);
+      const host = view.hostOf(record.lane);
       for (const running of this.running.values()) {
-        const worker = running.workers.find(
-          (candidate) => candidate.host === host && candidate.pid === pid,
-        );
-        if (worker) listener({ running, worker, source: sourceOf(worker), time, data, record });
+        const worker = running.workers.find((own) => own.host === host && own.pid === record.pid);
+        if (worker) listener(record, worker, running);
       }
     });
   }
@@ -350,14 +339,7 @@ export interface PeriodFilter {
   periods(whole: Period): readonly Period[];
 }
 
-interface WorkerEvent {
-  readonly running: RunningWorkload;
-  readonly worker: Worker;
-  readonly source: string;
-  readonly time: number;
-  readonly data: Readonly<Record<string, unknown>>;
-  readonly record: TraceRecord;
-}
+type WorkerListener = (record: TraceRecord, worker: Worker, running: RunningWorkload) => void;
 
 /** Returns the results of the named measures, omitting measures without a value. */
 export function readMeasureResults(
@@ -391,16 +373,13 @@ function sourceOf({ host, pid }: Worker): string {
   return `${host}/${pid}`;
 }
 
-function howEnded({ signal, code }: Readonly<Record<string, unknown>>): Text {
+function describeExit({ signal, code }: Readonly<Record<string, unknown>>): Text {
   if (signal === 'POWER') return msg`[host-lost-power] its host lost power`;
   return signal ? `SIG${signal}` : msg`[by-itself] by itself, with exit code ${code}`;
 }
 
-function expandDeep(value: unknown, text: (name: string, field?: string) => string): unknown {
+function expandDeep(value: unknown, text: NameResolver): unknown {
   if (typeof value === 'string') return expandPlaceholders(value, text);
   if (Array.isArray(value)) return value.map((item) => expandDeep(item, text));
-  if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [key, expandDeep(item, text)]),
-  );
+  return isRecord(value) ? mapValues(value, (item) => expandDeep(item, text)) : value;
 }
