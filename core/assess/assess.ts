@@ -30,6 +30,7 @@ import { marginsOf } from './tolerances.ts';
 import { ignoredKeys, otherWarnings } from './user-keys.ts';
 import { Interrupted, type RunContext } from './variant.ts';
 
+const NO_FAULT = { name: 'no fault', alike: [], singlePoints: [] };
 const SYSTEMD_REMARK = ' That counts in an outage only if `systemd` restarts them.';
 
 export interface AssessOptions
@@ -136,12 +137,7 @@ export async function assess(
   const { rows = trials.map(rowSoFar), changes = [], files: changed = [], ...more } = advice ?? {};
   const interrupted = options.isInterrupted();
   const { seed, limitMs, waitMs, only } = options;
-  const withoutFault = baseline && {
-    name: 'no fault',
-    alike: [],
-    singlePoints: [],
-    ...baseline.outcome,
-  };
+  const withoutFault = baseline && { ...NO_FAULT, ...baseline.outcome };
   const services = baseline?.setting.services.map(({ name }) => name) ?? [];
   const deployed = new Set(pluginsWithMasters(original).map(serviceNameOf));
   const notRun = [...deployed].filter((name) => !services.includes(name));

@@ -68,7 +68,7 @@ export function possibleNames(layout: Omit<ClusterLayout, 'leaders'>): string[] 
 }
 
 function hostFailures(layout: ClusterLayout): SingleFailure[] {
-  const { cluster, client, likeness, everyHost, leaders } = layout;
+  const { cluster, client, likeness, everyHost, leaders, pods, registry } = layout;
   const servers = cluster.hosts.filter(({ roles }) => roles.length > 0);
   return groupBy(servers, (host) => likeness.of(host)).flatMap((group) => {
     // Fail the first host of the group: clients try it first, so losing it costs the most.
@@ -114,22 +114,13 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
       (host) => `${host} is cut off`,
       (host) => ({ fault: 'partition', between: [host, 'rest'] }),
     );
-    const replaced = podReplacement(first, leads, alike, layout);
-    return [powerOff, { ...partition, similarTo: powerOff.name }, full, ...replaced];
+    const failures = [powerOff, { ...partition, similarTo: powerOff.name }, full];
+    const pod = pods.get(first.name);
+    if (!pod) return failures;
+    const name = `a pod is replaced (${first.name})`;
+    const injection = { name, ...replacementSteps(first, pod, registry), hosts: [first], leads };
+    return [...failures, { name, alike, injections: [injection] }];
   });
-}
-
-function podReplacement(
-  host: HostPlan,
-  leads: readonly string[],
-  alike: readonly string[],
-  { pods, registry }: ClusterLayout,
-): SingleFailure[] {
-  const pod = pods.get(host.name);
-  if (!pod) return [];
-  const name = `a pod is replaced (${host.name})`;
-  const injection = { name, ...replacementSteps(host, pod, registry), hosts: [host], leads };
-  return [{ name, alike, injections: [injection] }];
 }
 
 function daemonFailures(layout: ClusterLayout): SingleFailure[] {

@@ -97,21 +97,18 @@ export function faultScenario(
 ): ScenarioText {
   const setting = settingOfAttempt(attempt, rowSetting);
   const { injection } = attempt;
-  const { services, waitMs } = setting;
+  const { services } = setting;
+  const within = durationOf(setting.waitMs);
   const comeback = [
     { heal: 'failure' },
     { wait: '20s', as: 'back' },
-    {
-      name: 'clients go on',
-      expect: allServedChecks(services, 'back'),
-      within: durationOf(waitMs),
-    },
+    { name: 'clients go on', expect: allServedChecks(services, 'back'), within },
   ];
   const { stage, steps } = untilFault(attempt, setting, leaders);
   const timeline = [
     ...steps,
     ...takeovers(injection, rowSetting),
-    ...clientsRecoverSteps(services, durationOf(waitMs), 'failure'),
+    ...clientsRecoverSteps(services, within, 'failure'),
     ...(isTemporary(injection) ? comeback : []),
   ];
   return scenario(injection.name, setting, { stage, timeline, attempt });
@@ -258,12 +255,7 @@ function untilOperation(
   return [{ wait, within, 'if possible': true }];
 }
 
-function handOver(
-  role: string,
-  to: HostPlan,
-  leaders: Leaders,
-  setting: TrialSetting,
-): readonly unknown[] {
+function handOver(role: string, to: HostPlan, leaders: Leaders, setting: TrialSetting) {
   const { cluster, registry } = setting;
   const from = cluster.hosts.find(({ name }) => name === leaders.get(role)?.[0]);
   if (!from || leaders.get(role)?.includes(to.name)) return [];
@@ -275,15 +267,10 @@ function handOver(
     host !== to && host.roles.includes(role) ? host.name : [],
   );
   const is = `<${leadingStates(definition).join('|')}>`.replace(/^<([^|]*)>$/, '$1');
+  const leads = { role, host: to.name, is };
   return [
     { fault: 'stop', process: `each ${role}`, host: others },
-    {
-      expect: [
-        { role, host: to.name, is },
-        { process: role, host: others, is: 'gone' },
-      ],
-      within: '5m',
-    },
+    { expect: [leads, { process: role, host: others, is: 'gone' }], within: '5m' },
     start(role, others, setting),
   ];
 }

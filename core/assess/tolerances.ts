@@ -131,12 +131,7 @@ function settingFor(role: string, setting: TrialSetting): TrialSetting {
 }
 
 /** No failover, no abort and no lost work. */
-function isUnharmed(
-  run: RunOutput,
-  role: string,
-  setting: TrialSetting,
-  only: string | undefined,
-): boolean {
+function isUnharmed(run: RunOutput, role: string, setting: TrialSetting, only?: string): boolean {
   const { result, chart } = run;
   const faultMs = faultTimeMs(result);
   if (faultMs === undefined || !chart) return false;

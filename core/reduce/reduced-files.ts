@@ -1,5 +1,5 @@
 /**
- * Reduces a cluster's configuration files to the values that the simulation reads. Unread keys lose their values,
+ * Keeps only the values that the simulation reads in a cluster's configuration files. All other keys lose their values,
  * so even unrecognised secrets stay out of reports and saved rows.
  */
 
@@ -89,7 +89,7 @@ export class ReducedFiles {
     }
   }
 
-  /** Reduces a host's complete configuration file. The result is compact, so line numbers change. */
+  /** Returns a host's configuration file without its unread values. The result is compact, so line numbers change. */
   reducePlan(name: string, { text = '', keys = {} }: Partial<ConfPlan> = {}): string {
     if (this.formatOf(name) !== 'hadoop-xml')
       return this.reduceText(name, text).replace(/^\n+|(?<=\n\n)\s*\n/g, '');
@@ -106,7 +106,7 @@ export class ReducedFiles {
     );
   }
 
-  /** Reduces a file in any format except XML. Removed comments leave empty lines. */
+  /** Removes the unread values from a file in any format except XML. Removed comments leave empty lines. */
   reduceText(
     name: string,
     text: string,
@@ -210,7 +210,7 @@ export class ReducedFiles {
   }
 }
 
-/** Reduces a properties file. Unchanged lines keep their layout, since `zkServer.sh` reads them with `grep`. */
+/** Rewrites the values of a properties file. Unchanged lines keep their layout, since `zkServer.sh` reads them with `grep`. */
 function reduceProperties(text: string, reduceValue: ValueReducer): string {
   const lines = text.split('\n');
   const reduced = lines.map(() => '');

@@ -1,6 +1,6 @@
 /**
  * Hides values in shell scripts, and preserves their structure. The values of unread variables and the arguments of
- * programs that are not simulated are replaced by stand-ins such as `hidden-1`.
+ * programs that are not simulated are replaced by placeholders such as `hidden-1`.
  */
 
 import { isSecretName, type Secrets } from './secrets.ts';
@@ -37,7 +37,7 @@ const OPTION =
 const PLAIN_VALUE = /^\uE000*(true|false|\d{1,5}[kmg]?)?\uE000*$/i;
 
 export class ScriptReducer {
-  /** Variables referenced by the retained parts of scripts. Grows as scripts are reduced. */
+  /** The variables that the retained parts of scripts refer to. Each call of `reduce` may add more. */
   readonly used = new Set<string>();
 
   constructor(private readonly readers: ScriptReaders) {}
@@ -63,7 +63,7 @@ export class ScriptReducer {
       }
       if (word.raw === ']]') command = '[';
       if (DECLARES.test(command) || PLAIN_ARGUMENT.test(word.raw)) return word.raw;
-      // `-z` and `-n` only test for emptiness, which a stand-in preserves.
+      // `-z` and `-n` only test for emptiness, which a placeholder preserves.
       const isTested = /^(\[\[?|test)$/.test(command) && /^-[zn]$/.test(previous);
       return this.value(word.parts, !isTested && keepsArguments(command));
     };
@@ -85,7 +85,7 @@ export class ScriptReducer {
     return reduced.join('');
   }
 
-  /** Reduces Java options that appear outside a script, such as in a configuration value. */
+  /** Hides the unread values of Java options outside a script, such as in a configuration value. */
   options(text: string): string {
     return this.value([{ kind: 'text', raw: text }], true);
   }
@@ -112,7 +112,7 @@ export class ScriptReducer {
     }
     const hide = (part: Part) => {
       if (part.kind === 'text') return secrets.standIn(part.raw);
-      // Write `$A` as `${A}`, so that a following stand-in does not become part of the variable name.
+      // Write `$A` as `${A}`, so that a following placeholder does not become part of the variable name.
       return part.kind === 'variable' ? `\${${part.raw.slice(1)}}` : this.expansion(part, false);
     };
     return parts.map(hide).join('');

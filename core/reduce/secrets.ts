@@ -1,5 +1,5 @@
 /**
- * Replaces secrets in values that the simulation reads with stand-ins (`hidden-1`), to keep them out of traces,
+ * Replaces secrets in values that the simulation reads with placeholders (`hidden-1`), to keep them out of traces,
  * logs and reports. The mapping is one-to-one, so logins succeed or fail as before.
  */
 
@@ -9,7 +9,7 @@ import { lineBreaksOf } from './text-edits.ts';
 const SECRET_NAME =
   /passw(or)?d|passphrase|pwd|secret|(access|api|account|private)[._-]?key|[._-](pass|token)$/i;
 const NAME_OF_PLACE = /(file|files|path|dir|location|keytab|principal|class|provider|enabled?)$/i;
-/** Trivial values, references to variables or keys, and values that already have a stand-in. */
+/** Trivial values, references to variables or keys, and values that already have a placeholder. */
 const NO_SECRET = /^(|true|false|\$[A-Z_]+|\$\{[\w.-]+\}|.*hidden-\d.*|\$[({][^)}]*)$/s;
 
 const VALUE = String.raw`"[^"\n]*"|'[^'\n]*'|[^\s"'&;,<)]+`;
@@ -33,7 +33,7 @@ const PRIVATE_KEY = /(-----BEGIN [A-Z ]*PRIVATE KEY-----\n)[^-]+/g;
 const COMMENT = /^[ \t]*(#(?!!)|\/\/).*|^[ \t]*\/\*[\s\S]*?\*\//gm;
 
 export class Secrets {
-  /** A value -> its stand-in. */
+  /** A value -> its placeholder. */
   readonly standIns = new Map<string, string>();
   /** Values known to be secrets. Other replaced values may be host names, which error messages must still show. */
   private readonly declared = new Set<string>();
@@ -43,7 +43,7 @@ export class Secrets {
   /**
    * Credentials that appear in either text are not replaced, so that logins still work.
    * @param steps the text of the steps, which is published unchanged
-   * @param otherFiles the text of the files that are used without being reduced
+   * @param otherFiles the text of the files that are published unchanged too
    */
   constructor(
     private readonly steps = '',
@@ -78,7 +78,7 @@ export class Secrets {
       );
   }
 
-  /** Replaces a password with the stand-in for its hash, so that it still matches that hash in other files. */
+  /** Replaces a password with the placeholder for its hash, so that it still matches that hash in other files. */
   private hidePassword(user: string, password: string): string {
     const hash = digestOf(user, password);
     return this.isPublicHash(hash) ? password : this.hideLiteral(hash);
@@ -104,7 +104,7 @@ export class Secrets {
     return this.inText(quoted);
   }
 
-  /** Returns the stand-in for a secret, in the same quotes. */
+  /** Returns the placeholder for a secret, in the same quotes. */
   hide(written: string): string {
     const [, quote = '', secret = written] = /^(["'])(.*)\1$/s.exec(written) ?? [];
     if (hasCredential(this.otherFiles, secret)) return written;

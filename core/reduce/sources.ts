@@ -27,12 +27,12 @@ export interface ReducedSources {
 export interface ReduceOptions {
   /** The folder that the names of the files are relative to. */
   readonly cwd?: string;
-  /** Reduces only these files. Secrets that also appear in other files are kept, so that logins work. */
+  /** Returns only these files. Secrets that also appear in other files are kept, so that logins work. */
   readonly only?: readonly string[];
 }
 
 const OUR_KEYS = ['timeline', 'hosts', 'cluster', 'extends', 'steps'];
-/** XML files that no plugin declares are reduced by the rules for this file. */
+/** XML files that no plugin declares are treated like this file. */
 const ANY_SITE_FILE = 'core-site.xml';
 const PLACEHOLDER = '${{';
 const COMMENTED_OUT = /^\s*#\s*((?:export )?[\w.-]+=.*)/;

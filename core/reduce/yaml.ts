@@ -44,7 +44,7 @@ export class YamlFile {
     );
   }
 
-  /** Reduces the inline configuration, and removes the comments in the cluster definition. */
+  /** Returns the text without unread configuration values, and without the comments in the cluster definition. */
   reduce(reducer: ConfReducer): string {
     const edits = this.leaves.flatMap((leaf) => {
       const value = reduceLeaf(leaf, reducer);

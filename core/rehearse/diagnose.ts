@@ -27,7 +27,7 @@ import {
 
 /** Finds the step that loses data by running prefixes of the plan, since clients verify data only at the end. */
 export async function findDataLossStep(
-  bench: RehearsalContext,
+  context: RehearsalContext,
   plan: Plan,
   trial: Trial,
 ): Promise<number | undefined> {
@@ -35,11 +35,11 @@ export async function findDataLossStep(
   const times = stepTimes(trial);
   const lastSafe = await lastPassing(times.length - 1, times.length - 2, async (at) => {
     const { number, toMs } = times[at]!;
-    const ending = restartAll(bench, runningAt(trial, toMs));
+    const ending = restartAll(context, runningAt(trial, toMs));
     const steps = splitAtClientStart(plan.steps.slice(0, number));
     const name = 'a part of the plan';
-    const part = await runTrial(bench, { name, plan, ...steps, ending, isTolerant: true, seed });
-    return !problemsOf(part, bench.limitMs).some(isHarm);
+    const part = await runTrial(context, { name, plan, ...steps, ending, isTolerant: true, seed });
+    return !problemsOf(part, context.limitMs).some(isHarm);
   });
   return times[lastSafe + 1]?.number;
 }
@@ -49,11 +49,11 @@ export async function findDataLossStep(
  * daemons, so that a failure caused by the restart alone is not blamed on a setting.
  */
 export async function findCulprit(
-  bench: RehearsalContext,
+  context: RehearsalContext,
   changes: readonly Change[],
-  fails: (bench: RehearsalContext, plan: Plan) => Promise<boolean>,
+  fails: (context: RehearsalContext, plan: Plan) => Promise<boolean>,
 ): Promise<Change | undefined> {
-  const { subject, roles } = bench;
+  const { subject, roles } = context;
   const { hosts } = subject.cluster.model;
   const isMemberList = createMemberListTest(subject, roles);
   const ordinary = changes.filter((change) => !hosts.some((host) => isMemberList(change, host)));
@@ -73,19 +73,19 @@ export async function findCulprit(
   const lastGood = await lastPassing(ids.length, Math.floor(ids.length / 2), async (count) => {
     const partial = { ...subject, target: withFirst(count) };
     const plan = makePlan(partial, roles, readers);
-    return !(await fails({ ...bench, subject: partial }, plan));
+    return !(await fails({ ...context, subject: partial }, plan));
   });
   return ordinary.find((change) => settingId(change) === ids[lastGood]);
 }
 
 /** Runs the plan up to its first problem, then rolls back to the old cluster. */
 export async function runRollback(
-  bench: RehearsalContext,
+  context: RehearsalContext,
   plan: GeneratedPlan,
   trial: Trial,
   problem: Problem,
 ): Promise<RollbackResult> {
-  const { subject, roles, limitMs } = bench;
+  const { subject, roles, limitMs } = context;
   const { failure } = trial.result;
   const number = problem.step ?? plan.steps.length;
   const last = plan.steps[number - 1]!;
@@ -108,11 +108,11 @@ export async function runRollback(
   const states = [plan.initial, ...done.flatMap((step) => step.states)];
   const crash = problem.kind === 'crash' ? findFatalCrash(trial) : undefined;
   const back = planRollback(subject, roles, states, crash ? [crash] : []);
-  const run = await runTrial(bench, {
+  const run = await runTrial(context, {
     name: 'the way back',
     plan,
     ...splitAtClientStart([...done, ...back]),
-    ending: healthCheckSteps(bench, subject.cluster.model),
+    ending: healthCheckSteps(context, subject.cluster.model),
     isTolerant: true,
     seed: trial.script.seed,
   });

@@ -24,20 +24,20 @@ export interface PostPlanFailovers {
 
 /** `roles` limits the failovers to these roles. @throws Interrupted */
 export async function failOverMasters(
-  bench: RehearsalContext,
+  context: RehearsalContext,
   plan: Plan,
   roles?: readonly string[],
 ): Promise<PostPlanFailovers> {
-  const { subject, limitMs } = bench;
+  const { subject, limitMs } = context;
   const failovers: FailoverResult[] = [];
   const problems: Problem[] = [];
-  let pending = failoversOf(bench, subject.target).filter(
+  let pending = failoversOf(context, subject.target).filter(
     ({ role }) => roles?.includes(role) ?? true,
   );
   // Try all failovers in one run. After a problem, start a new run for the remaining failovers.
   do {
     const script = { name: 'failovers after the plan', plan, stage: plan.steps, steps: pending };
-    const trial = await runTrial(bench, { ...script, hasNewClients: true });
+    const trial = await runTrial(context, { ...script, hasNewClients: true });
     const [problem] = problemsOf(trial, limitMs);
     const scenario = trial.save();
     if (problem && !hasTrialStarted(trial)) return { failovers, problems: [problem] };
@@ -49,7 +49,7 @@ export async function failOverMasters(
         outagesOf(trial).filter(({ step }) => step === plan.steps.length + at + 1),
       );
       const own = at === failedAt ? problem && { ...problem, step: undefined } : undefined;
-      const failsBefore = own !== undefined && (await failsInOld(bench, role));
+      const failsBefore = own !== undefined && (await failsInOld(context, role));
       failovers.push({ role, hosts, outages, problem: own, failsBefore, scenario });
       if (!own || failsBefore) continue;
       const reason = `when ${victimOf(trial, role)} is killed, ${own.reason}`;
@@ -67,16 +67,16 @@ function victimOf({ chart, result }: Trial, role: string): string {
   return host && result.failure?.step !== 'end' ? `${role} on ${host}` : `a ${role}`;
 }
 
-async function failsInOld(bench: RehearsalContext, role: string): Promise<boolean> {
-  const steps = failoversOf(bench, bench.subject.cluster.model).filter(
+async function failsInOld(context: RehearsalContext, role: string): Promise<boolean> {
+  const steps = failoversOf(context, context.subject.cluster.model).filter(
     (step) => step.role === role,
   );
-  const trial = await runTrial(bench, { name: 'failovers before the plan', steps });
-  return problemsOf(trial, bench.limitMs).length > 0;
+  const trial = await runTrial(context, { name: 'failovers before the plan', steps });
+  return problemsOf(trial, context.limitMs).length > 0;
 }
 
-function failoversOf(bench: RehearsalContext, cluster: ClusterPlan): Failover[] {
-  const { roles } = bench;
+function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[] {
+  const { roles } = context;
   const masters = masterRolesOf(roles.registry.plugins);
   const groups = roles.order.flatMap((role) => {
     const hosts = cluster.hosts.filter((host) => masters.has(role) && host.roles.includes(role));
@@ -87,8 +87,8 @@ function failoversOf(bench: RehearsalContext, cluster: ClusterPlan): Failover[] 
   });
   return groups.map(({ role, group }, number) => {
     const hosts = group.map(({ name }) => name);
-    const within = durationText(bench.limitMs);
-    const goOn = (at: number) => clientProgressSteps(bench, within, `killed-${number}-${at}`);
+    const within = durationText(context.limitMs);
+    const goOn = (at: number) => clientProgressSteps(context, within, `killed-${number}-${at}`);
     const restart = (names: readonly string[]) => [
       ...names.map((host) => roles.startStep({ host, role })),
       { expect: roles.readyChecks(names.map((host) => ({ host, role }))), within: roles.patience },

@@ -44,8 +44,8 @@ export interface Injection {
 }
 
 /** Lists the faults to inject. `trial` is the fault-free run, which shows each state's daemons and leaders. */
-export function injectionsOf(bench: RehearsalContext, plan: Plan, trial: Trial): Injection[] {
-  const { subject } = bench;
+export function injectionsOf(context: RehearsalContext, plan: Plan, trial: Trial): Injection[] {
+  const { subject } = context;
   const masters = masterRolesOf(subject.cluster.registry.plugins);
   const changing = changingRoles(subject);
   // Every step of a rolling restart begins in the same state, so earlier steps can be skipped.
@@ -55,7 +55,7 @@ export function injectionsOf(bench: RehearsalContext, plan: Plan, trial: Trial):
     const earlier = isRestart ? [] : plan.steps.slice(0, number - 1);
     const inState = (role: string, down: Daemon | undefined, last: PlanStep, all: DaemonSpan[]) => {
       const running = without(all, down ? [down] : []);
-      const peers = peersOf(bench, role, down?.host, running);
+      const peers = peersOf(context, role, down?.host, running);
       // While a quorum's membership changes, its members are not interchangeable, so try the loss of each.
       const tried =
         masters.get(role) === 'majority' && changing.includes(role) ? peers : peers.slice(0, 1);
@@ -68,7 +68,7 @@ export function injectionsOf(bench: RehearsalContext, plan: Plan, trial: Trial):
       }));
     };
     const { down } = step;
-    const role = step.role ?? roleChangedIn(bench, trial, fromMs, toMs);
+    const role = step.role ?? roleChangedIn(context, trial, fromMs, toMs);
     if (role === undefined) return [];
     const after = () => inState(role, undefined, step, runningAt(trial, toMs));
     if (!down) return after();
@@ -116,13 +116,13 @@ export class FaultTrials {
   private readonly survivals = new Map<string, Promise<boolean>>();
 
   constructor(
-    private readonly bench: RehearsalContext,
+    private readonly context: RehearsalContext,
     private readonly plan: Plan,
   ) {}
 
   /** @throws Interrupted */
   async run(injection: Injection): Promise<FaultResult> {
-    const { bench, plan } = this;
+    const { context, plan } = this;
     const { step, down, lost, steps, running } = injection;
     const isWholeHost = await this.survivesLossOf(lost.host);
     const name = `${down ? 'in' : 'after'} step ${step}, ${isWholeHost ? `${lost.host} loses power` : `${lost.role} on ${lost.host} is killed`}`;
@@ -131,8 +131,8 @@ export class FaultTrials {
       : [{ fault: 'kill', process: lost.role, host: lost.host, 'if possible': true }];
     const failing = splitAtClientStart([...steps, { title: 'the failure', commands: fault }]);
     const script = { name, plan, ...failing, isTolerant: true };
-    const ending = clientProgressSteps(bench, durationText(bench.limitMs));
-    const held = await runTrial(bench, { ...script, ending });
+    const ending = clientProgressSteps(context, durationText(context.limitMs));
+    const held = await runTrial(context, { ...script, ending });
     const outages = longestOutagePerService(
       outagesOf(held).filter((outage) => (outage.step ?? 0) >= steps.length),
     );
@@ -140,20 +140,20 @@ export class FaultTrials {
     const waiting = failure ? servicesWithFailedClients(held.services, failure) : [];
     const isStopped = (service: Service) =>
       waiting.includes(service) ||
-      outages.some((outage) => outage.service === service.name && outage.ms > bench.limitMs);
+      outages.some((outage) => outage.service === service.name && outage.ms > context.limitMs);
     const stopped = held.services.filter(isStopped).map((service) => service.name);
     // Blocked clients cannot verify their data, so a failed run is repeated with a repair at the end.
     const repair = [
-      { wait: durationText(bench.limitMs) },
+      { wait: durationText(context.limitMs) },
       ...(isWholeHost ? [{ heal: 'all' }] : []),
-      ...restartAll(bench, running),
+      ...restartAll(context, running),
     ];
     const last =
       failure && failure.kind !== 'invariant'
-        ? await runTrial(bench, { ...script, name: `${name}, and is repaired`, ending: repair })
+        ? await runTrial(context, { ...script, name: `${name}, and is repaired`, ending: repair })
         : held;
-    const harm = problemsOf(last, bench.limitMs).find(isHarm);
-    const needs = masterRolesOf(bench.roles.registry.plugins).get(lost.role);
+    const harm = problemsOf(last, context.limitMs).find(isHarm);
+    const needs = masterRolesOf(context.roles.registry.plugins).get(lost.role);
     const left = running.filter(
       ({ role, host }) => role === lost.role && host !== lost.host,
     ).length;
@@ -177,14 +177,14 @@ export class FaultTrials {
 
   /** Whether the old cluster survives losing the host. If not, that failure says nothing about the plan. */
   private survivesLossOf(host: string): Promise<boolean> {
-    const { bench } = this;
+    const { context } = this;
     const known = this.survivals.get(host);
     if (known) return known;
     const steps = [{ title: 'the failure', commands: powerOff(host) }];
-    const ending = clientProgressSteps(bench, durationText(bench.limitMs));
+    const ending = clientProgressSteps(context, durationText(context.limitMs));
     const script = { name: `${host} loses power`, steps, ending, isTolerant: true };
-    const survives = runTrial(bench, script).then(
-      (trial) => trial.result.passed && outagesOf(trial).every(({ ms }) => ms <= bench.limitMs),
+    const survives = runTrial(context, script).then(
+      (trial) => trial.result.passed && outagesOf(trial).every(({ ms }) => ms <= context.limitMs),
     );
     this.survivals.set(host, survives);
     return survives;
@@ -203,12 +203,12 @@ function powerOff(host: string): Plain[] {
  * Returns steps that start the `running` daemons and every daemon common to the old and new clusters.
  * They are started twice, because some abort again if their dependencies are not up yet.
  */
-export function restartAll(bench: RehearsalContext, running: readonly Daemon[]): Plain[] {
-  const { subject, roles } = bench;
+export function restartAll(context: RehearsalContext, running: readonly Daemon[]): Plain[] {
+  const { subject, roles } = context;
   const [before, after] = [daemonsOf(subject.cluster.model.hosts), daemonsOf(subject.target.hosts)];
   const staying = shared(before, after);
   const others = without(shared(running, [...before, ...after]), staying);
   const starts = roles.sorted([...staying, ...others]).map((daemon) => roles.startStep(daemon));
   const round = { steps: [{ wait: '20s' }, { parallel: starts }], repeat: 2 };
-  return [round, ...clientProgressSteps(bench, roles.patience)];
+  return [round, ...clientProgressSteps(context, roles.patience)];
 }

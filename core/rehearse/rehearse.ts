@@ -53,19 +53,19 @@ export function generateRolloutPlan({ subject, roles }: RehearsalContext): Gener
 }
 
 export async function rehearse(
-  bench: RehearsalContext,
+  context: RehearsalContext,
   plan: Plan | GeneratedPlan,
   options: RehearseOptions,
   progress: Progress,
 ): Promise<Rehearsal> {
-  const { subject, roles, limitMs } = bench;
+  const { subject, roles, limitMs } = context;
   let rehearsal: Rehearsal = {
     status: 'unknown',
     interrupted: false,
     old: subject.old.path,
     new: subject.next?.path,
     plan: plan.path,
-    seeds: SEED_OFFSETS.map((offset) => bench.seed + offset),
+    seeds: SEED_OFFSETS.map((offset) => context.seed + offset),
     limitMs,
     services: clientsOf(subject, false).map(({ name }) => name),
     broken: [],
@@ -79,11 +79,11 @@ export async function rehearse(
     failovers: [],
     unknowns: [],
     warnings: [],
-    assumptions: assumptionsOf(bench, plan),
+    assumptions: assumptionsOf(context, plan),
   };
   progress.onPlan(plan.steps.length);
   try {
-    for await (const found of findings(bench, plan, rehearsal, options, progress))
+    for await (const found of findings(context, plan, rehearsal, options, progress))
       rehearsal = { ...rehearsal, ...found };
     return rehearsal;
   } catch (error) {
@@ -95,26 +95,26 @@ export async function rehearse(
 
 /** Yields each part of the result as soon as it is known, so that an interrupted rehearsal can report it. */
 async function* findings(
-  bench: RehearsalContext,
+  context: RehearsalContext,
   plan: Plan | GeneratedPlan,
   { seeds, changes }: Rehearsal,
   options: RehearseOptions,
   progress: Progress,
 ): AsyncGenerator<Partial<Rehearsal>> {
-  const { subject, limitMs } = bench;
-  const trials = await Promise.all(seeds.map((seed) => runPlan(bench, plan, seed)));
+  const { subject, limitMs } = context;
+  const trials = await Promise.all(seeds.map((seed) => runPlan(context, plan, seed)));
   const trial = trials.find((candidate) => problemsOf(candidate, limitMs).length > 0) ?? trials[0]!;
-  const broken = hasTrialStarted(trial) ? [] : await brokenServices(bench);
+  const broken = hasTrialStarted(trial) ? [] : await brokenServices(context);
   if (broken.length > 0) return yield { broken, status: 'fail' };
   let problems = problemsOf(trial, limitMs);
   if (problems.some(({ kind }) => kind === 'loss')) {
-    const step = await findDataLossStep(bench, plan, trial);
+    const step = await findDataLossStep(context, plan, trial);
     problems = sortProblemsByStep(
       problems.map((problem) => (problem.kind === 'loss' ? { ...problem, step } : problem)),
     );
   }
   const steps = stepReports(plan.steps, trials);
-  yield { steps, problems, scenario: trial.save(), warnings: warningsOf(bench, plan, trial) };
+  yield { steps, problems, scenario: trial.save(), warnings: warningsOf(context, plan, trial) };
 
   let after: PostPlanFailovers | undefined;
   let faults: FaultResult[] | undefined;
@@ -122,8 +122,10 @@ async function* findings(
   const isChange = subject.next !== undefined || plan.path !== undefined;
   if (problems.length === 0 && (options.injectsFaults || isChange)) {
     [after, faults] = await Promise.all([
-      failOverMasters(bench, plan),
-      options.injectsFaults ? injectFaults(bench, plan, trial, options.jobs, progress) : undefined,
+      failOverMasters(context, plan),
+      options.injectsFaults
+        ? injectFaults(context, plan, trial, options.jobs, progress)
+        : undefined,
     ]);
     const harms = (faults ?? []).flatMap(({ harm, lost }) =>
       harm ? { ...harm, reason: `if ${lost.host} fails then, ${harm.reason}` } : [],
@@ -142,28 +144,28 @@ async function* findings(
       return problemsOf(await runPlan(other, partial, trial.script.seed!), limitMs).length > 0;
     };
     const [culprit, wayBack] = await Promise.all([
-      findCulprit(bench, changes.settings, fails),
-      runRollback(bench, plan, trial, first),
+      findCulprit(context, changes.settings, fails),
+      runRollback(context, plan, trial, first),
     ]);
     yield { culprit, wayBack };
   }
-  const { texts, spoilsFailure } = unknownsOf(bench, plan, changes, trial, problems);
+  const { texts, spoilsFailure } = unknownsOf(context, plan, changes, trial, problems);
   const isFailure = problems.length > 0 && !spoilsFailure;
   yield { unknowns: texts, status: isFailure ? 'fail' : texts.length > 0 ? 'unknown' : 'pass' };
 }
 
-function runPlan(bench: RehearsalContext, plan: Plan, seed: number): Promise<Trial> {
+function runPlan(context: RehearsalContext, plan: Plan, seed: number): Promise<Trial> {
   const { endChecks = [] } = plan;
   const deployed =
     endChecks.length > 0 ? [{ name: 'the hosts have the keys of NEW', expect: endChecks }] : [];
-  const ending = [...deployed, ...healthCheckSteps(bench, bench.subject.target)];
+  const ending = [...deployed, ...healthCheckSteps(context, context.subject.target)];
   const name = 'the plan';
-  return runTrial(bench, { name, plan, ...splitAtClientStart(plan.steps), ending, seed });
+  return runTrial(context, { name, plan, ...splitAtClientStart(plan.steps), ending, seed });
 }
 
-async function brokenServices(bench: RehearsalContext): Promise<readonly BrokenService[]> {
-  const { seed, limitMs } = bench;
-  const { variant, client, old } = bench.subject;
+async function brokenServices(context: RehearsalContext): Promise<readonly BrokenService[]> {
+  const { seed, limitMs } = context;
+  const { variant, client, old } = context.subject;
   const options = { client, seed, limitMs, waitMs: limitMs, guesses: old.guesses, ignoredKeys: [] };
   const { broken, files } = await findBaseline(variant.context, variant.draft, options);
   for (const [path, text] of files) variant.files.set(path, text);
@@ -171,14 +173,14 @@ async function brokenServices(bench: RehearsalContext): Promise<readonly BrokenS
 }
 
 async function injectFaults(
-  bench: RehearsalContext,
+  context: RehearsalContext,
   plan: Plan,
   trial: Trial,
   jobs: number,
   progress: Progress,
 ): Promise<FaultResult[]> {
-  const injections = injectionsOf(bench, plan, trial);
-  const trials = new FaultTrials(bench, plan);
+  const injections = injectionsOf(context, plan, trial);
+  const trials = new FaultTrials(context, plan);
   const flights = new OrderedScheduler({
     count: injections.length,
     // One more job than threads, so that no thread idles while a scenario is loaded.

@@ -50,15 +50,15 @@ export function assumptionsOf({ subject, roles }: RehearsalContext, plan: Plan):
   ]);
 }
 
-export function warningsOf(bench: RehearsalContext, plan: Plan, trial: Trial): string[] {
-  const { nextDraft, variant } = bench.subject;
+export function warningsOf(context: RehearsalContext, plan: Plan, trial: Trial): string[] {
+  const { nextDraft, variant } = context.subject;
   const caveats = (trial.result.caveats ?? []).filter(
     ({ kind, isCertain }) => kind === 'known-bug' && !isCertain,
   );
   return [
     ...otherWarnings(nextDraft, variant.draft),
     ...earlyProbes(plan, trial),
-    ...leftOutdated(bench, plan, trial),
+    ...leftOutdated(context, plan, trial),
     ...caveats.map(({ text }) => `${text}.`),
   ];
 }
@@ -99,13 +99,13 @@ function leftOutdated({ subject, roles }: RehearsalContext, plan: Plan, trial: T
 
 /** Lists why the result is uncertain. With `spoilsFailure`, a failure may be due to the simulation alone. */
 export function unknownsOf(
-  bench: RehearsalContext,
+  context: RehearsalContext,
   plan: Plan,
   changes: Changes,
   trial: Trial,
   problems: readonly Problem[],
 ) {
-  const { old, pods } = bench.subject;
+  const { old, pods } = context.subject;
   const { result, services } = trial;
   const refused = result.steps.flatMap(({ commands }) =>
     commands.flatMap(({ notModelled = [] }) => notModelled),

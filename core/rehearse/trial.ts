@@ -76,32 +76,32 @@ export function clientProgressSteps(
 }
 
 /** Returns steps that check that all daemons of the cluster are running and that its clients make progress. */
-export function healthCheckSteps(bench: RehearsalContext, { hosts }: ClusterPlan): Plain[] {
-  const { roles } = bench;
+export function healthCheckSteps(context: RehearsalContext, { hosts }: ClusterPlan): Plain[] {
+  const { roles } = context;
   const expect = roles.readyChecks(daemonsOf(hosts));
   return [
     { name: 'all daemons run', expect, within: roles.patience },
-    ...clientProgressSteps(bench, roles.patience),
+    ...clientProgressSteps(context, roles.patience),
   ];
 }
 
 /** @throws Interrupted */
-export async function runTrial(bench: RehearsalContext, script: TrialScript): Promise<Trial> {
-  const { variant } = bench.subject;
-  const services = clientsOf(bench.subject, script.hasNewClients ?? false);
-  const scenario = { name: script.name, text: scenarioText(bench, script, services) };
+export async function runTrial(context: RehearsalContext, script: TrialScript): Promise<Trial> {
+  const { variant } = context.subject;
+  const services = clientsOf(context.subject, script.hasNewClients ?? false);
+  const scenario = { name: script.name, text: scenarioText(context, script, services) };
   const end = await variant.run(scenario, { keepOutages: true });
   let file: string | undefined;
   return { ...end, script, services, save: () => (file ??= variant.save(scenario)) };
 }
 
 function scenarioText(
-  bench: RehearsalContext,
+  context: RehearsalContext,
   script: TrialScript,
   services: readonly Service[],
 ): string {
-  const { name, plan, stage = [], steps, ending = [], isTolerant, seed = bench.seed } = script;
-  const { subject, limitMs } = bench;
+  const { name, plan, stage = [], steps, ending = [], isTolerant, seed = context.seed } = script;
+  const { subject, limitMs } = context;
   const groups = [...stage, ...steps].map(({ title, commands }, at) => ({
     name: `(${at + 1}) ${title.replaceAll('${{', '{{')}`,
     steps: commands,

@@ -51,7 +51,7 @@ export interface Engine {
    * accepts the same lines as `quorate shell`.
    */
   openLab(request: LabRequest, tell: (news: LabEvent) => void): Promise<Lab>;
-  /** A copy of a run or a lab at one moment. It is computed on first use. */
+  /** Returns a copy of a finished or interactive run at one moment. It is computed on first use. */
   replay(request: ReplayRequest): Promise<Replay>;
   /** Grades the steps in `earlier` as an answer to an exercise. A later call cancels this one. */
   grade(request: LabRequest): Promise<Verdict>;

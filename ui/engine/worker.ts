@@ -14,7 +14,7 @@ const remote: Engine = {
   events: (run, query) => engine.events(run, query),
   causes: (run, event) => engine.causes(run, event),
   forget: (run) => engine.forget(run),
-  // The lab stays here; the page gets a message port to it.
+  // Sessions and replays stay in the worker. The page gets a message port to each.
   openLab: async (request, tell) => proxy(await engine.openLab(request, tell)),
   replay: async (request) => proxy(await engine.replay(request)),
   grade: (request) => engine.grade(request),

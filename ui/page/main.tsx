@@ -1,10 +1,10 @@
 /** The entry of the page. Renders the app from the JSON that is embedded in the HTML. */
 
 import { render } from 'preact';
+import type { LiveUpdate } from '../../core/report/web/embedded.ts';
 import { PAGE_ELEMENT_IDS, type PageData } from '../../core/report/web/embedded.ts';
 import { App } from './app.tsx';
 import { initLanguage } from './language/language-switch.tsx';
-import { watchFileChanges } from './live.ts';
 import { Workspace } from './workspace.ts';
 
 const data = document.getElementById(PAGE_ELEMENT_IDS.data)?.textContent ?? '{}';
@@ -12,5 +12,12 @@ const embedded = JSON.parse(data) as PageData;
 if (!embedded.hasFrontPage) document.getElementById(PAGE_ELEMENT_IDS.still)?.remove();
 initLanguage();
 const workspace = new Workspace(embedded);
-if (embedded.live) watchFileChanges(workspace, embedded.live);
+// `quorate ui` sends the files again whenever they change on disk.
+if (embedded.live) {
+  new EventSource(embedded.live.changes).onmessage = (event: MessageEvent<string>) => {
+    const { files, problems, course } = JSON.parse(event.data) as LiveUpdate;
+    workspace.course.set(course);
+    workspace.replace(files, problems);
+  };
+}
 render(<App workspace={workspace} />, document.getElementById(PAGE_ELEMENT_IDS.app)!);

@@ -1,6 +1,7 @@
 /** The report's notes on the simulated releases. */
 
 import { groupBy } from '../../plugin/group-by.ts';
+import { compact } from '../../plugin/lists.ts';
 import { releaseLine } from '../../plugin/releases.ts';
 import { capitalized, joinNames } from '../../report/document/wording.ts';
 import type { Assessment, NewerDefault, Row, SimulatedRelease } from '../assessment.ts';
@@ -37,11 +38,11 @@ export function newerReleaseNote({ newerDefaults = [] }: Row): string | undefine
 function releaseText(release: SimulatedRelease): string {
   const { title, version, simulatedAs, isAssumed, clients } = release;
   const bundled = clients.map((client) => `the client of ${client.title} ${client.version}`);
-  const remarks = [
-    ...(isAssumed ? ['assumed'] : []),
-    ...(simulatedAs ? [`in place of ${version}`] : []),
-    ...(bundled.length > 0 ? [`with ${joinNames(bundled)}`] : []),
-  ];
+  const remarks = compact([
+    isAssumed && 'assumed',
+    simulatedAs && `in place of ${version}`,
+    bundled.length > 0 && `with ${joinNames(bundled)}`,
+  ]);
   return `${title} ${simulatedAs ?? version}${remarks.length > 0 ? ` (${remarks.join(', ')})` : ''}`;
 }
 

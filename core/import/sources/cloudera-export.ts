@@ -54,12 +54,10 @@ export const readClouderaExport: SourceReader = (input, systems) => {
     : ofDeployment(root, services, groups);
   const settings = new Settings(root, systems);
   const used = [...placed.flatMap((hosts) => hosts.groups), ...groups];
-  const usual = used.filter(
-    (group, at) => used.findIndex((other) => isSameType(other, group)) === at,
-  );
+  const usual = uniqueBy(used, kindOf);
   // Groups do not inherit from each other, so a host's group replaces the default group of the same type.
   const filesOf = (own: readonly Group[], overrides: readonly DocumentNode[]) => {
-    const others = usual.filter((group) => !own.some((other) => isSameType(other, group)));
+    const others = usual.filter((group) => !own.map(kindOf).includes(kindOf(group)));
     const groupNodes = [...others, ...own].map(({ value }) => value);
     return settings.files([...services, ...groupNodes, ...overrides]);
   };
@@ -112,8 +110,8 @@ function nameOf(value: DocumentNode): string {
   return value.get('refName').text ?? value.get('name').text ?? '';
 }
 
-function isSameType(a: Group, b: Group): boolean {
-  return a.service === b.service && a.type === b.type;
+function kindOf({ service, type }: Group): string {
+  return `${typeOf(service)} ${type}`;
 }
 
 /** The groups of daemons and of gateways. Before version 3 of the API, each role type had exactly one. */
@@ -244,13 +242,8 @@ class Settings {
     const known = this.#read.get(owner);
     if (known) return known;
     const keys = { plain: [] as Key[], valves: [] as Key[] };
-    const lists = [
-      owner.get('serviceConfigs'),
-      owner.get('configs'),
-      owner.get('config', 'items'),
-      owner.get('items'),
-    ];
-    for (const setting of lists.flatMap(({ items }) => items)) {
+    const lists = [['serviceConfigs'], ['configs'], ['config', 'items'], ['items']];
+    for (const setting of lists.flatMap((path) => owner.get(...path).items)) {
       const name = setting.get('name').text ?? '';
       const value = this.#valueOf(setting);
       const at = () => setting.at();

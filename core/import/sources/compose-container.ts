@@ -235,17 +235,15 @@ function escaped(value: string): string {
   return value.replaceAll('$', () => '$$');
 }
 
+/** Returns a function that sets a variable in the `environment` of a service, which is a map, a list or missing. */
 function setterIn(service: DocumentNode): Variable['set'] {
   return (files, name, value) =>
-    files.change(service.file, (text) => withVariable(text, service, name, value));
-}
-
-/** Sets a variable in the `environment` of a service, which is a map, a list or missing. */
-function withVariable(text: string, service: DocumentNode, name: string, value: string): string {
-  const environment = service.get('environment').findIn(text);
-  if (environment.isMap || !environment.exists)
-    return service.withEntry(text, ['environment', name], escaped(value));
-  const line = `${name}=${escaped(value)}`;
-  const item = environment.items.findLast((candidate) => candidate.text?.split('=')[0] === name);
-  return item ? item.withScalar(text, () => line) : environment.withItem(text, line);
+    files.change(service.file, (text) => {
+      const environment = service.get('environment').findIn(text);
+      if (environment.isMap || !environment.exists)
+        return service.withEntry(text, ['environment', name], escaped(value));
+      const line = `${name}=${escaped(value)}`;
+      const item = environment.items.findLast((other) => other.text?.split('=')[0] === name);
+      return item ? item.withScalar(text, () => line) : environment.withItem(text, line);
+    });
 }

@@ -32,10 +32,8 @@ function readinessOf(
   const written = form === 'CMD' ? shellText(words) : words.join(' ');
   const command = runnableCommand(written, spec, systems);
   const parts = [...(check.get('interval').text ?? '').matchAll(/([\d.]+)(ms|s|m|h)/g)];
-  const intervalMs = parts.reduce(
-    (sum, [, count, unit]) => sum + Number(count) * UNIT_MS[unit!]!,
-    0,
-  );
+  let intervalMs = 0;
+  for (const [, count, unit] of parts) intervalMs += Number(count) * UNIT_MS[unit!]!;
   const periodMs = intervalMs || DEFAULT_INTERVAL_MS;
   // Docker makes its first check after one interval.
   return { written, ...(command && { command }), initialDelayMs: periodMs, periodMs };

@@ -123,21 +123,16 @@ export function containerFiles(
   baked: readonly ConfFile[] = [],
 ): ConfFile[] {
   const { variables, mounted } = spec;
-  const container: Container = {
-    image: spec.image,
-    names: spec.names,
-    command: spec.command,
-    roles,
-    variables: valuesOf(variables),
-    mounted: [...mounted, ...baked].map(({ name }) => name),
-  };
+  const present = [...mounted, ...baked];
+  const names = present.map(({ name }) => name);
+  const container: Container = { ...spec, roles, variables: valuesOf(variables), mounted: names };
   const written = systems.hints
     .flatMap((hints) => hints.imageKeys?.(container) ?? [])
     .filter(({ file }) => systems.files.has(file));
   const files = new Set(written.map(({ file }) => file));
   const fromVariables = [...files].map((name) => {
     const own = written.filter(({ file }) => file === name);
-    const below = [...mounted, ...baked].find((copy) => copy.name === name);
+    const below = present.find((copy) => copy.name === name);
     const keys = new Map<string, LocatedValue>(
       own.map(({ key, value, variable = '' }) => [key, { ...variables.get(variable), value }]),
     );
@@ -151,10 +146,8 @@ export function containerFiles(
         systems.hints.flatMap((hints) => hints.variableFor?.(container, name, key) ?? [])[0];
       if (variable === undefined)
         return `The image \`${spec.image}\` has no variable for \`${key}\`. Mount a \`${name}\`.`;
-      const beside = [
-        variable,
-        ...[...own, ...written].map((imageKey) => imageKey.variable ?? ''),
-      ].flatMap((candidate) => variables.get(candidate) ?? []);
+      const others = [...own, ...written].map((imageKey) => imageKey.variable ?? '');
+      const beside = [variable, ...others].flatMap((candidate) => variables.get(candidate) ?? []);
       return void (beside[0]?.set ?? spec.setVariable)(edited, variable, value);
     };
     return { ...confFileFromKeys(systems, name, keys, edit, below?.text), beside: below?.beside };

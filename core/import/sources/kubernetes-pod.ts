@@ -230,16 +230,15 @@ export function variablesIn(
   });
 }
 
+/** Returns a function that sets a variable in the `env` of a container. */
 function setterIn(container: DocumentNode): Variable['set'] {
   return (files, name, value) =>
-    files.change(container.file, (text) => withVariable(text, container, name, value));
-}
-
-function withVariable(text: string, container: DocumentNode, name: string, value: string): string {
-  const env = container.get('env').findIn(text);
-  if (!env.exists) return container.withEntry(text, ['env'], [{ name, value }]);
-  const item = env.items.findLast(
-    (candidate) => candidate.get('name').text === name && candidate.get('value').exists,
-  );
-  return item ? item.withEntry(text, ['value'], value) : env.withItem(text, { name, value });
+    files.change(container.file, (text) => {
+      const env = container.get('env').findIn(text);
+      if (!env.exists) return container.withEntry(text, ['env'], [{ name, value }]);
+      const item = env.items.findLast(
+        (candidate) => candidate.get('name').text === name && candidate.get('value').exists,
+      );
+      return item ? item.withEntry(text, ['value'], value) : env.withItem(text, { name, value });
+    });
 }

@@ -196,11 +196,9 @@ function podNames(owner: DocumentNode, pod: DocumentNode, ofKind: OfKind): strin
   const scaler = ofKind('HorizontalPodAutoscaler').find(
     (other) => other.get('spec', 'scaleTargetRef', 'name').text === name,
   );
-  const counts = [
-    owner.get('spec', 'replicas').text ?? 1,
-    scaler?.get('spec', 'minReplicas').text ?? 0,
-  ];
-  const count = kind === 'DaemonSet' ? DEFAULT_GROUP_SIZE : Math.max(...counts.map(Number));
+  const replicas = Number(owner.get('spec', 'replicas').text ?? 1);
+  const minReplicas = Number(scaler?.get('spec', 'minReplicas').text ?? 0);
+  const count = kind === 'DaemonSet' ? DEFAULT_GROUP_SIZE : Math.max(replicas, minReplicas);
   if (kind === 'StatefulSet')
     return replicaNames(name, count, Number(owner.get('spec', 'ordinals', 'start').text) || 0);
   return count === 1 ? [pod.get('hostname').text ?? name] : replicaNames(name, count, 1);

@@ -1,6 +1,7 @@
 /** Describes the results of injected faults, in one sentence for each group of steps with the same risk. */
 
 import { groupBy } from '../../plugin/group-by.ts';
+import { compact } from '../../plugin/lists.ts';
 import { joinNames } from '../../report/document/wording.ts';
 import type { FaultResult } from '../rehearsal.ts';
 
@@ -16,13 +17,13 @@ export function describeLostHostOrDaemon({ isWholeHost, lost }: FaultResult): st
 export function describeFaultEffect(fault: FaultResult): string {
   const { endsQuorum, stopped, harm, recovers } = fault;
   if (!isRisk(fault)) return 'is survived';
-  const effects = [
-    ...(endsQuorum ? [`ends the quorum`] : []),
-    ...(stopped.length > 0 ? [`stops ${joinNames(stopped)}`] : []),
-    ...(harm ? [harm.kind === 'loss' ? 'loses data' : 'breaks an invariant'] : []),
-  ];
-  const lasting = recovers ? [] : ['starting all daemons again does not bring the clients back'];
-  return [joinNames(effects), ...lasting].filter(Boolean).join('; ');
+  const effects = compact([
+    endsQuorum && 'ends the quorum',
+    stopped.length > 0 && `stops ${joinNames(stopped)}`,
+    harm && (harm.kind === 'loss' ? 'loses data' : 'breaks an invariant'),
+  ]);
+  const lasting = !recovers && 'starting all daemons again does not bring the clients back';
+  return compact([joinNames(effects), lasting]).join('; ');
 }
 
 export function describeFaultTiming({ down, step }: FaultResult): string {

@@ -1,6 +1,7 @@
 /** Formats the steps of a plan as instructions and shell commands for an operator. */
 
-import { type Block, list, type Panel } from '../../report/document/document.ts';
+import { compact } from '../../plugin/lists.ts';
+import { list, type Panel } from '../../report/document/document.ts';
 import { joinNames, singleLineValue } from '../../report/document/wording.ts';
 import { type Plain, yamlLines } from '../../trials/yaml-text.ts';
 import type { StepReport } from '../rehearsal.ts';
@@ -23,11 +24,11 @@ export function stepPanel(
       where !== '' && where !== placeOf(commands.slice(0, at).findLast(placeOf) ?? {});
     return [...(isNewPlace ? [`# on ${where}`] : []), ...linesOf(command)];
   });
-  const blocks: Block[] = [
-    ...(why ? [{ text: why }] : []),
-    ...(lines.length > 0 ? [{ quote: lines }] : []),
+  const blocks = compact([
+    why && { text: why },
+    lines.length > 0 && { quote: lines },
     ...list(risks),
-  ];
+  ]);
   return { heading: `${number}. ${title}`, blocks };
 }
 

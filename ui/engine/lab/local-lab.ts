@@ -101,7 +101,7 @@ export class LocalLab implements Lab {
     this.live.position = this.positions.get(scenario.cluster.hosts[0]!.name)!;
   }
 
-  /** Runs until the lab is closed. Each undo restarts the run. */
+  /** Runs until `close` is called. Each undo restarts the run. */
   async run(): Promise<void> {
     await prepareWidths(this.base.scenario.name);
     while (!this.isClosed) {

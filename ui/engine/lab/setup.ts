@@ -22,11 +22,11 @@ export interface LabSetup {
   readonly seed: number;
   readonly stops: Breakpoints;
   readonly tasks: readonly Check[];
-  /** Empty unless the lab is a lesson. */
+  /** Empty unless the scenario is a lesson. */
   readonly sections: readonly LessonSection[];
   readonly lines: LineSource;
   readonly isExercise: boolean;
-  /** Renders the typed steps as a scenario, to be saved in the folder of the lab's file. */
+  /** Renders the typed steps as a scenario, to be saved in the folder of the opened file. */
   toScenarioText(name: string, steps: readonly TypedStep[]): string;
 }
 
@@ -101,7 +101,7 @@ function stopsOf(scenario: ScenarioModel, at: LabRequest['at']): Breakpoints {
   return { end: true, failure: true, ...(at && { path: at.stepPath }) };
 }
 
-/** Returns the lab's tasks: the checks in `eventually` and in the steps after the pause. */
+/** Returns the user's tasks: the checks in `eventually` and in the steps after the pause. */
 function tasksOf(
   { timeline, eventually, exercise }: ScenarioModel,
   path: string | undefined,

@@ -1,4 +1,4 @@
-/** Evaluates the tasks of a lab when the user takes over, and after each step. */
+/** Evaluates the tasks of an interactive session when the user takes over, and after each step. */
 
 import type {
   InteractiveClient,

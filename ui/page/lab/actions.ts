@@ -1,4 +1,4 @@
-/** The fault buttons of a lab, each with the shell line that it types. */
+/** The fault buttons of an interactive session, each with the shell line that it types. */
 
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { PageText } from '../language/language.ts';

@@ -1,4 +1,4 @@
-/** The dialog that `vi` and `nano` open in a lab, to edit a file of a host. */
+/** The dialog that `vi` and `nano` open in a terminal, to edit a file of a host. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { EditedFile, ShellLine } from '../../engine/protocol.ts';

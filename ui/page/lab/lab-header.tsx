@@ -1,4 +1,4 @@
-/** The header of a lab, with the buttons that save or discard all steps. */
+/** The header of an interactive session, with the buttons that save or discard all steps. */
 
 import { useState } from 'preact/hooks';
 import { displayName, findLessonByFile } from '../course/lessons.ts';

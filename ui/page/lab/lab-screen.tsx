@@ -23,7 +23,7 @@ export function LabScreen({ workspace, address }: LabScreenProps) {
   const [error, setError] = useState<Error>();
   const work = () => (graded ? { ...NO_WORK, steps: graded.steps } : loadWork(address));
 
-  // The terminals of an exercise print its task in the page's language, so switching restarts the lab.
+  // The terminals of an exercise print its task in the page's language, so switching restarts the session.
   const labLanguage = session?.options.info.exercise && session.options.request.locale;
   const hasLanguageChanged = labLanguage !== undefined && labLanguage !== language.value;
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The layout of a lab: tasks, cluster, and a terminal for each host. A narrow page shows them as tabs. */
+/** The layout of an interactive session: tasks, cluster and terminals. A narrow page shows them as tabs. */
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Period, RunChart } from '../../../core/scenario/chart.ts';

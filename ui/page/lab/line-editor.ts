@@ -47,7 +47,7 @@ export class LineEditor {
   private at: number;
   private draft = '';
 
-  /** `history` is shared by the terminals of a lab. */
+  /** `history` is shared by all terminals. */
   constructor(private readonly history: string[]) {
     this.at = history.length;
   }

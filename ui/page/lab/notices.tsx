@@ -1,4 +1,4 @@
-/** The warnings of a lab: an internal error, steps that cannot be stored, or the end of the run. */
+/** The warnings of an interactive session: an internal error, steps that cannot be stored, or the end of the run. */
 
 import { t, translate, translateField } from '../language/language.ts';
 import { useStore } from '../parts/hooks.ts';

@@ -1,4 +1,4 @@
-/** The dialog that exports the steps of a lab as a scenario or an answer: copy, download or link. */
+/** The dialog that exports the typed steps as a scenario or an answer: copy, download or link. */
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t, translateField } from '../language/language.ts';
@@ -23,8 +23,8 @@ export function SaveDialog({ session, onClose }: { session: LabSession; onClose(
   useLayoutEffect(() => dialog.current!.showModal(), []);
   useEffect(() => {
     if (isAnswer) writeStored('name', name);
-    session
-      .toYaml(name || 'lab')
+    session.lab
+      .then((lab) => lab.toYaml(name || 'lab'))
       .then(setText, (error: Error) => setNote(translateField(error, 'message')));
   }, [name]);
   const copied = async (what: string | Promise<string>) => {

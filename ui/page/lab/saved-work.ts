@@ -1,4 +1,4 @@
-/** Saves the user's work in a lab to the browser's storage, so that a reload loses nothing. */
+/** Saves the user's steps and progress to the browser's storage, so that a reload loses nothing. */
 
 import type { TerminalsState } from '../../engine/protocol.ts';
 import { type Address, toFragment } from '../address.ts';

@@ -1,4 +1,4 @@
-/** The page's side of a lab: its terminals, steps, tasks and chart. */
+/** The page's side of a lab, which is an interactive session: its terminals, steps, tasks and chart. */
 
 import { messageAt, type Text } from '../../../core/errors/message.ts';
 import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
@@ -46,7 +46,7 @@ export class LabSession {
   readonly isGrading = new Store(true);
   readonly hints: Store<number>;
   readonly timeMs = new Store(0);
-  /** The error that has stopped the lab. */
+  /** The error that has stopped the session. */
   readonly problem = new Store<Text | undefined>(undefined);
   /** Set when the run has ended. Then only undo is possible. */
   readonly result = new Store<ScenarioResult | undefined>(undefined);
@@ -56,7 +56,7 @@ export class LabSession {
   /** The file that is open in the editor. `draft` is its text with the unsaved changes. */
   readonly editing = new Store<(EditedFile & { readonly draft: string }) | undefined>(undefined);
   readonly terminals: ReadonlyMap<string, TerminalState>;
-  /** The engine's handle for this lab's simulated cluster. Outside this class, use it only for queries. */
+  /** The engine's handle for this session's simulated cluster. Outside this class, use it only for queries. */
   readonly lab: Promise<Lab>;
   desk: TerminalsState | undefined;
   private prompts: Readonly<Record<string, string | undefined>> | undefined;
@@ -65,6 +65,7 @@ export class LabSession {
   /** The steps that were last sent for grading. */
   private gradedSteps: readonly object[] | undefined;
   private isClosed = false;
+  private readonly fail = (error: Error) => this.problem.set(messageAt(error, 'message'));
 
   constructor(readonly options: SessionOptions) {
     const { workspace, place, info, request, work } = options;
@@ -78,7 +79,7 @@ export class LabSession {
     this.hints = new Store(work.hints);
     this.draft = work.draft;
     this.lab = workspace.openLab(place, labRequest, (event) => this.onEvent(event));
-    this.lab.catch((error: Error) => this.problem.set(messageAt(error, 'message')));
+    this.lab.catch(this.fail);
     this.terminals = new Map(
       info.hosts.map((host) => {
         const enter = (line: string) => {
@@ -136,10 +137,6 @@ export class LabSession {
     this.send((lab) => lab.undo());
   }
 
-  toYaml(name: string): Promise<string> {
-    return this.lab.then((lab) => lab.toYaml(name));
-  }
-
   async close(): Promise<void> {
     this.isClosed = true;
     await (await this.lab).close();
@@ -151,59 +148,48 @@ export class LabSession {
 
   private send(ask: (lab: Lab) => Promise<void>): void {
     this.isReady.set(false);
-    this.lab.then(ask).catch((error: Error) => this.problem.set(messageAt(error, 'message')));
+    this.lab.then(ask).catch(this.fail);
   }
 
   private onEvent(event: LabEvent): void {
     switch (event.kind) {
       case 'screen':
-        this.terminals.get(event.host)?.write(toCrLf(event.text));
-        break;
+        return this.terminals.get(event.host)?.write(toCrLf(event.text));
       case 'said':
-        this.terminals.get(event.host)?.write(toCrLf(`${translate(event.line)}\n`));
-        break;
+        return this.terminals.get(event.host)?.write(toCrLf(`${translate(event.line)}\n`));
       case 'ready':
-        void this.onReady(event);
-        break;
+        return void this.onReady(event);
       case 'step':
-        this.steps.update((steps) => [...steps, event.step]);
-        break;
+        return this.steps.update((steps) => [...steps, event.step]);
       case 'tasks':
-        this.tasks.set(event.tasks);
-        break;
+        return this.tasks.set(event.tasks);
       case 'typed':
         if (JSON.stringify(event.steps) !== JSON.stringify(this.typed.value))
           this.typed.set(event.steps);
         this.desk = event.desk;
-        this.keep({ steps: event.steps, desk: event.desk, draft: this.draft });
-        break;
+        return this.keep({ steps: event.steps, desk: event.desk, draft: this.draft });
       case 'lesson':
         this.sections.set(event.sections);
-        this.keep({ isDone: event.sections.every(({ isDone }) => isDone) });
-        break;
+        return this.keep({ isDone: event.sections.every(({ isDone }) => isDone) });
       case 'edit': {
         const { file } = event;
         const { before, text, file: place = placeOf(file) } = this.draft ?? {};
         const isSame = before === file.text && place === placeOf(file);
-        this.editing.set({ ...file, draft: isSame ? text! : file.text });
-        break;
+        return this.editing.set({ ...file, draft: isSame ? text! : file.text });
       }
       case 'undone':
-        this.steps.set(event.steps);
-        break;
+        return this.steps.set(event.steps);
       case 'ended':
-        this.result.set(event.result);
-        break;
+        return this.result.set(event.result);
       case 'broken':
-        this.problem.set(event.message);
+        return this.problem.set(event.message);
     }
   }
 
   private async onReady({ timeMs, prompts }: LabEvent & { kind: 'ready' }): Promise<void> {
     const isFirst = this.prompts === undefined;
     this.prompts = prompts;
-    if (this.options.info.exercise)
-      this.grade().catch((error: Error) => this.problem.set(messageAt(error, 'message')));
+    if (this.options.info.exercise) this.grade().catch(this.fail);
     const chart = await (await this.lab).chart();
     if (isFirst) this.showEarlierOutput(chart);
     this.chart.set(chart);

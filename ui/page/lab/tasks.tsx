@@ -1,4 +1,4 @@
-/** The panel with a lab's tasks or an exercise's goals, and the hints, which are revealed one by one. */
+/** The panel with the tasks of a scenario or the goals of an exercise, and the hints, which are revealed one by one. */
 
 import type { ExerciseInfo, LessonTexts, Task } from '../../engine/protocol.ts';
 import { lessonAfter, lessonLink } from '../course/lessons.ts';

@@ -1,4 +1,4 @@
-/** The toolbar of a lab: faults for the selected host or process, wait and undo. */
+/** The toolbar of an interactive session: faults for the selected host or process, wait and undo. */
 
 import { useState } from 'preact/hooks';
 import type { RunChart } from '../../../core/scenario/chart.ts';
