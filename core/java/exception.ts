@@ -66,3 +66,11 @@ export function illegalArgument(message: string): JavaException {
 export function hadoopIllegalArgument(message: string): JavaException {
   return new JavaException(JAVA.hadoopIllegalArgument, message);
 }
+
+export function illegalState(message: string): JavaException {
+  return new JavaException(JAVA.illegalState, message);
+}
+
+export function ioError(message: string): JavaException {
+  return new JavaException(JAVA.io, message);
+}
