@@ -13,7 +13,7 @@ import { ABSENT as OF_WEBHDFS } from '../plugins/hdfs-ha/webhdfs/namenode-operat
 import * as journalnode from '../plugins/journalnode/absent.ts';
 import { ABSENT_REQUESTS } from '../plugins/kerberos/kadmin/requests.ts';
 import { REASONS } from '../plugins/linux/commands/unmodelled.ts';
-import { ABSENT_PROGRAMS } from '../plugins/linux/lib/not-modelled.ts';
+import { ABSENT_PROGRAMS } from '../plugins/linux/lib/errors.ts';
 import * as mapreduce from '../plugins/mapreduce/absent.ts';
 import { SUBCOMMANDS as OF_MAPRED } from '../plugins/mapreduce/scripts/mapred.ts';
 import * as yarn from '../plugins/yarn-ha/absent.ts';

@@ -3,9 +3,13 @@
  * standard directories. /bin and /sbin are directories with the same commands, not links.
  */
 
-import { namesOf } from '../../core/plugin/index.ts';
+import {
+  type FileContent,
+  type FileTree,
+  namesOf,
+  programHeader,
+} from '../../core/plugin/index.ts';
 import { ARCHIVE_ROOT } from './lib/archives.ts';
-import { type FileContent, type FileTree, programHeader } from './lib/system.ts';
 import { SSHD_CONFIG, SSHD_CONFIG_PATH } from './ssh/admission.ts';
 import { installedKeys } from './ssh/keys.ts';
 
@@ -45,7 +49,7 @@ const FIRST_UID = 901;
 
 /**
  * @param hosts all hosts of the cluster, for /etc/hosts
- * @param users further accounts, which files of the cluster name
+ * @param users additional accounts that the cluster's scripts name
  */
 export function baseImage(
   host: ImageHost,

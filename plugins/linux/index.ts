@@ -29,8 +29,6 @@ export default definePlugin({
   faults,
   expectations,
   image: {
-    bare: (host, cluster) => {
-      return baseImage(host, cluster.hosts, [...COMMANDS, SSHD], namedUsers(host));
-    },
+    bare: (host, { hosts }) => baseImage(host, hosts, [...COMMANDS, SSHD], namedUsers(host)),
   },
 });

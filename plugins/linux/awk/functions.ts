@@ -1,28 +1,26 @@
-/** The functions of awk that change or read texts. */
+/** The built-in functions of awk. */
 
-import { NotModelled } from '../lib/not-modelled.ts';
+import { NotModelled } from '../lib/errors.ts';
 import type { Expression } from './tree.ts';
 import type { Value } from './values.ts';
 
-/** What a function needs of the program that calls it. */
+/** The part of the running program that built-in functions use. */
 export interface Evaluator {
   readonly variables: Map<string, Value>;
   readonly record: string;
-  value(expression: Expression): Value;
-  text(value: Value): string;
-  number(value: Value): number;
+  text(expression: Expression): string;
+  number(expression: Expression): number;
   regex(expression: Expression): RegExp;
   array(name: string): Map<string, Value>;
   format(args: readonly Expression[]): string;
   assign(target: Expression, value: Value): void;
 }
 
+const WHOLE_RECORD: Expression = { kind: 'field', number: { kind: 'number', value: 0 } };
+
 export function callFunction(awk: Evaluator, name: string, args: readonly Expression[]): Value {
-  const text = (at: number): string => {
-    const arg = args[at];
-    return arg ? awk.text(awk.value(arg)) : awk.record;
-  };
-  const number = (at: number): number => awk.number(awk.value(args[at]!));
+  const text = (at: number): string => (args[at] ? awk.text(args[at]) : awk.record);
+  const number = (at: number): number => awk.number(args[at]!);
   switch (name) {
     case 'length':
       return text(0).length;
@@ -57,15 +55,12 @@ export function callFunction(awk: Evaluator, name: string, args: readonly Expres
       return awk.format(args);
     case 'sub':
     case 'gsub': {
-      const target: Expression = args[2] ?? {
-        kind: 'field',
-        number: { kind: 'number', value: 0 },
-      };
+      const target = args[2] ?? WHOLE_RECORD;
       const { source } = awk.regex(args[0]!);
       const replacement = text(1);
       let count = 0;
       const flags = name === 'gsub' ? 'gu' : 'u';
-      const changed = awk.text(awk.value(target)).replace(new RegExp(source, flags), (found) => {
+      const changed = awk.text(target).replace(new RegExp(source, flags), (found) => {
         count += 1;
         return replacement.replace(/\\&|&/g, (mark) => (mark === '&' ? found : '&'));
       });

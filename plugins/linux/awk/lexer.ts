@@ -1,21 +1,24 @@
 /** Splits an awk program into tokens. Whether `/` divides depends on the token before it. */
 
-import { UsageError } from '../lib/options.ts';
+import { CommandError } from '../lib/errors.ts';
 
 export interface Token {
   readonly kind: 'number' | 'string' | 'regex' | 'name' | 'call' | 'operator' | 'newline' | 'end';
   readonly text: string;
-  /** Whether blanks stand before it, which matters for concatenation. */
-  readonly spaced: boolean;
 }
 
-const OPERATORS = /\|\||&&|[-+*/%^]=|[=!<>]=|\+\+|--|!~|>>|[-+*/%^=<>!~?:,;(){}[\]$|]/y;
-const PIECES = {
-  number: /(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y,
-  name: /[A-Za-z_]\w*/y,
-  string: /"((?:[^"\\\n]|\\[\s\S])*)"/y,
+const PATTERNS = {
+  blank: /(?:[ \t\r]|\\\n|#[^\n]*)+/y,
+  newline: /\n/y,
   regex: /\/((?:[^/\\\n[]|\\.|\[\^?\]?(?:[^\]\\]|\\.)*\])*)\//y,
-} as const;
+  string: /"((?:[^"\\\n]|\\[\s\S])*)"/y,
+  number: /(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y,
+  call: /[A-Za-z_]\w*(?=\()/y,
+  name: /[A-Za-z_]\w*/y,
+  operator: /\|\||&&|[-+*/%^]=|[=!<>]=|\+\+|--|!~|>>|[-+*/%^=<>!~?:,;(){}[\]$|]/y,
+};
+/** In the order in which the patterns are tried. */
+const KINDS = Object.keys(PATTERNS) as (keyof typeof PATTERNS)[];
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '"': '"', '/': '/' };
 
 export function unescapeText(text: string): string {
@@ -24,57 +27,22 @@ export function unescapeText(text: string): string {
   });
 }
 
-/** @throws UsageError */
+/** @throws CommandError */
 export function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
-  let at = 0;
-  const read = (pattern: RegExp): RegExpExecArray | null => {
-    pattern.lastIndex = at;
-    const found = pattern.exec(source);
-    if (found) at += found[0].length;
-    return found;
-  };
-  for (;;) {
-    const spaced = read(/(?:[ \t\r]|\\\n|#[^\n]*)+/y) !== null;
-    const add = (kind: Token['kind'], text: string) => tokens.push({ kind, text, spaced });
-    if (at >= source.length) {
-      add('end', 'end of the program');
-      return tokens;
-    }
-    if (read(/\n/y)) {
-      add('newline', '\n');
-      continue;
-    }
-    const last = tokens.at(-1);
-    const isValue =
-      /number|string|name/.test(last?.kind ?? '') || /^[)\]$]$/.test(last?.text ?? '');
-    const regex = source[at] === '/' && !isValue ? read(PIECES.regex) : null;
-    if (regex) {
-      add('regex', (regex[1] ?? '').replaceAll('\\/', '/'));
-      continue;
-    }
-    const string = read(PIECES.string);
-    if (string) {
-      add('string', unescapeText(string[1] ?? ''));
-      continue;
-    }
-    const number = read(PIECES.number);
-    if (number) {
-      add('number', number[0]);
-      continue;
-    }
-    const name = read(PIECES.name);
-    if (name) {
-      add(source[at] === '(' ? 'call' : 'name', name[0]);
-      continue;
-    }
-    const operator = read(OPERATORS);
-    if (!operator) {
-      throw new UsageError(`syntax error near ${source.slice(at, at + 10)}`, {
-        code: 2,
-        hint: false,
-      });
-    }
-    add('operator', operator[0]);
+  for (let at = 0; at < source.length; ) {
+    const { kind: lastKind = '', text: lastText = '' } = tokens.at(-1) ?? {};
+    const followsValue = /number|string|name/.test(lastKind) || /^[)\]$]$/.test(lastText);
+    const kind = KINDS.find((candidate) => {
+      PATTERNS[candidate].lastIndex = at;
+      return !(candidate === 'regex' && followsValue) && PATTERNS[candidate].test(source);
+    });
+    if (!kind) throw new CommandError(`syntax error near ${source.slice(at, at + 10)}`, 2);
+    const text = source.slice(at, PATTERNS[kind].lastIndex);
+    at += text.length;
+    if (kind === 'regex') tokens.push({ kind, text: text.slice(1, -1).replaceAll('\\/', '/') });
+    else if (kind === 'string') tokens.push({ kind, text: unescapeText(text.slice(1, -1)) });
+    else if (kind !== 'blank') tokens.push({ kind, text });
   }
+  return [...tokens, { kind: 'end', text: 'end of the program' }];
 }

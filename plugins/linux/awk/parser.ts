@@ -1,23 +1,21 @@
-/** The grammar of awk, without functions of one's own, `getline` and output to files. */
+/** The grammar of awk, without user-defined functions, `getline` and output to files. */
 
-import { NotModelled } from '../lib/not-modelled.ts';
-import { UsageError } from '../lib/options.ts';
+import { CommandError, NotModelled } from '../lib/errors.ts';
 import { type Token, tokenize } from './lexer.ts';
 import type { Expression, Rule, Statement } from './tree.ts';
 
 const REFUSED = new Set(['getline', 'function', 'func', 'system', 'close', 'srand', 'rand', 'do']);
-const LEVELS: readonly (readonly string[])[] = [
-  ...[['||'], ['&&'], ['~', '!~'], ['<', '<=', '==', '!=', '>', '>=']],
-];
+/** Binary operators, from the lowest precedence to the highest. */
+const LEVELS = [['||'], ['&&'], ['~', '!~'], ['<', '<=', '==', '!=', '>', '>=']];
 
-/** @throws UsageError, NotModelled */
+/** @throws CommandError, NotModelled */
 export function parseAwk(source: string): Rule[] {
   return new Parser(tokenize(source)).rules();
 }
 
 class Parser {
   private at = 0;
-  /** In `print a > "x"`, `>` is no comparison. */
+  /** In `print a > "x"`, `>` is not a comparison. */
   private isPrinting = false;
 
   constructor(private readonly tokens: readonly Token[]) {}
@@ -52,28 +50,22 @@ class Parser {
     const { text: word, kind } = this.peek;
     if (kind === 'operator' && word === ';') return { kind: 'block', body: [] };
     if (kind !== 'name' && kind !== 'call') return this.simple();
-    if (word === 'if') {
-      this.at += 1;
+    if (this.take('if')) {
       const condition = this.parenthesized();
       const yes = this.statement();
       const before = this.at;
       this.skip();
       if (this.take('else')) return { kind: 'if', condition, yes, no: this.statement() };
       this.at = before;
-      return { kind: 'if', condition, yes, no: undefined };
+      return { kind: 'if', condition, yes };
     }
-    if (word === 'while') {
-      this.at += 1;
-      const condition = this.parenthesized();
-      const body = this.statement();
-      return { kind: 'loop', start: undefined, condition, step: undefined, body };
+    if (this.take('while')) {
+      return { kind: 'loop', condition: this.parenthesized(), body: this.statement() };
     }
-    if (word === 'for') return this.forLoop();
-    return this.simple();
+    return this.take('for') ? this.forLoop() : this.simple();
   }
 
   private forLoop(): Statement {
-    this.at += 1;
     this.expect('(');
     const [variable, word, array, close] = this.tokens.slice(this.at, this.at + 4);
     if (word?.text === 'in' && close?.text === ')') {
@@ -116,14 +108,12 @@ class Parser {
     if (this.isEnd) return [];
     this.isPrinting = true;
     const before = this.at;
-    let args: readonly Expression[] = [];
     // `print (a, b)`, but also `print (a) b`.
-    if (this.take('(')) args = this.list(')');
+    let args = this.take('(') ? this.list(')') : [];
     if (args.length === 0 || !this.isEnd) {
       this.at = before;
-      const all = [this.expression()];
-      while (this.take(',')) all.push(this.expression());
-      args = all;
+      args = [this.expression()];
+      while (this.take(',')) args.push(this.expression());
     }
     this.isPrinting = false;
     if (/^(>|>>|\|)$/.test(this.peek.text)) throw new NotModelled('output to files and commands');
@@ -146,6 +136,10 @@ class Parser {
 
   private parenthesized(): Expression {
     this.expect('(');
+    return this.closeParenthesis();
+  }
+
+  private closeParenthesis(): Expression {
     const [only, ...more] = this.list(')');
     return only && more.length === 0 ? only : this.fail();
   }
@@ -244,9 +238,7 @@ class Parser {
         return text === 'length' ? { kind: 'call', name: text, args: [] } : { kind, text };
     }
     if (text === '$') return { kind: 'field', number: this.primary() };
-    if (text !== '(') this.fail();
-    const [inner, ...more] = this.list(')');
-    return inner && more.length === 0 ? inner : this.fail();
+    return text === '(' ? this.closeParenthesis() : this.fail();
   }
 
   private get peek(): Token {
@@ -283,6 +275,6 @@ class Parser {
   }
 
   private fail(): never {
-    throw new UsageError(`syntax error at or near ${this.peek.text}`, { code: 2, hint: false });
+    throw new CommandError(`syntax error at or near ${this.peek.text}`, 2);
   }
 }

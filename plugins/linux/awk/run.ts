@@ -1,10 +1,11 @@
 /** Runs an awk program over lines of text. */
 
-import { demandWithin, NotModelled } from '../lib/not-modelled.ts';
+import { demandWithin } from '../lib/errors.ts';
+import { COMPARISONS } from '../lib/numbers.ts';
 import { printfText } from '../lib/printf.ts';
 import { callFunction, type Evaluator } from './functions.ts';
 import type { Expression, Rule, Statement } from './tree.ts';
-import { calculate, looksNumeric, NUMBER, regexOf, type Value } from './values.ts';
+import { calculate, looksNumeric, regexOf, toNumber, toText, type Value } from './values.ts';
 
 class Jump extends Error {
   constructor(readonly to: 'next' | 'break' | 'continue' | 'exit') {
@@ -15,20 +16,19 @@ class Jump extends Error {
 export class AwkRun implements Evaluator {
   exitCode = 0;
   output = '';
-  readonly variables = new Map<string, Value>();
+  readonly variables: Map<string, Value>;
   private readonly arrays = new Map<string, Map<string, Value>>();
   private fields: string[] = [];
   record = '';
-  private readonly open = new Set<Rule>();
-  private turns = 0;
+  private readonly openRanges = new Set<Rule>();
+  private iterations = 0;
 
   constructor(
     private readonly rules: readonly Rule[],
     variables: ReadonlyMap<string, string>,
   ) {
     const defaults = { FS: ' ', OFS: ' ', ORS: '\n', SUBSEP: '\x1c', NR: 0, NF: 0 };
-    for (const [name, value] of Object.entries(defaults)) this.variables.set(name, value);
-    for (const [name, value] of variables) this.variables.set(name, value);
+    this.variables = new Map([...Object.entries(defaults), ...variables]);
   }
 
   /** Whether there is a rule that needs input. */
@@ -65,7 +65,7 @@ export class AwkRun implements Evaluator {
   }
 
   private line(line: string): void {
-    this.variables.set('NR', this.number(this.variables.get('NR') ?? 0) + 1);
+    this.variables.set('NR', toNumber(this.get('NR')) + 1);
     this.setRecord(line);
     for (const rule of this.rules) {
       if (rule.when === 'BEGIN' || rule.when === 'END' || !this.applies(rule)) continue;
@@ -76,17 +76,17 @@ export class AwkRun implements Evaluator {
 
   private applies(rule: Rule): boolean {
     if (rule.when === undefined) return true;
-    const isOpen = this.open.has(rule);
+    const isOpen = this.openRanges.has(rule);
     if (!isOpen && !this.truth(rule.when as Expression)) return false;
     if (rule.until === undefined) return true;
-    if (this.truth(rule.until)) this.open.delete(rule);
-    else this.open.add(rule);
+    if (this.truth(rule.until)) this.openRanges.delete(rule);
+    else this.openRanges.add(rule);
     return true;
   }
 
   private setRecord(line: string): void {
     this.record = line;
-    const separator = this.text(this.variables.get('FS') ?? ' ');
+    const separator = toText(this.get('FS'));
     const isBlank = separator === ' ';
     const source = isBlank ? line.trim() : line;
     const pattern = isBlank ? /\s+/ : separator.length === 1 ? separator : regexOf(separator);
@@ -100,9 +100,9 @@ export class AwkRun implements Evaluator {
         for (const child of statement.body) this.run(child);
         return;
       case 'print': {
-        const parts = statement.args.map((each) => this.text(this.value(each)));
-        const line = parts.length === 0 ? this.record : parts.join(this.text(this.get('OFS')));
-        this.output += `${line}${this.text(this.get('ORS'))}`;
+        const parts = statement.args.map((arg) => this.text(arg));
+        const line = parts.length === 0 ? this.record : parts.join(toText(this.get('OFS')));
+        this.output += `${line}${toText(this.get('ORS'))}`;
         return;
       }
       case 'printf':
@@ -122,18 +122,18 @@ export class AwkRun implements Evaluator {
       case 'loop':
         if (statement.start) this.run(statement.start);
         while (!statement.condition || this.truth(statement.condition)) {
-          if (!this.turn(statement.body)) return;
+          if (!this.runLoopBody(statement.body)) return;
           if (statement.step) this.run(statement.step);
         }
         return;
       case 'each':
         for (const key of [...this.array(statement.array).keys()]) {
           this.variables.set(statement.variable, key);
-          if (!this.turn(statement.body)) return;
+          if (!this.runLoopBody(statement.body)) return;
         }
         return;
       case 'exit':
-        if (statement.code) this.exitCode = this.number(this.value(statement.code)) & 255;
+        if (statement.code) this.exitCode = this.number(statement.code) & 255;
         throw new Jump('exit');
       default:
         throw new Jump(statement.kind);
@@ -141,9 +141,9 @@ export class AwkRun implements Evaluator {
   }
 
   /** @returns false after `break` */
-  private turn(body: Statement): boolean {
-    this.turns += 1;
-    demandWithin('awkRounds', this.turns);
+  private runLoopBody(body: Statement): boolean {
+    this.iterations += 1;
+    demandWithin('awkRounds', this.iterations);
     try {
       this.run(body);
     } catch (error) {
@@ -163,33 +163,33 @@ export class AwkRun implements Evaluator {
         return Number(regexOf(expression.text).test(this.record));
       case 'name':
         return this.get(expression.text);
-      case 'field':
-        return this.field(this.number(this.value(expression.number)));
+      case 'field': {
+        const number = this.number(expression.number);
+        return number === 0 ? this.record : (this.fields[number - 1] ?? '');
+      }
       case 'element':
         return this.array(expression.array).get(this.key(expression.index)) ?? '';
       case 'in':
-        return Number(this.array(expression.array).has(this.text(this.value(expression.index))));
+        return Number(this.array(expression.array).has(this.text(expression.index)));
       case 'choice':
         return this.value(this.truth(expression.condition) ? expression.yes : expression.no);
       case 'unary': {
         if (expression.operator === '!') return Number(!this.truth(expression.operand));
-        const number = this.number(this.value(expression.operand));
+        const number = this.number(expression.operand);
         return expression.operator === '-' ? -number : number;
       }
       case 'step':
       case 'postfix': {
-        const old = this.number(this.value(expression.operand));
+        const old = this.number(expression.operand);
         const changed = old + (expression.operator === '++' ? 1 : -1);
         this.assign(expression.operand, changed);
         return expression.kind === 'step' ? changed : old;
       }
       case 'assign': {
-        const right = this.value(expression.right);
+        let changed = this.value(expression.right);
         const operator = expression.operator.slice(0, -1);
-        const changed =
-          operator === ''
-            ? right
-            : calculate(this.number(this.value(expression.left)), operator, this.number(right));
+        if (operator)
+          changed = calculate(this.number(expression.left), operator, toNumber(changed));
         this.assign(expression.left, changed);
         return changed;
       }
@@ -205,32 +205,21 @@ export class AwkRun implements Evaluator {
     if (operator === '||') return Number(this.truth(left) || this.truth(right));
     const a = this.value(left);
     if (operator === '~' || operator === '!~') {
-      const matches = this.regex(right).test(this.text(a));
+      const matches = this.regex(right).test(toText(a));
       return Number(matches === (operator === '~'));
     }
     const b = this.value(right);
-    if (operator === ' ') return this.text(a) + this.text(b);
-    if (!/[<>=]/.test(operator)) return calculate(this.number(a), operator, this.number(b));
+    if (operator === ' ') return toText(a) + toText(b);
+    const comparison = COMPARISONS[operator];
+    if (!comparison) return calculate(toNumber(a), operator, toNumber(b));
     const isConstant = left.kind === 'string' || right.kind === 'string';
     const areNumbers = !isConstant && looksNumeric(a) && looksNumeric(b);
-    const [x, y] = areNumbers ? [Number(a), Number(b)] : [this.text(a), this.text(b)];
-    const order = x < y ? -1 : Number(x > y);
-    const holds: Readonly<Record<string, boolean>> = {
-      '<': order < 0,
-      '<=': order <= 0,
-      '==': order === 0,
-      '!=': order !== 0,
-      '>': order > 0,
-      '>=': order >= 0,
-    };
-    return Number(holds[operator]);
+    return Number(areNumbers ? comparison(Number(a), Number(b)) : comparison(toText(a), toText(b)));
   }
 
   format(args: readonly Expression[]): string {
-    const [format = '', ...rest] = args.map((each) => this.text(this.value(each)));
-    const printed = printfText(format, rest);
-    if (typeof printed === 'string') throw new NotModelled(printed);
-    return printed.text;
+    const [format = '', ...rest] = args.map((arg) => this.text(arg));
+    return printfText(format, rest).text;
   }
 
   assign(target: Expression, value: Value): void {
@@ -239,18 +228,14 @@ export class AwkRun implements Evaluator {
     } else if (target.kind === 'element') {
       this.array(target.array).set(this.key(target.index), value);
     } else if (target.kind === 'field') {
-      const number = this.number(this.value(target.number));
-      if (number === 0) return this.setRecord(this.text(value));
+      const number = this.number(target.number);
+      if (number === 0) return this.setRecord(toText(value));
       demandWithin('awkFields', number);
       while (this.fields.length < number) this.fields.push('');
-      this.fields[number - 1] = this.text(value);
-      this.record = this.fields.join(this.text(this.get('OFS')));
+      this.fields[number - 1] = toText(value);
+      this.record = this.fields.join(toText(this.get('OFS')));
       this.variables.set('NF', this.fields.length);
     }
-  }
-
-  private field(number: number): string {
-    return number === 0 ? this.record : (this.fields[number - 1] ?? '');
   }
 
   private get(name: string): Value {
@@ -264,13 +249,11 @@ export class AwkRun implements Evaluator {
   }
 
   private key(index: readonly Expression[]): string {
-    return index.map((each) => this.text(this.value(each))).join(this.text(this.get('SUBSEP')));
+    return index.map((part) => this.text(part)).join(toText(this.get('SUBSEP')));
   }
 
   regex(expression: Expression): RegExp {
-    return regexOf(
-      expression.kind === 'regex' ? expression.text : this.text(this.value(expression)),
-    );
+    return regexOf(expression.kind === 'regex' ? expression.text : this.text(expression));
   }
 
   private truth(expression: Expression): boolean {
@@ -281,12 +264,11 @@ export class AwkRun implements Evaluator {
       : Number(value) !== 0;
   }
 
-  number(value: Value): number {
-    return typeof value === 'number' ? value : Number(NUMBER.exec(value)?.[0] ?? 0);
+  number(expression: Expression): number {
+    return toNumber(this.value(expression));
   }
 
-  text(value: Value): string {
-    if (typeof value === 'string' || Number.isInteger(value)) return String(value);
-    return String(Number(value.toPrecision(6)));
+  text(expression: Expression): string {
+    return toText(this.value(expression));
   }
 }

@@ -1,13 +1,16 @@
-/** What an awk program is made of. */
+/** The syntax tree of an awk program. */
 
 export type Expression =
   | { readonly kind: 'number'; readonly value: number }
   | { readonly kind: 'string' | 'regex' | 'name'; readonly text: string }
   | { readonly kind: 'field'; readonly number: Expression }
   | { readonly kind: 'element'; readonly array: string; readonly index: readonly Expression[] }
-  | { readonly kind: 'unary' | 'step'; readonly operator: string; readonly operand: Expression }
-  /** `x++`, whose value is the old one. */
-  | { readonly kind: 'postfix'; readonly operator: string; readonly operand: Expression }
+  | {
+      /** `step` is `++x` or `--x`; `postfix` is `x++` or `x--`. */
+      readonly kind: 'unary' | 'step' | 'postfix';
+      readonly operator: string;
+      readonly operand: Expression;
+    }
   | {
       readonly kind: 'binary' | 'assign';
       readonly operator: string;
@@ -32,13 +35,13 @@ export type Statement =
       readonly kind: 'if';
       readonly condition: Expression;
       readonly yes: Statement;
-      readonly no: Statement | undefined;
+      readonly no?: Statement;
     }
   | {
       readonly kind: 'loop';
-      readonly start: Statement | undefined;
-      readonly condition: Expression | undefined;
-      readonly step: Statement | undefined;
+      readonly start?: Statement;
+      readonly condition?: Expression;
+      readonly step?: Statement;
       readonly body: Statement;
     }
   | {

@@ -1,11 +1,20 @@
-/** The values of awk, which are texts and numbers at once. */
+/** The values of awk, which convert freely between strings and numbers. */
 
 import { translateRegex } from '../lib/posix-regex.ts';
 
-/** A field that looks like a number is compared as one, so it keeps its text. */
+/** A field stays a string, but is compared as a number if it looks like one. */
 export type Value = string | number;
 
-export const NUMBER = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/;
+const NUMBER = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/;
+
+export function toNumber(value: Value): number {
+  return typeof value === 'number' ? value : Number(NUMBER.exec(value)?.[0] ?? 0);
+}
+
+export function toText(value: Value): string {
+  if (typeof value === 'string' || Number.isInteger(value)) return String(value);
+  return String(Number(value.toPrecision(6)));
+}
 
 export function calculate(a: number, operator: string, b: number): number {
   if (operator === '+') return a + b;

@@ -4,20 +4,19 @@ import { unescapeText } from '../awk/lexer.ts';
 import { parseAwk } from '../awk/parser.ts';
 import { AwkRun } from '../awk/run.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { linesOf, readText } from '../lib/files.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { CommandError, reasonOf } from '../lib/errors.ts';
+import { linesOf, orStdin, readText } from '../lib/files.ts';
 
 export const awk = command({
   name: 'awk',
   summary: 'Selects and computes with the fields of lines',
   usage: 'awk [-F SEPARATOR] [-v NAME=VALUE]... PROGRAM [FILE]...',
-  async main(sys, args) {
-    const options = parseOptions(args, { values: 'Fvf', ordered: true });
+  options: { values: 'Fvf', ordered: true },
+  async main(sys, options) {
     const [given, ...rest] = options.operands;
     const file = options.value('f');
     const source = file === undefined ? given : await readText(sys, file);
-    if (source === undefined) throw new UsageError('no program text', { code: 2, hint: false });
+    if (source === undefined) throw new CommandError('no program text', 2);
     const files = file === undefined || given === undefined ? rest : [given, ...rest];
     const variables = new Map<string, string>();
     for (const { letter, value } of options.values) {
@@ -26,11 +25,11 @@ export const awk = command({
       if (letter === 'v') variables.set(name, unescapeText(value.slice(name.length + 1)));
     }
     const run = new AwkRun(parseAwk(source), variables);
-    let goesOn = run.begin();
-    for (const path of run.reads ? (files.length > 0 ? files : ['-']) : []) {
-      if (!goesOn) break;
+    let isRunning = run.begin();
+    for (const path of run.reads ? orStdin(files) : []) {
+      if (!isRunning) break;
       try {
-        goesOn = run.lines(linesOf(await readText(sys, path)));
+        isRunning = run.lines(linesOf(await readText(sys, path)));
       } catch (error) {
         sys.stderr.write(`awk: cannot open "${path}" (${reasonOf(error)})\n`);
         run.exitCode = 2;

@@ -1,24 +1,21 @@
 /** base64: encodes and decodes bytes as text. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { CommandError, reasonOf, UsageError } from '../lib/errors.ts';
 import { readBytes } from '../lib/files.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
 
 export const base64 = command({
   name: 'base64',
   summary: 'Encodes or decodes Base64',
   usage: 'base64 [-di] [-w COLUMNS] [FILE]',
-  async main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'di',
-      values: 'w',
-      long: { decode: 'd', 'ignore-garbage': 'i', wrap: 'w' },
-    });
+  options: {
+    flags: 'di',
+    values: 'w',
+    long: { decode: 'd', 'ignore-garbage': 'i', wrap: 'w' },
+  },
+  async main(sys, options) {
     const width = options.value('w') ?? '76';
-    if (!/^\d+$/.test(width)) {
-      throw new UsageError(`invalid wrap size: ‘${width}’`, { hint: false });
-    }
+    if (!/^\d+$/.test(width)) throw new CommandError(`invalid wrap size: ‘${width}’`);
     const [path = '-', extra] = options.operands;
     if (extra !== undefined) throw new UsageError(`extra operand ‘${extra}’`);
     let bytes: Uint8Array;
@@ -30,14 +27,14 @@ export const base64 = command({
       return sys.fail(1, `base64: ${verb}: ${reason}`);
     }
     if (!options.has('d')) {
-      const text = btoa(latin1(bytes));
+      const text = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
       const lines = width === '0' ? text : text.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n');
       sys.stdout.write(lines);
       return 0;
     }
     const text = new TextDecoder().decode(bytes);
     const digits = text.replace(options.has('i') ? /[^A-Za-z\d+/=]/g : /\n/g, '');
-    // What comes before the first wrong character is still decoded.
+    // The text before the first invalid character is still decoded.
     const valid = /^([A-Za-z\d+/]{4})*([A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=?|[A-Za-z\d+/]{2})?/.exec(
       digits,
     )![0];
@@ -45,9 +42,3 @@ export const base64 = command({
     return valid === digits && valid.length % 4 === 0 ? 0 : sys.fail(1, 'base64: invalid input');
   },
 });
-
-function latin1(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return text;
-}

@@ -1,19 +1,20 @@
 /** bash: runs a text (-c), a file, its input or a terminal, and subshells (see shell/fork.ts). */
 
-import { type Command, command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
+import { ERRNO_TEXT, type System } from '../../../core/plugin/index.ts';
+import { type Command, rawCommand } from '../lib/command.ts';
+import { NotModelled, reasonOf } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
-import { ERRNO_TEXT, type System, SystemError } from '../lib/system.ts';
 import { becomeExaminer, isExaminersTerminal } from '../shell/examiner.ts';
 import { type ForkedState, takeForkedState } from '../shell/fork.ts';
 import { newShell } from '../shell/interpreter.ts';
+import { Jump } from '../shell/jumps.ts';
 import { parseShell } from '../shell/parser.ts';
-import { ShellSyntaxError } from '../shell/refusal.ts';
 import { runText } from '../shell/run-text.ts';
-import { codeOf, isJump, ShellSession } from '../shell/session.ts';
+import { ShellSession } from '../shell/session.ts';
 import type { Shell } from '../shell/shell.ts';
 import { readStartFiles, setUpVariables } from '../shell/start.ts';
 import { OWN_STREAMS } from '../shell/streams.ts';
+import { ShellSyntaxError } from '../shell/syntax-error.ts';
 import { Variables } from '../shell/variables.ts';
 
 export const bash: Command = shellProgram('bash', 'bash [-le] [-c TEXT | FILE] [ARG]...');
@@ -22,18 +23,18 @@ export const bash: Command = shellProgram('bash', 'bash [-le] [-c TEXT | FILE] [
 export const sh: Command = shellProgram('sh', 'sh [-c TEXT | FILE] [ARG]...');
 
 function shellProgram(name: string, usage: string): Command {
-  return command({
+  return rawCommand({
     name,
     summary: 'The shell',
     usage,
-    main: (sys, args) => {
+    main(sys, args) {
       const forked = takeForkedState(sys.env);
       return forked ? runForked(sys, forked) : start(sys, name, args);
     },
   });
 }
 
-interface Call {
+interface Invocation {
   readonly isLogin: boolean;
   readonly isInteractive: boolean;
   /** `-e` */
@@ -44,7 +45,7 @@ interface Call {
 }
 
 async function start(sys: System, name: string, args: readonly string[]): Promise<number> {
-  const call = readCall(sys, args);
+  const call = parseInvocation(sys, args);
   if (typeof call === 'number') return call;
   const { text, operands } = call;
   if (sys.terminal) return serveTerminal(sys, call);
@@ -52,7 +53,7 @@ async function start(sys: System, name: string, args: readonly string[]): Promis
   shell.name = name;
   shell.exitsOnError = call.exitsOnError;
   setUpVariables(shell);
-  return ending(shell, async () => {
+  return runWithExitTrap(shell, async () => {
     if (call.isLogin) await readStartFiles(shell, 'login');
     if (text !== undefined) {
       const [zero, ...positional] = operands;
@@ -84,11 +85,9 @@ async function runFile(shell: Shell, file: string): Promise<number> {
   try {
     text = sys.disk.readText(path);
   } catch (error) {
-    if (!(error instanceof SystemError)) throw error;
-    const isDirectory = error.code === 'EISDIR';
-    const who = isDirectory ? file : shell.name;
-    sys.stderr.write(`${who}: ${file}: ${ERRNO_TEXT[error.code]}\n`);
-    return isDirectory ? 126 : 127;
+    const reason = reasonOf(error);
+    if (reason === ERRNO_TEXT.EISDIR) return sys.fail(126, `${file}: ${file}: ${reason}`);
+    return sys.fail(127, `${shell.name}: ${file}: ${reason}`);
   }
   // `bash bin/zkServer.sh start`: a script of the real software runs as a program here.
   const program = /^#!quorate (\S+)/.exec(text)?.[1];
@@ -101,9 +100,11 @@ async function runFile(shell: Shell, file: string): Promise<number> {
   return runText(shell, text, OWN_STREAMS, { source: file });
 }
 
-async function serveTerminal(sys: System, call: Call): Promise<number> {
+async function serveTerminal(sys: System, call: Invocation): Promise<number> {
   const { terminal } = sys;
-  const session = await (isExaminersTerminal(sys) ? examine(sys) : openSession(sys, call.isLogin));
+  const session = await (isExaminersTerminal(sys)
+    ? openExaminerSession(sys)
+    : openSession(sys, call.isLogin));
   while (session.exited === undefined) {
     const line = await terminal!.next();
     const { text, stdin, env, dir } = line;
@@ -131,14 +132,14 @@ async function serveLines(sys: System, isLogin: boolean): Promise<number> {
 
 async function openSession(sys: System, isLogin: boolean): Promise<ShellSession> {
   const session = new ShellSession(sys);
-  sys.onSignal('INT', () => session.interrupt());
+  sys.onSignal('INT', () => session.shell.runner.interrupt());
   // An interactive bash ignores SIGTERM.
   sys.onSignal('TERM', () => {});
   await session.start(isLogin);
   return session;
 }
 
-async function examine(sys: System): Promise<ShellSession> {
+async function openExaminerSession(sys: System): Promise<ShellSession> {
   const { shell } = await openSession(sys, true);
   becomeExaminer(sys, shell.variables.environment());
   return new ShellSession(sys);
@@ -154,43 +155,34 @@ function isUnfinished(text: string): boolean {
 }
 
 async function runForked(sys: System, state: ForkedState): Promise<number> {
-  const shell = newShell(sys);
-  shell.name = state.name;
-  shell.positional = state.positional;
-  shell.variables = Variables.restore(state.variables);
-  shell.functions = new Map(state.functions);
-  shell.status = state.status;
-  shell.shellPid = state.shellPid;
-  shell.lastBackgroundPid = state.lastBackgroundPid;
-  shell.tellsLines = state.tellsLines;
-  shell.exitsOnError = state.exitsOnError;
-  shell.options = new Set(state.options);
-  shell.sources = [...state.sources];
-  shell.history.push(...state.history);
-  return ending(shell, () => {
-    const { body } = state;
-    return 'lines' in body
+  const { variables, functions, options, body, ...plainFields } = state;
+  const shell: Shell = Object.assign(newShell(sys), plainFields);
+  shell.variables = Variables.restore(variables);
+  shell.functions = new Map(functions);
+  shell.options = new Set(options);
+  return runWithExitTrap(shell, () =>
+    'lines' in body
       ? shell.runner.runScript(body, OWN_STREAMS)
-      : shell.runner.runCommand(body, OWN_STREAMS);
-  });
+      : shell.runner.runCommand(body, OWN_STREAMS),
+  );
 }
 
 /** Runs a shell and returns its exit code, also after `exit` or an error. */
-async function ending(shell: Shell, run: () => Promise<number>): Promise<number> {
-  const code = await endOf(shell, run);
+async function runWithExitTrap(shell: Shell, run: () => Promise<number>): Promise<number> {
+  const code = await runToExitCode(shell, run);
   if (!shell.traps.has('EXIT')) return code;
   shell.status = code;
-  return endOf(shell, async () => {
+  return runToExitCode(shell, async () => {
     await shell.runner.runTrap('EXIT', OWN_STREAMS);
     return code;
   });
 }
 
-async function endOf(shell: Shell, run: () => Promise<number>): Promise<number> {
+async function runToExitCode(shell: Shell, run: () => Promise<number>): Promise<number> {
   try {
     return await run();
   } catch (error) {
-    if (isJump(error)) return codeOf(error);
+    if (error instanceof Jump) return error.code;
     if (!(error instanceof NotModelled)) throw error;
     shell.complain(OWN_STREAMS, error.record(shell.sys, 'bash'), 0);
     return 2;
@@ -198,33 +190,24 @@ async function endOf(shell: Shell, run: () => Promise<number>): Promise<number> 
 }
 
 /** @throws NotModelled */
-function readCall(sys: System, args: readonly string[]): Call | number {
+function parseInvocation(sys: System, args: readonly string[]): Invocation | number {
   let isLogin = (sys.argv[0] ?? '').startsWith('-');
   let isInteractive = false;
   let exitsOnError = false;
   let hasText = false;
-  let index = 0;
-  for (; index < args.length; index += 1) {
-    const arg = args[index] ?? '';
+  const operands = [...args];
+  while (/^[-+]./.test(operands[0] ?? '')) {
+    const arg = operands.shift();
+    if (arg === '--') break;
     if (arg === '--login' || arg === '-l') isLogin = true;
     else if (arg === '-i') isInteractive = true;
     else if (arg === '-e') exitsOnError = true;
     else if (arg === '-c' || arg === '-lc') {
       hasText = true;
       isLogin ||= arg === '-lc';
-    } else if (arg === '--') {
-      index += 1;
-      break;
-    } else if (/^[-+]./.test(arg)) throw new NotModelled(`option ${arg}`);
-    else break;
+    } else throw new NotModelled(`option ${arg}`);
   }
-  const operands = args.slice(index);
-  const call = { isLogin, isInteractive, exitsOnError };
-  if (!hasText) return { ...call, text: undefined, operands };
-  const [text, ...rest] = operands;
-  if (text === undefined) {
-    sys.stderr.write('bash: -c: option requires an argument\n');
-    return 2;
-  }
-  return { ...call, text, operands: rest };
+  const text = hasText ? operands.shift() : undefined;
+  if (hasText && text === undefined) return sys.fail(2, 'bash: -c: option requires an argument');
+  return { isLogin, isInteractive, exitsOnError, text, operands };
 }

@@ -1,26 +1,24 @@
-/** cat: copies files to standard output. */
+/** cat, tac, less and more: print files. The pagers print all at once, as terminals have no height. */
 
-import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { readBytes } from '../lib/files.ts';
-import { parseOptions } from '../lib/options.ts';
+import { type Command, command, rawCommand } from '../lib/command.ts';
+import { reasonOf } from '../lib/errors.ts';
+import { forEachPath, orStdin, readBytes, readText } from '../lib/files.ts';
 
 export const cat = command({
   name: 'cat',
   summary: 'Prints files, or standard input',
   usage: 'cat [-n] [FILE]...',
-  async main(sys, args) {
-    const options = parseOptions(args, { flags: 'n', long: { number: 'n' } });
+  options: { flags: 'n', long: { number: 'n' } },
+  async main(sys, options) {
     let code = 0;
     let number = 1;
     let atLineStart = true;
-    for (const path of options.operands.length > 0 ? options.operands : ['-']) {
+    for (const path of orStdin(options.operands)) {
       let bytes: Uint8Array;
       try {
         bytes = await readBytes(sys, path);
       } catch (error) {
-        sys.stderr.write(`cat: ${path}: ${reasonOf(error)}\n`);
-        code = 1;
+        code = sys.fail(1, `cat: ${path}: ${reasonOf(error)}`);
         continue;
       }
       if (!options.has('n')) {
@@ -35,3 +33,44 @@ export const cat = command({
     return code;
   },
 });
+
+export const tac = command({
+  name: 'tac',
+  summary: 'Prints files with their last line first',
+  usage: 'tac [FILE]...',
+  async main(sys, { operands }) {
+    let code = 0;
+    for (const path of orStdin(operands)) {
+      try {
+        const lines = (await readText(sys, path)).split(/(?<=\n)/);
+        sys.stdout.write(lines.reverse().join(''));
+      } catch (error) {
+        const reason = reasonOf(error);
+        const isFolder = reason === 'Is a directory';
+        const what = isFolder ? `${path}: read error` : `failed to open '${path}' for reading`;
+        code = sys.fail(1, `tac: ${what}: ${reason}`);
+      }
+    }
+    return code;
+  },
+});
+
+function pager(name: string): Command {
+  return rawCommand({
+    name,
+    summary: 'Prints files, or standard input',
+    usage: `${name} [FILE]...`,
+    main(sys, args) {
+      const files = args.filter((arg) => !/^[-+]./.test(arg));
+      if (files.length === 0 && sys.stdin.interactive) {
+        return sys.fail(1, `Missing filename ("${name} --help" for help)`);
+      }
+      return forEachPath(sys, orStdin(files), String, async (path) => {
+        sys.stdout.write(await readBytes(sys, path));
+      });
+    },
+  });
+}
+
+export const less = pager('less');
+export const more = pager('more');

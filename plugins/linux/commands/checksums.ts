@@ -1,43 +1,39 @@
 /** md5sum, sha1sum and sha256sum: print the checksums of files, or compare them with a list. */
 
 import { createHash } from 'node:crypto';
+import type { System } from '../../../core/plugin/index.ts';
 import { type Command, command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { linesOf, readBytes } from '../lib/files.ts';
-import { type Options, parseOptions } from '../lib/options.ts';
-import type { System } from '../lib/system.ts';
+import { reasonOf } from '../lib/errors.ts';
+import { linesOf, orStdin, readBytes, readText } from '../lib/files.ts';
+import type { Options } from '../lib/options.ts';
 
 function checksum(name: string, algorithm: string, digits: number): Command {
   const sumOf = async (sys: System, path: string) => {
-    return createHash(algorithm)
-      .update(await readBytes(sys, path))
-      .digest('hex');
+    const bytes = await readBytes(sys, path);
+    return createHash(algorithm).update(bytes).digest('hex');
   };
   return command({
     name,
     summary: `Prints or checks ${algorithm.toUpperCase()} checksums`,
     usage: `${name} [-b] [-c [--quiet] [--status] [--ignore-missing]] [FILE]...`,
-    async main(sys, args) {
-      const options = parseOptions(args, {
-        flags: 'bct',
-        long: {
-          check: 'c',
-          binary: 'b',
-          text: 't',
-          quiet: 'q',
-          status: 's',
-          'ignore-missing': 'm',
-        },
-      });
+    options: {
+      flags: 'bct',
+      long: {
+        check: 'c',
+        binary: 'b',
+        text: 't',
+        quiet: 'q',
+        status: 's',
+        'ignore-missing': 'm',
+      },
+    },
+    async main(sys, options) {
       let code = 0;
-      for (const path of options.operands.length > 0 ? options.operands : ['-']) {
+      for (const path of orStdin(options.operands)) {
         try {
-          if (options.has('c')) {
-            const list = new TextDecoder().decode(await readBytes(sys, path));
-            code = Math.max(code, await check(sys, options, path, list));
-          } else {
+          if (!options.has('c')) {
             sys.print(`${await sumOf(sys, path)} ${options.has('b') ? '*' : ' '}${path}`);
-          }
+          } else code = Math.max(code, await check(sys, options, path, await readText(sys, path)));
         } catch (error) {
           code = sys.fail(1, `${name}: ${path}: ${reasonOf(error)}`);
         }
@@ -47,7 +43,7 @@ function checksum(name: string, algorithm: string, digits: number): Command {
   });
 
   async function check(sys: System, options: Options, list: string, text: string) {
-    const isTold = !options.has('s');
+    const isVerbose = !options.has('s');
     const count = { malformed: 0, unreadable: 0, different: 0, good: 0 };
     const line = new RegExp(`^([\\da-f]{${digits}}) [ *](.+)$`, 'i');
     for (const each of linesOf(text)) {
@@ -59,7 +55,7 @@ function checksum(name: string, algorithm: string, digits: number): Command {
       try {
         const isSame = (await sumOf(sys, path)) === expected.toLowerCase();
         count[isSame ? 'good' : 'different'] += 1;
-        if (isTold && !(isSame && options.has('q'))) {
+        if (isVerbose && !(isSame && options.has('q'))) {
           sys.print(`${path}: ${isSame ? 'OK' : 'FAILED'}`);
         }
       } catch (error) {
@@ -67,7 +63,7 @@ function checksum(name: string, algorithm: string, digits: number): Command {
         if (options.has('m') && reason === 'No such file or directory') continue;
         count.unreadable += 1;
         sys.stderr.write(`${name}: ${path}: ${reason}\n`);
-        if (isTold) sys.print(`${path}: FAILED open or read`);
+        if (isVerbose) sys.print(`${path}: FAILED open or read`);
       }
     }
     const { malformed, unreadable, different, good } = count;
@@ -75,7 +71,7 @@ function checksum(name: string, algorithm: string, digits: number): Command {
       return sys.fail(1, `${name}: ${list}: no properly formatted checksum lines found`);
     }
     const warn = (number: number, singular: string, plural: string) => {
-      if (number === 0 || !isTold) return;
+      if (number === 0 || !isVerbose) return;
       sys.stderr.write(`${name}: WARNING: ${number} ${number === 1 ? singular : plural}\n`);
     };
     warn(malformed, 'line is improperly formatted', 'lines are improperly formatted');

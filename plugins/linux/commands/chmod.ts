@@ -1,14 +1,15 @@
-/** chmod: changes the permissions of files. */
+/** chmod, chown and chgrp: change the permissions, the owner and the group of files. */
 
-import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
+import type { FileStat, System } from '../../../core/plugin/index.ts';
+import { msg } from '../../../core/plugin/internal.ts';
+import { accountOf, groupsIn, groupsOf } from '../lib/accounts.ts';
+import { type Command, command, rawCommand } from '../lib/command.ts';
+import { CommandError, NotModelled, noteIgnored, reasonOf, UsageError } from '../lib/errors.ts';
 import { statOf } from '../lib/files.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { UsageError } from '../lib/options.ts';
+import { expectOperands } from '../lib/options.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
-import type { FileStat, System } from '../lib/system.ts';
 
-export const chmod = command({
+export const chmod = rawCommand({
   name: 'chmod',
   summary: 'Changes the permissions of files',
   usage: 'chmod [-R] MODE FILE...',
@@ -19,24 +20,17 @@ export const chmod = command({
     if (/^-[^rwxX]/.test(mode)) throw new NotModelled(`option ${mode}`);
     if (files.length === 0) throw new UsageError(`missing operand after ‘${mode}’`);
     const change = readMode(mode);
-    let code = 0;
-    for (const file of files) {
-      if (!statOf(sys, file)) {
-        sys.stderr.write(`chmod: cannot access '${file}': No such file or directory\n`);
-        code = 1;
-      } else if (!apply(sys, file, change, isRecursive)) code = 1;
-    }
-    return code;
+    return changeFiles(sys, 'chmod', files, isRecursive, (path, stat) => {
+      sys.disk.chmod(path, change(stat));
+    });
   },
 });
-
-type Change = (stat: FileStat) => number;
 
 const RIGHTS: Readonly<Record<string, number>> = { r: 4, w: 2, x: 1, X: 1 };
 const SHIFTS: Readonly<Record<string, number>> = { u: 6, g: 3, o: 0 };
 
 /** An octal number, or clauses such as `u+rwX,go-w`. */
-function readMode(mode: string): Change {
+function readMode(mode: string): (stat: FileStat) => number {
   if (/^[0-7]{1,4}$/.test(mode)) return () => Number.parseInt(mode, 8);
   const clauses = mode.split(',').map((clause) => {
     const found = /^([ugoa]*)([-+=])([rwxXst]*)$/.exec(clause);
@@ -61,15 +55,71 @@ function readMode(mode: string): Change {
   };
 }
 
-function apply(sys: System, file: string, change: Change, isRecursive: boolean): boolean {
-  const path = resolvePath(sys.cwd, file);
-  const stat = sys.disk.stat(path);
-  try {
-    sys.disk.chmod(path, change(stat));
-  } catch (error) {
-    sys.stderr.write(`chmod: changing permissions of '${file}': ${reasonOf(error)}\n`);
-    return false;
+/** Calls `change` on each file, and if `isRecursive` on its descendants. @returns the exit code */
+function changeFiles(
+  sys: System,
+  name: string,
+  files: readonly string[],
+  isRecursive: boolean,
+  change: (path: string, stat: FileStat) => void,
+): number {
+  const attribute = name === 'chmod' ? 'permissions' : 'ownership';
+  let code = 0;
+  const visit = (file: string): void => {
+    const path = resolvePath(sys.cwd, file);
+    const stat = sys.disk.stat(path);
+    try {
+      change(path, stat);
+    } catch (error) {
+      code = sys.fail(1, `${name}: changing ${attribute} of '${file}': ${reasonOf(error)}`);
+      return;
+    }
+    if (!isRecursive || stat.kind !== 'directory') return;
+    for (const child of sys.disk.list(path)) visit(joinPath(file, child));
+  };
+  for (const file of files) {
+    if (statOf(sys, file)) visit(file);
+    else code = sys.fail(1, `${name}: cannot access '${file}': No such file or directory`);
   }
-  const inside = isRecursive && stat.kind === 'directory' ? sys.disk.list(path) : [];
-  return inside.map((name) => apply(sys, joinPath(file, name), change, true)).every(Boolean);
+  return code;
+}
+
+type OwnerParser = (sys: System, text: string) => { owner?: string; group?: string };
+
+function ownerCommand(name: string, usage: string, parse: OwnerParser): Command {
+  return command({
+    name,
+    summary: name === 'chown' ? 'Changes the owner of files' : 'Changes the group of files',
+    usage,
+    options: { flags: 'Rvfh', long: { recursive: 'R' } },
+    main(sys, options) {
+      const [who = '', ...files] = expectOperands(options.operands, 2);
+      noteIgnored(sys, name, options, {
+        h: msg`[target-link-changes] the target of a link changes`,
+        v: msg`[nothing-printed] nothing is printed`,
+      });
+      const { owner, group } = parse(sys, who);
+      return changeFiles(sys, name, files, options.has('R'), (path, stat) => {
+        sys.disk.chown(path, owner ?? stat.owner, group ?? stat.group);
+      });
+    },
+  });
+}
+
+export const chown = ownerCommand('chown', 'chown [-R] USER[:GROUP] FILE...', (sys, text) => {
+  const [user = '', group] = text.split(/[:.]/, 2);
+  const account = user === '' ? undefined : accountOf(sys, user);
+  if (user !== '' && !account) throw new CommandError(`invalid user: ‘${text}’`);
+  if (group === '' && account) return { owner: user, group: groupsOf(sys, account)[0]?.name };
+  return { owner: account?.name, group: group === undefined ? undefined : groupNamed(sys, group) };
+});
+
+export const chgrp = ownerCommand('chgrp', 'chgrp [-R] GROUP FILE...', (sys, text) => {
+  return { group: groupNamed(sys, text) };
+});
+
+function groupNamed(sys: System, text: string): string {
+  const found = groupsIn(sys).find(({ name, gid }) => name === text || String(gid) === text);
+  if (!found) throw new CommandError(`invalid group: ‘${text}’`);
+  return found.name;
 }

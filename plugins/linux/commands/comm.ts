@@ -1,25 +1,21 @@
 /**
- * comm: compares two sorted files line by line. A file that is out of order is reported once, but
- * only from the first line on that just one file has: equal files need no order.
+ * comm: compares two sorted files line by line. An unsorted file is reported once. The order is checked
+ * only after the first line that one of the files lacks, so equal files need not be sorted.
  */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { reasonOf } from '../lib/errors.ts';
 import { linesOf, readText } from '../lib/files.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { expectOperands } from '../lib/options.ts';
 
 export const comm = command({
   name: 'comm',
   summary: 'Prints the lines that two sorted files have in common, and the others',
   usage: 'comm [-123] FILE1 FILE2',
-  async main(sys, args) {
-    const options = parseOptions(args, { flags: '123' });
-    const [first, second, extra] = options.operands;
-    if (first === undefined) throw new UsageError('missing operand');
-    if (second === undefined) throw new UsageError(`missing operand after ‘${first}’`);
-    if (extra !== undefined) throw new UsageError(`extra operand ‘${extra}’`);
+  options: { flags: '123' },
+  async main(sys, options) {
     const files: string[][] = [];
-    for (const path of [first, second]) {
+    for (const path of expectOperands(options.operands, 2, 2)) {
       try {
         files.push(linesOf(await readText(sys, path)));
       } catch (error) {
@@ -48,7 +44,7 @@ export const comm = command({
   },
 });
 
-/** Each row is the least of the files' next lines, with the places that have it. */
+/** Each row has the smallest of the files' next lines, and its position in each file that has it. */
 function merged(files: readonly string[][]) {
   const rows: { line: string; taken: { file: number; at: number }[] }[] = [];
   const next = files.map(() => 0);

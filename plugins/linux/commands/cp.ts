@@ -1,31 +1,27 @@
-/** cp: copies files and, with -r, trees. -p keeps modes and owners, but not time stamps. */
+/** cp and mv. `cp -p` keeps modes and owners, but not time stamps. A rename is atomic and takes disk time. */
 
+import type { FileStat, System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { copyTree } from '../lib/copy.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { statOf } from '../lib/files.ts';
-import { parseOptions } from '../lib/options.ts';
-import { resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
-import { planTargets } from '../lib/targets.ts';
+import { CommandError, reasonOf, UsageError } from '../lib/errors.ts';
+import { isDirectory, statOf } from '../lib/files.ts';
+import { baseName, joinPath, resolvePath, stripSlashes } from '../lib/paths.ts';
 
 export const cp = command({
   name: 'cp',
   summary: 'Copies files, or directories with -r',
   usage: 'cp [-rpfv] SOURCE... TARGET',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'rRapfv',
-      long: { recursive: 'r', archive: 'a', force: 'f', verbose: 'v' },
-    });
-    const isRecursive = ['r', 'R', 'a'].some((letter) => options.has(letter));
+  options: {
+    flags: 'rRapfv',
+    long: { recursive: 'r', archive: 'a', force: 'f', verbose: 'v' },
+  },
+  main(sys, options) {
+    const isRecursive = options.has('r', 'R', 'a');
     let code = 0;
     for (const { source, target } of planTargets(sys, options.operands)) {
-      const failed = copy(sys, source, target, isRecursive, options.has('p') || options.has('a'));
-      if (failed !== undefined) {
-        sys.stderr.write(`cp: ${failed}\n`);
-        code = 1;
-      } else if (options.has('v')) sys.stdout.write(`'${source}' -> '${target}'\n`);
+      const failed = copy(sys, source, target, isRecursive, options.has('p', 'a'));
+      if (failed !== undefined) code = sys.fail(1, `cp: ${failed}`);
+      else if (options.has('v')) sys.print(`'${source}' -> '${target}'`);
     }
     return code;
   },
@@ -36,7 +32,7 @@ function copy(
   source: string,
   target: string,
   isRecursive: boolean,
-  keeps: boolean,
+  preserves: boolean,
 ): string | undefined {
   const from = resolvePath(sys.cwd, source);
   const to = resolvePath(sys.cwd, target);
@@ -44,31 +40,21 @@ function copy(
   if (link) return copyLink(sys, link.target, to, target);
   const stat = statOf(sys, source);
   if (!stat) return `cannot stat '${source}': ${statReason(sys, from)}`;
-  const existing = statOf(sys, target);
-  if (stat.kind === 'directory') {
-    if (!isRecursive) return `-r not specified; omitting directory '${source}'`;
-    if (existing?.kind === 'file') {
-      return `cannot overwrite non-directory '${target}' with directory '${source}'`;
-    }
-    if (to === from || to.startsWith(`${from}/`)) {
-      return `cannot copy a directory, '${source}', into itself, '${target}'`;
-    }
-  } else {
-    if (from === to) return `'${source}' and '${target}' are the same file`;
-    if (existing?.kind === 'directory') {
-      return `cannot overwrite directory '${target}' with non-directory`;
-    }
-    if (!existing && target.endsWith('/')) {
-      return `cannot create regular file '${target}': Not a directory`;
-    }
+  const isFile = stat.kind === 'file';
+  if (!isFile && !isRecursive) return `-r not specified; omitting directory '${source}'`;
+  const conflict = findConflict(sys, stat.kind, source, target);
+  if (conflict !== undefined) return conflict;
+  if (!isFile && `${to}/`.startsWith(`${from}/`)) {
+    return `cannot copy a directory, '${source}', into itself, '${target}'`;
   }
+  if (isFile && target.endsWith('/') && !statOf(sys, target))
+    return `cannot create regular file '${target}': Not a directory`;
   try {
     if (from === '/dev/null') sys.disk.write(to, '');
-    else copyTree(sys, from, to, undefined, keeps);
+    else copyTree(sys, from, to, undefined, preserves);
     return undefined;
   } catch (error) {
-    const what = stat.kind === 'directory' ? 'directory' : 'regular file';
-    return `cannot create ${what} '${target}': ${reasonOf(error)}`;
+    return `cannot create ${isFile ? 'regular file' : 'directory'} '${target}': ${reasonOf(error)}`;
   }
 }
 
@@ -86,4 +72,75 @@ function statReason(sys: System, path: string): string {
   } catch (error) {
     return reasonOf(error);
   }
+}
+
+export const mv = command({
+  name: 'mv',
+  summary: 'Moves or renames files and directories',
+  usage: 'mv [-fv] SOURCE... TARGET',
+  options: { flags: 'fv', long: { force: 'f', verbose: 'v' } },
+  async main(sys, options) {
+    let code = 0;
+    for (const { source, target } of planTargets(sys, options.operands)) {
+      const failed = await move(sys, source, target);
+      if (failed !== undefined) code = sys.fail(1, `mv: ${failed}`);
+      else if (options.has('v')) sys.print(`renamed '${source}' -> '${target}'`);
+    }
+    return code;
+  },
+});
+
+async function move(sys: System, source: string, target: string): Promise<string | undefined> {
+  const from = resolvePath(sys.cwd, source);
+  const to = resolvePath(sys.cwd, target);
+  // A symbolic link moves by itself, also if it leads to a directory or nowhere.
+  const kind = sys.disk.readLink(from) ? 'file' : statOf(sys, source)?.kind;
+  if (!kind) return `cannot stat '${source}': No such file or directory`;
+  const conflict = findConflict(sys, kind, source, target);
+  if (conflict !== undefined) return conflict;
+  if (kind === 'directory' && `${to}/`.startsWith(`${from}/`)) {
+    return `cannot move '${source}' to a subdirectory of itself, '${target}'`;
+  }
+  if (kind === 'file' && target.endsWith('/') && !statOf(sys, target))
+    return `cannot move '${source}' to '${target}': Not a directory`;
+  try {
+    await sys.disk.rename(from, to);
+    return undefined;
+  } catch (error) {
+    return `cannot move '${source}' to '${target}': ${reasonOf(error)}`;
+  }
+}
+
+/** Returns the error message if `source`, which is of this kind, cannot replace `target`. */
+function findConflict(sys: System, kind: FileStat['kind'], source: string, target: string) {
+  const existing = statOf(sys, target)?.kind;
+  if (kind === 'file' && resolvePath(sys.cwd, source) === resolvePath(sys.cwd, target)) {
+    return `'${source}' and '${target}' are the same file`;
+  }
+  if (existing === undefined || existing === kind) return undefined;
+  return kind === 'file'
+    ? `cannot overwrite directory '${target}' with non-directory`
+    : `cannot overwrite non-directory '${target}' with directory '${source}'`;
+}
+
+/** Pairs each source with its target: a path inside the last operand, or that operand itself. */
+function planTargets(
+  sys: System,
+  operands: readonly string[],
+): { source: string; target: string }[] {
+  const sources = operands.slice(0, -1);
+  const target = operands.at(-1);
+  if (target === undefined) throw new UsageError('missing file operand');
+  if (sources.length === 0) {
+    throw new UsageError(`missing destination file operand after '${target}'`);
+  }
+  if (isDirectory(sys, target)) {
+    return sources.map((source) => ({ source, target: joinPath(target, baseName(source)) }));
+  }
+  if (sources.length > 1) {
+    const exists = statOf(sys, stripSlashes(target)) !== undefined;
+    const reason = exists ? 'Not a directory' : 'No such file or directory';
+    throw new CommandError(`target '${target}': ${reason}`);
+  }
+  return sources.map((source) => ({ source, target }));
 }

@@ -7,29 +7,20 @@ import {
   type HttpTarget,
   hostHeader,
 } from '../../../core/http/index.ts';
+import { type System, SystemError } from '../../../core/plugin/index.ts';
 import { negotiation } from '../kerberos/service-ticket.ts';
+import { joinBytes } from '../lib/bytes.ts';
 import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { type Options, parseOptions } from '../lib/options.ts';
+import { CommandError, NotModelled } from '../lib/errors.ts';
+import type { Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
-import { type System, SystemError } from '../lib/system.ts';
 
 /** NUL, LF and CR. */
 const LINE_ENDS = [0, 10, 13];
 const AGENT = 'curl/7.88.1';
-const ADVICE = "curl: try 'curl --help' or 'curl --manual' for more information\n";
+const ADVICE = "curl: try 'curl --help' or 'curl --manual' for more information";
 
 type Headers = Readonly<Record<string, string>>;
-
-/** A failed request, with curl's exit code and message. */
-class Failure extends Error {
-  constructor(
-    readonly code: number,
-    message: string,
-  ) {
-    super(message);
-  }
-}
 
 export const curl = command({
   name: 'curl',
@@ -37,38 +28,32 @@ export const curl = command({
   usage:
     'curl [-fisSIL] [-X METHOD] [-d DATA] [--data-binary DATA] [-T FILE] [-H HEADER] [-o FILE] [-m SECONDS] [-w FORMAT] [-u USER:PASSWORD | --negotiate -u :] URL',
   startup: { minMs: 5, maxMs: 15 },
-  async main(sys, args) {
-    const options = parseOptions(
-      args,
-      {
-        flags: 'fisSIL^',
-        values: 'XdTHomwu@',
-        long: {
-          fail: 'f',
-          include: 'i',
-          silent: 's',
-          'show-error': 'S',
-          head: 'I',
-          location: 'L',
-          request: 'X',
-          data: 'd',
-          'data-binary': '@',
-          'upload-file': 'T',
-          header: 'H',
-          output: 'o',
-          'max-time': 'm',
-          'write-out': 'w',
-          user: 'u',
-          negotiate: '^',
-        },
-      },
-      2,
-    );
+  options: {
+    flags: 'fisSIL^',
+    values: 'XdTHomwu@',
+    long: {
+      fail: 'f',
+      include: 'i',
+      silent: 's',
+      'show-error': 'S',
+      head: 'I',
+      location: 'L',
+      request: 'X',
+      data: 'd',
+      'data-binary': '@',
+      'upload-file': 'T',
+      header: 'H',
+      output: 'o',
+      'max-time': 'm',
+      'write-out': 'w',
+      user: 'u',
+      negotiate: '^',
+    },
+    usageCode: 2,
+  },
+  async main(sys, options) {
     const [url] = options.operands;
-    if (url === undefined) {
-      sys.stderr.write(ADVICE);
-      return 2;
-    }
+    if (url === undefined) return sys.fail(2, ADVICE);
     if (options.operands.length > 1) throw new NotModelled('several URLs');
     const startedMs = sys.clock.monotonic();
     let message: HttpResult | undefined;
@@ -78,22 +63,22 @@ export const curl = command({
       message = await follow(sys, options, target, await authorization(sys, options, target));
       show(sys, options, message);
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
-      const isTold = !options.has('s') || options.has('S');
-      if (isTold) sys.stderr.write(`curl: (${error.code}) ${error.message}\n`);
+      if (!(error instanceof CommandError)) throw error;
+      const showsErrors = !options.has('s', 'S');
+      if (showsErrors) sys.stderr.write(`curl: (${error.code}) ${error.message}\n`);
       code = error.code;
     }
     const format = options.value('w');
     if (format !== undefined) {
       const ms = sys.clock.monotonic() - startedMs;
-      sys.stdout.write(summary(format, url, message, ms, code));
+      sys.stdout.write(formatWriteOut(format, url, message, ms, code));
     }
     return code;
   },
 });
 
 /** The text of `-w`, such as `%{http_code}`. */
-function summary(
+function formatWriteOut(
   format: string,
   url: string,
   message: HttpResult | undefined,
@@ -122,14 +107,14 @@ function targetOf(url: string): HttpTarget {
   const [, scheme = 'http', host, port, path] =
     /^(?:([a-z][a-z\d+.-]*):\/\/)?([^/:?#]+)(?::(\d+))?([^#]*)/i.exec(url) ?? [];
   if (scheme.toLowerCase() !== 'http') throw new NotModelled(`protocol ${scheme}`);
-  if (host === undefined) throw new Failure(3, 'URL using bad/illegal format or missing URL');
+  if (host === undefined) throw new CommandError('URL using bad/illegal format or missing URL', 3);
   const target = path?.startsWith('/') ? path : `/${path ?? ''}`;
   return { host, port: Number(port ?? 80), path: target };
 }
 
 const MAX_REDIRECTS = 50;
 
-/** With `-L`, asks again where a redirect points to. */
+/** Sends the request, and with `-L` follows redirects. Other servers do not get the credentials. */
 async function follow(
   sys: System,
   options: Options,
@@ -138,20 +123,20 @@ async function follow(
 ): Promise<HttpResult> {
   let target = first;
   for (let redirects = 0; ; redirects++) {
-    const isKnown = target.host === first.host && target.port === first.port;
-    const message = await ask(sys, options, target, isKnown ? login : {});
+    const isSameServer = target.host === first.host && target.port === first.port;
+    const message = await sendRequest(sys, options, target, isSameServer ? login : {});
     const to = message.headers.get('location');
     const isRedirect = /^\S+ 30[12378] /.test(message.first);
     if (!options.has('L') || !isRedirect || to === undefined) return message;
     if (redirects === MAX_REDIRECTS) {
-      throw new Failure(47, `Maximum (${MAX_REDIRECTS}) redirects followed`);
+      throw new CommandError(`Maximum (${MAX_REDIRECTS}) redirects followed`, 47);
     }
-    if (options.has('i') || options.has('I')) sys.stdout.write(message.head);
+    if (showsHead(options)) sys.stdout.write(message.head);
     target = to.startsWith('/') ? { ...target, path: to } : targetOf(to);
   }
 }
 
-/** Who the user is, which other servers do not hear. */
+/** The `Authorization` header for `-u`. */
 async function authorization(
   sys: System,
   options: Options,
@@ -168,7 +153,7 @@ async function authorization(
   return { Authorization: `Basic ${btoa(String.fromCharCode(...bytes))}` };
 }
 
-async function ask(
+async function sendRequest(
   sys: System,
   options: Options,
   target: HttpTarget,
@@ -187,29 +172,30 @@ async function ask(
   }
 }
 
-function failureOf({ kind, error }: HttpFailure, { host, port }: HttpTarget, ms: number): Failure {
+function failureOf({ kind, error }: HttpFailure, { host, port }: HttpTarget, ms: number): Error {
   if (kind === 'late') {
-    return new Failure(28, `Operation timed out after ${ms} milliseconds with 0 bytes received`);
+    return new CommandError(
+      `Operation timed out after ${ms} milliseconds with 0 bytes received`,
+      28,
+    );
   }
-  if (kind === 'closed') return new Failure(52, 'Empty reply from server');
-  if (error?.code === 'ENOTFOUND') return new Failure(6, `Could not resolve host: ${host}`);
-  if (kind === 'reset') return new Failure(56, 'Recv failure: Connection reset by peer');
+  if (kind === 'closed') return new CommandError('Empty reply from server', 52);
+  if (error?.code === 'ENOTFOUND') return new CommandError(`Could not resolve host: ${host}`, 6);
+  if (kind === 'reset') return new CommandError('Recv failure: Connection reset by peer', 56);
   const why = "Couldn't connect to server";
-  return new Failure(7, `Failed to connect to ${host} port ${port} after ${ms} ms: ${why}`);
+  return new CommandError(`Failed to connect to ${host} port ${port} after ${ms} ms: ${why}`, 7);
 }
 
 function requestOf(sys: System, options: Options, target: HttpTarget, login: Headers) {
-  const data = sent(sys, options);
+  const data = requestData(sys, options);
   const file = options.value('T');
   const written = data === undefined ? 'GET' : 'POST';
   const usual = options.has('I') ? 'HEAD' : file === undefined ? written : 'PUT';
-  const body = file === undefined ? (data ?? new Uint8Array()) : upload(sys, file);
-  const own = options.values
-    .filter(({ letter }) => letter === 'H')
-    .map(({ value }) => {
-      const colon = value.indexOf(':');
-      return [value.slice(0, colon), value.slice(colon + 1).trim()] as const;
-    });
+  const body = file === undefined ? (data ?? new Uint8Array()) : readUpload(sys, file);
+  const own = options.all('H').map((header) => {
+    const colon = header.indexOf(':');
+    return [header.slice(0, colon), header.slice(colon + 1).trim()] as const;
+  });
   const hasType = own.some(([name]) => name.toLowerCase() === 'content-type');
   const headers = {
     Host: hostHeader(target),
@@ -223,9 +209,8 @@ function requestOf(sys: System, options: Options, target: HttpTarget, login: Hea
     }),
     ...(file !== undefined && { 'Content-Length': `${body.length}`, Expect: '100-continue' }),
   };
-  const isHeadShown = options.has('i') || options.has('I');
   const onContinue = (head: string) => {
-    if (isHeadShown) sys.stdout.write(head);
+    if (showsHead(options)) sys.stdout.write(head);
   };
   return {
     method: options.value('X') ?? usual,
@@ -236,36 +221,33 @@ function requestOf(sys: System, options: Options, target: HttpTarget, login: Hea
   };
 }
 
-/** What `-d` and `--data-binary` send; `@name` is a file, which `-d` joins to one line. */
-function sent(sys: System, options: Options): Uint8Array | undefined {
+/** The body for `-d` and `--data-binary`. `@name` is a file, from which `-d` removes line ends. */
+function requestData(sys: System, options: Options): Uint8Array | undefined {
   const whole = options.value('@');
   const data = whole ?? options.value('d');
   if (!data?.startsWith('@'))
     return data === undefined ? undefined : new TextEncoder().encode(data);
-  const bytes = upload(sys, data.slice(1));
+  const bytes = readUpload(sys, data.slice(1));
   return whole === undefined ? bytes.filter((byte) => !LINE_ENDS.includes(byte)) : bytes;
 }
 
-function upload(sys: System, file: string): Uint8Array {
+function readUpload(sys: System, file: string): Uint8Array {
   try {
     return sys.disk.read(resolvePath(sys.cwd, file));
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
-    sys.stderr.write(`curl: Can't open '${file}'!\n${ADVICE}`);
-    throw new Failure(26, 'Failed to open/read local data from file/application');
+    sys.stderr.write(`curl: Can't open '${file}'!\n${ADVICE}\n`);
+    throw new CommandError('Failed to open/read local data from file/application', 26);
   }
 }
 
-function show(sys: System, options: Options, message: HttpResult): void {
-  const { status } = message;
+const showsHead = (options: Options): boolean => options.has('i', 'I');
+
+function show(sys: System, options: Options, { status, head, body }: HttpResult): void {
   if (options.has('f') && status >= 400) {
-    throw new Failure(22, `The requested URL returned error: ${status}`);
+    throw new CommandError(`The requested URL returned error: ${status}`, 22);
   }
-  const isHeadShown = options.has('i') || options.has('I');
-  const head = new TextEncoder().encode(isHeadShown ? message.head : '');
-  const output = new Uint8Array(head.length + message.body.length);
-  output.set(head);
-  output.set(message.body, head.length);
+  const output = joinBytes([new TextEncoder().encode(showsHead(options) ? head : ''), body]);
   const file = options.value('o');
   if (file === undefined) sys.stdout.write(output);
   else if (file !== '/dev/null') sys.disk.write(resolvePath(sys.cwd, file), output);

@@ -2,41 +2,38 @@
 
 import { formatTime, SystemError } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { expectOperands } from '../lib/options.ts';
 
 export const date = command({
   name: 'date',
   summary: 'Prints or sets the date and time',
   usage: 'date [-u] [-d DATE | -s DATE] [+FORMAT]',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'u',
-      values: 'ds',
-      long: { utc: 'u', universal: 'u', date: 'd', set: 's' },
-    });
-    const [format = '+%a %b %e %H:%M:%S %Z %Y', extra] = options.operands;
-    if (extra !== undefined) throw new UsageError(`extra operand ‘${extra}’`);
+  options: {
+    flags: 'u',
+    values: 'ds',
+    long: { utc: 'u', universal: 'u', date: 'd', set: 's' },
+  },
+  main(sys, options) {
+    const [format = '+%a %b %e %H:%M:%S %Z %Y'] = expectOperands(options.operands, 0, 1);
     if (!format.startsWith('+')) throw new NotModelled('a date without -s');
-    const now = sys.clock.wall();
-    const [wanted, shown] = [options.value('s'), options.value('d')];
-    const time = readDate(wanted ?? shown, now);
-    sys.stdout.write(`${formatTime(time, format.slice(1))}\n`);
+    const wanted = options.value('s');
+    const time = readDate(wanted ?? options.value('d'), sys.clock.wall());
+    sys.print(formatTime(time, format.slice(1)));
     if (wanted === undefined) return 0;
     try {
       sys.clock.set(time);
       return 0;
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
-      sys.stderr.write('date: cannot set date: Operation not permitted\n');
-      return 1;
+      return sys.fail(1, 'date: cannot set date: Operation not permitted');
     }
   },
 });
 
 const MONTHS = 'janfebmaraprmayjunjulaugsepoctnovdec';
 const TIME = '(?<hours>\\d\\d?):(?<minutes>\\d\\d)(?::(?<seconds>\\d\\d)(?:\\.\\d+)?)?';
-/** `2025-01-31 00:05`, as `date` prints it: `Fri Jan 31 00:05:39 2025`, and only a time. */
+/** The accepted forms: `2025-01-31 00:05`, `Fri Jan 31 00:05:39 2025` and `00:05`. */
 const FORMS = [
   `(?<year>\\d{4})-(?<month>\\d\\d)-(?<day>\\d\\d)(?:[T ]+${TIME})?`,
   `(?:[a-z]{3} +)?(?<name>[a-z]{3}) +(?<day>\\d\\d?) +(?:${TIME} +)?(?<year>\\d{4})`,
@@ -90,7 +87,7 @@ function readDate(text: string | undefined, nowMs: number): number {
   return timeMs;
 }
 
-/** Without a day, it is today; without a time, midnight. NaN for a form that is not known. */
+/** The day defaults to today, and the time to midnight. Returns NaN for an unknown form. */
 function readAbsolute(plain: string, nowMs: number): number {
   const found = FORMS.map((form) => form.exec(plain)?.groups).find(Boolean);
   const { year, month, name = '', day, hours = 0, minutes = 0, seconds = 0 } = found ?? {};

@@ -3,18 +3,17 @@
  * measure whether a disk is fast enough for ZooKeeper.
  */
 
-import { command } from '../lib/command.ts';
+import type { System } from '../../../core/plugin/index.ts';
+import { rawCommand } from '../lib/command.ts';
 import { readDevice, readSize } from '../lib/devices.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { CommandError, NotModelled, reasonOf, UsageError } from '../lib/errors.ts';
+import { scale } from '../lib/file-format.ts';
 import { readBytes } from '../lib/files.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { UsageError } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 
 const OPERANDS = ['if', 'of', 'bs', 'count', 'skip', 'status', 'conv', 'oflag'];
 const FLAGS = ['direct', 'dsync', 'sync', 'fdatasync', 'fsync'];
-export const dd = command({
+export const dd = rawCommand({
   name: 'dd',
   summary: 'Copies blocks, and measures how long it takes',
   usage:
@@ -50,8 +49,7 @@ export const dd = command({
     sys.stderr.write(`${records} in\n${records} out\n`);
     if (given.get('status') === 'noxfer') return 0;
     const seconds = (sys.clock.monotonic() - startedMs) / 1_000;
-    sys.stderr.write(`${copiedText(bytes.length)} copied, ${rateText(bytes.length, seconds)}\n`);
-    return 0;
+    return sys.fail(0, `${copiedText(bytes.length)} copied, ${rateText(bytes.length, seconds)}`);
   },
 });
 
@@ -70,7 +68,7 @@ function readOperands(args: readonly string[]): Map<string, string> {
 
 function sizeOf(text: string): number {
   const size = readSize(text, { c: 1, w: 2 });
-  if (size === undefined) throw new UsageError(`invalid number: ‘${text}’`, { hint: false });
+  if (size === undefined) throw new CommandError(`invalid number: ‘${text}’`);
   return size;
 }
 
@@ -99,8 +97,7 @@ function rateText(bytes: number, seconds: number): string {
 
 /** `2.1 M`, `2.0 Mi`. @param decimalsBelow larger numbers have no decimals */
 function scaled(value: number, base: 1_000 | 1_024, decimalsBelow: number): string {
-  let [rest, unit] = [value, 0];
-  for (; rest >= base && unit < 4; unit += 1) rest /= base;
+  const [rest, unit] = scale(value, base, 4);
   const letter = (base === 1_000 ? ['', 'k', 'M', 'G', 'T'] : ['', 'Ki', 'Mi', 'Gi', 'Ti'])[unit]!;
   return `${rest.toFixed(unit > 0 && rest < decimalsBelow ? 1 : 0)} ${letter}`;
 }

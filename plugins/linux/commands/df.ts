@@ -1,10 +1,9 @@
 /** df: the space on the disk of this host, which has one file system. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { parseOptions } from '../lib/options.ts';
+import { reasonOf } from '../lib/errors.ts';
+import { humanSize } from '../lib/file-format.ts';
 import { resolvePath } from '../lib/paths.ts';
-import { humanSize } from '../lib/sizes.ts';
 
 const DEVICE = '/dev/sda1';
 const TYPE = 'ext4';
@@ -13,11 +12,11 @@ export const df = command({
   name: 'df',
   summary: 'Prints the size and the free space of the disk',
   usage: 'df [-hkmPT] [FILE]...',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'hkmPT',
-      long: { 'human-readable': 'h', portability: 'P', 'print-type': 'T' },
-    });
+  options: {
+    flags: 'hkmPT',
+    long: { 'human-readable': 'h', portability: 'P', 'print-type': 'T' },
+  },
+  main(sys, options) {
     let code = 0;
     const paths = options.operands.length === 0 ? ['/'] : [];
     for (const file of options.operands) {

@@ -1,41 +1,38 @@
 /** diff: compares files line by line, and folders file by file. */
 
-import { formatTime } from '../../../core/plugin/index.ts';
-import { command } from '../lib/command.ts';
+import { formatTime, type System } from '../../../core/plugin/index.ts';
+import { rawCommand } from '../lib/command.ts';
 import { hunksOf, normalText, unifiedText } from '../lib/diff-text.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { CommandError, reasonOf, type UsageError } from '../lib/errors.ts';
+import { describeKind } from '../lib/file-format.ts';
 import { isDirectory, readBytes, statOf } from '../lib/files.ts';
-import { type Options, parseOptions, UsageError } from '../lib/options.ts';
+import { type Options, parseOptions } from '../lib/options.ts';
 import { baseName, joinPath, resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 
-const TROUBLE = 2;
+const ERROR_CODE = 2;
 const USUAL_CONTEXT = 3;
 
-export const diff = command({
+export const diff = rawCommand({
   name: 'diff',
   summary: 'Compares files or folders',
   usage: 'diff [-Nbiqrsuw] [-U LINES] [-L LABEL] FILE1 FILE2',
   main(sys, args) {
-    const options = parseOptions(
-      args,
-      {
-        flags: 'Nbiqrsuw',
-        values: 'LU',
-        long: {
-          'new-file': 'N',
-          'ignore-space-change': 'b',
-          'ignore-case': 'i',
-          brief: 'q',
-          recursive: 'r',
-          'report-identical-files': 's',
-          'ignore-all-space': 'w',
-          label: 'L',
-          unified: 'u',
-        },
+    const options = parseOptions(args, {
+      flags: 'Nbiqrsuw',
+      values: 'LU',
+      long: {
+        'new-file': 'N',
+        'ignore-space-change': 'b',
+        'ignore-case': 'i',
+        brief: 'q',
+        recursive: 'r',
+        'report-identical-files': 's',
+        'ignore-all-space': 'w',
+        label: 'L',
+        unified: 'u',
       },
-      TROUBLE,
-    );
+      usageCode: ERROR_CODE,
+    });
     const [first, second, extra] = options.operands;
     if (second === undefined) {
       throw usageError(`missing operand after '${args.at(-1) ?? 'diff'}'`);
@@ -48,14 +45,14 @@ export const diff = command({
 
 function usageError(message: string): UsageError {
   const hint = "diff: Try 'diff --help' for more information.";
-  return new UsageError(`${message}\n${hint}`, { code: TROUBLE, hint: false });
+  return new CommandError(`${message}\n${hint}`, ERROR_CODE);
 }
 
 class Comparison {
   constructor(
     private readonly sys: System,
     private readonly options: Options,
-    /** The command without its operands, which is the title of each file in a folder. */
+    /** The command without its operands. It is printed before the differences of each file in a folder. */
     private readonly title: string,
   ) {}
 
@@ -63,8 +60,8 @@ class Comparison {
     const { sys } = this;
     const absent = [first, second].filter((path) => path !== '-' && !statOf(sys, path));
     if (absent.length > (this.options.has('N') ? 1 : 0)) {
-      for (const path of absent) sys.fail(TROUBLE, `diff: ${path}: No such file or directory`);
-      return TROUBLE;
+      for (const path of absent) sys.fail(ERROR_CODE, `diff: ${path}: No such file or directory`);
+      return ERROR_CODE;
     }
     const folders = [first, second].map((path) => path !== '-' && isDirectory(sys, path));
     if (folders[0] && folders[1]) return this.folders(first, second);
@@ -75,7 +72,9 @@ class Comparison {
 
   private async folders(first: string, second: string): Promise<number> {
     const { sys, options } = this;
-    const inside = [first, second].map((path) => new Set(sys.disk.list(this.absolute(path))));
+    const inside = [first, second].map(
+      (path) => new Set(sys.disk.list(resolvePath(sys.cwd, path))),
+    );
     const names = [...new Set(inside.flatMap((entries) => [...entries]))].sort();
     let code = 0;
     for (const name of names) {
@@ -96,11 +95,10 @@ class Comparison {
       } else if (kinds.includes('directory')) {
         sys.print(`File ${firstPath} is a ${kinds[0]} while file ${secondPath} is a ${kinds[1]}`);
         code = Math.max(code, 1);
-      } else
-        code = Math.max(
-          code,
-          await this.files(firstPath, secondPath, `${this.title} ${firstPath} ${secondPath}\n`),
-        );
+      } else {
+        const title = `${this.title} ${firstPath} ${secondPath}\n`;
+        code = Math.max(code, await this.files(firstPath, secondPath, title));
+      }
     }
     return code;
   }
@@ -111,9 +109,10 @@ class Comparison {
     let code = 0;
     for (const path of [first, second]) {
       try {
-        contents.push(await this.read(path));
+        const isEmpty = options.has('N') && path !== '-' && !statOf(sys, path);
+        contents.push(isEmpty ? new Uint8Array(0) : await readBytes(sys, path));
       } catch (error) {
-        code = sys.fail(TROUBLE, `diff: ${path}: ${reasonOf(error)}`);
+        code = sys.fail(ERROR_CODE, `diff: ${path}: ${reasonOf(error)}`);
       }
     }
     if (code > 0) return code;
@@ -124,7 +123,7 @@ class Comparison {
     const isBinary = contents.some((bytes) => bytes.includes(0));
     const context = options.has('u') ? USUAL_CONTEXT : 0;
     const lines = Number(options.value('U') ?? options.value('u') ?? context);
-    const keyOf = comparedPart(options);
+    const keyOf = (line: string) => comparedPart(options, line);
     const hunks = hunksOf(before.map(keyOf), after.map(keyOf));
     if (hunks.length === 0) {
       if (options.has('s')) sys.print(`Files ${first} and ${second} are identical`);
@@ -143,38 +142,26 @@ class Comparison {
   }
 
   private heads(first: string, second: string): string {
-    const labels = this.options.values.filter(({ letter }) => letter === 'L');
+    const labels = this.options.all('L');
     return [first, second]
       .map((path, at) => {
         const ms = path === '-' ? this.sys.clock.wall() : (statOf(this.sys, path)?.modifiedMs ?? 0);
         const time = formatTime(ms, '%F %T.%N %z');
-        return `${at === 0 ? '---' : '+++'} ${labels[at]?.value ?? `${path}\t${time}`}\n`;
+        return `${at === 0 ? '---' : '+++'} ${labels[at] ?? `${path}\t${time}`}\n`;
       })
       .join('');
-  }
-
-  private async read(path: string): Promise<Uint8Array> {
-    const isEmpty = this.options.has('N') && path !== '-' && !statOf(this.sys, path);
-    return isEmpty ? new Uint8Array(0) : readBytes(this.sys, path);
-  }
-
-  private absolute(path: string): string {
-    return resolvePath(this.sys.cwd, path);
   }
 }
 
 function kindOf(sys: System, path: string): string | undefined {
   const stat = statOf(sys, path);
-  if (stat?.kind !== 'file') return stat?.kind;
-  return stat.size === 0 ? 'regular empty file' : 'regular file';
+  return stat && describeKind(stat);
 }
 
-/** What counts of a line for `-b`, `-i` and `-w`. */
-function comparedPart(options: Options): (line: string) => string {
-  return (line) => {
-    let part = line;
-    if (options.has('w')) part = part.replace(/\s+/g, '');
-    else if (options.has('b')) part = part.replace(/\s+$/, '').replace(/\s+/g, ' ');
-    return options.has('i') ? part.toLowerCase() : part;
-  };
+/** Removes the differences that `-b`, `-i` and `-w` ignore. */
+function comparedPart(options: Options, line: string): string {
+  let part = line;
+  if (options.has('w')) part = part.replace(/\s+/g, '');
+  else if (options.has('b')) part = part.replace(/\s+$/, '').replace(/\s+/g, ' ');
+  return options.has('i') ? part.toLowerCase() : part;
 }

@@ -1,29 +1,28 @@
-/** du: the disk space of files and of directories with what is below them. */
+/** du: the disk space of files, and of directories with their contents. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { entryAt } from '../lib/files.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { UsageError } from '../lib/errors.ts';
+import { humanSize, kilobytesOf } from '../lib/file-format.ts';
+import { entryAt, forEachPath } from '../lib/files.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
-import { humanSize, kilobytesOf } from '../lib/sizes.ts';
 
 export const du = command({
   name: 'du',
   summary: 'Prints the disk space of files and directories',
   usage: 'du [-achkms] [-d DEPTH] [FILE]...',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'achkms',
-      values: 'd',
-      long: { all: 'a', total: 'c', 'human-readable': 'h', 'max-depth': 'd', summarize: 's' },
-    });
+  options: {
+    flags: 'achkms',
+    values: 'd',
+    long: { all: 'a', total: 'c', 'human-readable': 'h', 'max-depth': 'd', summarize: 's' },
+  },
+  async main(sys, options) {
     const deepest = depthOf(options.has('s') ? '0' : options.value('d'));
     const print = (kilobytes: number, name: string) => {
       const isHuman = options.has('h');
       const plain = options.has('m') ? Math.ceil(kilobytes / 1_024) : kilobytes;
       sys.print(`${isHuman ? humanSize(kilobytes * 1_024) : plain}\t${name}`);
     };
-    /** What was counted once does not count again, as an operand below another. */
+    /** A file counts once, even if one operand contains another. */
     const counted = new Set<string>();
     const measure = (name: string, depth: number): number => {
       const path = resolvePath(sys.cwd, name);
@@ -40,14 +39,11 @@ export const du = command({
       return sum;
     };
     let total = 0;
-    let code = 0;
-    for (const name of options.operands.length > 0 ? options.operands : ['.']) {
-      try {
-        total += measure(name, 0);
-      } catch (error) {
-        code = sys.fail(1, `du: cannot access '${name}': ${reasonOf(error)}`);
-      }
-    }
+    const names = options.operands.length > 0 ? options.operands : ['.'];
+    const failure = (name: string) => `du: cannot access '${name}'`;
+    const code = await forEachPath(sys, names, failure, (name) => {
+      total += measure(name, 0);
+    });
     if (options.has('c')) print(total, 'total');
     return code;
   },

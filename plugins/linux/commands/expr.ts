@@ -1,7 +1,8 @@
 /** expr: evaluates an expression whose numbers, texts and operators are arguments. */
 
-import { command } from '../lib/command.ts';
-import { UsageError } from '../lib/options.ts';
+import { rawCommand } from '../lib/command.ts';
+import { CommandError, UsageError } from '../lib/errors.ts';
+import { COMPARISONS } from '../lib/numbers.ts';
 import { translateRegex } from '../lib/posix-regex.ts';
 
 const LEVELS: readonly (readonly string[])[] = [
@@ -9,15 +10,15 @@ const LEVELS: readonly (readonly string[])[] = [
 ];
 const NUMBER = /^-?\d+$/;
 
-export const expr = command({
+export const expr = rawCommand({
   name: 'expr',
   summary: 'Evaluates an expression',
   usage: 'expr EXPRESSION',
   main(sys, args) {
-    if (args.length === 0) throw new UsageError('missing operand', { code: 2 });
+    if (args.length === 0) throw new UsageError('missing operand', 2);
     const value = new Expression(args).evaluate();
     sys.print(value);
-    return isNothing(value) ? 1 : 0;
+    return isFalse(value) ? 1 : 0;
   },
 });
 
@@ -29,7 +30,8 @@ class Expression {
   evaluate(): string {
     const value = this.level(0);
     const rest = this.words[this.at];
-    if (rest !== undefined) throw failure(`syntax error: unexpected argument ‘${rest}’`);
+    if (rest !== undefined)
+      throw new CommandError(`syntax error: unexpected argument ‘${rest}’`, 2);
     return value;
   }
 
@@ -46,7 +48,7 @@ class Expression {
   private operand(): string {
     const word = this.words[this.at++];
     if (word === undefined) {
-      throw failure(`syntax error: missing argument after ‘${this.words.at(-1)}’`);
+      throw new CommandError(`syntax error: missing argument after ‘${this.words.at(-1)}’`, 2);
     }
     if (word === 'length') return String([...this.operand()].length);
     if (word === 'substr') {
@@ -55,32 +57,29 @@ class Expression {
     }
     if (word !== '(') return word;
     const value = this.level(0);
-    if (this.words[this.at++] !== ')') throw failure("syntax error: expecting ')' after ‘(’");
+    if (this.words[this.at++] !== ')')
+      throw new CommandError("syntax error: expecting ')' after ‘(’", 2);
     return value;
   }
 }
 
 function apply(left: string, operator: string, right: string): string {
-  if (operator === '|') return isNothing(left) ? (isNothing(right) ? '0' : right) : left;
-  if (operator === '&') return isNothing(left) || isNothing(right) ? '0' : left;
+  if (operator === '|') return isFalse(left) ? (isFalse(right) ? '0' : right) : left;
+  if (operator === '&') return isFalse(left) || isFalse(right) ? '0' : left;
   if (operator === ':') return match(left, right);
   const areNumbers = NUMBER.test(left) && NUMBER.test(right);
   if (/^[<=>!]/.test(operator)) {
-    const order = areNumbers ? compare(BigInt(left), BigInt(right)) : compare(left, right);
-    const holds =
-      operator === '!='
-        ? order !== 0
-        : (operator.includes('=') && order === 0) ||
-          (operator.startsWith('<') && order < 0) ||
-          (operator.startsWith('>') && order > 0);
+    const holds = areNumbers
+      ? COMPARISONS[operator]!(BigInt(left), BigInt(right))
+      : COMPARISONS[operator]!(left, right);
     return holds ? '1' : '0';
   }
-  if (!areNumbers) throw failure('non-integer argument');
+  if (!areNumbers) throw new CommandError('non-integer argument', 2);
   const [a, b] = [BigInt(left), BigInt(right)];
   if (operator === '+') return String(a + b);
   if (operator === '-') return String(a - b);
   if (operator === '*') return String(a * b);
-  if (b === 0n) throw failure('division by zero');
+  if (b === 0n) throw new CommandError('division by zero', 2);
   return String(operator === '/' ? a / b : a % b);
 }
 
@@ -91,14 +90,6 @@ function match(text: string, pattern: string): string {
   return hasGroup ? (found?.[1] ?? '') : String(found?.[0].length ?? 0);
 }
 
-function compare<T extends bigint | string>(a: T, b: T): number {
-  return a < b ? -1 : Number(a > b);
-}
-
-function isNothing(value: string): boolean {
+function isFalse(value: string): boolean {
   return value === '' || /^-?0+$/.test(value);
-}
-
-function failure(message: string): UsageError {
-  return new UsageError(message, { code: 2, hint: false });
 }

@@ -1,12 +1,11 @@
 /** file: the kind of files, by their first bytes. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { archiveOf } from '../lib/archives.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { reasonOf } from '../lib/errors.ts';
 import { entryAt } from '../lib/files.ts';
-import { parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 
 const LONG_LINE = 300;
 
@@ -20,8 +19,8 @@ export const file = command({
   name: 'file',
   summary: 'Tells the kind of files',
   usage: 'file [-bL] FILE...',
-  main(sys, args) {
-    const options = parseOptions(args, { flags: 'bL', long: { brief: 'b', dereference: 'L' } });
+  options: { flags: 'bL', long: { brief: 'b', dereference: 'L' } },
+  main(sys, options) {
     if (options.operands.length === 0) return sys.fail(1, 'Usage: file [-bL] FILE...');
     const width = Math.max(...options.operands.map((name) => name.length)) + 1;
     for (const name of options.operands) {
@@ -57,7 +56,7 @@ function contentKind(bytes: Uint8Array): string {
   } catch {
     return 'ISO-8859 text';
   }
-  // Programs and archives of simulated hosts are texts that stand for the real ones.
+  // Simulated programs and archives are text files, but are reported like the real ones.
   if (text.startsWith('#!quorate ')) return 'ELF 64-bit LSB pie executable, x86-64';
   if (archiveOf(text) !== undefined) return 'gzip compressed data';
   const script = SCRIPTS.find(([pattern]) => pattern.test(text))?.[1];
@@ -66,15 +65,13 @@ function contentKind(bytes: Uint8Array): string {
   if (isJson(text)) return 'JSON text data';
   const longest = text.split('\n').reduce((most, line) => Math.max(most, line.length), 0);
   const lengths = longest > LONG_LINE ? `, with very long lines (${longest})` : '';
-  const hasUnixEnds = /(^|[^\r])\n/.test(text);
-  const ends = !text.includes('\n')
-    ? ', with no line terminators'
-    : hasUnixEnds
-      ? text.includes('\r\n')
-        ? ', with CRLF, LF line terminators'
-        : ''
-      : ', with CRLF line terminators';
-  return `${encoding}${lengths}${ends}`;
+  return `${encoding}${lengths}${describeLineEnds(text)}`;
+}
+
+function describeLineEnds(text: string): string {
+  if (!text.includes('\n')) return ', with no line terminators';
+  if (!/(^|[^\r])\n/.test(text)) return ', with CRLF line terminators';
+  return text.includes('\r\n') ? ', with CRLF, LF line terminators' : '';
 }
 
 function isJson(text: string): boolean {

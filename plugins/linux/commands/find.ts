@@ -1,14 +1,12 @@
 /** find: lists files below directories that meet conditions. */
 
-import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { type Entry, entryAt } from '../lib/files.ts';
+import type { System } from '../../../core/plugin/index.ts';
+import { rawCommand } from '../lib/command.ts';
+import { CommandError, NotModelled } from '../lib/errors.ts';
+import { type Entry, entryAt, forEachPath } from '../lib/files.ts';
 import { compilePattern, patternChars } from '../lib/glob.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { UsageError } from '../lib/options.ts';
 import { baseName, joinPath, resolvePath } from '../lib/paths.ts';
 import { launch } from '../lib/relay.ts';
-import type { System } from '../lib/system.ts';
 
 type Test = (path: string, entry: Entry, sys: System) => boolean;
 
@@ -23,7 +21,7 @@ interface Search {
   readonly found: string[];
 }
 
-export const find = command({
+export const find = rawCommand({
   name: 'find',
   summary: 'Finds files by name, path, kind or size',
   usage:
@@ -32,15 +30,10 @@ export const find = command({
     const first = args.findIndex((arg) => /^[-!(]/.test(arg));
     const roots = first < 0 ? args : args.slice(0, first);
     const search = readTests(first < 0 ? [] : args.slice(first));
-    let code = 0;
-    for (const root of roots.length > 0 ? roots : ['.']) {
-      try {
-        walk(sys, root, 0, search);
-      } catch (error) {
-        sys.stderr.write(`find: ‘${root}’: ${reasonOf(error)}\n`);
-        code = 1;
-      }
-    }
+    const failure = (root: string) => `find: ‘${root}’`;
+    const code = await forEachPath(sys, roots.length > 0 ? roots : ['.'], failure, (root) => {
+      walk(sys, root, 0, search);
+    });
     return Math.max(code, await run(sys, search));
   },
 });
@@ -69,8 +62,7 @@ function readTests(args: readonly string[]): Search {
   const queue = [...args];
   const value = (option: string): string => {
     const next = queue.shift();
-    if (next === undefined)
-      throw new UsageError(`missing argument to \`${option}'`, { hint: false });
+    if (next === undefined) throw new CommandError(`missing argument to \`${option}'`);
     return next;
   };
   const add = (test: Test): void => {
@@ -103,7 +95,7 @@ function readTests(args: readonly string[]): Search {
       const end = queue.findIndex(
         (word, at) => word === ';' || (word === '+' && queue[at - 1] === '{}'),
       );
-      if (end < 0) throw new UsageError("missing argument to `-exec'", { hint: false });
+      if (end < 0) throw new CommandError("missing argument to `-exec'");
       const argv = queue.splice(0, end);
       exec = { argv, isBatch: queue.shift() === '+' };
     } else if (option !== '-print' && option !== '-a') throw new NotModelled(`option ${option}`);

@@ -1,9 +1,8 @@
 /** fuser: lists the processes that use a port; -k kills them. Only pids go to stdout. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
-import type { ProcessInfo, System } from '../lib/system.ts';
+import { NotModelled, UsageError } from '../lib/errors.ts';
 
 const NAME_WIDTH = 21;
 const USER_WIDTH = 9;
@@ -13,8 +12,8 @@ export const fuser = command({
   name: 'fuser',
   summary: 'Shows or kills the processes that use a TCP port',
   usage: 'fuser [-vk] PORT/tcp...',
-  main(sys, args) {
-    const options = parseOptions(args, { flags: 'vk', values: 'n' });
+  options: { flags: 'vk', values: 'n' },
+  main(sys, options) {
     const space = options.value('n') ?? 'file';
     if (options.operands.length === 0) throw new UsageError('No process specification given');
     let isFound = false;
@@ -38,16 +37,11 @@ function show(sys: System, name: string, pids: readonly number[], isVerbose: boo
   const processes = new Map(sys.processes().map((info) => [info.pid, info]));
   sys.stderr.write(name.padEnd(NAME_WIDTH));
   for (const [i, pid] of pids.entries()) {
-    if (isVerbose)
-      sys.stderr.write(
-        `${i > 0 ? ' '.repeat(NAME_WIDTH) : ''}${(processes.get(pid)?.user ?? 'root').padEnd(USER_WIDTH)}`,
-      );
+    const process = processes.get(pid);
+    const indent = i > 0 ? ' '.repeat(NAME_WIDTH) : '';
+    if (isVerbose) sys.stderr.write(indent + (process?.user ?? 'root').padEnd(USER_WIDTH));
     sys.stdout.write(String(pid).padStart(PID_WIDTH));
-    if (isVerbose) sys.stderr.write(` F.... ${commandName(processes.get(pid))}\n`);
+    if (isVerbose) sys.stderr.write(` F.... ${process?.jvm ? 'java' : (process?.program ?? '')}\n`);
   }
   if (!isVerbose) sys.stderr.write('\n');
-}
-
-function commandName(process: ProcessInfo | undefined): string {
-  return process?.jvm ? 'java' : (process?.program ?? '');
 }

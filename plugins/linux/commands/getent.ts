@@ -1,10 +1,9 @@
 /** getent: looks up hosts, users and groups, as programs do. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { linesOf } from '../lib/files.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions } from '../lib/options.ts';
-import type { System } from '../lib/system.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { linesOf, readTextIfExists } from '../lib/files.ts';
 
 const NOT_FOUND = 2;
 const HINT = "Try `getent --help' or `getent --usage' for more information.";
@@ -22,8 +21,8 @@ export const getent = command({
   name: 'getent',
   summary: 'Looks up hosts, users and groups',
   usage: 'getent hosts|passwd|group [KEY]...',
-  main(sys, args) {
-    const [database, ...keys] = parseOptions(args, {}).operands;
+  main(sys, { operands }) {
+    const [database, ...keys] = operands;
     const refuse = (message: string) => {
       sys.print(HINT);
       return sys.fail(1, message);
@@ -33,7 +32,7 @@ export const getent = command({
     if (!['hosts', 'passwd', 'group'].includes(database)) {
       return refuse(`Unknown database: ${database}`);
     }
-    const entries = database === 'hosts' ? hostsOf(sys) : accountsOf(sys, database);
+    const entries = database === 'hosts' ? hostEntries(sys) : accountEntries(sys, database);
     if (keys.length === 0) for (const { text } of entries) sys.print(text);
     let code = 0;
     for (const key of keys) {
@@ -50,7 +49,7 @@ interface Entry {
   readonly text: string;
 }
 
-function hostsOf(sys: System): Entry[] {
+function hostEntries(sys: System): Entry[] {
   return recordsOf(sys, '/etc/hosts').map((line) => {
     const names = line.replace(/#.*/, '').trim().split(/\s+/);
     const [address = '', ...hosts] = names;
@@ -59,7 +58,7 @@ function hostsOf(sys: System): Entry[] {
 }
 
 /** Users and groups are found by name and by number. */
-function accountsOf(sys: System, database: string): Entry[] {
+function accountEntries(sys: System, database: string): Entry[] {
   return recordsOf(sys, `/etc/${database}`).map((text) => {
     const [name, , id] = text.split(':');
     return { names: [name, id], text };
@@ -67,6 +66,5 @@ function accountsOf(sys: System, database: string): Entry[] {
 }
 
 function recordsOf(sys: System, path: string): string[] {
-  const text = sys.disk.exists(path) ? sys.disk.readText(path) : '';
-  return linesOf(text).filter((line) => /^\s*[^#\s]/.test(line));
+  return linesOf(readTextIfExists(sys, path)).filter((line) => /^\s*[^#\s]/.test(line));
 }

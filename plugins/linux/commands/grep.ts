@@ -1,12 +1,12 @@
 /** grep: prints lines that match. */
 
-import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { isDirectory, linesOf, readText } from '../lib/files.ts';
-import { type Options, parseOptions, UsageError } from '../lib/options.ts';
+import type { System } from '../../../core/plugin/index.ts';
+import { rawCommand } from '../lib/command.ts';
+import { CommandError, reasonOf } from '../lib/errors.ts';
+import { isDirectory, linesOf, orStdin, readText } from '../lib/files.ts';
+import { type Options, parseOptions } from '../lib/options.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
 import { PatternError, type RegexStyle, translateRegex } from '../lib/posix-regex.ts';
-import type { System } from '../lib/system.ts';
 
 const LONG = {
   'ignore-case': 'i',
@@ -34,43 +34,37 @@ const LONG = {
   'max-count': 'm',
 };
 
-export const grep = command({
+export const grep = rawCommand({
   name: 'grep',
   summary: 'Prints lines that match a pattern',
   usage: 'grep [-EFcHhilnoqrsvwx] [-A N] [-B N] [-C N] [-m N] [-e] PATTERN [FILE]...',
   async main(sys, args) {
     // `-2` is short for `-C 2`.
     const words = args.map((arg) => arg.replace(/^-(\d+)$/, '-C$1'));
-    const options = parseOptions(
-      words,
-      { flags: 'EFGcHhilnoqrsvwx', values: 'eABCm', long: LONG },
-      2,
-    );
-    const given = options.values.filter(({ letter }) => letter === 'e').map(({ value }) => value);
+    const options = parseOptions(words, {
+      flags: 'EFGcHhilnoqrsvwx',
+      values: 'eABCm',
+      long: LONG,
+      usageCode: 2,
+    });
+    const given = options.all('e');
     const patterns = given.length > 0 ? given : options.operands.slice(0, 1);
     const files = given.length > 0 ? options.operands : options.operands.slice(1);
     if (patterns.length === 0) {
       sys.stderr.write('Usage: grep [OPTION]... PATTERNS [FILE]...\n');
-      sys.stderr.write("Try 'grep --help' for more information.\n");
-      return 2;
+      return sys.fail(2, "Try 'grep --help' for more information.");
     }
     const search = new Search(sys, options, compile(patterns, options));
-    const isRecursive = options.has('r');
-    search.showsNames =
-      !options.has('h') &&
-      (options.has('H') ||
-        files.length > 1 ||
-        (isRecursive && files.length === 0) ||
-        files.some((file) => isRecursive && isDirectory(sys, file)));
-    if (files.length === 0 && isRecursive) await search.tree('.', '');
-    else {
-      for (const file of files.length > 0 ? files : ['-']) {
-        await search.named(file);
-        if (search.found && options.has('q')) return 0;
-      }
+    const searchesCwd = options.has('r') && files.length === 0;
+    const hasTree =
+      searchesCwd || (options.has('r') && files.some((file) => isDirectory(sys, file)));
+    search.showsNames = !options.has('h') && (options.has('H') || files.length > 1 || hasTree);
+    if (searchesCwd) await search.tree('.', '');
+    for (const file of searchesCwd ? [] : orStdin(files)) {
+      await search.named(file);
+      if (search.isDone) break;
     }
-    if (search.found && options.has('q')) return 0;
-    if (search.failed) return 2;
+    if (search.failed && !search.isDone) return 2;
     return search.found ? 0 : 1;
   },
 });
@@ -87,7 +81,7 @@ function compile(patterns: readonly string[], options: Options): RegExp {
     return new RegExp(source, options.has('i') ? 'giu' : 'gu');
   } catch (error) {
     if (!(error instanceof PatternError)) throw error;
-    throw new UsageError(error.message, { code: 2, hint: false });
+    throw new CommandError(error.message, 2);
   }
 }
 
@@ -104,27 +98,32 @@ class Search {
     private readonly pattern: RegExp,
   ) {}
 
+  /** With `-q`, the first match ends the search. */
+  get isDone(): boolean {
+    return this.found && this.options.has('q');
+  }
+
   async named(path: string): Promise<void> {
     if (path !== '-' && isDirectory(this.sys, path)) {
       if (this.options.has('r')) return this.tree(path, path);
-      return this.complain(path, 'Is a directory');
+      return this.reportError(path, 'Is a directory');
     }
     if (path === '-') return this.input();
     try {
       this.text(path, await readText(this.sys, path));
     } catch (error) {
-      this.complain(path, reasonOf(error));
+      this.reportError(path, reasonOf(error));
     }
   }
 
-  /** Standard input; that of `tail -f` has no end, so its lines are searched as they come. */
+  /** Searches standard input as it arrives, because the output of `tail -f` never ends. */
   private async input(): Promise<void> {
     const { stdin, stdout } = this.sys;
     do {
       const bytes = await stdin.readReady();
       if (stdin.endless) stdout.endless = true;
       this.text('(standard input)', new TextDecoder().decode(bytes));
-    } while (stdin.endless && !(this.found && this.options.has('q')));
+    } while (stdin.endless && !this.isDone);
   }
 
   /** All files below a directory, sorted by name. */
@@ -149,8 +148,8 @@ class Search {
     const prefix = this.showsNames ? `${name}:` : '';
     if (options.has('q')) return;
     if (options.has('l')) {
-      if (selected.length > 0) sys.stdout.write(`${name}\n`);
-    } else if (options.has('c')) sys.stdout.write(`${prefix}${selected.length}\n`);
+      if (selected.length > 0) sys.print(name);
+    } else if (options.has('c')) sys.print(`${prefix}${selected.length}`);
     else if (options.has('o')) this.matches(prefix, lines, selected);
     else this.lines(name, lines, selected);
   }
@@ -160,30 +159,28 @@ class Search {
     for (const at of selected) {
       const place = this.options.has('n') ? `${prefix}${at + 1}:` : prefix;
       for (const [match] of lines[at]!.matchAll(this.pattern)) {
-        if (match !== '') this.sys.stdout.write(`${place}${match}\n`);
+        if (match !== '') this.sys.print(`${place}${match}`);
       }
     }
   }
 
-  /** Lines around the selected ones have a `-` behind their name and number. */
+  /** Prints the selected lines with their context, which has `-` in place of `:` in its prefix. */
   private lines(name: string, lines: readonly string[], selected: readonly number[]): void {
     const { sys, options } = this;
-    const around = options.value('C');
-    const [before, after] = ['B', 'A'].map((letter) =>
-      Number(options.value(letter) ?? around ?? 0),
-    );
+    const contextOf = (letter: string) => Number(options.value(letter) ?? options.value('C') ?? 0);
+    const [before, after] = [contextOf('B'), contextOf('A')];
     let next = 0;
     for (const at of selected) {
-      const from = Math.max(next, at - before!);
-      const hasContext = before! + after! > 0;
+      const from = Math.max(next, at - before);
+      const hasContext = before + after > 0;
       const isApart = from > next || next === 0;
-      if (hasContext && this.hasGroup && isApart) sys.stdout.write('--\n');
+      if (hasContext && this.hasGroup && isApart) sys.print('--');
       const following = selected.find((index) => index > at) ?? lines.length;
-      next = Math.min(at + after! + 1, following, lines.length);
+      next = Math.min(at + after + 1, following, lines.length);
       for (let line = from; line < next; line++) {
         const mark = line === at ? ':' : '-';
         const place = `${this.showsNames ? name + mark : ''}${options.has('n') ? line + 1 + mark : ''}`;
-        sys.stdout.write(`${place}${lines[line]}\n`);
+        sys.print(`${place}${lines[line]}`);
       }
       this.hasGroup = true;
     }
@@ -192,10 +189,10 @@ class Search {
   private binary(name: string, text: string): void {
     if (!linesOf(text).some((line) => line.search(this.pattern) >= 0)) return;
     this.found = true;
-    if (!this.options.has('q')) this.sys.stdout.write(`grep: ${name}: binary file matches\n`);
+    if (!this.options.has('q')) this.sys.print(`grep: ${name}: binary file matches`);
   }
 
-  private complain(path: string, reason: string): void {
+  private reportError(path: string, reason: string): void {
     this.failed = true;
     if (!this.options.has('s')) this.sys.stderr.write(`grep: ${path}: ${reason}\n`);
   }

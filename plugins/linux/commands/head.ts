@@ -1,17 +1,99 @@
-/** head: the first lines or bytes of files. */
+/** head and tail: the first or last lines or bytes of files. `tail -f` also prints appended data. */
 
-import { command } from '../lib/command.ts';
-import { readCount, showParts } from '../lib/parts.ts';
+import type { System } from '../../../core/plugin/index.ts';
+import { rawCommand } from '../lib/command.ts';
+import { readDevice, readSize } from '../lib/devices.ts';
+import { CommandError, reasonOf } from '../lib/errors.ts';
+import { orStdin, readBytes } from '../lib/files.ts';
+import { follow, takeFollow } from '../lib/follow.ts';
+import { type Options, parseOptions } from '../lib/options.ts';
 
-export const head = command({
+export const head = rawCommand({
   name: 'head',
   summary: 'Prints the beginning of files',
   usage: 'head [-n NUMBER | -c NUMBER] [FILE]...',
-  main(sys, args) {
-    return showParts(sys, 'head', args, (units, count) => {
-      const amount = readCount(count);
-      const end = count.text.startsWith('-') ? Math.max(0, units.length - amount) : amount;
+  main: (sys, args) =>
+    showParts(sys, 'head', parsePartOptions(args), (units, amount, sign) => {
+      const end = sign === '-' ? Math.max(0, units.length - amount) : amount;
       return units instanceof Uint8Array ? units.subarray(0, end) : units.slice(0, end);
+    }),
+});
+
+export const tail = rawCommand({
+  name: 'tail',
+  summary: 'Prints the end of files, and follows them',
+  usage: 'tail [-f] [-n [+]NUMBER | -c [+]NUMBER] [FILE]...',
+  async main(sys, args) {
+    const { follows, others } = takeFollow(args);
+    if (follows) sys.stdout.endless = true;
+    const code = await showParts(sys, 'tail', parsePartOptions(others), (units, amount, sign) => {
+      if (sign === '+') return units.slice(Math.max(0, amount - 1));
+      return amount === 0 ? units.slice(0, 0) : units.slice(-amount);
     });
+    const { operands } = parseOptions(
+      others.filter((arg) => !/^-\d+$/.test(arg)),
+      { flags: 'qv', values: 'nc', long: { lines: 'n', bytes: 'c', quiet: 'q', verbose: 'v' } },
+    );
+    return follows && code === 0 && operands.length > 0 ? follow(sys, operands) : code;
   },
 });
+
+/** Lines (with their newlines) or bytes. */
+type Units = readonly string[] | Uint8Array;
+
+function parsePartOptions(args: readonly string[]): Options {
+  // `-5` is short for `-n 5`.
+  const [first = '', ...rest] = args;
+  return parseOptions(/^-\d+$/.test(first) ? ['-n', first.slice(1), ...rest] : args, {
+    flags: 'qv',
+    values: 'nc',
+    long: { lines: 'n', bytes: 'c', quiet: 'q', silent: 'q', verbose: 'v' },
+  });
+}
+
+/** Prints the part of each file that `choose` selects by the count of `-n` or `-c` and its sign. */
+async function showParts(
+  sys: System,
+  name: 'head' | 'tail',
+  options: Options,
+  choose: (units: Units, amount: number, sign: string | undefined) => Units,
+): Promise<number> {
+  const { letter, value: count = '10' } = options.values.at(-1) ?? {};
+  const unit = letter === 'c' ? 'bytes' : 'lines';
+  const sign = /^[+-]/.exec(count)?.[0];
+  const amount = readSize(sign ? count.slice(1) : count);
+  if (amount === undefined) throw new CommandError(`invalid number of ${unit}: ‘${count}’`);
+  // Only `head -c N` stops reading an endless device.
+  const deviceBytes = name === 'head' && unit === 'bytes' && sign !== '-' ? amount : Infinity;
+  const paths = orStdin(options.operands);
+  const hasHeaders = options.has('v') || (paths.length > 1 && !options.has('q'));
+  let code = 0;
+  let shown = 0;
+  const header = (path: string): void => {
+    if (!hasHeaders) return;
+    const title = path === '-' ? 'standard input' : path;
+    sys.print(`${shown > 0 ? '\n' : ''}==> ${title} <==`);
+    shown += 1;
+  };
+  for (const path of paths) {
+    try {
+      const isInput = name === 'head' && path === '-';
+      const bytes =
+        readDevice(sys, path, deviceBytes) ??
+        (await (isInput ? sys.stdin.readReady() : readBytes(sys, path)));
+      header(path);
+      if (unit === 'bytes') sys.stdout.write(choose(bytes, amount, sign) as Uint8Array);
+      else {
+        const lines = new TextDecoder().decode(bytes).split(/(?<=\n)/);
+        sys.stdout.write((choose(lines, amount, sign) as readonly string[]).join(''));
+      }
+    } catch (error) {
+      const reason = reasonOf(error);
+      if (reason === 'Is a directory') {
+        header(path);
+        code = sys.fail(1, `${name}: error reading '${path}': ${reason}`);
+      } else code = sys.fail(1, `${name}: cannot open '${path}' for reading: ${reason}`);
+    }
+  }
+  return code;
+}

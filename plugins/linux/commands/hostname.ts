@@ -1,20 +1,18 @@
 /** hostname and hostnamectl: the name or the addresses of this host. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions } from '../lib/options.ts';
-import type { System } from '../lib/system.ts';
+import { NotModelled, reasonOf } from '../lib/errors.ts';
 
 export const hostname = command({
   name: 'hostname',
   summary: 'Prints the name of this host',
   usage: 'hostname [-fsiI]',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'fsiI',
-      long: { fqdn: 'f', short: 's', 'ip-address': 'i', 'all-ip-addresses': 'I' },
-    });
+  options: {
+    flags: 'fsiI',
+    long: { fqdn: 'f', short: 's', 'ip-address': 'i', 'all-ip-addresses': 'I' },
+  },
+  main(sys, options) {
     if (options.operands.length > 0) throw new NotModelled('setting the name');
     const { name, address } = sys.host;
     try {
@@ -33,8 +31,8 @@ export const hostnamectl = command({
   name: 'hostnamectl',
   summary: 'Prints the name of this host; it can be set only to what it is',
   usage: 'hostnamectl [--static] [status | hostname [NAME] | set-hostname NAME]',
-  main(sys, args) {
-    const options = parseOptions(args, { long: { static: 's' } });
+  options: { long: { static: 's' } },
+  main(sys, options) {
     const [verb = 'status', wanted] = options.operands;
     const { name } = sys.host;
     if (!['status', 'hostname', 'set-hostname'].includes(verb)) throw new NotModelled(verb);

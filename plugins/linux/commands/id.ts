@@ -1,20 +1,21 @@
 /** id, groups and whoami: the user of a process, and its groups. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { type Account, accountOf, type Group, groupsOf } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
-import type { System } from '../lib/system.ts';
+import { CommandError, UsageError } from '../lib/errors.ts';
+import { expectOperands } from '../lib/options.ts';
 
 export const id = command({
   name: 'id',
   summary: 'Prints a user and its groups',
   usage: 'id [-u | -g | -G] [-n] [USER]',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'ugGn',
-      long: { user: 'u', group: 'g', groups: 'G', name: 'n' },
-    });
-    const { account, groups } = find(sys, options.operands[0], (name) => `‘${name}’: no such user`);
+  options: {
+    flags: 'ugGn',
+    long: { user: 'u', group: 'g', groups: 'G', name: 'n' },
+  },
+  main(sys, options) {
+    const { account, groups } = lookUpUser(sys, options.operands[0]);
     const letter = ['u', 'g', 'G'].find((flag) => options.has(flag));
     if (options.has('n') && letter === undefined) {
       throw new UsageError('printing only names or real IDs requires -u, -g, or -G');
@@ -28,7 +29,6 @@ export const id = command({
       const all = groups.map(({ name, gid }) => `${gid}(${name})`);
       sys.print(`uid=${account.uid}(${account.name}) gid=${all[0]} groups=${all.join(',')}`);
     }
-    return 0;
   },
 });
 
@@ -36,12 +36,10 @@ export const groups = command({
   name: 'groups',
   summary: 'Prints the groups of a user',
   usage: 'groups [USER]',
-  main(sys, args) {
-    const [name] = parseOptions(args, {}).operands;
-    const found = find(sys, name, (unknown) => `‘${unknown}’: no such user`);
-    const names = found.groups.map((group) => group.name).join(' ');
-    sys.print(name === undefined ? names : `${name} : ${names}`);
-    return 0;
+  main(sys, { operands }) {
+    const [name] = operands;
+    const names = lookUpUser(sys, name).groups.map((group) => group.name);
+    sys.print(`${name === undefined ? '' : `${name} : `}${names.join(' ')}`);
   },
 });
 
@@ -49,20 +47,14 @@ export const whoami = command({
   name: 'whoami',
   summary: 'Prints the name of the user',
   usage: 'whoami',
-  main(sys, args) {
-    const [extra] = parseOptions(args, {}).operands;
-    if (extra !== undefined) throw new UsageError(`extra operand ‘${extra}’`);
+  main(sys, { operands }) {
+    expectOperands(operands, 0, 0);
     sys.print(sys.user);
-    return 0;
   },
 });
 
-function find(
-  sys: System,
-  name: string = sys.user,
-  refuse: (name: string) => string,
-): { readonly account: Account; readonly groups: readonly Group[] } {
+function lookUpUser(sys: System, name = sys.user): { account: Account; groups: readonly Group[] } {
   const account = accountOf(sys, name);
-  if (!account) throw new UsageError(refuse(name), { hint: false });
+  if (!account) throw new CommandError(`‘${name}’: no such user`);
   return { account, groups: groupsOf(sys, account) };
 }

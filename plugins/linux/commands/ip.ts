@@ -1,12 +1,11 @@
 /** ip and ifconfig: the addresses of this host, which has one network card. Changing them is not modelled. */
 
-import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { command, rawCommand } from '../lib/command.ts';
+import { CommandError, NotModelled } from '../lib/errors.ts';
 
 const FOREVER = '       valid_lft forever preferred_lft forever';
 
-export const ip = command({
+export const ip = rawCommand({
   name: 'ip',
   summary: 'Prints the addresses of this host',
   usage: 'ip [-4] [-br] addr [show] [dev DEVICE]',
@@ -15,7 +14,7 @@ export const ip = command({
     const [object = '', ...words] = args.filter((word) => !word.startsWith('-'));
     const unknown = options.find((option) => !/^-(4|br|brief)$/.test(option));
     if (unknown !== undefined) throw new NotModelled(`option ${unknown}`);
-    if (object === '') throw new UsageError('an object is needed, such as `addr`', { hint: false });
+    if (object === '') throw new CommandError('an object is needed, such as `addr`');
     if (!/^a(d|dd|ddr|ddress)?$/.test(object)) throw new NotModelled(`ip ${object}`);
     const [device, ...more] = words.filter((word) => !/^(s|sh|show|l|ls|list|dev)$/.test(word));
     if (more.length > 0) throw new NotModelled(`ip addr ${words.join(' ')}`);
@@ -59,8 +58,9 @@ export const ifconfig = command({
   name: 'ifconfig',
   summary: 'Prints the addresses of this host',
   usage: 'ifconfig [-a] [DEVICE]',
-  main(sys, args) {
-    const [device, ...more] = parseOptions(args, { flags: 'a' }).operands;
+  options: { flags: 'a' },
+  main(sys, { operands }) {
+    const [device, ...more] = operands;
     if (more.length > 0) throw new NotModelled('changing a network card');
     const { address } = sys.host;
     const { hardware, broadcast } = cardOf(address);

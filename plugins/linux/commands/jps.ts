@@ -1,9 +1,9 @@
 /** jps: lists the Java processes of this host, itself included, by pid. The real order varies. */
 
+import type { ProcessInfo } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions } from '../lib/options.ts';
-import type { ProcessInfo } from '../lib/system.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { sortedProcesses } from '../lib/process-table.ts';
 
 export const jps = command({
   name: 'jps',
@@ -11,13 +11,13 @@ export const jps = command({
   usage: 'jps [-q] [-mlv]',
   jvm: true,
   startup: { minMs: 150, maxMs: 400 },
-  main(sys, args) {
-    const options = parseOptions(args, { flags: 'qmlv' });
+  options: { flags: 'qmlv' },
+  main(sys, options) {
     if (options.operands.length > 0) throw new NotModelled('another host');
-    const processes = sys.processes().filter(({ jvm, user }) => {
+    const processes = sortedProcesses(sys).filter(({ jvm, user }) => {
       return jvm && (user === sys.user || sys.user === 'root');
     });
-    for (const process of processes.sort((a, b) => a.pid - b.pid)) {
+    for (const process of processes) {
       const { pid } = process;
       const call = readCall(process, pid === sys.pid);
       const words = [String(pid)];
@@ -26,13 +26,12 @@ export const jps = command({
         if (options.has('m')) words.push(...call.arguments);
         if (options.has('v')) words.push(...call.javaOptions);
       }
-      sys.stdout.write(`${words.join(' ')}\n`);
+      sys.print(words.join(' '));
     }
-    return 0;
   },
 });
 
-/** Scripts that are one process with their JVM here. */
+/** The main class of scripts whose JVM runs in the script's own process here. */
 const CLASS_OF_SCRIPT: Readonly<Record<string, string>> = {
   'zkCli.sh': 'org.apache.zookeeper.ZooKeeperMain',
 };
@@ -47,21 +46,17 @@ interface JavaCall {
 
 /** Finds the main class in a command line such as `java -Xmx… org.example.Main args…`. */
 function readCall({ program, argv }: ProcessInfo, isSelf: boolean): JavaCall {
-  if (isSelf) {
-    const className = 'jdk.jcmd/sun.tools.jps.Jps';
-    return { name: 'Jps', className, arguments: argv.slice(1), javaOptions: [] };
-  }
-  const started = CLASS_OF_SCRIPT[program];
-  if (started) {
-    const name = started.slice(started.lastIndexOf('.') + 1);
-    return { name, className: started, arguments: argv.slice(1), javaOptions: [] };
+  const known = isSelf ? 'jdk.jcmd/sun.tools.jps.Jps' : CLASS_OF_SCRIPT[program];
+  if (known) {
+    const name = known.slice(known.lastIndexOf('.') + 1);
+    return { name, className: known, arguments: argv.slice(1), javaOptions: [] };
   }
   const named = argv.findIndex((word) => word.endsWith(`.${program}`));
   const main = named < 0 ? argv.indexOf(program) : named;
   return {
     name: program,
     className: argv[main] ?? program,
-    arguments: main < 0 ? argv.slice(1) : argv.slice(main + 1),
+    arguments: argv.slice(Math.max(0, main) + 1),
     javaOptions: argv.slice(1, Math.max(1, main)).filter((word) => word.startsWith('-')),
   };
 }

@@ -1,12 +1,12 @@
-/** The program kill, for `xargs kill` and `sudo kill`. Shells have a kill of their own. */
+/** kill, killall and pidof. The last two find processes by name, which is `java` for all Java programs. */
 
-import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { chooseSignal, translateSignal } from '../lib/signals.ts';
-import { SystemError } from '../lib/system.ts';
+import { command, rawCommand } from '../lib/command.ts';
+import { NotModelled, reasonOf, UsageError } from '../lib/errors.ts';
+import { parseOptions } from '../lib/options.ts';
+import { commandName, sortedProcesses } from '../lib/process-table.ts';
+import { chooseSignal, SIGNAL_OPTION, sendSignal, translateSignal } from '../lib/signals.ts';
 
-export const kill = command({
+export const kill = rawCommand({
   name: 'kill',
   summary: 'Sends a signal to processes',
   usage: 'kill [-SIGNAL | -s SIGNAL] PID... | kill -l SIGNAL',
@@ -30,14 +30,55 @@ export const kill = command({
     for (const pid of pids) {
       if (!/^\d+$/.test(pid)) return sys.fail(1, `kill: failed to parse argument: '${pid}'`);
       try {
-        if ('signal' in choice) sys.kill(Number(pid), choice.signal);
-        else if (!sys.processes().some((info) => info.pid === Number(pid))) {
-          throw new SystemError('ESRCH', pid);
-        }
+        sendSignal(sys, Number(pid), choice);
       } catch (error) {
         code = sys.fail(1, `kill: (${pid}): ${reasonOf(error)}`);
       }
     }
     return code;
+  },
+});
+
+export const killall = rawCommand({
+  name: 'killall',
+  summary: 'Signals all processes of a program',
+  usage: 'killall [-q] [-SIGNAL | -s SIGNAL] NAME...',
+  main(sys, args) {
+    const isSignal = (arg: string) => SIGNAL_OPTION.test(arg);
+    const options = parseOptions(
+      args.filter((arg) => !isSignal(arg)),
+      { flags: 'q', values: 's', long: { quiet: 'q', signal: 's' } },
+    );
+    if (options.operands.length === 0) throw new UsageError('no process name given');
+    const name = options.value('s') ?? args.find(isSignal)?.slice(1) ?? 'TERM';
+    const choice = chooseSignal(name);
+    if ('unknown' in choice)
+      return sys.fail(1, `${name}: unknown signal; killall -l lists signals.`);
+    if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
+    let code = 0;
+    for (const program of options.operands) {
+      const found = sortedProcesses(sys).filter((info) => commandName(info) === program);
+      if ('signal' in choice) for (const { pid } of found) sys.kill(pid, choice.signal);
+      if (found.length > 0) continue;
+      code = 1;
+      if (!options.has('q')) sys.stderr.write(`${program}: no process found\n`);
+    }
+    return code;
+  },
+});
+
+export const pidof = command({
+  name: 'pidof',
+  summary: 'Prints the pids of a program',
+  usage: 'pidof [-s] NAME...',
+  options: { flags: 's' },
+  main(sys, options) {
+    const found = sortedProcesses(sys)
+      .filter((info) => options.operands.includes(commandName(info)))
+      .reverse();
+    if (found.length === 0) return 1;
+    const shown = options.has('s') ? found.slice(0, 1) : found;
+    sys.print(shown.map(({ pid }) => pid).join(' '));
+    return 0;
   },
 });

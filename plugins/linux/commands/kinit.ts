@@ -1,4 +1,4 @@
-/** kinit: gets the Kerberos ticket of a user. */
+/** kinit and kdestroy: get and remove the Kerberos ticket of a user. */
 
 import { msg } from '../../../core/plugin/internal.ts';
 import {
@@ -6,10 +6,9 @@ import {
   parseLifetimeMs,
   writeTicketCache,
 } from '../../../core/plugin/kerberos.ts';
-import { KinitFailure, newTicket } from '../kerberos/new-ticket.ts';
+import { newTicket } from '../kerberos/new-ticket.ts';
 import { command } from '../lib/command.ts';
-import { noteIgnored } from '../lib/not-modelled.ts';
-import { parseOptions } from '../lib/options.ts';
+import { noteIgnored } from '../lib/errors.ts';
 
 const HOST_KEYTAB = '/etc/krb5.keytab';
 
@@ -17,8 +16,8 @@ export const kinit = command({
   name: 'kinit',
   summary: 'Gets a Kerberos ticket; without a KDC, every principal exists, with any password',
   usage: 'kinit [-V] [-l LIFE] [-r RENEWABLE_LIFE] [-R] [-k] [-t KEYTAB] [-c CACHE] [PRINCIPAL]',
-  async main(sys, args) {
-    const options = parseOptions(args, { flags: 'kVfFpPaARv', values: 'tlrcS' }, 2);
+  options: { flags: 'kVfFpPaARv', values: 'tlrcS', usageCode: 2 },
+  async main(sys, options) {
     noteIgnored(sys, 'kinit', options, {
       S: msg`[ticket-one-grants] the ticket is one that grants tickets`,
       v: msg`[new-ticket-requested] a new ticket is requested`,
@@ -34,21 +33,29 @@ export const kinit = command({
     const [life, renewable] = durations.map((text) => text && parseLifetimeMs(text));
     const hasKeytab = options.has('k') || options.value('t') !== undefined;
     const cache = mitTicketCache(sys, options.value('c'));
-    try {
-      const ticket = await newTicket(sys, {
-        name: options.operands[0],
-        keytab: hasKeytab ? (options.value('t') ?? HOST_KEYTAB) : undefined,
-        cache,
-        isRenewal: options.has('R'),
-        lifetimeMs: life || undefined,
-        renewableMs: renewable || undefined,
-      });
-      writeTicketCache(sys, cache.path, ticket);
-      if (options.has('V')) sys.stderr.write('Authenticated to Kerberos v5\n');
-      return 0;
-    } catch (error) {
-      if (error instanceof KinitFailure) return sys.fail(1, `kinit: ${error.message}`);
-      throw error;
+    const ticket = await newTicket(sys, {
+      name: options.operands[0],
+      keytab: hasKeytab ? (options.value('t') ?? HOST_KEYTAB) : undefined,
+      cache,
+      isRenewal: options.has('R'),
+      lifetimeMs: life || undefined,
+      renewableMs: renewable || undefined,
+    });
+    writeTicketCache(sys, cache.path, ticket);
+    if (options.has('V')) sys.stderr.write('Authenticated to Kerberos v5\n');
+  },
+});
+
+export const kdestroy = command({
+  name: 'kdestroy',
+  summary: 'Removes the Kerberos ticket of the user',
+  usage: 'kdestroy [-q] [-c CACHE]',
+  options: { flags: 'qA', values: 'c' },
+  main(sys, options) {
+    const path = mitTicketCache(sys, options.value('c')).path;
+    if (sys.disk.exists(path)) sys.disk.remove(path);
+    else if (!options.has('q')) {
+      sys.stderr.write('kdestroy: No credentials cache found while destroying cache\n');
     }
   },
 });

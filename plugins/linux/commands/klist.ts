@@ -1,6 +1,12 @@
 /** klist: prints the Kerberos tickets of the user, or the entries of a key table. */
 
-import { formatTime, readTicket, SystemError, type Ticket } from '../../../core/plugin/index.ts';
+import {
+  formatTime,
+  readTicket,
+  type System,
+  SystemError,
+  type Ticket,
+} from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import {
   mitTicketCache,
@@ -9,10 +15,9 @@ import {
   realmOf,
 } from '../../../core/plugin/kerberos.ts';
 import { command } from '../lib/command.ts';
-import { noteIgnored } from '../lib/not-modelled.ts';
-import { type Options, parseOptions } from '../lib/options.ts';
+import { noteIgnored } from '../lib/errors.ts';
+import type { Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 
 const CIPHER = 'aes256-cts-hmac-sha1-96';
 
@@ -20,8 +25,8 @@ export const klist = command({
   name: 'klist',
   summary: 'Prints the Kerberos tickets of the user, or the entries of a key table',
   usage: 'klist [-s] [-e] [-c] [CACHE] | klist -k [-t] [-e] [KEYTAB]',
-  main(sys, args) {
-    const options = parseOptions(args, { flags: 'scefanktK' });
+  options: { flags: 'scefanktK' },
+  main(sys, options) {
     noteIgnored(sys, 'klist', options, {
       f: msg`[no-flags-shown] no flags are shown`,
       K: msg`[no-keys-shown] no keys are shown`,

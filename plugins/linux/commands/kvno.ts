@@ -3,14 +3,13 @@
 import { KerberosError, Krb5Conf, mitTicketCache } from '../../../core/plugin/kerberos.ts';
 import { serviceTicket } from '../kerberos/service-ticket.ts';
 import { command } from '../lib/command.ts';
-import { parseOptions } from '../lib/options.ts';
 
 export const kvno = command({
   name: 'kvno',
   summary: 'Gets the Kerberos tickets for services, and prints the versions of their keys',
   usage: 'kvno [-q] [-c CACHE] SERVICE...',
-  async main(sys, args) {
-    const options = parseOptions(args, { flags: 'q', values: 'c' });
+  options: { flags: 'q', values: 'c' },
+  async main(sys, options) {
     if (options.operands.length === 0) return sys.usage() - 1;
     const { path } = mitTicketCache(sys, options.value('c'));
     const conf = Krb5Conf.load(sys.disk);

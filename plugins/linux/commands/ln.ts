@@ -1,22 +1,21 @@
 /** ln: makes symbolic links. Hard links are not modelled. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { CommandError, NotModelled, reasonOf, UsageError } from '../lib/errors.ts';
 import { isDirectory } from '../lib/files.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { type Options, parseOptions, UsageError } from '../lib/options.ts';
+import type { Options } from '../lib/options.ts';
 import { baseName, joinPath, resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 
 export const ln = command({
   name: 'ln',
   summary: 'Makes symbolic links',
   usage: 'ln -s [-fnv] TARGET... LINK|DIRECTORY',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'sfnTv',
-      long: { symbolic: 's', force: 'f', 'no-dereference': 'n', verbose: 'v' },
-    });
+  options: {
+    flags: 'sfnTv',
+    long: { symbolic: 's', force: 'f', 'no-dereference': 'n', verbose: 'v' },
+  },
+  main(sys, options) {
     const { operands } = options;
     if (operands.length === 0) throw new UsageError('missing file operand');
     if (!options.has('s')) throw new NotModelled('hard links; use -s');
@@ -25,14 +24,11 @@ export const ln = command({
     const isLink = sys.disk.readLink(resolvePath(sys.cwd, last)) !== undefined;
     const isInside = isDirectory(sys, last) && !options.has('T') && !(options.has('n') && isLink);
     if (targets.length > 1 && !isInside) {
-      throw new UsageError(`target '${last}': No such file or directory`, { hint: false });
+      throw new CommandError(`target '${last}': No such file or directory`);
     }
-    const places = targets.map((target) => [
-      target,
-      isInside ? joinPath(last, baseName(target)) : last,
-    ]);
     let code = 0;
-    for (const [target = '', path = ''] of places) {
+    for (const target of targets) {
+      const path = isInside ? joinPath(last, baseName(target)) : last;
       try {
         link(sys, target, path, options);
       } catch (error) {

@@ -1,16 +1,14 @@
 /** ls: lists directories, one name per line. */
 
-import { formatTime } from '../../../core/plugin/index.ts';
+import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { type Entry, entryAt } from '../lib/files.ts';
-import { modeText } from '../lib/modes.ts';
-import { type Options, parseOptions } from '../lib/options.ts';
+import { formatMode, humanSize, kilobytesOf } from '../lib/file-format.ts';
+import { type Entry, entryAt, forEachPath } from '../lib/files.ts';
+import { compare } from '../lib/numbers.ts';
+import type { Options } from '../lib/options.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
-import { humanSize, kilobytesOf } from '../lib/sizes.ts';
-import type { System } from '../lib/system.ts';
 
-interface Listed {
+interface ListedFile {
   readonly name: string;
   readonly path: string;
   readonly stat: Entry;
@@ -22,93 +20,72 @@ export const ls = command({
   name: 'ls',
   summary: 'Lists files and directories',
   usage: 'ls [-1aAdhlrRt] [FILE]...',
-  main(sys, args) {
-    const options = parseOptions(
-      args,
-      { flags: '1aAdhlrRt', long: { all: 'a', 'almost-all': 'A', directory: 'd', color: 'C' } },
-      2,
-    );
+  options: {
+    flags: '1aAdhlrRt',
+    long: { all: 'a', 'almost-all': 'A', directory: 'd', color: 'C' },
+    usageCode: 2,
+  },
+  async main(sys, options) {
     const operands = options.operands.length > 0 ? options.operands : ['.'];
-    let code = 0;
-    const entries: Listed[] = [];
-    for (const name of operands) {
+    const entries: ListedFile[] = [];
+    const failure = (name: string) => `ls: cannot access '${name}'`;
+    const failed = await forEachPath(sys, operands, failure, (name) => {
       const path = resolvePath(sys.cwd, name);
-      try {
-        entries.push({ name, path, stat: operandAt(sys, path, options) });
-      } catch (error) {
-        sys.stderr.write(`ls: cannot access '${name}': ${reasonOf(error)}\n`);
-        code = 2;
-      }
-    }
-    const isListed = ({ stat }: Listed): boolean => stat.kind === 'directory' && !options.has('d');
-    const files = sort(
-      entries.filter((entry) => !isListed(entry)),
-      options,
-    );
-    const directories = sort(entries.filter(isListed), options);
+      entries.push({ name, path, stat: operandAt(sys, path, options) });
+    });
+    const isListed = ({ stat }: ListedFile): boolean =>
+      stat.kind === 'directory' && !options.has('d');
+    const sorted = sort(entries, options);
+    const files = sorted.filter((entry) => !isListed(entry));
     sys.stdout.write(formatEntries(sys, files, options));
-    const listing = new Listing(sys, options, files.length > 0);
-    for (const directory of directories) {
-      listing.directory(directory, operands.length > 1 || options.has('R'));
+    for (const [at, directory] of sorted.filter(isListed).entries()) {
+      if (at > 0 || files.length > 0) sys.print('');
+      if (operands.length > 1 || options.has('R')) sys.print(`${directory.name}:`);
+      listDirectory(sys, directory, options);
     }
-    return code;
+    return failed ? 2 : 0;
   },
 });
 
-class Listing {
-  constructor(
-    private readonly sys: System,
-    private readonly options: Options,
-    private needsBlankLine: boolean,
-  ) {}
-
-  directory(directory: Listed, hasHeader: boolean): void {
-    const { sys, options } = this;
-    if (this.needsBlankLine) sys.stdout.write('\n');
-    this.needsBlankLine = true;
-    if (hasHeader) sys.stdout.write(`${directory.name}:\n`);
-    const entries = this.entriesOf(directory);
-    if (options.has('l')) {
-      const kilobytes = entries.reduce((sum, { stat }) => sum + kilobytesOf(stat), 0);
-      sys.stdout.write(`total ${options.has('h') ? humanSize(kilobytes * 1_024) : kilobytes}\n`);
-    }
-    sys.stdout.write(formatEntries(sys, entries, options));
-    if (!options.has('R')) return;
-    for (const entry of entries) {
-      if (entry.stat.kind !== 'directory' || entry.name === '.' || entry.name === '..') continue;
-      this.directory({ ...entry, name: joinPath(directory.name, entry.name) }, true);
-    }
+function listDirectory(sys: System, directory: ListedFile, options: Options): void {
+  const names = sys.disk
+    .list(directory.path)
+    .filter((name) => options.has('a', 'A') || !name.startsWith('.'));
+  if (options.has('a')) names.push('.', '..');
+  const unsorted = names.map((name) => {
+    const path = resolvePath(directory.path, name);
+    return { name, path, stat: entryAt(sys, path) };
+  });
+  const entries = sort(unsorted, options);
+  if (options.has('l')) {
+    const kilobytes = entries.reduce((sum, { stat }) => sum + kilobytesOf(stat), 0);
+    sys.print(`total ${options.has('h') ? humanSize(kilobytes * 1_024) : kilobytes}`);
   }
-
-  private entriesOf({ path }: Listed): Listed[] {
-    const { sys, options } = this;
-    const isHidden = (name: string): boolean => name.startsWith('.');
-    const names = sys.disk
-      .list(path)
-      .filter((name) => options.has('a') || options.has('A') || !isHidden(name));
-    if (options.has('a')) names.push('.', '..');
-    const entries = names.map((name) => {
-      const full = resolvePath(path, name);
-      return { name, path: full, stat: entryAt(sys, full) };
-    });
-    return sort(entries, options);
+  sys.stdout.write(formatEntries(sys, entries, options));
+  if (!options.has('R')) return;
+  for (const entry of entries) {
+    if (entry.stat.kind !== 'directory' || entry.name === '.' || entry.name === '..') continue;
+    const name = joinPath(directory.name, entry.name);
+    sys.print('');
+    sys.print(`${name}:`);
+    listDirectory(sys, { ...entry, name }, options);
   }
 }
 
-/** A link to a directory is listed as the directory, but for `-l` and `-d`. */
+/** Follows a symbolic link, except with `-l` or `-d`. */
 function operandAt(sys: System, path: string, options: Options): Entry {
   const entry = entryAt(sys, path);
-  if (entry.kind !== 'link' || options.has('l') || options.has('d')) return entry;
+  if (entry.kind !== 'link' || options.has('l', 'd')) return entry;
   return sys.disk.exists(path) ? sys.disk.stat(path) : entry;
 }
 
-function sort(entries: readonly Listed[], options: Options): Listed[] {
-  const sorted = [...entries].sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)));
+function sort(entries: readonly ListedFile[], options: Options): ListedFile[] {
+  const sorted = entries.toSorted((a, b) => compare(a.name, b.name));
   if (options.has('t')) sorted.sort((a, b) => b.stat.modifiedMs - a.stat.modifiedMs);
   return options.has('r') ? sorted.reverse() : sorted;
 }
 
-function formatEntries(sys: System, entries: readonly Listed[], options: Options): string {
+function formatEntries(sys: System, entries: readonly ListedFile[], options: Options): string {
   if (!options.has('l')) return entries.map(({ name }) => `${name}\n`).join('');
   const rows = entries.map((entry) => ({
     entry,
@@ -122,11 +99,10 @@ function formatEntries(sys: System, entries: readonly Listed[], options: Options
   const groupWidth = widest(entries.map(({ stat }) => stat.group));
   return rows
     .map(({ entry: { name, stat }, links, size }) => {
-      const kind = { directory: 'd', file: '-', link: 'l' }[stat.kind];
       const shown = stat.target === undefined ? name : `${name} -> ${stat.target}`;
       const owner = `${stat.owner.padEnd(ownerWidth)} ${stat.group.padEnd(groupWidth)}`;
       const counts = `${links.padStart(linksWidth)} ${owner} ${size.padStart(sizeWidth)}`;
-      return `${kind}${modeText(stat.mode)} ${counts} ${dateOf(sys, stat)} ${shown}\n`;
+      return `${formatMode(stat)} ${counts} ${dateOf(sys, stat)} ${shown}\n`;
     })
     .join('');
 }
@@ -138,7 +114,7 @@ function dateOf(sys: System, { modifiedMs }: Entry): string {
 }
 
 /** A directory has a link from its parent, from itself and from each subdirectory. */
-function linksOf(sys: System, { path, stat }: Listed): number {
+function linksOf(sys: System, { path, stat }: ListedFile): number {
   if (stat.kind !== 'directory') return 1;
   const inside = sys.disk.list(path).map((name) => entryAt(sys, joinPath(path, name)));
   return 2 + inside.filter(({ kind }) => kind === 'directory').length;

@@ -1,16 +1,16 @@
 /** lsof: the processes that use TCP ports. Addresses are not replaced by names. */
 
+import type { SocketInfo, System } from '../../../core/plugin/index.ts';
 import { printColumns } from '../lib/columns.ts';
-import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { rawCommand } from '../lib/command.ts';
+import { CommandError, NotModelled } from '../lib/errors.ts';
+import { parseOptions } from '../lib/options.ts';
 import { commandName } from '../lib/process-table.ts';
-import type { SocketInfo, System } from '../lib/system.ts';
 
 const HEAD = ['COMMAND', 'PID', 'USER', 'FD', 'TYPE', 'DEVICE', 'SIZE/OFF', 'NODE', 'NAME'];
 const ENDS = /^4?(?:tcp)?(?:@([^:]+))?(?::(.+))?$/i;
 
-export const lsof = command({
+export const lsof = rawCommand({
   name: 'lsof',
   summary: 'Lists the processes that use TCP ports',
   usage: 'lsof [-tnP] -i [[TCP]:PORT] [-sTCP:LISTEN|ESTABLISHED]',
@@ -28,7 +28,7 @@ export const lsof = command({
     const state = /^tcp:(listen|established)$/i.exec(options.value('s') ?? '')?.[1]?.toUpperCase();
     const found = sys.net
       .sockets()
-      .filter(choiceOf(wanted))
+      .filter(parseAddressFilter(wanted))
       .filter((socket) => state === undefined || socket.state === state)
       .sort((a, b) => a.pid - b.pid);
     if (found.length === 0) return 1;
@@ -39,17 +39,16 @@ export const lsof = command({
   },
 });
 
-/** `:9000`, `TCP:9000,9001`, `TCP@m1:9000-9010` */
-function choiceOf(wanted: string): (socket: SocketInfo) => boolean {
+/** Parses the value of `-i`: `:9000`, `TCP:9000,9001`, `TCP@m1:9000-9010`. */
+function parseAddressFilter(wanted: string): (socket: SocketInfo) => boolean {
   const [match, host, ports] = ENDS.exec(wanted) ?? [];
-  const hint = { hint: false };
   if (match === undefined)
-    throw new UsageError(`unknown protocol name (${wanted}) in: -i ${wanted}`, hint);
+    throw new CommandError(`unknown protocol name (${wanted}) in: -i ${wanted}`);
   if (host !== undefined) throw new NotModelled('addresses');
   if (ports === undefined) return () => true;
   const ranges = ports.split(',').map((part) => {
     const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(part) ?? [];
-    if (first === undefined) throw new UsageError(`unknown service ${part} in: -i ${wanted}`, hint);
+    if (first === undefined) throw new CommandError(`unknown service ${part} in: -i ${wanted}`);
     return [Number(first), Number(last)] as const;
   });
   return ({ local, remote }) =>

@@ -1,46 +1,39 @@
-/** mkdir: makes directories. */
+/** mkdir and rmdir: create directories, and remove empty ones. */
 
+import { type System, SystemError } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { statOf } from '../lib/files.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
-import { resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
+import { reasonOf } from '../lib/errors.ts';
+import { forEachPath, statOf } from '../lib/files.ts';
+import { expectOperands } from '../lib/options.ts';
+import { directoryName, resolvePath } from '../lib/paths.ts';
 
 export const mkdir = command({
   name: 'mkdir',
   summary: 'Creates directories',
   usage: 'mkdir [-p] DIRECTORY...',
-  main(sys, args) {
-    const options = parseOptions(args, { flags: 'p', long: { parents: 'p' } });
-    if (options.operands.length === 0) throw new UsageError('missing operand');
+  options: { flags: 'p', long: { parents: 'p' } },
+  main(sys, options) {
     let code = 0;
-    for (const path of options.operands) {
+    for (const path of expectOperands(options.operands, 1)) {
       const failed = options.has('p') ? makeParents(sys, path) : make(sys, path);
-      if (failed === undefined) continue;
-      sys.stderr.write(`mkdir: cannot create directory ‘${failed.path}’: ${failed.reason}\n`);
-      code = 1;
+      if (failed) code = sys.fail(1, `mkdir: cannot create directory ${failed}`);
     }
     return code;
   },
 });
 
-interface Failure {
-  readonly path: string;
-  readonly reason: string;
-}
-
-function make(sys: System, path: string): Failure | undefined {
+/** @returns the path and the reason if it fails */
+function make(sys: System, path: string): string | undefined {
   try {
     sys.disk.mkdir(resolvePath(sys.cwd, path));
     return undefined;
   } catch (error) {
-    return { path, reason: reasonOf(error) };
+    return `‘${path}’: ${reasonOf(error)}`;
   }
 }
 
 /** Creates the directories from the top. The error names the first one that fails. */
-function makeParents(sys: System, path: string): Failure | undefined {
+function makeParents(sys: System, path: string): string | undefined {
   const names = path.split('/');
   for (let count = 1; count <= names.length; count += 1) {
     const prefix = names.slice(0, count).join('/');
@@ -48,10 +41,28 @@ function makeParents(sys: System, path: string): Failure | undefined {
     const kind = statOf(sys, prefix)?.kind;
     if (kind === 'directory') continue;
     const isLast = count === names.length;
-    if (kind === 'file')
-      return { path: prefix, reason: isLast ? 'File exists' : 'Not a directory' };
+    if (kind === 'file') return `‘${prefix}’: ${isLast ? 'File exists' : 'Not a directory'}`;
     const failed = make(sys, prefix);
     if (failed) return failed;
   }
   return undefined;
 }
+
+export const rmdir = command({
+  name: 'rmdir',
+  summary: 'Removes empty directories',
+  usage: 'rmdir [-p] DIRECTORY...',
+  options: { flags: 'p', long: { parents: 'p' } },
+  main(sys, options) {
+    const failure = (name: string) => `rmdir: failed to remove '${name}'`;
+    return forEachPath(sys, expectOperands(options.operands, 1), failure, (name) => {
+      for (let path = name; path !== '.' && path !== '/'; path = directoryName(path)) {
+        const absolute = resolvePath(sys.cwd, path);
+        if (sys.disk.stat(absolute).kind !== 'directory') throw new SystemError('ENOTDIR', path);
+        if (sys.disk.list(absolute).length > 0) throw new SystemError('ENOTEMPTY', path);
+        sys.disk.remove(absolute, { recursive: true });
+        if (!options.has('p')) break;
+      }
+    });
+  },
+});

@@ -1,8 +1,7 @@
-/** mktemp: creates a file or directory with a name that nobody has. */
+/** mktemp: creates a file or directory with an unused name. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { CommandError, reasonOf, UsageError } from '../lib/errors.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
 
 const LETTERS = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'];
@@ -11,26 +10,22 @@ export const mktemp = command({
   name: 'mktemp',
   summary: 'Creates a temporary file or directory, and prints its name',
   usage: 'mktemp [-dqtu] [-p DIR] [--suffix=TEXT] [TEMPLATE]',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'dqtu',
-      values: 'p',
-      longValues: 'S',
-      long: { directory: 'd', quiet: 'q', 'dry-run': 'u', tmpdir: 'p', suffix: 'S' },
-    });
+  options: {
+    flags: 'dqtu',
+    values: 'p',
+    longValues: 'S',
+    long: { directory: 'd', quiet: 'q', 'dry-run': 'u', tmpdir: 'p', suffix: 'S' },
+  },
+  main(sys, options) {
     const [template = 'tmp.XXXXXXXXXX', extra] = options.operands;
     if (extra !== undefined) throw new UsageError('too many templates');
-    const found = /^(.*?)(X+)([^X/]*)$/s.exec(template);
-    if (!found || found[2]!.length < 3) {
-      throw new UsageError(`too few X's in template ‘${template}’`, { hint: false });
-    }
-    const [, start = '', places = '', end = ''] = found;
+    const [, start = '', places = '', end = ''] = /^(.*?)(X+)([^X/]*)$/s.exec(template) ?? [];
+    if (places.length < 3) throw new CommandError(`too few X's in template ‘${template}’`);
     const usual = sys.env.get('TMPDIR') || '/tmp';
     const isPlaced = options.operands.length === 0 || options.has('t');
     const folder = options.value('p') ?? (isPlaced ? usual : undefined);
     if (options.has('t') && template.includes('/')) {
-      const message = `invalid template, ‘${template}’, contains directory separator`;
-      throw new UsageError(message, { hint: false });
+      throw new CommandError(`invalid template, ‘${template}’, contains directory separator`);
     }
     const place = (name: string) => (folder === undefined ? name : joinPath(folder, name));
     const suffix = `${end}${options.value('S') ?? ''}`;
@@ -50,9 +45,8 @@ export const mktemp = command({
       } catch (error) {
         if (options.has('q')) return 1;
         const shown = place(`${template}${options.value('S') ?? ''}`);
-        return sys.fail(
-          1,
-          `mktemp: failed to create ${kind} via template ‘${shown}’: ${reasonOf(error)}`,
+        throw new CommandError(
+          `failed to create ${kind} via template ‘${shown}’: ${reasonOf(error)}`,
         );
       }
       sys.print(path);

@@ -1,32 +1,38 @@
 /** nc: checks whether a TCP port of a host is open (`-z`), or exchanges data with it. */
 
+import {
+  type Connection,
+  ERRNO_TEXT,
+  type System,
+  type Timer,
+} from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { parseOptions } from '../lib/options.ts';
-import { type Connection, ERRNO_TEXT, type System } from '../lib/system.ts';
 
 export const nc = command({
   name: 'nc',
   summary: 'Tests a TCP port, or sends data to it',
   usage: 'nc [-z] [-v] [-w SECONDS] [-q SECONDS] HOST PORT',
-  async main(sys, args) {
-    const options = parseOptions(args, { flags: 'zvN', values: 'wq' });
+  options: { flags: 'zvN', values: 'wq' },
+  async main(sys, options) {
     const [host, port] = options.operands;
     if (host === undefined || port === undefined) {
-      sys.stderr.write('usage: nc -z [-v] [-w timeout] [destination] [port]\n');
-      return 1;
+      return sys.fail(1, 'usage: nc -z [-v] [-w timeout] [destination] [port]');
     }
-    const seconds = options.value('w');
     if (!/^\d+$/.test(port)) return sys.fail(1, `nc: port number invalid: ${port}`);
     if (Number(port) < 1 || Number(port) > 65_535)
       return sys.fail(1, `nc: port number too ${Number(port) < 1 ? 'small' : 'large'}: ${port}`);
+    const timeoutMs = Number(options.value('w') ?? 0) * 1_000;
     const quitMs = Number(options.value('q') ?? -1) * 1_000;
-    const reached = {
-      host,
-      port: Number(port),
-      timeoutMs: seconds && Number(seconds) * 1_000,
-      quitMs,
-    };
-    const failure = await (options.has('z') ? failureOf : talk)(sys, reached);
+    const failure = await sys.promise<string | undefined>((resolve) => {
+      const connection = sys.net.connect(host, Number(port), timeoutMs ? { timeoutMs } : {});
+      const close = () => {
+        connection.close();
+        resolve(undefined);
+      };
+      connection.onError = ({ code }) => resolve(ERRNO_TEXT[code]);
+      if (options.has('z')) connection.onOpen = close;
+      else exchangeData(sys, connection, { idleMs: timeoutMs, quitMs }, close);
+    });
     if (failure === undefined) {
       if (options.has('v')) {
         sys.stderr.write(`Connection to ${host} ${port} port [tcp/*] succeeded!\n`);
@@ -42,55 +48,31 @@ export const nc = command({
   },
 });
 
-interface Reached {
-  readonly host: string;
-  readonly port: number;
-  /** For the connection, and for each silence. */
-  readonly timeoutMs: number | '' | undefined;
-  /** The wait after the end of the input; negative: no limit. */
-  readonly quitMs: number;
-}
-
-/** @returns the error, or undefined if the port is open */
-function failureOf(sys: System, { host, port, timeoutMs }: Reached): Promise<string | undefined> {
-  return sys.promise((resolve) => {
-    const connection = sys.net.connect(host, port, timeoutMs ? { timeoutMs } : {});
-    connection.onOpen = () => {
-      connection.close();
-      resolve(undefined);
-    };
-    connection.onError = ({ code }) => resolve(ERRNO_TEXT[code]);
-  });
-}
-
-/** Sends standard input and prints the received data until the other side closes. */
-function talk(
+/**
+ * Sends standard input and prints the received data. Calls `close` when the peer has closed, after
+ * `idleMs` without data (0: never), or `quitMs` after the end of the input (negative: never).
+ */
+function exchangeData(
   sys: System,
-  { host, port, timeoutMs, quitMs }: Reached,
-): Promise<string | undefined> {
-  return sys.promise((resolve) => {
-    const connection = sys.net.connect(host, port, timeoutMs ? { timeoutMs } : {});
-    const end = () => {
-      connection.close();
-      resolve(undefined);
-    };
-    let silence: { cancel(): void } | undefined;
-    const heard = () => {
-      silence?.cancel();
-      if (timeoutMs) silence = sys.timer(timeoutMs, end);
-    };
-    connection.onOpen = () => {
-      heard();
-      // With -q 0, an answer that comes at once is still read.
-      void send(sys, connection).then(() => quitMs >= 0 && sys.timer(Math.max(quitMs, 10), end));
-    };
-    connection.onData = (bytes) => {
-      heard();
-      sys.stdout.write(bytes);
-    };
-    connection.onEnd = end;
-    connection.onError = ({ code }) => resolve(ERRNO_TEXT[code]);
-  });
+  connection: Connection,
+  { idleMs, quitMs }: { readonly idleMs: number; readonly quitMs: number },
+  close: () => void,
+): void {
+  let idleTimer: Timer | undefined;
+  const restartIdleTimer = () => {
+    idleTimer?.cancel();
+    if (idleMs) idleTimer = sys.timer(idleMs, close);
+  };
+  connection.onOpen = () => {
+    restartIdleTimer();
+    // With -q 0, an immediate reply is still read.
+    void send(sys, connection).then(() => quitMs >= 0 && sys.timer(Math.max(quitMs, 10), close));
+  };
+  connection.onData = (bytes) => {
+    restartIdleTimer();
+    sys.stdout.write(bytes);
+  };
+  connection.onEnd = close;
 }
 
 /** The end of standard input does not close the connection: a reply may still follow. */

@@ -1,18 +1,17 @@
 /** nohup: runs a command that survives its terminal. Output never goes to a terminal here. */
 
-import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { UsageError } from '../lib/options.ts';
+import { rawCommand } from '../lib/command.ts';
+import { NotModelled, UsageError } from '../lib/errors.ts';
 import { relay } from '../lib/relay.ts';
 
-export const nohup = command({
+export const nohup = rawCommand({
   name: 'nohup',
   summary: 'Runs a command that keeps running when its terminal closes',
   usage: 'nohup COMMAND [ARG]...',
   main(sys, args) {
     const argv = args[0] === '--' ? args.slice(1) : args;
     const [word] = argv;
-    if (word === undefined) throw new UsageError('missing operand', { code: 125 });
+    if (word === undefined) throw new UsageError('missing operand', 125);
     if (word.startsWith('-')) throw new NotModelled(`option ${word}`);
     sys.onSignal('HUP', () => {});
     const options = { env: sys.env, detached: true };

@@ -1,21 +1,20 @@
-/** paste: joins the lines of files side by side, or with -s those of each file. */
+/** paste: joins the lines of files side by side. With -s, it joins all lines of each file. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { linesOf, readText } from '../lib/files.ts';
-import { parseOptions } from '../lib/options.ts';
+import { reasonOf } from '../lib/errors.ts';
+import { linesOf, orStdin, readText } from '../lib/files.ts';
 import { expandEscapes } from '../shell/ansi-string.ts';
 
 export const paste = command({
   name: 'paste',
   summary: 'Joins lines of files',
   usage: 'paste [-s] [-d CHARS] [FILE]...',
-  async main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 's',
-      values: 'd',
-      long: { serial: 's', delimiters: 'd' },
-    });
+  options: {
+    flags: 's',
+    values: 'd',
+    long: { serial: 's', delimiters: 'd' },
+  },
+  async main(sys, options) {
     const list = (options.value('d') ?? '\t').replaceAll('\\0', '\0');
     const joints = [...expandEscapes(list, 'printf').text];
     const join = (cells: readonly string[]) => {
@@ -23,9 +22,9 @@ export const paste = command({
         const joint = joints.length > 0 ? joints[(at - 1) % joints.length]! : '';
         return at === 0 ? cell : `${joint === '\0' ? '' : joint}${cell}`;
       });
-      sys.stdout.write(`${text.join('')}\n`);
+      sys.print(text.join(''));
     };
-    const paths = options.operands.length > 0 ? options.operands : ['-'];
+    const paths = orStdin(options.operands);
     /** `paste - -` takes the lines of standard input in turn. */
     const files = new Map<string, string[]>();
     let code = 0;

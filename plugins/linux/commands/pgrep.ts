@@ -1,21 +1,61 @@
-/** pgrep: finds processes by name, or with -f by their command line. */
+/** pgrep and pkill: list or signal processes by name, or with -f by their command line. */
 
-import { command } from '../lib/command.ts';
-import { commandName, searchProcesses } from '../lib/process-table.ts';
+import type { ProcessInfo, System } from '../../../core/plugin/index.ts';
+import { command, rawCommand } from '../lib/command.ts';
+import { CommandError, NotModelled } from '../lib/errors.ts';
+import { type Options, parseOptions } from '../lib/options.ts';
+import { PatternError, translateRegex } from '../lib/posix-regex.ts';
+import { commandLine, commandName, sortedProcesses } from '../lib/process-table.ts';
+import { chooseSignal, SIGNAL_OPTION } from '../lib/signals.ts';
 
 export const pgrep = command({
   name: 'pgrep',
   summary: 'Finds processes by name',
   usage: 'pgrep [-fxlc] PATTERN',
-  main(sys, args) {
-    const { found, isLong, isCount } = searchProcesses(sys, 'pgrep', args, false);
-    if (isCount) sys.stdout.write(`${found.length}\n`);
+  options: { flags: 'fxlc', usageCode: 2 },
+  main(sys, options) {
+    const found = searchProcesses(sys, 'pgrep', options);
+    if (options.has('c')) sys.print(String(found.length));
     else {
-      for (const process of found) {
-        const name = isLong ? ` ${commandName(process)}` : '';
-        sys.stdout.write(`${process.pid}${name}\n`);
-      }
+      for (const info of found)
+        sys.print(`${info.pid}${options.has('l') ? ` ${commandName(info)}` : ''}`);
     }
     return found.length > 0 ? 0 : 1;
   },
 });
+
+export const pkill = rawCommand({
+  name: 'pkill',
+  summary: 'Signals processes by name',
+  usage: 'pkill [-SIGNAL] [-fx] PATTERN',
+  main(sys, args) {
+    const [first = '', ...rest] = args;
+    const hasSignal = SIGNAL_OPTION.test(first);
+    const choice = chooseSignal(hasSignal ? first.slice(1) : 'TERM');
+    if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
+    const options = parseOptions(hasSignal ? rest : args, { flags: 'fx', usageCode: 2 });
+    const found = searchProcesses(sys, 'pkill', options);
+    if ('signal' in choice) for (const { pid } of found) sys.kill(pid, choice.signal);
+    return found.length > 0 ? 0 : 1;
+  },
+});
+
+function searchProcesses(sys: System, name: string, options: Options): ProcessInfo[] {
+  const [pattern, extra] = options.operands;
+  const hint = `Try \`${name} --help' for more information.`;
+  if (pattern === undefined) throw new CommandError(`no matching criteria specified\n${hint}`, 2);
+  if (extra !== undefined) throw new CommandError(`only one pattern can be provided\n${hint}`, 2);
+  const matcher = compile(pattern, options.has('x'));
+  const textOf = options.has('f') ? commandLine : commandName;
+  return sortedProcesses(sys).filter((info) => info.pid !== sys.pid && matcher.test(textOf(info)));
+}
+
+function compile(pattern: string, isExact: boolean): RegExp {
+  try {
+    const source = translateRegex(pattern, 'extended');
+    return new RegExp(isExact ? `^(?:${source})$` : source, 'u');
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error;
+    throw new CommandError(error.message, 2);
+  }
+}

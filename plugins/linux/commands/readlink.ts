@@ -2,7 +2,6 @@
 
 import { type Command, command } from '../lib/command.ts';
 import { isDirectory, realPath, statOf } from '../lib/files.ts';
-import { parseOptions } from '../lib/options.ts';
 import { directoryName, resolvePath } from '../lib/paths.ts';
 
 function resolver(name: string, usage: string, isReadlink: boolean): Command {
@@ -10,13 +9,13 @@ function resolver(name: string, usage: string, isReadlink: boolean): Command {
     name,
     summary: isReadlink ? 'Prints the target of a symbolic link' : 'Prints a path without links',
     usage,
-    main(sys, args) {
-      const options = parseOptions(args, {
-        flags: 'fenmqs',
-        long: { canonicalize: 'f', 'canonicalize-existing': 'e', 'canonicalize-missing': 'm' },
-      });
+    options: {
+      flags: 'fenmqs',
+      long: { canonicalize: 'f', 'canonicalize-existing': 'e', 'canonicalize-missing': 'm' },
+    },
+    main(sys, options) {
       const end = options.has('n') ? '' : '\n';
-      const follows = !isReadlink || ['f', 'e', 'm'].some((letter) => options.has(letter));
+      const follows = !isReadlink || options.has('f', 'e', 'm');
       let code = 0;
       for (const path of options.operands) {
         const written = resolvePath(sys.cwd, path);

@@ -1,35 +1,30 @@
 /** rm: removes files, and with -r whole trees. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { reasonOf, UsageError } from '../lib/errors.ts';
 import { statOf } from '../lib/files.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 
 export const rm = command({
   name: 'rm',
   summary: 'Removes files, or directories with -r',
   usage: 'rm [-rf] [FILE]...',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'rRf',
-      long: { recursive: 'r', force: 'f' },
-    });
-    const isRecursive = options.has('r') || options.has('R');
+  options: {
+    flags: 'rRf',
+    long: { recursive: 'r', force: 'f' },
+  },
+  main(sys, options) {
+    const isRecursive = options.has('r', 'R');
     if (options.operands.length === 0 && !options.has('f')) throw new UsageError('missing operand');
     let code = 0;
-    const complain = (message: string): void => {
-      sys.stderr.write(`rm: ${message}\n`);
-      code = 1;
-    };
     for (const path of options.operands) {
       const absolute = resolvePath(sys.cwd, path);
       if (isRecursive && /(^|\/)\.\.?\/*$/.test(path)) {
-        complain(`refusing to remove '.' or '..' directory: skipping '${path}'`);
+        code = sys.fail(1, `rm: refusing to remove '.' or '..' directory: skipping '${path}'`);
         continue;
       }
       if (isRecursive && absolute === '/') {
-        complain(`it is dangerous to operate recursively on '${path}'`);
+        code = sys.fail(1, `rm: it is dangerous to operate recursively on '${path}'`);
         sys.stderr.write('rm: use --no-preserve-root to override this failsafe\n');
         continue;
       }
@@ -39,8 +34,8 @@ export const rm = command({
       try {
         sys.disk.remove(absolute, { recursive: isRecursive });
       } catch (error) {
-        const isDirectory = stat?.kind === 'directory';
-        complain(`cannot remove '${path}': ${isDirectory ? 'Is a directory' : reasonOf(error)}`);
+        const reason = stat?.kind === 'directory' ? 'Is a directory' : reasonOf(error);
+        code = sys.fail(1, `rm: cannot remove '${path}': ${reason}`);
       }
     }
     return code;

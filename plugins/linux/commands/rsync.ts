@@ -3,31 +3,28 @@
  * over the channel of scp, so it prints no figures about bytes on the wire.
  */
 
+import { type FileStat, type System, SystemError } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
+import { failureOf, NotModelled } from '../lib/errors.ts';
 import { excluding } from '../lib/exclude.ts';
-import { reasonOf } from '../lib/failure.ts';
 import { statOf } from '../lib/files.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
 import { parseOptions } from '../lib/options.ts';
 import { baseName, joinPath, resolvePath, stripSlashes } from '../lib/paths.ts';
-import type { FileStat, System } from '../lib/system.ts';
-import { parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
+import { parseDestination, type SshChannel, SshFailure } from '../ssh/client.ts';
 import { RemoteFiles } from '../ssh/files.ts';
-import { loggedIn } from '../ssh/log-in.ts';
+import { openLoggedIn } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
 import { parsePlace } from './scp.ts';
 
-type Files = Pick<
-  RemoteFiles,
-  'stat' | 'list' | 'read' | 'mkdir' | 'write' | 'remove' | 'readLink' | 'symlink'
->;
+/** The files of one side of the transfer, local or remote. */
+type Files = Pick<RemoteFiles, keyof RemoteFiles>;
 
-interface How {
+interface CopyOptions {
   readonly isRecursive: boolean;
   readonly isVerbose: boolean;
   readonly keepsLinks: boolean;
   readonly deletes: boolean;
-  /** By the path below the top of the transfer. That of a directory ends with `/`. */
+  /** Takes a path relative to the top of the transfer, with a trailing `/` for a directory. */
   readonly isExcluded: (name: string) => boolean;
 }
 
@@ -50,17 +47,17 @@ export const rsync = command({
   summary: 'Copies the files that differ, also between hosts',
   usage: 'rsync [-arlvz] [--delete] [--exclude PATTERN] SOURCE... TARGET',
   startup: { minMs: 50, maxMs: 100 },
-  async main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'arvzlptgochqP',
-      values: 'e',
-      longValues: '!',
-      long: LONG,
-    });
+  options: {
+    flags: 'arvzlptgochqP',
+    values: 'e',
+    longValues: '!',
+    long: LONG,
+  },
+  async main(sys, options) {
     const [shell, ...forShell] = (options.value('e') ?? 'ssh').trim().split(/\s+/);
     if (shell !== 'ssh') throw new NotModelled(`the remote shell ${shell}`);
     const settings = readSshSettings(parseOptions(forShell, { values: 'opi' }), 'p');
-    const isRecursive = options.has('a') || options.has('r');
+    const isRecursive = options.has('a', 'r');
     if (options.has('-') && !isRecursive) {
       return sys.fail(1, 'rsync: --delete does not work without --recursive (-r) or --dirs (-d).');
     }
@@ -79,24 +76,20 @@ export const rsync = command({
       if (place === undefined) return localFiles(sys);
       const { user, host } = parseDestination(sys, place);
       const to = { user, host, ...settings };
-      const opened = await SshChannel.open(sys, to);
-      channel = opened;
-      await loggedIn(sys, opened, to, async (login) => (await opened.logIn(login)) || undefined);
-      return new RemoteFiles(opened);
+      channel = await openLoggedIn(sys, to);
+      return new RemoteFiles(channel);
     };
     try {
       const copy = new Copy(sys, await filesOf(from), await filesOf(target.host), {
         isRecursive,
         isVerbose: options.has('v'),
-        keepsLinks: options.has('a') || options.has('l'),
+        keepsLinks: options.has('a', 'l'),
         deletes: options.has('-'),
         isExcluded: excluding(options, '!'),
       });
-      copy.say(`${from === undefined ? 'sending' : 'receiving'} incremental file list`);
-      return await copy.all(
-        sources.map(({ path }) => path),
-        target.path,
-      );
+      copy.printVerbose(`${from === undefined ? 'sending' : 'receiving'} incremental file list`);
+      const paths = sources.map(({ path }) => path);
+      return await copy.all(paths, target.path);
     } catch (error) {
       if (!(error instanceof SshFailure)) throw error;
       return sys.fail(255, `${error.message}\nrsync error: unexplained error (code 255)`);
@@ -114,19 +107,20 @@ class Copy {
     private readonly sys: System,
     private readonly from: Files,
     private readonly to: Files,
-    private readonly how: How,
+    private readonly options: CopyOptions,
   ) {}
 
-  say(line: string): void {
-    if (this.how.isVerbose) this.sys.print(line);
+  printVerbose(line: string): void {
+    if (this.options.isVerbose) this.sys.print(line);
   }
 
-  /** A source that ends with `/` stands for what is in it. Only a single file can get a new name. */
+  /** A source with a trailing `/` means its contents. Only a single file can be renamed. */
   async all(sources: readonly string[], target: string): Promise<number> {
     for (const source of sources) {
       const stat = await this.from.stat(source);
-      if (!stat) this.complain(`[sender] link_stat "${source}" failed: No such file or directory`);
-      else if (stat.kind === 'directory' && !this.how.isRecursive) {
+      if (!stat)
+        this.reportError(`[sender] link_stat "${source}" failed: No such file or directory`);
+      else if (stat.kind === 'directory' && !this.options.isRecursive) {
         this.sys.print(`skipping directory ${baseName(source)}`);
       } else {
         const name = /(^|\/)\.?$/.test(source) ? '' : baseName(source);
@@ -136,21 +130,25 @@ class Copy {
         if (!known && !isRenamed) {
           const failed = await this.to.mkdir(target);
           if (failed !== undefined) {
-            this.complain(`[Receiver] mkdir "${target}" failed: ${failed}`);
+            this.reportError(`[Receiver] mkdir "${target}" failed: ${failed}`);
             return this.sys.fail(FILE_IO, `rsync error: error in file IO (code ${FILE_IO})`);
           }
-          this.say(`created directory ${stripSlashes(target)}${name === '' ? '\n./' : ''}`);
+          this.printVerbose(
+            `created directory ${stripSlashes(target)}${name === '' ? '\n./' : ''}`,
+          );
         }
         await this.entry(source, stat, isRenamed ? target : joinPath(target, name), name);
       }
     }
-    this.say(`\ntotal size is ${String(this.totalBytes).replace(/\B(?=(\d{3})+$)/g, ',')}`);
+    this.printVerbose(
+      `\ntotal size is ${String(this.totalBytes).replace(/\B(?=(\d{3})+$)/g, ',')}`,
+    );
     if (!this.isPartial) return 0;
     const why = 'some files/attrs were not transferred (see previous errors)';
     return this.sys.fail(PARTIAL, `rsync error: ${why} (code ${PARTIAL})`);
   }
 
-  /** `name` is empty for the top of the transfer. `stat` is that of what a link points to. */
+  /** `name` is empty for the top of the transfer. `stat` follows symbolic links. */
   private async entry(
     source: string,
     stat: FileStat | undefined,
@@ -159,18 +157,18 @@ class Copy {
   ): Promise<void> {
     const link = name === '' ? undefined : await this.from.readLink(source);
     const isDirectory = link === undefined && stat?.kind === 'directory';
-    if (name !== '' && this.how.isExcluded(isDirectory ? `${name}/` : name)) return;
+    if (name !== '' && this.options.isExcluded(isDirectory ? `${name}/` : name)) return;
     if (link !== undefined) return this.link(link, target, name);
     const known = await this.to.stat(target);
     if (!isDirectory) return stat && this.file(source, stat, target, known, name);
     if (known?.kind !== 'directory') {
       const failed = await this.to.mkdir(target);
       if (failed !== undefined)
-        return this.complain(`[generator] mkdir "${target}" failed: ${failed}`);
-      this.say(`${name}/`);
+        return this.reportError(`[generator] mkdir "${target}" failed: ${failed}`);
+      this.printVerbose(`${name}/`);
     }
     const names = await this.from.list(source);
-    if (this.how.deletes) await this.prune(target, name, names);
+    if (this.options.deletes) await this.prune(target, name, names);
     const children: (readonly [string, FileStat | undefined])[] = [];
     for (const child of names)
       children.push([child, await this.from.stat(joinPath(source, child))]);
@@ -181,7 +179,7 @@ class Copy {
     }
   }
 
-  /** Deletes what the source does not have, but nothing that is excluded. Returns whether all has gone. */
+  /** Deletes the entries that are neither in `kept` nor excluded. Returns false if an excluded one remains. */
   private async prune(target: string, name: string, kept: readonly string[]): Promise<boolean> {
     let isEmpty = true;
     for (const child of (await this.to.list(target)).filter((entry) => !kept.includes(entry))) {
@@ -190,26 +188,26 @@ class Copy {
       const isDirectory = !isLink && (await this.to.stat(path))?.kind === 'directory';
       const shown = below(name, child) + (isDirectory ? '/' : '');
       const stays =
-        this.how.isExcluded(shown) ||
+        this.options.isExcluded(shown) ||
         (isDirectory && !(await this.prune(path, below(name, child), [])));
       const failed = stays ? undefined : await this.to.remove(path);
       if (failed !== undefined)
-        this.complain(`[generator] delete_file: unlink(${shown}) failed: ${failed}`);
-      else if (!stays) this.say(`deleting ${shown}`);
+        this.reportError(`[generator] delete_file: unlink(${shown}) failed: ${failed}`);
+      else if (!stays) this.printVerbose(`deleting ${shown}`);
       isEmpty &&= !stays;
     }
     return isEmpty;
   }
 
   private async link(to: string, target: string, name: string): Promise<void> {
-    if (!this.how.keepsLinks) return void this.sys.print(`skipping non-regular file "${name}"`);
+    if (!this.options.keepsLinks) return void this.sys.print(`skipping non-regular file "${name}"`);
     const old = await this.to.readLink(target);
     if (old === to) return;
     if (old !== undefined || (await this.to.stat(target))?.kind === 'file')
       await this.to.remove(target);
     const failed = await this.to.symlink(to, target);
-    if (failed === undefined) this.say(`${name} -> ${to}`);
-    else this.complain(`[generator] symlink "${target}" -> "${to}" failed: ${failed}`);
+    if (failed === undefined) this.printVerbose(`${name} -> ${to}`);
+    else this.reportError(`[generator] symlink "${target}" -> "${to}" failed: ${failed}`);
   }
 
   private async file(
@@ -221,15 +219,15 @@ class Copy {
   ): Promise<void> {
     this.totalBytes += stat.size;
     const content = await this.from.read(source);
-    if (!content) return this.complain(`[sender] send_files failed to open "${source}"`);
+    if (!content) return this.reportError(`[sender] send_files failed to open "${source}"`);
     const old = known?.size === stat.size ? await this.to.read(target) : undefined;
     if (old?.every((byte, at) => byte === content[at])) return;
     const failed = await this.to.write(target, content, stat);
-    if (failed === undefined) this.say(name);
-    else this.complain(`[receiver] mkstemp "${target}" failed: ${failed}`);
+    if (failed === undefined) this.printVerbose(name);
+    else this.reportError(`[receiver] mkstemp "${target}" failed: ${failed}`);
   }
 
-  private complain(text: string): void {
+  private reportError(text: string): void {
     this.isPartial = true;
     this.sys.stderr.write(`rsync: ${text}\n`);
   }
@@ -237,41 +235,26 @@ class Copy {
 
 const below = (name: string, child: string) => (name === '' ? child : `${name}/${child}`);
 
-/** This host's disk, with the answers of a remote one. */
+/** This host's disk, behind the interface of a remote one. */
 function localFiles(sys: System): Files {
   const { disk } = sys;
   const at = (path: string) => resolvePath(sys.cwd, path);
-  const tried = async <T>(act: () => T, otherwise: (reason: string) => T): Promise<T> => {
+  const tryRead = async <T>(read: () => T): Promise<T | undefined> => {
     try {
-      return act();
+      return read();
     } catch (error) {
-      return otherwise(reasonOf(error));
+      if (error instanceof SystemError) return undefined;
+      throw error;
     }
   };
-  const changed = (act: () => void) =>
-    tried<string | undefined>(
-      () => void act(),
-      (reason) => reason,
-    );
+  const changed = async (change: () => void) => failureOf(change);
   return {
     stat: async (path) => statOf(sys, path),
-    list: (path) =>
-      tried(
-        () => disk.list(at(path)),
-        () => [],
-      ),
-    read: (path) =>
-      tried<Uint8Array | undefined>(
-        () => disk.read(at(path)),
-        () => undefined,
-      ),
+    list: async (path) => (await tryRead(() => disk.list(at(path)))) ?? [],
+    read: (path) => tryRead(() => disk.read(at(path))),
     mkdir: (path) => changed(() => disk.mkdir(at(path))),
     remove: (path) => changed(() => disk.remove(at(path), { recursive: true })),
-    readLink: (path) =>
-      tried(
-        () => disk.readLink(at(path))?.target,
-        () => undefined,
-      ),
+    readLink: (path) => tryRead(() => disk.readLink(at(path))?.target),
     symlink: (target, path) => changed(() => disk.symlink(target, at(path))),
     write: (path, content, { mode }) =>
       changed(() => {

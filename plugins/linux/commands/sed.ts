@@ -1,14 +1,13 @@
 /** sed: edits lines with `s`, `d`, `p`, `q`, `a`, `i` and `c`. */
 
-import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { linesOf, readText } from '../lib/files.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { rawCommand } from '../lib/command.ts';
+import { NotModelled, reasonOf, UsageError } from '../lib/errors.ts';
+import { linesOf, orStdin, readText } from '../lib/files.ts';
+import { parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { editLines, readScript } from '../lib/sed-script.ts';
 
-export const sed = command({
+export const sed = rawCommand({
   name: 'sed',
   summary: 'Edits text line by line',
   usage: 'sed [-nEri] [-e] SCRIPT [FILE]...',
@@ -26,16 +25,16 @@ export const sed = command({
         'in-place': 'i',
       },
     });
-    const given = options.values.map(({ value }) => value);
+    const given = options.all('e');
     const [script, ...rest] = options.operands;
     if (given.length === 0 && script === undefined) throw new UsageError('no script specified');
     const files = given.length > 0 ? options.operands : rest;
     const text = given.length > 0 ? given.join('\n') : (script ?? '');
-    const commands = readScript(text, options.has('E') || options.has('r'));
+    const commands = readScript(text, options.has('E', 'r'));
     const settings = { quiet: options.has('n') };
     let code = 0;
     const lines: string[] = [];
-    for (const path of files.length > 0 ? files : ['-']) {
+    for (const path of orStdin(files)) {
       try {
         const read = linesOf(await readText(sys, path));
         if (options.has('s') && !options.has('i'))
@@ -43,8 +42,7 @@ export const sed = command({
         else if (!options.has('i')) lines.push(...read);
         else sys.disk.write(resolvePath(sys.cwd, path), editLines(read, commands, settings));
       } catch (error) {
-        sys.stderr.write(`sed: can't read ${path}: ${reasonOf(error)}\n`);
-        code = 2;
+        code = sys.fail(2, `sed: can't read ${path}: ${reasonOf(error)}`);
       }
     }
     if (!options.has('i')) sys.stdout.write(editLines(lines, commands, settings));

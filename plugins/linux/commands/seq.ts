@@ -1,17 +1,15 @@
 /** seq: prints a sequence of numbers. */
 
-import { command } from '../lib/command.ts';
-import { demandWithin, NotModelled } from '../lib/not-modelled.ts';
-import { UsageError } from '../lib/options.ts';
+import { rawCommand } from '../lib/command.ts';
+import { demandWithin, NotModelled, UsageError } from '../lib/errors.ts';
+import { expectOperands } from '../lib/options.ts';
 
-export const seq = command({
+export const seq = rawCommand({
   name: 'seq',
   summary: 'Prints a sequence of numbers',
   usage: 'seq [FIRST [INCREMENT]] LAST',
   main(sys, args) {
-    if (args.length === 0) throw new UsageError('missing operand');
-    if (args.length > 3) throw new UsageError(`extra operand ‘${args[3]}’`);
-    const numbers = args.map((arg) => {
+    const numbers = expectOperands(args, 1, 3).map((arg) => {
       if (/^-[a-zA-Z-]/.test(arg)) throw new NotModelled(`option ${arg}`);
       if (/^[+-]?\d+\.\d+$/.test(arg)) throw new NotModelled('fractions');
       if (!/^[+-]?\d+$/.test(arg))
@@ -25,7 +23,6 @@ export const seq = command({
     demandWithin('sequence', Math.floor((last - first) / step) + 1);
     // Adding to such numbers may not change them.
     if (!numbers.every(Number.isSafeInteger)) throw new NotModelled('numbers above 2^53');
-    for (let n = first; step > 0 ? n <= last : n >= last; n += step) sys.stdout.write(`${n}\n`);
-    return 0;
+    for (let n = first; step > 0 ? n <= last : n >= last; n += step) sys.print(`${n}`);
   },
 });

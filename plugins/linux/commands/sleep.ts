@@ -1,25 +1,117 @@
-/** sleep: waits for the sum of its arguments. */
+/** sleep and timeout, which take durations such as `5`, `1.5m`, `2h` and `infinity`. */
 
-import { command } from '../lib/command.ts';
-import { durationOf } from '../lib/durations.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { UsageError } from '../lib/options.ts';
+import type { Signal, System } from '../../../core/plugin/index.ts';
+import { command, rawCommand } from '../lib/command.ts';
+import { NotModelled, UsageError } from '../lib/errors.ts';
+import { expectOperands } from '../lib/options.ts';
+import { forwardSignals, launch } from '../lib/relay.ts';
+import { chooseSignal } from '../lib/signals.ts';
 
-export const sleep = command({
+const UNIT_MS: Readonly<Record<string, number>> = {
+  '': 1_000,
+  s: 1_000,
+  m: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+};
+
+/** @param errorCode the exit code if the text is not a duration */
+function parseDurationMs(text: string, errorCode: number): number {
+  if (/^inf(inity)?$/.test(text)) return Number.POSITIVE_INFINITY;
+  const [, count, unit = ''] = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text) ?? [];
+  if (count === undefined) throw new UsageError(`invalid time interval ‘${text}’`, errorCode);
+  return Number(count) * UNIT_MS[unit]!;
+}
+
+export const sleep = rawCommand({
   name: 'sleep',
   summary: 'Waits',
   usage: 'sleep NUMBER[s|m|h|d]...',
   async main(sys, args) {
-    if (args.length === 0) throw new UsageError('missing operand');
     let total = 0;
-    for (const arg of args) {
+    for (const arg of expectOperands(args, 1)) {
       if (arg.startsWith('-')) throw new NotModelled(`option ${arg}`);
-      const ms = durationOf(arg);
-      if (ms === undefined) throw new UsageError(`invalid time interval ‘${arg}’`);
-      total += ms;
+      total += parseDurationMs(arg, 1);
     }
     if (total === Number.POSITIVE_INFINITY) return sys.forever();
     await sys.sleep(total);
     return 0;
   },
 });
+
+const TIMED_OUT = 124;
+const CANNOT_RUN = 125;
+
+/** Ends the command and its descendants when the time is over. */
+export const timeout = command({
+  name: 'timeout',
+  summary: 'Runs a command, and ends it after a time',
+  usage: 'timeout [-v] [--preserve-status] [-s SIGNAL] [-k DURATION] DURATION COMMAND [ARG]...',
+  options: {
+    flags: 'v',
+    values: 'sk',
+    long: {
+      'preserve-status': 'p',
+      foreground: 'f',
+      verbose: 'v',
+      signal: 's',
+      'kill-after': 'k',
+    },
+    ordered: true,
+    usageCode: CANNOT_RUN,
+  },
+  async main(sys, options) {
+    const [duration, ...argv] = options.operands;
+    if (duration === undefined || argv.length === 0) {
+      return sys.fail(CANNOT_RUN, "Try 'timeout --help' for more information.");
+    }
+    const limitMs = parseDurationMs(duration, CANNOT_RUN);
+    const graceMs = parseDurationMs(options.value('k') ?? '0', CANNOT_RUN);
+    const first = signalOf(options.value('s') ?? 'TERM');
+    // A background command stops when it reads the terminal. A pipe without a writer has that effect.
+    const stops = sys.stdin.interactive && !options.has('f');
+    const streams = stops ? { stdin: { pipe: sys.pipe() } } : {};
+    const child = launch(sys, 'timeout', argv, { env: sys.env, ...streams }, (word, reason) => {
+      return `failed to run command ‘${word}’: ${reason}`;
+    });
+    if (typeof child === 'number') return child;
+    let isOver = false;
+    let isKilled = false;
+    const send = (signal: Signal) => {
+      isOver = true;
+      isKilled ||= signal === 'KILL';
+      if (options.has('v')) {
+        sys.stderr.write(`timeout: sending signal ${signal} to command ‘${argv[0]}’\n`);
+      }
+      for (const pid of options.has('f') ? [child.pid] : familyOf(sys, child.pid)) {
+        sys.kill(pid, signal);
+      }
+      if (signal !== 'KILL' && graceMs > 0) later = sys.timer(graceMs, () => send('KILL'));
+    };
+    let later = limitMs > 0 ? sys.timer(limitMs, () => send(first)) : undefined;
+    forwardSignals(sys, child);
+    const { code, signal } = await child.exited;
+    later?.cancel();
+    // timeout belongs to the process group that it kills.
+    if (isKilled && !options.has('f')) sys.kill(sys.pid, 'KILL');
+    const preservesStatus = options.has('p') || signal === 'KILL';
+    return isOver && !preservesStatus ? TIMED_OUT : code;
+  },
+});
+
+function signalOf(text: string): Signal {
+  const choice = chooseSignal(text);
+  if ('signal' in choice) return choice.signal;
+  if ('unknown' in choice) throw new UsageError(`‘${text}’: invalid signal`, CANNOT_RUN);
+  throw new NotModelled(`signal ${text}`);
+}
+
+/** A process and its descendants. */
+function familyOf(sys: System, pid: number): number[] {
+  const all = sys.processes();
+  const family = [pid];
+  for (const parent of family) {
+    family.push(...all.filter(({ ppid }) => ppid === parent).map((child) => child.pid));
+  }
+  return all.some((info) => info.pid === pid) ? family : [];
+}

@@ -4,9 +4,9 @@
  */
 
 import { command } from '../lib/command.ts';
-import { parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { loginWith, parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
+import type { Login } from '../ssh/frames.ts';
 import { publicKeysIn } from '../ssh/keys.ts';
 import { homeOf, loggedIn, USUAL_IDENTITIES } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
@@ -20,15 +20,15 @@ export const sshCopyId = command({
   summary: 'Allows logins with a key on another host',
   usage: 'ssh-copy-id [-fn] [-i FILE] [-p PORT] [-o OPTION] [USER@]HOST',
   startup: { minMs: 100, maxMs: 200 },
-  async main(sys, args) {
-    const options = parseOptions(args, { flags: 'fn', values: 'iop' });
+  options: { flags: 'fn', values: 'iop' },
+  async main(sys, options) {
     const [target] = options.operands;
     if (target === undefined)
       return sys.fail(1, `Usage: ${NAME} [-i [identity_file]] [user@]hostname`);
     const given = options.value('i');
     const names =
       given === undefined ? USUAL_IDENTITIES.map((name) => `${homeOf(sys)}/.ssh/${name}`) : [given];
-    // The newest one, which is usually that of the last ssh-keygen.
+    // Take the newest key, which usually comes from the last ssh-keygen.
     const [path] = names
       .map((name) => resolvePath(sys.cwd, name.endsWith('.pub') ? name : `${name}.pub`))
       .filter((file) => sys.disk.exists(file))
@@ -43,11 +43,8 @@ export const sshCopyId = command({
     const inform = (text: string) => sys.stderr.write(`${NAME}: INFO: ${text}\n`);
     inform(`Source of key(s) to be installed: "${path}"`);
     const stdin = sys.disk.readText(path);
-    const to = {
-      ...parseDestination(sys, target),
-      ...readSshSettings(options, 'p'),
-      identities: [],
-    };
+    const settings = readSshSettings(options, 'p');
+    const to = { ...parseDestination(sys, target), ...settings, identities: [] };
     try {
       const channel = await SshChannel.open(sys, to);
       if (!options.has('f')) {
@@ -55,10 +52,8 @@ export const sshCopyId = command({
           'attempting to log in with the new key(s), to filter out any that are already installed',
         );
         if (await channel.logIn(loginWith(to.user, publicKeysIn(stdin)))) {
-          return sys.fail(
-            0,
-            `\n${NAME}: WARNING: All keys were skipped because they already exist on the remote system.\n`,
-          );
+          const warning = 'All keys were skipped because they already exist on the remote system.';
+          return sys.fail(0, `\n${NAME}: WARNING: ${warning}\n`);
         }
         inform(
           '1 key(s) remain to be installed -- if you are prompted now it is to install the new keys',
@@ -72,13 +67,8 @@ export const sshCopyId = command({
         sys.stderr.write('\n');
         return 'typed';
       };
-      const code = await loggedIn(
-        sys,
-        channel,
-        to,
-        (login) => channel.run({ ...login, command: APPEND, stdin }),
-        answer,
-      );
+      const append = (login: Login) => channel.run({ ...login, command: APPEND, stdin });
+      const code = await loggedIn(sys, channel, to, append, answer);
       if (code === 0) sys.print('\nNumber of key(s) added: 1\n');
       return Math.min(code, 1);
     } catch (error) {

@@ -1,17 +1,16 @@
 /** ssh-keygen: makes a pair of keys, changes the passphrase and format of one, or prints its public half. */
 
 import { createHash } from 'node:crypto';
+import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { type Options, parseOptions } from '../lib/options.ts';
+import { NotModelled, reasonOf } from '../lib/errors.ts';
+import type { Options } from '../lib/options.ts';
 import { directoryName, resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 import { INSTALLED_KEY, privateText, publicText, type SshKey } from '../ssh/keys.ts';
 import { homeOf, loadKey } from '../ssh/log-in.ts';
 import { drawing } from '../ssh/randomart.ts';
 
-/** Public keys of one type all begin alike. */
+/** `head` is the common prefix of all public keys of a type. */
 const KINDS = new Map([
   ['rsa', { type: 'ssh-rsa', bits: 3_072, head: 'AAAAB3NzaC1yc2EAAAADAQABAAABgQ', bytes: 384 }],
   [
@@ -28,13 +27,13 @@ export const sshKeygen = command({
   usage:
     'ssh-keygen [-q] [-t rsa|ecdsa|ed25519] [-m PEM] [-f FILE] [-N PASSPHRASE] [-b BITS] [-C COMMENT] [-p|-y] [-P OLD]',
   startup: { minMs: 100, maxMs: 400 },
-  main(sys, args) {
-    const options = parseOptions(args, { flags: 'qpy', values: 'tbfmNPC' });
+  options: { flags: 'qpy', values: 'tbfmNPC' },
+  main(sys, options) {
     const format = options.value('m')?.toUpperCase() ?? 'RFC4716';
     if (format === 'PKCS8') throw new NotModelled('option -m PKCS8');
     if (format !== 'PEM' && format !== 'RFC4716')
       return sys.fail(FAILED, `Unsupported conversion format "${options.value('m')}"`);
-    return options.has('p') || options.has('y') ? useKey(sys, options) : makeKey(sys, options);
+    return options.has('p', 'y') ? useKey(sys, options) : makeKey(sys, options);
   },
 });
 
@@ -47,9 +46,9 @@ async function makeKey(sys: System, options: Options): Promise<number> {
     if (!options.has('q')) sys.stdout.write(text);
   };
   say(`Generating public/private ${name} key pair.\n`);
-  const file = await fileOf(sys, options, `Enter file in which to save the key`, name);
+  const file = await askForFile(sys, options, 'Enter file in which to save the key', name);
   const path = resolvePath(sys.cwd, file);
-  // Instructions assume a new host, so the installed key gives way without a question.
+  // Tutorials assume a new host, so the pre-installed key is overwritten without asking.
   const isTaken = sys.disk.exists(path) && sys.disk.readText(path) !== privateText(INSTALLED_KEY);
   if (isTaken && !/^y/i.test(await ask(sys, `${file} already exists.\nOverwrite (y/n)? `)))
     return 1;
@@ -76,29 +75,23 @@ async function makeKey(sys: System, options: Options): Promise<number> {
   say(`Your identification has been saved in ${file}\n`);
   say(`Your public key has been saved in ${file}.pub\nThe key fingerprint is:\n`);
   say(`SHA256:${base64(print).replace(/=+$/, '')} ${key.comment}\nThe key's randomart image is:\n`);
-  say(
-    drawing(print, `${name.toUpperCase()} ${(name === 'rsa' && options.value('b')) || kind.bits}`),
-  );
+  const bits = (name === 'rsa' && options.value('b')) || kind.bits;
+  say(drawing(print, `${name.toUpperCase()} ${bits}`));
   return 0;
 }
 
-/** `-p` and `-y` */
+/** Changes an existing key (`-p`), or prints its public key (`-y`). */
 async function useKey(sys: System, options: Options): Promise<number> {
-  const file = await fileOf(sys, options, 'Enter file in which the key is', 'rsa');
+  const file = await askForFile(sys, options, 'Enter file in which the key is', 'rsa');
   const path = resolvePath(sys.cwd, file);
   if (!sys.disk.exists(path)) return sys.fail(FAILED, `${file}: No such file or directory`);
-  const refuse = (why: string) =>
-    sys.fail(
-      FAILED,
-      options.has('y') ? `Load key "${file}": ${why}` : `Failed to load key ${file}: ${why}`,
-    );
+  const prefix = options.has('y') ? `Load key "${file}"` : `Failed to load key ${file}`;
   const key = loadKey(sys, path, file);
-  if (typeof key === 'string') return refuse(key);
-  if (
-    key.passphrase &&
-    (options.value('P') ?? (await ask(sys, 'Enter old passphrase: '))) !== key.passphrase
-  ) {
-    return refuse('incorrect passphrase supplied to decrypt private key');
+  if (typeof key === 'string') return sys.fail(FAILED, `${prefix}: ${key}`);
+  const given =
+    key.passphrase && (options.value('P') ?? (await ask(sys, 'Enter old passphrase: ')));
+  if (given !== key.passphrase) {
+    return sys.fail(FAILED, `${prefix}: incorrect passphrase supplied to decrypt private key`);
   }
   if (options.has('y')) {
     sys.stdout.write(publicText(key));
@@ -116,12 +109,7 @@ function formatOf(type: string, options: Options): SshKey['format'] {
   return options.value('m')?.toUpperCase() === 'PEM' && type !== 'ssh-ed25519' ? 'PEM' : 'OpenSSH';
 }
 
-async function fileOf(
-  sys: System,
-  options: Options,
-  question: string,
-  kind: string,
-): Promise<string> {
+async function askForFile(sys: System, options: Options, question: string, kind: string) {
   const usual = `${homeOf(sys)}/.ssh/id_${kind}`;
   return (options.value('f') ?? (await ask(sys, `${question} (${usual}): `))) || usual;
 }

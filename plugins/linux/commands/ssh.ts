@@ -4,8 +4,7 @@
  */
 
 import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions } from '../lib/options.ts';
+import { NotModelled } from '../lib/errors.ts';
 import { parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
 import { loggedIn } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
@@ -15,14 +14,11 @@ export const ssh = command({
   summary: 'Runs a command on another host',
   usage: 'ssh [-nqTx] [-o OPTION] [-p PORT] [-i KEY] [-l USER] [USER@]HOST COMMAND...',
   startup: { minMs: 50, maxMs: 100 },
-  async main(sys, args) {
-    const options = parseOptions(args, { flags: 'nqTx4C', values: 'opil', ordered: true }, 255);
+  options: { flags: 'nqTx4C', values: 'opil', ordered: true, usageCode: 255 },
+  async main(sys, options) {
     const settings = readSshSettings(options, 'p');
     const [target, ...words] = options.operands;
-    if (target === undefined) {
-      sys.stderr.write(`usage: ${ssh.usage}\n`);
-      return 255;
-    }
+    if (target === undefined) return sys.fail(255, `usage: ${ssh.usage}`);
     const { user, host } = parseDestination(sys, target);
     const isInteractive = sys.stdin.interactive && !options.has('n');
     if (words.length === 0 && isInteractive) throw new NotModelled('interactive session');
@@ -44,8 +40,7 @@ export const ssh = command({
       return code;
     } catch (error) {
       if (!(error instanceof SshFailure)) throw error;
-      if (!options.has('q')) sys.stderr.write(`${error.message}\n`);
-      return 255;
+      return options.has('q') ? 255 : sys.fail(255, error.message);
     }
   },
 });

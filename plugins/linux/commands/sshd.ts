@@ -3,14 +3,14 @@
  * bash, which does not read /etc/profile: a common reason why a script does not find a program.
  */
 
-import { command } from '../lib/command.ts';
-import { SystemError } from '../lib/system.ts';
+import { SystemError } from '../../../core/plugin/index.ts';
+import { rawCommand } from '../lib/command.ts';
 import { Admission } from '../ssh/admission.ts';
 import { SshServerSession } from '../ssh/server.ts';
 
 const PORT = 22;
 
-export const sshd = command({
+export const sshd = rawCommand({
   name: 'sshd',
   summary: 'Serves ssh and scp on port 22',
   usage: 'sshd',
@@ -22,14 +22,11 @@ export const sshd = command({
       admission = new Admission(sys);
     });
     try {
-      sys.net.listen(PORT, (connection) => {
-        new SshServerSession(sys, connection, admission);
-      });
+      sys.net.listen(PORT, (connection) => new SshServerSession(sys, connection, admission));
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       sys.stderr.write(`error: Bind to port ${PORT} on 0.0.0.0 failed: Address already in use.\n`);
-      sys.stderr.write('Cannot bind any address.\n');
-      return 255;
+      return sys.fail(255, 'Cannot bind any address.');
     }
     return sys.forever();
   },

@@ -1,22 +1,19 @@
 /**
- * stat: what the file system knows of a file. A file here has one time, that of its last change, and
- * no inode; a number made from its path stands for it.
+ * stat: the metadata of files. A simulated file has only a modification time and no inode, so the
+ * inode number is a hash of its path.
  */
 
-import { formatTime } from '../../../core/plugin/index.ts';
+import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { accountOf, groupsIn } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { type Entry, entryAt } from '../lib/files.ts';
-import { modeText } from '../lib/modes.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { describeKind, formatMode, kilobytesOf } from '../lib/file-format.ts';
+import { type Entry, entryAt, forEachPath } from '../lib/files.ts';
+import { expectOperands } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
-import { kilobytesOf } from '../lib/sizes.ts';
-import type { System } from '../lib/system.ts';
 import { expandEscapes } from '../shell/ansi-string.ts';
 
-/** Below the name. */
+/** The default format, after the line with the name. */
 const USUAL = `  Size: %-10s\tBlocks: %-10b IO Block: %-6o %F
 Device: %Hd,%Ld\tInode: %-10i  Links: %h
 Access: (%04a/%10.10A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)
@@ -28,37 +25,28 @@ Change: %z
 
 const DEVICE = 0x801; // /dev/sda1
 const KIND_BITS = { directory: 0o40000, file: 0o100000, link: 0o120000 };
-const KIND_LETTERS = { directory: 'd', file: '-', link: 'l' };
 
 export const stat = command({
   name: 'stat',
   summary: 'Prints size, owner, mode and time of files',
   usage: 'stat [-L] [-c FORMAT | --printf=FORMAT] FILE...',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'L',
-      values: 'c',
-      longValues: 'p',
-      long: { dereference: 'L', format: 'c', printf: 'p' },
-    });
-    if (options.operands.length === 0) throw new UsageError('missing operand');
+  options: {
+    flags: 'L',
+    values: 'c',
+    longValues: 'p',
+    long: { dereference: 'L', format: 'c', printf: 'p' },
+  },
+  main(sys, options) {
     const given = options.values.at(-1);
     const format = given?.letter === 'p' ? expandEscapes(given.value, 'printf').text : given?.value;
-    let code = 0;
-    for (const name of options.operands) {
+    const failure = (name: string) => `stat: cannot statx '${name}'`;
+    return forEachPath(sys, expectOperands(options.operands, 1), failure, (name) => {
       const path = resolvePath(sys.cwd, name);
-      try {
-        const found = options.has('L') ? sys.disk.stat(path) : entryAt(sys, path);
-        const text = fill(format ?? USUAL, valuesOf(sys, name, path, found));
-        if (!given)
-          sys.print(`  File: ${name}${found.kind === 'link' ? ` -> ${found.target}` : ''}`);
-        sys.stdout.write(given?.letter === 'c' ? `${text}\n` : text);
-      } catch (error) {
-        if (error instanceof NotModelled) throw error;
-        code = sys.fail(1, `stat: cannot statx '${name}': ${reasonOf(error)}`);
-      }
-    }
-    return code;
+      const found = options.has('L') ? sys.disk.stat(path) : entryAt(sys, path);
+      const text = fill(format ?? USUAL, valuesOf(sys, name, path, found));
+      if (!given) sys.print(`  File: ${name}${found.kind === 'link' ? ` -> ${found.target}` : ''}`);
+      sys.stdout.write(given?.letter === 'c' ? `${text}\n` : text);
+    });
   },
 });
 
@@ -85,7 +73,7 @@ function valuesOf(sys: System, name: string, path: string, found: Entry) {
   const folders = inside.filter((child) => sys.disk.stat(resolvePath(path, child)).kind === kind);
   return {
     a: mode.toString(8),
-    A: `${KIND_LETTERS[kind]}${modeText(mode)}`,
+    A: formatMode(found),
     b: kilobytesOf(found) * 2,
     B: 512,
     d: DEVICE,
@@ -93,7 +81,7 @@ function valuesOf(sys: System, name: string, path: string, found: Entry) {
     Hd: DEVICE >> 8,
     Ld: DEVICE & 0xff,
     f: (KIND_BITS[kind] | mode).toString(16),
-    F: kindText(found),
+    F: describeKind(found),
     g: groupsIn(sys).find((candidate) => candidate.name === group)?.gid ?? 65_534,
     G: group,
     h: isDirectory ? 2 + folders.length : 1,
@@ -116,13 +104,7 @@ function valuesOf(sys: System, name: string, path: string, found: Entry) {
   };
 }
 
-function kindText({ kind, size }: Entry): string {
-  if (kind === 'link') return 'symbolic link';
-  if (kind === 'directory') return kind;
-  return size === 0 ? 'regular empty file' : 'regular file';
-}
-
-/** FNV-1a, as a number of usual length. */
+/** FNV-1a of the path, reduced to a plausible inode number. */
 function inodeOf(path: string): number {
   if (path === '/') return 2;
   let hash = 0x811c9dc5;

@@ -1,10 +1,10 @@
 /** su: runs a shell as another user. Only root needs no password, and no user has one. */
 
 import { accountOf, loginEnvironment } from '../lib/accounts.ts';
-import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
+import { rawCommand } from '../lib/command.ts';
+import { NotModelled } from '../lib/errors.ts';
 
-export const su = command({
+export const su = rawCommand({
   name: 'su',
   summary: 'Runs a shell or a command as another user',
   usage: 'su [-] [-c COMMAND] [-s SHELL] [USER [ARG]...]',
@@ -24,11 +24,8 @@ export const su = command({
     }
     const [name = 'root', ...rest] = operands;
     const account = accountOf(sys, name);
-    if (!account)
-      return sys.fail(
-        1,
-        `su: user ${name} does not exist or the user entry does not contain all the required fields`,
-      );
+    const unknown = 'does not exist or the user entry does not contain all the required fields';
+    if (!account) return sys.fail(1, `su: user ${name} ${unknown}`);
     if (sys.user !== 'root') return sys.fail(1, 'Password: \nsu: Authentication failure');
     const login = loginEnvironment(account);
     const env = isLogin

@@ -3,8 +3,7 @@
 import { msg } from '../../../core/plugin/internal.ts';
 import { accountOf, loginEnvironment } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
-import { noteIgnored } from '../lib/not-modelled.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { CommandError, noteIgnored, UsageError } from '../lib/errors.ts';
 import { singleQuoted } from '../lib/quotes.ts';
 import { relay } from '../lib/relay.ts';
 
@@ -13,27 +12,27 @@ export const sudo = command({
   summary: 'Runs a command as another user',
   usage: 'sudo [-EHin] [-u USER] [NAME=VALUE]... COMMAND [ARG]...',
   setuid: true,
-  async main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'EHins',
-      values: 'ug',
-      long: { user: 'u', group: 'g', login: 'i', 'set-home': 'H', 'preserve-env': 'E' },
-      ordered: true,
-    });
+  options: {
+    flags: 'EHins',
+    values: 'ug',
+    long: { user: 'u', group: 'g', login: 'i', 'set-home': 'H', 'preserve-env': 'E' },
+    ordered: true,
+  },
+  async main(sys, options) {
     noteIgnored(sys, 'sudo', options, {
       g: msg`[command-groups-user] the command has the groups of its user`,
     });
     const name = options.value('u') ?? 'root';
     const account = accountOf(sys, name.replace(/^#/, ''));
-    if (!account) throw new UsageError(`unknown user ${name}`, { hint: false });
+    if (!account) throw new CommandError(`unknown user ${name}`);
     const isLogin = options.has('i');
     const kept = options.has('E') ? sys.env : new Map<string, string>();
     const env = new Map([...kept, ...loginEnvironment(account), ['SUDO_USER', sys.user]]);
     if (!isLogin) env.set('PATH', sys.env.get('PATH') ?? '');
-    const first = options.operands.findIndex((word) => !/^\w+=/.test(word));
-    const words = first < 0 ? [] : options.operands.slice(first);
-    for (const word of first < 0 ? options.operands : options.operands.slice(0, first)) {
-      env.set(word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1));
+    const words = [...options.operands];
+    while (/^\w+=/.test(words[0] ?? '')) {
+      const [variable = '', value = ''] = words.shift()!.split(/=(.*)/s);
+      env.set(variable, value);
     }
     const settings = { env, user: account.name, ...(isLogin && { cwd: account.home }) };
     if (isLogin || words.length === 0) {

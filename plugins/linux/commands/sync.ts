@@ -1,33 +1,26 @@
-/** sync: writes files to the disk. Without a name, those of the whole host. */
+/** sync: flushes the given files to the disk, or else all files of the host. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions } from '../lib/options.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { forEachPath } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 
 export const sync = command({
   name: 'sync',
   summary: 'Writes files to the disk',
   usage: 'sync [FILE...]',
-  async main(sys, args) {
-    const { operands } = parseOptions(args, {});
+  async main(sys, { operands }) {
     if (operands.length === 0) {
       if (sys.user !== 'root') throw new NotModelled('all files at once, except as root');
       // Like the system call, it reports no errors.
       await Promise.allSettled(pathsBelow(sys, '/').map((path) => sys.disk.fsync(path)));
       return 0;
     }
-    let code = 0;
-    for (const name of operands) {
-      try {
-        await sys.disk.fsync(resolvePath(sys.cwd, name));
-      } catch (error) {
-        code = sys.fail(1, `sync: error opening '${name}': ${reasonOf(error)}`);
-      }
-    }
-    return code;
+    const failure = (name: string) => `sync: error opening '${name}'`;
+    return forEachPath(sys, operands, failure, (name) =>
+      sys.disk.fsync(resolvePath(sys.cwd, name)),
+    );
   },
 });
 

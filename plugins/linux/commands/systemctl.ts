@@ -1,13 +1,13 @@
 /** systemctl and service: control `sshd`, the services of packages, and the daemons under `systemd`. */
 
-import { type Command, command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
+import type { SpawnOptions, System } from '../../../core/plugin/index.ts';
+import { type Command, rawCommand } from '../lib/command.ts';
+import { NotModelled } from '../lib/errors.ts';
 import { commandName } from '../lib/process-table.ts';
 import { findUnit, processOf, type ServiceUnit, startUnit, stopUnit } from '../lib/service-unit.ts';
-import type { System } from '../lib/system.ts';
 
 const SSHD = /^(ssh|sshd)(\.service)?$/;
-/** What `--now` adds. */
+/** The second action that `--now` adds. */
 const NOW = new Map([
   ['enable', 'start'],
   ['disable', 'stop'],
@@ -15,7 +15,7 @@ const NOW = new Map([
 
 const OPTIONS = ['--now', '--quiet', '-q', '--no-pager', '--full', '-l'];
 
-export const systemctl = command({
+export const systemctl = rawCommand({
   name: 'systemctl',
   summary: 'Controls services: sshd, krb5kdc on a KDC, and the daemons of a cluster with `systemd`',
   usage:
@@ -39,35 +39,33 @@ export const systemctl = command({
   },
 });
 
-export const service: Command = command({
+export const service: Command = rawCommand({
   name: 'service',
   summary: 'Controls a service, as systemctl does',
   usage: 'service UNIT start|stop|restart|status',
   main(sys, args) {
     const [unit, action] = args;
-    if (unit === undefined || action === undefined) {
-      return sys.fail(
-        1,
-        'Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]',
-      );
-    }
-    return control(sys, action, unit);
+    if (unit !== undefined && action !== undefined) return control(sys, action, unit);
+    const forms = '< option > | --status-all | [ service_name [ command | --full-restart ] ]';
+    return sys.fail(1, `Usage: service ${forms}`);
   },
 });
 
-/** Also lets the sshd of a host that has just booted get ready for the signal. */
+/** A reload takes this long. On a host that has just booted, sshd sets its signal handler meanwhile. */
 const RELOAD_MS = 50;
+const DAEMON_OPTIONS: SpawnOptions = {
+  cwd: '/',
+  detached: true,
+  stdin: 'null',
+  stdout: 'null',
+  stderr: 'null',
+};
 
-async function control(
-  sys: System,
-  action: string,
-  name: string,
-  isQuiet = false,
-): Promise<number> {
+async function control(sys: System, action: string, name: string, isQuiet = false) {
   const unit = /\.\w+$/.test(name) ? name : `${name}.service`;
   const installed = findUnit(sys, unit);
-  const isThere = SSHD.test(name);
-  const program = installed?.program ?? (isThere ? 'sshd' : undefined);
+  const isSshd = SSHD.test(name);
+  const program = installed?.program ?? (isSshd ? 'sshd' : undefined);
   const running = program === undefined ? undefined : processOf(sys, program);
   if (action === 'is-active') {
     if (!isQuiet) sys.print(running ? 'active' : 'inactive');
@@ -82,36 +80,28 @@ async function control(
     return enabled ? 0 : 1;
   }
   if (installed) return controlUnit(sys, action, installed);
-  const sshd = running;
   switch (action) {
     case 'status':
-      if (!isThere) return sys.fail(4, `Unit ${unit} could not be found.`);
-      sys.print(`${sshd ? '●' : '○'} ssh.service - OpenBSD Secure Shell server`);
-      sys.print(`     Active: ${sshd ? 'active (running)' : 'inactive (dead)'}`);
-      return sshd ? 0 : 3;
+      if (!isSshd) return sys.fail(4, `Unit ${unit} could not be found.`);
+      sys.print(`${running ? '●' : '○'} ssh.service - OpenBSD Secure Shell server`);
+      sys.print(`     Active: ${running ? 'active (running)' : 'inactive (dead)'}`);
+      return running ? 0 : 3;
     case 'enable':
     case 'disable':
-      if (isThere) return 0;
+      if (isSshd) return 0;
       return sys.fail(1, `Failed to ${action} unit: Unit file ${unit} does not exist.`);
     case 'start':
     case 'restart':
     case 'reload':
-      if (!isThere) return sys.fail(5, `Failed to ${action} ${unit}: Unit ${unit} not found.`);
+      if (!isSshd) return sys.fail(5, `Failed to ${action} ${unit}: Unit ${unit} not found.`);
       if (sys.user !== 'root') return sys.fail(1, `Failed to ${action} ${unit}: Access denied`);
       // Sessions outlive a restart, so it has the effect of a reload.
-      if (!sshd)
-        sys.spawnProgram('sshd', ['sshd'], {
-          cwd: '/',
-          detached: true,
-          stdin: 'null',
-          stdout: 'null',
-          stderr: 'null',
-        });
+      if (!running) sys.spawnProgram('sshd', ['sshd'], DAEMON_OPTIONS);
       await sys.sleep(RELOAD_MS);
-      if (sshd && action !== 'start') sys.kill(sshd.pid, 'HUP');
+      if (running && action !== 'start') sys.kill(running.pid, 'HUP');
       return 0;
     case 'stop':
-      if (isThere) throw new NotModelled('a host without sshd');
+      if (isSshd) throw new NotModelled('a host without sshd');
       return sys.fail(5, `Failed to stop ${unit}: Unit ${unit} not loaded.`);
     default:
       throw new NotModelled(`the action ${action}`);
@@ -131,7 +121,7 @@ async function controlUnit(sys: System, action: string, unit: ServiceUnit): Prom
   if (sys.user !== 'root') {
     return sys.fail(1, `Failed to ${action} ${changesBoot ? 'unit' : unit.name}: Access denied`);
   }
-  // The timeline restarts daemons and starts them at boot, so it has to know.
+  // Notify the timeline, which restarts daemons and starts them at boot.
   if (unit.enabledBy !== undefined) sys.observe('unit-controlled', { role: unit.program, action });
   if (changesBoot) return setEnabled(sys, unit, action === 'enable');
   if (action !== 'start') await stopUnit(sys, unit);

@@ -1,16 +1,15 @@
 /** tar: creates, lists and extracts archives: its own, and those of the catalogue (lib/archives.ts). */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { ARCHIVE_ROOT, archiveOf } from '../lib/archives.ts';
-import { command } from '../lib/command.ts';
+import { rawCommand } from '../lib/command.ts';
 import { copyTree } from '../lib/copy.ts';
+import { CommandError, failureOf, NotModelled, reasonOf } from '../lib/errors.ts';
 import { excluding } from '../lib/exclude.ts';
-import { reasonOf } from '../lib/failure.ts';
 import { isDirectory } from '../lib/files.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { type Options, parseOptions, UsageError } from '../lib/options.ts';
+import { type Options, parseOptions } from '../lib/options.ts';
 import { type Member, packMembers, unpackMembers } from '../lib/packed-files.ts';
 import { directoryName, joinPath, resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 
 const HINT = "Try 'tar --help' or 'tar --usage' for more information.";
 const LONG = {
@@ -26,53 +25,51 @@ const LONG = {
   exclude: '!',
 };
 
-export const tar = command({
+export const tar = rawCommand({
   name: 'tar',
   summary: 'Creates, lists and extracts archives',
   usage: 'tar -c | -x | -t [-vz] -f ARCHIVE [-C DIRECTORY] [--exclude PATTERN] [FILE]...',
   main(sys, args) {
-    const options = parseOptions(
-      modernStyle(args),
-      { flags: 'cxtvzjJp', values: 'fC', longValues: '!', long: LONG },
-      2,
-    );
+    const options = parseOptions(modernStyle(args), {
+      flags: 'cxtvzjJp',
+      values: 'fC',
+      longValues: '!',
+      long: LONG,
+      usageCode: 2,
+    });
     if (options.has('c')) return create(sys, options);
     const isExtract = options.has('x');
     if (!isExtract && !options.has('t')) {
       const choices = "'-Acdtrux', '--delete' or '--test-label'";
-      throw new UsageError(`You must specify one of the ${choices} options\n${HINT}`, {
-        code: 2,
-        hint: false,
-      });
+      throw new CommandError(`You must specify one of the ${choices} options\n${HINT}`, 2);
     }
     if (options.operands.length > 0 || options.value('!') !== undefined) {
       throw new NotModelled('extracting single members');
     }
     const file = options.value('f');
     if (file === undefined || file === '-') throw new NotModelled('an archive from standard input');
-    const isCompressed = ['z', 'j', 'J'].some((letter) => options.has(letter));
+    const isCompressed = options.has('z', 'j', 'J');
     const archive = openArchive(sys, file, isCompressed);
     const directory = options.value('C') ?? '.';
-    if (!isDirectory(sys, directory)) {
-      const reason = 'No such file or directory';
-      throw fatal(`${directory}: Cannot open: ${reason}`);
-    }
+    if (!isDirectory(sys, directory))
+      throw fatal(`${directory}: Cannot open: No such file or directory`);
     const shows = !isExtract || options.has('v');
     const into = resolvePath(sys.cwd, directory);
     if (typeof archive !== 'string') {
       for (const member of archive) {
         if (shows) sys.print(member.name);
-        if (isExtract) restore(sys, member, resolvePath(into, member.name));
+        if (isExtract) openOrFail(member.name, () => restore(sys, member, into));
       }
       return 0;
     }
     const root = `${ARCHIVE_ROOT}/${archive}`;
+    const show = (from: string, isFolder: boolean): void => {
+      if (shows) sys.print(`${from.slice(root.length + 1)}${isFolder ? '/' : ''}`);
+    };
     for (const entry of sys.disk.list(root)) {
-      const show = (from: string, isFolder: boolean): void => {
-        if (shows) sys.stdout.write(`${from.slice(root.length + 1)}${isFolder ? '/' : ''}\n`);
-      };
-      if (isExtract) extract(sys, joinPath(root, entry), joinPath(into, entry), show);
-      else list(sys, joinPath(root, entry), show);
+      const [from, to] = [joinPath(root, entry), joinPath(into, entry)];
+      if (isExtract) openOrFail(to, () => copyTree(sys, from, to, show));
+      else list(sys, from, show);
     }
     return 0;
   },
@@ -82,10 +79,7 @@ function create(sys: System, options: Options): number {
   const { disk } = sys;
   const { operands } = options;
   if (operands.length === 0) {
-    throw new UsageError(`Cowardly refusing to create an empty archive\n${HINT}`, {
-      code: 2,
-      hint: false,
-    });
+    throw new CommandError(`Cowardly refusing to create an empty archive\n${HINT}`, 2);
   }
   const file = options.value('f');
   if (file === undefined || file === '-') throw new NotModelled('an archive on standard output');
@@ -118,39 +112,28 @@ function create(sys: System, options: Options): number {
     sys.stderr.write("tar: Removing leading `/' from member names\n");
   }
   operands.forEach(add);
-  try {
-    disk.write(own, packMembers(members));
-  } catch (error) {
-    throw fatal(`${file}: Cannot open: ${reasonOf(error)}`);
-  }
+  openOrFail(file, () => disk.write(own, packMembers(members)));
   return hasFailed ? sys.fail(2, 'tar: Exiting with failure status due to previous errors') : 0;
 }
 
-function restore({ disk }: System, { name, mode, target, content }: Member, path: string): void {
-  try {
-    disk.mkdir(name.endsWith('/') ? path : directoryName(path), { parents: true });
-    if (target !== undefined) {
-      if (!disk.readLink(path)) disk.symlink(target, path);
-      return;
-    }
-    if (!name.endsWith('/')) disk.write(path, content);
-    disk.chmod(path, mode);
-  } catch (error) {
-    throw fatal(`${name}: Cannot open: ${reasonOf(error)}`);
+function restore({ disk }: System, { name, mode, target, content }: Member, into: string): void {
+  const path = resolvePath(into, name);
+  disk.mkdir(name.endsWith('/') ? path : directoryName(path), { parents: true });
+  if (target !== undefined) {
+    if (!disk.readLink(path)) disk.symlink(target, path);
+    return;
   }
+  if (!name.endsWith('/')) disk.write(path, content);
+  disk.chmod(path, mode);
 }
 
-type Show = (path: string, isFolder: boolean) => void;
-
-function extract(sys: System, from: string, to: string, show: Show): void {
-  try {
-    copyTree(sys, from, to, (path, _to, isFolder) => show(path, isFolder));
-  } catch (error) {
-    throw fatal(`${to}: Cannot open: ${reasonOf(error)}`);
-  }
+/** Runs `write`, and ends tar if that fails with a system error. */
+function openOrFail(name: string, write: () => void): void {
+  const reason = failureOf(write);
+  if (reason !== undefined) throw fatal(`${name}: Cannot open: ${reason}`);
 }
 
-function list(sys: System, path: string, show: Show): void {
+function list(sys: System, path: string, show: (path: string, isFolder: boolean) => void): void {
   const isFolder = sys.disk.stat(path).kind === 'directory';
   show(path, isFolder);
   if (!isFolder) return;
@@ -167,10 +150,7 @@ function modernStyle(args: readonly string[]): string[] {
     if (letter !== 'f' && letter !== 'C') continue;
     const value = rest.shift();
     if (value === undefined) {
-      throw new UsageError(`Old option '${letter}' requires an argument.\n${HINT}`, {
-        code: 2,
-        hint: false,
-      });
+      throw new CommandError(`Old option '${letter}' requires an argument.\n${HINT}`, 2);
     }
     words.push(value);
   }
@@ -196,15 +176,9 @@ function openArchive(sys: System, file: string, isCompressed: boolean): Member[]
     throw fatal('Child returned status 1');
   }
   sys.stderr.write('tar: This does not look like a tar archive\n');
-  throw new UsageError('Exiting with failure status due to previous errors', {
-    code: 2,
-    hint: false,
-  });
+  throw new CommandError('Exiting with failure status due to previous errors', 2);
 }
 
-function fatal(message: string): UsageError {
-  return new UsageError(`${message}\ntar: Error is not recoverable: exiting now`, {
-    code: 2,
-    hint: false,
-  });
+function fatal(message: string): CommandError {
+  return new CommandError(`${message}\ntar: Error is not recoverable: exiting now`, 2);
 }

@@ -1,38 +1,29 @@
 /** tee: copies standard input to standard output and to files. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
-import { parseOptions } from '../lib/options.ts';
+import { forEachPath } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 
 export const tee = command({
   name: 'tee',
   summary: 'Copies standard input to standard output and files',
   usage: 'tee [-a] [FILE]...',
-  async main(sys, args) {
-    const options = parseOptions(args, { flags: 'a', long: { append: 'a' } });
+  options: { flags: 'a', long: { append: 'a' } },
+  async main(sys, options) {
     const open: string[] = [];
-    let code = 0;
-    for (const path of options.operands) {
+    const failure = (path: string) => `tee: ${path}`;
+    const code = await forEachPath(sys, options.operands, failure, (path) => {
       const absolute = resolvePath(sys.cwd, path);
-      if (absolute === '/dev/null') continue;
-      try {
-        if (options.has('a')) sys.disk.append(absolute, '');
-        else sys.disk.write(absolute, '');
-        open.push(absolute);
-      } catch (error) {
-        sys.stderr.write(`tee: ${path}: ${reasonOf(error)}\n`);
-        code = 1;
-      }
-    }
-    for (
-      let line = await sys.stdin.readLine();
-      line !== undefined;
-      line = await sys.stdin.readLine()
-    ) {
-      sys.stdout.write(`${line}\n`);
+      if (absolute === '/dev/null') return;
+      if (options.has('a')) sys.disk.append(absolute, '');
+      else sys.disk.write(absolute, '');
+      open.push(absolute);
+    });
+    for (;;) {
+      const line = await sys.stdin.readLine();
+      if (line === undefined) return code;
+      sys.print(line);
       for (const path of open) sys.disk.append(path, `${line}\n`);
     }
-    return code;
   },
 });

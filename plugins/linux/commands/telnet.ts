@@ -1,11 +1,11 @@
-/** telnet: talks to a TCP port line by line. It negotiates nothing; of its command mode it has only `quit`. */
+/** telnet: talks to a TCP port line by line. It negotiates no options, and its only command is `quit`. */
 
+import { type Connection, ERRNO_TEXT, type System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/not-modelled.ts';
-import { parseOptions } from '../lib/options.ts';
-import { type Connection, ERRNO_TEXT, type System, SystemError } from '../lib/system.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { tryResolve } from '../lib/network.ts';
 
-/** Time stands still while somebody types, so an answer has to come before the next line is read. */
+/** Virtual time stops while a user types, so wait this long for a reply before reading the next line. */
 const ANSWER_MS = 200;
 /** Ctrl-], or how tutorials print it. */
 const ESCAPES = ['\x1d', '^]'];
@@ -14,19 +14,17 @@ export const telnet = command({
   name: 'telnet',
   summary: 'Tests a TCP port, or types lines to it',
   usage: 'telnet HOST [PORT]',
-  main(sys, args) {
-    const [host, port = '23'] = parseOptions(args, { flags: '4' }).operands;
+  options: { flags: '4' },
+  main(sys, { operands }) {
+    const [host, port = '23'] = operands;
     if (host === undefined) throw new NotModelled('the command mode');
     const unknown = (why: string) => sys.fail(1, `Server lookup failure:  ${host}:${port}, ${why}`);
     if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) {
       return unknown('Servname not supported for ai_socktype');
     }
-    try {
-      sys.print(`Trying ${sys.net.resolve(host)}...`);
-    } catch (error) {
-      if (!(error instanceof SystemError)) throw error;
-      return unknown(ERRNO_TEXT.ENOTFOUND);
-    }
+    const address = tryResolve(sys, host);
+    if (address === undefined) return unknown(ERRNO_TEXT.ENOTFOUND);
+    sys.print(`Trying ${address}...`);
     return sys.promise<number>((resolve) => {
       const connection = sys.net.connect(host, Number(port));
       const end = () => {
@@ -53,7 +51,7 @@ export const telnet = command({
   },
 });
 
-/** The simulated sshd puts a kind and a length before each message, and no line end behind its greeting. */
+/** Turns the greeting of the simulated sshd, which is a binary frame, into the real line of text. */
 function shown(bytes: Uint8Array): Uint8Array | string {
   const greeting = /^h.{4}(SSH-2\.0-\S+)/s.exec(new TextDecoder().decode(bytes))?.[1];
   return greeting === undefined ? bytes : `${greeting}\r\n`;

@@ -1,7 +1,7 @@
 /** tr: replaces, deletes or squeezes characters of its input. */
 
 import { command } from '../lib/command.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
+import { UsageError } from '../lib/errors.ts';
 
 const CLASSES: Readonly<Record<string, string>> = {
   lower: 'a-z',
@@ -24,11 +24,11 @@ export const tr = command({
   name: 'tr',
   summary: 'Replaces or deletes characters',
   usage: 'tr [-cds] SET1 [SET2]',
-  async main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'cds',
-      long: { complement: 'c', delete: 'd', 'squeeze-repeats': 's' },
-    });
+  options: {
+    flags: 'cds',
+    long: { complement: 'c', delete: 'd', 'squeeze-repeats': 's' },
+  },
+  async main(sys, options) {
     const [first, second] = options.operands;
     if (first === undefined) throw new UsageError('missing operand');
     if (second === undefined && options.has('d') === options.has('s')) {
@@ -52,7 +52,6 @@ export const tr = command({
       last = replaced;
     }
     sys.stdout.write(output);
-    return 0;
   },
 });
 

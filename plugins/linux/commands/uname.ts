@@ -1,17 +1,16 @@
-/** uname: names the system. */
+/** uname and nproc: describe the machine. All hosts have the same kernel and four processors. */
 
-import { command } from '../lib/command.ts';
-import { parseOptions } from '../lib/options.ts';
+import { command, rawCommand } from '../lib/command.ts';
 
 export const uname = command({
   name: 'uname',
   summary: 'Prints the name of the system',
   usage: 'uname [-amnorsv]',
-  main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'amnoprsvi',
-      long: { all: 'a', machine: 'm', nodename: 'n', 'kernel-name': 's', 'kernel-release': 'r' },
-    });
+  options: {
+    flags: 'amnoprsvi',
+    long: { all: 'a', machine: 'm', nodename: 'n', 'kernel-name': 's', 'kernel-release': 'r' },
+  },
+  main(sys, options) {
     const parts: readonly (readonly [string, string])[] = [
       ['s', 'Linux'],
       ['n', sys.host.name],
@@ -21,8 +20,15 @@ export const uname = command({
       ['o', 'GNU/Linux'],
     ];
     const chosen = parts.filter(([letter]) => options.has('a') || options.has(letter));
-    if (options.has('p') || options.has('i')) chosen.push(['p', 'unknown']);
+    if (options.has('p', 'i')) chosen.push(['p', 'unknown']);
     const shown = chosen.length > 0 ? chosen : parts.slice(0, 1);
-    sys.stdout.write(`${shown.map(([, text]) => text).join(' ')}\n`);
+    sys.print(shown.map(([, text]) => text).join(' '));
   },
+});
+
+export const nproc = rawCommand({
+  name: 'nproc',
+  summary: 'Prints the number of processors',
+  usage: 'nproc',
+  main: (sys) => sys.print('4'),
 });

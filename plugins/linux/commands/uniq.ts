@@ -1,31 +1,30 @@
 /** uniq: joins equal lines that follow each other. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { CommandError, reasonOf } from '../lib/errors.ts';
 import { linesOf, readText } from '../lib/files.ts';
-import { type Options, parseOptions, UsageError } from '../lib/options.ts';
+import { expectOperands, type Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 
 export const uniq = command({
   name: 'uniq',
   summary: 'Joins or counts equal lines that follow each other',
   usage: 'uniq [-cdui] [-f FIELDS] [-s CHARS] [-w CHARS] [INPUT [OUTPUT]]',
-  async main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'cdui',
-      values: 'fsw',
-      long: {
-        count: 'c',
-        repeated: 'd',
-        unique: 'u',
-        'ignore-case': 'i',
-        'skip-fields': 'f',
-        'skip-chars': 's',
-        'check-chars': 'w',
-      },
-    });
-    const [input = '-', output, extra] = options.operands;
-    if (extra !== undefined) throw new UsageError(`extra operand ‘${extra}’`);
+  options: {
+    flags: 'cdui',
+    values: 'fsw',
+    long: {
+      count: 'c',
+      repeated: 'd',
+      unique: 'u',
+      'ignore-case': 'i',
+      'skip-fields': 'f',
+      'skip-chars': 's',
+      'check-chars': 'w',
+    },
+  },
+  async main(sys, options) {
+    const [input = '-', output] = expectOperands(options.operands, 0, 2);
     const keyOf = comparedPart(options);
     const groups: { readonly line: string; readonly key: string; count: number }[] = [];
     try {
@@ -37,8 +36,8 @@ export const uniq = command({
       }
     } catch (error) {
       const reason = reasonOf(error);
-      const verb = reason === 'Is a directory' ? 'error reading ' : '';
-      return sys.fail(1, `uniq: ${verb}${verb ? `'${input}'` : input}: ${reason}`);
+      const subject = reason === 'Is a directory' ? `error reading '${input}'` : input;
+      return sys.fail(1, `uniq: ${subject}: ${reason}`);
     }
     const isShown = (count: number) => !options.has(count > 1 ? 'u' : 'd');
     const countText = (count: number) => (options.has('c') ? `${String(count).padStart(7)} ` : '');
@@ -56,7 +55,7 @@ function comparedPart(options: Options): (line: string) => string {
   const numberOf = (letter: string, what: string) => {
     const text = options.value(letter) ?? '';
     if (text === '' || /^\d+$/.test(text)) return text;
-    throw new UsageError(`${text}: invalid number of ${what}`, { hint: false });
+    throw new CommandError(`${text}: invalid number of ${what}`);
   };
   const fields = new RegExp(`^([ \\t]*[^ \\t]*){${numberOf('f', 'fields to skip') || 0}}`);
   const skipped = Number(numberOf('s', 'bytes to skip'));

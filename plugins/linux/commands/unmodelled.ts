@@ -1,7 +1,7 @@
-/** Programs that every server has, and simulated hosts cannot have: they say why, and what else helps. */
+/** Common programs that are not modelled. Each prints the reason, and an alternative if there is one. */
 
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Command, command } from '../lib/command.ts';
+import { type Command, rawCommand } from '../lib/command.ts';
 
 const PACKAGES = 'packages; all programs that are modelled are installed';
 
@@ -27,7 +27,7 @@ export const REASONS: Readonly<Record<string, string>> = {
 };
 
 export const UNMODELLED: readonly Command[] = Object.entries(REASONS).map(([name, reason]) =>
-  command({
+  rawCommand({
     name,
     summary: `Not modelled: ${reason}`,
     usage: name,

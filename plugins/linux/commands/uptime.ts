@@ -2,14 +2,13 @@
 
 import { formatTime } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { parseOptions } from '../lib/options.ts';
 
 export const uptime = command({
   name: 'uptime',
   summary: 'Prints how long this host has been running',
   usage: 'uptime [-ps]',
-  main(sys, args) {
-    const options = parseOptions(args, { flags: 'ps', long: { pretty: 'p', since: 's' } });
+  options: { flags: 'ps', long: { pretty: 'p', since: 's' } },
+  main(sys, options) {
     const now = sys.clock.wall();
     const upMs = sys.clock.monotonic();
     const minutes = Math.floor(upMs / 60_000);
@@ -18,7 +17,7 @@ export const uptime = command({
     if (options.has('p')) return sys.print(`up ${inWords(minutes)}`);
     const [days, hours, rest] = split(minutes);
     const day = days === 0 ? '' : `${days} ${days === 1 ? 'day' : 'days'}, `;
-    const time = hours === 0 ? `${rest} min` : `${`${hours}`.padStart(2)}:${two(rest)}`;
+    const time = hours === 0 ? `${rest} min` : `${pad(hours, ' ')}:${pad(rest, '0')}`;
     const load = 'load average: 0.00, 0.00, 0.00';
     return sys.print(` ${formatTime(now, '%T')} up ${day}${time},  1 user,  ${load}`);
   },
@@ -28,9 +27,7 @@ function split(minutes: number): readonly [days: number, hours: number, minutes:
   return [Math.floor(minutes / 1_440), Math.floor(minutes / 60) % 24, minutes % 60];
 }
 
-function two(value: number): string {
-  return String(value).padStart(2, '0');
-}
+const pad = (value: number, fill: string): string => String(value).padStart(2, fill);
 
 /** `1 day, 2 hours, 5 minutes` */
 function inWords(minutes: number): string {

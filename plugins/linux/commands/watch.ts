@@ -1,33 +1,30 @@
-/** watch: runs a command again and again until Ctrl-C. Each turn is printed below the last one. */
+/** watch: repeats a command until Ctrl-C. Each output is printed below the previous one. */
 
-import { formatTime } from '../../../core/plugin/index.ts';
+import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
+import { CommandError } from '../lib/errors.ts';
 import { ignoreKeyboard } from '../lib/keyboard.ts';
-import { parseOptions, UsageError } from '../lib/options.ts';
-import type { System } from '../lib/system.ts';
 
-const SHORTEST_S = 0.1;
+const MIN_INTERVAL_S = 0.1;
 const COLUMNS = 80;
 
 export const watch = command({
   name: 'watch',
   summary: 'Runs a command again and again',
   usage: 'watch [-egt] [-n SECONDS] COMMAND [ARG]...',
-  async main(sys, args) {
-    const options = parseOptions(args, {
-      flags: 'egt',
-      values: 'n',
-      long: { errexit: 'e', chgexit: 'g', 'no-title': 't', interval: 'n' },
-      ordered: true,
-    });
+  options: {
+    flags: 'egt',
+    values: 'n',
+    long: { errexit: 'e', chgexit: 'g', 'no-title': 't', interval: 'n' },
+    ordered: true,
+  },
+  async main(sys, options) {
     const text = options.operands.join(' ');
-    if (text === '') throw new UsageError('no command', { hint: false });
+    if (text === '') throw new CommandError('no command');
     const given = options.value('n') ?? '2';
-    if (!/^\d*\.?\d+$/.test(given)) {
-      throw new UsageError(`failed to parse argument: '${given}'`, { hint: false });
-    }
-    const seconds = Math.max(SHORTEST_S, Number(given));
-    const endsAlone = options.has('e') || options.has('g');
+    if (!/^\d*\.?\d+$/.test(given)) throw new CommandError(`failed to parse argument: '${given}'`);
+    const seconds = Math.max(MIN_INTERVAL_S, Number(given));
+    const endsAlone = options.has('e', 'g');
     if (!endsAlone) void ignoreKeyboard(sys);
     for (let last: string | undefined; ; ) {
       const { output, code } = await run(sys, text);

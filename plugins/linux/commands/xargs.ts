@@ -1,17 +1,17 @@
 /** xargs: runs a command with arguments that it reads, in as few runs as its options allow. */
 
-import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/failure.ts';
+import type { Child, System } from '../../../core/plugin/index.ts';
+import { rawCommand } from '../lib/command.ts';
+import { CommandError, reasonOf, UsageError } from '../lib/errors.ts';
 import { readText } from '../lib/files.ts';
-import { type Options, parseOptions, UsageError } from '../lib/options.ts';
+import { type Options, parseOptions } from '../lib/options.ts';
 import { launch } from '../lib/relay.ts';
-import type { Child, System } from '../lib/system.ts';
 import { expandEscapes } from '../shell/ansi-string.ts';
 
-/** Of one command line, which GNU's xargs keeps shorter than Linux demands. */
+/** The size limit of one command line. GNU's xargs stays below the limit of Linux. */
 const MAX_BYTES = 131_072;
 
-export const xargs = command({
+export const xargs = rawCommand({
   name: 'xargs',
   summary: 'Runs a command with arguments from standard input',
   usage:
@@ -35,14 +35,19 @@ export const xargs = command({
     const grouping = groupingOf(sys, options);
     const input = await readInput(sys, options.value('a') ?? '-');
     const running = new Set<Promise<void>>();
-    const most = countOf(options, 'P', 0) ?? 1;
+    const maxProcesses = countOf(options, 'P', 0) ?? 1;
     let code = 0;
     let stopped: number | undefined;
-    for (const argv of commandLines(options, grouping, linesOf(options, grouping, input))) {
+    for (const argv of commandLines(options, grouping, splitInput(options, grouping, input))) {
       if (options.has('t')) sys.stderr.write(`${argv.join(' ')}\n`);
-      const child = launch(sys, 'xargs', argv, { env: sys.env, stdin: 'null' }, (name, reason) => {
-        return `${name}: ${reason}`;
-      });
+      const spawnOptions = { env: sys.env, stdin: 'null' } as const;
+      const child = launch(
+        sys,
+        'xargs',
+        argv,
+        spawnOptions,
+        (name, reason) => `${name}: ${reason}`,
+      );
       if (typeof child === 'number') return child;
       const ended = outcomeOf(sys, child, argv[0] ?? '').then((outcome) => {
         running.delete(ended);
@@ -50,7 +55,7 @@ export const xargs = command({
         else if (outcome > 0) stopped = outcome;
       });
       running.add(ended);
-      if (most > 0 && running.size >= most) await Promise.race(running);
+      if (maxProcesses > 0 && running.size >= maxProcesses) await Promise.race(running);
       if (stopped !== undefined) return stopped;
     }
     await Promise.all(running);
@@ -58,14 +63,14 @@ export const xargs = command({
   },
 });
 
-/** Messages name an option by its long name, and the one that replaces it by what was typed. */
+/** How the warning about a conflict names each option: as the earlier one, and as the later one. */
 const GROUPINGS: Readonly<Record<string, readonly [string, string]>> = {
   I: ['--replace', '--replace/-I/-i'],
   L: ['--max-lines', '-L'],
   n: ['--max-args', '--max-args/-n'],
 };
 
-/** Of `-I`, `-L` and `-n`, the last one counts. After `-I`, `-n 1` says nothing new. */
+/** Of `-I`, `-L` and `-n`, the last one wins, except that `-n 1` does not override `-I`. */
 function groupingOf(sys: System, options: Options): string | undefined {
   let chosen: string | undefined;
   for (const { letter, value } of options.values) {
@@ -85,12 +90,11 @@ async function readInput(sys: System, path: string): Promise<string> {
   try {
     return await readText(sys, path);
   } catch (error) {
-    const message = `Cannot open input file ‘${path}’: ${reasonOf(error)}`;
-    throw new UsageError(message, { hint: false });
+    throw new CommandError(`Cannot open input file ‘${path}’: ${reasonOf(error)}`);
   }
 }
 
-/** The exit code of xargs for how a command ended: 124 and 125 stop it. */
+/** Maps the exit status of a command to the exit code of xargs. 124 and 125 stop xargs. */
 async function outcomeOf(sys: System, child: Child, name: string): Promise<number> {
   const { code, signal } = await child.exited;
   if (signal !== undefined) {
@@ -100,16 +104,16 @@ async function outcomeOf(sys: System, child: Child, name: string): Promise<numbe
   return code === 0 ? 0 : 123;
 }
 
-function countOf(options: Options, letter: string, least: number): number | undefined {
+function countOf(options: Options, letter: string, min: number): number | undefined {
   const text = options.value(letter);
   if (text === undefined) return undefined;
   if (!/^\d+$/.test(text)) throw new UsageError(`invalid number "${text}" for -${letter} option`);
-  if (Number(text) >= least) return Number(text);
-  throw new UsageError(`value ${text} for -${letter} option should be >= ${least}`);
+  if (Number(text) >= min) return Number(text);
+  throw new UsageError(`value ${text} for -${letter} option should be >= ${min}`);
 }
 
 /** The arguments of each line of the input. */
-function linesOf(options: Options, grouping: string | undefined, input: string): string[][] {
+function splitInput(options: Options, grouping: string | undefined, input: string): string[][] {
   const given = options.value('d');
   const delimiter = options.has('0') ? '\0' : given && expandEscapes(given, 'printf').text;
   if (!delimiter) return splitWords(input, grouping === 'I');
@@ -120,7 +124,7 @@ function linesOf(options: Options, grouping: string | undefined, input: string):
 
 const TOKEN = /'([^'\n]*)'|"([^"\n]*)"|\\([\s\S])|([^ \t\n'"\\]+)|([ \t]+)|(\n)|(['"])/g;
 
-/** Splits as a shell does, but knows quotes only. @param isWhole blanks do not end an argument */
+/** Splits the input into words with quotes and backslashes. @param isWhole blanks do not end a word */
 function splitWords(input: string, isWhole: boolean): string[][] {
   const lines: string[][] = [[]];
   let item: string | undefined;
@@ -132,7 +136,7 @@ function splitWords(input: string, isWhole: boolean): string[][] {
     if (open !== undefined) {
       const kind = open === "'" ? 'single' : 'double';
       const hint = 'by default quotes are special to xargs unless you use the -0 option';
-      throw new UsageError(`unmatched ${kind} quote; ${hint}`, { hint: false });
+      throw new CommandError(`unmatched ${kind} quote; ${hint}`);
     }
     if (newline !== undefined) {
       end();
@@ -159,7 +163,7 @@ function* commandLines(
     return;
   }
   const lineCount = grouping === 'L' ? countOf(options, 'L', 1) : undefined;
-  const mostItems = (grouping === 'n' && countOf(options, 'n', 1)) || Infinity;
+  const maxItems = (grouping === 'n' && countOf(options, 'n', 1)) || Infinity;
   const sizeOf = (words: readonly string[]) => {
     return words.reduce((sum, word) => sum + new TextEncoder().encode(word).length + 1, 0);
   };
@@ -171,7 +175,7 @@ function* commandLines(
     let size = commandSize;
     for (const item of group) {
       const added = sizeOf([item]);
-      if (items.length >= mostItems || (items.length > 0 && size + added > MAX_BYTES)) {
+      if (items.length >= maxItems || (items.length > 0 && size + added > MAX_BYTES)) {
         yield [...command, ...items];
         items = [];
         size = commandSize;

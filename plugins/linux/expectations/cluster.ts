@@ -9,7 +9,7 @@ import {
   type Violation,
 } from '../../../core/plugin/index.ts';
 import { joinTexts, msg, render, type Text } from '../../../core/plugin/internal.ts';
-import { contenderOf, isCutOff } from './subject.ts';
+import { contenderOf, isCutOff, processesOf } from './subject.ts';
 
 interface Defect {
   readonly violation: Extract<Violation, { role: string }>;
@@ -28,14 +28,14 @@ export const cluster = defineExpectation({
   kinds: () => [],
   check({ cluster }, world) {
     const defects = [
-      ...(cluster === 'whole' ? [...unready(world), ...rivals(world)] : []),
-      ...unled(world),
+      ...(cluster === 'whole' ? [...unreadyDaemons(world), ...duplicateLeaders(world)] : []),
+      ...leaderlessRoles(world),
     ];
     return render({
       holds: defects.length === 0,
       saw: joinTexts(defects.map(describe), ', ') || msg`[saw-cluster] the cluster is ${cluster}`,
       violations: defects.map(({ violation }) => violation),
-      // The first role is the one that the others need.
+      // Report only the first defect, because later roles depend on earlier ones.
       evidence: defects.slice(0, 1).flatMap(({ changed }) => changed ?? []),
     });
   },
@@ -49,7 +49,7 @@ function describe({ violation }: Defect): Text {
   return msg`[saw-leads] ${role} leads on ${joinTexts(violation.hosts, msg`[and-on]  and on `)}`;
 }
 
-function unready(world: CheckWorld): Defect[] {
+function unreadyDaemons(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { states, standing = {} }]) =>
     world.cluster.hosts.flatMap(({ name, roles }) => {
       const wanted = roles.filter((candidate) => candidate === role).length;
@@ -68,8 +68,8 @@ function unready(world: CheckWorld): Defect[] {
   );
 }
 
-/** A leader that has been replaced takes a while to notice. */
-function rivals(world: CheckWorld): Defect[] {
+/** Finds roles with two leaders: a replaced leader takes a while to step down. */
+function duplicateLeaders(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { standing = {}, electorate }]) => {
     const leaders = processesOf(world, role).filter(
       ({ state = '' }) => standing[state] === 'leads',
@@ -87,7 +87,7 @@ function rivals(world: CheckWorld): Defect[] {
   });
 }
 
-function unled(world: CheckWorld): Defect[] {
+function leaderlessRoles(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { standing = {} }]) => {
     const [leading] = Object.keys(standing).filter((state) => standing[state] === 'leads');
     if (!leading || !world.cluster.hosts.some(({ roles }) => roles.includes(role))) return [];
@@ -98,8 +98,4 @@ function unled(world: CheckWorld): Defect[] {
     const violation = { kind: 'no-leader', role, state: leading } as const;
     return isLed ? [] : { violation, changed: contenderOf(role, world) };
   });
-}
-
-function processesOf(world: CheckWorld, role: string): ProcessView[] {
-  return world.processes().filter(({ program }) => program === role);
 }

@@ -2,7 +2,7 @@
 
 import { defineExpectation, describeSelector, t } from '../../../core/plugin/index.ts';
 import { concat, joinTexts, render, term } from '../../../core/plugin/internal.ts';
-import { contenderOf } from './subject.ts';
+import { contenderOf, processesOf } from './subject.ts';
 
 export const count = defineExpectation({
   summary: 'Counts the running processes that match a selector',
@@ -16,7 +16,7 @@ export const count = defineExpectation({
     const seen = world.count(count);
     const { role, state: wanted } = count.kind === 'role' ? count : {};
     const last = role === undefined ? undefined : world.lastChange(role);
-    const all = () => world.processes().filter(({ program }) => program === role);
+    const all = () => (role === undefined ? [] : processesOf(world, role));
     const saw = () => {
       const states = all().map(({ host, state }) => concat`${host} ${term(state ?? 'starting')}`);
       const list = states.length > 0 ? concat` (${joinTexts(states, ', ')})` : '';
@@ -33,7 +33,7 @@ export const count = defineExpectation({
       get messages() {
         return saw().messages;
       },
-      /** The selected processes reached this state together, unless one changed since then. */
+      /** The last changes of all counted processes if one of them changed last; otherwise the role's last change. */
       get evidence() {
         const leads = role && wanted && world.roles.get(role)?.standing?.[wanted] === 'leads';
         if (leads && seen === 0) return [contenderOf(role, world) ?? []].flat();

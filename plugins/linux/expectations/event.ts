@@ -32,15 +32,18 @@ export const event = defineExpectation({
   kinds: ({ event }) => [event],
   check(options, world) {
     const { event: kind, times } = options;
-    const found = world.events(kind).filter((traceEvent) => isMeant(traceEvent, options, world));
+    const { fields = {} } = options as EventFilter;
+    const found = world
+      .events(kind)
+      .filter((traceEvent) => matchesFilter(traceEvent, options, world));
     const last = found.at(-1);
     const when = last
       ? msg`[last] , last on ${last.host} at ${(last.time / 1e6).toFixed(3)} s`
       : '';
-    const narrowed = options.host ?? options.since ?? Object.keys(fieldsOf(options))[0];
+    const narrowed = options.host ?? options.since ?? Object.keys(fields)[0];
     const never = narrowed !== undefined && world.events(kind).length === 0;
     const holds = world.test(times, found.length);
-    // A check that holds is shown where it must not, as under `never`.
+    // Under `never`, a check that holds is reported, and needs no expected value.
     const wanted = holds ? '' : msg`[saw-expected]  (expected ${matcherText(times)})`;
     return render({
       evidence: found.slice(-2),
@@ -56,13 +59,8 @@ function howOften(times: number): Text {
   return times === 1 ? msg`[saw-once] once` : msg`[saw-times] ${times} times`;
 }
 
-function fieldsOf({ fields = {} }: EventFilter): Readonly<Record<string, Matcher>> {
-  return fields;
-}
-
-function isMeant(event: TraceEvent, filter: EventFilter, world: CheckWorld): boolean {
-  const { host, since } = filter;
-  const fields = fieldsOf(filter);
+function matchesFilter(event: TraceEvent, filter: EventFilter, world: CheckWorld): boolean {
+  const { host, since, fields = {} } = filter;
   if (since !== undefined && event.time < world.endOf(since)) return false;
   if (host && !world.hosts(host).includes(event.host)) return false;
   return world.testAll(

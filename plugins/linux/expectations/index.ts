@@ -7,8 +7,7 @@ import { event } from './event.ts';
 import { file } from './file.ts';
 import { log } from './log.ts';
 import { measure } from './measure.ts';
-import { process } from './process.ts';
-import { role } from './role.ts';
+import { process, role } from './process.ts';
 
 export const expectations: Readonly<Record<string, ExpectationDefinition>> = {
   process,

@@ -30,7 +30,7 @@ export const measure = defineExpectation({
       holds,
       ...render({ saw: msg`[wrong-measure] ${said} (expected ${matcherText(is)})` }),
       violations: violations(value),
-      // It reads all operations, and a step that waits needs it only once.
+      // Lazy, because it reads all operations, and a waiting step needs it only at its end.
       get evidence() {
         return found.evidence?.() ?? [];
       },

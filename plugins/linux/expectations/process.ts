@@ -1,8 +1,14 @@
-/** `{ process: NameNode, host: m2, is: running }`: whether a process runs, is paused or ended. */
+/** `{ process: NameNode, host: m2, is: running }` and `{ role: QuorumPeerMain, host: m2, is: leader }`. */
 
-import { defineExpectation, t } from '../../../core/plugin/index.ts';
+import {
+  type CheckWorld,
+  defineExpectation,
+  type ProcessView,
+  type Selector,
+  t,
+} from '../../../core/plugin/index.ts';
 import { joinTexts, msg, render } from '../../../core/plugin/internal.ts';
-import { changesOf, noneRan, roleOf } from './subject.ts';
+import { processesOf, roleOf } from './subject.ts';
 
 export const process = defineExpectation({
   summary: 'Checks whether a process is running, stopped (paused) or gone',
@@ -17,21 +23,50 @@ export const process = defineExpectation({
   example: { process: 'QuorumPeerMain', host: 'm2', is: 'gone' },
   kinds: () => [],
   check({ process, host, is }, world) {
-    const program = roleOf(process);
-    const seen = world.hosts(host).map((name) => {
-      const found = world.processes().find((p) => p.host === name && p.program === program);
-      return { name, how: found === undefined ? 'gone' : found.stopped ? 'stopped' : 'running' };
-    });
-    const wrong = seen.filter(({ how }) => how !== is);
-    const states = seen.map(({ name, how }) => msg`[process-state] ${program} on ${name} ${how}`);
-    return render({
-      evidence: changesOf(program, wrong, world),
-      absent:
-        is !== 'gone' && seen.every(({ how }) => how === 'gone')
-          ? noneRan(program, seen)
-          : undefined,
-      holds: seen.every(({ how }) => how === is),
-      saw: joinTexts(states, ', '),
-    });
+    const stateOf = ({ stopped }: ProcessView) => (stopped ? 'stopped' : 'running');
+    const result = checkStates(world, roleOf(process), host, stateOf, (state) => state === is);
+    return render({ ...result, absent: is === 'gone' ? undefined : result.absent });
   },
 });
+
+export const role = defineExpectation({
+  summary: 'Checks the state of a role',
+  options: {
+    role: t.selector({ about: 'the role, as `jps` prints it' }),
+    host: t.selector({ about: 'the hosts to check' }),
+    is: t.matcher(undefined, { about: 'the expected state' }),
+  },
+  example: { role: 'QuorumPeerMain', host: 'm2', is: 'leader' },
+  kinds: () => [],
+  check({ role, host, is }, world) {
+    const stateOf = ({ state }: ProcessView) => state ?? 'starting';
+    return render(
+      checkStates(world, roleOf(role), host, stateOf, (state) => world.test(is, state)),
+    );
+  },
+});
+
+/** Checks the state of a program on each of the hosts. Where it does not run, its state is `gone`. */
+function checkStates(
+  world: CheckWorld,
+  program: string,
+  hosts: Selector,
+  stateOf: (view: ProcessView) => string,
+  isWanted: (state: string) => boolean,
+) {
+  const seen = world.hosts(hosts).map((name) => {
+    const found = processesOf(world, program).find(({ host }) => host === name);
+    return { name, state: found ? stateOf(found) : 'gone' };
+  });
+  const wrong = seen.filter(({ state }) => !isWanted(state));
+  const isAbsent = seen.every(({ state }) => state === 'gone');
+  const states = seen.map(({ name, state }) => msg`[process-state] ${program} on ${name} ${state}`);
+  return {
+    evidence: wrong.flatMap(({ name }) => world.lastChange(program, name) ?? []),
+    absent: isAbsent
+      ? `no ${program} ran on ${seen.map(({ name }) => name).join(', ')}`
+      : undefined,
+    holds: wrong.length === 0,
+    saw: joinTexts(states, ', '),
+  };
+}

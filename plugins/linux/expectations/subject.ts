@@ -13,23 +13,15 @@ export function roleOf(selector: Selector): string {
   return selector.kind === 'role' ? selector.role : describeSelector(selector);
 }
 
-export function noneRan(program: string, hosts: readonly { readonly name: string }[]): string {
-  return `no ${program} ran on ${hosts.map(({ name }) => name).join(', ')}`;
+export function processesOf(world: CheckWorld, role: string): ProcessView[] {
+  return world.processes().filter(({ program }) => program === role);
 }
 
-export function changesOf(
-  program: string,
-  hosts: readonly { readonly name: string }[],
-  world: CheckWorld,
-): EventPlace[] {
-  return hosts.flatMap(({ name }) => world.lastChange(program, name) ?? []);
-}
-
-/** The last change of a process that could take the lead of a role, or else of any of the role. */
+/** The last change of a process that could become the role's leader; otherwise the role's last change. */
 export function contenderOf(program: string, world: CheckWorld): EventPlace | undefined {
-  const able = world
-    .processes()
-    .filter((view) => view.program === program && !view.stopped && !isCutOff(world, view.host));
+  const able = processesOf(world, program).filter(
+    (view) => !view.stopped && !isCutOff(world, view.host),
+  );
   const last = world.lastChange(program);
   const isLast = ({ changed }: ProcessView) =>
     changed.hostIndex === last?.hostIndex && changed.sequence === last.sequence;

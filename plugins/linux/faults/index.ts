@@ -2,15 +2,11 @@
 
 import type { FaultDefinition } from '../../../core/plugin/index.ts';
 import { clock } from './clock.ts';
-import { delay } from './delay.ts';
 import { disk } from './disk.ts';
-import { kill } from './kill.ts';
-import { loss } from './loss.ts';
-import { partition } from './partition.ts';
-import { pause } from './pause.ts';
+import { delay, loss, partition } from './links.ts';
 import { powerOff } from './power-off.ts';
 import { replace } from './replace.ts';
-import { stop } from './stop.ts';
+import { kill, pause, stop } from './signals.ts';
 import { unresolvable } from './unresolvable.ts';
 
 export const faults: Readonly<Record<string, FaultDefinition>> = {

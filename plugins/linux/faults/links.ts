@@ -1,8 +1,9 @@
-/** Common parts of the link faults: hosts, direction and ports. */
+/** Faults of network links: partition, delay and loss. */
 
 import {
   type CheckWorld,
   type Dice,
+  defineFault,
   type FaultWorld,
   type LinkRule,
   t,
@@ -10,7 +11,7 @@ import {
 } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
 
-export const LINK_OPTIONS = {
+const LINK_OPTIONS = {
   between: t.list(t.selector(), {
     about: 'groups of hosts; affects both directions between them',
     optional: true,
@@ -20,10 +21,10 @@ export const LINK_OPTIONS = {
   ports: t.list(t.int(), { about: 'only connections to these ports', optional: true }),
 } as const;
 
-export type LinkValues = Values<typeof LINK_OPTIONS>;
+type LinkValues = Values<typeof LINK_OPTIONS>;
 
-/** A victim against the rest or against some, in both directions or in one, on all ports or on one. */
-export function drawLinks(random: Dice): Readonly<Record<string, unknown>> {
+/** Draws one side and some or all other hosts, one or both directions, and one or all ports. */
+function drawLinks(random: Dice): Readonly<Record<string, unknown>> {
   const side = random.host();
   const some = random.hosts.filter((host) => ![side].flat().includes(host) && random.int(0, 2) > 0);
   const other = some.length > 0 ? random.pick([some, 'rest']) : 'rest';
@@ -33,13 +34,8 @@ export function drawLinks(random: Dice): Readonly<Record<string, unknown>> {
   return hasPort ? { ...way, ports: [random.pick(random.ports)] } : way;
 }
 
-interface Direction {
-  readonly from: readonly string[];
-  readonly to: readonly string[];
-}
-
 /** The selected directions, each from one group of hosts to another. */
-export function directions(world: CheckWorld, options: LinkValues): Direction[] {
+function directions(world: CheckWorld, options: LinkValues): Pick<LinkRule, 'from' | 'to'>[] {
   const { between, from, to } = options;
   if (between) {
     const groups = world.groups(between);
@@ -53,7 +49,7 @@ export function directions(world: CheckWorld, options: LinkValues): Direction[] 
 }
 
 /** @returns why the options select no link, or undefined if they do */
-export function namesNoLink(world: CheckWorld, options: LinkValues): Text | undefined {
+function namesNoLink(world: CheckWorld, options: LinkValues): Text | undefined {
   const all = directions(world, options);
   if (all.length === 0)
     return msg`[names-no-links] it names no links: write \`between: [a, b]\`, or \`from:\` and \`to:\``;
@@ -63,18 +59,79 @@ export function namesNoLink(world: CheckWorld, options: LinkValues): Text | unde
     : undefined;
 }
 
-export function beginLinks(
-  world: FaultWorld,
-  options: LinkValues,
-  change: Partial<LinkRule>,
-): void {
+function beginLinks(world: FaultWorld, options: LinkValues, change: Partial<LinkRule>): void {
   for (const [at, { from, to }] of directions(world, options).entries()) {
     world.link({ id: `${world.id}/${at}`, from, to, ports: options.ports ?? [], ...change });
   }
 }
 
-export function endLinks(world: FaultWorld): void {
+function endLinks(world: FaultWorld): void {
   for (const rule of world.linkRules()) {
     if (rule.id.startsWith(`${world.id}/`)) world.unlink(rule.id);
   }
 }
+
+/**
+ * Packets are dropped silently, so connections stay open and retransmit. A one-way cut also drops the
+ * acknowledgements of the other direction.
+ */
+export const partition = defineFault({
+  summary: 'Cuts the network between groups of hosts, in both directions or in one',
+  options: LINK_OPTIONS,
+  example: { fault: 'partition', between: ['m1', 'rest'], for: '30s' },
+  draw: drawLinks,
+  noEffect(world, options) {
+    const none = namesNoLink(world, options);
+    if (none) return none;
+    const isCut = (from: string, to: string) =>
+      world
+        .linkRules()
+        .some((r) => r.cut && r.ports.length === 0 && r.from.includes(from) && r.to.includes(to));
+    const left = directions(world, options).some(({ from, to }) =>
+      from.some((a) => to.some((b) => a !== b && !isCut(a, b))),
+    );
+    return left ? undefined : msg`[these-links-already] these links are already cut`;
+  },
+  begin: (world, options) => beginLinks(world, options, { cut: true }),
+  end: endLinks,
+});
+
+/** A link never becomes faster, because the kernel's look-ahead depends on the minimum latency. */
+export const delay = defineFault({
+  summary: 'Adds latency to links',
+  options: {
+    ...LINK_OPTIONS,
+    by: t.duration({ about: 'the delay of each packet in one direction' }),
+    jitter: t.duration({
+      about: 'the maximum random delay that is added for each packet',
+      default: '0ms',
+    }),
+  },
+  example: { fault: 'delay', between: ['m1', 'rest'], by: '200ms', for: '10s' },
+  draw: (random) => ({ ...drawLinks(random), by: random.pick(['20ms', '200ms', '1s', '4s']) }),
+  noEffect(world, options) {
+    if (options.by === 0 && options.jitter === 0)
+      return msg`[changes-nothing] \`by: 0\` changes nothing`;
+    return namesNoLink(world, options);
+  },
+  begin(world, options) {
+    const change = { delayMs: options.by / 1_000, jitterMs: options.jitter / 1_000 };
+    beginLinks(world, options, change);
+  },
+  end: endLinks,
+});
+
+/** TCP retransmits lost packets, so data is late but complete. */
+export const loss = defineFault({
+  summary: 'Drops a percentage of the packets on links',
+  options: { ...LINK_OPTIONS, rate: t.percent({ about: 'the percentage of lost packets' }) },
+  example: { fault: 'loss', between: ['m1', 'rest'], rate: '5%', for: '10s' },
+  draw: (random) => ({ ...drawLinks(random), rate: random.pick(['5%', '20%', '40%']) }),
+  noEffect(world, options) {
+    return options.rate === 0
+      ? msg`[rate-changes-nothing] \`rate: 0%\` changes nothing`
+      : namesNoLink(world, options);
+  },
+  begin: (world, options) => beginLinks(world, options, { lossPpm: options.rate }),
+  end: endLinks,
+});

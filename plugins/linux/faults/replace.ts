@@ -1,6 +1,6 @@
 /**
  * A pod, container or virtual machine is replaced: the host loses power, and healing boots it with the
- * same disk and names, but another address. Nobody answers at the old one.
+ * same disk and names, but another address. The old address stays unused.
  */
 
 import { type CheckWorld, defineFault, t } from '../../../core/plugin/index.ts';

@@ -3,7 +3,7 @@
  * and key tables need not exist.
  */
 
-import { SystemError, type Ticket } from '../../../core/plugin/index.ts';
+import { type System, SystemError, type Ticket } from '../../../core/plugin/index.ts';
 import {
   hasKdc,
   type KdcRequest,
@@ -19,8 +19,8 @@ import {
   requestTicket,
   type TicketCache,
 } from '../../../core/plugin/kerberos.ts';
+import { CommandError } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 
 export interface WantedTicket {
   /** As typed: `alice`, `nn/m1@LAB`. */
@@ -32,24 +32,22 @@ export interface WantedTicket {
   readonly renewableMs: number | undefined;
 }
 
-export class KinitFailure extends Error {}
-
 const USUAL_LIFETIME_MS = 36_000_000;
-/** What `kinit` asks for; the KDC gives less. */
+/** The lifetime that `kinit` requests. The KDC grants less. */
 const MAX_LIFETIME_MS = 86_400_000;
 
-/** @throws KinitFailure */
+/** @throws CommandError */
 export async function newTicket(sys: System, wanted: WantedTicket): Promise<Ticket> {
   const conf = Krb5Conf.load(sys.disk);
   const isChecked = hasKdc(sys.disk);
   if (isChecked && conf.isMalformed) {
     const what = 'Improper format of Kerberos configuration file';
-    throw new KinitFailure(`${what} while initializing Kerberos 5 library`);
+    throw new CommandError(`${what} while initializing Kerberos 5 library`);
   }
   try {
-    if (isChecked && wanted.isRenewal) return await renewed(sys, conf, wanted);
+    if (isChecked && wanted.isRenewal) return await renewTicket(sys, conf, wanted);
     const principal = principalOf(sys, conf, wanted, isChecked);
-    if (isChecked) return await granted(sys, conf, wanted, principal);
+    if (isChecked) return await requestInitialTicket(sys, conf, wanted, principal);
     if (!wanted.keytab && !wanted.isRenewal) await askPassword(sys, principal);
     const startsMs = sys.clock.wall();
     const endsMs = startsMs + (wanted.lifetimeMs ?? USUAL_LIFETIME_MS);
@@ -57,7 +55,7 @@ export async function newTicket(sys: System, wanted: WantedTicket): Promise<Tick
   } catch (error) {
     if (!(error instanceof KerberosError)) throw error;
     const what = wanted.isRenewal ? 'renewing credentials' : 'getting initial credentials';
-    throw new KinitFailure(`${error.mit} while ${what}`);
+    throw new CommandError(`${error.mit} while ${what}`);
   }
 }
 
@@ -73,11 +71,11 @@ function principalOf(
   if (typed.includes('@')) return typed;
   if (defaultRealm !== undefined) return `${typed}@${defaultRealm}`;
   const what = 'Configuration file does not specify default realm';
-  throw new KinitFailure(`${what} when parsing name ${typed}`);
+  throw new CommandError(`${what} when parsing name ${typed}`);
 }
 
-/** The KDC answers before the user types the password, which opens the answer. */
-async function granted(
+/** The password is asked for after the KDC has replied, and only decrypts the reply. */
+async function requestInitialTicket(
   sys: System,
   conf: Krb5Conf,
   wanted: WantedTicket,
@@ -87,36 +85,31 @@ async function granted(
   const configured = (name: string) => parseLifetimeMs(conf.get('libdefaults', name) ?? '');
   const renewableMs = wanted.renewableMs ?? configured('renew_lifetime');
   const realm = realmOf(principal);
-  const { ticket, sealedWith } = await requestTicket(
-    sys,
-    conf,
-    realm,
-    {
-      client: principal,
-      server: `krbtgt/${realm}@${realm}`,
-      lifetimeMs: wanted.lifetimeMs ?? configured('ticket_lifetime') ?? MAX_LIFETIME_MS,
-      ...(renewableMs !== undefined && { renewableMs }),
-    },
-    MIT_KDC_TIMEOUTS,
-  );
+  const request: KdcRequest = {
+    client: principal,
+    server: `krbtgt/${realm}@${realm}`,
+    lifetimeMs: wanted.lifetimeMs ?? configured('ticket_lifetime') ?? MAX_LIFETIME_MS,
+    ...(renewableMs !== undefined && { renewableMs }),
+  };
+  const { ticket, sealedWith } = await requestTicket(sys, conf, realm, request, MIT_KDC_TIMEOUTS);
   const given = key ?? keyFromPassword(principal, await askPassword(sys, principal));
-  if (given !== sealedWith) throw failed('Password incorrect');
-  return cached(principal, ticket);
+  if (given !== sealedWith) throw loginError('Password incorrect');
+  return toCacheContent(principal, ticket);
 }
 
-async function renewed(sys: System, conf: Krb5Conf, { cache }: WantedTicket): Promise<Ticket> {
+async function renewTicket(sys: System, conf: Krb5Conf, { cache }: WantedTicket): Promise<Ticket> {
   const old = readTicketCache(sys, cache.path)?.tickets?.[0];
   if (!old) {
     const what = `No credentials cache found (filename: ${cache.path})`;
-    throw new KinitFailure(`${what} while renewing credentials`);
+    throw new CommandError(`${what} while renewing credentials`);
   }
   const { server, client } = old;
   const request: KdcRequest = { ticket: old, server, renews: true };
   const { ticket } = await requestTicket(sys, conf, realmOf(client), request, MIT_KDC_TIMEOUTS);
-  return cached(client, ticket);
+  return toCacheContent(client, ticket);
 }
 
-function cached(principal: string, ticket: NonNullable<Ticket['tickets']>[number]): Ticket {
+function toCacheContent(principal: string, ticket: NonNullable<Ticket['tickets']>[number]): Ticket {
   return { principal, startsMs: ticket.startsMs, endsMs: ticket.endsMs, tickets: [ticket] };
 }
 
@@ -126,20 +119,20 @@ function keyIn(sys: System, keytab: string, principal: string): string {
     if (found) return found.key;
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
-    if (error.code === 'EACCES') throw failed(`Permission denied`);
-    throw failed(`Key table file '${keytab}' not found`);
+    if (error.code === 'EACCES') throw loginError(`Permission denied`);
+    throw loginError(`Key table file '${keytab}' not found`);
   }
-  throw failed(`Keytab contains no suitable keys for ${principal}`);
+  throw loginError(`Keytab contains no suitable keys for ${principal}`);
 }
 
 async function askPassword(sys: System, principal: string): Promise<string> {
   sys.stdout.write(`Password for ${principal}: `);
   const given = await sys.stdin.readLine();
-  sys.stdout.write('\n');
+  sys.print('');
   if (given) return given;
-  throw failed('Cannot read password');
+  throw loginError('Cannot read password');
 }
 
-function failed(why: string): KinitFailure {
-  return new KinitFailure(`${why} while getting initial credentials`);
+function loginError(why: string): CommandError {
+  return new CommandError(`${why} while getting initial credentials`);
 }

@@ -1,5 +1,6 @@
-/** Tickets for services, which the tools of MIT keep beside that of `kinit`. */
+/** Service tickets, which MIT's tools store in the same cache as the ticket of `kinit`. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import {
   encodeUrlToken,
   KerberosError,
@@ -12,11 +13,10 @@ import {
   type ServiceTicket,
   writeTicketCache,
 } from '../../../core/plugin/kerberos.ts';
-import type { System } from '../lib/system.ts';
 
 /**
- * Undefined if nobody has logged in.
- * @param path of the cache
+ * Returns the cached or a new ticket for `server`; undefined if the user has not logged in.
+ * @param path the file of the ticket cache
  * @throws KerberosError
  */
 export async function serviceTicket(
@@ -40,7 +40,7 @@ export async function serviceTicket(
   return ticket;
 }
 
-/** The header of `curl --negotiate`. Undefined without a ticket: the server then refuses. */
+/** The `Authorization` header of `curl --negotiate`; undefined without a ticket. */
 export async function negotiation(sys: System, host: string): Promise<string | undefined> {
   const { defaultRealm = '' } = Krb5Conf.load(sys.disk);
   try {

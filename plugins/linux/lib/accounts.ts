@@ -1,6 +1,7 @@
 /** The users of a host, from `/etc/passwd` and `/etc/group`. */
 
-import type { System } from './system.ts';
+import type { System } from '../../../core/plugin/index.ts';
+import { readTextIfExists } from './files.ts';
 
 export interface Account {
   readonly name: string;
@@ -10,12 +11,12 @@ export interface Account {
   readonly shell: string;
 }
 
-const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 const ROOT: Account = { name: 'root', uid: 0, gid: 0, home: '/root', shell: '/bin/bash' };
 
 export function accountsOf(sys: System): readonly Account[] {
-  const accounts = linesOf(sys, '/etc/passwd').map(
+  const accounts = readTable(sys, '/etc/passwd').map(
     ([name = '', , uid, gid, , home = '/', shell]) => {
       return { name, uid: Number(uid), gid: Number(gid), home, shell: shell || '/bin/sh' };
     },
@@ -38,13 +39,13 @@ export function groupsOf(sys: System, { name, gid }: Account): readonly Group[] 
   return [primary, ...groups.filter((group) => group !== primary && group.members.includes(name))];
 }
 
-/** Their names; none for a user that the host does not have. */
+/** The names of a user's groups; empty for an unknown user. */
 export function groupNamesOf(sys: System, user: string): readonly string[] {
   const account = accountOf(sys, user);
   return account ? groupsOf(sys, account).map(({ name }) => name) : [];
 }
 
-/** Whether the mode of a file or directory gives this process the right. */
+/** Whether the mode of a file or directory lets this process read or write it. */
 export function hasRight(sys: System, path: string, right: 'read' | 'write'): boolean {
   if (sys.user === 'root') return true;
   const { owner, group, mode } = sys.disk.stat(path);
@@ -59,13 +60,17 @@ export interface Group {
 }
 
 export function groupsIn(sys: System): readonly Group[] {
-  const groups = linesOf(sys, '/etc/group').map(([name = '', , gid, members = '']) => {
+  const groups = readTable(sys, '/etc/group').map(([name = '', , gid, members = '']) => {
     return { name, gid: Number(gid), members: members.split(',').filter((part) => part !== '') };
   });
   return groups.length > 0 ? groups : [{ name: 'root', gid: 0, members: [] }];
 }
 
-/** What `login` sets for a user. */
+export function findGroup(sys: System, name: string): Group | undefined {
+  return groupsIn(sys).find((group) => group.name === name);
+}
+
+/** The variables that `login` sets for a user. */
 export function loginEnvironment({ name, home, shell }: Account): Map<string, string> {
   return new Map([
     ['USER', name],
@@ -76,8 +81,7 @@ export function loginEnvironment({ name, home, shell }: Account): Map<string, st
   ]);
 }
 
-function linesOf(sys: System, path: string): string[][] {
-  if (!sys.disk.exists(path)) return [];
-  const lines = sys.disk.readText(path).split('\n');
+function readTable(sys: System, path: string): string[][] {
+  const lines = readTextIfExists(sys, path).split('\n');
   return lines.filter((line) => line.trim() !== '').map((line) => line.split(':'));
 }

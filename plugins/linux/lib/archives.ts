@@ -3,7 +3,7 @@
  * archive file is a single line that names its tree, which `tar` reads.
  */
 
-import type { System } from './system.ts';
+import type { System } from '../../../core/plugin/index.ts';
 
 export const ARCHIVE_ROOT = '/usr/share/quorate/archives';
 

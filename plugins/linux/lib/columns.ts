@@ -1,6 +1,6 @@
 /** Prints rows whose columns are as wide as their longest cell. */
 
-import type { System } from './system.ts';
+import type { System } from '../../../core/plugin/index.ts';
 
 /** @param isRight whether a column is aligned to the right */
 export function printColumns(

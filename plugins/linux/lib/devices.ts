@@ -1,8 +1,7 @@
-/** The endless devices /dev/zero and /dev/urandom, and the sizes that people ask them for. */
+/** The endless devices /dev/zero and /dev/urandom, and sizes such as `300M`. */
 
-import { pastLimit } from '../../../core/plugin/index.ts';
-import { NotModelled } from './not-modelled.ts';
-import type { System } from './system.ts';
+import { pastLimit, type System } from '../../../core/plugin/index.ts';
+import { NotModelled } from './errors.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
   '': 1,
@@ -20,7 +19,7 @@ const UNITS: Readonly<Record<string, number>> = {
   GiB: 1_073_741_824,
 };
 
-/** `300M`. @param more units of one command. @returns undefined for any other text */
+/** Parses a size such as `300M`; undefined if invalid. @param more extra units of one command */
 export function readSize(text: string, more: typeof UNITS = {}): number | undefined {
   const [, digits, unit = ''] = /^(\d+)([A-Za-z]*)$/.exec(text) ?? [];
   const units = { ...UNITS, ...more };

@@ -6,7 +6,7 @@ import { diffArrays } from 'diff/lib/diff/array.js';
 const MAX_EDITS = 4_096;
 
 interface Hunk {
-  /** Ranges of line numbers from 0, without their ends. One of them can be empty. */
+  /** Zero-based, half-open ranges of lines. One of the two can be empty. */
   readonly from: readonly [start: number, end: number];
   readonly to: readonly [start: number, end: number];
 }
@@ -32,7 +32,7 @@ export function hunksOf(before: string[], after: string[]): Hunk[] {
   return hunks;
 }
 
-/** The library asks for the time even if it has no time limit. A host has no real clock. */
+/** The diff library reads the real clock even without a time limit, which simulated code may not do. */
 function withoutClock<T>(compute: () => T): T {
   const { now } = Date;
   Date.now = () => 0;

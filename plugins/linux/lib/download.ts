@@ -7,11 +7,10 @@ import {
   type HttpTarget,
   hostHeader,
 } from '../../../core/http/index.ts';
-import { reasonOf } from './failure.ts';
-import { NotModelled } from './not-modelled.ts';
+import { formatTime, type System } from '../../../core/plugin/index.ts';
+import { NotModelled, reasonOf } from './errors.ts';
 import type { Options } from './options.ts';
-import { resolvePath } from './paths.ts';
-import { formatTime, type System } from './system.ts';
+import { joinPath, resolvePath } from './paths.ts';
 import { progressText, rateText, roundedLength } from './wget-progress.ts';
 
 const MAX_REDIRECTS = 20;
@@ -29,23 +28,18 @@ export class Download {
   constructor(
     private readonly sys: System,
     private readonly options: Options,
-    /** The file that a name of the server becomes. */
-    private readonly fileOf: (name: string) => string,
   ) {}
 
   async run(url: string): Promise<number> {
     const { options } = this;
     const given = options.value('O');
-    if (given !== undefined && given !== '-') {
-      const code = this.write(given, '');
-      if (code > 0) return 1;
-    }
-    if (options.has('s')) this.say('Spider mode enabled. Check if remote file exists.\n');
+    if (given !== undefined && given !== '-' && this.write(given, '') > 0) return 1;
+    if (options.has('s')) this.log('Spider mode enabled. Check if remote file exists.\n');
     const first = targetOf(url);
     let target = first;
     let address = url;
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-      const { message, ms } = await this.retry(target, address);
+      const { message, ms = 0 } = (await this.retry(target, address)) ?? {};
       if (!message) return NETWORK_FAILURE;
       const status = `${message.status}`;
       const to = message.headers.get('location');
@@ -53,38 +47,36 @@ export class Download {
         if (!status.startsWith('2')) return this.refuse(address, status, message.reason);
         return this.save(message, ms, address, nameOf(first));
       }
-      this.say(`Location: ${to} [following]\n`);
+      this.log(`Location: ${to} [following]\n`);
       address = to.startsWith('/') ? `http://${hostHeader(target)}${to}` : to;
       target = targetOf(address);
     }
-    this.say(`${MAX_REDIRECTS} redirections exceeded.\n`);
+    this.log(`${MAX_REDIRECTS} redirections exceeded.\n`);
     return SERVER_ERROR;
   }
 
-  /** A connection that was refused stays so; others are tried again, each time a second later. */
+  /** Retries with growing pauses, unless the connection is refused or the host is unreachable. */
   private async retry(target: HttpTarget, address: string) {
     const { sys, options } = this;
     const tries = Number(options.value('t') ?? USUAL_TRIES) || Infinity;
     for (let count = 1; ; count++) {
       if (count > 1) await sys.sleep(Math.min(count - 1, MAX_PAUSE_S) * 1_000);
-      this.say(
-        `--${this.now()}--${count > 1 ? `  (try:${String(count).padStart(2)})` : ''}  ${address}\n`,
-      );
+      const attempt = count > 1 ? `  (try:${String(count).padStart(2)})` : '';
+      this.log(`--${this.now()}--${attempt}  ${address}\n`);
       const startedMs = sys.clock.monotonic();
       try {
-        const message = await this.ask(target);
+        const message = await this.sendRequest(target);
         return { message, ms: sys.clock.monotonic() - startedMs };
       } catch (error) {
         if (!(error instanceof HttpFailure)) throw error;
-        const isFinal = ['ECONNREFUSED', 'EHOSTUNREACH'].includes(error.error?.code ?? '');
-        if (isFinal) return { message: undefined, ms: 0 };
-        this.say(count < tries ? 'Retrying.\n\n' : 'Giving up.\n\n');
-        if (count >= tries) return { message: undefined, ms: 0 };
+        if (['ECONNREFUSED', 'EHOSTUNREACH'].includes(error.error?.code ?? '')) return undefined;
+        this.log(count < tries ? 'Retrying.\n\n' : 'Giving up.\n\n');
+        if (count >= tries) return undefined;
       }
     }
   }
 
-  private async ask(target: HttpTarget): Promise<HttpResult> {
+  private async sendRequest(target: HttpTarget): Promise<HttpResult> {
     const { sys, options } = this;
     const { host, port } = target;
     const data = options.value('D');
@@ -92,17 +84,17 @@ export class Download {
     const isName = address !== host;
     const isReused = this.connected === `${host}:${port}`;
     this.connected = undefined;
-    if (isReused) this.say(`Reusing existing connection to ${host}:${port}.\n`);
+    if (isReused) this.log(`Reusing existing connection to ${host}:${port}.\n`);
     else {
       if (isName && !this.resolved.has(host)) {
-        this.say(`Resolving ${host} (${host})... ${address}\n`);
+        this.log(`Resolving ${host} (${host})... ${address}\n`);
       }
       this.resolved.add(host);
-      this.say(`Connecting to ${isName ? `${host} (${host})|${address}|` : host}:${port}... `);
+      this.log(`Connecting to ${isName ? `${host} (${host})|${address}|` : host}:${port}... `);
     }
-    const own = options.values
-      .filter(({ letter }) => letter === 'H')
-      .map(({ value }) => [value.replace(/:.*/s, ''), value.replace(/^[^:]*:\s*/, '')]);
+    const own = options
+      .all('H')
+      .map((line) => [line.replace(/:.*/s, ''), line.replace(/^[^:]*:\s*/, '')]);
     try {
       const message = await exchange(sys, target, {
         method: options.has('s') ? 'HEAD' : data === undefined ? 'GET' : 'POST',
@@ -121,59 +113,60 @@ export class Download {
         body: new TextEncoder().encode(data ?? ''),
         timeoutMs: Number(options.value('T') ?? READ_TIMEOUT_S) * 1_000,
         onOpen: () => {
-          this.say(`${isReused ? '' : 'connected.\n'}HTTP request sent, awaiting response... `);
+          this.log(`${isReused ? '' : 'connected.\n'}HTTP request sent, awaiting response... `);
         },
       });
       const isKept = message.first.startsWith('HTTP/1.1');
       const isClosed = message.headers.get('connection')?.toLowerCase() === 'close';
       if (isKept && !isClosed) this.connected = `${host}:${port}`;
       const lines = message.head.trimEnd().split('\r\n');
-      if (options.has('S')) this.say(`\n${lines.map((line) => `  ${line}\n`).join('')}`);
-      else this.say(`${message.first.replace(/^\S+ /, '')}\n`);
+      if (options.has('S')) this.log(`\n${lines.map((line) => `  ${line}\n`).join('')}`);
+      else this.log(`${message.first.replace(/^\S+ /, '')}\n`);
       return message;
     } catch (error) {
       if (!(error instanceof HttpFailure)) throw error;
       const reason = error.error ? reasonOf(error.error) : 'Connection timed out';
-      if (error.kind === 'closed') this.say('No data received.\n');
-      else if (error.kind === 'not connected') this.tell(`failed: ${reason}.\n`);
-      else this.say(`Read error (${reason}) in headers.\n`);
+      if (error.kind === 'closed') this.log('No data received.\n');
+      else if (error.kind === 'not connected') this.logAlways(`failed: ${reason}.\n`);
+      else this.log(`Read error (${reason}) in headers.\n`);
       throw error;
     }
   }
 
   private refuse(address: string, status: string, reason: string): number {
-    if (this.options.has('s')) this.say('Remote file does not exist -- broken link!!!\n\n');
+    if (this.options.has('s')) this.log('Remote file does not exist -- broken link!!!\n\n');
     else {
-      if (this.options.has('n')) this.tell(`${address}:\n`);
-      this.tell(`${this.now()} ERROR ${status}: ${reason}.\n`);
-      this.say('\n');
+      if (this.options.has('n')) this.logAlways(`${address}:\n`);
+      this.logAlways(`${this.now()} ERROR ${status}: ${reason}.\n`);
+      this.log('\n');
     }
     return SERVER_ERROR;
   }
 
   private save({ headers, body }: HttpResult, ms: number, address: string, name: string): number {
     const { sys, options } = this;
-    const told = headers.get('content-length');
+    const declaredLength = headers.get('content-length');
     const kind = headers.get('content-type')?.replace(/;.*/, '');
-    const size = options.has('s') ? Number(told ?? 0) : body.length;
-    const length = told === undefined ? 'unspecified' : `${size}${roundedLength(size)}`;
-    this.say(`Length: ${length}${kind ? ` [${kind}]` : ''}\n`);
+    const size = options.has('s') ? Number(declaredLength ?? 0) : body.length;
+    const length = declaredLength === undefined ? 'unspecified' : `${size}${roundedLength(size)}`;
+    this.log(`Length: ${length}${kind ? ` [${kind}]` : ''}\n`);
     if (options.has('s')) {
       const isPage = kind === 'text/html';
       const more = ' and could contain further links,\nbut recursion is disabled -- not retrieving';
-      this.say(`Remote file exists${isPage ? more : ''}.\n\n`);
+      this.log(`Remote file exists${isPage ? more : ''}.\n\n`);
       return 0;
     }
-    const file = options.value('O') ?? this.fileOf(name);
+    const file = this.chooseFile(name);
     const isStdout = file === '-';
-    this.say(`Saving to: ‘${isStdout ? 'STDOUT' : file}’\n`);
+    this.log(`Saving to: ‘${isStdout ? 'STDOUT' : file}’\n`);
     if (isStdout) sys.stdout.write(body);
     else if (this.write(file, body) > 0) return 3;
-    const counts = `[${size}${told === undefined ? '' : `/${size}`}]`;
-    this.say(progressText(size, ms, told !== undefined));
+    const counts = `[${size}${declaredLength === undefined ? '' : `/${size}`}]`;
+    this.log(progressText(size, ms, declaredLength !== undefined));
     const result = isStdout ? 'written to stdout' : `‘${file}’ saved`;
-    this.say(`${this.now()} (${rateText(size, ms)}) - ${result} ${counts}\n\n`);
-    if (options.has('n')) this.tell(`${this.now()} URL:${address} ${counts} -> "${file}" [1]\n`);
+    this.log(`${this.now()} (${rateText(size, ms)}) - ${result} ${counts}\n\n`);
+    if (options.has('n'))
+      this.logAlways(`${this.now()} URL:${address} ${counts} -> "${file}" [1]\n`);
     return 0;
   }
 
@@ -187,16 +180,26 @@ export class Download {
     }
   }
 
-  private now(): string {
-    return formatTime(this.sys.clock.wall(), '%F %T');
+  /** The local file for a download. An existing file is overwritten only if `-O` names it. */
+  chooseFile(name: string): string {
+    const { sys, options } = this;
+    const given = options.value('O');
+    if (given !== undefined) return given;
+    const prefix = options.value('P');
+    const plain = prefix === undefined ? name : joinPath(prefix, name);
+    let file = plain;
+    for (let n = 1; sys.disk.exists(resolvePath(sys.cwd, file)); n++) file = `${plain}.${n}`;
+    return file;
   }
 
-  /** What `-nv` leaves out. */
-  private say(text: string): void {
-    if (!this.options.has('n')) this.tell(text);
-  }
+  readonly now = (): string => formatTime(this.sys.clock.wall(), '%F %T');
 
-  private tell(text: string): void {
+  /** Prints a message that `-nv` omits. */
+  readonly log = (text: string): void => {
+    if (!this.options.has('n')) this.logAlways(text);
+  };
+
+  private logAlways(text: string): void {
     if (!this.options.has('q')) this.sys.stderr.write(text);
   }
 }

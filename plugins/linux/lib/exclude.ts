@@ -4,12 +4,11 @@ import { compilePattern, patternChars } from './glob.ts';
 import type { Options } from './options.ts';
 
 /**
- * A pattern matches the last parts of a path, or with `/` at its beginning the whole path. With `/` at
- * its end, it matches only a path that ends so too.
+ * Returns a test for excluded paths. A pattern matches the last components of a path, or with a
+ * leading `/` the whole path. With a trailing `/`, it matches only a path that ends with `/`.
  */
-export function excluding({ values }: Options, letter: string): (path: string) => boolean {
-  const patterns = values.filter((value) => value.letter === letter).map(({ value }) => value);
-  const tests = patterns.map((text) => {
+export function excluding(options: Options, letter: string): (path: string) => boolean {
+  const tests = options.all(letter).map((text) => {
     const regex = compilePattern(patternChars(text.replace(/^\/|\/$/g, ''), false));
     return (path: string) => {
       if (text.endsWith('/') && !path.endsWith('/')) return false;

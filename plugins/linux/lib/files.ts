@@ -1,7 +1,8 @@
 /** File access for commands: relative paths, `-` for standard input, `/dev/null`. */
 
+import { type FileStat, type System, SystemError } from '../../../core/plugin/index.ts';
+import { reasonOf } from './errors.ts';
 import { resolvePath } from './paths.ts';
-import { type FileStat, type System, SystemError } from './system.ts';
 
 /** @returns undefined if the path cannot be reached */
 export function statOf(sys: System, path: string): FileStat | undefined {
@@ -19,10 +20,10 @@ export function statOf(sys: System, path: string): FileStat | undefined {
   }
 }
 
-/** What a directory has under a name: `lstat`. */
+/** The result of `lstat`: like `FileStat`, but a symbolic link is not followed. */
 export interface Entry extends Omit<FileStat, 'kind'> {
   readonly kind: FileStat['kind'] | 'link';
-  /** Of a symbolic link. */
+  /** The target of a symbolic link. */
   readonly target?: string;
 }
 
@@ -38,21 +39,16 @@ const MAX_LINKS = 40;
 
 /** The path without symbolic links. @param path absolute. @returns undefined for a loop */
 export function realPath({ disk }: System, path: string): string | undefined {
-  let left = path.split('/').filter(Boolean);
   let real = '';
-  for (let links = 0; left.length > 0; ) {
-    const [name = '', ...rest] = left;
+  let remaining = path.split('/').filter(Boolean);
+  for (let links = 0; remaining.length > 0; ) {
+    const name = remaining.shift();
     const link = disk.readLink(`${real}/${name}`);
-    left = rest;
     if (!link) real += `/${name}`;
     else {
       if (++links > MAX_LINKS) return undefined;
-      left = [
-        ...resolvePath(real || '/', link.target)
-          .split('/')
-          .filter(Boolean),
-        ...rest,
-      ];
+      const target = resolvePath(real || '/', link.target);
+      remaining = [...target.split('/').filter(Boolean), ...remaining];
       real = '';
     }
   }
@@ -76,7 +72,38 @@ export async function readText(sys: System, path: string): Promise<string> {
   return new TextDecoder().decode(await readBytes(sys, path));
 }
 
-/** A last line without a newline counts. */
+/** @param path absolute. @returns an empty text if the file is missing */
+export function readTextIfExists({ disk }: System, path: string): string {
+  return disk.exists(path) ? disk.readText(path) : '';
+}
+
+/** The file operands of a filter, which reads standard input if there are none. */
+export function orStdin(paths: readonly string[]): readonly string[] {
+  return paths.length > 0 ? paths : ['-'];
+}
+
+/**
+ * Runs `action` on each path. After a system error, it prints `FAILURE: REASON` and continues.
+ * @returns the exit code: 1 if any path failed
+ */
+export async function forEachPath(
+  sys: System,
+  paths: readonly string[],
+  failure: (path: string) => string,
+  action: (path: string) => void | Promise<void>,
+): Promise<number> {
+  let code = 0;
+  for (const path of paths) {
+    try {
+      await action(path);
+    } catch (error) {
+      code = sys.fail(1, `${failure(path)}: ${reasonOf(error)}`);
+    }
+  }
+  return code;
+}
+
+/** Splits a text into lines without their newlines. The last line need not have one. */
 export function linesOf(text: string): string[] {
   if (text === '') return [];
   return (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n');

@@ -1,10 +1,10 @@
-/** `tail -f`: prints what is added to files, until Ctrl-C. */
+/** `tail -f`: prints the data that is appended to files, until Ctrl-C. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { ignoreKeyboard } from './keyboard.ts';
 import { resolvePath } from './paths.ts';
-import type { System } from './system.ts';
 
-const LOOK_EVERY_MS = 1_000;
+const POLL_MS = 1_000;
 
 /** Separates `-f`, `-F`, `-100f` and `--follow` from the other arguments. */
 export function takeFollow(args: readonly string[]): {
@@ -30,12 +30,12 @@ export async function follow(sys: System, paths: readonly string[]): Promise<nev
   const seen = new Map(paths.map((path) => [path, sizeOf(path)]));
   let last = paths.at(-1);
   for (;;) {
-    await sys.sleep(LOOK_EVERY_MS);
+    await sys.sleep(POLL_MS);
     for (const [path, before] of seen) {
       const size = sizeOf(path);
       if (size === before) continue;
       if (size < before) sys.stderr.write(`tail: ${path}: file truncated\n`);
-      if (paths.length > 1 && path !== last) sys.stdout.write(`\n==> ${path} <==\n`);
+      if (paths.length > 1 && path !== last) sys.print(`\n==> ${path} <==`);
       last = path;
       const from = size < before ? 0 : before;
       sys.stdout.write(sys.disk.read(resolvePath(sys.cwd, path)).slice(from));

@@ -5,7 +5,8 @@ export interface PatternChar {
   readonly quoted: boolean;
 }
 
-const CLASSES: Readonly<Record<string, string>> = {
+/** The members of POSIX character classes such as `[:alpha:]`, for a bracket in a RegExp. */
+export const CHARACTER_CLASSES: Readonly<Record<string, string>> = {
   alnum: 'A-Za-z0-9',
   alpha: 'A-Za-z',
   blank: ' \\t',
@@ -69,8 +70,8 @@ function bracket(
       const rest = pattern.slice(index + 2);
       const name = rest.map(({ char }) => char).join('');
       const found = /^([a-z]+):\]/.exec(name)?.[1];
-      if (found !== undefined && CLASSES[found] !== undefined) {
-        body += CLASSES[found];
+      if (found !== undefined && CHARACTER_CLASSES[found] !== undefined) {
+        body += CHARACTER_CLASSES[found];
         index += found.length + 4;
         continue;
       }
@@ -86,6 +87,6 @@ function bracket(
   }
 }
 
-function escapeSet(char: string): string {
+export function escapeSet(char: string): string {
   return /[\\\]^[-]/.test(char) ? `\\${char}` : char;
 }

@@ -1,6 +1,6 @@
 /** For programs that run until Ctrl-C, such as `tail -f`. */
 
-import type { System } from './system.ts';
+import type { System } from '../../../core/plugin/index.ts';
 
 /**
  * Reads the keyboard and ignores it. The terminal then counts as waiting for its user, so that a

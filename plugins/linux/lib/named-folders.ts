@@ -1,4 +1,4 @@
-/** What the scripts of a cluster say about its hosts: folders such as `/opt/hadoop`, and accounts. */
+/** Finds folders such as `/opt/hadoop`, and accounts, in the scripts of a cluster without running them. */
 
 import type { FileTree, HostPlan } from '../../../core/plugin/index.ts';
 
@@ -7,8 +7,8 @@ const ASSIGNMENT = /(?:^|[\s;])([A-Za-z_]\w*)=((?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^
 const VARIABLE = /\$\{(\w+)(?::?[-=]([^}]*))?\}|\$(\w+)/g;
 
 /**
- * The assignments of the scripts of a host in order, read without running them. Variables that no
- * earlier line sets, and commands, stay in the values with their `$`.
+ * The assignments in a host's scripts, in order. Variables that no earlier line sets, and command
+ * substitutions, stay unexpanded.
  */
 export function assignmentsOf({ conf }: Pick<HostPlan, 'conf'>): [name: string, value: string][] {
   const known = new Map<string, string>();
@@ -31,8 +31,8 @@ export function isPlainPath(value: string): boolean {
 }
 
 /**
- * Makes the folders that these variables name the same as those where the simulated hosts have
- * the software.
+ * Returns aliases from the folders that the host's scripts assign to these variables to the folders
+ * in which the simulated software is installed.
  * @param places variable -> folder, as `{ HADOOP_HOME: '/root/hadoop-3.3.6' }`
  */
 export function foldersNamed(host: HostPlan, places: Readonly<Record<string, string>>): FileTree {

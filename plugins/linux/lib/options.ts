@@ -1,43 +1,35 @@
 /** A small getopt for simulated commands. Options and operands may be mixed, as in GNU getopt. */
 
-import { NotModelled } from './not-modelled.ts';
+import { NotModelled, UsageError } from './errors.ts';
 
 export interface OptionSpec {
   /** Letters of options without an argument. */
   readonly flags?: string;
   /** Letters of options with an argument. */
   readonly values?: string;
-  /** Letters that stand for long options with an argument, and are no options themselves. */
+  /** Letters that represent long options with an argument, but are not accepted as short options. */
   readonly longValues?: string;
   /** Long names and their letters. */
   readonly long?: Readonly<Record<string, string>>;
   /** Options end at the first operand (`env`, `ssh`). */
   readonly ordered?: boolean;
+  /** The exit code if an option lacks its argument. Default: 1. */
+  readonly usageCode?: number;
 }
 
 export interface Options {
-  has(letter: string): boolean;
+  /** Whether any of these flags was given. */
+  has(...letters: string[]): boolean;
+  /** The last argument of an option. */
   value(letter: string): string | undefined;
+  /** All arguments of an option that may be repeated. */
+  all(letter: string): string[];
   readonly values: readonly { readonly letter: string; readonly value: string }[];
   readonly operands: readonly string[];
 }
 
-/** A usage error. The message goes to stderr with the command's name as prefix. */
-export class UsageError extends Error {
-  readonly code: number;
-  /** Whether `Try 'x --help' for more information.` follows. */
-  readonly hint: boolean;
-
-  constructor(message: string, options: { readonly code?: number; readonly hint?: boolean } = {}) {
-    super(message);
-    this.name = 'UsageError';
-    this.code = options.code ?? 1;
-    this.hint = options.hint ?? true;
-  }
-}
-
 /** @throws NotModelled, UsageError */
-export function parseOptions(args: readonly string[], spec: OptionSpec, usageCode = 1): Options {
+export function parseOptions(args: readonly string[], spec: OptionSpec): Options {
   const flags = new Set<string>();
   const values: { letter: string; value: string }[] = [];
   const operands: string[] = [];
@@ -46,7 +38,7 @@ export function parseOptions(args: readonly string[], spec: OptionSpec, usageCod
   const takeValue = (letter: string): void => {
     const value = queue.shift();
     if (value === undefined) {
-      throw new UsageError(`option requires an argument -- '${letter}'`, { code: usageCode });
+      throw new UsageError(`option requires an argument -- '${letter}'`, spec.usageCode);
     }
     values.push({ letter, value });
   };
@@ -77,10 +69,21 @@ export function parseOptions(args: readonly string[], spec: OptionSpec, usageCod
       if (spec.ordered) operands.push(...queue.splice(0));
     }
   }
+  const all = (letter: string) =>
+    values.filter((each) => each.letter === letter).map(({ value }) => value);
   return {
-    has: (letter) => flags.has(letter),
-    value: (letter) => values.findLast((each) => each.letter === letter)?.value,
+    has: (...letters) => letters.some((letter) => flags.has(letter)),
+    value: (letter) => all(letter).at(-1),
+    all,
     values,
     operands,
   };
+}
+
+/** Returns the operands if there are `min` to `max` of them. @throws UsageError as coreutils do */
+export function expectOperands(operands: readonly string[], min: number, max = Infinity) {
+  if (operands.length > max) throw new UsageError(`extra operand ‘${operands[max]}’`);
+  if (operands.length >= min) return operands;
+  const after = operands.length > 0 ? ` after ‘${operands.at(-1)}’` : '';
+  throw new UsageError(`missing operand${after}`);
 }

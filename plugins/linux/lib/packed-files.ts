@@ -1,10 +1,12 @@
-/** What `tar -c` writes: a line of its own, a line with the members, and the bytes of the files. */
+/** The format of `tar -c`: a header line, a line of JSON with the members, and the bytes of the files. */
+
+import { joinBytes } from './bytes.ts';
 
 export interface Member {
-  /** Relative. That of a directory ends with `/`. */
+  /** A relative path, with a trailing `/` for a directory. */
   readonly name: string;
   readonly mode: number;
-  /** Of a symbolic link. */
+  /** The target of a symbolic link. */
   readonly target?: string;
   readonly content: Uint8Array;
 }
@@ -15,16 +17,10 @@ const LINE_FEED = 10;
 export function packMembers(members: readonly Member[]): Uint8Array {
   const list = members.map(({ content, ...member }) => ({ ...member, size: content.length }));
   const head = new TextEncoder().encode(`${HEADER}${JSON.stringify(list)}\n`);
-  const bytes = new Uint8Array(list.reduce((sum, { size }) => sum + size, head.length));
-  let at = 0;
-  for (const part of [head, ...members.map(({ content }) => content)]) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
+  return joinBytes([head, ...members.map(({ content }) => content)]);
 }
 
-/** Undefined for any other file, and for one that was cut or changed. */
+/** Returns undefined for a file of another format, or a damaged one. */
 export function unpackMembers(bytes: Uint8Array): Member[] | undefined {
   let at = bytes.indexOf(LINE_FEED, HEADER.length) + 1;
   const head = new TextDecoder().decode(bytes.subarray(0, at));

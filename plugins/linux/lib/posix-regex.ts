@@ -3,21 +3,9 @@
  * alternatives, POSIX takes the longest, JavaScript the first, which shows only in `grep -o`.
  */
 
-import { escapeRegExp } from './glob.ts';
+import { CHARACTER_CLASSES, escapeRegExp, escapeSet } from './glob.ts';
 
 export type RegexStyle = 'basic' | 'extended' | 'fixed';
-
-const CLASSES: Readonly<Record<string, string>> = {
-  alnum: 'A-Za-z0-9',
-  alpha: 'A-Za-z',
-  blank: ' \\t',
-  digit: '0-9',
-  lower: 'a-z',
-  punct: '!-\\/:-@\\[-`{-~',
-  space: '\\s',
-  upper: 'A-Z',
-  xdigit: '0-9A-Fa-f',
-};
 
 /** An invalid pattern, with grep's message. */
 export class PatternError extends Error {
@@ -72,17 +60,13 @@ function canRepeat(source: string): boolean {
 function translateEscape(char: string | undefined, style: RegexStyle): string {
   if (char === undefined) throw new PatternError('Trailing backslash');
   if (style === 'basic' && '(){}|+?'.includes(char)) return char;
-  if (/[1-9]/.test(char)) return `\\${char}`;
-  if ('wWsSbB'.includes(char)) return `\\${char}`;
+  if (/[1-9wWsSbB]/.test(char)) return `\\${char}`;
   if (char === '<') return '(?<!\\w)(?=\\w)';
   if (char === '>') return '(?<=\\w)(?!\\w)';
   return escapeRegExp(char);
 }
 
-function bracket(
-  pattern: string,
-  start: number,
-): { readonly source: string; readonly last: number } {
+function bracket(pattern: string, start: number): { source: string; last: number } {
   let index = start + 1;
   const negated = pattern[index] === '^';
   if (negated) index += 1;
@@ -93,15 +77,14 @@ function bracket(
     if (char === ']' && !first) return { source: `[${negated ? '^' : ''}${body}]`, last: index };
     const named = /^\[:([a-z]+):\]/.exec(pattern.slice(index));
     if (named) {
-      const members = CLASSES[named[1] ?? ''];
+      const members = CHARACTER_CLASSES[named[1] ?? ''];
       if (members === undefined) throw new PatternError('Invalid character class name');
       body += members;
       index += named[0].length;
       continue;
     }
     const isRange = pattern[index + 1] === '-' && pattern[index + 2] !== ']';
-    const member = (each: string): string => (/[\\\]^[-]/.test(each) ? `\\${each}` : each);
-    body += isRange ? `${member(char)}-${member(pattern[index + 2] ?? '')}` : member(char);
+    body += escapeSet(char) + (isRange ? `-${escapeSet(pattern[index + 2] ?? '')}` : '');
     index += isRange ? 3 : 1;
   }
 }

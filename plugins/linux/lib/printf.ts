@@ -1,7 +1,24 @@
-/** The output of `printf`: bash's conversions, repeated until all arguments are used. */
+/** The output of `echo` and `printf`, for the builtins and the programs. */
 
-import { pastLimit } from '../../../core/plugin/index.ts';
-import { expandEscapes, readEscape } from '../shell/ansi-string.ts';
+import { type Expanded, expandEscapes, readEscape } from '../shell/ansi-string.ts';
+import { demandWithin, NotModelled } from './errors.ts';
+
+export function echoText(args: readonly string[]): string {
+  let first = 0;
+  let newline = true;
+  let escapes = false;
+  for (; /^-[neE]+$/.test(args[first] ?? ''); first += 1) {
+    for (const letter of (args[first] ?? '').slice(1)) {
+      if (letter === 'n') newline = false;
+      else escapes = letter === 'e';
+    }
+  }
+  const text = args.slice(first).join(' ');
+  const end = newline ? '\n' : '';
+  if (!escapes) return text + end;
+  const expanded = expandEscapes(text, 'echo');
+  return expanded.stopped ? expanded.text : expanded.text + end;
+}
 
 export interface Printed {
   readonly text: string;
@@ -11,26 +28,22 @@ export interface Printed {
 
 const CONVERSION = /%([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d+))?([a-zA-Z%])/y;
 
-/** @returns what is not modelled, as a string */
-export function printfText(format: string, args: readonly string[]): Printed | string {
+/** Repeats the format until all arguments are used. @throws NotModelled */
+export function printfText(format: string, args: readonly string[]): Printed {
   const errors: string[] = [];
   const left = [...args];
   let text = '';
   do {
     const before = left.length;
     const turn = formatOnce(format, left, errors);
-    if (typeof turn === 'string') return turn;
     text += turn.text;
     if (turn.stopped || left.length === before) break;
   } while (left.length > 0);
   return { text, errors };
 }
 
-function formatOnce(
-  format: string,
-  args: string[],
-  errors: string[],
-): { readonly text: string; readonly stopped: boolean } | string {
+/** `stopped` is true after `\c`, which ends all output. */
+function formatOnce(format: string, args: string[], errors: string[]): Expanded {
   let text = '';
   let position = 0;
   while (position < format.length) {
@@ -49,7 +62,7 @@ function formatOnce(
     }
     CONVERSION.lastIndex = position;
     const found = CONVERSION.exec(format);
-    if (!found) return `conversion ${format.slice(position)}`;
+    if (!found) throw new NotModelled(`conversion ${format.slice(position)}`);
     const [whole, flags = '', width = '', precision, letter = ''] = found;
     position += whole.length;
     if (letter === '%') {
@@ -58,15 +71,13 @@ function formatOnce(
     }
     const size = Number(width === '*' ? (args.shift() ?? 0) : width);
     const digits = precision === '*' ? args.shift() : precision;
-    const past = pastLimit(
-      'fieldWidth',
-      Math.max(Math.abs(size), letter === 's' ? 0 : Number(digits ?? 0)),
-    );
-    if (past) return past;
-    if (/[fF]/.test(letter) && Number(digits) > 100) return 'more than 100 decimal places';
-    const converted = convert(letter, args.shift(), digits, errors);
-    if (converted === undefined) return `conversion %${letter}`;
-    if (typeof converted === 'object') return { text: text + converted.text, stopped: true };
+    demandWithin('fieldWidth', Math.max(Math.abs(size), letter === 's' ? 0 : Number(digits ?? 0)));
+    if (/[fF]/.test(letter) && Number(digits) > 100)
+      throw new NotModelled('more than 100 decimal places');
+    const argument = args.shift();
+    const escaped = letter === 'b' ? expandEscapes(argument ?? '', 'printf') : undefined;
+    if (escaped?.stopped) return { text: text + escaped.text, stopped: true };
+    const converted = escaped?.text ?? convert(letter, argument, digits, errors);
     // A precision sets the number of digits, which disables zero padding.
     const isWhole = digits !== undefined && !'eEfFgG'.includes(letter);
     text += pad(converted, isWhole ? flags.replaceAll('0', '') : flags, size, letter);
@@ -79,16 +90,12 @@ function convert(
   argument: string | undefined,
   precision: string | undefined,
   errors: string[],
-): string | undefined | { readonly text: string } {
+): string {
   if (letter === 's') return (argument ?? '').slice(0, precision ? Number(precision) : undefined);
   if (letter === 'c') return (argument ?? '').slice(0, 1);
-  if (letter === 'b') {
-    const expanded = expandEscapes(argument ?? '', 'printf');
-    return expanded.stopped ? { text: expanded.text } : expanded.text;
-  }
   if (/^[fF]$/.test(letter)) return Number(argument ?? 0).toFixed(Number(precision ?? 6));
   const radix = { d: 10, i: 10, u: 10, o: 8, x: 16, X: 16 }[letter];
-  if (radix === undefined) return undefined;
+  if (radix === undefined) throw new NotModelled(`conversion %${letter}`);
   const digits = integer(argument ?? '0', errors).toString(radix);
   const padded = precision ? digits.padStart(Number(precision), '0') : digits;
   return letter === 'X' ? padded.toUpperCase() : padded;

@@ -1,8 +1,14 @@
 /** Runs the commands that other commands get as arguments, such as `env` and `xargs`. */
 
+import {
+  type Child,
+  ERRNO_TEXT,
+  type SpawnOptions,
+  type System,
+  SystemError,
+} from '../../../core/plugin/index.ts';
 import { lookUpCommand } from '../shell/lookup.ts';
-import { absentProgram } from './not-modelled.ts';
-import { type Child, ERRNO_TEXT, type SpawnOptions, type System, SystemError } from './system.ts';
+import { absentProgram } from './errors.ts';
 
 type RelayOptions = SpawnOptions & { readonly env: ReadonlyMap<string, string> };
 
@@ -35,7 +41,7 @@ export function launch(
 
 /**
  * Runs a command in place of the current one. There is no exec: it forwards signals to the command.
- * @returns the command's exit code, or that of {@link launch}
+ * @returns the command's exit code, or the code from {@link launch} if it cannot run
  */
 export async function relay(
   sys: System,
@@ -46,8 +52,12 @@ export async function relay(
 ): Promise<number> {
   const child = launch(sys, name, argv, options, describe);
   if (typeof child === 'number') return child;
+  forwardSignals(sys, child);
+  return (await child.exited).code;
+}
+
+export function forwardSignals(sys: System, child: Child): void {
   for (const signal of ['TERM', 'INT'] as const) {
     sys.onSignal(signal, () => sys.kill(child.pid, signal));
   }
-  return (await child.exited).code;
 }

@@ -1,7 +1,6 @@
 /** The scripts of sed: addresses, and the commands s, d, p, q, =, a, i and c. */
 
-import { NotModelled } from './not-modelled.ts';
-import { UsageError } from './options.ts';
+import { CommandError, NotModelled } from './errors.ts';
 import { translateRegex } from './posix-regex.ts';
 
 type Address = number | '$' | RegExp;
@@ -40,7 +39,7 @@ export function editLines(
     for (const command of commands) {
       if (line === undefined || ends) break;
       const place = { line, number: index + 1, isLast: index === lines.length - 1 };
-      if (isChosen(command, place, open) === command.negated) continue;
+      if (matchesAddress(command, place, open) === command.negated) continue;
       if (command.replace) {
         const replaced = command.replace(line);
         if (replaced === undefined) continue;
@@ -69,7 +68,7 @@ interface Place {
   readonly isLast: boolean;
 }
 
-function isChosen(command: SedCommand, place: Place, open: Set<SedCommand>): boolean {
+function matchesAddress(command: SedCommand, place: Place, open: Set<SedCommand>): boolean {
   const { from, to } = command;
   if (from === undefined) return true;
   const meets = (address: Address): boolean => {
@@ -96,7 +95,7 @@ class Reader {
 
   /** Skips blanks and separators. @returns whether a command follows */
   skip(): boolean {
-    while (/[\s;]/.test(this.script[this.at] ?? '')) this.at += 1;
+    this.match(/^[\s;]*/);
     return this.at < this.script.length;
   }
 
@@ -108,20 +107,16 @@ class Reader {
     const name = this.script[this.at++] ?? this.fail('missing command');
     const base = { from, to, negated, name, text: '' };
     if (name === 's') return { ...base, ...this.substitution() };
-    if (/[aic]/.test(name)) return { ...base, text: this.restOfLine() };
+    if (/[aic]/.test(name))
+      return { ...base, text: this.match(/^[^\n]*/).replace(/^\s*\\?\s*/, '') };
     if (!/[dpq=]/.test(name)) throw new NotModelled(`command ${name}`);
     this.expectEnd();
     return base;
   }
 
   private address(): Address | undefined {
-    const number = /\d+/y;
-    number.lastIndex = this.at;
-    const found = number.exec(this.script);
-    if (found) {
-      this.at += found[0].length;
-      return Number(found[0]);
-    }
+    const digits = this.match(/^\d*/);
+    if (digits !== '') return Number(digits);
     if (this.take('$')) return '$';
     return this.take('/') ? this.regex(this.until('/'), '') : undefined;
   }
@@ -130,10 +125,7 @@ class Reader {
     const delimiter = this.script[this.at++] ?? this.fail("unterminated `s' command");
     const pattern = this.until(delimiter);
     const replacement = this.until(delimiter);
-    const flags = /[gIip\d]*/y;
-    flags.lastIndex = this.at;
-    const [given = ''] = flags.exec(this.script) ?? [];
-    this.at += given.length;
+    const given = this.match(/^[gIip\d]*/);
     this.expectEnd();
     const regex = this.regex(pattern, /i/i.test(given) ? 'gi' : 'g');
     const first = Number(/\d+/.exec(given)?.[0] ?? 1);
@@ -156,7 +148,7 @@ class Reader {
     return new RegExp(translateRegex(pattern, this.extended ? 'extended' : 'basic'), `${flags}u`);
   }
 
-  /** Reads up to the delimiter, which a backslash makes ordinary. */
+  /** Reads up to the delimiter. A backslash escapes it. */
   private until(delimiter: string): string {
     let text = '';
     for (;;) {
@@ -170,17 +162,16 @@ class Reader {
     }
   }
 
-  private restOfLine(): string {
-    const end = this.script.indexOf('\n', this.at);
-    const text = this.script.slice(this.at, end < 0 ? undefined : end);
+  /** Consumes the text that `pattern` matches at the position. */
+  private match(pattern: RegExp): string {
+    const text = pattern.exec(this.script.slice(this.at))?.[0] ?? '';
     this.at += text.length;
-    return text.replace(/^\s*\\?\s*/, '');
+    return text;
   }
 
   private expectEnd(): void {
-    const rest = /[ \t]*([^\s;}]?)/y;
-    rest.lastIndex = this.at;
-    if (rest.exec(this.script)?.[1]) this.fail('extra characters after command');
+    if (/^[ \t]*[^\s;}]/.test(this.script.slice(this.at)))
+      this.fail('extra characters after command');
   }
 
   private take(char: string): boolean {
@@ -190,8 +181,7 @@ class Reader {
   }
 
   private fail(reason: string): never {
-    const message = `-e expression #1, char ${this.at}: ${reason}`;
-    throw new UsageError(message, { hint: false });
+    throw new CommandError(`-e expression #1, char ${this.at}: ${reason}`);
   }
 }
 

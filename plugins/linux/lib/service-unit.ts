@@ -1,10 +1,10 @@
 /**
- * The systemd units of a host: those that packages install, and those of its daemons if the cluster
- * has `systemd`. All have `Type=forking`: the start command leaves the daemon in the background.
+ * The systemd units of a host: units of packages, and units of daemons if the cluster has `systemd`.
+ * All have `Type=forking`: the start command leaves the daemon in the background.
  */
 
+import type { ProcessInfo, System } from '../../../core/plugin/index.ts';
 import { sortedProcesses } from './process-table.ts';
-import type { ProcessInfo, System } from './system.ts';
 
 const PACKAGE_UNITS = '/usr/lib/systemd/system';
 const ROLE_UNITS = '/etc/systemd/system';
@@ -21,7 +21,7 @@ export interface ServiceUnit {
   readonly start: string;
   /** The program of its main process. */
   readonly program: string;
-  /** For the unit of a role: the words by which distributions name it. */
+  /** For the unit of a role: its names in various distributions. */
   readonly names: readonly string[];
   /** For the unit of a role: the file that exists while it is enabled. */
   readonly enabledBy?: string;

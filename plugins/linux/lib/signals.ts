@@ -1,6 +1,6 @@
 /** Signal names and numbers of Linux for `kill`. Only some signals can be sent here. */
 
-import type { Signal } from './system.ts';
+import { type Signal, type System, SystemError } from '../../../core/plugin/index.ts';
 
 const NAMES = [
   ...['EXIT', 'HUP', 'INT', 'QUIT', 'ILL', 'TRAP', 'ABRT', 'BUS', 'FPE', 'KILL', 'USR1', 'SEGV'],
@@ -8,14 +8,10 @@ const NAMES = [
   ...['URG', 'XCPU', 'XFSZ', 'VTALRM', 'PROF', 'WINCH', 'IO', 'PWR', 'SYS'],
 ];
 
-const MODELLED: readonly string[] = [
-  'TERM',
-  'KILL',
-  'INT',
-  'HUP',
-  'STOP',
-  'CONT',
-] satisfies Signal[];
+const MODELLED: readonly Signal[] = ['TERM', 'KILL', 'INT', 'HUP', 'STOP', 'CONT'];
+
+/** `-9` or `-KILL`, as `pkill` and `killall` take it. */
+export const SIGNAL_OPTION = /^-(\d+|[A-Z]{3,}\d*)$/;
 
 export type SignalChoice =
   | { readonly signal: Signal }
@@ -24,16 +20,23 @@ export type SignalChoice =
   | { readonly notModelled: string }
   | { readonly unknown: true };
 
-/** `9`, `KILL`, `SIGKILL`, `kill`. */
+/** Parses a signal: `9`, `KILL`, `SIGKILL`, `kill`. */
 export function chooseSignal(text: string): SignalChoice {
   const name = /^\d+$/.test(text) ? NAMES[Number(text)] : text.toUpperCase().replace(/^SIG/, '');
   if (name === undefined || !NAMES.includes(name)) return { unknown: true };
   if (name === 'EXIT') return { probe: true };
-  const signal = MODELLED.find((each) => each === name) as Signal | undefined;
+  const signal = MODELLED.find((each) => each === name);
   return signal ? { signal } : { notModelled: name };
 }
 
-/** `kill -l 9`, `kill -l 137`, `kill -l TERM`. */
+/** Sends the signal. For signal 0, only checks that the process exists. @throws SystemError */
+export function sendSignal(sys: System, pid: number, choice: SignalChoice): void {
+  if ('signal' in choice) sys.kill(pid, choice.signal);
+  else if (!sys.processes().some((info) => info.pid === pid))
+    throw new SystemError('ESRCH', `${pid}`);
+}
+
+/** Converts between a signal's name and its number, for `kill -l 9`, `kill -l 137` and `kill -l TERM`. */
 export function translateSignal(text: string): string | undefined {
   if (/^\d+$/.test(text)) return NAMES[Number(text) > 128 ? Number(text) - 128 : Number(text)];
   const number = NAMES.indexOf(text.toUpperCase().replace(/^SIG/, ''));

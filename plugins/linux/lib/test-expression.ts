@@ -1,9 +1,9 @@
 /** The conditions of `test` and `[`: by number of arguments as in POSIX, otherwise by a grammar. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { groupNamesOf, hasRight } from './accounts.ts';
-import { wholeNumber } from './numbers.ts';
+import { COMPARISONS, wholeNumber } from './numbers.ts';
 import { resolvePath } from './paths.ts';
-import type { System } from './system.ts';
 
 /** An invalid condition, with bash's message and exit code 2. */
 export class TestError extends Error {
@@ -11,7 +11,16 @@ export class TestError extends Error {
 }
 
 const FILE_TESTS = 'abcdefghkprstuwxGLNOS';
-const BINARY = ['=', '==', '!=', '<', '>', '-eq', '-ne', '-lt', '-le', '-gt', '-ge', '-nt', '-ot'];
+/** The integer comparisons, and the operators that they correspond to. */
+const NUMERIC: Readonly<Record<string, string>> = {
+  '-eq': '==',
+  '-ne': '!=',
+  '-lt': '<',
+  '-le': '<=',
+  '-gt': '>',
+  '-ge': '>=',
+};
+const BINARY = ['=', '==', '!=', '<', '>', '-nt', '-ot', ...Object.keys(NUMERIC)];
 
 /** @throws TestError */
 export function evaluateTest(sys: System, args: readonly string[]): boolean {
@@ -67,8 +76,7 @@ class Grammar {
   }
 
   private not(): boolean {
-    if (this.take('!')) return !this.not();
-    return this.primary();
+    return this.take('!') ? !this.not() : this.primary();
   }
 
   private primary(): boolean {
@@ -138,40 +146,17 @@ function unary(sys: System, operator: string, operand: string): boolean {
 }
 
 function binary(sys: System, left: string, operator: string, right: string): boolean {
-  switch (operator) {
-    case '=':
-    case '==':
-      return left === right;
-    case '!=':
-      return left !== right;
-    case '<':
-      return left < right;
-    case '>':
-      return left > right;
-    case '-nt':
-      return modified(sys, left) > modified(sys, right);
-    case '-ot':
-      return modified(sys, left) < modified(sys, right);
-  }
-  const [a, b] = [left, right].map((text) => {
-    const number = wholeNumber(text);
-    if (number === undefined) throw new TestError(`${text}: integer expression expected`);
-    return number;
-  }) as [number, number];
-  switch (operator) {
-    case '-eq':
-      return a === b;
-    case '-ne':
-      return a !== b;
-    case '-lt':
-      return a < b;
-    case '-le':
-      return a <= b;
-    case '-gt':
-      return a > b;
-    default:
-      return a >= b;
-  }
+  if (operator === '-nt') return modified(sys, left) > modified(sys, right);
+  if (operator === '-ot') return modified(sys, left) < modified(sys, right);
+  const numeric = NUMERIC[operator];
+  if (numeric) return COMPARISONS[numeric]!(integer(left), integer(right));
+  return COMPARISONS[operator]!(left, right);
+}
+
+function integer(text: string): number {
+  const number = wholeNumber(text);
+  if (number === undefined) throw new TestError(`${text}: integer expression expected`);
+  return number;
 }
 
 function modified({ disk, cwd }: System, path: string): number {

@@ -1,11 +1,15 @@
-/** The figures of `wget` while it downloads into a log: dots, percent and rates. */
+/** The progress output of `wget` when stderr is not a terminal: dots, percentages and rates. */
+
+import { scale } from './file-format.ts';
 
 const ROW = 51_200;
 const DOT = 1_024;
 
-/** ` (1.2K)` behind the number of bytes, from 1 KiB. */
+/** The suffix ` (1.2K)` after a length in bytes; empty below 1 KiB. */
 export function roundedLength(bytes: number): string {
-  return bytes < DOT ? '' : ` (${rounded(bytes, 1)})`;
+  if (bytes < DOT) return '';
+  const [value, unit] = scale(bytes, 1_024, 4);
+  return ` (${value.toFixed(value < 10 ? 1 : 0)}${'KMGT'[unit - 1]})`;
 }
 
 /** `1.2 MB/s` */
@@ -14,7 +18,7 @@ export function rateText(bytes: number, ms: number): string {
   return `${value} ${unit}B/s`;
 }
 
-/** @param isKnown whether the server told the length */
+/** @param isKnown whether the server sent `Content-Length` */
 export function progressText(bytes: number, ms: number, isKnown: boolean): string {
   const rows: string[] = [];
   const { value, unit } = rateOf(bytes, ms);
@@ -32,18 +36,9 @@ export function progressText(bytes: number, ms: number, isKnown: boolean): strin
 
 /** Three significant digits, but no fractions of a byte. */
 function rateOf(bytes: number, ms: number): { readonly value: string; readonly unit: string } {
-  let rate = (bytes * 1_000) / Math.max(ms, 0.001);
-  let unit = 0;
-  for (; rate >= 1_024 && unit < 3; unit += 1) rate /= 1_024;
+  const [rate, unit] = scale((bytes * 1_000) / Math.max(ms, 0.001), 1_024, 3);
   const shown = unit === 0 || rate >= 100 ? rate.toFixed(0) : rate.toPrecision(3);
   return { value: bytes === 0 ? '0.00' : shown, unit: ['', 'K', 'M', 'G'][unit]! };
-}
-
-function rounded(bytes: number, digits: number): string {
-  let value = bytes;
-  let unit = -1;
-  for (; value >= 1_024 && unit < 3; unit += 1) value /= 1_024;
-  return `${value.toFixed(value < 10 ? digits : 0)}${'KMGT'[unit] ?? ''}`;
 }
 
 /** `0s`, `0.05s`, `1.2s`, `12s` */

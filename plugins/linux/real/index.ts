@@ -20,6 +20,6 @@ export default {
   refuses: ['su', 'sudo', 'useradd', 'chown', 'systemctl', 'wget', 'ping', 'less', 'watch'],
   faults: ['kill', 'stop', 'pause', 'power-off', 'partition', 'replace', 'unresolvable'],
   expectations: ['role', 'process', 'count', 'cluster', 'file', 'log', 'event', 'measure'],
-  // Only a shell at a terminal announces its jobs, and that of a real host has none.
+  // bash announces background jobs only on a terminal, which the shell of a real host lacks.
   masks: [[/^\[\d+\] \d+$/, '']],
 } satisfies RealDefinition;

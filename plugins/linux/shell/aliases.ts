@@ -1,7 +1,6 @@
-/** Replaces the first word of a command that is an alias. Other places are not looked at. */
+/** Expands an alias in the first word of a command. Aliases in other positions are not expanded. */
 
-import type { Script, SimpleCommand } from './ast.ts';
-import { plainText } from './ast.ts';
+import { plainText, type Script, type SimpleCommand } from './ast.ts';
 import { parseShell } from './parser.ts';
 import type { Shell } from './shell.ts';
 
@@ -19,7 +18,7 @@ export function unaliased(shell: Shell, command: SimpleCommand): Unaliased | und
   return { name, script: parseShell(`${text}${command.text.slice(name.length)}`).script };
 }
 
-/** While it runs, the name is no alias: `alias ls='ls -l'`. */
+/** Runs an expanded alias. It is disabled meanwhile, so that `alias ls='ls -l'` does not recurse. */
 export async function runUnaliased(
   shell: Shell,
   { name, script }: Unaliased,

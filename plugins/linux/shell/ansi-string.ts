@@ -13,56 +13,49 @@ const SIMPLE: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-/** Reads `$'…'` from after its opening quote. @returns undefined if it is not closed */
-export function readAnsiString(
-  source: string,
-  start: number,
-): { readonly text: string; readonly end: number } | undefined {
-  let text = '';
-  let position = start;
-  for (;;) {
-    const char = source[position];
-    if (char === undefined) return undefined;
-    if (char === "'") return { text, end: position + 1 };
-    if (char !== '\\') {
-      text += char;
-      position += 1;
-      continue;
-    }
-    const found = readEscape(source, position + 1, 'quote');
-    text += found.text;
-    position = found.end;
-  }
+/** A decoded text, and the position after its source. */
+interface Decoded {
+  readonly text: string;
+  readonly end: number;
 }
 
-/** Expands the text of `echo -e` or a `printf` format. `stopped` is true after `\c`. */
-export function expandEscapes(
-  source: string,
-  style: 'echo' | 'printf',
-): { readonly text: string; readonly stopped: boolean } {
+export interface Expanded {
+  readonly text: string;
+  /** True after `\c`, which ends all output. */
+  readonly stopped: boolean;
+}
+
+type Style = 'quote' | 'echo' | 'printf';
+
+/** Reads `$'…'` from after its opening quote. @returns undefined if it is not closed */
+export function readAnsiString(source: string, start: number): Decoded | undefined {
+  const { text, end } = decodeUntil("'", source, start, 'quote');
+  return end < source.length ? { text, end: end + 1 } : undefined;
+}
+
+/** Expands the text of `echo -e` or a `printf` format. */
+export function expandEscapes(source: string, style: 'echo' | 'printf'): Expanded {
+  const { text, end } = decodeUntil('\\c', source, 0, style);
+  return { text, stopped: end < source.length };
+}
+
+/** Decodes escapes up to an unescaped `stop`, or to the end of the source. */
+function decodeUntil(stop: string, source: string, start: number, style: Style): Decoded {
   let text = '';
-  let position = 0;
-  while (position < source.length) {
-    const char = source[position] ?? '';
-    if (char !== '\\') {
-      text += char;
-      position += 1;
-      continue;
+  let end = start;
+  while (end < source.length && !source.startsWith(stop, end)) {
+    if (source[end] !== '\\') text += source[end++];
+    else {
+      const escaped = readEscape(source, end + 1, style);
+      text += escaped.text;
+      end = escaped.end;
     }
-    if (source[position + 1] === 'c') return { text, stopped: true };
-    const found = readEscape(source, position + 1, style);
-    text += found.text;
-    position = found.end;
   }
-  return { text, stopped: false };
+  return { text, end };
 }
 
 /** Reads one escape from after its backslash. */
-export function readEscape(
-  source: string,
-  position: number,
-  style: 'quote' | 'echo' | 'printf',
-): { readonly text: string; readonly end: number } {
+export function readEscape(source: string, position: number, style: Style): Decoded {
   const char = source[position];
   if (char === undefined) return { text: '\\', end: position };
   const simple = SIMPLE[char];

@@ -1,11 +1,10 @@
 /** The value of `$((…))`, `((…))` and offsets: integers with C's operators and precedence. */
 
+import { COMPARISONS } from '../lib/numbers.ts';
 import type { Variables } from './variables.ts';
 
 /** An invalid expression, with bash's message. */
-export class ArithmeticError extends Error {
-  override readonly name = 'ArithmeticError';
-}
+export class ArithmeticError extends Error {}
 
 const TOKEN =
   /\s*(0[xX][\da-fA-F]+|\d+|[A-Za-z_]\w*|(?:<<|>>|[-+*/%&|^])=|\+\+|--|\*\*|<<|>>|<=|>=|==|!=|&&|\|\||[-+*/%<>!~()?:&|^=,])/y;
@@ -13,10 +12,25 @@ const TOKEN =
 const ASSIGNMENT = /^(<<|>>|[-+*/%&|^])?=$/;
 const NAME = /^[A-Za-z_]/;
 
-const LEVELS: readonly (readonly string[])[] = [
-  ...[['||'], ['&&'], ['|'], ['^'], ['&'], ['==', '!='], ['<', '<=', '>', '>=']],
-  ...[['<<', '>>'], ['+', '-'], ['*', '/', '%'], ['**']],
-];
+/** Binary operators, from the lowest precedence to the highest. */
+const LEVELS = ['||', '&&', '|', '^', '&', '== !=', '< <= > >=', '<< >>', '+ -', '* / %', '**'];
+
+const OPERATIONS: Readonly<Record<string, (a: bigint, b: bigint) => bigint | boolean>> = {
+  ...COMPARISONS,
+  '||': (a, b) => a !== 0n || b !== 0n,
+  '&&': (a, b) => a !== 0n && b !== 0n,
+  '|': (a, b) => a | b,
+  '^': (a, b) => a ^ b,
+  '&': (a, b) => a & b,
+  '<<': (a, b) => BigInt.asIntN(64, a << (b & 63n)),
+  '>>': (a, b) => a >> (b & 63n),
+  '+': (a, b) => a + b,
+  '-': (a, b) => a - b,
+  '*': (a, b) => a * b,
+  '/': (a, b) => a / b,
+  '%': (a, b) => a % b,
+  '**': (a, b) => BigInt.asIntN(64, a ** b),
+};
 
 /** @throws ArithmeticError */
 export function evaluateArithmetic(text: string, variables: Variables, depth = 0): bigint {
@@ -57,7 +71,7 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
     return condition === 0n ? no : yes;
   };
   const level = (index: number): bigint => {
-    const operators = LEVELS[index];
+    const operators = LEVELS[index]?.split(' ');
     if (!operators) return unary();
     let left = level(index + 1);
     while (operators.includes(tokens[at] ?? '')) {
@@ -106,49 +120,11 @@ function tokenize(text: string): string[] {
 }
 
 function apply(text: string, a: bigint, operator: string, b: bigint): bigint {
-  const truth = (holds: boolean): bigint => (holds ? 1n : 0n);
   if ((operator === '/' || operator === '%') && b === 0n) {
     throw new ArithmeticError(`${text}: division by 0`);
   }
-  switch (operator) {
-    case '||':
-      return truth(a !== 0n || b !== 0n);
-    case '&&':
-      return truth(a !== 0n && b !== 0n);
-    case '|':
-      return a | b;
-    case '^':
-      return a ^ b;
-    case '&':
-      return a & b;
-    case '==':
-      return truth(a === b);
-    case '!=':
-      return truth(a !== b);
-    case '<':
-      return truth(a < b);
-    case '<=':
-      return truth(a <= b);
-    case '>':
-      return truth(a > b);
-    case '>=':
-      return truth(a >= b);
-    case '<<':
-      return BigInt.asIntN(64, a << (b & 63n));
-    case '>>':
-      return a >> (b & 63n);
-    case '+':
-      return a + b;
-    case '-':
-      return a - b;
-    case '*':
-      return a * b;
-    case '/':
-      return a / b;
-    case '%':
-      return a % b;
-    default:
-      if (b < 0n || b > 64n) throw new ArithmeticError(`${text}: exponent out of range`);
-      return BigInt.asIntN(64, a ** b);
+  if (operator === '**' && (b < 0n || b > 64n)) {
+    throw new ArithmeticError(`${text}: exponent out of range`);
   }
+  return BigInt(OPERATIONS[operator]!(a, b));
 }

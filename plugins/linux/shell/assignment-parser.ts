@@ -1,26 +1,21 @@
 /** Assignments at the start of a command: `NAME=value`, `NAME[index]+=value` and `NAME=(…)`. */
 
-import type { Assignment, Word, WordPart } from './ast.ts';
-import { plainText } from './ast.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { type Assignment, plainText, type Word, type WordPart } from './ast.ts';
 import type { Token } from './lexer.ts';
 import type { CommandParser } from './parsing.ts';
-import { NotModelled } from './refusal.ts';
 
 /** The words of `NAME=(…)`, if a parenthesis follows the assignment directly. */
 export function parseElements(parser: CommandParser, before: Token): readonly Word[] | undefined {
   const { lexer } = parser;
-  const open = lexer.peek();
-  if (open.kind !== 'operator' || open.operator !== '(' || open.start !== before.end)
-    return undefined;
-  lexer.next();
+  if (lexer.peek().start !== before.end || !lexer.takeOperator('(')) return undefined;
   const elements: Word[] = [];
   for (;;) {
     parser.skipNewlines();
-    const token = lexer.next();
-    if (token.kind === 'operator' && token.operator === ')') return elements;
-    if (token.kind !== 'word') parser.unexpected(token);
-    if (/^\[.*\]=/.test(plainText(token.word) ?? '')) throw new NotModelled('([index]=value)');
-    elements.push(token.word);
+    if (lexer.takeOperator(')')) return elements;
+    const word = parser.expectWord();
+    if (/^\[.*\]=/.test(plainText(word) ?? '')) throw new NotModelled('([index]=value)');
+    elements.push(word);
   }
 }
 

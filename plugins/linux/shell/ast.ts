@@ -27,7 +27,7 @@ export interface Chain {
 
 export interface Pipeline {
   readonly negated: boolean;
-  /** `time`, and with `-p` in the format of POSIX. */
+  /** Set by `time`; `posix` for `time -p`. */
   readonly timed?: 'usual' | 'posix';
   readonly commands: readonly Command[];
 }
@@ -35,7 +35,6 @@ export interface Pipeline {
 export type Command =
   | SimpleCommand
   | Group
-  | Subshell
   | If
   | For
   | While
@@ -60,13 +59,9 @@ export interface SimpleCommand extends CommandBase {
   readonly arrays?: readonly Assignment[];
 }
 
+/** `{ … }` or `( … )` */
 export interface Group extends CommandBase {
-  readonly kind: 'group';
-  readonly body: Script;
-}
-
-export interface Subshell extends CommandBase {
-  readonly kind: 'subshell';
+  readonly kind: 'group' | 'subshell';
   readonly body: Script;
 }
 
@@ -189,36 +184,18 @@ export interface Parameter {
   readonly index?: '@' | '*' | Word;
   readonly operator?: ParameterOperator;
   readonly operand?: Word;
-  /** The text behind the second `/` or `:`. */
+  /** The text after the second `/` or `:`. */
   readonly second?: Word;
 }
 
-export type ParameterOperator =
-  | '-'
-  | ':-'
-  | '='
-  | ':='
-  | '+'
-  | ':+'
-  | '?'
-  | ':?'
-  | '#'
-  | '##'
-  | '%'
-  | '%%'
-  | '/'
-  | '//'
-  | '/#'
-  | '/%'
-  | '^'
-  | '^^'
-  | ','
-  | ',,'
-  /** `${name:offset:length}` */
-  | ':'
-  | 'length'
-  /** `${!name[@]}` */
-  | 'keys';
+/** The operators of `${name…}`, longest first. `:` is that of `${name:offset:length}`. */
+export const PARAMETER_OPERATORS = [
+  ...([':-', ':=', ':+', ':?', '##', '%%', '//', '/#', '/%', '^^', ',,'] as const),
+  ...(['-', '=', '+', '?', '#', '%', '/', '^', ',', ':'] as const),
+] as const;
+
+/** `length` is `${#name}`, and `keys` is `${!name[@]}`. */
+export type ParameterOperator = (typeof PARAMETER_OPERATORS)[number] | 'length' | 'keys';
 
 /** The text of a word without quotes and expansions, which may be a keyword. */
 export function plainText(word: Word): string | undefined {
@@ -243,4 +220,16 @@ export function literalText(word: Word): string | undefined {
 
 export function quotedWord(text: string): Word {
   return { parts: [{ kind: 'quoted', text }] };
+}
+
+/** A simple command whose words need no further expansion. */
+export function literalCommand(words: readonly string[], line: number, text: string): Command {
+  return {
+    kind: 'simple',
+    assignments: [],
+    words: words.map(quotedWord),
+    redirects: [],
+    line,
+    text,
+  };
 }

@@ -1,7 +1,8 @@
 /** Brace expansion: `{a,b}` and `{1..3}` turn one word into several before all other expansions. */
 
-import { demandWithin } from '../lib/not-modelled.ts';
+import { demandWithin } from '../lib/errors.ts';
 import type { Word, WordPart } from './ast.ts';
+import { append } from './word-parts.ts';
 
 /** A single unquoted character, or a part that brace expansion does not change. */
 type Item = string | WordPart;
@@ -28,10 +29,8 @@ function expand(items: readonly Item[]): Item[][] {
   return [[...items]];
 }
 
-function matchBrace(
-  items: readonly Item[],
-  open: number,
-): { readonly close: number; readonly alternatives: Item[][] } | undefined {
+/** The alternatives of the brace at `open`, and the position of its end; undefined if it is literal. */
+function matchBrace(items: readonly Item[], open: number) {
   let depth = 0;
   let from = open + 1;
   const pieces: Item[][] = [];
@@ -85,12 +84,7 @@ function padNumber(value: number, width: number): string {
 
 function joinItems(items: readonly Item[]): WordPart[] {
   const parts: WordPart[] = [];
-  for (const item of items) {
-    const last = parts.at(-1);
-    if (typeof item !== 'string') parts.push(item);
-    else if (last?.kind === 'text') {
-      parts[parts.length - 1] = { kind: 'text', text: last.text + item };
-    } else parts.push({ kind: 'text', text: item });
-  }
+  for (const item of items)
+    append(parts, typeof item === 'string' ? { kind: 'text', text: item } : item);
   return parts;
 }

@@ -3,14 +3,23 @@
  * a keyword only where a command begins.
  */
 
+import { NotModelled } from '../lib/errors.ts';
 import { parseElements, readAssignment } from './assignment-parser.ts';
-import type { Assignment, CaseBranch, Command, Redirect, Script, Word } from './ast.ts';
-import { literalText, plainText, quotedWord } from './ast.ts';
+import {
+  type Assignment,
+  type CaseBranch,
+  type Command,
+  literalText,
+  plainText,
+  quotedWord,
+  type Redirect,
+  type Script,
+  type Word,
+} from './ast.ts';
 import { parseConditional } from './conditional-parser.ts';
-import type { Token } from './lexer.ts';
+import { isOperator, keywordOf, type Token } from './lexer.ts';
 import type { CommandParser, Compound } from './parsing.ts';
 import { parseRedirect } from './redirect-parser.ts';
-import { NotModelled } from './refusal.ts';
 
 const COMPOUND: Readonly<Record<string, (parser: CommandParser) => Compound>> = {
   '{': parseGroup,
@@ -41,31 +50,25 @@ export const DECLARATIONS = new Set(['export', 'local', 'declare', 'typeset', 'r
 /** Whether a command can begin with this token, including invalid and unsupported ones. */
 export function startsCommand(token: Token): boolean {
   if (token.kind === 'descriptor') return true;
-  if (token.kind === 'word') return !CONTINUATIONS.has(plainText(token.word) ?? '');
+  if (token.kind === 'word') return !CONTINUATIONS.has(keywordOf(token) ?? '');
   return token.kind === 'operator' && /^(\(|[<>]|&>)/.test(token.operator);
 }
 
 export function parseCommand(parser: CommandParser): Command {
   const token = parser.lexer.peek();
-  const keyword = token.kind === 'word' ? plainText(token.word) : undefined;
+  const keyword = keywordOf(token);
   if (!startsCommand(token)) parser.unexpected(token);
   if (keyword !== undefined && REFUSED.has(keyword)) throw new NotModelled(keyword);
-  const compound =
-    token.kind === 'operator' && token.operator === '('
-      ? parseSubshell
-      : keyword !== undefined && Object.hasOwn(COMPOUND, keyword)
-        ? COMPOUND[keyword]
-        : undefined;
-  if (!compound) return definedFunction(parser, token, keyword) ?? parseSimple(parser);
+  const isKeyword = keyword !== undefined && Object.hasOwn(COMPOUND, keyword);
+  const compound = isOperator(token, '(') ? parseSubshell : isKeyword && COMPOUND[keyword];
+  if (!compound) return parseShortFunction(parser, token) ?? parseSimple(parser);
   if (token.kind === 'word') parser.lexer.next();
   const body = compound(parser);
   const redirects: Redirect[] = [];
   while (parseRedirect(parser, redirects));
   const after = parser.lexer.peek();
-  if (after.kind === 'word') {
-    // Only a keyword may follow a compound command: `{ a; } fi`.
-    if (!CONTINUATIONS.has(plainText(after.word) ?? '')) parser.unexpected(after);
-  }
+  // Only a keyword may follow a compound command: `{ a; } fi`.
+  if (after.kind === 'word' && startsCommand(after)) parser.unexpected(after);
   return { ...body, redirects, line: token.line, text: textFrom(parser, token) };
 }
 
@@ -92,7 +95,7 @@ function parseSimple(parser: CommandParser): Command {
     refuseParenthesis(parser, words.length);
   }
   const first = words[0] && plainText(words[0]);
-  // After an assignment or a redirection it is not a keyword, but may be a builtin.
+  // After an assignment or a redirection, the first word is not a keyword, but may be a builtin.
   if (first !== undefined && REFUSED.has(first)) throw new NotModelled(first);
   const { line } = start;
   const more = arrays.length > 0 ? { arrays } : {};
@@ -101,8 +104,7 @@ function parseSimple(parser: CommandParser): Command {
 }
 
 function refuseParenthesis(parser: CommandParser, wordCount: number): void {
-  const next = parser.lexer.peek();
-  if (next.kind !== 'operator' || next.operator !== '(') return;
+  if (!isOperator(parser.lexer.peek(), '(')) return;
   // After a single word, bash reads `(` as a function definition and reports the next token.
   if (wordCount === 1) parser.lexer.next();
   parser.unexpected(parser.lexer.peek());
@@ -111,13 +113,12 @@ function refuseParenthesis(parser: CommandParser, wordCount: number): void {
 function parseSubshell(parser: CommandParser): Compound {
   const open = parser.lexer.next();
   const inner = parser.lexer.peek();
-  const isOpen = inner.kind === 'operator' && inner.operator === '(';
-  const arithmetic =
-    isOpen && inner.start === open.end ? parser.lexer.nextArithmetic(open.start) : undefined;
+  const isDouble = isOperator(inner, '(') && inner.start === open.end;
+  const arithmetic = isDouble ? parser.lexer.nextArithmetic(open.start) : undefined;
   if (arithmetic !== undefined) {
     return { kind: 'arithmetic', expression: parser.lexer.arithmeticWord(arithmetic) };
   }
-  const body = parser.parseScript((token) => token.kind === 'operator' && token.operator === ')');
+  const body = parser.parseScript((token) => isOperator(token, ')'));
   const close = parser.lexer.peek();
   if (close.kind === 'end' || body.lines.length === 0) parser.unexpected(close);
   parser.lexer.next();
@@ -132,49 +133,29 @@ function parseGroup(parser: CommandParser): Compound {
 
 function parseIf(parser: CommandParser): Compound {
   const branches: { condition: Script; body: Script }[] = [];
-  for (;;) {
+  do {
     const condition = parser.parseBody('then');
     parser.expectKeyword('then');
     branches.push({ condition, body: parser.parseBody('elif', 'else', 'fi') });
-    const token = parser.lexer.peek();
-    const keyword = token.kind === 'word' ? plainText(token.word) : undefined;
-    if (keyword === 'elif') {
-      parser.lexer.next();
-      continue;
-    }
-    let otherwise: Script | undefined;
-    if (keyword === 'else') {
-      parser.lexer.next();
-      otherwise = parser.parseBody('fi');
-    }
-    parser.expectKeyword('fi');
-    return { kind: 'if', branches, otherwise };
-  }
+  } while (parser.lexer.takeKeyword('elif'));
+  const otherwise = parser.lexer.takeKeyword('else') ? parser.parseBody('fi') : undefined;
+  parser.expectKeyword('fi');
+  return { kind: 'if', branches, otherwise };
 }
 
 function parseFor(parser: CommandParser): Compound {
-  const token = parser.lexer.peek();
-  if (token.kind === 'operator' && token.operator === '(') return parseCountingFor(parser, token);
-  if (token.kind !== 'word') parser.unexpected(token);
-  parser.lexer.next();
-  const variable = literalText(token.word) ?? '';
+  const { lexer } = parser;
+  if (isOperator(lexer.peek(), '(')) return parseCountingFor(parser, lexer.peek());
+  const variable = literalText(parser.expectWord()) ?? '';
   if (!/^[A-Za-z_]\w*$/.test(variable)) throw new NotModelled(`for with the name ${variable}`);
   let words: Word[] | undefined;
   parser.skipNewlines();
-  const next = parser.lexer.peek();
-  if (next.kind === 'word' && plainText(next.word) === 'in') {
-    parser.lexer.next();
+  if (lexer.takeKeyword('in')) {
     words = [];
-    for (let item = parser.lexer.peek(); item.kind === 'word'; item = parser.lexer.peek()) {
-      words.push(item.word);
-      parser.lexer.next();
-    }
-    const end = parser.lexer.peek();
-    if (end.kind !== 'newline' && !(end.kind === 'operator' && end.operator === ';')) {
-      parser.unexpected(end);
-    }
-    parser.lexer.next();
-  } else if (next.kind === 'operator' && next.operator === ';') parser.lexer.next();
+    while (lexer.peek().kind === 'word') words.push(parser.expectWord());
+    const end = lexer.next();
+    if (end.kind !== 'newline' && !isOperator(end, ';')) parser.unexpected(end);
+  } else lexer.takeOperator(';');
   parser.skipNewlines();
   return { kind: 'for', variable, words, body: parseDo(parser) };
 }
@@ -184,7 +165,7 @@ function parseCountingFor(parser: CommandParser, open: Token): Compound {
   const parts = lexer.nextArithmetic(open.start)?.split(';');
   if (parts?.length !== 3) parser.unexpected(open);
   const [first = '', condition = '', next = ''] = parts;
-  if (isSemicolon(lexer.peek())) lexer.next();
+  lexer.takeOperator(';');
   parser.skipNewlines();
   const always = condition.trim() === '' ? '1' : condition;
   return {
@@ -194,10 +175,6 @@ function parseCountingFor(parser: CommandParser, open: Token): Compound {
     next: lexer.arithmeticWord(next),
     body: parseDo(parser),
   };
-}
-
-function isSemicolon(token: Token): boolean {
-  return token.kind === 'operator' && token.operator === ';';
 }
 
 function parseWhile(parser: CommandParser, until: boolean): Compound {
@@ -213,38 +190,24 @@ function parseDo(parser: CommandParser): Script {
 }
 
 function parseCase(parser: CommandParser): Compound {
-  const word = parser.lexer.next();
-  if (word.kind !== 'word') parser.unexpected(word);
+  const word = parser.expectWord();
   parser.skipNewlines();
   parser.expectKeyword('in');
   const branches: CaseBranch[] = [];
-  for (;;) {
-    parser.skipNewlines();
-    const token = parser.lexer.peek();
-    if (token.kind === 'word' && plainText(token.word) === 'esac') break;
+  for (parser.skipNewlines(); !parser.lexer.takeKeyword('esac'); parser.skipNewlines()) {
     branches.push(parseBranch(parser));
   }
-  parser.lexer.next();
-  return { kind: 'case', word: word.word, branches };
+  return { kind: 'case', word, branches };
 }
 
 function parseBranch(parser: CommandParser): CaseBranch {
   const { lexer } = parser;
-  const isOperator = (token: Token, ...operators: readonly string[]): boolean =>
-    token.kind === 'operator' && operators.includes(token.operator);
-  if (isOperator(lexer.peek(), '(')) lexer.next();
-  const patterns: Word[] = [];
-  for (;;) {
-    const pattern = lexer.next();
-    if (pattern.kind !== 'word') parser.unexpected(pattern);
-    patterns.push(pattern.word);
-    const after = lexer.next();
-    if (isOperator(after, ')')) break;
-    if (!isOperator(after, '|')) parser.unexpected(after);
-  }
-  const isEnd = (token: Token): boolean =>
-    isOperator(token, ';;', ';&', ';;&') ||
-    (token.kind === 'word' && plainText(token.word) === 'esac');
+  lexer.takeOperator('(');
+  const patterns = [parser.expectWord()];
+  while (lexer.takeOperator('|')) patterns.push(parser.expectWord());
+  if (!lexer.takeOperator(')')) parser.unexpected(lexer.peek());
+  const isEnd = (token: Token) =>
+    isOperator(token, ';;', ';&', ';;&') || keywordOf(token) === 'esac';
   const body = parser.parseScript(isEnd);
   const end = lexer.peek();
   if (end.kind === 'end') parser.unexpected(end);
@@ -253,12 +216,9 @@ function parseBranch(parser: CommandParser): CaseBranch {
   return { patterns, body, end: end.operator as CaseBranch['end'] };
 }
 
-/** `name() …` */
-function definedFunction(
-  parser: CommandParser,
-  token: Token,
-  name: string | undefined,
-): Command | undefined {
+/** Parses `name() …`; undefined if the command is not a function definition. */
+function parseShortFunction(parser: CommandParser, token: Token): Command | undefined {
+  const name = keywordOf(token);
   const { lexer } = parser;
   if (name === undefined || !/^[ \t]*\([ \t]*\)/.test(lexer.source.slice(token.end)))
     return undefined;
@@ -278,11 +238,7 @@ function parseFunction(parser: CommandParser): Compound {
 
 function parseFunctionBody(parser: CommandParser, name: string): Compound {
   const { lexer } = parser;
-  const open = lexer.peek();
-  if (open.kind === 'operator' && open.operator === '(') {
-    lexer.next();
-    lexer.next();
-  }
+  if (lexer.takeOperator('(')) lexer.next();
   parser.skipNewlines();
   const start = lexer.peek();
   const body = parseCommand(parser);

@@ -10,7 +10,7 @@ import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 
 /** Duration of a loop iteration in ms. Without it, an endless loop would stop virtual time. */
-const LOOP_TURN_MS = 0.01;
+const ITERATION_MS = 0.01;
 
 /** Runs a compound command with open redirections. @returns the exit code */
 export async function runCompound(
@@ -46,7 +46,7 @@ export async function runCompound(
 }
 
 async function runCase(shell: Shell, command: Case, streams: Streams): Promise<number> {
-  const value = await shell.runner.expander().text(command.word, { assignment: false });
+  const value = await shell.runner.expander().text(command.word);
   let status = 0;
   let runsNext = false;
   for (const { patterns, body, end } of command.branches) {
@@ -63,13 +63,12 @@ async function runCase(shell: Shell, command: Case, streams: Streams): Promise<n
 }
 
 async function runIf(shell: Shell, command: If, streams: Streams): Promise<number> {
+  const { runner } = shell;
   for (const { condition, body } of command.branches) {
-    const status = await shell.runner.runCondition(() =>
-      shell.runner.runScript(condition, streams),
-    );
-    if (status === 0) return shell.runner.runScript(body, streams);
+    const status = await runner.runCondition(() => runner.runScript(condition, streams));
+    if (status === 0) return runner.runScript(body, streams);
   }
-  return command.otherwise ? shell.runner.runScript(command.otherwise, streams) : 0;
+  return command.otherwise ? runner.runScript(command.otherwise, streams) : 0;
 }
 
 async function runFor(shell: Shell, command: For, streams: Streams): Promise<number> {
@@ -79,7 +78,7 @@ async function runFor(shell: Shell, command: For, streams: Streams): Promise<num
   let status = 0;
   for (const value of values) {
     shell.variables.set(command.variable, value);
-    const turn = await runTurn(shell, command.body, streams);
+    const turn = await runIteration(shell, command.body, streams);
     status = turn.status;
     if (turn.leaves) break;
   }
@@ -87,7 +86,7 @@ async function runFor(shell: Shell, command: For, streams: Streams): Promise<num
 }
 
 async function numberOf(shell: Shell, expression: Word): Promise<bigint> {
-  const text = await shell.runner.expander().text(expression, { assignment: false });
+  const text = await shell.runner.expander().text(expression);
   try {
     return evaluateArithmetic(text, shell.variables);
   } catch (error) {
@@ -96,15 +95,11 @@ async function numberOf(shell: Shell, expression: Word): Promise<bigint> {
   }
 }
 
-async function runCountingFor(
-  shell: Shell,
-  command: CountingFor,
-  streams: Streams,
-): Promise<number> {
+async function runCountingFor(shell: Shell, loop: CountingFor, streams: Streams): Promise<number> {
   let status = 0;
-  for (await numberOf(shell, command.first); ; await numberOf(shell, command.next)) {
-    if ((await numberOf(shell, command.condition)) === 0n) return status;
-    const turn = await runTurn(shell, command.body, streams);
+  for (await numberOf(shell, loop.first); ; await numberOf(shell, loop.next)) {
+    if ((await numberOf(shell, loop.condition)) === 0n) return status;
+    const turn = await runIteration(shell, loop.body, streams);
     status = turn.status;
     if (turn.leaves) return status;
   }
@@ -113,22 +108,22 @@ async function runCountingFor(
 async function runWhile(shell: Shell, command: While, streams: Streams): Promise<number> {
   let status = 0;
   for (;;) {
-    const condition = await runTurn(shell, command.condition, streams, true);
+    const condition = await runIteration(shell, command.condition, streams, true);
     if (condition.leaves) return condition.status;
     if ((condition.status === 0) === command.until) return status;
-    const turn = await runTurn(shell, command.body, streams);
+    const turn = await runIteration(shell, command.body, streams);
     status = turn.status;
     if (turn.leaves) return status;
   }
 }
 
-async function runTurn(
+async function runIteration(
   shell: Shell,
   body: Script,
   streams: Streams,
   isCondition = false,
 ): Promise<{ readonly status: number; readonly leaves: boolean }> {
-  await shell.sys.sleep(LOOP_TURN_MS);
+  await shell.sys.sleep(ITERATION_MS);
   shell.loopDepth += 1;
   try {
     const run = () => shell.runner.runScript(body, streams);

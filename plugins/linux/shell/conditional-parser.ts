@@ -1,15 +1,15 @@
 /** Parses `[[ … ]]`, whose operators and words have rules of their own. */
 
-import type { Condition, Word } from './ast.ts';
-import { plainText } from './ast.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { type Condition, plainText } from './ast.ts';
+import { keywordOf, type Operator } from './lexer.ts';
 import type { CommandParser, Compound } from './parsing.ts';
-import { NotModelled } from './refusal.ts';
 
 const BINARY = new Set(['=', '==', '!=', '=~', '-eq', '-ne', '-lt', '-le', '-gt', '-ge']);
 
 export function parseConditional(parser: CommandParser): Compound {
   const condition = parseOr(parser);
-  if (!takeWord(parser, ']]')) parser.unexpected(parser.lexer.peek());
+  parser.expectKeyword(']]');
   return { kind: 'conditional', condition };
 }
 
@@ -27,7 +27,7 @@ function parseAnd(parser: CommandParser): Condition {
 
 function parseNot(parser: CommandParser): Condition {
   parser.skipNewlines();
-  if (takeWord(parser, '!')) return { kind: 'not', operand: parseNot(parser) };
+  if (parser.lexer.takeKeyword('!')) return { kind: 'not', operand: parseNot(parser) };
   if (!takeOperator(parser, '(')) return parsePrimary(parser);
   const inner = parseOr(parser);
   if (!takeOperator(parser, ')')) parser.unexpected(parser.lexer.peek());
@@ -35,41 +35,26 @@ function parseNot(parser: CommandParser): Condition {
 }
 
 function parsePrimary(parser: CommandParser): Condition {
-  const first = expectWord(parser);
+  const first = parser.expectWord();
   const operator = plainText(first) ?? '';
   const next = parser.lexer.peek();
-  const isLast = next.kind !== 'word' || plainText(next.word) === ']]';
+  const isLast = next.kind !== 'word' || keywordOf(next) === ']]';
   if (/^-[a-zA-Z]$/.test(operator) && !isLast) {
-    return { kind: 'unary', operator, operand: expectWord(parser) };
+    return { kind: 'unary', operator, operand: parser.expectWord() };
   }
   if (next.kind === 'operator' && (next.operator === '<' || next.operator === '>')) {
     parser.lexer.next();
-    return { kind: 'binary', operator: next.operator, left: first, right: expectWord(parser) };
+    return { kind: 'binary', operator: next.operator, left: first, right: parser.expectWord() };
   }
   if (isLast) return { kind: 'unary', operator: '-n', operand: first };
-  const between = next.kind === 'word' ? (plainText(next.word) ?? '') : '';
+  const between = keywordOf(next) ?? '';
   if (!BINARY.has(between)) throw new NotModelled(`[[ with ${between}`);
   parser.lexer.next();
-  const right = between === '=~' ? parser.lexer.nextRegex() : expectWord(parser);
+  const right = between === '=~' ? parser.lexer.nextRegex() : parser.expectWord();
   return { kind: 'binary', operator: between, left: first, right };
 }
 
-function expectWord(parser: CommandParser): Word {
-  const token = parser.lexer.next();
-  return token.kind === 'word' ? token.word : parser.unexpected(token);
-}
-
-function takeWord(parser: CommandParser, text: string): boolean {
-  const token = parser.lexer.peek();
-  if (token.kind !== 'word' || plainText(token.word) !== text) return false;
-  parser.lexer.next();
-  return true;
-}
-
-function takeOperator(parser: CommandParser, operator: string): boolean {
+function takeOperator(parser: CommandParser, operator: Operator): boolean {
   parser.skipNewlines();
-  const token = parser.lexer.peek();
-  if (token.kind !== 'operator' || token.operator !== operator) return false;
-  parser.lexer.next();
-  return true;
+  return parser.lexer.takeOperator(operator);
 }

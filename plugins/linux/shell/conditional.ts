@@ -9,38 +9,33 @@ import type { Shell } from './shell.ts';
 
 export async function evaluateCondition(shell: Shell, condition: Condition): Promise<boolean> {
   const expander = shell.runner.expander();
-  const asText = { assignment: false };
   switch (condition.kind) {
     case 'and':
-      return (
-        (await evaluateCondition(shell, condition.left)) &&
-        evaluateCondition(shell, condition.right)
-      );
-    case 'or':
-      return (
-        (await evaluateCondition(shell, condition.left)) ||
-        evaluateCondition(shell, condition.right)
-      );
+    case 'or': {
+      const left = await evaluateCondition(shell, condition.left);
+      const isDecided = condition.kind === 'or' ? left : !left;
+      return isDecided ? left : evaluateCondition(shell, condition.right);
+    }
     case 'not':
       return !(await evaluateCondition(shell, condition.operand));
     case 'unary': {
-      const operand = await expander.text(condition.operand, asText);
+      const operand = await expander.text(condition.operand);
       if (condition.operator === '-v') return shell.variables.get(operand) !== undefined;
       return evaluateTest(shell.sys, [condition.operator, operand]);
     }
   }
   const { operator } = condition;
-  const left = await expander.text(condition.left, asText);
+  const left = await expander.text(condition.left);
   if (operator === '=~') {
-    const pattern = (await expander.text(condition.right, asText)) || '()';
+    const pattern = (await expander.text(condition.right)) || '()';
     return new RegExp(translateRegex(pattern, 'extended'), 'su').test(left);
   }
   if (/^[!=]/.test(operator)) {
     const matches = compilePattern(await expander.pattern(condition.right)).test(left);
     return matches === (operator !== '!=');
   }
-  const right = await expander.text(condition.right, asText);
+  const right = await expander.text(condition.right);
   if (!operator.startsWith('-')) return evaluateTest(shell.sys, [left, operator, right]);
-  const numbers = [left, right].map((text) => String(evaluateArithmetic(text, shell.variables)));
-  return evaluateTest(shell.sys, [numbers[0] ?? '', operator, numbers[1] ?? '']);
+  const number = (text: string) => String(evaluateArithmetic(text, shell.variables));
+  return evaluateTest(shell.sys, [number(left), operator, number(right)]);
 }

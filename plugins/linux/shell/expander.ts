@@ -3,8 +3,8 @@
  * splitting, path names, quote removal. It uses only {@link ExpansionContext}.
  */
 
+import type { Disk } from '../../../core/plugin/index.ts';
 import { type PatternChar, patternChars } from '../lib/glob.ts';
-import type { Disk } from '../lib/system.ts';
 import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
 import type { Parameter, Script, Word, WordPart } from './ast.ts';
 import { expandBraces } from './braces.ts';
@@ -32,9 +32,7 @@ export interface ExpansionContext {
 }
 
 /** `${X:?…}`, or an assignment to something that is not assignable. It ends the command text. */
-export class ExpansionFailure extends Error {
-  override readonly name = 'ExpansionFailure';
-}
+export class ExpansionFailure extends Error {}
 
 /** Whether results are split and globbed (command words) or stay one text (assignments). */
 type Mode = 'fields' | 'text';
@@ -63,9 +61,9 @@ export class Expander {
   }
 
   /** Expands the value of an assignment or a here-document to a single text. */
-  async text(word: Word, options: { assignment: boolean }): Promise<string> {
+  async text(word: Word, { assignment = false } = {}): Promise<string> {
     const separator = this.separator();
-    const { parts } = options.assignment ? this.expandTilde(word, true) : word;
+    const { parts } = assignment ? this.expandTilde(word, true) : word;
     let text = '';
     for (const piece of await this.pieces(parts, 'text')) {
       text += piece === 'boundary' ? separator : piece.text;
@@ -133,8 +131,7 @@ export class Expander {
   /** Evaluates arithmetic. */
   async number(expression: Word): Promise<bigint> {
     try {
-      const text = await this.text(expression, { assignment: false });
-      return evaluateArithmetic(text, this.context.variables);
+      return evaluateArithmetic(await this.text(expression), this.context.variables);
     } catch (error) {
       if (error instanceof ArithmeticError) throw new ExpansionFailure(error.message);
       throw error;
@@ -153,8 +150,7 @@ export class Expander {
       const shown = /^\d/.test(part.name) ? `$${part.name}` : part.name;
       throw new ExpansionFailure(`${shown}: unbound variable`);
     }
-    if (operator === undefined) return plain(value ?? '');
-    if (operator === 'keys') return plain(value ?? '');
+    if (operator === undefined || operator === 'keys') return plain(value ?? '');
     if (operator === 'length') {
       const count = isArray ? this.elementsOf(part).length : [...(value ?? '')].length;
       return plain(String(count));
@@ -177,7 +173,7 @@ export class Expander {
     if (operator.endsWith('+')) return isSet ? this.operand(operand, mode) : [];
     if (isSet) return plain(value ?? '');
     if (operator.endsWith('-')) return this.operand(operand, mode);
-    const text = await this.text(operand, { assignment: false });
+    const text = await this.text(operand);
     if (operator.endsWith('?')) {
       const reason = operator === ':?' ? 'parameter null or not set' : 'parameter not set';
       throw new ExpansionFailure(`${part.name}: ${text === '' ? reason : text}`);
@@ -197,7 +193,7 @@ export class Expander {
     );
   }
 
-  /** What `@` and `*` stand for: the parameters, or the elements or indexes of an array. */
+  /** The values of `@` and `*`: the positional parameters, or the elements or indexes of an array. */
   private elementsOf({ name, index, operator }: Parameter): readonly string[] {
     if (index === undefined) return this.context.positional;
     const elements = this.context.variables.elements(name);
@@ -256,12 +252,9 @@ export class Expander {
     const parts = word.parts.flatMap((part, index): WordPart[] => {
       if (part.kind !== 'text' || !part.text.includes('~')) return [part];
       const isLast = index === word.parts.length - 1;
-      const isNamedStart = isNamed && index === 0;
-      const pattern = isAssignment
-        ? /(?<=^|:)~([^/:]*)(?=$|[/:])/g
-        : isNamedStart
-          ? /(?<=^\w+=|:)~([^/:]*)(?=$|[/:])/g
-          : /^~([^/]*)(?=$|\/)/g;
+      let pattern = /^~([^/]*)(?=$|\/)/g;
+      if (isAssignment) pattern = /(?<=^|:)~([^/:]*)(?=$|[/:])/g;
+      else if (isNamed && index === 0) pattern = /(?<=^\w+=|:)~([^/:]*)(?=$|[/:])/g;
       const expanded: WordPart[] = [];
       let from = 0;
       for (const found of part.text.matchAll(pattern)) {

@@ -9,18 +9,18 @@ export type Piece =
 
 export type Field = readonly PatternChar[];
 
-/** The quick way for most words: the text, if there is nothing to split and no wildcard. */
+/** The fast path for most words: returns their text if it needs no splitting and has no wildcard. */
 export function singleField(pieces: readonly Piece[], ifs = ' \t\n'): string | undefined {
   let text = '';
-  let isThere = false;
+  let hasField = false;
   for (const piece of pieces) {
     if (piece === 'boundary') return undefined;
     if (!piece.quoted && /[*?[]/.test(piece.text)) return undefined;
     if (piece.splits && [...ifs].some((char) => piece.text.includes(char))) return undefined;
-    isThere ||= piece.quoted || piece.text !== '';
+    hasField ||= piece.quoted || piece.text !== '';
     text += piece.text;
   }
-  return isThere ? text : undefined;
+  return hasField ? text : undefined;
 }
 
 /** @param ifs the value of `IFS`; space, tab and newline if it is unset */

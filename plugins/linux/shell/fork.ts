@@ -4,28 +4,21 @@
  * an environment variable, which it removes at start.
  */
 
-import type { Child } from '../lib/system.ts';
-import type { Command, Script } from './ast.ts';
+import type { Child } from '../../../core/plugin/index.ts';
+import { type Command, literalCommand, type Script } from './ast.ts';
 import type { Shell, ShellOption } from './shell.ts';
 import { childStreams, type Streams } from './streams.ts';
 import type { VariableSnapshot } from './variables.ts';
 
-const CARRIER = 'QUORATE_FORKED_SHELL';
+const STATE_VARIABLE = 'QUORATE_FORKED_SHELL';
 
-export interface ForkedState {
-  readonly name: string;
-  readonly positional: readonly string[];
+type PlainField = 'name' | 'positional' | 'status' | 'shellPid' | 'lastBackgroundPid' | 'sources';
+
+export interface ForkedState extends Pick<Shell, PlainField | 'tellsLines' | 'exitsOnError'> {
   readonly variables: VariableSnapshot;
   readonly functions: readonly (readonly [string, Command])[];
-  readonly status: number;
-  readonly shellPid: number;
-  readonly lastBackgroundPid: number | undefined;
-  /** Whether errors name the line: `x.sh: line 3: ` instead of `bash: `. */
-  readonly tellsLines: boolean;
-  readonly exitsOnError: boolean;
   readonly options: readonly ShellOption[];
-  readonly sources: readonly string[];
-  /** Only for `history | …`, since it can be long. */
+  /** Empty except for `history | …`, because it can be long. */
   readonly history: readonly string[];
   readonly body: Script | Command;
 }
@@ -52,7 +45,7 @@ export function fork(
     body,
   };
   const env = shell.variables.environment();
-  env.set(CARRIER, JSON.stringify(state));
+  env.set(STATE_VARIABLE, JSON.stringify(state));
   return shell.sys.spawnProgram('bash', shell.sys.argv, {
     env,
     cwd: shell.sys.cwd,
@@ -62,18 +55,12 @@ export function fork(
 
 /** A child that only exits with `code`, and holds the streams of a failed command until then. */
 export function forkFailure(shell: Shell, code: number, streams: Streams): Child {
-  const word = (text: string) => ({ parts: [{ kind: 'quoted', text } as const] });
-  const words = [word('exit'), word(String(code))];
-  return fork(
-    shell,
-    { kind: 'simple', assignments: [], words, redirects: [], line: 0, text: '' },
-    streams,
-  );
+  return fork(shell, literalCommand(['exit', String(code)], 0, ''), streams);
 }
 
 /** Removes the state of a forked shell from its environment. @returns undefined if not forked */
 export function takeForkedState(env: Map<string, string>): ForkedState | undefined {
-  const text = env.get(CARRIER);
-  env.delete(CARRIER);
+  const text = env.get(STATE_VARIABLE);
+  env.delete(STATE_VARIABLE);
   return text === undefined ? undefined : (JSON.parse(text) as ForkedState);
 }

@@ -1,8 +1,9 @@
 /** Runs the lists and pipelines of a shell. Subshells are separate processes (see fork.ts). */
 
+import type { Child, ExitStatus, System } from '../../../core/plugin/index.ts';
 import { accountOf } from '../lib/accounts.ts';
+import { NotModelled } from '../lib/errors.ts';
 import { translateSignal } from '../lib/signals.ts';
-import type { Child, ExitStatus, System } from '../lib/system.ts';
 import { ArithmeticError } from './arithmetic.ts';
 import {
   type Chain,
@@ -15,15 +16,14 @@ import {
 import { runCompound } from './compound.ts';
 import { Expander, ExpansionFailure } from './expander.ts';
 import { fork } from './fork.ts';
-import { describeSignal } from './jobs.ts';
+import { SIGNAL_NOTICES } from './jobs.ts';
 import { ExitShell, Interrupted } from './jumps.ts';
 import { openRedirects, RedirectFailure } from './redirects.ts';
-import { NotModelled } from './refusal.ts';
 import { runText } from './run-text.ts';
 import { type Runner, Shell, type TrapName } from './shell.ts';
 import { runSimple, startSimple } from './simple-command.ts';
 import { stopwatch } from './stopwatch.ts';
-import { type Streams, writeTo } from './streams.ts';
+import { OWN_STREAMS, type Streams, writeTo } from './streams.ts';
 
 export function newShell(sys: System): Shell {
   return new Shell(sys, (shell) => new Interpreter(shell));
@@ -108,12 +108,12 @@ class Interpreter implements Runner {
 
   private async runPipeline(pipeline: Pipeline, streams: Streams): Promise<number> {
     const [only] = pipeline.commands;
-    const tellTime = pipeline.timed && stopwatch(this.shell, pipeline.timed);
+    const formatElapsed = pipeline.timed && stopwatch(this.shell, pipeline.timed);
     const status =
       pipeline.commands.length === 1 && only
         ? await this.runCommand(only, streams)
         : await this.waitFor(await this.startPipeline(pipeline, streams), pipeline, streams);
-    if (tellTime) writeTo(this.shell.sys, streams.stderr, tellTime());
+    if (formatElapsed) writeTo(this.shell.sys, streams.stderr, formatElapsed());
     this.shell.status = pipeline.negated ? Number(status === 0) : status;
     return this.shell.status;
   }
@@ -189,17 +189,18 @@ class Interpreter implements Runner {
       this.foreground.delete(pid);
     }
     if (status.signal === 'INT' || this.isInterrupted) throw this.interruption();
-    const notice = describeSignal(status);
+    const notice = status.signal && SIGNAL_NOTICES[status.signal];
     if (notice !== undefined && command)
       this.notify(children.at(-1)!.pid, notice, command, streams);
     return this.shell.options.has('pipefail') ? failed : status.code;
   }
 
   private notify(pid: number, notice: string, command: Command, streams: Streams): void {
-    if (this.shell.interactive) return writeTo(this.shell.sys, streams.stderr, `${notice}\n`);
+    const { shell } = this;
     const text = `${String(pid).padStart(5)} ${notice.padEnd(24)}${command.text}`;
-    if (notice === 'Terminated') writeTo(this.shell.sys, streams.stderr, `${notice}\n`);
-    else this.shell.complain(streams, text, command.line);
+    if (shell.interactive || notice === 'Terminated')
+      writeTo(shell.sys, streams.stderr, `${notice}\n`);
+    else shell.complain(streams, text, command.line);
   }
 
   /** Ctrl-C: sends INT to the foreground processes and skips the rest of the text. */
@@ -210,9 +211,9 @@ class Interpreter implements Runner {
   }
 
   passOn(signal: 'TERM' | 'INT' | 'HUP'): void {
+    const { sys } = this.shell;
     for (const pid of this.foreground) {
-      if (this.shell.sys.processes().some((process) => process.pid === pid))
-        this.shell.sys.kill(pid, signal);
+      if (sys.processes().some((process) => process.pid === pid)) sys.kill(pid, signal);
     }
   }
 
@@ -259,7 +260,7 @@ class Interpreter implements Runner {
     return name === '0' ? this.shell.name : undefined;
   }
 
-  /** The command runs to its end before its output is read; the real one runs at the same time. */
+  /** Runs `<(…)` to its end and stores the output. In bash it runs concurrently with its reader. */
   private async outputFile(body: Script): Promise<string> {
     const { status } = this.shell;
     const text = await this.substitute(body);
@@ -274,18 +275,10 @@ class Interpreter implements Runner {
     const decoder = new TextDecoder();
     let output = '';
     const collect = (bytes: Uint8Array) => (output += decoder.decode(bytes, { stream: true }));
-    const streams: Streams = {
-      stdin: { from: 'stdin' },
-      stdout: { to: 'collect', collect },
-      stderr: { to: 'stderr' },
-    };
+    const streams: Streams = { ...OWN_STREAMS, stdout: { to: 'collect', collect } };
     // A command substitution does not inherit -e in bash.
     const child = fork(this.shell, fileReader(body) ?? body, streams, false);
-    this.shell.substitutionStatus = await this.waitFor([child], undefined, {
-      stdin: { from: 'stdin' },
-      stdout: { to: 'null' },
-      stderr: { to: 'stderr' },
-    });
+    this.shell.substitutionStatus = await this.waitFor([child], undefined, OWN_STREAMS);
     this.shell.status = this.shell.substitutionStatus;
     return output;
   }

@@ -1,6 +1,6 @@
 /** The background jobs of a shell, for `wait`, `jobs`, `kill %1` and bash's notices. */
 
-import type { ExitStatus, System } from '../lib/system.ts';
+import type { ExitStatus, Signal, System } from '../../../core/plugin/index.ts';
 
 export interface Job {
   readonly id: number;
@@ -17,7 +17,7 @@ export class Jobs {
   private readonly all: Job[] = [];
 
   add(pid: number, text: string, ended: Promise<ExitStatus>): Job {
-    const id = (this.all.filter((job) => !job.settled).at(-1)?.id ?? 0) + 1;
+    const id = (this.open().at(-1)?.id ?? 0) + 1;
     const job: Job = {
       id,
       pid,
@@ -53,8 +53,7 @@ export class Jobs {
   /** The lines of `jobs`, or of the notices before a prompt. Removes ended jobs. */
   report(sys: System, onlyEnded: boolean): string[] {
     const open = this.open();
-    const stopped = new Set<number>();
-    for (const { pid, stopped: isStopped } of sys.processes()) if (isStopped) stopped.add(pid);
+    const stopped = new Set(sys.processes().flatMap((info) => (info.stopped ? [info.pid] : [])));
     const lines: string[] = [];
     open.forEach((job, index) => {
       if (onlyEnded && !job.status) return;
@@ -70,22 +69,14 @@ export class Jobs {
 
 function stateOf({ status }: Job, isStopped: boolean): string {
   if (!status) return isStopped ? 'Stopped' : 'Running';
-  if (status.signal) return describeSignal(status) ?? '';
+  if (status.signal) return SIGNAL_NOTICES[status.signal] ?? '';
   return status.code === 0 ? 'Done' : `Exit ${status.code}`;
 }
 
-/** bash's message for a command ended by a signal; undefined if it exited by itself. */
-export function describeSignal(status: ExitStatus): string | undefined {
-  switch (status.signal) {
-    case 'KILL':
-      return 'Killed';
-    case 'TERM':
-      return 'Terminated';
-    case 'HUP':
-      return 'Hangup';
-    case 'INT':
-      return 'Interrupt';
-    default:
-      return undefined;
-  }
-}
+/** bash's message for a command that a signal has ended. */
+export const SIGNAL_NOTICES: Readonly<Partial<Record<Signal, string>>> = {
+  KILL: 'Killed',
+  TERM: 'Terminated',
+  HUP: 'Hangup',
+  INT: 'Interrupt',
+};

@@ -3,9 +3,16 @@
  * only where a command may begin.
  */
 
-import type { Redirect, Script, Word } from './ast.ts';
-import { literalText } from './ast.ts';
-import { NotModelled, ShellSyntaxError } from './refusal.ts';
+import { NotModelled } from '../lib/errors.ts';
+import {
+  literalText,
+  plainText,
+  quotedWord,
+  type Redirect,
+  type Script,
+  type Word,
+} from './ast.ts';
+import { ShellSyntaxError } from './syntax-error.ts';
 import { WordReader } from './word-reader.ts';
 
 export type Token = {
@@ -50,7 +57,7 @@ const OPERATORS = [
   '>',
 ] as const;
 
-/** Parses the contents of `$(…)` from `start`, directly after the parenthesis. */
+/** Parses the contents of `$(…)`, with a lexer that starts after the opening parenthesis. */
 export type NestedParser = (lexer: Lexer) => Script;
 
 interface PendingHereDocument {
@@ -60,21 +67,25 @@ interface PendingHereDocument {
   readonly filled: (redirect: Redirect) => void;
 }
 
+export function isOperator(token: Token, ...operators: Operator[]): boolean {
+  return token.kind === 'operator' && operators.includes(token.operator);
+}
+
+/** The text of a word that can be a keyword, because it has no quotes and expansions. */
+export function keywordOf(token: Token): string | undefined {
+  return token.kind === 'word' ? plainText(token.word) : undefined;
+}
+
 export class Lexer {
-  private position: number;
-  private line: number;
   private ahead: Token | undefined;
-  private hereDocuments: PendingHereDocument[] = [];
+  private readonly hereDocuments: PendingHereDocument[] = [];
 
   constructor(
     readonly source: string,
     private readonly parseNested: NestedParser,
-    position = 0,
-    line = 1,
-  ) {
-    this.position = position;
-    this.line = line;
-  }
+    private position = 0,
+    public line = 1,
+  ) {}
 
   peek(): Token {
     this.ahead ??= this.scan();
@@ -87,6 +98,20 @@ export class Lexer {
     return token;
   }
 
+  /** Consumes the next token if it is this operator. */
+  takeOperator(operator: Operator): boolean {
+    if (!isOperator(this.peek(), operator)) return false;
+    this.next();
+    return true;
+  }
+
+  /** Consumes the next token if it is this unquoted word. */
+  takeKeyword(keyword: string): boolean {
+    if (keywordOf(this.peek()) !== keyword) return false;
+    this.next();
+    return true;
+  }
+
   /** The regular expression after `=~`: a word in which parentheses and `|` are ordinary. */
   nextRegex(): Word {
     this.skipBlanks();
@@ -96,10 +121,10 @@ export class Lexer {
     return word;
   }
 
-  /** The text of `((…))` from `start`, the position of the first parenthesis; undefined if it is none. */
+  /** Reads `((…))` from its first parenthesis at `start`; undefined if it is two subshells instead. */
   nextArithmetic(start: number): string | undefined {
     const reader = this.reader(this.source, start, this.line);
-    const text = reader.readArithmeticCommand();
+    const text = reader.readArithmeticText();
     if (text === undefined) return undefined;
     this.ahead = undefined;
     this.position = reader.position;
@@ -107,18 +132,9 @@ export class Lexer {
     return text;
   }
 
-  /** An arithmetic text, in which parameters and commands are expanded. */
+  /** Parses an arithmetic text for the expansion of its parameters and commands. */
   arithmeticWord(text: string): Word {
     return this.reader(text, 0, this.line).readHereDocument();
-  }
-
-  /** Position of the next scan. Valid only if no token was peeked. */
-  get offset(): number {
-    return this.position;
-  }
-
-  get currentLine(): number {
-    return this.line;
   }
 
   /** Reads the body of a here-document after the next newline. */
@@ -179,7 +195,7 @@ export class Lexer {
     return new WordReader(source, position, line, (text, from, fromLine) => {
       const inner = new Lexer(text, this.parseNested, from, fromLine);
       const body = this.parseNested(inner);
-      return { body, position: inner.offset, line: inner.currentLine };
+      return { body, position: inner.position, line: inner.line };
     });
   }
 
@@ -199,13 +215,11 @@ export class Lexer {
   }
 
   private readHereDocuments(): void {
-    const pending = this.hereDocuments;
-    this.hereDocuments = [];
-    for (const document of pending) {
+    for (const document of this.hereDocuments.splice(0)) {
       const firstLine = this.line;
       const text = this.readUntilDelimiter(document);
       const body = document.quoted
-        ? ({ parts: [{ kind: 'quoted', text }] } as const)
+        ? quotedWord(text)
         : this.reader(text, 0, firstLine).readHereDocument();
       document.filled({ kind: 'text', body, newline: false });
     }
@@ -224,10 +238,7 @@ export class Lexer {
       text += `${line}\n`;
     }
     // bash only warns and uses the text so far, but this is most likely a mistake.
-    throw new ShellSyntaxError(
-      `here-document delimited by end-of-file (wanted \`${document.delimiter}')`,
-      this.line,
-      { incomplete: true },
-    );
+    const message = `here-document delimited by end-of-file (wanted \`${document.delimiter}')`;
+    throw new ShellSyntaxError(message, this.line);
   }
 }

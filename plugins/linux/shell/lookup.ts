@@ -1,7 +1,7 @@
 /** Finds the command that a word names, as bash does before it starts anything. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 import { isForged } from './examiner.ts';
 
 export type Lookup =
@@ -12,14 +12,11 @@ export type Lookup =
 export function lookUpCommand(sys: System, word: string, search: string | undefined): Lookup {
   if (word.includes('/')) return inspect(sys, word);
   let denied = false;
-  if (word !== '') {
-    for (const directory of (search ?? '').split(':')) {
-      const path = `${directory || '.'}/${word}`;
-      const looked = inspect(sys, path);
-      if (looked.found === 'file' && !isForged(sys, word, resolvePath(sys.cwd, path)))
-        return looked;
-      denied ||= looked.found === 'not executable';
-    }
+  for (const directory of word === '' ? [] : (search ?? '').split(':')) {
+    const path = `${directory || '.'}/${word}`;
+    const result = inspect(sys, path);
+    if (result.found === 'file' && !isForged(sys, word, resolvePath(sys.cwd, path))) return result;
+    denied ||= result.found === 'not executable';
   }
   return { found: denied ? 'not executable' : 'nothing' };
 }

@@ -4,11 +4,7 @@ import { compilePattern, type PatternChar } from '../lib/glob.ts';
 import type { ParameterOperator } from './ast.ts';
 
 /** `#`, `##`, `%` and `%%`. */
-export function trimPattern(
-  value: string,
-  operator: string,
-  pattern: readonly PatternChar[],
-): string {
+export function trimPattern(value: string, operator: string, pattern: PatternChar[]): string {
   const chars = [...value];
   const matcher = compilePattern(pattern);
   const isPrefix = operator.startsWith('#');
@@ -22,7 +18,7 @@ export function trimPattern(
   return value;
 }
 
-/** `/`, `//`, `/#` and `/%`. Of several matches at one place, the longest counts. */
+/** `/`, `//`, `/#` and `/%`. Of several matches at one position, the longest is replaced. */
 export function replacePattern(
   value: string,
   operator: string,

@@ -3,13 +3,14 @@
  * On a syntax error, the lines before it still run, as in bash.
  */
 
-import { remembered } from '../lib/system.ts';
-import type { Chain, Command, List, ListItem, Pipeline, Script } from './ast.ts';
-import { plainText } from './ast.ts';
+import { remembered } from '../../../core/plugin/index.ts';
+import { NotModelled } from '../lib/errors.ts';
+import type { Chain, Command, List, ListItem, Pipeline, Script, Word } from './ast.ts';
 import { parseCommand, startsCommand } from './command-parser.ts';
-import { Lexer, type Token } from './lexer.ts';
+import { isOperator, keywordOf, Lexer, type Token } from './lexer.ts';
 import type { CommandParser } from './parsing.ts';
-import { NotModelled, ShellSyntaxError } from './refusal.ts';
+import { ShellSyntaxError } from './syntax-error.ts';
+import { unclosed } from './word-parts.ts';
 
 export interface ParsedText {
   readonly script: Script;
@@ -37,7 +38,7 @@ export const parseShell = remembered((source): ParsedText => {
     }
   } catch (error) {
     if (error instanceof ShellSyntaxError) return { script: { lines }, starts, error };
-    if (error instanceof NotModelled) error.line = parser.lexer.currentLine;
+    if (error instanceof NotModelled) error.line = parser.lexer.line;
     throw error;
   }
 });
@@ -46,15 +47,7 @@ export const parseShell = remembered((source): ParsedText => {
 function parseSubstitution(lexer: Lexer): Script {
   const parser = new Parser(lexer);
   const body = parser.parseScript((token) => isOperator(token, ')'));
-  const close = lexer.peek();
-  if (close.kind === 'end') {
-    throw new ShellSyntaxError(
-      "unexpected EOF while looking for matching `)'",
-      close.line + (lexer.source.endsWith('\n') ? 0 : 1),
-      { incomplete: true },
-    );
-  }
-  lexer.next();
+  if (!lexer.takeOperator(')')) throw unclosed(')', parser.lineOfEnd(lexer.peek()));
   return body;
 }
 
@@ -76,13 +69,9 @@ class Parser implements CommandParser {
 
   /** Parses the body of a construct up to one of the keywords. It needs at least one command. */
   parseBody(...ends: readonly string[]): Script {
-    const isEnd = (token: Token): boolean => {
-      return token.kind === 'word' && ends.includes(plainText(token.word) ?? '');
-    };
-    const body = this.parseScript(isEnd);
-    if (body.lines.length === 0 || this.lexer.peek().kind === 'end') {
-      this.unexpected(this.lexer.peek());
-    }
+    const body = this.parseScript((token) => ends.includes(keywordOf(token) ?? ''));
+    const end = this.lexer.peek();
+    if (body.lines.length === 0 || end.kind === 'end') this.unexpected(end);
     return body;
   }
 
@@ -90,11 +79,9 @@ class Parser implements CommandParser {
     const items: ListItem[] = [];
     for (;;) {
       const chain = this.parseChain();
-      const token = this.lexer.peek();
-      const background = isOperator(token, '&');
+      const background = this.lexer.takeOperator('&');
       items.push({ chain, background });
-      if (!background && !isOperator(token, ';')) return { items };
-      this.lexer.next();
+      if (!background && !this.lexer.takeOperator(';')) return { items };
       if (!startsCommand(this.lexer.peek())) return { items };
     }
   }
@@ -103,23 +90,21 @@ class Parser implements CommandParser {
     const start = this.lexer.peek().start;
     const first = this.parsePipeline();
     const rest: { when: '&&' | '||'; pipeline: Pipeline }[] = [];
-    let end = this.lexer.peek().start;
     for (;;) {
       const token = this.lexer.peek();
       if (token.kind !== 'operator' || (token.operator !== '&&' && token.operator !== '||')) break;
       this.lexer.next();
       this.skipNewlines();
       rest.push({ when: token.operator, pipeline: this.parsePipeline() });
-      end = this.lexer.peek().start;
     }
-    return { first, rest, text: this.lexer.source.slice(start, end).trim() };
+    return { first, rest, text: this.lexer.source.slice(start, this.lexer.peek().start).trim() };
   }
 
   private parsePipeline(): Pipeline {
     let negated = false;
     let timed: Pipeline['timed'];
     for (;;) {
-      const word = this.peekWord();
+      const word = keywordOf(this.lexer.peek());
       if (word === '!') negated = !negated;
       else if (word === 'time') timed ??= 'usual';
       else if (word === '-p' && timed) timed = 'posix';
@@ -128,17 +113,11 @@ class Parser implements CommandParser {
     }
     if (timed && !startsCommand(this.lexer.peek())) return { negated, commands: [], timed };
     const commands: Command[] = [parseCommand(this)];
-    while (isOperator(this.lexer.peek(), '|')) {
-      this.lexer.next();
+    while (this.lexer.takeOperator('|')) {
       this.skipNewlines();
       commands.push(parseCommand(this));
     }
     return { negated, commands, ...(timed && { timed }) };
-  }
-
-  private peekWord(): string | undefined {
-    const token = this.lexer.peek();
-    return token.kind === 'word' ? plainText(token.word) : undefined;
   }
 
   skipNewlines(): void {
@@ -146,26 +125,30 @@ class Parser implements CommandParser {
   }
 
   expectKeyword(keyword: string): void {
-    const token = this.lexer.peek();
-    if (token.kind !== 'word' || plainText(token.word) !== keyword) this.unexpected(token);
-    this.lexer.next();
+    if (!this.lexer.takeKeyword(keyword)) this.unexpected(this.lexer.peek());
+  }
+
+  expectWord(): Word {
+    const token = this.lexer.next();
+    return token.kind === 'word' ? token.word : this.unexpected(token);
+  }
+
+  /** The line that bash reports for the end of the text. */
+  lineOfEnd({ line }: Token): number {
+    return line + (this.lexer.source.endsWith('\n') ? 0 : 1);
   }
 
   unexpected(token: Token): never {
     if (token.kind === 'end') {
-      const line = token.line + (this.lexer.source.endsWith('\n') ? 0 : 1);
-      throw new ShellSyntaxError('syntax error: unexpected end of file', line, {
-        incomplete: true,
-      });
+      throw new ShellSyntaxError('syntax error: unexpected end of file', this.lineOfEnd(token));
     }
     const { source } = this.lexer;
     const text = token.kind === 'newline' ? 'newline' : source.slice(token.start, token.end);
-    throw new ShellSyntaxError(`syntax error near unexpected token \`${text}'`, token.line, {
-      excerpt: source.split('\n')[token.line - 1] ?? '',
-    });
+    const excerpt = source.split('\n')[token.line - 1] ?? '';
+    throw new ShellSyntaxError(
+      `syntax error near unexpected token \`${text}'`,
+      token.line,
+      excerpt,
+    );
   }
-}
-
-export function isOperator(token: Token, operator: string): boolean {
-  return token.kind === 'operator' && token.operator === operator;
 }

@@ -1,6 +1,6 @@
-/** What the parsers of commands need of the parser of scripts. */
+/** The interface through which the parsers of commands call back into the parser of scripts. */
 
-import type { Command, Script } from './ast.ts';
+import type { Command, Script, Word } from './ast.ts';
 import type { Lexer, Token } from './lexer.ts';
 
 export interface CommandParser {
@@ -9,6 +9,7 @@ export interface CommandParser {
   parseBody(...ends: readonly string[]): Script;
   skipNewlines(): void;
   expectKeyword(keyword: string): void;
+  expectWord(): Word;
   unexpected(token: Token): never;
 }
 

@@ -1,8 +1,8 @@
 /** Pathname expansion: replaces wildcards by the matching files, sorted by code unit. */
 
+import type { Disk } from '../../../core/plugin/index.ts';
 import { compilePattern, hasWildcard, type PatternChar } from '../lib/glob.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { Disk } from '../lib/system.ts';
 import { type Field, fieldText } from './fields.ts';
 
 /** The matching paths, or the text of the field if there are none. */
@@ -17,10 +17,11 @@ export function expandPath(disk: Disk, cwd: string, field: Field): string[] {
       return names.map((name) => `${base}${name}${isLast ? '' : '/'}`);
     });
   });
-  const matches = found.filter((path) => {
-    if (path.endsWith('/')) return isDirectory(disk, resolvePath(cwd, path));
-    return disk.exists(resolvePath(cwd, path));
-  });
+  const matches = found.filter((path) =>
+    path.endsWith('/')
+      ? isDirectory(disk, resolvePath(cwd, path))
+      : disk.exists(resolvePath(cwd, path)),
+  );
   return matches.length > 0 ? matches.sort() : [fieldText(field)];
 }
 

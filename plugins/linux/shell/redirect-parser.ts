@@ -1,25 +1,20 @@
 /** Parses redirections, and rejects the unsupported ones by name. */
 
-import type { Redirect, Word } from './ast.ts';
-import { literalText } from './ast.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { literalText, type Redirect, type Word } from './ast.ts';
 import type { CommandParser } from './parsing.ts';
-import { NotModelled } from './refusal.ts';
 
 /** Adds a redirection to the list. @returns false if there is none here */
 export function parseRedirect(parser: CommandParser, redirects: Redirect[]): boolean {
   const { lexer } = parser;
-  let token = lexer.peek();
-  let fd: number | undefined;
-  if (token.kind === 'descriptor') {
-    fd = token.fd;
-    lexer.next();
-    token = lexer.peek();
-  }
+  const first = lexer.peek();
+  const fd = first.kind === 'descriptor' ? first.fd : undefined;
+  if (fd !== undefined) lexer.next();
+  const token = lexer.peek();
   if (token.kind !== 'operator' || !/[<>]/.test(token.operator)) return false;
   const { operator } = token;
   lexer.next();
-  if (operator === '<>') throw new NotModelled('redirection <>');
-  if (operator === '<&') throw new NotModelled('redirection <&');
+  if (operator === '<>' || operator === '<&') throw new NotModelled(`redirection ${operator}`);
   const target = lexer.peek();
   // At the end of the text, bash reports a newline here.
   if (target.kind === 'end') parser.unexpected({ ...target, kind: 'newline' });

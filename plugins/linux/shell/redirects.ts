@@ -1,16 +1,17 @@
 /** Opens the redirections of a command, in source order. */
 
+import { SystemError } from '../../../core/plugin/index.ts';
+import { reasonOf } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
-import { ERRNO_TEXT, SystemError } from '../lib/system.ts';
 import type { Redirect, Word } from './ast.ts';
 import type { Expander } from './expander.ts';
 import type { Shell } from './shell.ts';
 import { type Sink, type Source, type Streams, TextInput } from './streams.ts';
 
 /** A failed redirection, with bash's message but without its prefix. */
-export class RedirectFailure extends Error {
-  override readonly name = 'RedirectFailure';
-}
+export class RedirectFailure extends Error {}
+
+const CHANNELS = { 1: 'stdout', 2: 'stderr' } as const;
 
 /** @throws RedirectFailure */
 export async function openRedirects(
@@ -19,37 +20,37 @@ export async function openRedirects(
   streams: Streams,
   expander: Expander,
 ): Promise<Streams> {
-  let { stdin, stdout, stderr } = streams;
+  const open = { ...streams };
   for (const redirect of redirects) {
     switch (redirect.kind) {
       case 'write':
       case 'append': {
         const target = await targetOf(expander, redirect.target);
-        const sink = openSink(shell, target, redirect.kind === 'append', { stdout, stderr });
-        if (redirect.fd === 1) stdout = sink;
-        else stderr = sink;
+        open[CHANNELS[redirect.fd]] = openSink(shell, target, redirect.kind === 'append', open);
         break;
       }
-      case 'both': {
-        const target = await targetOf(expander, redirect.target);
-        stdout = openSink(shell, target, redirect.append, { stdout, stderr });
-        stderr = stdout;
+      case 'both':
+        open.stdout = openSink(
+          shell,
+          await targetOf(expander, redirect.target),
+          redirect.append,
+          open,
+        );
+        open.stderr = open.stdout;
         break;
-      }
       case 'duplicate':
-        if (redirect.fd === 1) stdout = redirect.from === 1 ? stdout : stderr;
-        else stderr = redirect.from === 1 ? stdout : stderr;
+        open[CHANNELS[redirect.fd]] = open[CHANNELS[redirect.from]];
         break;
       case 'read':
-        stdin = openSource(shell, await targetOf(expander, redirect.target), stdin);
+        open.stdin = openSource(shell, await targetOf(expander, redirect.target), open.stdin);
         break;
       case 'text': {
-        const text = await expander.text(redirect.body, { assignment: false });
-        stdin = { from: 'text', text: new TextInput(redirect.newline ? `${text}\n` : text) };
+        const text = await expander.text(redirect.body);
+        open.stdin = { from: 'text', text: new TextInput(redirect.newline ? `${text}\n` : text) };
       }
     }
   }
-  return { stdin, stdout, stderr };
+  return open;
 }
 
 async function targetOf(expander: Expander, word: Word): Promise<string> {
@@ -65,12 +66,7 @@ function sourceOf(part: Word['parts'][number]): string {
   return part.kind === 'parameter' ? `$${part.name}` : '';
 }
 
-function openSink(
-  shell: Shell,
-  target: string,
-  append: boolean,
-  open: { readonly stdout: Sink; readonly stderr: Sink },
-): Sink {
+function openSink(shell: Shell, target: string, append: boolean, open: Streams): Sink {
   const { disk, cwd } = shell.sys;
   const path = resolvePath(cwd, target);
   if (path === '/dev/null') return { to: 'null' };
@@ -82,7 +78,7 @@ function openSink(
     else if (disk.exists(path) && disk.stat(path).kind === 'file') disk.truncate(path, 0);
     else disk.write(path, '');
   } catch (error) {
-    throw failure(target, error);
+    throw new RedirectFailure(`${target}: ${reasonOf(error)}`);
   }
   return { to: 'file', path };
 }
@@ -95,11 +91,6 @@ function openSource(shell: Shell, target: string, stdin: Source): Source {
     // In the real system, a directory can be opened, and reading it fails.
     return { from: 'text', text: new TextInput(shell.sys.disk.read(path)) };
   } catch (error) {
-    throw failure(target, error);
+    throw new RedirectFailure(`${target}: ${reasonOf(error)}`);
   }
-}
-
-function failure(target: string, error: unknown): Error {
-  if (!(error instanceof SystemError)) return error as Error;
-  return new RedirectFailure(`${target}: ${ERRNO_TEXT[error.code]}`);
 }

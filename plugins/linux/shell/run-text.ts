@@ -1,10 +1,11 @@
 /** Runs a command text in a shell: parses it completely, then runs it line by line. */
 
-import { quotedWord } from './ast.ts';
+import { NotModelled } from '../lib/errors.ts';
+import { literalCommand } from './ast.ts';
 import { parseShell } from './parser.ts';
-import { NotModelled, type ShellSyntaxError } from './refusal.ts';
 import type { Shell } from './shell.ts';
 import { type Streams, writeTo } from './streams.ts';
+import type { ShellSyntaxError } from './syntax-error.ts';
 
 export interface RunTextOptions {
   /** A file name or `-c`, as prefix of syntax errors; undefined for typed text. */
@@ -69,15 +70,5 @@ export function runWords(
   streams: Streams,
   line: number,
 ): Promise<number> {
-  return shell.runner.runCommand(
-    {
-      kind: 'simple',
-      assignments: [],
-      words: words.map(quotedWord),
-      redirects: [],
-      line,
-      text: words.join(' '),
-    },
-    streams,
-  );
+  return shell.runner.runCommand(literalCommand(words, line, words.join(' ')), streams);
 }

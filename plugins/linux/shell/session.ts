@@ -3,9 +3,9 @@
  * behaves like an interactive bash (job notices, no line numbers, Ctrl-C), without a prompt.
  */
 
-import type { System } from '../lib/system.ts';
+import type { System } from '../../../core/plugin/index.ts';
 import { newShell } from './interpreter.ts';
-import { ExitShell, Interrupted, LoopJump, ReturnFromSource } from './jumps.ts';
+import { ExitShell, Jump } from './jumps.ts';
 import { DEFAULT_PROMPT, expandPrompt } from './prompt.ts';
 import { runText } from './run-text.ts';
 import type { Shell } from './shell.ts';
@@ -44,7 +44,7 @@ export class ShellSession {
       await readStartFiles(this.shell, isLogin ? 'login' : 'interactive');
     } catch (error) {
       if (error instanceof ExitShell) this.exited = error.code;
-      else if (!isJump(error)) throw error;
+      else if (!(error instanceof Jump)) throw error;
     }
   }
 
@@ -59,10 +59,7 @@ export class ShellSession {
       value: variables.get(name),
       exported: variables.isExported(name),
     }));
-    for (const [name, value] of Object.entries(env)) {
-      variables.set(name, value);
-      variables.export(name);
-    }
+    for (const [name, value] of Object.entries(env)) variables.export(name, value);
     const streams: Streams =
       options.stdin === undefined
         ? OWN_STREAMS
@@ -76,11 +73,6 @@ export class ShellSession {
     if (dir !== undefined) this.enter(home);
     for (const line of shell.jobs.report(sys, true)) sys.stderr.write(`${line}\n`);
     return code;
-  }
-
-  /** Ctrl-C: ends the foreground processes and skips the rest of the text. */
-  interrupt(): void {
-    this.shell.runner.interrupt();
   }
 
   /** The prompt before the next line: `root@m1:~# `. */
@@ -111,7 +103,7 @@ export class ShellSession {
       this.enter(dir);
     }
     try {
-      const { stopOnError = false, onLine } = options;
+      const { stopOnError, onLine } = options;
       return await runText(shell, text, streams, {
         stopOnError,
         onLine: (line) => {
@@ -120,10 +112,10 @@ export class ShellSession {
         },
       });
     } catch (error) {
+      if (!(error instanceof Jump)) throw error;
       if (error instanceof ExitShell) this.exited = error.code;
-      else if (!isJump(error)) throw error;
-      shell.status = codeOf(error);
-      return shell.status;
+      shell.status = error.code;
+      return error.code;
     }
   }
 
@@ -131,16 +123,4 @@ export class ShellSession {
     this.shell.sys.cwd = directory;
     this.shell.variables.set('PWD', directory);
   }
-}
-
-type Jump = ExitShell | Interrupted | ReturnFromSource | LoopJump;
-
-/** Whether this is a jump of the interpreter and not an error. */
-export function isJump(error: unknown): error is Jump {
-  return [ExitShell, Interrupted, ReturnFromSource, LoopJump].some((each) => error instanceof each);
-}
-
-/** The exit code of a command text that ends with this jump. */
-export function codeOf(jump: Jump): number {
-  return 'code' in jump ? jump.code : 0;
 }

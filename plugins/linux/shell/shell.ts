@@ -1,6 +1,6 @@
-/** What a shell process knows: variables, options, jobs, traps. `interpreter.ts` makes one. */
+/** The state of a shell process: variables, options, jobs and traps. `newShell` creates one. */
 
-import type { Child, System } from '../lib/system.ts';
+import type { Child, System } from '../../../core/plugin/index.ts';
 import type { Command, List, Pipeline, Script } from './ast.ts';
 import type { Expander } from './expander.ts';
 import { Jobs } from './jobs.ts';
@@ -12,16 +12,13 @@ export type ShellOption = 'nounset' | 'pipefail' | 'xtrace';
 
 export type TrapName = 'EXIT' | 'ERR' | 'HUP' | 'INT' | 'TERM';
 
-/** What runs commands. They call back into it, so it is an interface here. */
+/** The interpreter, as the commands that it runs see it. An interface avoids an import cycle. */
 export interface Runner {
   /** Whether a command that fails now ends this shell. */
   readonly endsOnFailure: boolean;
-
   /** @throws ExitShell, LoopJump, ReturnFromSource, Interrupted */
   runScript(script: Script, streams: Streams): Promise<number>;
-
   runList(list: List, streams: Streams): Promise<number>;
-
   runCommand(command: Command, streams: Streams): Promise<number>;
 
   /** Runs a condition: its failure does not end a shell with `set -e`. */
@@ -35,10 +32,10 @@ export interface Runner {
     command?: Command,
   ): Promise<number>;
 
-  /** Waits for something outside the foreground, until Ctrl-C. @throws Interrupted */
+  /** Waits for a background job, unless Ctrl-C comes first. @throws Interrupted */
   untilInterrupted<T>(ended: Promise<T>): Promise<T>;
 
-  /** A signal with a trap has come, which runs after the current command. */
+  /** Queues the trap of a signal, which runs after the current command. */
   signalled(name: 'HUP' | 'INT' | 'TERM'): void;
 
   /** Sends a signal to the foreground processes. */
@@ -67,7 +64,7 @@ export class Shell {
   readonly history: string[] = [];
   functions = new Map<string, Command>();
   readonly aliases = new Map<string, string>();
-  /** Of each running function, innermost last: the values that `local` hides. */
+  /** For each running function, innermost last: the values that `local` hides. */
   readonly calls: Map<string, SavedVariable>[] = [];
   /** Whether errors name the line. False in an interactive shell. */
   tellsLines = true;

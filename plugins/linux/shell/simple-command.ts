@@ -3,19 +3,19 @@
  * own process. In a pipeline or background it uses a copy of the state, as bash forks first.
  */
 
+import type { Child } from '../../../core/plugin/index.ts';
+import { NotModelled, reasonOf } from '../lib/errors.ts';
 import { singleQuoted } from '../lib/quotes.ts';
-import type { Child } from '../lib/system.ts';
-import { ERRNO_TEXT, SystemError } from '../lib/system.ts';
 import { runUnaliased, unaliased } from './aliases.ts';
 import { type Assignment, plainText, quotedWord, type SimpleCommand, type Word } from './ast.ts';
-import { type Builtin, findBuiltin } from './builtins/index.ts';
+import type { Builtin } from './builtins/builtin.ts';
+import { BUILTINS } from './builtins/index.ts';
 import { functionOf } from './builtins/scope.ts';
 import { DECLARATIONS } from './command-parser.ts';
 import { launch } from './execute.ts';
 import { type Expander, ExpansionFailure } from './expander.ts';
 import { fork, forkFailure } from './fork.ts';
 import { openRedirects, RedirectFailure } from './redirects.ts';
-import { NotModelled } from './refusal.ts';
 import type { Shell } from './shell.ts';
 import { NeedsFork, OWN_STREAMS, type Streams, writeTo } from './streams.ts';
 import type { Variables } from './variables.ts';
@@ -43,7 +43,7 @@ export async function runSimple(
     return shell.substitutionStatus ?? 0;
   }
   const body = shell.functions.get(word);
-  const builtin = body ? functionOf(body) : findBuiltin(word);
+  const builtin = body ? functionOf(body) : BUILTINS.get(word);
   if (builtin) {
     const status = await runBuiltin(shell, builtin, prepared, command);
     for (const array of command.arrays ?? []) {
@@ -59,14 +59,13 @@ export async function runSimple(
 /** `set -x`: assignments have a line of their own if no command follows. */
 function trace(shell: Shell, { argv, assignments }: Prepared): void {
   const set = assignments.map(([name, value]) => `${name}=${quoted(value)}`);
-  const lines = argv.length === 0 ? set : [...set, [...argv.map(quoted)].join(' ')];
+  const lines = argv.length === 0 ? set : [...set, argv.map(quoted).join(' ')];
   const text = lines.map((line) => `${shell.variables.get('PS4') ?? '+ '}${line}\n`).join('');
   writeTo(shell.sys, OWN_STREAMS.stderr, text);
 }
 
 function quoted(word: string): string {
-  if (word !== '' && /^[\w@%+=:,./~^-]+$/.test(word)) return word;
-  return singleQuoted(word);
+  return /^[\w@%+=:,./~^-]+$/.test(word) ? word : singleQuoted(word);
 }
 
 /** Starts a simple command in a separate process, for pipelines and `&`. */
@@ -95,13 +94,13 @@ export async function startSimple(
     }));
     return fork(shell, { ...command, words, assignments, redirects: [] }, prepared.streams);
   };
-  if (word === undefined || shell.functions.has(word) || findBuiltin(word)) return inFork();
+  if (word === undefined || shell.functions.has(word) || BUILTINS.has(word)) return inFork();
   if (shell.options.has('xtrace')) trace(shell, prepared);
   let child: Child | number;
   try {
     child = launchPrepared(shell, prepared, command, variables);
   } catch (error) {
-    // `nosuch 2>&1 | less`: the complaint goes into the pipe.
+    // `nosuch 2>&1 | less`: the error message goes into the pipe.
     if (error instanceof NeedsFork) return inFork();
     if (!(error instanceof NotModelled)) throw error;
     shell.complain(streams, error.record(shell.sys, 'bash'), command.line);
@@ -187,17 +186,16 @@ async function runBuiltin(
 ): Promise<number> {
   const [name = '', ...args] = argv;
   const { variables } = shell;
-  const before = assignments.map(([variable]) => {
-    return {
-      variable,
-      saved: variables.save(variable),
-      isExported: variables.isExported(variable),
-    };
-  });
-  for (const [variable, value] of assignments) {
-    variables.set(variable, value);
-    variables.export(variable);
-  }
+  const before = assignments.map(([variable]) => ({
+    variable,
+    saved: variables.save(variable),
+    isExported: variables.isExported(variable),
+  }));
+  for (const [variable, value] of assignments) variables.export(variable, value);
+  const fail = (code: number, message: string) => {
+    shell.complain(streams, `${name}: ${message}`, command.line);
+    return code;
+  };
   try {
     return await builtin({
       shell,
@@ -206,18 +204,12 @@ async function runBuiltin(
       streams,
       line: command.line,
       print: (text) => writeTo(shell.sys, streams.stdout, text),
-      complain: (message) => shell.complain(streams, `${name}: ${message}`, command.line),
+      fail,
       usage: (text) => writeTo(shell.sys, streams.stderr, `${name}: usage: ${text}\n`),
     });
   } catch (error) {
-    if (error instanceof NotModelled) {
-      shell.complain(streams, `${name}: ${error.record(shell.sys, name)}`, command.line);
-      return 2;
-    }
-    if (!(error instanceof SystemError)) throw error;
-    const message = `${name}: write error: ${ERRNO_TEXT[error.code]}`;
-    shell.complain(streams, message, command.line);
-    return 1;
+    if (error instanceof NotModelled) return fail(2, error.record(shell.sys, name));
+    return fail(1, `write error: ${reasonOf(error)}`);
   } finally {
     for (const { variable, saved, isExported } of before) {
       variables.putBack(variable, saved);

@@ -1,21 +1,20 @@
 /** Runs a file of shell commands inside a simulated script, as the real script does with `.`. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { refuse } from '../../../core/plugin/internal.ts';
+import { NotModelled } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
 import { isExaminer } from './examiner.ts';
 import { newShell } from './interpreter.ts';
-import { ReturnFromSource } from './jumps.ts';
+import { Jump, ReturnFromSource } from './jumps.ts';
 import { parseShell } from './parser.ts';
-import { NotModelled } from './refusal.ts';
 import { runText } from './run-text.ts';
-import { codeOf, isJump } from './session.ts';
 import { OWN_STREAMS, type Streams } from './streams.ts';
 import type { Variables } from './variables.ts';
 
 const SILENT: Streams = { ...OWN_STREAMS, stdout: { to: 'null' }, stderr: { to: 'null' } };
 
-/** What the shell here cannot do, and the line where the file asks for it. */
+/** A construct of bash that is not modelled, and the line that uses it. */
 export interface Refusal {
   readonly line: number;
   readonly construct: string;
@@ -57,7 +56,7 @@ export async function sourceFile(
     return undefined;
   } catch (error) {
     if (error instanceof ReturnFromSource) return undefined;
-    if (isJump(error)) return isExamined ? 1 : codeOf(error);
+    if (error instanceof Jump) return isExamined ? 1 : error.code;
     throw error;
   }
 }

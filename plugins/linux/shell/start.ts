@@ -1,29 +1,18 @@
 /** The start of a shell: the variables that bash sets, and its start-up files. */
 
-import { accountOf } from '../lib/accounts.ts';
+import { accountOf, DEFAULT_PATH } from '../lib/accounts.ts';
 import { statOf } from '../lib/files.ts';
 import { ReturnFromSource } from './jumps.ts';
 import { runText } from './run-text.ts';
 import type { Shell } from './shell.ts';
 import { OWN_STREAMS } from './streams.ts';
 
-const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-
 export function setUpVariables(shell: Shell): void {
   const { sys, variables } = shell;
-  for (const [name, value] of sys.env) {
-    variables.set(name, value);
-    variables.export(name);
-  }
+  for (const [name, value] of sys.env) variables.export(name, value);
   const level = Number(variables.get('SHLVL') ?? 0);
-  const own: readonly (readonly [string, string])[] = [
-    ['PWD', sys.cwd],
-    ['SHLVL', String((Number.isInteger(level) ? level : 0) + 1)],
-  ];
-  for (const [name, value] of own) {
-    variables.set(name, value);
-    variables.export(name);
-  }
+  variables.export('PWD', sys.cwd);
+  variables.export('SHLVL', String((Number.isInteger(level) ? level : 0) + 1));
   variables.export('OLDPWD');
   variables.set('PPID', String(sys.ppid));
   const uid = sys.user === 'root' ? '0' : String(accountOf(sys, sys.user)?.uid ?? 65_534);

@@ -1,6 +1,5 @@
-/** The keyword `time`. Programs take no CPU time here, so that `user` and `sys` are 0. */
+/** The keyword `time`. Programs take no CPU time here, so `user` and `sys` are 0. */
 
-import type { Pipeline } from './ast.ts';
 import type { Shell } from './shell.ts';
 
 const FORMATS = {
@@ -8,11 +7,8 @@ const FORMATS = {
   posix: 'real %2R\nuser %2U\nsys %2S',
 };
 
-/** Starts to measure. @returns a function that tells the time since then */
-export function stopwatch(
-  { sys, variables }: Shell,
-  kind: NonNullable<Pipeline['timed']>,
-): () => string {
+/** Starts to measure. @returns a function that formats the elapsed time */
+export function stopwatch({ sys, variables }: Shell, kind: keyof typeof FORMATS): () => string {
   const startedMs = sys.clock.monotonic();
   return () => {
     const realMs = sys.clock.monotonic() - startedMs;
@@ -26,7 +22,7 @@ export function stopwatch(
   };
 }
 
-/** `61.250`, or `1m1.250s` if it is long. The rest is cut off, as bash does. */
+/** `61.250`, or `1m1.250s` if `isLong`. Further digits are truncated, as in bash. */
 function secondsText(ms: number, digits: number, isLong: boolean): string {
   const whole = Math.floor(ms / 1_000);
   const rest = String(Math.floor(ms) % 1_000)

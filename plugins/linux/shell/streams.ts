@@ -3,7 +3,13 @@
  * redirection opens (creates or truncates) its file once; all later writes append.
  */
 
-import type { Pipe, SpawnOptions, StreamSource, StreamTarget, System } from '../lib/system.ts';
+import type {
+  Pipe,
+  SpawnOptions,
+  StreamSource,
+  StreamTarget,
+  System,
+} from '../../../core/plugin/index.ts';
 
 export type Sink =
   | { readonly to: 'stdout' }
@@ -35,27 +41,23 @@ export const OWN_STREAMS: Streams = {
 
 /** Data with a read position. Children read a copy of the rest and do not move the position. */
 export class TextInput {
-  private rest: Uint8Array;
+  remaining: Uint8Array;
 
   constructor(data: string | Uint8Array) {
-    this.rest = typeof data === 'string' ? new TextEncoder().encode(data) : data;
-  }
-
-  get remaining(): Uint8Array {
-    return this.rest;
+    this.remaining = typeof data === 'string' ? new TextEncoder().encode(data) : data;
   }
 
   readLine(): string | undefined {
-    if (this.rest.length === 0) return undefined;
-    const newline = this.rest.indexOf(10);
-    const end = newline < 0 ? this.rest.length : newline;
-    const line = new TextDecoder().decode(this.rest.subarray(0, end));
-    this.rest = this.rest.subarray(end + 1);
+    if (this.remaining.length === 0) return undefined;
+    const newline = this.remaining.indexOf(10);
+    const end = newline < 0 ? this.remaining.length : newline;
+    const line = new TextDecoder().decode(this.remaining.subarray(0, end));
+    this.remaining = this.remaining.subarray(end + 1);
     return line;
   }
 }
 
-/** Only a child can write to a pipe. */
+/** Thrown when the shell itself writes to a pipe, which only a child process can do. */
 export class NeedsFork extends Error {}
 
 /** Writes the output of a builtin. @throws SystemError ENOSPC */

@@ -23,15 +23,13 @@ export class Variables {
     return [...(this.arrays.get(name) ?? [])].sort(([a], [b]) => a - b);
   }
 
-  /** @param appends adds the elements behind the last one */
+  /** @param appends adds the elements after the last one */
   setArray(name: string, elements: readonly string[], appends = false): void {
     const before = appends ? this.elements(name) : [];
     const next = (before.at(-1)?.[0] ?? -1) + 1;
     this.unset(name);
-    this.arrays.set(
-      name,
-      new Map([...before, ...elements.map((element, at) => [next + at, element] as const)]),
-    );
+    const added = elements.map((element, at) => [next + at, element] as const);
+    this.arrays.set(name, new Map([...before, ...added]));
   }
 
   setElement(name: string, index: number, value: string): void {
@@ -68,7 +66,9 @@ export class Variables {
     this.exported.delete(name);
   }
 
-  export(name: string): void {
+  /** `export NAME`, or `export NAME=VALUE`. */
+  export(name: string, value?: string): void {
+    if (value !== undefined) this.set(name, value);
     this.exported.add(name);
   }
 
@@ -82,11 +82,7 @@ export class Variables {
 
   /** The environment of a child: exported names with values, in the order they were first set. */
   environment(): Map<string, string> {
-    const environment = new Map<string, string>();
-    for (const [name, value] of this.values) {
-      if (this.exported.has(name)) environment.set(name, value);
-    }
-    return environment;
+    return new Map([...this.values].filter(([name]) => this.exported.has(name)));
   }
 
   /** `export -p`: exported names, sorted. */

@@ -1,12 +1,7 @@
-/** What the reader of words knows of the language, and how it puts parts together. */
+/** Helpers of the word reader: the end of `((…))`, unsupported variables, and merging parts. */
 
-import type { ParameterOperator, WordPart } from './ast.ts';
-import { ShellSyntaxError } from './refusal.ts';
-
-export const OPERATORS: readonly ParameterOperator[] = [
-  ...([':-', ':=', ':+', ':?', '##', '%%', '//', '/#', '/%', '^^', ',,'] as const),
-  ...(['-', '=', '+', '?', '#', '%', '/', '^', ',', ':'] as const),
-];
+import type { WordPart } from './ast.ts';
+import { ShellSyntaxError } from './syntax-error.ts';
 
 /** Variables that bash computes on each use. */
 export const DYNAMIC =
@@ -26,9 +21,7 @@ export function endOfArithmetic(source: string, start: number, line: number): nu
 }
 
 export function unclosed(quote: string, line: number): ShellSyntaxError {
-  return new ShellSyntaxError(`unexpected EOF while looking for matching \`${quote}'`, line, {
-    incomplete: true,
-  });
+  return new ShellSyntaxError(`unexpected EOF while looking for matching \`${quote}'`, line);
 }
 
 /** Adds a part, and merges it with the previous one if both are text of the same kind. */

@@ -3,10 +3,17 @@
  * manual. Also reads the contents of double quotes and here-documents.
  */
 
+import { NotModelled } from '../lib/errors.ts';
 import { readAnsiString } from './ansi-string.ts';
-import type { Parameter, Script, Word, WordPart } from './ast.ts';
-import { NotModelled } from './refusal.ts';
-import { append, DYNAMIC, endOfArithmetic, OPERATORS, unclosed } from './word-parts.ts';
+import {
+  PARAMETER_OPERATORS,
+  type Parameter,
+  plainText,
+  type Script,
+  type Word,
+  type WordPart,
+} from './ast.ts';
+import { append, DYNAMIC, endOfArithmetic, unclosed } from './word-parts.ts';
 
 /** Parses `$(…)`. @returns the script up to the closing parenthesis, and the end position */
 export type CommandReader = (
@@ -67,19 +74,15 @@ export class WordReader {
       case '`':
         return this.readBackticks(false);
       default:
-        if (char === '\n') this.line += 1;
-        this.position += 1;
+        this.skipTo(this.position + 1);
         return { kind: 'text', text: char };
     }
   }
 
   private readEscape(): WordPart | undefined {
     const next = this.source[this.position + 1];
-    this.position += 2;
-    if (next === '\n') {
-      this.line += 1;
-      return undefined;
-    }
+    this.skipTo(this.position + 2);
+    if (next === '\n') return undefined;
     // A backslash at the end of the text is literal.
     return { kind: 'quoted', text: next ?? '\\' };
   }
@@ -89,8 +92,7 @@ export class WordReader {
     const end = this.source.indexOf("'", start);
     if (end < 0) throw unclosed("'", this.line);
     const text = this.source.slice(start, end);
-    this.position = end + 1;
-    this.line += text.split('\n').length - 1;
+    this.skipTo(end + 1);
     return { kind: 'quoted', text };
   }
 
@@ -116,8 +118,7 @@ export class WordReader {
       else if (char === '$') append(parts, this.readDollar(true));
       else if (char === '`') append(parts, this.readBackticks(true));
       else {
-        if (char === '\n') this.line += 1;
-        this.position += 1;
+        this.skipTo(this.position + 1);
         append(parts, { kind: 'quoted', text: char });
       }
     }
@@ -126,11 +127,8 @@ export class WordReader {
   private readDoubleEscape(within: 'quote' | 'brace' | 'heredoc'): WordPart {
     const next = this.source[this.position + 1] ?? '';
     const special = within === 'heredoc' ? '$`\\' : within === 'brace' ? '$`"\\}' : '$`"\\';
-    this.position += 1 + next.length;
-    if (next === '\n') {
-      this.line += 1;
-      return { kind: 'quoted', text: '' };
-    }
+    this.skipTo(this.position + 1 + next.length);
+    if (next === '\n') return { kind: 'quoted', text: '' };
     const text = next !== '' && special.includes(next) ? next : `\\${next}`;
     return { kind: 'quoted', text };
   }
@@ -154,27 +152,29 @@ export class WordReader {
     return { kind: 'parameter', name };
   }
 
-  /** Reads `((…))`, whose first parenthesis is at the position. @returns the text inside */
-  readArithmeticCommand(): string | undefined {
-    const start = this.position + 2;
+  /** Reads `((…))` from its first parenthesis, after `prefix`. @returns the text inside */
+  readArithmeticText(prefix = ''): string | undefined {
+    const start = this.position + prefix.length + 2;
     const end = endOfArithmetic(this.source, start, this.line);
     if (end === undefined) return undefined;
-    const text = this.source.slice(start, end - 2);
-    this.position = end;
-    this.line += text.split('\n').length - 1;
-    return text;
+    this.skipTo(end);
+    return this.source.slice(start, end - 2);
   }
 
   private readArithmetic(): WordPart {
-    const start = this.position + 3;
-    const end = endOfArithmetic(this.source, start, this.line);
+    const { line } = this;
+    const text = this.readArithmeticText('$');
     // `$((a); b)` is a command substitution that begins with a subshell.
-    if (end === undefined) return this.readSubstitution();
-    const text = this.source.slice(start, end - 2);
-    const reader = new WordReader(text, 0, this.line, this.readCommand);
-    this.position = end;
-    this.line += text.split('\n').length - 1;
+    if (text === undefined) return this.readSubstitution();
+    const reader = new WordReader(text, 0, line, this.readCommand);
     return { kind: 'arithmetic', expression: reader.readHereDocument() };
+  }
+
+  /** Moves to `end`, and counts the lines on the way. */
+  private skipTo(end: number): void {
+    for (; this.position < end; this.position += 1) {
+      if (this.source[this.position] === '\n') this.line += 1;
+    }
   }
 
   private readSubstitution(kind: 'command' | 'process' = 'command'): WordPart {
@@ -191,9 +191,8 @@ export class WordReader {
     for (;;) {
       const char = this.source[this.position];
       if (char === undefined) throw unclosed('`', line);
-      this.position += 1;
+      this.skipTo(this.position + 1);
       if (char === '`') break;
-      if (char === '\n') this.line += 1;
       const next = this.source[this.position] ?? '';
       if (char === '\\' && next !== '' && (inDouble ? '$`\\"' : '$`\\').includes(next)) {
         text += next;
@@ -216,21 +215,19 @@ export class WordReader {
       if (index !== '@' && index !== '*') throw new NotModelled('indirect expansion');
       return this.closeBraced({ kind: 'parameter', name, index, operator: 'keys' }, line);
     }
-    if (rest[0] === '#' && rest !== '#}') {
-      this.position += 1;
-      const name = this.readName() ?? this.readSpecialName(true) ?? this.badSubstitution();
-      if (name === '@' || name === '*') throw new NotModelled(`\${#${name}}`);
-      const index = this.readIndex();
-      return this.closeBraced(
-        { kind: 'parameter', name, ...(index && { index }), operator: 'length' },
-        line,
-      );
-    }
+    const isLength = rest[0] === '#' && rest !== '#}';
+    if (isLength) this.position += 1;
     const name = this.readName() ?? this.readSpecialName(true) ?? this.badSubstitution();
-    if (name === 'BASH_SOURCE' && this.source.startsWith('[0]', this.position)) this.position += 3;
+    if (isLength && (name === '@' || name === '*')) throw new NotModelled(`\${#${name}}`);
+    if (!isLength && name === 'BASH_SOURCE' && this.source.startsWith('[0]', this.position)) {
+      this.position += 3;
+    }
     const index = this.readIndex();
     const indexed: Parameter = { kind: 'parameter', name, ...(index && { index }) };
-    const operator = OPERATORS.find((each) => this.source.startsWith(each, this.position));
+    if (isLength) return this.closeBraced({ ...indexed, operator: 'length' }, line);
+    const operator = PARAMETER_OPERATORS.find((each) =>
+      this.source.startsWith(each, this.position),
+    );
     if (operator === undefined) {
       if (this.source[this.position] === '@') throw new NotModelled('parameter transformation');
       return this.closeBraced(indexed, line);
@@ -267,8 +264,7 @@ export class WordReader {
     this.position += 1;
     const parts = this.readParts((char) => char === ']');
     this.position += 1;
-    const [only] = parts;
-    const text = parts.length === 1 && only?.kind === 'text' ? only.text : undefined;
+    const text = plainText({ parts });
     return text === '@' || text === '*' ? text : { parts };
   }
 

@@ -1,10 +1,12 @@
-/** Whom sshd lets in: by `sshd_config`, which it reads when it starts, and by `authorized_keys`. */
+/** Decides who may log in, by `sshd_config` (read when sshd starts) and `authorized_keys`. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { type Account, accountOf } from '../lib/accounts.ts';
+import { failureOf } from '../lib/errors.ts';
+import { readTextIfExists } from '../lib/files.ts';
 import { compilePattern, patternChars } from '../lib/glob.ts';
 import { resolvePath } from '../lib/paths.ts';
-import { type System, SystemError } from '../lib/system.ts';
 import type { Login } from './frames.ts';
 import { INSTALLED_KEY, publicKeysIn } from './keys.ts';
 
@@ -16,8 +18,8 @@ PermitRootLogin yes
 PubkeyAcceptedAlgorithms +ssh-rsa
 `;
 
-/** They decide about logins, and are not read here. */
-const UNREAD = [
+/** Keywords that affect logins, but are not modelled. */
+const UNMODELLED_KEYWORDS = [
   'match',
   'include',
   'allowgroups',
@@ -27,15 +29,17 @@ const UNREAD = [
   'listenaddress',
 ];
 
+const DEFAULT_KEY_FILES = ['.ssh/authorized_keys', '.ssh/authorized_keys2'];
+
 export class Admission {
   /** By keyword in lower case. */
   private readonly settings = new Map<string, readonly string[]>();
 
   constructor(private readonly sys: System) {
-    const text = sys.disk.exists(SSHD_CONFIG_PATH) ? sys.disk.readText(SSHD_CONFIG_PATH) : '';
+    const text = readTextIfExists(sys, SSHD_CONFIG_PATH);
     for (const [, keyword = '', value = ''] of text.matchAll(/^[ \t]*(\w+)[ \t=]+(.*\S)/gm)) {
       const name = keyword.toLowerCase();
-      if (UNREAD.includes(name))
+      if (UNMODELLED_KEYWORDS.includes(name))
         sys.caveat({
           notModelled: msg`[sshd-config] ${keyword} in sshd_config`,
           what: msg`[no-effect] it has no effect`,
@@ -46,7 +50,7 @@ export class Admission {
     }
   }
 
-  /** Its version, and what it does not offer. */
+  /** The version of sshd, followed by the methods that it does not offer. */
   get greeting(): string {
     const [algorithms = ''] =
       this.settings.get('pubkeyacceptedalgorithms') ??
@@ -63,20 +67,17 @@ export class Admission {
     return ['SSH-2.0-OpenSSH_9.2p1', ...lacks].join(' ');
   }
 
-  /** Undefined if the login is refused. Every password is the right one. */
+  /** Returns the account, or undefined if the login is refused. Any password is accepted. */
   admit({ user, keys = [INSTALLED_KEY.id], hasPassword }: Login): Account | undefined {
     const account = accountOf(this.sys, user);
-    const isListed = (keyword: string) =>
-      this.settings
-        .get(keyword)
-        ?.some((setting) =>
-          compilePattern(patternChars(setting.replace(/@.*/, ''), false)).test(user),
-        );
-    const [ofRoot = 'prohibit-password'] =
+    const matchesUser = (pattern: string) =>
+      compilePattern(patternChars(pattern.replace(/@.*/, ''), false)).test(user);
+    const isListed = (keyword: string) => this.settings.get(keyword)?.some(matchesUser);
+    const [rootLogin = 'prohibit-password'] =
       user === 'root' ? (this.settings.get('permitrootlogin') ?? []) : ['yes'];
-    if (!account || ofRoot === 'no' || isListed('denyusers') || isListed('allowusers') === false)
+    if (!account || rootLogin === 'no' || isListed('denyusers') || isListed('allowusers') === false)
       return undefined;
-    const byPassword = hasPassword && ofRoot === 'yes' && this.isOn('passwordauthentication');
+    const byPassword = hasPassword && rootLogin === 'yes' && this.isOn('passwordauthentication');
     const byKey = () =>
       this.isOn('pubkeyauthentication') && this.authorized(account).some((id) => keys.includes(id));
     return byPassword || byKey() ? account : undefined;
@@ -88,40 +89,27 @@ export class Admission {
 
   private authorized(account: Account): string[] {
     const { disk } = this.sys;
-    const names = this.settings.get('authorizedkeysfile') ?? [
-      '.ssh/authorized_keys',
-      '.ssh/authorized_keys2',
-    ];
-    return names
-      .map((name) =>
-        resolvePath(
-          account.home,
-          name.replaceAll('%h', account.home).replaceAll('%u', account.name),
-        ),
-      )
-      .filter(
-        (path) =>
-          disk.exists(path) && disk.stat(path).kind === 'file' && this.isSafe(path, account),
-      )
-      .flatMap((path) => publicKeysIn(disk.readText(path)).map(({ id }) => id));
+    const names = this.settings.get('authorizedkeysfile') ?? DEFAULT_KEY_FILES;
+    return names.flatMap((name) => {
+      const expanded = name.replaceAll('%h', account.home).replaceAll('%u', account.name);
+      const path = resolvePath(account.home, expanded);
+      const isFile = disk.exists(path) && disk.stat(path).kind === 'file';
+      if (!isFile || !this.isSafe(path, account)) return [];
+      return publicKeysIn(disk.readText(path)).map(({ id }) => id);
+    });
   }
 
-  /** `StrictModes`: only the user and root may be able to change the file, or a folder up to the home. */
+  /** `StrictModes`: the file and its parents up to the home must be writable only by the user and root. */
   private isSafe(path: string, account: Account): boolean {
     const { kind, owner, mode } = this.sys.disk.stat(path);
     if (!this.isOn('strictmodes') || path === '/') return true;
     if ((mode & 0o022) === 0 && (owner === account.name || owner === 'root')) {
       return path === account.home || this.isSafe(resolvePath(path, '..'), account);
     }
-    try {
-      const text = `Authentication refused: bad ownership or modes for ${kind} ${path}`;
-      this.sys.disk.append(
-        '/var/log/auth.log',
-        `${this.sys.host.name} sshd[${this.sys.pid}]: ${text}\n`,
-      );
-    } catch (error) {
-      if (!(error instanceof SystemError)) throw error;
-    }
+    const { disk, host, pid } = this.sys;
+    const text = `Authentication refused: bad ownership or modes for ${kind} ${path}`;
+    // A log that cannot be written is ignored.
+    failureOf(() => disk.append('/var/log/auth.log', `${host.name} sshd[${pid}]: ${text}\n`));
     return false;
   }
 }

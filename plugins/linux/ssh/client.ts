@@ -1,6 +1,11 @@
 /** The client side of a connection to sshd, for `ssh` and `scp`, with ssh's error messages. */
 
-import { type Connection, ERRNO_TEXT, type System, type SystemError } from '../lib/system.ts';
+import {
+  type Connection,
+  ERRNO_TEXT,
+  type System,
+  type SystemError,
+} from '../../../core/plugin/index.ts';
 import {
   decodeJson,
   type ExecRequest,
@@ -27,11 +32,8 @@ export interface Destination {
   readonly timeoutMs: number | undefined;
 }
 
-/** `user@host`. The default user is the one who calls. */
-export function parseDestination(
-  sys: System,
-  text: string,
-): { readonly user: string; readonly host: string } {
+/** Parses `user@host`. The user defaults to the caller. */
+export function parseDestination(sys: System, text: string): Pick<Destination, 'user' | 'host'> {
   const at = text.lastIndexOf('@');
   return at < 0
     ? { user: sys.user, host: text }
@@ -45,7 +47,7 @@ export function loginWith(user: string, keys: readonly { readonly id: string }[]
 
 export class SshChannel {
   private readonly frames: Frame[] = [];
-  /** After a refused login. */
+  /** Set by a refused login: whether the user exists, so that a password may help. */
   mayRetry = false;
   private greeting: readonly string[] = [];
   private failure: SshFailure | undefined;
@@ -54,16 +56,14 @@ export class SshChannel {
   private constructor(
     private readonly sys: System,
     private readonly connection: Connection,
-    private readonly host: string,
   ) {}
 
   /** Connects and waits for the greeting. @throws SshFailure */
   static async open(sys: System, destination: Destination): Promise<SshChannel> {
     const { host, port, timeoutMs } = destination;
-    const connection = sys.net.connect(host, port, {
-      ...(timeoutMs === undefined ? {} : { timeoutMs, timeoutKey: 'ConnectTimeout' }),
-    });
-    const channel = new SshChannel(sys, connection, host);
+    const limit = timeoutMs === undefined ? {} : { timeoutMs, timeoutKey: 'ConnectTimeout' };
+    const connection = sys.net.connect(host, port, limit);
+    const channel = new SshChannel(sys, connection);
     const reader = new FrameReader();
     let isOpen = false;
     connection.onOpen = () => {
@@ -75,16 +75,12 @@ export class SshChannel {
     };
     connection.onEnd = () => channel.fail(`Connection to ${host} closed by remote host.`);
     connection.onError = (error) => {
-      channel.fail(isOpen ? channel.lost(error) : connectFailure(host, port, error));
+      const lost = `Read from remote host ${host}: ${ERRNO_TEXT[error.code]}`;
+      channel.fail(isOpen ? lost : connectFailure(host, port, error));
     };
-    const timer =
-      timeoutMs === undefined
-        ? undefined
-        : sys.timer(timeoutMs, () => channel.timeOut(port), {
-            label: 'no answer from sshd',
-            key: 'ConnectTimeout',
-            awaits: connection,
-          });
+    const origin = { label: 'no answer from sshd', key: 'ConnectTimeout', awaits: connection };
+    const timeOut = () => channel.timeOut(port);
+    const timer = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeOut, origin);
     channel.greeting = new TextDecoder().decode((await channel.receive()).payload).split(' ');
     timer?.cancel();
     return channel;
@@ -104,7 +100,7 @@ export class SshChannel {
     }
   }
 
-  /** `sha1`: signatures of RSA keys in the old way. */
+  /** Whether the server accepts a method. `sha1` means RSA signatures with SHA-1. */
   offers(what: 'publickey' | 'password' | 'sha1'): boolean {
     return !this.greeting.includes(`no-${what}`);
   }
@@ -142,10 +138,6 @@ export class SshChannel {
     this.fail(
       `Connection timed out during banner exchange\nConnection to ${address} port ${port} timed out`,
     );
-  }
-
-  private lost(error: SystemError): string {
-    return `Read from remote host ${this.host}: ${ERRNO_TEXT[error.code]}`;
   }
 
   private fail(message: string): void {

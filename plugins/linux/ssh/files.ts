@@ -1,9 +1,9 @@
 /** Copies trees over an {@link SshChannel}, with the error messages of OpenSSH 9's scp. */
 
-import { reasonOf } from '../lib/failure.ts';
-import { statOf } from '../lib/files.ts';
+import type { FileStat, System } from '../../../core/plugin/index.ts';
+import { failureOf, reasonOf } from '../lib/errors.ts';
+import { isDirectory, statOf } from '../lib/files.ts';
 import { baseName, directoryName, joinPath, resolvePath } from '../lib/paths.ts';
-import type { FileStat, System } from '../lib/system.ts';
 import { type SshChannel, SshFailure } from './client.ts';
 import { decodeJson, type FileReply, type FileRequest } from './frames.ts';
 
@@ -33,7 +33,7 @@ export class RemoteFiles {
     return (await this.ask({ op: 'remove', path })).error;
   }
 
-  /** Undefined if it is no symbolic link. */
+  /** The target of a symbolic link; undefined for any other file. */
   async readLink(path: string): Promise<string | undefined> {
     return (await this.ask({ op: 'readlink', path })).target;
   }
@@ -42,17 +42,10 @@ export class RemoteFiles {
     return (await this.ask({ op: 'symlink', path, target })).error;
   }
 
-  async write(
-    path: string,
-    content: Uint8Array,
-    { executable, mode }: FileStat,
-  ): Promise<string | undefined> {
-    const opened = await this.ask({
-      op: 'write',
-      path,
-      executable,
-      ...((mode & 0o004) === 0 && { mode }),
-    });
+  async write(path: string, content: Uint8Array, stat: FileStat): Promise<string | undefined> {
+    const { executable, mode } = stat;
+    const isPrivate = (mode & 0o004) === 0;
+    const opened = await this.ask({ op: 'write', path, executable, ...(isPrivate && { mode }) });
     if (opened.error !== undefined) return opened.error;
     this.channel.send('d', content);
     return decodeJson<FileReply>(await this.channel.receive()).error;
@@ -64,15 +57,13 @@ export class RemoteFiles {
   }
 }
 
-/** A transfer. `complain` prints a line with the prefix `scp: `. */
+/** One run of scp between this host and another. */
 export class Transfer {
   constructor(
     private readonly sys: System,
     private readonly remote: RemoteFiles,
     private readonly isRecursive: boolean,
-    private readonly complain: (message: string) => void,
   ) {}
-
   /** Copies to the other host. @returns whether everything succeeded */
   async upload(source: string, target: string): Promise<boolean> {
     const stat = statOf(this.sys, source);
@@ -82,30 +73,26 @@ export class Transfer {
     if (stat.kind === 'directory' && this.isRecursive) {
       const above = await this.remote.stat(directoryName(path));
       if (above?.kind !== 'directory') {
-        this.complain(`realpath ${path}: No such file`);
-        this.complain(`upload "${path}": path canonicalization failed`);
+        this.fail(`realpath ${path}: No such file`);
+        this.fail(`upload "${path}": path canonicalization failed`);
       } else if (await this.uploadTree(source, path)) return true;
-      this.complain(`failed to upload directory ${source} to ${target}`);
-      return false;
+      return this.fail(`failed to upload directory ${source} to ${target}`);
     }
-    if (stat.kind === 'directory') this.complain(`local "${source}" is not a regular file`);
+    if (stat.kind === 'directory') this.fail(`local "${source}" is not a regular file`);
     else if (await this.uploadFile(source, path)) return true;
-    this.complain(`failed to upload file ${source} to ${target}`);
-    return false;
+    return this.fail(`failed to upload file ${source} to ${target}`);
   }
 
   private async uploadTree(source: string, target: string): Promise<boolean> {
     const failed = await this.remote.mkdir(target);
-    if (failed !== undefined) {
-      this.complain(`remote mkdir "${target}": ${failed}`);
-      return false;
-    }
+    if (failed !== undefined) return this.fail(`remote mkdir "${target}": ${failed}`);
     let isGood = true;
     for (const name of this.sys.disk.list(resolvePath(this.sys.cwd, source))) {
       const from = joinPath(source, name);
       const to = joinPath(target, name);
-      const isDirectory = statOf(this.sys, from)?.kind === 'directory';
-      const done = isDirectory ? this.uploadTree(from, to) : this.uploadFile(from, to);
+      const done = isDirectory(this.sys, from)
+        ? this.uploadTree(from, to)
+        : this.uploadFile(from, to);
       isGood = (await done) && isGood;
     }
     return isGood;
@@ -118,42 +105,32 @@ export class Transfer {
     if (failed === undefined) return true;
     // The protocol has few error codes. All other errors are "Failure".
     const known = ['No such file or directory', 'Permission denied'];
-    this.complain(`dest open "${target}": ${known.includes(failed) ? failed : 'Failure'}`);
-    return false;
+    return this.fail(`dest open "${target}": ${known.includes(failed) ? failed : 'Failure'}`);
   }
 
   /** Copies from the other host. @returns whether everything succeeded */
   async download(source: string, target: string): Promise<boolean> {
     const stat = await this.remote.stat(source);
-    if (!stat) {
-      this.complain(`${source}: No such file or directory`);
-      return false;
-    }
-    const isInto = statOf(this.sys, target)?.kind === 'directory';
-    const path = isInto ? joinPath(target, baseName(source)) : target;
+    if (!stat) return this.fail(`${source}: No such file or directory`);
+    const path = isDirectory(this.sys, target) ? joinPath(target, baseName(source)) : target;
     if (stat.kind === 'file') return this.downloadFile(source, path, stat);
     if (this.isRecursive) return this.downloadTree(source, path);
-    this.complain(`download "${source}": not a regular file`);
-    return false;
+    return this.fail(`download "${source}": not a regular file`);
   }
 
   private async downloadTree(source: string, target: string): Promise<boolean> {
     const { disk, cwd } = this.sys;
     const path = resolvePath(cwd, target);
-    try {
-      if (!disk.exists(path)) disk.mkdir(path);
-    } catch (error) {
-      this.complain(`mkdir ${target}: ${reasonOf(error)}`);
-      return false;
-    }
+    const failed = disk.exists(path) ? undefined : failureOf(() => disk.mkdir(path));
+    if (failed !== undefined) return this.fail(`mkdir ${target}: ${failed}`);
     let isGood = true;
     for (const name of await this.remote.list(source)) {
       const from = joinPath(source, name);
       const to = joinPath(target, name);
       const stat = await this.remote.stat(from);
       if (!stat) continue;
-      const isDirectory = stat.kind === 'directory';
-      const done = isDirectory ? this.downloadTree(from, to) : this.downloadFile(from, to, stat);
+      const isFile = stat.kind === 'file';
+      const done = isFile ? this.downloadFile(from, to, stat) : this.downloadTree(from, to);
       isGood = (await done) && isGood;
     }
     return isGood;
@@ -170,8 +147,12 @@ export class Transfer {
       if (isNew) this.sys.disk.chmod(path, stat.mode & 0o755);
       return true;
     } catch (error) {
-      this.complain(`open local "${target}": ${reasonOf(error)}`);
-      return false;
+      return this.fail(`open local "${target}": ${reasonOf(error)}`);
     }
+  }
+
+  private fail(message: string): false {
+    this.sys.stderr.write(`scp: ${message}\n`);
+    return false;
   }
 }

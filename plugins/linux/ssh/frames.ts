@@ -10,7 +10,8 @@
  *   d          the content of a file
  */
 
-import type { FileStat } from '../lib/system.ts';
+import type { FileStat } from '../../../core/plugin/index.ts';
+import { joinBytes } from '../lib/bytes.ts';
 
 export type FrameKind = 'h' | 'x' | 'o' | 'e' | 'q' | 'f' | 'r' | 'd';
 
@@ -19,7 +20,7 @@ export interface Frame {
   readonly payload: Uint8Array;
 }
 
-/** The first request of a connection says who comes. It is repeated after a refusal. */
+/** The first request of a connection names the user. It is repeated after a refusal. */
 export interface Login {
   readonly user: string;
   /** The ids of the keys that the client can sign with. Absent: just the installed key. */
@@ -35,7 +36,7 @@ export interface ExecRequest extends Login {
 }
 
 interface Refusal {
-  /** Of a refused login: the user exists, so that it is worth asking for a password. */
+  /** Set after a refused login if the user exists, so that a password may help. */
   readonly mayRetry?: true;
 }
 
@@ -65,7 +66,7 @@ export interface FileReply extends Refusal {
   readonly error?: string;
   readonly stat?: FileStat;
   readonly names?: readonly string[];
-  /** Of a symbolic link. */
+  /** The target of a symbolic link. */
   readonly target?: string;
 }
 
@@ -85,12 +86,10 @@ export function decodeJson<T>(frame: Frame): T {
 }
 
 export class FrameReader {
-  private buffered = new Uint8Array(0);
+  private buffered: Uint8Array = new Uint8Array(0);
 
   push(bytes: Uint8Array): Frame[] {
-    const joined = new Uint8Array(this.buffered.length + bytes.length);
-    joined.set(this.buffered);
-    joined.set(bytes, this.buffered.length);
+    const joined = joinBytes([this.buffered, bytes]);
     const view = new DataView(joined.buffer);
     const frames: Frame[] = [];
     let start = 0;

@@ -1,10 +1,11 @@
 /**
- * Keys of ssh and their files. Nothing is encrypted: a private file has the armour of a real one, and
- * inside it says which public key and passphrase belong to it.
+ * ssh keys and their files. Nothing is encrypted: a private key file has the armour of a real one, but
+ * contains only the public key and the passphrase.
  */
 
+import type { FileTree, System } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import type { FileTree, System } from '../lib/system.ts';
+import { readTextIfExists } from '../lib/files.ts';
 
 export interface SshKey {
   /** `ssh-rsa` */
@@ -18,7 +19,7 @@ export interface SshKey {
   readonly comment: string;
 }
 
-/** The key that every account has from the start, and accepts. */
+/** The key that every account has from the start, both as its identity and in `authorized_keys`. */
 export const INSTALLED_KEY: SshKey = {
   type: 'ssh-rsa',
   id: 'AAAAB3NzaC1yc2EAAAADAQABAAABgQQuorateInstalledKey',
@@ -47,7 +48,7 @@ export function publicKeysIn(text: string): { readonly type: string; readonly id
 }
 
 /**
- * Undefined if the file is no private key. A real key counts as the one in its `.pub` file.
+ * Returns undefined if the file is not a private key. A real key is identified by its `.pub` file.
  * @throws SystemError
  */
 export function readPrivateKey(sys: System, path: string): SshKey | undefined {
@@ -61,9 +62,7 @@ export function readPrivateKey(sys: System, path: string): SshKey | undefined {
       return undefined;
     }
   }
-  const [named] = sys.disk.exists(`${path}.pub`)
-    ? publicKeysIn(sys.disk.readText(`${path}.pub`))
-    : [];
+  const [named] = publicKeysIn(readTextIfExists(sys, `${path}.pub`));
   if (!named) {
     const what = msg`[no-pub-file] ${path} has no .pub file beside it, and counts as the installed key`;
     sys.caveat({ notModelled: msg`[real-ssh-key] a real ssh key`, what });

@@ -3,12 +3,13 @@
  * can give a passphrase or a password.
  */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { accountOf } from '../lib/accounts.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { reasonOf } from '../lib/errors.ts';
+import { readTextIfExists } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { System } from '../lib/system.ts';
-import { type Destination, loginWith, type SshChannel, SshFailure } from './client.ts';
+import { type Destination, loginWith, SshChannel, SshFailure } from './client.ts';
 import type { Login } from './frames.ts';
 import { readPrivateKey, type SshKey } from './keys.ts';
 import type { SshSettings } from './options.ts';
@@ -19,9 +20,19 @@ export function homeOf(sys: System): string {
   return accountOf(sys, sys.user)?.home ?? '/root';
 }
 
+/** Connects and logs in for file operations. @throws SshFailure */
+export async function openLoggedIn(
+  sys: System,
+  to: Destination & SshSettings,
+): Promise<SshChannel> {
+  const channel = await SshChannel.open(sys, to);
+  await loggedIn(sys, channel, to, async (login) => (await channel.logIn(login)) || undefined);
+  return channel;
+}
+
 /**
- * @param attempt gives undefined if the server refuses the login
- * @param answer replies to a question; undefined if nobody does
+ * @param attempt returns undefined if the server refuses the login
+ * @param answer reads the reply to a prompt; undefined if there is no terminal
  * @throws SshFailure
  */
 export async function loggedIn<T>(
@@ -38,12 +49,8 @@ export async function loggedIn<T>(
   };
   const { user, host } = to;
   const keys = to.triesKeys ? identities(sys, to.identities) : [];
-  let result = await attempt(
-    loginWith(
-      user,
-      keys.filter(({ passphrase }) => passphrase === ''),
-    ),
-  );
+  const unprotected = keys.filter(({ passphrase }) => passphrase === '');
+  let result = await attempt(loginWith(user, unprotected));
   for (const key of keys.filter(({ passphrase }) => passphrase !== '')) {
     if (result !== undefined) break;
     if ((await ask(`Enter passphrase for key '${key.path}': `)) === key.passphrase)
@@ -59,15 +66,11 @@ export async function loggedIn<T>(
   throw new SshFailure(`${user}@${host}: Permission denied (${methods.join(',')}).`);
 }
 
-/** The keys that can be used. Says on stderr why another one cannot. */
+/** Loads the usable keys, and prints a warning for each unusable one. */
 function identities(sys: System, named: readonly string[]): (SshKey & { readonly path: string })[] {
   const home = homeOf(sys);
-  if (
-    sys.disk.exists(`${home}/.ssh/config`) &&
-    /^\s*(IdentityFile|User|Port|HostName|Proxy\w+)\b/im.test(
-      sys.disk.readText(`${home}/.ssh/config`),
-    )
-  ) {
+  const config = readTextIfExists(sys, `${home}/.ssh/config`);
+  if (/^\s*(IdentityFile|User|Port|HostName|Proxy\w+)\b/im.test(config)) {
     sys.caveat({
       notModelled: '~/.ssh/config',
       what: msg`[keys-users-ports] its keys, users, ports and host names are not used`,
@@ -78,10 +81,9 @@ function identities(sys: System, named: readonly string[]): (SshKey & { readonly
   for (const name of named.filter((file) => !found.includes(file))) {
     sys.stderr.write(`Warning: Identity file ${name} not accessible: No such file or directory.\n`);
   }
-  const usual = USUAL_IDENTITIES.map((name) => `${home}/.ssh/${name}`).filter((path) =>
-    sys.disk.exists(path),
-  );
-  return (found.length > 0 ? found : usual).flatMap((path) => {
+  const usual = USUAL_IDENTITIES.map((name) => `${home}/.ssh/${name}`);
+  const paths = found.length > 0 ? found : usual.filter((path) => sys.disk.exists(path));
+  return paths.flatMap((path) => {
     const key = loadKey(sys, resolve(path), path);
     if (typeof key !== 'string') return [{ ...key, path }];
     sys.stderr.write(`Load key "${path}": ${key}\n`);
@@ -89,7 +91,7 @@ function identities(sys: System, named: readonly string[]): (SshKey & { readonly
   });
 }
 
-/** @returns the key, or the reason against it */
+/** @returns the key, or the reason why it cannot be used */
 export function loadKey(sys: System, path: string, name: string): SshKey | string {
   try {
     const { owner, mode } = sys.disk.stat(path);

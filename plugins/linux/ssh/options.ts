@@ -1,9 +1,9 @@
 /** The common options of `ssh`, `scp` and `ssh-copy-id`. */
 
-import { NotModelled } from '../lib/not-modelled.ts';
-import { type Options, UsageError } from '../lib/options.ts';
+import { CommandError, NotModelled } from '../lib/errors.ts';
+import type { Options } from '../lib/options.ts';
 
-/** Accepted keywords of ssh_config. Every host is known here, so those about hosts have no effect. */
+/** Accepted keywords of ssh_config. Host keys are not checked here, so their keywords have no effect. */
 const KEYWORDS = [
   ...['batchmode', 'connecttimeout', 'stricthostkeychecking', 'userknownhostsfile', 'loglevel'],
   ...['passwordauthentication', 'preferredauthentications', 'identityfile', 'identitiesonly'],
@@ -18,11 +18,11 @@ const SECONDS: Readonly<Record<string, number>> = { m: 60, h: 3_600, d: 86_400, 
 export interface SshSettings {
   readonly port: number;
   readonly timeoutMs: number | undefined;
-  /** Empty: the usual files in `~/.ssh`. */
+  /** The private key files. If empty, the default files in `~/.ssh` are used. */
   readonly identities: readonly string[];
   readonly triesKeys: boolean;
   readonly triesPassword: boolean;
-  /** Nobody is asked for a passphrase or a password. */
+  /** `BatchMode`: never prompt for a passphrase or a password. */
   readonly isBatch: boolean;
 }
 
@@ -42,14 +42,12 @@ export function readSshSettings(options: Options, portLetter: string): SshSettin
     if (name !== 'connecttimeout') continue;
     const [, count, unit = 's'] = /^(\d+)([smhdw]?)$/i.exec(setting) ?? [];
     if (count === undefined) {
-      throw new UsageError('command-line line 0: invalid time value.', { code: 255, hint: false });
+      throw new CommandError('command-line line 0: invalid time value.', 255);
     }
     timeoutMs = Number(count) * (SECONDS[unit.toLowerCase()] ?? 1) * 1_000;
   }
   const port = options.value(portLetter) ?? String(PORT);
-  if (!/^\d+$/.test(port)) {
-    throw new UsageError(`Bad port '${port}'`, { code: 255, hint: false });
-  }
+  if (!/^\d+$/.test(port)) throw new CommandError(`Bad port '${port}'`, 255);
   const tries = (method: string, keyword: string) =>
     given.get(keyword) !== 'no' &&
     (given.get('preferredauthentications') ?? method).split(',').includes(method);

@@ -22,7 +22,7 @@ export function drawing(fingerprint: Uint8Array, title: string): string {
   return `${border(`[${title}]`)}${framed}${border('[SHA256]')}`;
 }
 
-/** The places along one axis, which one bit of each move decides. */
+/** The bishop's positions along one axis. `bit` selects the direction from each move. */
 function track(moves: readonly number[], bit: number, size: number): number[] {
   const places = [size >> 1];
   for (const move of moves) {

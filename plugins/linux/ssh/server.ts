@@ -3,10 +3,11 @@
  * `internal-sftp`).
  */
 
+import type { Connection, System } from '../../../core/plugin/index.ts';
 import { type Account, accountOf, groupsOf, loginEnvironment } from '../lib/accounts.ts';
-import { reasonOf } from '../lib/failure.ts';
+import { failureOf, reasonOf } from '../lib/errors.ts';
+import { linesOf, readTextIfExists } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { Connection, System } from '../lib/system.ts';
 import type { Admission } from './admission.ts';
 import {
   decodeJson,
@@ -16,6 +17,7 @@ import {
   type FileReply,
   type FileRequest,
   type Frame,
+  type FrameKind,
   FrameReader,
 } from './frames.ts';
 
@@ -66,10 +68,9 @@ export class SshServerSession {
       stdout: { collect: (bytes) => this.send('o', bytes) },
       stderr: { collect: (bytes) => this.send('e', bytes) },
     });
-    child.exited.then(({ code, signal }) => {
-      const reply: ExitReply = { code, signalled: signal !== undefined };
-      this.sendJson('q', reply);
-    });
+    child.exited.then(({ code, signal }) =>
+      this.sendJson('q', { code, signalled: signal !== undefined }),
+    );
   }
 
   private refusalOf(user: string): ExitReply {
@@ -90,10 +91,7 @@ export class SshServerSession {
 
   /** `/etc/environment`, which PAM reads before a shell starts. */
   private systemEnvironment(): [string, string][] {
-    const path = '/etc/environment';
-    if (!this.sys.disk.exists(path)) return [];
-    const lines = this.sys.disk.readText(path).split('\n');
-    return lines.flatMap((line) => {
+    return linesOf(readTextIfExists(this.sys, '/etc/environment')).flatMap((line) => {
       const [, name, value] = /^(?:export\s+)?(\w+)="?([^"]*)"?\s*$/.exec(line) ?? [];
       return name === undefined || value === undefined ? [] : [[name, value] as [string, string]];
     });
@@ -124,10 +122,8 @@ export class SshServerSession {
         case 'remove':
           disk.remove(path, { recursive: true });
           return this.reply({});
-        case 'readlink': {
-          const link = disk.readLink(path);
-          return this.reply(link ? { target: link.target } : {});
-        }
+        case 'readlink':
+          return this.reply({ target: disk.readLink(path)?.target });
         case 'symlink':
           disk.symlink(request.target, path);
           return this.reply({});
@@ -146,7 +142,7 @@ export class SshServerSession {
     }
   }
 
-  /** What is new belongs to the user. */
+  /** Runs `make`, and gives the file to the logged-in user if it is new. */
   private create(path: string, make: () => void, mode?: number): void {
     const { disk } = this.sys;
     const isNew = !disk.exists(path);
@@ -160,12 +156,7 @@ export class SshServerSession {
     if (!this.writing) return;
     const { path, executable } = this.writing;
     this.writing = undefined;
-    try {
-      this.sys.disk.write(path, content, { executable });
-      this.reply({});
-    } catch (error) {
-      this.reply({ error: reasonOf(error) });
-    }
+    this.reply({ error: failureOf(() => this.sys.disk.write(path, content, { executable })) });
   }
 
   private reply(reply: FileReply): void {
@@ -176,7 +167,7 @@ export class SshServerSession {
     this.send(kind, JSON.stringify(value));
   }
 
-  private send(kind: 'h' | 'o' | 'e' | 'd' | 'q' | 'r', payload: Uint8Array | string): void {
+  private send(kind: FrameKind, payload: Uint8Array | string): void {
     if (this.isOpen) this.connection.write(encodeFrame(kind, payload));
   }
 }

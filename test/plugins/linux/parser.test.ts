@@ -4,6 +4,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { NotModelled } from '../../../plugins/linux/lib/errors.ts';
 import {
   type Condition,
   literalText,
@@ -11,7 +12,6 @@ import {
   type Word,
 } from '../../../plugins/linux/shell/ast.ts';
 import { parseShell } from '../../../plugins/linux/shell/parser.ts';
-import { NotModelled } from '../../../plugins/linux/shell/refusal.ts';
 
 /** A compact picture of a tree: words in angle brackets, operators as they are written. */
 function picture(script: Script): string {

@@ -1,5 +1,6 @@
-/** What a builtin receives: the shell, its arguments and its streams. */
+/** The interface of builtins, and helpers for their arguments. */
 
+import { NotModelled } from '../../lib/errors.ts';
 import type { Shell } from '../shell.ts';
 import type { Streams } from '../streams.ts';
 
@@ -11,8 +12,8 @@ export interface BuiltinCall {
   readonly streams: Streams;
   readonly line: number;
   print(text: string): void;
-  /** Prints an error with bash's prefix for builtins. */
-  complain(message: string): void;
+  /** Prints an error with bash's prefix for builtins, and returns `code`. */
+  fail(code: number, message: string): number;
   /** Prints the usage, which bash does without the prefix. */
   usage(text: string): void;
 }
@@ -21,6 +22,12 @@ export interface BuiltinCall {
 export type Builtin = (call: BuiltinCall) => number | Promise<number>;
 
 export const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
+
+/** @throws NotModelled if an argument is an option */
+export function refuseOptions(args: readonly string[]): void {
+  const option = args.find((arg) => arg.startsWith('-'));
+  if (option !== undefined) throw new NotModelled(`option ${option}`);
+}
 
 /** Quotes a value in double quotes, as `export -p` and `declare` print it. */
 export function doubleQuote(value: string): string {

@@ -1,55 +1,45 @@
-/** Builtins that change the shell: cd, export, unset, shift, source, eval. */
+/** Builtins that change the shell: cd, export, unset, shift, source, eval, exit, return, let. */
 
-import { reasonOf } from '../../lib/failure.ts';
+import { NotModelled, reasonOf } from '../../lib/errors.ts';
 import { realPath } from '../../lib/files.ts';
 import { wholeNumber } from '../../lib/numbers.ts';
 import { resolvePath } from '../../lib/paths.ts';
+import { evaluateArithmetic } from '../arithmetic.ts';
 import { ExitShell, ReturnFromSource } from '../jumps.ts';
-import { lookUpCommand } from '../lookup.ts';
-import { NotModelled } from '../refusal.ts';
 import { runText } from '../run-text.ts';
-import { type Builtin, type BuiltinCall, doubleQuote, NAME } from './builtin.ts';
+import type { Shell } from '../shell.ts';
+import { type Builtin, type BuiltinCall, doubleQuote, NAME, refuseOptions } from './builtin.ts';
 
-export const cd: Builtin = ({ shell, args, print, complain }) => {
+export const cd: Builtin = ({ shell, args, print, fail }) => {
   const { sys, variables } = shell;
   const operands = ['--', '-L', '-P'].includes(args[0] ?? '') ? args.slice(1) : args;
   const [operand] = operands;
   if (operand !== '-' && operand?.startsWith('-')) throw new NotModelled(`option ${operand}`);
-  if (operands.length > 1) {
-    complain('too many arguments');
-    return 1;
-  }
+  if (operands.length > 1) return fail(1, 'too many arguments');
   const named = operand === '-' ? 'OLDPWD' : 'HOME';
   const target = operand === undefined || operand === '-' ? variables.get(named) : operand;
-  if (target === undefined) {
-    complain(`${named} not set`);
-    return 1;
-  }
+  if (target === undefined) return fail(1, `${named} not set`);
   const written = resolvePath(sys.cwd, target);
   const path = (args[0] === '-P' ? realPath(sys, written) : undefined) ?? written;
+  let kind: string;
   try {
-    if (sys.disk.stat(path).kind !== 'directory') {
-      complain(`${target}: Not a directory`);
-      return 1;
-    }
+    kind = sys.disk.stat(path).kind;
   } catch (error) {
-    complain(`${target}: ${reasonOf(error)}`);
-    return 1;
+    return fail(1, `${target}: ${reasonOf(error)}`);
   }
-  variables.set('OLDPWD', sys.cwd);
-  variables.export('OLDPWD');
+  if (kind !== 'directory') return fail(1, `${target}: Not a directory`);
+  variables.export('OLDPWD', sys.cwd);
   sys.cwd = path;
   variables.set('PWD', path);
   if (operand === '-') print(`${path}\n`);
   return 0;
 };
 
-export const exportNames: Builtin = ({ shell, args, print, complain }) => {
+export const exportNames: Builtin = ({ shell, args, print, fail }) => {
   const { variables } = shell;
   const remove = args[0] === '-n';
   const operands = args.filter((arg) => !/^-(?:n|p|-)$/.test(arg));
-  const option = operands.find((arg) => arg.startsWith('-'));
-  if (option !== undefined) throw new NotModelled(`option ${option}`);
+  refuseOptions(operands);
   if (operands.length === 0) {
     for (const name of variables.exportedNames()) {
       const value = variables.get(name);
@@ -63,8 +53,7 @@ export const exportNames: Builtin = ({ shell, args, print, complain }) => {
     const appends = operand[equals - 1] === '+';
     const name = equals < 0 ? operand : operand.slice(0, appends ? equals - 1 : equals);
     if (!NAME.test(name)) {
-      complain(`\`${operand}': not a valid identifier`);
-      status = 1;
+      status = fail(1, `\`${operand}': not a valid identifier`);
       continue;
     }
     const before = appends ? (variables.get(name) ?? '') : '';
@@ -84,34 +73,31 @@ export const unset: Builtin = ({ shell, args }) => {
   return 0;
 };
 
-export const shift: Builtin = ({ shell, args, complain }) => {
+export const shift: Builtin = ({ shell, args, fail }) => {
   const count = wholeNumber(args[0] ?? '1');
-  if (count === undefined) {
-    complain(`${args[0]}: numeric argument required`);
-    return 1;
-  }
+  if (count === undefined) return fail(1, `${args[0]}: numeric argument required`);
   if (count < 0 || count > shell.positional.length) return 1;
   shell.positional = shell.positional.slice(count);
   return 0;
 };
 
 export const source: Builtin = async (call) => {
-  const { shell, args, complain } = call;
+  const { shell, args, fail } = call;
   const [file, ...parameters] = args[0] === '--' ? args.slice(1) : args;
   if (file === undefined) {
-    complain('filename argument required');
+    fail(2, 'filename argument required');
     call.usage(`${call.name} filename [arguments]`);
     return 2;
   }
-  const found = file.includes('/') ? undefined : lookUpSourced(shell.sys.cwd, call, file);
+  const found = file.includes('/') ? undefined : lookUpSourced(shell, file);
   const path = found ?? resolvePath(shell.sys.cwd, file);
   let text: string;
   try {
     text = shell.sys.disk.readText(path);
   } catch (error) {
     const reason = reasonOf(error);
-    if (reason === 'Is a directory') complain(`${file}: is a directory`);
-    else shell.complain(call.streams, `${file}: ${reason}`, call.line);
+    if (reason === 'Is a directory') return fail(1, `${file}: is a directory`);
+    shell.complain(call.streams, `${file}: ${reason}`, call.line);
     return 1;
   }
   if (text.startsWith('#!quorate ')) throw new NotModelled(`${file} as a text: it is a program`);
@@ -130,10 +116,9 @@ export const source: Builtin = async (call) => {
 };
 
 /** `source name`: searches `PATH` first, where the file need not be executable. */
-function lookUpSourced(cwd: string, { shell }: BuiltinCall, file: string): string | undefined {
-  const { sys, variables } = shell;
+function lookUpSourced({ sys, variables }: Shell, file: string): string | undefined {
   const directories = (variables.get('PATH') ?? '').split(':');
-  const paths = directories.map((directory) => resolvePath(cwd, `${directory || '.'}/${file}`));
+  const paths = directories.map((directory) => resolvePath(sys.cwd, `${directory || '.'}/${file}`));
   return paths.find((path) => sys.disk.exists(path) && sys.disk.stat(path).kind === 'file');
 }
 
@@ -142,48 +127,24 @@ export const evaluate: Builtin = ({ shell, args, streams }) => {
   return text.trim() === '' ? 0 : runText(shell, text, streams, { source: 'eval' });
 };
 
-export const exit: Builtin = ({ shell, args, complain }) => {
-  throw new ExitShell(exitCode(shell.status, args, complain));
+export const exit: Builtin = (call) => {
+  throw new ExitShell(exitCode(call));
 };
 
-export const returnFrom: Builtin = ({ shell, args, complain }) => {
-  if (shell.sources.length + shell.calls.length === 0) {
-    complain("can only `return' from a function or sourced script");
-    return 2;
-  }
-  throw new ReturnFromSource(exitCode(shell.status, args, complain));
+export const returnFrom: Builtin = (call) => {
+  const { sources, calls } = call.shell;
+  if (sources.length + calls.length > 0) throw new ReturnFromSource(exitCode(call));
+  return call.fail(2, "can only `return' from a function or sourced script");
 };
 
-function exitCode(
-  status: number,
-  args: readonly string[],
-  complain: (message: string) => void,
-): number {
-  const [word] = args;
-  if (word === undefined) return status;
+function exitCode({ shell, args: [word], fail }: BuiltinCall): number {
+  if (word === undefined) return shell.status;
   const code = wholeNumber(word);
-  if (code === undefined) {
-    complain(`${word}: numeric argument required`);
-    return 2;
-  }
-  return code & 255;
+  return code === undefined ? fail(2, `${word}: numeric argument required`) : code & 255;
 }
 
-/** `type`, `command -v`: finds what a word would run. */
-export function describeCommand(
-  call: BuiltinCall,
-  word: string,
-  isBuiltin: (name: string) => boolean,
-):
-  | { readonly kind: 'keyword' | 'builtin' }
-  | { readonly kind: 'file'; readonly path: string }
-  | undefined {
-  if (/^(if|then|elif|else|fi|for|in|do|done|while|until|time|\{|\}|!)$/.test(word)) {
-    return { kind: 'keyword' };
-  }
-  if (isBuiltin(word)) return { kind: 'builtin' };
-  const { shell } = call;
-  const found = lookUpCommand(shell.sys, word, shell.variables.get('PATH'));
-  if (found.found !== 'file') return undefined;
-  return { kind: 'file', path: found.path };
-}
+export const evaluateEach: Builtin = ({ shell, args, fail }) => {
+  if (args.length === 0) return fail(1, 'expression expected');
+  const values = args.map((text) => evaluateArithmetic(text, shell.variables));
+  return values.at(-1) === 0n ? 1 : 0;
+};

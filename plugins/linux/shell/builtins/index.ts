@@ -1,28 +1,24 @@
 /** The builtins of this shell, by name. The parser rejects the other builtins of bash. */
 
+import { NotModelled } from '../../lib/errors.ts';
 import { wholeNumber } from '../../lib/numbers.ts';
 import { LoopJump } from '../jumps.ts';
-import { NotModelled } from '../refusal.ts';
+import { lookUpCommand } from '../lookup.ts';
 import { runWords } from '../run-text.ts';
+import type { Shell } from '../shell.ts';
 import { alias, unalias } from './alias.ts';
-import type { Builtin, BuiltinCall } from './builtin.ts';
+import { type Builtin, type BuiltinCall, refuseOptions } from './builtin.ts';
 import * as environment from './environment.ts';
-import { exec } from './exec.ts';
-import { history } from './history.ts';
-import { evaluateEach } from './let.ts';
-import { mapfile } from './mapfile.ts';
 import * as output from './output.ts';
 import * as processes from './processes.ts';
-import { read } from './read.ts';
+import { mapfile, read } from './read.ts';
 import * as scope from './scope.ts';
 import { trap } from './trap.ts';
 
-export type { Builtin } from './builtin.ts';
-
-const BUILTINS: ReadonlyMap<string, Builtin> = new Map([
+export const BUILTINS: ReadonlyMap<string, Builtin> = new Map([
   [':', output.succeed],
   ['true', output.succeed],
-  ['false', output.fail],
+  ['false', output.alwaysFail],
   ['echo', output.echo],
   ['printf', output.printf],
   ['test', output.test],
@@ -38,11 +34,11 @@ const BUILTINS: ReadonlyMap<string, Builtin> = new Map([
   ['source', environment.source],
   ['.', environment.source],
   ['eval', environment.evaluate],
-  ['exec', exec],
+  ['exec', processes.exec],
   ['exit', environment.exit],
   ['return', environment.returnFrom],
-  ['history', history],
-  ['let', evaluateEach],
+  ['history', output.history],
+  ['let', environment.evaluateEach],
   ['wait', processes.wait],
   ['jobs', processes.jobs],
   ['kill', processes.kill],
@@ -62,15 +58,10 @@ const BUILTINS: ReadonlyMap<string, Builtin> = new Map([
   ['command', command],
 ]);
 
-export function findBuiltin(name: string): Builtin | undefined {
-  return BUILTINS.get(name);
-}
-
 function jump(kind: 'break' | 'continue'): Builtin {
-  return ({ shell, args, complain }) => {
+  return ({ shell, args, fail }) => {
     if (shell.loopDepth === 0) {
-      complain("only meaningful in a `for', `while', or `until' loop");
-      return 0;
+      return fail(0, "only meaningful in a `for', `while', or `until' loop");
     }
     const levels = wholeNumber(args[0] ?? '1');
     if (levels === undefined || levels < 1) throw new NotModelled(`${kind} ${args[0]}`);
@@ -78,37 +69,34 @@ function jump(kind: 'break' | 'continue'): Builtin {
   };
 }
 
-function isBuiltin(name: string): boolean {
-  return BUILTINS.has(name);
+const KEYWORD = /^(if|then|elif|else|fi|for|in|do|done|while|until|time|\{|\}|!)$/;
+
+/** Finds what a word would run, for `type` and `command -v`. `name` is the word or a path. */
+function describeCommand({ sys, variables }: Shell, word: string) {
+  if (KEYWORD.test(word)) return { name: word, description: 'a shell keyword' };
+  if (BUILTINS.has(word)) return { name: word, description: 'a shell builtin' };
+  const found = lookUpCommand(sys, word, variables.get('PATH'));
+  return found.found === 'file' ? { name: found.path, description: found.path } : undefined;
 }
 
-function type(call: BuiltinCall): number {
+function type({ shell, args, print, fail }: BuiltinCall): number {
   let status = 0;
-  for (const word of call.args) {
-    if (word.startsWith('-')) throw new NotModelled(`option ${word}`);
-    const found = environment.describeCommand(call, word, isBuiltin);
-    if (!found) {
-      call.complain(`${word}: not found`);
-      status = 1;
-    } else if (found.kind === 'file') call.print(`${word} is ${found.path}\n`);
-    else call.print(`${word} is a shell ${found.kind}\n`);
+  for (const word of args) {
+    refuseOptions([word]);
+    const found = describeCommand(shell, word);
+    if (found) print(`${word} is ${found.description}\n`);
+    else status = fail(1, `${word}: not found`);
   }
   return status;
 }
 
 /** `command -v word…` prints what would run; `command word…` runs it. */
-async function command(call: BuiltinCall): Promise<number> {
-  const [first] = call.args;
-  if (first !== '-v') {
-    if (first?.startsWith('-')) throw new NotModelled(`option ${first}`);
-    return first === undefined ? 0 : runWords(call.shell, call.args, call.streams, call.line);
+async function command({ shell, args, streams, line, print }: BuiltinCall): Promise<number> {
+  if (args[0] !== '-v') {
+    refuseOptions(args.slice(0, 1));
+    return args.length === 0 ? 0 : runWords(shell, args, streams, line);
   }
-  let status = 1;
-  for (const word of call.args.slice(1)) {
-    const found = environment.describeCommand(call, word, isBuiltin);
-    if (!found) continue;
-    call.print(`${found.kind === 'file' ? found.path : word}\n`);
-    status = 0;
-  }
-  return status;
+  const found = args.slice(1).flatMap((word) => describeCommand(shell, word) ?? []);
+  for (const { name } of found) print(`${name}\n`);
+  return found.length > 0 ? 0 : 1;
 }

@@ -1,14 +1,14 @@
-/** Builtins about processes: wait, jobs, kill. */
+/** Builtins about processes: wait, jobs, kill, exec. */
 
-import { chooseSignal, translateSignal } from '../../lib/signals.ts';
-import { ERRNO_TEXT, SystemError } from '../../lib/system.ts';
-import { NotModelled } from '../refusal.ts';
-import type { Builtin, BuiltinCall } from './builtin.ts';
+import { failureOf, NotModelled } from '../../lib/errors.ts';
+import { chooseSignal, type SignalChoice, sendSignal, translateSignal } from '../../lib/signals.ts';
+import { ExitShell } from '../jumps.ts';
+import { runWords } from '../run-text.ts';
+import { type Builtin, type BuiltinCall, refuseOptions } from './builtin.ts';
 
-export const wait: Builtin = async ({ shell, args, complain }) => {
+export const wait: Builtin = async ({ shell, args, fail }) => {
   const { jobs } = shell;
-  const option = args.find((arg) => arg.startsWith('-'));
-  if (option !== undefined) throw new NotModelled(`option ${option}`);
+  refuseOptions(args);
   if (args.length === 0) {
     for (const job of jobs.open()) {
       await shell.runner.untilInterrupted(job.ended);
@@ -20,14 +20,15 @@ export const wait: Builtin = async ({ shell, args, complain }) => {
   for (const arg of args) {
     const isSpec = arg.startsWith('%');
     if (!isSpec && !/^\d+$/.test(arg)) {
-      complain(`\`${arg}': not a pid or valid job spec`);
-      status = 1;
+      status = fail(1, `\`${arg}': not a pid or valid job spec`);
       continue;
     }
     const job = isSpec ? jobs.bySpec(arg) : jobs.byPid(Number(arg));
     if (!job) {
-      complain(isSpec ? `${arg}: no such job` : `pid ${arg} is not a child of this shell`);
-      status = 127;
+      status = fail(
+        127,
+        isSpec ? `${arg}: no such job` : `pid ${arg} is not a child of this shell`,
+      );
       continue;
     }
     status = await shell.runner.untilInterrupted(job.ended);
@@ -46,16 +47,13 @@ const KILL_USAGE =
   'kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]';
 
 export const kill: Builtin = (call) => {
-  const { args, complain, usage } = call;
+  const { args, fail, usage } = call;
   const [first = '', second] = args;
   if (first === '-l' || first === '-L') return listSignals(call, args.slice(1));
   let signal = 'TERM';
   let targets = args;
   if (first === '-s' || first === '-n') {
-    if (second === undefined) {
-      complain(`${first}: option requires an argument`);
-      return 1;
-    }
+    if (second === undefined) return fail(1, `${first}: option requires an argument`);
     signal = second;
     targets = args.slice(2);
   } else if (/^-./.test(first) && first !== '--') {
@@ -64,63 +62,47 @@ export const kill: Builtin = (call) => {
   }
   if (targets[0] === '--') targets = targets.slice(1);
   const choice = chooseSignal(signal);
-  if ('unknown' in choice) {
-    complain(`${signal}: invalid signal specification`);
-    return 1;
-  }
+  if ('unknown' in choice) return fail(1, `${signal}: invalid signal specification`);
   if (targets.length === 0) {
     usage(KILL_USAGE);
     return 2;
   }
   if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
-  let status = 0;
-  for (const target of targets) {
-    const sent = send(call, target, 'signal' in choice ? choice.signal : undefined);
-    if (!sent) status = 1;
-  }
-  return status;
+  const codes = targets.map((target) => send(call, target, choice));
+  return Math.max(...codes);
 };
 
-function send(
-  { shell, complain }: BuiltinCall,
-  target: string,
-  signal: Parameters<BuiltinCall['shell']['sys']['kill']>[1] | undefined,
-): boolean {
-  const { sys } = shell;
+/** @returns the exit code */
+function send({ shell, fail }: BuiltinCall, target: string, choice: SignalChoice): number {
   const isSpec = target.startsWith('%');
-  if (!isSpec && !/^-?\d+$/.test(target)) {
-    complain(`${target}: arguments must be process or job IDs`);
-    return false;
-  }
+  if (!isSpec && !/^-?\d+$/.test(target))
+    return fail(1, `${target}: arguments must be process or job IDs`);
   const pid = isSpec ? shell.jobs.bySpec(target)?.pid : Number(target);
-  if (pid === undefined) {
-    complain(`${target}: no such job`);
-    return false;
-  }
+  if (pid === undefined) return fail(1, `${target}: no such job`);
   if (pid <= 0) throw new NotModelled('process groups');
-  try {
-    if (signal) sys.kill(pid, signal);
-    else if (!sys.processes().some((process) => process.pid === pid)) {
-      throw new SystemError('ESRCH', target);
-    }
-    return true;
-  } catch (error) {
-    if (!(error instanceof SystemError)) throw error;
-    complain(`(${pid}) - ${ERRNO_TEXT[error.code]}`);
-    return false;
-  }
+  const reason = failureOf(() => sendSignal(shell.sys, pid, choice));
+  return reason === undefined ? 0 : fail(1, `(${pid}) - ${reason}`);
 }
 
-function listSignals({ print, complain }: BuiltinCall, specs: readonly string[]): number {
+function listSignals({ print, fail }: BuiltinCall, specs: readonly string[]): number {
   if (specs.length === 0) throw new NotModelled('kill -l without a signal');
   let status = 0;
   for (const spec of specs) {
     const text = translateSignal(spec);
     if (text !== undefined) print(`${text}\n`);
     else {
-      complain(`${spec}: invalid signal specification`);
-      status = 1;
+      status = fail(1, `${spec}: invalid signal specification`);
     }
   }
   return status;
 }
+
+/** Runs a program in place of the shell, which forwards signals to the program and exits with its code. */
+export const exec: Builtin = async ({ shell, args, streams, line }) => {
+  if (args.length === 0) throw new NotModelled('exec without a command');
+  refuseOptions(args.slice(0, 1));
+  for (const signal of ['TERM', 'INT', 'HUP'] as const) {
+    shell.sys.onSignal(signal, () => shell.runner.passOn(signal));
+  }
+  throw new ExitShell(await runWords(shell, args, streams, line));
+};

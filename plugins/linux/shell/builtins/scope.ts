@@ -1,13 +1,13 @@
 /** Builtins for functions and options: local, declare, set, ulimit, umask; and function calls. */
 
+import { NotModelled } from '../../lib/errors.ts';
 import type { Command } from '../ast.ts';
 import { ReturnFromSource } from '../jumps.ts';
-import { NotModelled } from '../refusal.ts';
 import type { ShellOption } from '../shell.ts';
 import type { SavedVariable } from '../variables.ts';
 import { type Builtin, type BuiltinCall, NAME } from './builtin.ts';
 
-/** Runs the body of a function with its own parameters and local variables. */
+/** Wraps the body of a shell function, so that it runs with its own parameters and local variables. */
 export function functionOf(body: Command): Builtin {
   return async ({ shell, args, streams }) => {
     const outer = shell.positional;
@@ -27,16 +27,13 @@ export function functionOf(body: Command): Builtin {
   };
 }
 
-export const local: Builtin = (call) => {
-  if (call.shell.calls.length > 0) return declare(call);
-  call.complain('can only be used in a function');
-  return 1;
-};
+export const local: Builtin = (call) =>
+  call.shell.calls.length > 0 ? declare(call) : call.fail(1, 'can only be used in a function');
 
 /** `declare` in a function is the same as `local`. */
-export const declare: Builtin = ({ shell, args, complain }) => {
+export const declare: Builtin = ({ shell, args, fail }) => {
   const { variables } = shell;
-  // That a variable cannot be changed, or is an array or a number, is not enforced.
+  // The attributes read-only, array and integer are accepted, but not enforced.
   const option = args.find((arg) => /^[-+]/.test(arg) && !/^-[airx]+$|^--$/.test(arg));
   if (option !== undefined) throw new NotModelled(`option ${option}`);
   const operands = args.filter((arg) => !arg.startsWith('-'));
@@ -45,8 +42,7 @@ export const declare: Builtin = ({ shell, args, complain }) => {
   for (const operand of operands) {
     const [name = ''] = operand.split('=', 1);
     if (!NAME.test(name)) {
-      complain(`\`${operand}': not a valid identifier`);
-      status = 1;
+      status = fail(1, `\`${operand}': not a valid identifier`);
       continue;
     }
     const hidden = shell.calls.at(-1);
@@ -60,7 +56,7 @@ export const declare: Builtin = ({ shell, args, complain }) => {
   return status;
 };
 
-/** Sets variables. Nothing here keeps a script from changing them again. */
+/** Sets the variables, but does not protect them from changes. */
 export const readonly: Builtin = ({ shell, args }) => {
   for (const arg of args) {
     const equals = arg.indexOf('=');
@@ -101,7 +97,7 @@ export const set: Builtin = ({ shell, args }) => {
   return 0;
 };
 
-/** Limits are accepted: nothing here reaches them. */
+/** Accepts limits, but does not enforce them. */
 export const ulimit: Builtin = ({ args, print }) => {
   const [option = '-f', value] = args;
   if (value !== undefined || /^\d+$/.test(option)) return 0;
@@ -111,7 +107,7 @@ export const ulimit: Builtin = ({ args, print }) => {
   return 0;
 };
 
-/** Files have no group or other permissions here, so a mask changes nothing. */
+/** Prints the default mask. A new mask is accepted, but has no effect. */
 export const umask = ({ args, print }: BuiltinCall): number => {
   if (args.length === 0) print('0022\n');
   return 0;

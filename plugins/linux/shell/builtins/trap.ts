@@ -1,7 +1,7 @@
-/** trap: texts that run when the shell ends, when a command fails, or at a signal. */
+/** trap: commands that run when the shell exits, when a command fails, or on a signal. */
 
+import { NotModelled } from '../../lib/errors.ts';
 import { singleQuoted } from '../../lib/quotes.ts';
-import { NotModelled } from '../refusal.ts';
 import type { Shell, TrapName } from '../shell.ts';
 import type { Builtin } from './builtin.ts';
 
@@ -18,7 +18,7 @@ const NAMES: Readonly<Record<string, TrapName>> = {
 };
 const OTHERS = /^(\d+|[A-Z]+\d*)$/;
 
-export const trap: Builtin = ({ shell, args, print, complain }) => {
+export const trap: Builtin = ({ shell, args, print, fail }) => {
   const [first, ...rest] = args[0] === '--' ? args.slice(1) : args;
   if (first === undefined || first === '-p') {
     for (const [name, text] of shell.traps) {
@@ -34,8 +34,7 @@ export const trap: Builtin = ({ shell, args, print, complain }) => {
     if (name !== undefined) set(shell, name, isReset ? undefined : first);
     else if (OTHERS.test(word)) throw new NotModelled(`trap of ${word}`);
     else {
-      complain(`${word}: invalid signal specification`);
-      status = 1;
+      status = fail(1, `${word}: invalid signal specification`);
     }
   }
   return status;

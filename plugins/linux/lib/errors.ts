@@ -1,12 +1,46 @@
-/** The error for everything that is not modelled. It names the missing feature. */
+/** The errors of commands: fatal errors, system errors, and features that are not modelled. */
 
-import { pastLimit, type SizeLimit } from '../../../core/plugin/index.ts';
+import {
+  ERRNO_TEXT,
+  pastLimit,
+  type SizeLimit,
+  type System,
+  SystemError,
+} from '../../../core/plugin/index.ts';
 import { recordRefusal, splitList, type Text } from '../../../core/plugin/internal.ts';
-import type { System } from './system.ts';
+
+/** Ends a command with this exit code. The message goes to stderr, after the command's name. */
+export class CommandError extends Error {
+  constructor(
+    message: string,
+    readonly code = 1,
+  ) {
+    super(message);
+  }
+}
+
+/** An error whose message is followed by `Try 'x --help' for more information.` */
+export class UsageError extends CommandError {}
+
+/** `strerror(errno)` of a system error. @throws any other error, which is a bug */
+export function reasonOf(error: unknown): string {
+  if (error instanceof SystemError) return ERRNO_TEXT[error.code];
+  throw error;
+}
+
+/** Runs `action`. @returns `strerror(errno)` if it fails with a system error */
+export function failureOf(action: () => void): string | undefined {
+  try {
+    action();
+    return undefined;
+  } catch (error) {
+    return reasonOf(error);
+  }
+}
 
 /** An unsupported construct or option of the real software. The exit code is 2. */
 export class NotModelled extends Error {
-  /** Of the text that asks for it, if it was read as a whole. */
+  /** The line of the script that uses the construct, if the parser found it. */
   line?: number;
 
   constructor(readonly construct: string) {
@@ -14,7 +48,7 @@ export class NotModelled extends Error {
     this.name = 'NotModelled';
   }
 
-  /** Records that `tool` refuses it. @returns the message, without the name of the tool */
+  /** Records the refusal for the run's result. @returns the message, without the name of the tool */
   record(sys: System, tool: string): string {
     recordRefusal(sys, tool, this.construct);
     return this.message;
@@ -27,7 +61,7 @@ export function demandWithin(limit: SizeLimit, count: number): void {
   if (past !== undefined) throw new NotModelled(past);
 }
 
-/** Notes the given options that a command accepts without their effect. @param lacks by letter */
+/** Reports a caveat for each given option that is accepted but has no effect. @param lacks by letter */
 export function noteIgnored(
   sys: System,
   command: string,
@@ -40,7 +74,7 @@ export function noteIgnored(
   }
 }
 
-/** Programs of a usual server. They are not installed, but "command not found" would be wrong. */
+/** Programs of a typical server that are not modelled. "command not found" would mislead. */
 export const ABSENT_PROGRAMS = `chattr, chronyc, cksum, cmp, column, dmesg, ethtool, expand, fallocate
   flock, fold, groupmod, hexdump, install, iostat, jcmd, jmap, join, jq, jstack, jstat, kadmin, kdb5_util
   kpasswd, ktutil, link, logger, lsblk, mkfifo, mkfs, mount, nano, nft, nice, nl, ntpdate, od, perl
@@ -48,7 +82,7 @@ export const ABSENT_PROGRAMS = `chattr, chronyc, cksum, cmp, column, dmesg, etht
   tc, tcpdump, timedatectl, traceroute, umount, unlink, unzip, userdel, usermod, vi, vim
   vmstat, w, who, xxd, zcat, zip`;
 
-/** Records the refusal of a program that was not found. @returns its message, if it is one of those */
+/** If `word` is one of {@link ABSENT_PROGRAMS}, records its refusal and returns the message. */
 export function absentProgram(sys: System, word: string): string | undefined {
   return splitList(ABSENT_PROGRAMS).includes(word)
     ? recordRefusal(sys, word, 'this program')

@@ -1,0 +1,58 @@
+/** Faults that send a signal to a process. */
+
+import {
+  defineFault,
+  type FaultWorld,
+  type Signal,
+  t,
+  type Values,
+} from '../../../core/plugin/index.ts';
+import { msg } from '../../../core/plugin/internal.ts';
+
+const PROCESS_OPTIONS = {
+  process: t.selector({ about: 'the process, such as `leader QuorumPeerMain`' }),
+  host: t.selector({ about: 'only on this host', optional: true }),
+} as const;
+
+function sendToTargets(signal: Signal) {
+  return (world: FaultWorld, { process, host }: Values<typeof PROCESS_OPTIONS>) => {
+    for (const target of world.targets(process, host)) world.signal(target, signal);
+  };
+}
+
+/** `kill -9`: ends a process at once. What it wrote to disk and network remains. */
+export const kill = defineFault({
+  summary: 'Kills a process with SIGKILL',
+  options: PROCESS_OPTIONS,
+  example: { fault: 'kill', process: 'leader QuorumPeerMain' },
+  draw: (random) => random.process(),
+  begin: sendToTargets('KILL'),
+});
+
+export const stop = defineFault({
+  summary: 'Ends a process with SIGTERM',
+  options: PROCESS_OPTIONS,
+  example: { fault: 'stop', process: 'QuorumPeerMain', host: 'm1' },
+  draw: (random) => random.process(),
+  noEffect(world, { process, host }) {
+    const held = world.targets(process, host).find((target) => target.stopped);
+    return (
+      held && msg`[paused-would-not] ${held.program} on ${held.host} is paused and would not notice`
+    );
+  },
+  begin: sendToTargets('TERM'),
+});
+
+/** The host still accepts and acknowledges data for a paused process, as during a long garbage collection. */
+export const pause = defineFault({
+  summary: 'Pauses a process with SIGSTOP; healing resumes it',
+  options: PROCESS_OPTIONS,
+  example: { fault: 'pause', process: 'leader QuorumPeerMain', for: '15s' },
+  draw: (random) => random.process(),
+  noEffect(world, { process, host }) {
+    const held = world.targets(process, host).find((target) => target.stopped);
+    return held && msg`[already-paused] ${held.program} on ${held.host} is already paused`;
+  },
+  begin: sendToTargets('STOP'),
+  end: sendToTargets('CONT'),
+});
