@@ -4,6 +4,10 @@ import { type EventDefinition, t } from '../../core/plugin/index.ts';
 
 const state = t.text({ about: 'the new state' });
 const container = t.text({ about: 'the container id' });
+const attempt = t.text({ about: 'the attempt id' });
+const node = t.text({ about: 'the node id' });
+const memory = t.long({ about: 'its memory, in MB' });
+const epoch = t.int({ about: 'the epoch of the writer' });
 
 export const events = {
   application: t.event(
@@ -15,44 +19,28 @@ export const events = {
     (event) => `${event.application} (${event.name}) is ${event.state}`,
     { importance: 'high' },
   ),
-  attempt: t.event(
-    {
-      attempt: t.text({ about: 'the attempt id' }),
-      state,
-    },
-    (event) => `${event.attempt} is ${event.state}`,
-    { importance: 'low' },
-  ),
+  attempt: t.event({ attempt, state }, (event) => `${event.attempt} is ${event.state}`, {
+    importance: 'low',
+  }),
   'attempt-begun': t.event(
     {
-      attempt: t.text({ about: 'the attempt id' }),
+      attempt,
       failures: t.int({ about: 'attempts that have failed before it' }),
       most: t.int({ about: 'the limit of attempts' }),
     },
     (event) => `begins ${event.attempt}`,
     { importance: 'low' },
   ),
-  node: t.event(
-    { node: t.text({ about: 'the node id' }), state },
-    (event) => `node ${event.node} is ${event.state}`,
-    { importance: 'high' },
-  ),
+  node: t.event({ node, state }, (event) => `node ${event.node} is ${event.state}`, {
+    importance: 'high',
+  }),
   'container-allocated': t.event(
-    {
-      container,
-      node: t.text({ about: 'the node id' }),
-      memory: t.long({ about: 'its memory, in MB' }),
-      capacity: t.long({ about: 'memory of the node, in MB' }),
-    },
+    { container, node, memory, capacity: t.long({ about: 'memory of the node, in MB' }) },
     (event) => `gave ${event.container} to ${event.node}`,
     { importance: 'low' },
   ),
   'container-recovered': t.event(
-    {
-      container,
-      node: t.text({ about: 'the node id' }),
-      memory: t.long({ about: 'its memory, in MB' }),
-    },
+    { container, node, memory },
     (event) => `hears that ${event.container} runs on ${event.node}`,
     { importance: 'low' },
   ),
@@ -84,14 +72,6 @@ export const events = {
     () => 'has lost contact to ZooKeeper',
     { importance: 'high' },
   ),
-  'write-begun': t.event(
-    { epoch: t.int({ about: 'the epoch of the writer' }) },
-    () => 'writes to the state store',
-    { importance: 'low' },
-  ),
-  'write-done': t.event(
-    { epoch: t.int({ about: 'the epoch of the writer' }) },
-    () => 'has written to the state store',
-    { importance: 'low' },
-  ),
+  'write-begun': t.event({ epoch }, () => 'writes to the state store', { importance: 'low' }),
+  'write-done': t.event({ epoch }, () => 'has written to the state store', { importance: 'low' }),
 } satisfies Readonly<Record<string, EventDefinition>>;

@@ -11,9 +11,9 @@ import {
   OWN_ESTIMATE,
   type ReadBy,
 } from '../hadoop-common/api.ts';
+import { ZK_STORE } from './import/missing-conf.ts';
 import { yarnKeys } from './keys/index.ts';
 
-const ZK_STORE = 'org.apache.hadoop.yarn.server.resourcemanager.recovery.ZKRMStateStore';
 const NODE_EXPIRY = yarnKeys['yarn.nm.liveness-monitor.expiry-interval-ms'];
 const MASTER_EXPIRY = yarnKeys['yarn.am.liveness-monitor.expiry-interval-ms'];
 const MANAGER: ReadBy = { readers: 'daemons', restart: ['ResourceManager'] };

@@ -113,7 +113,7 @@ const node: Procedure = {
 
 export const procedures = { [MANAGER]: manager, [NODE]: node };
 
-/** It starts last: it must not become active before the NodeManagers know it. */
+/** The new ResourceManager starts last: it must not become active before the NodeManagers know it. */
 function addManager(host: HostPlan, rollout: Rollout): void {
   const id = ownManager(host)?.id;
   const [peer] = hostsWith(MANAGER, rollout.cluster);
@@ -128,7 +128,7 @@ function addManager(host: HostPlan, rollout: Rollout): void {
   start(host, MANAGER, rollout);
 }
 
-/** With a list of excluded hosts, its containers may finish first. */
+/** With an exclude file, the node is decommissioned gracefully, so that its containers can finish. */
 function removeNode(host: HostPlan, rollout: Rollout): void {
   const pathOn = (other: HostPlan) => plannedKeys(other).get(EXCLUDE)?.trim();
   const [admin] = hostsWith(MANAGER, rollout.cluster).filter(pathOn);
@@ -147,10 +147,8 @@ function removeNode(host: HostPlan, rollout: Rollout): void {
 }
 
 function start({ name }: HostPlan, role: string, rollout: Rollout): void {
-  rollout.step(`Start ${role} on ${name}`, [
-    rollout.start(name, role),
-    ...rollout.checks(name, role),
-  ]);
+  const commands = [rollout.start(name, role), ...rollout.checks(name, role)];
+  rollout.step(`Start ${role} on ${name}`, commands);
 }
 
 function retire(host: HostPlan, rollout: Rollout): void {
@@ -160,7 +158,7 @@ function retire(host: HostPlan, rollout: Rollout): void {
   ]);
 }
 
-/** With automatic failover there is no such command: a standby takes over when the active one stops. */
+/** The command for a manual failover. None with automatic failover, where stopping the active one is enough. */
 function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
   const peer = hostsWith(MANAGER, cluster).find(({ name }) => name !== host.name);
   const automatic = plannedKeys(host).get('yarn.resourcemanager.ha.automatic-failover.enabled');

@@ -29,11 +29,8 @@ export const service: ServiceDefinition = {
 
 /** Steps that move the active state to another host. Undefined if stopping the active one does it. */
 function handOver({ from, to }: HandOver, cluster: ClusterPlan): readonly unknown[] | undefined {
-  if (
-    new KeyChanges(cluster).valueOf(yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled'])
-  ) {
-    return undefined;
-  }
+  const automatic = yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled'];
+  if (new KeyChanges(cluster).valueOf(automatic)) return undefined;
   return [
     { host: from.name, run: `yarn rmadmin -transitionToStandby ${resourceManager.id?.(from)}` },
     { host: to.name, run: `yarn rmadmin -transitionToActive ${resourceManager.id?.(to)}` },

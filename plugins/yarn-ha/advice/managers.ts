@@ -1,4 +1,4 @@
-/** Advice about ResourceManagers: who they are, and what a failover leaves of their applications. */
+/** Advice about the ids, addresses, election and recovery of ResourceManagers. */
 
 import type { Advice, AdviceDefinition, ClusterPlan } from '../../../core/plugin/index.ts';
 import { hostsOf, type Planned, partsOf, plannedHosts } from '../../hadoop-common/api.ts';
@@ -9,19 +9,10 @@ const IDS = yarnKeys['yarn.resourcemanager.ha.rm-ids'];
 const HOSTNAME = yarnKeys['yarn.resourcemanager.hostname'];
 const RECOVERY = yarnKeys['yarn.resourcemanager.recovery.enabled'];
 const STORE = yarnKeys['yarn.resourcemanager.store.class'];
-const ADDRESSES = [
-  yarnKeys['yarn.resourcemanager.address'],
-  yarnKeys['yarn.resourcemanager.admin.address'],
-  yarnKeys['yarn.resourcemanager.webapp.address'],
-];
+const ADDRESS = yarnKeys['yarn.resourcemanager.address'];
 
-interface Pair {
-  readonly planned: Planned;
-  readonly ids: readonly string[];
-}
-
-/** The hosts whose `yarn-site.xml` has high availability. */
-function pairsIn(cluster: ClusterPlan): readonly Pair[] {
+/** The hosts whose `yarn-site.xml` enables high availability, with the ids that it lists. */
+function haHosts(cluster: ClusterPlan): { planned: Planned; ids: readonly string[] }[] {
   return plannedHosts(cluster)
     .filter((planned) => planned.get(HA) === 'true')
     .map((planned) => ({ planned, ids: partsOf(planned.get(IDS)) }));
@@ -30,7 +21,7 @@ function pairsIn(cluster: ClusterPlan): readonly Pair[] {
 export const oneId: AdviceDefinition = {
   summary: 'high availability with fewer than two ResourceManagers, so none starts',
   *check(cluster): Iterable<Advice> {
-    for (const { planned, ids } of pairsIn(cluster)) {
+    for (const { planned, ids } of haHosts(cluster)) {
       if (ids.length > 1) continue;
       const names = ids.length === 0 ? 'no ResourceManager' : `only \`${ids[0]}\``;
       yield {
@@ -45,15 +36,13 @@ export const oneId: AdviceDefinition = {
 export const sameAddress: AdviceDefinition = {
   summary: 'two ResourceManagers have the same address, or one has none',
   *check(cluster): Iterable<Advice> {
-    for (const { planned, ids } of pairsIn(cluster)) {
+    for (const { planned, ids } of haHosts(cluster)) {
       const owners = new Map<string, string>();
       for (const id of ids) {
-        // Without an id, the general value would count for all.
-        const own = (key: typeof HOSTNAME | (typeof ADDRESSES)[number]) => {
-          const at = planned.at(key, id);
-          return at.key === `${key.name}.${id}` ? planned.get(key, id) : undefined;
-        };
-        const address = own(yarnKeys['yarn.resourcemanager.address']) ?? own(HOSTNAME);
+        // `planned.get` alone would fall back to the key without the id.
+        const own = (key: typeof HOSTNAME | typeof ADDRESS) =>
+          planned.at(key, id).key === `${key.name}.${id}` ? planned.get(key, id) : undefined;
+        const address = own(ADDRESS) ?? own(HOSTNAME);
         if (address === undefined) {
           yield {
             reason: `\`${id}\` has no address, so no ResourceManager starts`,
@@ -82,7 +71,7 @@ export const election: AdviceDefinition = {
       { key: yarnKeys['yarn.resourcemanager.cluster-id'], example: 'yarn-cluster' },
       { key: yarnKeys['hadoop.zk.address'], example: 'm1:2181,m2:2181,m3:2181' },
     ];
-    for (const { planned } of pairsIn(cluster)) {
+    for (const { planned } of haHosts(cluster)) {
       const automatic = yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled'];
       if (planned.get(automatic) === 'false') continue;
       for (const { key, example } of needed) {
@@ -100,7 +89,7 @@ export const election: AdviceDefinition = {
 export const recoveryOff: AdviceDefinition = {
   summary: 'recovery is off, so a failover ends all applications',
   *check(cluster): Iterable<Advice> {
-    for (const { planned, ids } of pairsIn(cluster)) {
+    for (const { planned, ids } of haHosts(cluster)) {
       if (ids.length < 2 || planned.get(RECOVERY) === 'true') continue;
       const isSet = planned.get(RECOVERY) !== undefined;
       yield {
@@ -115,7 +104,7 @@ export const recoveryOff: AdviceDefinition = {
 export const unfencedStore: AdviceDefinition = {
   summary: 'the state store does not fence an old active ResourceManager',
   *check(cluster): Iterable<Advice> {
-    for (const { planned, ids } of pairsIn(cluster)) {
+    for (const { planned, ids } of haHosts(cluster)) {
       const store = planned.get(STORE) ?? STORE.default ?? '';
       if (ids.length < 2 || planned.get(RECOVERY) !== 'true') continue;
       if (store.endsWith('.ZKRMStateStore')) continue;

@@ -1,6 +1,6 @@
 /**
- * What clients do with an application. The ResourceManager answers at once and works later, so they ask
- * again until it is done. One that took over before an application was stored gets it a second time.
+ * Submits and kills applications. The ResourceManager answers at once and does the work later, so the
+ * client polls. If a failover happens before an application is stored, the client submits it again.
  */
 
 import type { HadoopProcess, Remote } from '../../hadoop-common/api.ts';
@@ -17,7 +17,7 @@ const POLLS_PER_LINE = 10;
 type Manager = Remote<ApplicationClientProtocol>;
 type Client = Pick<HadoopProcess, 'sys' | 'log'>;
 
-/** Undefined if the ResourceManager does not know it. */
+/** Undefined if the ResourceManager does not know the application. */
 export function findApplication(
   manager: Manager,
   applicationId: string,
@@ -43,10 +43,8 @@ export async function submitApplication(
       log.info(LOG, `Re-submit application ${id}with the same ApplicationSubmissionContext`);
   }
   if (report.state === 'FAILED' || report.state === 'KILLED') {
-    throw new JavaException(
-      JAVA.io,
-      `${YARN.yarn}: Failed to submit ${id} to YARN : ${report.diagnostics}`,
-    );
+    const text = `${YARN.yarn}: Failed to submit ${id} to YARN : ${report.diagnostics}`;
+    throw new JavaException(JAVA.io, text);
   }
   log.info(LOG, `Submitted application ${id}`);
   return report;
@@ -57,11 +55,9 @@ export async function killApplication(
   manager: Manager,
   applicationId: string,
 ): Promise<void> {
-  for (
-    let polls = 1;
-    !(await manager.forceKillApplication({ applicationId })).isKillCompleted;
-    polls++
-  ) {
+  for (let polls = 1; ; polls++) {
+    const { isKillCompleted } = await manager.forceKillApplication({ applicationId });
+    if (isKillCompleted) break;
     if (polls % POLLS_PER_LINE === 0)
       log.info(LOG, `Waiting for application ${applicationId} to be killed.`);
     await sys.sleep(POLL_MS);

@@ -1,4 +1,4 @@
-/** Makes a `ContainerLaunchContext` of what the caller of a client says about a container. */
+/** Builds a `ContainerLaunchContext` from a caller's description of a container. */
 
 import {
   type HadoopProcess,
@@ -12,7 +12,7 @@ import type { ContainerSize, Launch } from '../public/types.ts';
 import type { LaunchContext, LocalResource } from '../records/application.ts';
 import type { Resource } from '../records/resource.ts';
 
-/** With what built-in frameworks need beside a public {@link Launch}. */
+/** A public {@link Launch}, with the fields that only built-in frameworks need. */
 export interface FullLaunch extends Launch {
   /** Files whose size and time are known. */
   readonly localResources?: readonly LocalResource[];

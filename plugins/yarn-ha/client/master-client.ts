@@ -3,6 +3,7 @@
  * After a failover it registers again and repeats what it still needs.
  */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import {
   type HadoopProcess,
   ioException,
@@ -31,14 +32,14 @@ import { masterProxy } from './proxies.ts';
 const ANY = '*';
 const UNREGISTERING_MS = 1_000;
 
-/** What a framework with a client of its own logs in other words. */
+/** Log lines that a framework with its own client, such as MapReduce, words differently. */
 export interface MasterLog {
   registered?(queue: string, most: Resource): void;
   outOfSync(): void;
   unregistering(): void;
 }
 
-interface Waiting<T> {
+interface PendingRequest<T> {
   readonly task: T;
   readonly priority: number;
   /** Preferred hosts, and {@link ANY}. */
@@ -54,7 +55,7 @@ export interface FullHeartbeat<T> extends Public.Heartbeat<T> {
   readonly allocated: readonly Assigned<T>[];
   /** Containers that no task needed any more. They are released. */
   readonly surplus: readonly Container[];
-  /** What the application can still get. Undefined if the master had to register again. */
+  /** The resources that the application can still get. Undefined if the master had to register again. */
   readonly headroom?: Resource;
 }
 
@@ -65,9 +66,9 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
   most: Resource = NOTHING;
   private readonly attemptId: string;
   private readonly manager: Remote<ApplicationMasterProtocol>;
-  private waiting: Waiting<T>[] = [];
+  private waiting: PendingRequest<T>[] = [];
   private readonly sizes = new Map<number, Resource>();
-  /** `priority place`: requests that the ResourceManager has not heard of yet. */
+  /** Keys (`priority place`) of the requests that have changed since the last heartbeat. */
   private changed = new Set<string>();
   private readonly assigned = new Map<string, Assigned<T>>();
   private readonly releases = new Set<string>();
@@ -78,14 +79,12 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
   constructor(
     private readonly process: HadoopProcess,
     private readonly address: Public.MasterAddress,
-    private readonly log: MasterLog = usualLog(process),
+    private readonly log: MasterLog = defaultLog(process),
   ) {
     const containerId = process.sys.env.get('CONTAINER_ID');
     if (containerId === undefined) {
-      throw new JavaException(
-        JAVA.illegalState,
-        'CONTAINER_ID is not set: YARN has not started this process',
-      );
+      const text = 'CONTAINER_ID is not set: YARN has not started this process';
+      throw new JavaException(JAVA.illegalState, text);
     }
     const id = parseContainerId(containerId);
     this.applicationId = applicationIdText(id);
@@ -97,12 +96,8 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
   /** @throws JavaException if the ResourceManager does not know the attempt */
   async register(): Promise<void> {
     const { rpcPort = -1, trackingUrl = '' } = this.address;
-    const own = {
-      attemptId: this.attemptId,
-      host: this.process.sys.host.name,
-      rpcPort,
-      trackingUrl,
-    };
+    const { name: host } = this.process.sys.host;
+    const own = { attemptId: this.attemptId, host, rpcPort, trackingUrl };
     const { maximumCapability, queue } = await this.manager.registerApplicationMaster(own);
     this.most = maximumCapability;
     this.log.registered?.(queue, maximumCapability);
@@ -123,7 +118,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
       this.waiting.some((waiting) => waiting.priority === priority) && this.sizes.get(priority);
     if (before && resourceText(before) !== resourceText(size)) {
       const text = `Requests of priority ${priority} have the size ${resourceText(before)}; ${resourceText(size)} needs another priority`;
-      throw new JavaException(JAVA.illegalArgument, text);
+      throw illegalArgument(text);
     }
     this.sizes.set(priority, size);
     const entry = { task, priority, places: [...hosts, ANY] };
@@ -157,8 +152,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
 
   start({ containerId }: Public.Container, launch: Public.Launch): void {
     const assigned = this.assigned.get(containerId);
-    if (!assigned)
-      throw new JavaException(JAVA.illegalArgument, `Container ${containerId} is not allocated`);
+    if (!assigned) throw illegalArgument(`Container ${containerId} is not allocated`);
     this.startContainer(assigned.container, launch).catch((error: unknown) => {
       const diagnostics = ioException(error).text;
       if (!this.assigned.has(containerId)) return;
@@ -176,7 +170,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
     await nodeProxy(process, container.nodeId).startContainer({ container, launch, user });
   }
 
-  /** Asks the node itself, which is quicker than {@link release}. @throws JavaException */
+  /** Calls the node directly, which is faster than {@link release}. @throws JavaException */
   async stopContainer({ containerId, nodeId }: Container): Promise<void> {
     await nodeProxy(this.process, nodeId).stopContainer({ containerId });
   }
@@ -203,13 +197,8 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
     const releases = [...this.releases];
     this.changed = new Set();
     try {
-      const answer = await this.manager.allocate({
-        attemptId,
-        responseId,
-        progress,
-        asks,
-        releases,
-      });
+      const request = { attemptId, responseId, progress, asks, releases };
+      const answer = await this.manager.allocate(request);
       this.responseId = answer.responseId;
       for (const id of releases) this.releases.delete(id);
       return answer;
@@ -244,17 +233,17 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
     return assigned;
   }
 
-  private remove(entry: Waiting<T>): void {
+  private remove(entry: PendingRequest<T>): void {
     this.waiting = this.waiting.filter((other) => other !== entry);
     for (const key of keysOf(entry)) this.changed.add(key);
   }
 }
 
-function keysOf({ priority, places }: Waiting<unknown>): string[] {
+function keysOf({ priority, places }: PendingRequest<unknown>): string[] {
   return places.map((place) => `${priority} ${place}`);
 }
 
-function usualLog({ log }: HadoopProcess): MasterLog {
+function defaultLog({ log }: HadoopProcess): MasterLog {
   const name = 'impl.AMRMClientImpl';
   return {
     outOfSync: () =>

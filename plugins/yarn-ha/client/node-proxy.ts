@@ -1,5 +1,6 @@
 /** `NMProxy`: calls to a NodeManager are tried again while it cannot be reached. */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import {
   type HadoopProcess,
   JAVA,
@@ -23,39 +24,35 @@ const UNREACHABLE: readonly string[] = [
   JAVA.socket,
 ];
 
+type AnyProtocol = Record<string, (params: unknown) => unknown>;
+
 export function nodeProxy(
   { conf, rpc, sys }: HadoopProcess,
   nodeId: string,
 ): Remote<ContainerManagementProtocol> {
   const limit = yarnClientKeys['yarn.rpc.nm-command-timeout'];
-  const node = rpc.proxy<ContainerManagementProtocol>(
-    CONTAINER_MANAGEMENT_PROTOCOL,
-    parseAddress(nodeId),
-    {
-      connectRetries: 0,
-      connectRetriesOnTimeouts: 0,
-      rpcTimeoutMs: conf.read(limit),
-      rpcTimeoutKey: limit.name,
-    },
-  );
+  const options = {
+    connectRetries: 0,
+    connectRetriesOnTimeouts: 0,
+    rpcTimeoutMs: conf.read(limit),
+    rpcTimeoutKey: limit.name,
+  };
+  const node = rpc.proxy<AnyProtocol>(CONTAINER_MANAGEMENT_PROTOCOL, parseAddress(nodeId), options);
   const wait = yarnClientKeys['yarn.client.nodemanager-connect.max-wait-ms'];
   const waitMs = conf.read(wait);
   const pause = yarnClientKeys['yarn.client.nodemanager-connect.retry-interval-ms'];
   const pauseMs = conf.read(pause);
   if (waitMs <= 0 && waitMs !== -1) refuse(`${wait.name} should be either positive value or -1.`);
   if (pauseMs <= 0) refuse(`${pause.name}should be a positive value.`);
-  const mostRetries = waitMs < 0 ? Infinity : Math.floor(waitMs / pauseMs);
+  const maxRetries = waitMs < 0 ? Infinity : Math.floor(waitMs / pauseMs);
   return remoteOf(async (method, params) => {
-    const call = node[method as keyof ContainerManagementProtocol] as (
-      params: unknown,
-    ) => Promise<unknown>;
     for (let retries = 0; ; retries++) {
       try {
-        return await call(params);
+        return await node[method]!(params);
       } catch (error) {
         const isUnreachable =
           error instanceof JavaException && !error.remote && UNREACHABLE.includes(error.javaClass);
-        if (!isUnreachable || retries >= mostRetries) throw error;
+        if (!isUnreachable || retries >= maxRetries) throw error;
         const [awaits] = nodeId.split(':');
         const about = { label: `${nodeId} cannot be reached`, key: wait.name, awaits };
         await sys.promise<void>((resolve) => void sys.timer(pauseMs, resolve, about));
@@ -65,5 +62,5 @@ export function nodeProxy(
 }
 
 function refuse(why: string): never {
-  throw new JavaException(JAVA.illegalArgument, `Invalid Configuration. ${why}`);
+  throw illegalArgument(`Invalid Configuration. ${why}`);
 }

@@ -17,34 +17,18 @@ import { RESOURCE_TRACKER, type ResourceTracker } from '../protocols/resource-tr
 import { rmProxy } from './rm-proxy.ts';
 
 export function clientProxy(process: HAContext): Remote<ApplicationClientProtocol> {
-  return rmProxy(process, {
-    protocol: APPLICATION_CLIENT_PROTOCOL,
-    key: 'yarn.resourcemanager.address',
-    className: 'ApplicationClientProtocolPBClientImpl',
-  });
+  return rmProxy(process, APPLICATION_CLIENT_PROTOCOL, 'yarn.resourcemanager.address');
 }
 
 export function masterProxy(process: HAContext): Remote<ApplicationMasterProtocol> {
-  return rmProxy(process, {
-    protocol: APPLICATION_MASTER_PROTOCOL,
-    key: 'yarn.resourcemanager.scheduler.address',
-    className: 'ApplicationMasterProtocolPBClientImpl',
-  });
+  return rmProxy(process, APPLICATION_MASTER_PROTOCOL, 'yarn.resourcemanager.scheduler.address');
 }
 
 export function trackerProxy(process: HAContext, failingOver: () => void): Remote<ResourceTracker> {
-  return rmProxy(process, {
-    failingOver,
-    protocol: RESOURCE_TRACKER,
-    key: 'yarn.resourcemanager.resource-tracker.address',
-    className: 'ResourceTrackerPBClientImpl',
-  });
+  const key = 'yarn.resourcemanager.resource-tracker.address';
+  return rmProxy(process, RESOURCE_TRACKER, key, failingOver);
 }
 
 export function adminProxy(process: HAContext): Remote<ResourceManagerAdministrationProtocol> {
-  return rmProxy(process, {
-    protocol: ADMINISTRATION_PROTOCOL,
-    key: 'yarn.resourcemanager.admin.address',
-    className: 'ResourceManagerAdministrationProtocolPBClientImpl',
-  });
+  return rmProxy(process, ADMINISTRATION_PROTOCOL, 'yarn.resourcemanager.admin.address');
 }

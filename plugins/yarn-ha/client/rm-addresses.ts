@@ -4,7 +4,6 @@ import type { System } from '../../../core/plugin/index.ts';
 import {
   addressOf,
   type Configuration,
-  type HadoopKey,
   type NetAddress,
   parseAddress,
 } from '../../hadoop-common/api.ts';
@@ -33,14 +32,9 @@ export function resourceManagerIds(conf: Configuration): readonly (string | unde
 /** `key.rm1`, or the host of `yarn.resourcemanager.hostname.rm1` with the default port. */
 export function addressOfRM(conf: Configuration, key: AddressKey, id?: string): NetAddress {
   const suffixes = id === undefined ? [] : [id];
-  const text =
-    own(conf, yarnKeys[key], id) ??
-    conf.read(yarnKeys['yarn.resourcemanager.hostname'], ...suffixes);
+  const own = conf.get([key, ...suffixes].join('.'));
+  const text = own || conf.read(yarnKeys['yarn.resourcemanager.hostname'], ...suffixes);
   return parseAddress(text, PORTS[key]);
-}
-
-function own(conf: Configuration, key: HadoopKey<string | undefined>, id: string | undefined) {
-  return conf.get(id === undefined ? key.name : `${key.name}.${id}`) || undefined;
 }
 
 /** The id of the ResourceManager on this host: `yarn.resourcemanager.ha.id`, or by its address. */

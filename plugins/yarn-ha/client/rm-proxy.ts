@@ -1,7 +1,7 @@
 /**
  * `RMProxy`: a proxy of the active ResourceManager, for clients, NodeManagers and ApplicationMasters.
- * With high availability it tries the ResourceManagers in turn: the first change is immediate, each
- * further one waits 0.5 to 1.5 times the retry interval.
+ * With high availability it tries the ResourceManagers in turn. The first failover is immediate, and each
+ * later one waits 0.5 to 1.5 times the retry interval.
  */
 
 import {
@@ -18,39 +18,31 @@ import {
 import { yarnKeys } from '../keys/index.ts';
 import { type AddressKey, addressOfRM, isHaEnabled, resourceManagerIds } from './rm-addresses.ts';
 
-interface Service {
-  readonly protocol: string;
-  readonly key: AddressKey;
-  /** In logs: `ApplicationClientProtocolPBClientImpl`. */
-  readonly className: string;
-  /** Called when the next ResourceManager is tried. */
-  failingOver?(): void;
-}
-
-export function rmProxy<P>(process: HAContext, service: Service): Remote<P> {
-  return isHaEnabled(process.conf)
-    ? failoverProxy(process, service)
-    : singleProxy(process, service);
-}
-
-function failoverProxy<P>(process: HAContext, service: Service): Remote<P> {
+/** @param failingOver called when the next ResourceManager is tried */
+export function rmProxy<P>(
+  process: HAContext,
+  protocol: string,
+  key: AddressKey,
+  failingOver?: () => void,
+): Remote<P> {
   const { conf, rpc, sys, log } = process;
-  const { protocol, key, className, failingOver } = service;
+  if (!isHaEnabled(conf)) return singleProxy(process, protocol, key);
   const connectRetries = conf.read(yarnKeys['yarn.client.failover-retries']);
   const onTimeouts = conf.read(yarnKeys['yarn.client.failover-retries-on-socket-timeouts']);
-  const proxies = resourceManagerIds(conf).map((id = ''): ProxyInfo<P> => {
-    const retries = { connectRetries, connectRetriesOnTimeouts: onTimeouts };
-    const options = { ...retries, ...expecting(process) };
-    return {
-      name: id,
-      className,
-      proxy: rpc.proxy<P>(protocol, addressOfRM(conf, key, id), options),
-    };
-  });
+  const options = {
+    connectRetries,
+    connectRetriesOnTimeouts: onTimeouts,
+    ...principalOption(process),
+  };
+  const proxies = resourceManagerIds(conf).map((id = '') => ({
+    name: id,
+    className: clientClass(protocol),
+    proxy: rpc.proxy<P>(protocol, addressOfRM(conf, key, id), options),
+  }));
   if (proxies.length === 0)
     throw new JavaException('java.lang.ArrayIndexOutOfBoundsException', '0');
   const provider = new ConfiguredFailoverProxyProvider(proxies);
-  const noted = {
+  const logging = {
     getProxy: () => provider.getProxy(),
     performFailover: () => {
       provider.performFailover();
@@ -59,11 +51,14 @@ function failoverProxy<P>(process: HAContext, service: Service): Remote<P> {
       log.info('client.ConfiguredRMFailoverProxyProvider', `Failing over to ${name}`);
     },
   };
-  return retryProxy(sys, rpc, noted, failoverOnNetworkException(sys, limitsOf(process)));
+  return retryProxy(sys, rpc, logging, failoverOnNetworkException(sys, limitsOf(process)));
 }
 
-/** Other than those of HDFS, clients of YARN check who the server is. */
-function expecting({ conf }: HAContext) {
+/** The name of the proxy in logs: `ApplicationClientProtocolPBClientImpl`. */
+const clientClass = (protocol: string): string => `${protocol.split('.').at(-1)}ClientImpl`;
+
+/** Unlike clients of HDFS, clients of YARN check the principal of the server. */
+function principalOption({ conf }: HAContext) {
   return { serverPrincipal: conf.read(yarnKeys['yarn.resourcemanager.principal']) ?? '' };
 }
 
@@ -78,24 +73,19 @@ function limitsOf({ conf }: HAContext) {
 }
 
 /** Without high availability: one address, and a fixed pause after the retries of each connection. */
-function singleProxy<P>(process: HAContext, { protocol, key, className }: Service): Remote<P> {
+function singleProxy<P>(process: HAContext, protocol: string, key: AddressKey): Remote<P> {
   const { conf, rpc, sys, log } = process;
   const address = addressOfRM(conf, key);
-  log.info(
-    'client.DefaultNoHARMFailoverProxyProvider',
-    `Connecting to ResourceManager at ${socketAddressText(sys, address)}`,
-  );
-  const info: ProxyInfo<P> = {
-    name: socketAddressText(sys, address),
-    className,
-    proxy: rpc.proxy<P>(protocol, address, expecting(process)),
-  };
+  const name = socketAddressText(sys, address);
+  log.info('client.DefaultNoHARMFailoverProxyProvider', `Connecting to ResourceManager at ${name}`);
+  const proxy = rpc.proxy<P>(protocol, address, principalOption(process));
+  const info: ProxyInfo<P> = { name, className: clientClass(protocol), proxy };
   const delayMs = conf.read(yarnKeys['yarn.resourcemanager.connect.retry-interval.ms']);
   const waitMs = conf.read(yarnKeys['yarn.resourcemanager.connect.max-wait.ms']);
-  const most = waitMs < 0 ? Number.MAX_SAFE_INTEGER : Math.floor(waitMs / delayMs);
+  const maxRetries = waitMs < 0 ? Number.MAX_SAFE_INTEGER : Math.floor(waitMs / delayMs);
   const provider = { getProxy: () => info, performFailover: () => {} };
   return retryProxy(sys, rpc, provider, (error, { retries }) =>
-    error.remote || isDenied(error) || retries >= most
+    error.remote || isDenied(error) || retries >= maxRetries
       ? { decision: 'fail' }
       : { decision: 'retry', delayMs },
   );

@@ -47,11 +47,8 @@ export class YarnClient implements Yarn {
     const { name, type = 'YARN', queue = 'default', maxAttempts = 0 } = application;
     const tags = [...new Set(application.tags?.map((tag) => tag.toLowerCase()))];
     const files = await localResourcesOf(this.process, application);
-    const master = launchContext(
-      application,
-      files,
-      application.tokens ?? (await this.newTokens()),
-    );
+    const tokens = application.tokens ?? (await this.newTokens());
+    const master = launchContext(application, files, tokens);
     return submitApplication(this.process, this.manager, {
       applicationId: application.applicationId ?? (await this.newApplicationId()),
       ...(tags.length > 0 && { tags }),
@@ -97,7 +94,7 @@ export class YarnClient implements Yarn {
     this.process.rpc.close();
   }
 
-  /** Containers have no ticket. */
+  /** Containers have no Kerberos ticket, so they need a delegation token for HDFS. */
   private async newTokens(): Promise<readonly Token[]> {
     const { sys, conf } = this.process;
     if (!kerberosUserOf(sys) || !conf.get('fs.defaultFS')?.startsWith('hdfs:')) return [];

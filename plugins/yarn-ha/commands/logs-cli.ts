@@ -1,18 +1,19 @@
 /**
- * `org.apache.hadoop.yarn.client.cli.LogsCLI`: `yarn logs`. The logs of an application that runs come from
- * its nodes; those of one that has ended are in HDFS, if `yarn.log-aggregation-enable` is on.
+ * `org.apache.hadoop.yarn.client.cli.LogsCLI`: `yarn logs`. The logs of a running application come from its
+ * nodes. After its end they are in HDFS, if `yarn.log-aggregation-enable` is on.
  */
 
 import { type CommandLine, optionHelp } from '../../../core/java/index.ts';
 import { FAILED, httpGet } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
+import { hasEnded } from '../client/yarn-client.ts';
 import { missingLogFolders } from '../nodemanager/remote-logs.ts';
 import type { ApplicationReport } from '../records/application.ts';
-import { applicationOf, parseContainerId } from '../records/ids.ts';
-import { ENDED, reportOf } from './application/applications.ts';
+import { applicationIdText, parseContainerId } from '../records/ids.ts';
+import { reportOf } from './application/applications.ts';
 import { LOGS_OPTIONS } from './cli/options.ts';
 import { notModelled, parseLine, type ToolContext, tool } from './cli/tool.ts';
-import { printStored, STORED, storedLogs } from './stored-logs.ts';
+import { printStored, storedLogs } from './stored-logs.ts';
 
 /** The help shows the required option in its first line only. */
 const OPTIONS = { ...LOGS_OPTIONS, '-applicationId <Application ID>': '' };
@@ -37,7 +38,7 @@ export const logsCli = tool({
     }
     const id = line.has('applicationId')
       ? line.value('applicationId')
-      : applicationOf(parseContainerId(line.value('containerId')));
+      : applicationIdText(parseContainerId(line.value('containerId')));
     const complain = (text: string) => void sys.stderr.write(`${text}\n`);
     const report = await reportOf(context, id);
     if (!report) {
@@ -47,14 +48,10 @@ export const logsCli = tool({
       complain('Can not find the appOwner. Please specify the correct appOwner');
       return sys.fail(FAILED, `Could not locate application logs for ${id}`);
     }
-    if (!ENDED.includes(report.state)) {
-      return printLogs(context, report, line);
-    }
+    if (!hasEnded(report)) return printLogs(context, report, line);
     const owner = line.has('appOwner') ? line.value('appOwner') : report.user;
     const logs = await storedLogs(context, owner, id);
     if (logs) {
-      const unmodelled = UNMODELLED.find((name) => line.has(name) && !STORED.includes(name));
-      if (unmodelled !== undefined) return notModelled(sys, `logs -${unmodelled}`);
       if (printStored(sys, logs, line, wantedFiles(line))) return 0;
     } else {
       const folders = missingLogFolders(context.conf, owner, id);
@@ -64,10 +61,8 @@ export const logsCli = tool({
     complain(
       `Can not find any log file matching the pattern: [${pattern}] for the application: ${id}`,
     );
-    return sys.fail(
-      FAILED,
-      `Can not find the logs for the application: ${id} with the appOwner: ${owner}`,
-    );
+    const text = `Can not find the logs for the application: ${id} with the appOwner: ${owner}`;
+    return sys.fail(FAILED, text);
   },
 });
 
@@ -75,7 +70,7 @@ function wantedFiles(line: CommandLine): readonly string[] {
   return line.values('log_files').filter((name) => name !== 'ALL' && name !== '*');
 }
 
-/** Asks the nodes of the containers that run now. */
+/** Fetches the logs of the running containers from their nodes. */
 async function printLogs(
   context: ToolContext,
   { currentAttemptId }: ApplicationReport,

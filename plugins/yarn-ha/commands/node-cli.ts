@@ -1,20 +1,19 @@
 /** `org.apache.hadoop.yarn.client.cli.NodeCLI`: `yarn node`. */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import { formatTime, type System } from '../../../core/plugin/index.ts';
-import { DEFAULT_RACK, FAILED, JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { DEFAULT_RACK, FAILED } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
 import { NODE_STATES, type NodeReport, type NodeState } from '../records/node.ts';
 import { resourceText } from '../records/resource.ts';
 import { NODE_OPTIONS } from './cli/options.ts';
 import {
-  invalidUsage,
   lookForResourceTypes,
   printReport,
   printRow,
-  printUsage,
-  readLine,
   type ToolContext,
   tool,
+  Usage,
 } from './cli/tool.ts';
 
 const STATES = `The valid node state can be one of the following: ${NODE_STATES.join(',')}.`;
@@ -27,14 +26,13 @@ export const nodeCli = tool({
   async run(context, args) {
     const { sys } = context;
     const words = args.map((word) => (/^-all$/i.test(word) ? '-all' : word));
-    const line = readLine(sys, 'node', NODE_OPTIONS, words);
+    const usage = new Usage(sys, 'node', NODE_OPTIONS);
+    const line = usage.parse(words);
     if (typeof line === 'number') return line;
     if (line.has('status')) {
-      if (args.length !== 2) return printUsage(sys, 'node', NODE_OPTIONS, FAILED);
-      return printStatus(context, line.value('status'));
+      return args.length === 2 ? printStatus(context, line.value('status')) : usage.print(FAILED);
     }
-    if (line.has('help')) return printUsage(sys, 'node', NODE_OPTIONS, 0);
-    if (!line.has('list')) return invalidUsage(sys, 'node', NODE_OPTIONS, 0);
+    if (line.has('help') || !line.has('list')) return usage.noAction(line, 0);
     const states = line.has('all') ? NODE_STATES : statesOf(sys, line.values('states'));
     if (!states) return FAILED;
     const nodes = await clientProxy(context).getClusterNodes({ states });
@@ -49,7 +47,7 @@ export const nodeCli = tool({
   },
 });
 
-/** Running nodes by default. */
+/** Parses `-states`; the default is RUNNING. Undefined after printing an error. */
 function statesOf(sys: System, names: readonly string[]): readonly NodeState[] | undefined {
   const states: NodeState[] = [];
   for (const name of names.filter((candidate) => candidate.trim() !== '')) {
@@ -64,7 +62,7 @@ function statesOf(sys: System, names: readonly string[]): readonly NodeState[] |
   return names.length === 0 ? ['RUNNING'] : states;
 }
 
-/** The model does not measure what processes use. */
+/** The simulation does not measure the real use of memory and CPU. */
 const UTILIZATION = {
   'Resource Utilization by Node': 'PMem:0 MB, VMem:0 MB, VCores:0.0',
   'Resource Utilization by Containers': 'PMem:0 MB, VMem:0 MB, VCores:0.0',
@@ -82,7 +80,7 @@ function printDetails(sys: System, { capability, used }: NodeReport): void {
 async function printStatus(context: ToolContext, nodeId: string): Promise<number> {
   const { sys } = context;
   if (!/^[^:]+:\d+$/.test(nodeId)) {
-    throw new JavaException(JAVA.illegalArgument, `Invalid NodeId [${nodeId}]. Expected host:port`);
+    throw illegalArgument(`Invalid NodeId [${nodeId}]. Expected host:port`);
   }
   const nodes = await clientProxy(context).getClusterNodes({});
   const node = nodes.find((report) => report.nodeId === nodeId);

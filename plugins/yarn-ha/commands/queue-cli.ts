@@ -3,22 +3,18 @@
 import { FAILED } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
 import { QUEUE_OPTIONS } from './cli/options.ts';
-import { invalidUsage, printUsage, readLine, tool } from './cli/tool.ts';
+import { tool, Usage } from './cli/tool.ts';
 
 export const queueCli = tool({
   summary: 'Shows a queue: yarn queue',
   usage: 'yarn queue -status QUEUE',
   async run(context, args) {
     const { sys } = context;
-    const line = readLine(sys, 'queue', QUEUE_OPTIONS, args);
+    const usage = new Usage(sys, 'queue', QUEUE_OPTIONS);
+    const line = usage.parse(args);
     if (typeof line === 'number') return line;
-    if (!line.has('status')) {
-      const hasHelp = line.has('help');
-      return hasHelp
-        ? printUsage(sys, 'queue', QUEUE_OPTIONS, 0)
-        : invalidUsage(sys, 'queue', QUEUE_OPTIONS, FAILED);
-    }
-    if (args.length !== 2) return printUsage(sys, 'queue', QUEUE_OPTIONS, FAILED);
+    if (!line.has('status')) return usage.noAction(line, FAILED);
+    if (args.length !== 2) return usage.print(FAILED);
     const name = line.value('status');
     const queue = await clientProxy(context).getQueueInfo({ queue: name });
     if (!queue) {

@@ -8,14 +8,6 @@ import { type ContainerLog, logText } from '../records/container-log.ts';
 import { timeText } from '../web/times.ts';
 import type { ToolContext } from './cli/tool.ts';
 
-/** Options that only stored logs have here. */
-export const STORED = [
-  'list_nodes',
-  'show_application_log_info',
-  'show_container_log_info',
-  'size',
-];
-
 /** Undefined if there are none. */
 export async function storedLogs(
   { conf, sys }: ToolContext,

@@ -1,4 +1,4 @@
-/** What an import needs to know about YARN: the names of its daemons, and where they run if no file says so. */
+/** Import hints for YARN: the names of its daemons, and where they run if no file says so. */
 
 import type {
   DraftCluster,
@@ -87,7 +87,7 @@ function nodeManagers(cluster: DraftCluster): Placement {
     : placeWorkers(cluster, 'NodeManager', dataNodes, 'beside the DataNodes');
 }
 
-/** Ambari and Cloudera Manager write the addresses of the daemons that they place, and what jobs need. */
+/** Adds the addresses that Ambari and Cloudera Manager write when they place the daemons. */
 function addresses(cluster: DraftCluster): MissingConf[] {
   const hosts = running(cluster, 'ResourceManager');
   const [first] = hosts;
@@ -99,14 +99,13 @@ function addresses(cluster: DraftCluster): MissingConf[] {
     planned.every(({ host }) => host !== undefined && !isLocal(host));
   const ids =
     planned.length > 1 ? planned.map(({ id }) => id) : hosts.map((_, at) => `rm${at + 1}`);
-  const written = Object.keys(PORTS).flatMap(
-    (key) =>
-      keys
-        .get(key)
-        ?.replace(/^[^:]*/, first.name)
-        .match(/.+/)
-        ?.map((value) => [key, value]) ?? [],
-  );
+  const written = Object.keys(PORTS).flatMap((key) => {
+    const address = keys
+      .get(key)
+      ?.replace(/^[^:]*/, first.name)
+      .match(/.+/)?.[0];
+    return address === undefined ? [] : [[key, address]];
+  });
   const single = { [`${KEY}.hostname`]: first.name, ...Object.fromEntries(written) };
   const several = {
     [`${KEY}.ha.enabled`]: 'true',
@@ -132,19 +131,17 @@ function addresses(cluster: DraftCluster): MissingConf[] {
   });
 }
 
-/** No ResourceManager becomes active without its lists of hosts, and they seldom come with the other files. */
+/** Adds empty include and exclude files. Imports seldom have them, and a ResourceManager needs them to become active. */
 function hostLists(cluster: DraftCluster): MissingConf[] {
   const [first] = running(cluster, 'ResourceManager');
-  return [`${KEY}.nodes.include-path`, `${KEY}.nodes.exclude-path`].flatMap(
-    (key): MissingConf[] => {
-      const path = first && plannedKeys(first).get(key)?.trim();
-      if (!path || first.conf[path]) return [];
-      const why = `The list of hosts ${path} is taken as empty. Check that every ResourceManager has the file: one without it does not become active.`;
-      if (/^\/[^$]*$/.test(path)) return [{ why, conf: { [path]: NO_HOSTS } }];
-      // Where a relative path or a variable leads is not known.
-      return [
-        { why, conf: { 'yarn-site.xml': { [key]: '/etc/no-hosts' }, '/etc/no-hosts': NO_HOSTS } },
-      ];
-    },
-  );
+  const keys = [`${KEY}.nodes.include-path`, `${KEY}.nodes.exclude-path`];
+  return keys.flatMap((key): MissingConf[] => {
+    const path = first && plannedKeys(first).get(key)?.trim();
+    if (!path || first.conf[path]) return [];
+    const why = `The list of hosts ${path} is taken as empty. Check that every ResourceManager has the file: one without it does not become active.`;
+    if (/^\/[^$]*$/.test(path)) return [{ why, conf: { [path]: NO_HOSTS } }];
+    // A relative path, or one with a variable, cannot be resolved.
+    const conf = { 'yarn-site.xml': { [key]: '/etc/no-hosts' }, '/etc/no-hosts': NO_HOSTS };
+    return [{ why, conf }];
+  });
 }

@@ -1,4 +1,4 @@
-/** Stand-ins for the parts of YARN that are not modelled, and what the files of clients lack. */
+/** Completes imported files: stand-ins for parts of YARN that are not modelled, and keys that client files lack. */
 
 import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
 import {
@@ -22,12 +22,16 @@ const LOGINS = {
   'yarn.nodemanager.keytab': 'yarn.nodemanager.principal',
   'mapreduce.jobhistory.keytab': 'mapreduce.jobhistory.principal',
 };
+const NODE_SIZES = [
+  ['yarn.nodemanager.resource.memory-mb', 'yarn.scheduler.maximum-allocation-mb', 8_192],
+  ['yarn.nodemanager.resource.cpu-vcores', 'yarn.scheduler.maximum-allocation-vcores', 8],
+] as const;
 
 export function missingConf(host: HostPlan, _texts: unknown, source: ImportSource): MissingConf[] {
   return [
     ...standIns(host),
     ...webAddresses(host, source),
-    ...ofDaemons(host, source),
+    ...nodeManagerKeys(host, source),
     ...keyTables(host, source, 'yarn-site.xml', LOGINS),
   ];
 }
@@ -51,7 +55,7 @@ function standIns(host: HostPlan): MissingConf[] {
   ];
 }
 
-/** The masters of jobs in Hadoop 3 end if one of several ResourceManagers has no web address. */
+/** In Hadoop 3, the master of a job fails if one of several ResourceManagers has no web address. */
 function webAddresses(host: HostPlan, source: ImportSource): MissingConf[] {
   const managers = releaseOf(host, source)?.major === 2 ? plannedManagers(host) : [];
   const site = managers.flatMap(({ id, host: name }) =>
@@ -62,8 +66,8 @@ function webAddresses(host: HostPlan, source: ImportSource): MissingConf[] {
   });
 }
 
-/** Files for clients have no key of NodeManagers, and managers of clusters have their own defaults. */
-function ofDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
+/** Adds the keys of NodeManagers, which client files lack and cluster managers set elsewhere. */
+function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
   const { isManaged, texts } = source;
   const ofNodes = /^yarn\.nodemanager\.(?!remote-app-log)/;
   const hdfs = texts.get('hdfs-site.xml') ?? '';
@@ -74,15 +78,9 @@ function ofDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
   const isOfClients = isForClients(host, 'yarn-site.xml', ofNodes) || (lacksEdits && hasNone);
   if (!isOfClients && !isWrittenElsewhere(source, 'yarn-site.xml', 'ResourceManager')) return [];
   // A node is at least as large as the largest container, or the ResourceManager refuses that.
-  const sizes = [
-    ['memory-mb', 'mb'],
-    ['cpu-vcores', 'vcores'],
-  ].flatMap(([own, largest]) => {
-    const [key, value] = [
-      `yarn.nodemanager.resource.${own}`,
-      plannedKeys(host).get(`yarn.scheduler.maximum-allocation-${largest}`),
-    ];
-    return Number(value) > (largest === 'mb' ? 8_192 : 8) ? [[key, value!.trim()]] : [];
+  const sizes = NODE_SIZES.flatMap(([nodeKey, containerKey, defaultSize]) => {
+    const value = plannedKeys(host).get(containerKey);
+    return Number(value) > defaultSize ? [[nodeKey, value!.trim()]] : [];
   });
   const site = {
     'yarn.nodemanager.aux-services': 'mapreduce_shuffle',
@@ -94,7 +92,7 @@ function ofDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
   return isOfClients && !isManaged ? [...nodes, ...election(host, source)] : nodes;
 }
 
-/** Clients only try each ResourceManager, so their files need not say how one is elected. */
+/** Adds the keys of the election, which client files lack because clients just try each ResourceManager. */
 function election(host: HostPlan, { named }: ImportSource): MissingConf[] {
   const servers = named.filter(({ role }) => role === 'QuorumPeerMain');
   if (plannedManagers(host).length < 2 || servers.length === 0) return [];

@@ -28,12 +28,10 @@ export const stepsDown = defineInvariant<Actives>({
     'role/state'(actives, event, fail) {
       const { host, data } = event;
       if (data.role !== 'ResourceManager') return;
-      if (data.state !== 'active') actives.delete(host);
-      else {
-        actives.delete(host);
-        check(actives, event, fail);
-        actives.set(host, Number.POSITIVE_INFINITY);
-      }
+      actives.delete(host);
+      if (data.state !== 'active') return;
+      check(actives, event, fail);
+      actives.set(host, Number.POSITIVE_INFINITY);
     },
     node: check,
     'process/exited'(actives, { host, data }) {

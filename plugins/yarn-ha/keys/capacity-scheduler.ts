@@ -40,7 +40,7 @@ export const capacityKeys = hadoopKeys('capacity-scheduler.xml', {
   'yarn.scheduler.capacity.root.*.user-limit-factor': float(1, 'part of one user', UNENFORCED),
 });
 
-/** In the file that the distribution ships, too, so that a copy of it causes no warnings. */
+/** Keys without effect that the distribution's file has, declared so that a copy of it causes no warnings. */
 const SHIPPED: Readonly<Record<string, string>> = {
   'root.*.acl_submit_applications': 'who may submit applications',
   'root.*.acl_administer_queue': 'who may change applications of others',

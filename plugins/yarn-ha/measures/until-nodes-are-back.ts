@@ -3,7 +3,7 @@
 import { defineMeasure, type Period } from '../../../core/plugin/index.ts';
 
 interface Nodes {
-  /** When the present ResourceManager became active, in microseconds. */
+  /** When the current ResourceManager became active, in microseconds. */
   since: number;
   readonly all: Set<string>;
   readonly missing: Set<string>;

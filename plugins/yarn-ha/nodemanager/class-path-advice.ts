@@ -1,4 +1,4 @@
-/** A NodeManager knows the error of a container that did not find MapReduce, and adds the fix. */
+/** The hint that a NodeManager adds to the diagnostics of a container that did not find MapReduce. */
 
 const ERROR = 'Error: Could not find or load main class';
 const HOME =

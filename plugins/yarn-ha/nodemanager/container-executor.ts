@@ -1,6 +1,6 @@
 /**
- * `default_container_executor.sh`: starts the program of a container, and writes down its exit code for a
- * NodeManager that starts again.
+ * `default_container_executor.sh`: runs the program of a container, and writes its exit code to a file for
+ * a restarted NodeManager.
  */
 
 import { type CommandDefinition, SystemError } from '../../../core/plugin/index.ts';

@@ -8,7 +8,7 @@ import { EXIT, type RegisteredContainer } from '../records/container.ts';
 import { resourceText } from '../records/resource.ts';
 import { type ContainerPlaces, NodeContainer } from './container.ts';
 import { Localizer } from './localizer.ts';
-import type { LogAggregation } from './log-aggregation.ts';
+import type { LogUploader } from './log-aggregation.ts';
 
 const LOGGER = 'containermanager.ContainerManagerImpl';
 type Protocol = Served<ContainerManagementProtocol>;
@@ -17,18 +17,18 @@ export class ContainerManager implements Protocol {
   /** Of the ResourceManager with which the node has last registered. */
   rmIdentifier: number | undefined;
   private readonly containers = new Map<string, NodeContainer>();
-  /** Ended ones that the ResourceManager knows of, but maybe not yet their ApplicationMaster. */
+  /** Ended containers that the ResourceManager knows of, but their ApplicationMaster may not yet. */
   private readonly reported = new Map<string, NodeContainer>();
-  /** Their users, by id. */
+  /** Application id -> its user. */
   private readonly applications = new Map<string, string>();
   private readonly localizer: Localizer;
-  /** Since the start. */
+  /** Counts of containers since the NodeManager started. */
   readonly counts = { launched: 0, completed: 0, failed: 0, killed: 0 };
 
   constructor(
     private readonly process: HadoopProcess,
     private readonly places: ContainerPlaces,
-    private readonly aggregation: LogAggregation | undefined,
+    private readonly uploadLogs: LogUploader | undefined,
   ) {
     this.localizer = new Localizer(process);
   }
@@ -60,7 +60,6 @@ export class ContainerManager implements Protocol {
     this.applications.set(own.applicationId, user);
     this.counts.launched += 1;
     void own.run(this.localizer).then(() => this.ended(own));
-    return null;
   };
 
   /** Empty while the state store works. */
@@ -68,21 +67,19 @@ export class ContainerManager implements Protocol {
     return this.places.store?.failure ?? '';
   }
 
-  /** Takes up the containers of the NodeManager before this one. */
+  /** Recovers the containers of the previous NodeManager process. */
   recover(): void {
     const { log } = this.process;
     for (const stored of this.places.store?.load() ?? []) {
-      const { containerId } = stored.container;
       const { container, launch, user } = stored;
+      const { containerId } = container;
       const own = new NodeContainer(this.process, container, launch, user, this.places);
       if (!this.applications.has(own.applicationId)) {
         log.info(LOGGER, `Recovering application ${own.applicationId}`);
         this.applications.set(own.applicationId, user);
       }
-      log.info(
-        LOGGER,
-        `Recovering ${containerId} in state LAUNCHED with exit code ${EXIT.invalid}`,
-      );
+      const text = `Recovering ${containerId} in state LAUNCHED with exit code ${EXIT.invalid}`;
+      log.info(LOGGER, text);
       this.containers.set(containerId, own);
       void own.reacquire(stored).then(() => this.ended(own));
     }
@@ -95,20 +92,13 @@ export class ContainerManager implements Protocol {
   stopContainer: Protocol['stopContainer'] = ({ containerId }) => {
     this.process.log.info(LOGGER, `Stopping container with container Id: ${containerId}`);
     void this.containers.get(containerId)?.stop();
-    return null;
-  };
-
-  getContainerStatus: Protocol['getContainerStatus'] = ({ containerId }) => {
-    const container = this.containers.get(containerId);
-    if (container) return container.status;
-    throw yarnException(`Container ${containerId} is not handled by this NodeManager`);
   };
 
   get live(): readonly NodeContainer[] {
     return [...this.containers.values()].filter(({ isDone }) => !isDone);
   }
 
-  /** For the ResourceManager: also those that have ended, until it has heard of them. */
+  /** For heartbeats. Includes ended containers until the ResourceManager knows of their end. */
   get statuses(): readonly RegisteredContainer[] {
     return [...this.containers.values()].map(({ status }) => status);
   }
@@ -117,12 +107,12 @@ export class ContainerManager implements Protocol {
     return [...this.applications.keys()];
   }
 
-  /** For a new ResourceManager, which tells their ApplicationMasters. */
+  /** For the registration with a new ResourceManager, which passes them on to their ApplicationMasters. */
   get reportedStatuses(): readonly RegisteredContainer[] {
     return [...this.reported.values()].map(({ status }) => status);
   }
 
-  /** The ResourceManager has heard of the end of these containers. */
+  /** Called when the ResourceManager knows that these containers have ended. */
   markReported(containerIds: readonly string[]): void {
     for (const id of containerIds) {
       const container = this.containers.get(id);
@@ -133,17 +123,14 @@ export class ContainerManager implements Protocol {
     }
   }
 
-  /** Their ApplicationMasters have heard of it too. */
+  /** Called when their ApplicationMasters know it too. */
   forget(containerIds: readonly string[]): void {
     for (const id of containerIds) this.reported.delete(id);
   }
 
-  /** What a heartbeat asks for. */
+  /** Stops the containers and applications that the answer to a heartbeat names. */
   clean(containerIds: readonly string[], applicationIds: readonly string[]): void {
-    for (const containerId of containerIds) {
-      const container = this.containers.get(containerId);
-      if (container) void container.stop();
-    }
+    for (const containerId of containerIds) void this.containers.get(containerId)?.stop();
     for (const applicationId of applicationIds) {
       const user = this.applications.get(applicationId);
       this.applications.delete(applicationId);
@@ -153,14 +140,12 @@ export class ContainerManager implements Protocol {
         (container) => container.applicationId === applicationId,
       );
       const stopped = own.map((container) => container.stop());
-      if (this.aggregation && user !== undefined) {
-        const { aggregation } = this;
-        void Promise.all(stopped).then(() => aggregation.finished(applicationId, user));
-      }
+      if (user === undefined) continue;
+      void Promise.all(stopped).then(() => this.uploadLogs?.(applicationId, user));
     }
   }
 
-  /** At a clean shutdown no container is left behind. */
+  /** Stops all containers, and waits for them. */
   async stopAll(why: 'resync' | 'shutdown' = 'shutdown'): Promise<void> {
     const { log } = this.process;
     if (this.applications.size === 0) return;

@@ -18,9 +18,9 @@ import { overrunOf } from './virtual-memory.ts';
 const LOGGER = 'container.ContainerImpl';
 const KILLED_BY_SIGNAL: readonly number[] = [137, 143];
 const MAX_LINES_BYTES = 4_096;
-/** `ExitCode.LOST`: nobody has written the exit code down. */
+/** `ExitCode.LOST`: the process has left no file with its exit code. */
 const LOST = 154;
-const LOOK_AGAIN_MS = 1_000;
+const POLL_MS = 1_000;
 
 // biome-ignore format: a table
 const TABLE = table(
@@ -37,7 +37,7 @@ const TABLE = table(
 
 type State = StateOf<typeof TABLE>;
 
-/** How it ended, by its last state. */
+/** The last state of a container -> the counter of its outcome; `killed` for all others. */
 const ENDS: Partial<Record<State, 'completed' | 'failed'>> = {
   EXITED_WITH_SUCCESS: 'completed',
   EXITED_WITH_FAILURE: 'failed',
@@ -62,7 +62,7 @@ export class NodeContainer {
   private child: Pick<Child, 'pid'> | undefined;
   /** Resolves when the process has ended. */
   private gone: Promise<unknown> = Promise.resolve();
-  /** Resolves when a kill has run its course. */
+  /** Resolves when the last signal of a kill has been sent. */
   private killed: Promise<void> = Promise.resolve();
   private exitStatus: number = EXIT.invalid;
   private diagnostics = '';
@@ -108,7 +108,7 @@ export class NodeContainer {
       const why = ioException(error).text;
       return this.life.on('RESOURCE_FAILED', {
         fail: () => {
-          this.say(why);
+          this.addDiagnostics(why);
           this.finish('LOCALIZATION_FAILED');
         },
       });
@@ -143,7 +143,7 @@ export class NodeContainer {
     this.life.on('OVER_LIMIT', {
       kill: () => {
         log.warn('monitor.ContainersMonitorImpl', text);
-        this.say(text);
+        this.addDiagnostics(text);
         this.exitStatus = EXIT.beyondVirtualMemory;
         return this.stop();
       },
@@ -170,7 +170,7 @@ export class NodeContainer {
 
   private async untilGone(pid: number): Promise<void> {
     const { sys } = this.process;
-    while (sys.processes().some((process) => process.pid === pid)) await sys.sleep(LOOK_AGAIN_MS);
+    while (sys.processes().some((process) => process.pid === pid)) await sys.sleep(POLL_MS);
   }
 
   private ended(code: number): void {
@@ -191,7 +191,7 @@ export class NodeContainer {
     });
   }
 
-  /** Resolves when the process has got its last signal, also if an earlier call sends it. */
+  /** Resolves when the process has been sent its last signal, even if an earlier call sends it. */
   stop(why: 'asked' | 'resync' | 'shutdown' = 'asked'): Promise<void> {
     const begin = () => {
       this.move('KILLING');
@@ -199,7 +199,7 @@ export class NodeContainer {
       this.process.sys.observe('yarn-ha/container-stopped', { container, why });
     };
     this.life.on('KILL', {
-      // Its files may never arrive.
+      // The localization may never end, so the container does not wait for it.
       abandon: () => {
         begin();
         this.finish('CONTAINER_CLEANEDUP_AFTER_KILL');
@@ -240,7 +240,7 @@ export class NodeContainer {
     return `${this.places.logs}/${this.applicationId}/${this.container.containerId}`;
   }
 
-  /** Undefined if its JVM does not start; its error is in `stderr` then. */
+  /** Starts the process. Undefined if its JVM does not start, with the error in its `stderr` file. */
   private start(): Child | undefined {
     const { sys } = this.process;
     const { program, argv } = this.program();
@@ -301,20 +301,20 @@ export class NodeContainer {
 
   // --- texts ---------------------------------------------------------------------------------------
 
-  /** The diagnostics of a container that did not end well. */
+  /** Adds the diagnostics for a non-zero exit code. */
   private explain(code: number): void {
     if (KILLED_BY_SIGNAL.includes(code)) {
-      this.say(`Container killed on request. Exit code is ${code}`);
-      this.say(`Container exited with a non-zero exit code ${code}. `);
-      if (code === 137) this.say('Killed by external signal');
+      this.addDiagnostics(`Container killed on request. Exit code is ${code}`);
+      this.addDiagnostics(`Container exited with a non-zero exit code ${code}. `);
+      if (code === 137) this.addDiagnostics('Killed by external signal');
       return;
     }
     const { containerId } = this.container;
     const errors = this.lastErrors();
-    this.say(
+    this.addDiagnostics(
       `Exception from container-launch.\nContainer id: ${containerId}\nExit code: ${code}\n`,
     );
-    this.say(
+    this.addDiagnostics(
       `Container exited with a non-zero exit code ${code}. Error file: prelaunch.err.\nLast ${MAX_LINES_BYTES} bytes of prelaunch.err :\nLast ${MAX_LINES_BYTES} bytes of stderr :\n${errors}\n${classPathAdvice(errors)}`,
     );
   }
@@ -325,9 +325,9 @@ export class NodeContainer {
     return disk.exists(path) ? disk.readText(path).slice(-MAX_LINES_BYTES) : '';
   }
 
-  private say(text: string): void {
-    const time = stamp(this.process.sys.clock.wall());
-    this.diagnostics += `[${time}]${text}\n`;
+  private addDiagnostics(text: string): void {
+    const time = new Date(this.process.sys.clock.wall()).toISOString();
+    this.diagnostics += `[${time.replace('T', ' ').replace('Z', '')}]${text}\n`;
   }
 
   private finish(last: State): void {
@@ -342,9 +342,4 @@ export class NodeContainer {
     this.process.log.info(LOGGER, text);
     this.life.state = to;
   }
-}
-
-/** `2026-12-18 15:32:18.309` */
-function stamp(ms: number): string {
-  return new Date(ms).toISOString().replace('T', ' ').replace('Z', '');
 }

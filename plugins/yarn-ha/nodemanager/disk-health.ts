@@ -1,4 +1,4 @@
-/** `LocalDirsHandlerService`: a node whose disk is nearly full says so, and gets no more containers. */
+/** `LocalDirsHandlerService`: a node whose disk is nearly full reports itself unhealthy, and gets no containers. */
 
 import type { DaemonProcess } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
@@ -10,7 +10,7 @@ const MAX_PERCENT = 'yarn.nodemanager.disk-health-checker.max-disk-utilization-p
 const MEGABYTE = 1_048_576;
 
 export class DiskHealth {
-  /** What the node reports; empty while the disk is good. */
+  /** The health report of the node; empty while the disk is good. */
   report = '';
   private checkedMs: number;
   private readonly folders: readonly (readonly [kind: string, paths: readonly string[]])[];
@@ -57,20 +57,16 @@ export class DiskHealth {
     if (cause === undefined) {
       this.report = '';
       for (const path of paths) {
-        log.info(
-          DIRECTORY,
-          `Directory ${path} passed disk check, adding to list of valid directories.`,
-        );
+        const text = `Directory ${path} passed disk check, adding to list of valid directories.`;
+        log.info(DIRECTORY, text);
       }
       const good = each('are good: ', (path) => path, ',').join('; ');
       log.info(HANDLER, `Disk(s) turned good: ${good}`);
       return;
     }
     for (const path of paths) {
-      log.warn(
-        DIRECTORY,
-        `Directory ${path} error, ${cause}, removing from list of valid directories`,
-      );
+      const text = `Directory ${path} error, ${cause}, removing from list of valid directories`;
+      log.warn(DIRECTORY, text);
     }
     const bad = each(`${FULL} [ `, (path) => `${path} : ${cause}`, ' , ');
     this.report = bad.map((text) => `${text} ] `).join('; ');
@@ -90,15 +86,15 @@ export class DiskHealth {
 
   private whyFull(path: string): string | undefined {
     const { conf, sys } = this.process;
-    const mostPercent = conf.read(yarnKeys[MAX_PERCENT]);
-    const leastMb = conf.read(
+    const maxPercent = conf.read(yarnKeys[MAX_PERCENT]);
+    const minFreeMb = conf.read(
       yarnKeys['yarn.nodemanager.disk-health-checker.min-free-space-per-disk-mb'],
     );
     const [free, total] = [sys.disk.freeBytes(path), sys.disk.totalBytes()];
     const usedPercent = 100 * (1 - free / total);
-    if (usedPercent > mostPercent || usedPercent >= 100) {
-      return `used space above threshold of ${mostPercent.toFixed(1)}%`;
+    if (usedPercent > maxPercent || usedPercent >= 100) {
+      return `used space above threshold of ${maxPercent.toFixed(1)}%`;
     }
-    return free / MEGABYTE < leastMb ? `free space below limit of ${leastMb}MB` : undefined;
+    return free / MEGABYTE < minFreeMb ? `free space below limit of ${minFreeMb}MB` : undefined;
   }
 }

@@ -1,4 +1,4 @@
-/** Which simulated program the command line of a container stands for. */
+/** Maps the command line of a container to a simulated program. */
 
 import { programOf } from '../../hadoop-common/api.ts';
 
@@ -10,8 +10,8 @@ export interface ContainerProgram {
 const JAVA = /(?:^|\/)java$/;
 
 /**
- * `$JAVA_HOME/bin/java -Xmx1g org.example.Main one 1>out`: the program `Main`. Anything else is a line
- * for the shell.
+ * `$JAVA_HOME/bin/java -Xmx1g org.example.Main one 1>out` runs the program `Main`. Any other command is
+ * passed to `bash -c`.
  */
 export function programIn(command: string): ContainerProgram {
   const words = command.trim().split(/\s+/);

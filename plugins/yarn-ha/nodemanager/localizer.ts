@@ -7,7 +7,7 @@ import type { LocalResource } from '../records/application.ts';
 export class Localizer {
   /** Path in HDFS and time stamp -> the copy on this node. */
   private readonly copies = new Map<string, Promise<Uint8Array>>();
-  /** Each reads as the user of its applications. */
+  /** User -> a client of HDFS that reads as this user. */
   private readonly fileSystems = new Map<string, DistributedFileSystem>();
 
   constructor(private readonly process: HadoopProcess) {}

@@ -10,31 +10,24 @@ const LOGGER = 'logaggregation.AppLogAggregatorImpl';
 const FOLDER_PERMISSION = 0o770;
 const FILE_PERMISSION = 0o640;
 
-export class LogAggregation {
-  private constructor(
-    private readonly process: HadoopProcess,
-    private readonly nodeId: string,
-    private readonly logs: string,
-  ) {}
+export type LogUploader = (applicationId: string, user: string) => Promise<void>;
 
-  /** Undefined if `yarn.log-aggregation-enable` is off. */
-  static of(process: HadoopProcess, nodeId: string, logs: string): LogAggregation | undefined {
-    const isOn = process.conf.read(yarnKeys['yarn.log-aggregation-enable']);
-    return isOn ? new LogAggregation(process, nodeId, logs) : undefined;
-  }
-
-  async finished(applicationId: string, user: string): Promise<void> {
-    const { conf, log, sys } = this.process;
-    const local = `${this.logs}/${applicationId}`;
+/** Undefined if `yarn.log-aggregation-enable` is off. @param logDir the local folder of all logs */
+export function logUploader(
+  { conf, log, sys }: HadoopProcess,
+  nodeId: string,
+  logDir: string,
+): LogUploader | undefined {
+  if (!conf.read(yarnKeys['yarn.log-aggregation-enable'])) return undefined;
+  return async (applicationId, user) => {
+    const local = `${logDir}/${applicationId}`;
     if (!sys.disk.exists(local)) return;
     log.info(LOGGER, `Application just finished : ${applicationId}`);
-    const node = this.nodeId.replace(':', '_');
+    const node = nodeId.replace(':', '_');
     const logs = sys.disk.list(local).flatMap((containerId): ContainerLog[] => {
       const folder = `${local}/${containerId}`;
-      log.info(
-        LOGGER,
-        `Uploading logs for container ${containerId}. Current good log dirs are ${this.logs}`,
-      );
+      const line = `Uploading logs for container ${containerId}. Current good log dirs are ${logDir}`;
+      log.info(LOGGER, line);
       return sys.disk.list(folder).map((name) => {
         const text = sys.disk.readText(`${folder}/${name}`);
         const { modifiedMs } = sys.disk.stat(`${folder}/${name}`);
@@ -55,5 +48,5 @@ export class LogAggregation {
       return log.error(LOGGER, text, error);
     }
     sys.disk.remove(local, { recursive: true });
-  }
+  };
 }

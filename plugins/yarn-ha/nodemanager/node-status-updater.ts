@@ -10,7 +10,8 @@ import {
 import { trackerProxy } from '../client/proxies.ts';
 import { yarnKeys } from '../keys/index.ts';
 import { isMutantOn } from '../mutants.ts';
-import type { ResourceTracker } from '../protocols/resource-tracker.ts';
+import { yarnRuntimeException } from '../protocols/exceptions.ts';
+import type { Heartbeat, ResourceTracker } from '../protocols/resource-tracker.ts';
 import type { RegisteredContainer } from '../records/container.ts';
 import { type Resource, resourceText } from '../records/resource.ts';
 import type { ContainerManager } from './container-manager.ts';
@@ -54,7 +55,7 @@ export class NodeStatusUpdater {
     });
     if (action === 'SHUTDOWN') {
       const text = `Recieved SHUTDOWN signal from Resourcemanager, Registration of NodeManager failed, Message from ResourceManager: ${diagnostics}`;
-      throw new JavaException('org.apache.hadoop.yarn.exceptions.YarnRuntimeException', text);
+      throw yarnRuntimeException(text);
     }
     this.containers.rmIdentifier = rmIdentifier;
     const size = resourceText(resource);
@@ -62,20 +63,16 @@ export class NodeStatusUpdater {
     this.enter('registered');
   }
 
-  /** Heartbeats until the ResourceManager sends this node away, or refuses connections for too long. */
+  /** Sends heartbeats until the ResourceManager shuts this node down, or refuses connections for too long. */
   async run(): Promise<void> {
     let responseId = 0;
     while (this.loop.running) {
       const containers = this.containers.statuses;
       const { nodeId } = this.node;
-      let answer: Awaited<ReturnType<Remote<ResourceTracker>['nodeHeartbeat']>>;
+      let answer: Heartbeat;
       try {
-        answer = await this.tracker.nodeHeartbeat({
-          nodeId,
-          responseId,
-          containers,
-          ...this.health,
-        });
+        const status = { nodeId, responseId, containers, ...this.health };
+        answer = await this.tracker.nodeHeartbeat(status);
       } catch (error) {
         if (!(error instanceof JavaException)) throw error;
         // Only a refused connection counts as a ResourceManager that is gone for good.
@@ -137,7 +134,7 @@ export class NodeStatusUpdater {
     return this.process.shutDown(0);
   }
 
-  /** Tells the ResourceManager that the node leaves, if there is one. */
+  /** Unregisters the node, but waits only briefly, because no ResourceManager may be active. */
   async unregister(): Promise<void> {
     const { log, sys } = this.process;
     if (!this.loop.running) return;

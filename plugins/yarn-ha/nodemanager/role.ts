@@ -1,13 +1,12 @@
 /** The role `NodeManager`: runs the containers of one host. */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import {
   type DaemonProcess,
   daemon,
   HADOOP_HOME,
   HANDLER_COUNT,
   isWorker,
-  JAVA,
-  JavaException,
   type Numbers,
   parseAddress,
   plannedPort,
@@ -22,7 +21,7 @@ import {
 import { yarnRuntimeException } from '../protocols/exceptions.ts';
 import { ContainerManager } from './container-manager.ts';
 import { DiskHealth } from './disk-health.ts';
-import { LogAggregation } from './log-aggregation.ts';
+import { logUploader } from './log-aggregation.ts';
 import { type NodeIdentity, NodeStatusUpdater } from './node-status-updater.ts';
 import { startShuffleHandler } from './shuffle-handler.ts';
 import { NMStateStore } from './state-store.ts';
@@ -30,7 +29,7 @@ import { nodeManagerBeans } from './web/beans.ts';
 import { startNodeWeb } from './web/node-web.ts';
 
 const LOGGER = 'nodemanager.NodeManager';
-const USUAL = { memoryMb: 8_192, vcores: 8 };
+const DEFAULT_SIZE = { memoryMb: 8_192, vcores: 8 };
 const SERVICES = ['mapreduce_shuffle'];
 
 const NUMBERS: Numbers = {
@@ -84,9 +83,9 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
   const web = parseAddress(conf.read(yarnKeys['yarn.nodemanager.webapp.address']));
   const store = NMStateStore.of(process);
   if (store && port === 0) {
-    const text =
-      'Cannot support recovery with an ephemeral server port. Check the setting of yarn.nodemanager.address';
-    throw new JavaException(JAVA.illegalArgument, text);
+    throw illegalArgument(
+      'Cannot support recovery with an ephemeral server port. Check the setting of yarn.nodemanager.address',
+    );
   }
   server.start();
   const localizer = startLocalizer(process);
@@ -100,11 +99,8 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
     NM_PORT: String(server.port),
     NM_HTTP_PORT: String(web.port),
   };
-  const containers = new ContainerManager(
-    process,
-    { local, logs, store, environment },
-    LogAggregation.of(process, nodeId, logs),
-  );
+  const places = { local, logs, store, environment };
+  const containers = new ContainerManager(process, places, logUploader(process, nodeId, logs));
   server.serve<ContainerManagementProtocol>(CONTAINER_MANAGEMENT_PROTOCOL, containers);
   const node: NodeIdentity = { nodeId, httpPort: web.port, resource: sizeOf(process) };
   const { resource } = node;
@@ -131,7 +127,7 @@ function servicesOf({ conf }: DaemonProcess): readonly string[] {
   const invalid = services.find((name) => !/^[A-Za-z_]\w*$/.test(name));
   if (invalid !== undefined) {
     const text = `The auxiliary service name: ${invalid} is invalid. The valid service name should only contain a-zA-Z0-9_ and cannot start with numbers.`;
-    throw new JavaException(JAVA.illegalArgument, text);
+    throw illegalArgument(text);
   }
   // Services of other software, such as Spark's shuffle, have a class, and do nothing here.
   const unknown = services.find(
@@ -161,7 +157,7 @@ function sizeOf({ conf }: DaemonProcess) {
   const memoryMb = conf.read(yarnKeys['yarn.nodemanager.resource.memory-mb']);
   const vcores = conf.read(yarnKeys['yarn.nodemanager.resource.cpu-vcores']);
   return {
-    memoryMb: memoryMb < 0 ? USUAL.memoryMb : memoryMb,
-    vcores: vcores < 0 ? USUAL.vcores : vcores,
+    memoryMb: memoryMb < 0 ? DEFAULT_SIZE.memoryMb : memoryMb,
+    vcores: vcores < 0 ? DEFAULT_SIZE.vcores : vcores,
   };
 }

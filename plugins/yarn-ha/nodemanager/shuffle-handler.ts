@@ -6,7 +6,7 @@ import { yarnKeys } from '../keys/index.ts';
 
 /** `mapreduce.shuffle.port` */
 export const SHUFFLE_PORT = 13_562;
-/** The start of a part and its length. */
+/** An entry of the index has two longs: the offset and the length of a partition. */
 const INDEX_ENTRY_BYTES = 16;
 
 /** Where a map task leaves its output. @param local the folder of the application on a node */

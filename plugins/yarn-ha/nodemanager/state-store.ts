@@ -1,4 +1,4 @@
-/** `NMStateStoreService`: what a NodeManager must know of its containers when it starts again. */
+/** `NMStateStoreService`: stores the containers of a NodeManager, so that it can recover them after a restart. */
 
 import { type HadoopProcess, ioException } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
@@ -66,7 +66,7 @@ export class NMStateStore {
     }
   }
 
-  /** Written when the process of the container has ended, also if no NodeManager runs then. */
+  /** Written when the process of the container ends, even if no NodeManager is running. */
   exitCodeFile(containerId: string): string {
     return `${this.folder}/${containerId}.pid.exitcode`;
   }

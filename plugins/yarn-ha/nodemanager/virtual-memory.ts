@@ -10,12 +10,12 @@ import type { Resource } from '../records/resource.ts';
 
 const MEGABYTE = 1_048_576;
 const UNITS: Readonly<Record<string, number>> = { '': 1 / MEGABYTE, k: 1 / 1_024, m: 1, g: 1_024 };
-/** In MB, and the options that make them smaller. */
+/** Reserved sizes in MB, each with the JVM options that reduce it. */
 const RESERVED = [
   [1_024, /-XX:(CompressedClassSpaceSize|MaxMetaspaceSize|-UseCompressed)/],
   [240, /-XX:(ReservedCodeCacheSize|-TieredCompilation|TieredStopAtLevel)/],
 ] as const;
-/** The monitor looks every 3 s. It kills at twice the limit at once, and else at its second look. */
+/** The monitor checks every 3 s. It kills at the first check above twice the limit, and else at the second. */
 const FIRST_LOOK_MS = 500;
 const SECOND_LOOK_MS = 4_500;
 
@@ -25,7 +25,7 @@ export function heapMbIn(options: string): number | undefined {
   return count === undefined ? undefined : Math.floor(Number(count) * UNITS[unit.toLowerCase()]!);
 }
 
-/** When a container is killed, and the rest of the message; undefined if it stays within its limit. */
+/** Returns when and with which message a container is killed; undefined if it stays within its limit. */
 export function overrunOf(
   conf: Configuration,
   command: string,

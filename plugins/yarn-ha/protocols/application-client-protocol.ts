@@ -1,4 +1,4 @@
-/** `ApplicationClientProtocol`: what clients ask of the active ResourceManager, on port 8032. */
+/** `ApplicationClientProtocol`: the calls of clients to the active ResourceManager, on port 8032. */
 
 import type {
   ApplicationReport,
@@ -18,7 +18,7 @@ export interface ApplicationClientProtocol {
     readonly maximumCapability: Resource;
   };
   /** Returns after the application is in the state store. @throws YarnException */
-  submitApplication(params: { submission: Submission }): null;
+  submitApplication(params: { submission: Submission }): void;
   /** @throws ApplicationNotFoundException */
   getApplicationReport(params: { applicationId: string }): ApplicationReport;
   getApplications(params: {
@@ -32,7 +32,7 @@ export interface ApplicationClientProtocol {
   getApplicationAttempts(params: { applicationId: string }): readonly AttemptReport[];
   /** @throws ApplicationAttemptNotFoundException */
   getApplicationAttemptReport(params: { attemptId: string }): AttemptReport;
-  failApplicationAttempt(params: { attemptId: string }): null;
+  failApplicationAttempt(params: { attemptId: string }): void;
   getContainers(params: { attemptId: string }): readonly ContainerReport[];
   /** @throws ContainerNotFoundException */
   getContainerReport(params: { containerId: string }): ContainerReport;
@@ -40,7 +40,7 @@ export interface ApplicationClientProtocol {
   /** Null for a queue that does not exist. */
   getQueueInfo(params: { queue: string }): QueueInfo | null;
   /** @throws YarnException */
-  moveApplicationAcrossQueues(params: { applicationId: string; queue: string }): null;
+  moveApplicationAcrossQueues(params: { applicationId: string; queue: string }): void;
   /** Returns the priority that was set. */
   updateApplicationPriority(params: { applicationId: string; priority: number }): number;
 }

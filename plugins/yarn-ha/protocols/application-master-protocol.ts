@@ -4,7 +4,7 @@ import type { FinalStatus } from '../records/application.ts';
 import type { Container, ContainerStatus } from '../records/container.ts';
 import type { Resource } from '../records/resource.ts';
 
-/** `ResourceRequest`: a new number replaces an earlier one for the same priority and place. */
+/** `ResourceRequest`: a request replaces an earlier one with the same priority and place. */
 export interface ResourceRequest {
   readonly priority: number;
   /** A host, or `*` for any. */
@@ -17,7 +17,7 @@ export interface Allocation {
   readonly responseId: number;
   readonly allocated: readonly Container[];
   readonly completed: readonly ContainerStatus[];
-  /** What is left for this application. */
+  /** The resources that this application could still get. */
   readonly headroom: Resource;
 }
 

@@ -1,13 +1,12 @@
 /** `ContainerManagementProtocol`: starts and stops containers on a NodeManager. */
 
 import type { LaunchContext } from '../records/application.ts';
-import type { Container, ContainerStatus } from '../records/container.ts';
+import type { Container } from '../records/container.ts';
 
 export interface ContainerManagementProtocol {
   /** @throws YarnException */
-  startContainer(params: { container: Container; launch: LaunchContext; user: string }): null;
-  stopContainer(params: { containerId: string }): null;
-  getContainerStatus(params: { containerId: string }): ContainerStatus;
+  startContainer(params: { container: Container; launch: LaunchContext; user: string }): void;
+  stopContainer(params: { containerId: string }): void;
 }
 
 export const CONTAINER_MANAGEMENT_PROTOCOL =

@@ -6,16 +6,16 @@
 type Empty = Record<string, never>;
 
 export interface ResourceManagerAdministrationProtocol {
-  refreshQueues(params: Empty): null;
+  refreshQueues(params: Empty): void;
   /** Excluded nodes leave at once or, with a time limit, when their work is done. -1: no limit. */
-  refreshNodes(params: { gracefulSeconds?: number }): null;
+  refreshNodes(params: { gracefulSeconds?: number }): void;
   checkForDecommissioningNodes(params: Empty): readonly string[];
-  refreshNodesResources(params: Empty): null;
-  refreshSuperUserGroupsConfiguration(params: Empty): null;
-  refreshUserToGroupsMappings(params: Empty): null;
-  refreshAdminAcls(params: Empty): null;
-  refreshServiceAcls(params: Empty): null;
-  refreshClusterMaxPriority(params: Empty): null;
+  refreshNodesResources(params: Empty): void;
+  refreshSuperUserGroupsConfiguration(params: Empty): void;
+  refreshUserToGroupsMappings(params: Empty): void;
+  refreshAdminAcls(params: Empty): void;
+  refreshServiceAcls(params: Empty): void;
+  refreshClusterMaxPriority(params: Empty): void;
   getGroupsForUser(params: { user: string }): readonly string[];
 }
 

@@ -9,7 +9,7 @@ export interface Heartbeat {
   readonly diagnostics: string;
   readonly containersToClean: readonly string[];
   readonly applicationsToClean: readonly string[];
-  /** `containersToBeRemovedFromNM`: ended ones that their ApplicationMasters know of. */
+  /** `containersToBeRemovedFromNM`: ended containers that their ApplicationMasters know of. */
   readonly containersToForget?: readonly string[];
   readonly nextIntervalMs: number;
 }
@@ -34,7 +34,7 @@ export interface ResourceTracker {
     containers: readonly ContainerStatus[];
     healthReport?: string;
   }): Heartbeat;
-  unRegisterNodeManager(params: { nodeId: string }): null;
+  unRegisterNodeManager(params: { nodeId: string }): void;
 }
 
 export const RESOURCE_TRACKER = 'org.apache.hadoop.yarn.server.api.ResourceTrackerPB';

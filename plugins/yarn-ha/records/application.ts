@@ -1,5 +1,6 @@
-/** What an application is, and the reports that clients get about it. */
+/** The submission of an application, and the reports that clients get about it. */
 
+import type { ApplicationStatus } from '../public/types.ts';
 import type { Resource } from './resource.ts';
 
 /** `YarnApplicationState` */
@@ -37,7 +38,7 @@ export interface LaunchContext {
   readonly localResources: readonly LocalResource[];
   /** Services of the node that the container needs: `mapreduce_shuffle`. */
   readonly services?: readonly string[];
-  /** With Kerberos: what the container may do without a ticket, as in a token file. */
+  /** With Kerberos: the delegation tokens of the container, in the format of a token file. */
   readonly tokens?: string;
 }
 
@@ -57,37 +58,23 @@ export interface Submission {
   readonly master: LaunchContext;
 }
 
-export interface ApplicationReport {
-  readonly applicationId: string;
-  readonly currentAttemptId: string;
-  readonly name: string;
-  readonly type: string;
-  readonly user: string;
-  readonly queue: string;
+export interface ApplicationReport extends ApplicationStatus {
   readonly priority: number;
   readonly tags?: readonly string[];
-  readonly state: ApplicationState;
-  readonly finalStatus: FinalStatus;
-  /** From 0 to 1. */
-  readonly progress: number;
   /** `N/A` before the ApplicationMaster has registered. */
   readonly trackingUrl: string;
   /** The URL that the ApplicationMaster gave. */
   readonly originalTrackingUrl: string;
-  /** `N/A` and -1 before the ApplicationMaster has registered. */
-  readonly host: string;
-  readonly rpcPort: number;
   readonly startTime: number;
   readonly launchTime: number;
   readonly finishTime: number;
-  readonly diagnostics: string;
   readonly usage: ResourceUsage;
 }
 
 export interface ResourceUsage {
   readonly memorySeconds: number;
   readonly vcoreSeconds: number;
-  /** Now in use. */
+  /** The resources that are in use now. */
   readonly used: Resource;
   readonly containers: number;
 }

@@ -12,17 +12,16 @@ export interface ContainerLog {
   readonly text: string;
 }
 
-/** @param mostBytes from the start of the file; all by default */
+/** @param maxBytes how many bytes to show from the start of the file; all by default */
 export function logText(
   { containerId, modifiedMs, name, nodeId, text }: ContainerLog,
   isRunning: boolean,
-  mostBytes = Number.POSITIVE_INFINITY,
+  maxBytes = Number.POSITIVE_INFINITY,
 ): string {
   const title = `Container: ${containerId} on ${nodeId}`;
   const end = `End of LogType:${name}`;
   const bytes = new TextEncoder().encode(text);
-  const shown =
-    bytes.length > mostBytes ? new TextDecoder().decode(bytes.slice(0, mostBytes)) : text;
+  const shown = bytes.length > maxBytes ? new TextDecoder().decode(bytes.slice(0, maxBytes)) : text;
   const mayGrow = `.This log file belongs to a running container (${containerId}) and so may not be complete.`;
   const lines = [
     title,

@@ -1,4 +1,4 @@
-/** Containers, as the ResourceManager, NodeManagers and ApplicationMasters tell each other. */
+/** The records of containers that the ResourceManager, NodeManagers and ApplicationMasters exchange. */
 
 import type { Resource } from './resource.ts';
 
@@ -10,7 +10,7 @@ export interface Container {
   readonly nodeHttpAddress: string;
   readonly resource: Resource;
   readonly priority: number;
-  /** The end of its token, by the clock of the ResourceManager. Absent once it has been started. */
+  /** When its token expires, by the clock of the ResourceManager. Absent for a recovered container. */
   readonly expiresAt?: number;
   /** When the ResourceManager that allocated it became active. */
   readonly rmIdentifier?: number;
@@ -24,8 +24,6 @@ export const EXIT = {
   aborted: -100,
   beyondVirtualMemory: -103,
   killedByResourceManager: -106,
-  killedByApplicationMaster: -105,
-  killedAfterAppCompletion: -107,
 } as const;
 
 export interface ContainerStatus {

@@ -20,7 +20,7 @@ export interface ContainerId extends AttemptId {
   readonly container: number;
 }
 
-/** The lower bits of a container id in its number; the epoch is above them. */
+/** The 64-bit id of a container has its number in the lower 40 bits, and the epoch above them. */
 const EPOCH_FACTOR = 2 ** 40;
 
 const padded = (value: number, length: number): string => String(value).padStart(length, '0');
@@ -51,42 +51,29 @@ export function splitContainerNumber(value: number): { epoch: number; container:
 /** @throws JavaException IllegalArgumentException */
 export function parseApplicationId(text: string): ApplicationId {
   const [, timestamp, id] = /^application_(\d+)_(\d+)$/.exec(text) ?? [];
-  if (timestamp === undefined) {
-    const why = text.startsWith('application')
-      ? ''
-      : '. The valid ApplicationId should start with prefix application';
-    throw illegalArgument(`Invalid ApplicationId: ${text}${why}`);
-  }
+  if (timestamp === undefined) throw invalidId(text, 'application', 'ApplicationId');
   return { clusterTimestamp: Number(timestamp), id: Number(id) };
 }
 
 /** @throws JavaException IllegalArgumentException */
 export function parseAttemptId(text: string): AttemptId {
   const [, timestamp, id, attempt] = /^appattempt_(\d+)_(\d+)_(\d+)$/.exec(text) ?? [];
-  if (timestamp === undefined) {
-    const why = text.startsWith('appattempt')
-      ? ''
-      : '. The valid ApplicationAttemptId should start with prefix appattempt';
-    throw illegalArgument(`Invalid AppAttemptId: ${text}${why}`);
-  }
+  if (timestamp === undefined)
+    throw invalidId(text, 'appattempt', 'ApplicationAttemptId', 'AppAttemptId');
   return { clusterTimestamp: Number(timestamp), id: Number(id), attempt: Number(attempt) };
 }
 
 /** @throws JavaException IllegalArgumentException */
 export function parseContainerId(text: string): ContainerId {
   const found = /^container_(?:e(\d+)_)?(\d+)_(\d+)_(\d+)_(\d+)$/.exec(text);
-  if (!found) {
-    const why = text.startsWith('container')
-      ? ''
-      : '. The valid ContainerId should start with prefix container';
-    throw illegalArgument(`Invalid ContainerId: ${text}${why}`);
-  }
+  if (!found) throw invalidId(text, 'container', 'ContainerId');
   const [epoch = 0, clusterTimestamp = 0, id = 0, attempt = 0, container = 0] = found
     .slice(1)
     .map((digits) => Number(digits ?? 0));
   return { epoch, clusterTimestamp, id, attempt, container };
 }
 
-export function applicationOf(attemptOrContainer: AttemptId): string {
-  return applicationIdText(attemptOrContainer);
+function invalidId(text: string, prefix: string, kind: string, shortKind = kind): Error {
+  const hint = `. The valid ${kind} should start with prefix ${prefix}`;
+  return illegalArgument(`Invalid ${shortKind}: ${text}${text.startsWith(prefix) ? '' : hint}`);
 }

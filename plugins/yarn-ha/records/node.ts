@@ -40,9 +40,5 @@ export interface QueueInfo {
   readonly capacity: number;
   readonly maximumCapacity: number;
   readonly currentCapacity: number;
-  readonly applications: readonly ApplicationSummary[];
-}
-
-interface ApplicationSummary {
-  readonly applicationId: string;
+  readonly applications: readonly { readonly applicationId: string }[];
 }

@@ -1,6 +1,6 @@
 /**
  * `RMActiveServices`: everything that runs only in the active ResourceManager: the state store, the
- * scheduler, and the ports for nodes, ApplicationMasters and clients. Each activation makes them anew.
+ * scheduler, and the ports for nodes, ApplicationMasters and clients. Each activation creates them anew.
  */
 
 import {
@@ -9,7 +9,6 @@ import {
   DaemonLoop,
   type DaemonProcess,
   type JavaException,
-  type NetAddress,
   RackMapping,
   RpcServer,
   rpcActivity,
@@ -38,7 +37,7 @@ import type { ServiceContext } from './service-context.ts';
 import { TokenRenewer } from './token-renewer.ts';
 
 const LOGGER = 'resourcemanager.ResourceManager';
-/** What the JVM needs on an idle machine to start these services. */
+/** The time that a JVM on an idle machine needs to start these services. */
 const STARTUP = { minMs: 300, maxMs: 450 };
 
 export interface ActivationOptions {
@@ -62,7 +61,6 @@ export class ActiveServices {
 
   private readonly nodeMonitor: LivenessMonitor;
   private readyAt = Number.POSITIVE_INFINITY;
-  private epoch = 0;
 
   constructor(
     private readonly process: DaemonProcess,
@@ -71,14 +69,13 @@ export class ActiveServices {
     const { conf, log, sys } = process;
     const { id, backend, hosts, settings } = options;
     const clusterTimestamp = sys.clock.wall();
+    const tokenKey = yarnKeys['yarn.resourcemanager.rm.container-allocation.expiry-interval-ms'];
     const scheduler = new Scheduler(
       {
         sys,
         log,
         rmIdentifier: clusterTimestamp,
-        tokenMs: conf.read(
-          yarnKeys['yarn.resourcemanager.rm.container-allocation.expiry-interval-ms'],
-        ),
+        tokenMs: conf.read(tokenKey),
         masterAllocated: (attemptId, container) => {
           const application = this.applicationOf(attemptId);
           application?.ranOn.add(container.nodeId);
@@ -90,26 +87,21 @@ export class ActiveServices {
     );
     const nodes = new Nodes(process, scheduler);
     const random = sys.random('RMContainerTokenSecretManager');
-    const store = new RMStateStore(
-      process,
-      backend,
-      {
-        masterKeyId: random.int(1, 2 ** 31 - 1),
-        clusterTimestamp,
-        password: () => random.bytes(20),
-        addressOf: (host) => addressOf(sys, host) ?? host,
-      },
-      (why) => options.storeFailed(this, why),
+    const secrets = {
+      masterKeyId: random.int(1, 2 ** 31 - 1),
+      clusterTimestamp,
+      password: () => random.bytes(20),
+      addressOf: (host: string) => addressOf(sys, host) ?? host,
+    };
+    const store = new RMStateStore(process, backend, secrets, (why) =>
+      options.storeFailed(this, why),
     );
     const web = addressOfRM(conf, 'yarn.resourcemanager.webapp.address', id);
-    const services = this;
     this.context = {
       process,
       webAddress: `${web.host}:${web.port}`,
       clusterTimestamp,
-      get epoch() {
-        return services.epoch;
-      },
+      epoch: 0,
       masters: new LivenessMonitor(
         process,
         yarnKeys['yarn.am.liveness-monitor.expiry-interval-ms'],
@@ -146,7 +138,7 @@ export class ActiveServices {
     const recovers = conf.read(yarnKeys['yarn.resourcemanager.recovery.enabled']);
     if (recovers) {
       log.info(LOGGER, 'Recovery started');
-      this.epoch = await store.open();
+      this.context.epoch = await store.open();
       await this.recover();
       log.info(LOGGER, 'Recovery ended');
       await store.storeKeys();
@@ -157,7 +149,7 @@ export class ActiveServices {
       this.readyAt = sys.clock.monotonic() + (keepsWork ? conf.read(wait) : 0);
     } else this.readyAt = sys.clock.monotonic();
     const applications = [...this.applications.keys()];
-    sys.observe('yarn-ha/activated', { epoch: this.epoch, recovers, applications });
+    sys.observe('yarn-ha/activated', { epoch: this.context.epoch, recovers, applications });
     await sys.sleep(sys.random('RMActiveServices').int(STARTUP.minMs, STARTUP.maxMs));
     this.serve('yarn.resourcemanager.resource-tracker.address', RESOURCE_TRACKER, this.tracker);
     const masters = new ApplicationMasterService(this.context);
@@ -182,8 +174,7 @@ export class ActiveServices {
   }
 
   private serve(key: AddressKey, protocol: string, service: object): void {
-    const address: NetAddress = addressOfRM(this.process.conf, key, this.options.id);
-    const { host, port } = address;
+    const { host, port } = addressOfRM(this.process.conf, key, this.options.id);
     const server = new RpcServer(this.process.sys, { name: host, port, bind: host, handlers: 50 });
     server.serve(protocol, service);
     server.start();
@@ -214,9 +205,7 @@ export class ActiveServices {
     const { scheduler } = this.context;
     const { containerId } = live.container;
     scheduler.complete(containerId, status.exitStatus);
-    const attempt = this.applicationOf(live.attemptId)?.attempts.find(
-      ({ attemptId }) => attemptId === live.attemptId,
-    );
+    const attempt = this.applicationOf(live.attemptId)?.attempt(live.attemptId);
     if (attempt?.master?.containerId !== containerId) return scheduler.report(live, status);
     attempt.masterEnded(status);
   }

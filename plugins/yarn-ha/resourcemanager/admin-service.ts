@@ -8,7 +8,6 @@ import {
   JAVA,
   JavaException,
   type RequestSource,
-  type RpcCall,
   type Served,
 } from '../../hadoop-common/api.ts';
 import { yarnException } from '../protocols/exceptions.ts';
@@ -19,8 +18,8 @@ import type { Graceful } from './resource-tracker-service.ts';
 type Administration = Served<ResourceManagerAdministrationProtocol>;
 type Change = { readonly source: RequestSource };
 
-/** The ResourceManager, as its administrators need it. */
-interface Managed {
+/** The members of the ResourceManager that this service uses. */
+interface ManagedResourceManager {
   readonly id: string | undefined;
   readonly state: HAServiceState;
   readonly isAutomatic: boolean;
@@ -35,7 +34,7 @@ interface Managed {
 
 export class AdminService implements Served<HAServiceProtocol>, Administration {
   constructor(
-    private readonly manager: Managed,
+    private readonly manager: ManagedResourceManager,
     private readonly process: HadoopProcess,
   ) {}
 
@@ -101,17 +100,16 @@ export class AdminService implements Served<HAServiceProtocol>, Administration {
     );
   };
   refreshClusterMaxPriority = () => this.whenActive();
-  getGroupsForUser = ({ user }: { user: string }, _call: RpcCall) => [user];
+  getGroupsForUser = ({ user }: { user: string }) => [user];
 
   /** @throws StandbyException */
-  private whenActive(task: () => void = () => {}): null {
+  private whenActive(task: () => void = () => {}): void {
     if (this.manager.state !== 'active') {
       const name = this.manager.id === undefined ? '' : ` ${this.manager.id}`;
       throw new JavaException(JAVA.standby, `ResourceManager${name} is not Active!`);
     }
     try {
       task();
-      return null;
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       this.process.log.warn('resourcemanager.AdminService', 'Exception in a refresh', error);

@@ -1,40 +1,35 @@
-/** `ApplicationMasterService`: ApplicationMasters register, ask for containers, and say that they are done. */
+/** `ApplicationMasterService`: ApplicationMasters register, ask for containers, and unregister. */
 
 import { JavaException, type Served } from '../../hadoop-common/api.ts';
-import type {
-  ApplicationMasterProtocol,
-  ResourceRequest,
-} from '../protocols/application-master-protocol.ts';
+import type { ApplicationMasterProtocol } from '../protocols/application-master-protocol.ts';
 import { YARN } from '../protocols/exceptions.ts';
 import { EXIT } from '../records/container.ts';
 import { applicationIdText, parseAttemptId } from '../records/ids.ts';
-import type { Resource } from '../records/resource.ts';
 import type { Application } from './application.ts';
 import type { Attempt } from './attempt.ts';
 import type { ServiceContext } from './service-context.ts';
 
 const LOGGER = 'resourcemanager.DefaultAMSProcessor';
+type Protocol = Served<ApplicationMasterProtocol>;
 
-export class ApplicationMasterService implements Served<ApplicationMasterProtocol> {
+export class ApplicationMasterService implements Protocol {
   constructor(private readonly context: ServiceContext) {}
 
-  registerApplicationMaster: Served<ApplicationMasterProtocol>['registerApplicationMaster'] = (
-    params,
-  ) => {
+  registerApplicationMaster: Protocol['registerApplicationMaster'] = (params) => {
     const { attemptId, host, rpcPort, trackingUrl } = params;
     const { application, attempt } = this.find(attemptId);
     if (attempt.state === 'RUNNING') {
       const message = `Application Master is already registered : ${application.applicationId}`;
       throw new JavaException(YARN.invalidMasterRequest, message);
     }
-    this.context.masters.heard(attemptId);
+    this.context.masters.renew(attemptId);
     this.context.process.log.info(LOGGER, `AM registration ${attemptId}`);
     attempt.registered(host, rpcPort, trackingUrl);
     const { queue } = application.submission;
     return { maximumCapability: this.context.scheduler.sizes.most, queue };
   };
 
-  allocate: Served<ApplicationMasterProtocol>['allocate'] = (params) => {
+  allocate: Protocol['allocate'] = (params) => {
     const { attemptId, responseId, progress, asks, releases } = params;
     const { application, attempt } = this.find(attemptId);
     const { applicationId } = application;
@@ -43,14 +38,15 @@ export class ApplicationMasterService implements Served<ApplicationMasterProtoco
       this.context.process.log.info(LOGGER, message);
       throw new JavaException(YARN.notRegistered, message);
     }
-    this.context.masters.heard(attemptId);
+    this.context.masters.renew(attemptId);
     const { sent } = attempt.scheduled;
     if (sent?.answer.responseId === responseId + 1) return sent.answer;
     for (const { nodeId, status } of sent?.ended ?? [])
       this.context.nodes.forget(nodeId, status.containerId);
     attempt.progress = progress;
     const { containerEnded, scheduler } = this.context;
-    attempt.scheduled.ask(asks.map((ask) => ({ ...ask, resource: this.normalized(ask) })));
+    const { sizes } = scheduler;
+    attempt.scheduled.ask(asks.map((ask) => ({ ...ask, resource: sizes.normalize(ask.resource) })));
     for (const containerId of releases) {
       const live = scheduler.containerOf(containerId);
       if (!live) continue;
@@ -59,37 +55,29 @@ export class ApplicationMasterService implements Served<ApplicationMasterProtoco
       const status = { containerId, state: 'COMPLETE', exitStatus: EXIT.aborted } as const;
       containerEnded(live, { ...status, diagnostics });
     }
-    const { allocated, completed: ended } = attempt.scheduled;
-    attempt.scheduled.allocated = [];
-    attempt.scheduled.completed = [];
+    const allocated = attempt.scheduled.allocated.splice(0);
+    const ended = attempt.scheduled.completed.splice(0);
     for (const { containerId, nodeId } of allocated) {
       const live = scheduler.containerOf(containerId);
       if (live) scheduler.acquire(live);
       application.ranOn.add(nodeId);
     }
     const completed = ended.map(({ status }) => status);
-    const answer = {
-      responseId: responseId + 1,
-      allocated,
-      completed,
-      headroom: scheduler.headroom,
-    };
+    const { headroom } = scheduler;
+    const answer = { responseId: responseId + 1, allocated, completed, headroom };
     attempt.scheduled.sent = { answer, ended };
     return answer;
   };
 
-  finishApplicationMaster: Served<ApplicationMasterProtocol>['finishApplicationMaster'] = (
-    params,
-  ) => {
+  finishApplicationMaster: Protocol['finishApplicationMaster'] = (params) => {
     const { attemptId, finalStatus, diagnostics, trackingUrl } = params;
-    // Also for an attempt that ended before a failover, and does not know it yet.
+    // The attempt may have ended before a failover, without its master getting the answer.
     const ended = this.context.applications.get(applicationIdText(parseAttemptId(attemptId)));
     if (ended?.isFinalStored) return { isUnregistered: true };
     if (ended?.current?.attemptId === attemptId && ended.current.final?.state === 'FINISHED')
       return { isUnregistered: false };
     const { application, attempt } = this.find(attemptId);
-    this.context.masters.heard(attemptId);
-
+    this.context.masters.renew(attemptId);
     if (attempt.state !== 'RUNNING') {
       const message = `Application Master is trying to unregister before registering for: ${application.applicationId}`;
       throw new JavaException(YARN.notRegistered, message);
@@ -108,9 +96,5 @@ export class ApplicationMasterService implements Served<ApplicationMasterProtoco
     }
     const message = `Application attempt ${attemptId} doesn't exist in ApplicationMasterService cache.`;
     throw new JavaException(YARN.attemptNotFound, message);
-  }
-
-  private normalized({ resource }: ResourceRequest): Resource {
-    return this.context.scheduler.sizes.normalize(resource);
   }
 }

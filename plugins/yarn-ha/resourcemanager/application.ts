@@ -1,4 +1,4 @@
-/** An application, its attempts, and its way into and out of the state store. */
+/** `RMAppImpl`: the state machine of an application, with its attempts and its recovery. */
 
 import { JavaException } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
@@ -16,6 +16,8 @@ import { queueNamed } from './scheduler/queues.ts';
 import { usageOf } from './scheduler/usage.ts';
 
 const LOGGER = 'rmapp.RMAppImpl';
+const QUEUE_INVALID =
+  'org.apache.hadoop.yarn.server.resourcemanager.scheduler.QueueInvalidException';
 
 // biome-ignore format: a table
 const TABLE = table(
@@ -39,12 +41,12 @@ type Final = NonNullable<StoredApplication['final']>;
 
 export class Application implements AttemptOwner {
   readonly attempts: Attempt[] = [];
-  /** Nodes that ran its containers, and clean up after it. */
+  /** The nodes that ran its containers, and must clean up when it ends. */
   readonly ranOn = new Set<string>();
   private readonly life = new Lifecycle(TABLE, 'NEW');
-  /** Of a request to kill it. */
+  /** The diagnostics of the request to kill it. */
   private killedBecause: string | undefined;
-  /** What clients see while a final state is being saved. */
+  /** The state that clients see, which lags while a final state is being saved. */
   private shown: ApplicationState = 'NEW';
   private final: Final | undefined;
   private launchTime = 0;
@@ -74,11 +76,15 @@ export class Application implements AttemptOwner {
     return this.attempts.at(-1);
   }
 
+  attempt(attemptId: string): Attempt | undefined {
+    return this.attempts.find((attempt) => attempt.attemptId === attemptId);
+  }
+
   get isFinal(): boolean {
     return this.state === 'FINISHED' || this.state === 'FAILED' || this.state === 'KILLED';
   }
 
-  /** Whether its end is in the state store, so that its ApplicationMaster may go. */
+  /** Whether its final state is in the state store, so that its ApplicationMaster may exit. */
   get isFinalStored(): boolean {
     return this.isFinal || this.state === 'FINISHING';
   }
@@ -103,14 +109,11 @@ export class Application implements AttemptOwner {
   private admit(): void {
     this.move('SUBMITTED', 'APP_NEW_SAVED');
     const refused = this.refusal();
-    if (refused !== undefined) {
-      this.reject(refused);
-      return;
-    }
+    if (refused !== undefined) return this.reject(refused);
     const text = `Accepted application ${this.applicationId} from user: ${this.user}, in queue: ${this.submission.queue}`;
     this.context.process.log.info('capacity.CapacityScheduler', text);
     this.move('ACCEPTED', 'APP_ACCEPTED');
-    this.tryAgain();
+    this.startAttempt();
   }
 
   private reject(why: string): void {
@@ -127,7 +130,7 @@ export class Application implements AttemptOwner {
     return found.state === 'STOPPED' ? stopped : undefined;
   }
 
-  private tryAgain(): void {
+  private startAttempt(): void {
     const attempt = new Attempt(this.context, this, (this.current?.number ?? 0) + 1);
     this.attempts.push(attempt);
     const text = `Registering app attempt : ${attempt.attemptId}`;
@@ -149,7 +152,7 @@ export class Application implements AttemptOwner {
 
   attemptUnregistered(attempt: Attempt): void {
     this.life.on('ATTEMPT_UNREGISTERED', {
-      store: () => this.end('FINISHING', 'ATTEMPT_UNREGISTERED', lastWordsOf(attempt)),
+      store: () => this.end('FINISHING', 'ATTEMPT_UNREGISTERED', finalDiagnostics(attempt)),
     });
   }
 
@@ -162,7 +165,7 @@ export class Application implements AttemptOwner {
       this.life.on('ATTEMPT_FAILED', { killed, retry: () => this.attemptFailed(attempt) });
     else {
       this.life.on('ATTEMPT_FINISHED', {
-        store: () => this.end('FINISHED', event, lastWordsOf(attempt)),
+        store: () => this.end('FINISHED', event, finalDiagnostics(attempt)),
         finish: () => {
           this.move('FINISHED', event);
           this.cleanUp();
@@ -174,26 +177,22 @@ export class Application implements AttemptOwner {
   private attemptFailed(attempt: Attempt): void {
     const { process } = this.context;
     const { failures, mostAttempts: most } = this;
-    process.log.info(
-      LOGGER,
-      `The number of failed attempts is ${failures}. The max attempts is ${most}`,
-    );
-    const isAllowed = failures < most || isMutantOn(process.sys, 'ignore-attempt-limit');
-    if (isAllowed) {
+    const text = `The number of failed attempts is ${failures}. The max attempts is ${most}`;
+    process.log.info(LOGGER, text);
+    if (failures < most || isMutantOn(process.sys, 'ignore-attempt-limit')) {
       this.move('ACCEPTED', 'ATTEMPT_FAILED');
-      this.tryAgain();
-      return;
+      return this.startAttempt();
     }
     const why = `Application ${this.applicationId} failed ${failures} times due to ${attempt.diagnostics}. Failing the application.`;
     void this.end('FAILED', 'ATTEMPT_FAILED', why);
   }
 
-  /** Failed attempts that count. */
+  /** The number of failed attempts that count towards the limit. */
   get failures(): number {
     return this.attempts.filter(({ isToBlame }) => isToBlame).length;
   }
 
-  /** Its own limit, up to the largest that the ResourceManager allows. */
+  /** The limit of attempts that it asked for, capped by the ResourceManager's limit. */
   get mostAttempts(): number {
     const { conf } = this.context.process;
     const usual = conf.read(yarnKeys['yarn.resourcemanager.am.max-attempts']);
@@ -212,7 +211,7 @@ export class Application implements AttemptOwner {
     });
   }
 
-  /** Stores the end. `FINISHING` is an end whose ApplicationMaster still runs. */
+  /** Stores the final state. In `FINISHING`, the ApplicationMaster still runs. */
   private async end(
     to: Final['state'] | 'FINISHING',
     event: string,
@@ -221,7 +220,7 @@ export class Application implements AttemptOwner {
     const { process, store } = this.context;
     const state = to === 'FINISHING' ? 'FINISHED' : to;
     this.final = { state, diagnostics, finishTime: process.sys.clock.wall() };
-    this.sayFinal(to);
+    process.log.info(LOGGER, `Updating application ${this.applicationId} with final state: ${to}`);
     this.move('FINAL_SAVING', event);
     await store.storeApplication(this.stored, false);
     if (to === 'FAILED') process.log.info(LOGGER, diagnostics ?? '');
@@ -244,25 +243,15 @@ export class Application implements AttemptOwner {
     this.final = runsAgain ? undefined : application.final;
     this.launchTime = application.launchTime ?? 0;
     const known = application.final?.state ?? 'NONE';
-    const count = attempts.length;
-    log.info(
-      LOGGER,
-      `Recovering app: ${this.applicationId} with ${count} attempts and final state = ${known}`,
-    );
+    const text = `Recovering app: ${this.applicationId} with ${attempts.length} attempts and final state = ${known}`;
+    log.info(LOGGER, text);
     for (const stored of attempts) {
-      const attempt = new Attempt(
-        this.context,
-        this,
-        parseAttemptId(stored.attemptId).attempt,
-        stored.startTime,
-      );
+      const number = parseAttemptId(stored.attemptId).attempt;
+      const attempt = new Attempt(this.context, this, number, stored.startTime);
       this.attempts.push(attempt);
       attempt.recover(stored);
     }
-    if (this.final) {
-      this.move(this.final.state, 'RECOVER');
-      return;
-    }
+    if (this.final) return this.move(this.final.state, 'RECOVER');
     void this.context.tokens.recover(this.submission);
     const { current } = this;
     const lost = this.lostQueue();
@@ -271,11 +260,11 @@ export class Application implements AttemptOwner {
     if (lost !== undefined) this.kill(lost);
     else if (!current || runsAgain) {
       if (!current) this.move('ACCEPTED', 'APP_ACCEPTED');
-      this.tryAgain();
+      this.startAttempt();
     }
   }
 
-  /** Why this ResourceManager has no queue for it. @throws JavaException with `application.fail-fast` */
+  /** The reason to kill it if its queue is gone. @throws JavaException with `application.fail-fast` */
   private lostQueue(): string | undefined {
     const { queues, limits } = this.context.scheduler;
     const { queue } = this.submission;
@@ -283,10 +272,7 @@ export class Application implements AttemptOwner {
     if (found?.children.length === 0) return undefined;
     if (limits.failsFast) {
       const text = `Queue named ${queue} ${found ? 'is no longer a leaf queue' : 'missing'} during application recovery.`;
-      throw new JavaException(
-        'org.apache.hadoop.yarn.server.resourcemanager.scheduler.QueueInvalidException',
-        text,
-      );
+      throw new JavaException(QUEUE_INVALID, text);
     }
     const why = found ? 'is no longer a leaf queue' : 'no longer exists';
     return `Application killed on recovery as it was submitted to queue ${queue} which ${why} after restart.`;
@@ -305,7 +291,7 @@ export class Application implements AttemptOwner {
       user: this.user,
       queue: submission.queue,
       priority: submission.priority,
-      ...(submission.tags && { tags: submission.tags }),
+      tags: submission.tags,
       state,
       finalStatus: this.finalStatus,
       progress: state === 'FINISHED' ? 1 : (current?.progress ?? 0),
@@ -343,19 +329,7 @@ export class Application implements AttemptOwner {
 
   get stored(): StoredApplication {
     const { submission, user, submitTime, startTime, launchTime, final } = this;
-    return {
-      submission,
-      user,
-      submitTime,
-      startTime,
-      ...(launchTime > 0 && { launchTime }),
-      ...(final && { final }),
-    };
-  }
-
-  private sayFinal(state: string): void {
-    const text = `Updating application ${this.applicationId} with final state: ${state}`;
-    this.context.process.log.info(LOGGER, text);
+    return { submission, user, submitTime, startTime, launchTime: launchTime || undefined, final };
   }
 
   private move(to: State, event: string): void {
@@ -373,8 +347,8 @@ export class Application implements AttemptOwner {
   }
 }
 
-/** What an ApplicationMaster has said at its end. Most say nothing of a success. */
-function lastWordsOf({ final }: Attempt): string | undefined {
+/** The diagnostics of an ApplicationMaster at its end. Empty ones are left out unless it has failed. */
+function finalDiagnostics({ final }: Attempt): string | undefined {
   return final?.status === 'SUCCEEDED' || final?.status === 'UNDEFINED'
     ? final.diagnostics || undefined
     : final?.diagnostics;

@@ -1,4 +1,4 @@
-/** One try to run an application, from its container to its final state. */
+/** `RMAppAttemptImpl`: the state machine of one attempt to run an application. */
 
 import { JavaException } from '../../hadoop-common/api.ts';
 import type { StateOf } from '../lifecycle.ts';
@@ -13,7 +13,7 @@ import { SchedulerAttempt } from './scheduler/scheduler-attempt.ts';
 
 const LOGGER = 'attempt.RMAppAttemptImpl';
 const NONE = 'N/A';
-/** Ends of a container that are not the application's fault. */
+/** Exit statuses that are not the application's fault. */
 const EXCUSED: readonly number[] = [EXIT.aborted, EXIT.killedByResourceManager];
 
 // biome-ignore format: a table
@@ -37,13 +37,13 @@ const TABLE = table(
 type State = StateOf<typeof TABLE>;
 type Final = NonNullable<StoredAttempt['final']>;
 
-/** The application, as its attempts need it. */
+/** The members of an application that its attempts use. */
 export interface AttemptOwner {
   readonly submission: Submission;
   readonly submitTime: number;
   readonly user: string;
   readonly queuePath: string;
-  /** Failed attempts that count, and their limit. */
+  /** The number of failed attempts that count towards the limit, and that limit. */
   readonly failures: number;
   readonly mostAttempts: number;
   launched(): void;
@@ -55,8 +55,6 @@ export interface AttemptOwner {
 export class Attempt {
   readonly attemptId: string;
   readonly scheduled: SchedulerAttempt;
-  readonly startTime: number;
-
   master: Container | undefined;
   host = NONE;
   rpcPort = -1;
@@ -71,21 +69,17 @@ export class Attempt {
     private readonly context: RMContext,
     readonly application: AttemptOwner,
     readonly number: number,
-    startTime = context.process.sys.clock.wall(),
+    readonly startTime = context.process.sys.clock.wall(),
   ) {
     const { submission, user, queuePath } = application;
     const id = parseApplicationId(submission.applicationId);
     this.attemptId = attemptIdText({ ...id, attempt: number });
-    this.startTime = startTime;
-    const { priority, resource } = submission;
-    const { epoch } = context;
     this.scheduled = new SchedulerAttempt(
       this.attemptId,
       queuePath,
       user,
-      priority,
-      resource,
-      epoch,
+      submission,
+      context.epoch,
     );
   }
 
@@ -93,7 +87,7 @@ export class Attempt {
     return this.life.state;
   }
 
-  /** Its end is decided, and its ApplicationMaster is not wanted any more. */
+  /** Whether its final state is decided, and its ApplicationMaster no longer wanted. */
   get isFinal(): boolean {
     return this.final !== undefined && this.state !== 'FINISHING';
   }
@@ -128,11 +122,8 @@ export class Attempt {
   }
 
   private async launch(container: Container): Promise<void> {
-    const {
-      application,
-      attemptId,
-      context: { process, masters },
-    } = this;
+    const { application, attemptId } = this;
+    const { process, masters } = this.context;
     const { submission, submitTime, user } = application;
     this.move('ALLOCATED', 'ATTEMPT_NEW_SAVED');
     process.log.info('amlauncher.AMLauncher', `Launching master${attemptId}`);
@@ -148,7 +139,7 @@ export class Attempt {
     this.life.on('LAUNCHED', {
       note: () => application.launched(),
       watch: () => {
-        masters.heard(attemptId);
+        masters.renew(attemptId);
         this.move('LAUNCHED', 'LAUNCHED');
         application.launched();
       },
@@ -169,13 +160,13 @@ export class Attempt {
     });
   }
 
-  /** The ApplicationMaster says that it is done; its container ends a little later. */
+  /** Called when the ApplicationMaster unregisters. Its container ends a little later. */
   unregistered(status: FinalStatus, diagnostics: string, trackingUrl: string): void {
     this.life.on('UNREGISTERED', {
       store: async () => {
-        const final = this.finalOf('FINISHED', { diagnostics, exitStatus: EXIT.invalid, status });
-        this.final = { ...final, trackingUrl: trackingUrl || this.pageUrl };
-        this.sayFinal('FINISHING', EXIT.invalid);
+        const final = this.finalOf('FINISHED', diagnostics, EXIT.invalid);
+        this.final = { ...final, status, trackingUrl: trackingUrl || this.pageUrl };
+        this.logFinal('FINISHING', EXIT.invalid);
         this.move('FINAL_SAVING', 'UNREGISTERED');
         const saved = this.save();
         this.application.attemptUnregistered(this);
@@ -220,8 +211,8 @@ export class Attempt {
     exitStatus: number = EXIT.invalid,
   ): Promise<void> {
     this.diagnostics = diagnostics;
-    this.final = this.finalOf(state, { diagnostics, exitStatus });
-    this.sayFinal(state, exitStatus);
+    this.final = this.finalOf(state, diagnostics, exitStatus);
+    this.logFinal(state, exitStatus);
     this.move('FINAL_SAVING', event);
     await this.save();
     this.conclude(state, 'ATTEMPT_UPDATE_SAVED');
@@ -234,28 +225,20 @@ export class Attempt {
     this.application.attemptFinished(this);
   }
 
-  private finalOf(
-    state: Final['state'],
-    how: {
-      readonly diagnostics: string;
-      readonly exitStatus: number;
-      readonly status?: FinalStatus;
-    },
-  ): Final {
+  private finalOf(state: Final['state'], diagnostics: string, exitStatus: number): Final {
     const { memorySeconds, vcoreSeconds, started } = this.scheduled;
     return {
       state,
-      status: how.status,
       trackingUrl: this.pageUrl,
-      diagnostics: how.diagnostics,
-      exitStatus: how.exitStatus,
+      diagnostics,
+      exitStatus,
       finishTime: this.context.process.sys.clock.wall(),
       usage: { memorySeconds, vcoreSeconds },
       containers: started,
     };
   }
 
-  /** Gives back its containers; those that still run are stopped by their nodes. */
+  /** Releases its containers. Their nodes stop those that still run. */
   private release(): void {
     const { nodes, process, scheduler } = this.context;
     if (this.rpcPort >= 0 && this.state !== 'FINISHED') this.progress = 1;
@@ -286,7 +269,7 @@ export class Attempt {
     }
     this.context.scheduler.addAttempt(this.scheduled);
     this.move('LAUNCHED', 'RECOVER');
-    this.context.masters.heard(this.attemptId);
+    this.context.masters.renew(this.attemptId);
   }
 
   // --- reports -----------------------------------------------------------------------------------
@@ -296,7 +279,7 @@ export class Attempt {
     return `http://${this.context.webAddress}/cluster/app/${applicationId}`;
   }
 
-  /** The proxy leads to the ApplicationMaster, and later to what it named when it unregistered. */
+  /** The web proxy, which leads to the ApplicationMaster, and later to the URL that it gave when it unregistered. */
   get trackingUrl(): string {
     const { applicationId } = this.application.submission;
     if (this.final && this.final.state !== 'FINISHED') return this.final.trackingUrl;
@@ -323,7 +306,7 @@ export class Attempt {
 
   private stored(master: Container): StoredAttempt {
     const { attemptId, startTime, final } = this;
-    return { attemptId, master, startTime, ...(final && { final }) };
+    return { attemptId, master, startTime, final };
   }
 
   private async save(): Promise<void> {
@@ -332,17 +315,15 @@ export class Attempt {
     }
   }
 
-  private sayFinal(state: string, exitStatus: number): void {
+  private logFinal(state: string, exitStatus: number): void {
     const text = `Updating application attempt ${this.attemptId} with final state: ${state}, and exit status: ${exitStatus}`;
     this.context.process.log.info(LOGGER, text);
   }
 
   private move(to: State, event: string): void {
     const { log, sys } = this.context.process;
-    log.info(
-      LOGGER,
-      `${this.attemptId} State change from ${this.state} to ${to} on event = ${event}`,
-    );
+    const text = `${this.attemptId} State change from ${this.state} to ${to} on event = ${event}`;
+    log.info(LOGGER, text);
     this.life.state = to;
     sys.observe('yarn-ha/attempt', { attempt: this.attemptId, state: to });
   }

@@ -1,6 +1,6 @@
 /** `ClientRMService`: answers clients, on port 8032 and behind the web pages. */
 
-import { JAVA, JavaException, type RpcCall, type Served, userOf } from '../../hadoop-common/api.ts';
+import { JAVA, JavaException, type Served, userOf } from '../../hadoop-common/api.ts';
 import type { ApplicationClientProtocol } from '../protocols/application-client-protocol.ts';
 import { YARN, yarnException } from '../protocols/exceptions.ts';
 import type { ContainerReport } from '../records/container.ts';
@@ -13,8 +13,6 @@ import type { ServiceContext } from './service-context.ts';
 
 const LOGGER = 'resourcemanager.ClientRMService';
 type Protocol = Served<ApplicationClientProtocol>;
-/** Methods that need not know the caller; the web pages call them too. */
-type Plain = ApplicationClientProtocol;
 
 export class ClientRMService implements Protocol {
   private lastId = 0;
@@ -22,7 +20,7 @@ export class ClientRMService implements Protocol {
   constructor(
     private readonly context: ServiceContext,
     private readonly applications: Map<string, Application>,
-    private readonly mostCompleted: number,
+    private readonly maxCompleted: number,
   ) {}
 
   // --- applications --------------------------------------------------------------------------
@@ -40,38 +38,35 @@ export class ClientRMService implements Protocol {
     const { applicationId } = submission;
     if (this.applications.has(applicationId)) {
       process.log.info(LOGGER, `This is an earlier submitted application: ${applicationId}`);
-      return null;
+      return;
     }
     checkTags(submission.tags ?? []);
     const resource = scheduler.sizes.normalize(submission.resource);
     const now = process.sys.clock.wall();
     const own = { ...submission, queue: submission.queue || 'default', resource };
-    const user = userIn(call) ?? userOf(process.sys);
+    const { user } = call;
     const application = new Application(this.context, own, user, now, now);
     this.applications.set(applicationId, application);
     const id = Number(applicationId.slice(applicationId.lastIndexOf('_') + 1));
     process.log.info(LOGGER, `Application with id ${id} submitted by user ${user}`);
     void application.submit();
     this.forgetOldest();
-    return null;
   };
 
   /** Drops the oldest finished applications beyond the configured limit. */
   private forgetOldest(): void {
     const ended = [...this.applications.values()].filter(({ isFinal }) => isFinal);
-    for (const { applicationId } of ended.slice(
-      0,
-      Math.max(0, ended.length - this.mostCompleted),
-    )) {
+    const excess = Math.max(0, ended.length - this.maxCompleted);
+    for (const { applicationId } of ended.slice(0, excess)) {
       this.applications.delete(applicationId);
       void this.context.store.removeApplication(applicationId);
     }
   }
 
-  getApplicationReport: Plain['getApplicationReport'] = ({ applicationId }) =>
+  getApplicationReport: Protocol['getApplicationReport'] = ({ applicationId }) =>
     this.application(applicationId).report;
 
-  getApplications: Plain['getApplications'] = ({ states = [], types = [], tags = [] }) =>
+  getApplications: Protocol['getApplications'] = ({ states = [], types = [], tags = [] }) =>
     [...this.applications.values()]
       .map(({ report }) => report)
       .filter(({ state }) => states.length === 0 || states.includes(state))
@@ -87,18 +82,15 @@ export class ClientRMService implements Protocol {
       const message = `Trying to kill an absent application ${applicationId}`;
       throw new JavaException(YARN.applicationNotFound, message);
     }
-    const user = userIn(call) ?? userOf(this.context.process.sys);
-    const where = call?.address ? ` at ${call.address}` : '';
-    return { isKillCompleted: this.kill(application, `by user ${user}${where}`) };
+    const where = call.address ? ` at ${call.address}` : '';
+    return { isKillCompleted: this.kill(application, `by user ${call.user}${where}`) };
   };
 
   /** @returns whether the application has ended already */
   kill(application: Application, byWhom: string, diagnostics?: string): boolean {
     if (application.isFinalStored) return true;
     const why = diagnostics ? ` with diagnostic message: ${diagnostics}` : '';
-    application.kill(
-      `Application ${application.submission.applicationId} was killed ${byWhom}${why}`,
-    );
+    application.kill(`Application ${application.applicationId} was killed ${byWhom}${why}`);
     return false;
   }
 
@@ -115,7 +107,6 @@ export class ClientRMService implements Protocol {
     if (application.current) this.context.scheduler.move(application.current.scheduled, found);
     application.submission = { ...application.submission, queue };
     void this.context.store.storeApplication(application.stored, false);
-    return null;
   };
 
   /** The cluster's highest priority is 0, as by default. */
@@ -124,7 +115,7 @@ export class ClientRMService implements Protocol {
 
   // --- attempts and containers -----------------------------------------------------------------
 
-  getApplicationAttempts: Plain['getApplicationAttempts'] = ({ applicationId }) =>
+  getApplicationAttempts: Protocol['getApplicationAttempts'] = ({ applicationId }) =>
     this.application(applicationId).attempts.map(({ report }) => report);
 
   getApplicationAttemptReport: Protocol['getApplicationAttemptReport'] = ({ attemptId }) =>
@@ -133,7 +124,6 @@ export class ClientRMService implements Protocol {
   failApplicationAttempt: Protocol['failApplicationAttempt'] = ({ attemptId }) => {
     const user = userOf(this.context.process.sys);
     this.attempt(attemptId).failed(`Attempt failed by user ${user}`);
-    return null;
   };
 
   getContainers: Protocol['getContainers'] = ({ attemptId }) => {
@@ -152,9 +142,9 @@ export class ClientRMService implements Protocol {
 
   // --- the cluster ---------------------------------------------------------------------------------
 
-  getClusterNodes: Plain['getClusterNodes'] = ({ states }) => this.context.nodes.reports(states);
+  getClusterNodes: Protocol['getClusterNodes'] = ({ states }) => this.context.nodes.reports(states);
 
-  getQueueInfo: Plain['getQueueInfo'] = ({ queue }) => {
+  getQueueInfo: Protocol['getQueueInfo'] = ({ queue }) => {
     const { scheduler } = this.context;
     const found = queueNamed(scheduler.queues, queue);
     if (!found) return null;
@@ -183,7 +173,7 @@ export class ClientRMService implements Protocol {
 
   private attempt(attemptId: string): Attempt {
     const id = applicationIdText(parseAttemptId(attemptId));
-    const found = this.application(id).attempts.find((attempt) => attempt.attemptId === attemptId);
+    const found = this.application(id).attempt(attemptId);
     if (found) return found;
     const message = `ApplicationAttempt with id '${attemptId}' doesn't exist in RM.`;
     throw new JavaException(YARN.attemptNotFound, message);
@@ -203,11 +193,6 @@ function checkTags(tags: readonly string[]): void {
     (long && `Tag ${long} is too long, maximum allowed length of a tag is ${TAG_LENGTH}`) ||
     (strange && `A tag can only have ASCII characters! Invalid tag - ${strange}`);
   if (problem) throw yarnException(`${JAVA.illegalArgument}: ${problem}`);
-}
-
-/** The caller; undefined for the web pages, which call without RPC. */
-function userIn(call: RpcCall | undefined): string | undefined {
-  return call?.user;
 }
 
 function reportOf({ application }: Attempt, live: LiveContainer): ContainerReport {

@@ -1,6 +1,6 @@
 /**
- * Nodes that leave when their work is done (`DecommissioningNodesWatcher`): they get no new containers,
- * and stay until the applications whose containers they had have ended.
+ * `DecommissioningNodesWatcher`: a decommissioning node gets no new containers, and stays until the
+ * applications that had containers on it have ended.
  */
 
 import { applicationIdText, parseContainerId } from '../records/ids.ts';
@@ -27,7 +27,8 @@ export class Decommissioning {
       if (known?.timeoutMs === timeoutMs && known) {
         process.log.info(LOGGER, `No action for ${which}`);
       } else if (known) {
-        process.log.info(LOGGER, `Update ${which} timeout to be ${secondsOf(timeoutMs)}`);
+        const seconds = timeoutMs === undefined ? -1 : timeoutMs / 1_000;
+        process.log.info(LOGGER, `Update ${which} timeout to be ${seconds}`);
         known.timeoutMs = timeoutMs;
       } else {
         process.log.info(LOGGER, `Gracefully decommission ${which}`);
@@ -51,7 +52,7 @@ export class Decommissioning {
     }
   }
 
-  /** Called with each heartbeat. */
+  /** Whether the node may leave now. Called with each heartbeat. */
   isReady(node: RMNode): boolean {
     const leaving = this.leaving.get(node);
     if (!leaving || node.state !== 'DECOMMISSIONING') return false;
@@ -74,10 +75,6 @@ export class Decommissioning {
 interface Leaving {
   readonly sinceMs: number;
   timeoutMs: number | undefined;
-  /** Those that have not ended; others may still read what their containers wrote here. */
+  /** Running applications that had containers here, whose output other containers may still read. */
   readonly applications: Set<string>;
-}
-
-function secondsOf(timeoutMs: number | undefined): number {
-  return timeoutMs === undefined ? -1 : timeoutMs / 1_000;
 }

@@ -1,6 +1,6 @@
 /**
- * `ActiveStandbyElectorBasedElectorService`: the elector inside the ResourceManager. Without contact to
- * ZooKeeper for the time of a session, the ResourceManager steps down by itself.
+ * `ActiveStandbyElectorBasedElectorService`: the elector inside the ResourceManager. After a session
+ * time-out without contact to ZooKeeper, the ResourceManager steps down by itself.
  */
 
 import type { Timer } from '../../../core/plugin/index.ts';
@@ -42,10 +42,8 @@ export class EmbeddedElector {
           await service.transitionToActive();
         } catch (error) {
           if (!(error instanceof JavaException)) throw error;
-          throw new JavaException(
-            JAVA.serviceFailed,
-            `RM could not transition to Active\n${error.text}`,
-          );
+          const text = `RM could not transition to Active\n${error.text}`;
+          throw new JavaException(JAVA.serviceFailed, text);
         }
       },
       becomeStandby: () => {
@@ -72,7 +70,7 @@ export class EmbeddedElector {
     return this.elector.exclusively(() => this.elector.joinElection(this.info));
   }
 
-  /** Leaves cleanly: the breadcrumb is deleted, and another one can win at once. */
+  /** Leaves the election and deletes the breadcrumb, so that another ResourceManager can win at once. */
   quit(): Promise<void> {
     this.stepDown?.cancel();
     return this.elector.exclusively(() => this.elector.quitElection(false));

@@ -1,4 +1,4 @@
-/** The files with the hosts that may register, and those that may not. */
+/** `NodesListManager`: the include and exclude files, which decide the hosts that may register. */
 
 import { SystemError } from '../../../core/plugin/index.ts';
 import type { HadoopProcess } from '../../hadoop-common/api.ts';
@@ -27,7 +27,7 @@ export class HostLists {
     }
   }
 
-  /** Takes the names of the files from the present `yarn-site.xml`. @throws JavaException */
+  /** Reads `yarn-site.xml` again for the names of the files, and then the files. @throws JavaException */
   refresh(): void {
     const { log, sys } = this.process;
     const conf = Configuration.load(sys, YARN_SITE);
@@ -44,7 +44,7 @@ export class HostLists {
     return (this.included.size === 0 || isIn(this.included)) && !isIn(this.excluded);
   }
 
-  /** Words, with `#` for comments; or, in a file `*.xml`, the elements `name`. */
+  /** The format is host names with `#` comments or, in a file `*.xml`, `<name>` elements. */
   private read(path: string): ReadonlySet<string> {
     if (path === '') return new Set();
     try {
@@ -59,10 +59,8 @@ export class HostLists {
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       if (error.code === 'EISDIR') throw new JavaException(JAVA.io, 'Is a directory');
-      throw new JavaException(
-        `java.nio.file.${error.code === 'EACCES' ? 'AccessDenied' : 'NoSuchFile'}Exception`,
-        path,
-      );
+      const kind = error.code === 'EACCES' ? 'AccessDenied' : 'NoSuchFile';
+      throw new JavaException(`java.nio.file.${kind}Exception`, path);
     }
   }
 }

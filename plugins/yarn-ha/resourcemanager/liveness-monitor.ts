@@ -1,6 +1,6 @@
 /**
- * Nodes and ApplicationMasters hold a lease, which each sign of life renews. Leases that have run out are
- * collected three times in each term, so an end is noticed up to a third of a term late.
+ * Nodes and ApplicationMasters hold a lease, which each heartbeat renews. Leases are checked three times
+ * per term, so an expiry is noticed up to a third of a term late.
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
@@ -19,7 +19,7 @@ export class LivenessMonitor {
     this.termMs = process.conf.read(key);
   }
 
-  heard(name: string): void {
+  renew(name: string): void {
     this.leases.set(name, this.process.sys.clock.monotonic() + this.termMs);
   }
 
@@ -28,20 +28,16 @@ export class LivenessMonitor {
   }
 
   async run(loop: DaemonLoop): Promise<void> {
-    const {
-      termMs: limitMs,
-      process: { log, sys },
-    } = this;
+    const { log, sys } = this.process;
+    const limitMs = this.termMs;
     while (loop.running) {
       await loop.sleep(Math.floor(limitMs / 3));
       const now = sys.clock.monotonic();
       for (const [name] of [...this.leases].filter(([, endMs]) => loop.running && endMs < now)) {
         this.forget(name);
-        log.info(
-          'util.AbstractLivelinessMonitor',
-          `Expired:${name} Timed out after ${Math.floor(limitMs / 1_000)} secs`,
-        );
-        // A timer of its own, so that the trace names the key behind the consequences.
+        const text = `Expired:${name} Timed out after ${Math.floor(limitMs / 1_000)} secs`;
+        log.info('util.AbstractLivelinessMonitor', text);
+        // The expiry gets its own timer, so that the trace names the key that caused it.
         const awaits = name.includes(':') ? name.split(':')[0]! : [];
         sys.timer(0, () => this.expired(name), {
           label: msg`[no-heartbeat] no heartbeat of ${name}`,

@@ -1,4 +1,4 @@
-/** `AMLauncher`: has a NodeManager start the container of an ApplicationMaster. */
+/** `AMLauncher`: asks a NodeManager to start the container of an ApplicationMaster. */
 
 import { addressOf, type HadoopProcess } from '../../hadoop-common/api.ts';
 import { nodeProxy } from '../client/node-proxy.ts';
@@ -8,7 +8,7 @@ import { resourceText } from '../records/resource.ts';
 
 const LOGGER = 'amlauncher.AMLauncher';
 
-interface Launched {
+interface LaunchRequest {
   readonly attemptId: string;
   readonly submission: Submission;
   readonly submitTime: number;
@@ -19,7 +19,7 @@ interface Launched {
 export async function launchMaster(
   process: HadoopProcess,
   container: Container,
-  { attemptId, submission, submitTime, user }: Launched,
+  { attemptId, submission, submitTime, user }: LaunchRequest,
 ): Promise<void> {
   const { log } = process;
   const text = `${describe(process, container)} for AM ${attemptId}`;

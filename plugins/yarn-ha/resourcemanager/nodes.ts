@@ -1,4 +1,4 @@
-/** `RMNodeImpl`: the nodes that have registered, and what the next heartbeat tells them. */
+/** `RMNodeImpl`: the registered nodes, and the orders that wait for their next heartbeat. */
 
 import { type DaemonProcess, DEFAULT_RACK } from '../../hadoop-common/api.ts';
 import type { NodeReport, NodeState } from '../records/node.ts';
@@ -14,9 +14,9 @@ export class RMNode {
   /** Why it is unhealthy, or empty. */
   healthReport = '';
   responseId = 0;
-  containersToClean: string[] = [];
-  applicationsToClean: string[] = [];
-  containersToForget: string[] = [];
+  readonly containersToClean: string[] = [];
+  readonly applicationsToClean: string[] = [];
+  readonly containersToForget: string[] = [];
 
   constructor(
     readonly nodeId: string,
@@ -33,7 +33,7 @@ export class RMNode {
 }
 
 export class Nodes {
-  /** Also those that are gone, until they register again. */
+  /** Includes nodes that are gone, until they register again. */
   private readonly all = new Map<string, RMNode>();
 
   constructor(
@@ -51,16 +51,16 @@ export class Nodes {
     return [...this.all.values()].filter(isPresent);
   }
 
-  /** @param node running, unless its disk is full */
+  /** Adds a node as RUNNING, or as UNHEALTHY if it has a health report. */
   add(node: RMNode): void {
-    // A gone node stays in the list behind the others, until it returns with the same id.
+    // Deleting first moves a node that returns with the same id to the end of the list.
     this.all.delete(node.nodeId);
     this.all.set(node.nodeId, node);
     this.all.delete(`${node.host}:-1`);
     this.move(node, node.healthReport === '' ? 'RUNNING' : 'UNHEALTHY');
   }
 
-  /** Excluded hosts that never registered here; their port is not known. */
+  /** Lists excluded hosts that never registered here as DECOMMISSIONED. Their port is unknown. */
   showExcluded(hosts: Iterable<string>): void {
     for (const host of hosts) {
       const node = new RMNode(`${host}:-1`, 'N/A', NOTHING, 0);
@@ -76,12 +76,12 @@ export class Nodes {
     this.move(node, state);
   }
 
-  /** Has a container stopped by its node. */
+  /** Asks a node, at its next heartbeat, to stop a container. */
   clean(nodeId: string, containerId: string): void {
     this.active(nodeId)?.containersToClean.push(containerId);
   }
 
-  /** Tells a node that the ApplicationMaster has heard of the end of a container. */
+  /** Lets a node forget an ended container, which its ApplicationMaster now knows of. */
   forget(nodeId: string, containerId: string): void {
     this.active(nodeId)?.containersToForget.push(containerId);
   }
@@ -119,7 +119,7 @@ export class Nodes {
   }
 }
 
-/** The ResourceManager hears of it. */
+/** Whether the node is registered and sends heartbeats. */
 export function isPresent({ state }: { readonly state: NodeState }): boolean {
   return state === 'RUNNING' || state === 'DECOMMISSIONING' || state === 'UNHEALTHY';
 }

@@ -40,7 +40,7 @@ export function ownManager(host: Host): PlannedManager | undefined {
   );
 }
 
-/** Also on a host where only a command starts one. */
+/** The port of the ResourceManager on a host, even if only a command starts one there. */
 export function managerPort(host: Host, key: AddressKey): number {
   return (ownManager(host) ?? plannedManagers(host)[0])?.port(key) ?? PORTS[key];
 }

@@ -42,7 +42,7 @@ export class ResourceManager {
   readonly id: string | undefined;
   readonly isAutomatic: boolean;
   readonly hosts: HostLists;
-  /** A standby has them too, and compares the files with them when it becomes active. */
+  /** A standby has settings too, and checks the files against them when it becomes active. */
   settings: SchedulerSettings;
   state: HAServiceState = 'initializing';
   active: ActiveServices | undefined;
@@ -69,7 +69,7 @@ export class ResourceManager {
   }
 
   async start(): Promise<void> {
-    const { sys } = this.process;
+    const { conf, sys } = this.process;
     if (this.isAutomatic) {
       this.elector = new EmbeddedElector(this.process, this.id ?? '', {
         transitionToActive: () => this.transitionToActive(),
@@ -80,11 +80,7 @@ export class ResourceManager {
     }
     if (this.isHa) await this.transitionToStandby();
     else await this.transitionToActive();
-    const { host, port } = addressOfRM(
-      this.process.conf,
-      'yarn.resourcemanager.admin.address',
-      this.id,
-    );
+    const { host, port } = addressOfRM(conf, 'yarn.resourcemanager.admin.address', this.id);
     const server = new RpcServer(sys, { name: host, port, bind: host, handlers: 1 });
     const admin = new AdminService(this, this.process);
     server.serve<ResourceManagerAdministrationProtocol>(ADMINISTRATION_PROTOCOL, admin);
@@ -105,12 +101,10 @@ export class ResourceManager {
   /** @throws JavaException if the state store cannot be read, or a port is taken */
   transitionToActive(): Promise<void> {
     return withLock(this.changing, async () => {
-      const { log } = this.process;
+      const { conf, log, sys } = this.process;
       if (this.state === 'active') return log.info(LOGGER, 'Already in active state');
-
       if (this.isHa) this.refreshAll();
       log.info(LOGGER, 'Transitioning to active state');
-      const { conf } = this.process;
       const { host } = addressOfRM(conf, 'yarn.resourcemanager.address', this.id);
       const backend = openBackend(this.process, host);
       const services = new ActiveServices(this.process, {
@@ -129,21 +123,15 @@ export class ResourceManager {
         if (!(error instanceof KeeperException || error instanceof JavaException)) throw error;
         const why = javaOf(error);
         log.warn(LOGGER, 'Error when transitioning to Active mode', why);
-        throw new JavaException(
-          JAVA.serviceFailed,
-          `Error when transitioning to Active mode\n${why.text}`,
-        );
+        const text = `Error when transitioning to Active mode\n${why.text}`;
+        throw new JavaException(JAVA.serviceFailed, text);
       }
       this.enter('active');
       log.info(LOGGER, 'Transitioned to active state');
       const forgotten = [...this.hosts.excluded].filter((host) => !this.excludedAtRest.has(host));
-      if (forgotten.length > 0 && !yarnBug(this.process.sys, 'YARN-10896')) {
+      if (forgotten.length > 0 && !yarnBug(sys, 'YARN-10896')) {
         const what = msg`[new-active-resourcemanager] the new active ResourceManager does not list the decommissioned ${forgotten.join(', ')}`;
-        this.process.sys.caveat({
-          bug: 'YARN-10896',
-          release: releaseName(this.process.sys),
-          what,
-        });
+        sys.caveat({ bug: 'YARN-10896', release: releaseName(sys), what });
       }
       if (this.isHa && !this.isAutomatic) void this.verify(services, backend);
     });
@@ -164,12 +152,12 @@ export class ResourceManager {
     });
   }
 
-  /** After `-transitionToStandby --forcemanual` 3.3.6 keeps the lock. */
+  /** After `-transitionToStandby --forcemanual`, Hadoop 3.3.6 keeps the lock (YARN-11870). */
   async forcedToStandby(): Promise<void> {
     if (!yarnBug(this.process.sys, 'YARN-11870')) await this.elector?.rejoin();
   }
 
-  /** Files that an active ResourceManager would refuse keep this one standby. @throws JavaException */
+  /** Reads the queues and host lists again. Invalid files keep this ResourceManager standby. @throws JavaException */
   private refreshAll(): void {
     try {
       this.refreshQueues();
@@ -181,14 +169,12 @@ export class ResourceManager {
         LOGGER,
         `Received RMFatalEvent of type TRANSITION_TO_ACTIVE_FAILED, caused by failure to refresh configuration settings: ${cause}`,
       );
-      throw new JavaException(
-        JAVA.serviceFailed,
-        `Error on refreshAll during transition to Active\nCaused by: ${cause}`,
-      );
+      const text = `Error on refreshAll during transition to Active\nCaused by: ${cause}`;
+      throw new JavaException(JAVA.serviceFailed, text);
     }
   }
 
-  /** One that steps down starts over from the present files. */
+  /** After stepping down, the scheduler's files are read as at a fresh start. */
   private rereadAsStandby(): void {
     this.excludedAtRest = this.hosts.excluded;
     try {
@@ -213,7 +199,7 @@ export class ResourceManager {
     return this.active?.tracker.decommissioningNodes ?? [];
   }
 
-  /** `VerifyActiveStatusThread`: without an elector, only the state store tells of another one. */
+  /** `VerifyActiveStatusThread`: without an elector, only the state store shows that another ResourceManager is active. */
   private async verify(services: ActiveServices, backend: StateBackend): Promise<void> {
     if (!(backend instanceof ZkBackend)) return;
     const { conf, sys } = this.process;
@@ -234,7 +220,7 @@ export class ResourceManager {
     this.fatal(services, isFenced ? 'STATE_STORE_FENCED' : 'STATE_STORE_OP_FAILED', why.text);
   }
 
-  /** `RMFatalEventDispatcher`: with high availability the answer is always to become standby. */
+  /** `RMFatalEventDispatcher`: with high availability, every fatal event leads to standby. */
   private fatal(services: ActiveServices | undefined, type: string, cause: string): void {
     const { conf, log } = this.process;
     log.error(LOGGER, `Received RMFatalEvent of type ${type}, caused by ${cause}`);
@@ -258,30 +244,23 @@ export class ResourceManager {
     void this.retreat(services);
   }
 
-  /** Only the services that failed are given up, not those of a later activation. */
+  /** Steps down, unless the services that failed belong to an earlier activation. */
   private async retreat(services: ActiveServices | undefined): Promise<void> {
+    const { log, sys } = this.process;
     const isStale = services !== undefined && services !== this.active;
-    if (isStale && !yarnBug(this.process.sys, 'YARN-11622')) {
+    if (isStale && !yarnBug(sys, 'YARN-11622')) {
       const what = msg`[write-last-time] a write of its last time as the active one fails late, and makes the ResourceManager standby again`;
       if (this.active)
-        this.process.sys.caveat({
-          bug: 'YARN-11622',
-          release: releaseName(this.process.sys),
-          what,
-          isPossible: true,
-        });
+        sys.caveat({ bug: 'YARN-11622', release: releaseName(sys), what, isPossible: true });
       return;
     }
-    this.process.log.info(LOGGER, 'Transitioning RM to Standby mode');
+    log.info(LOGGER, 'Transitioning RM to Standby mode');
     await this.transitionToStandby();
     await this.elector?.rejoin();
   }
 
   get rpcActivity(): readonly Bean[] {
-    return [
-      ...(this.adminActivity ? [this.adminActivity] : []),
-      ...(this.active?.rpcActivity ?? []),
-    ];
+    return [this.adminActivity ?? [], this.active?.rpcActivity ?? []].flat();
   }
 
   get zooKeeperState(): string | undefined {

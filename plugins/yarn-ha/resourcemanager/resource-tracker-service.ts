@@ -2,7 +2,7 @@
 
 import { DEFAULT_RACK, type RackMapping, type Served } from '../../hadoop-common/api.ts';
 import { isMutantOn } from '../mutants.ts';
-import type { ResourceTracker } from '../protocols/resource-tracker.ts';
+import type { Heartbeat, ResourceTracker } from '../protocols/resource-tracker.ts';
 import { type ContainerStatus, EXIT, type RegisteredContainer } from '../records/container.ts';
 import { applicationIdText, attemptIdText, parseContainerId } from '../records/ids.ts';
 import { resourceText } from '../records/resource.ts';
@@ -27,11 +27,13 @@ interface Settings {
   readonly liveness: LivenessMonitor;
   /** Undefined if all nodes are in one rack. */
   readonly racks: RackMapping | undefined;
-  /** False while containers of the time before a failover may still be reported. */
+  /** False while nodes may still report containers from before a failover. */
   isReady(): boolean;
 }
 
-export class ResourceTrackerService implements Served<ResourceTracker> {
+type Protocol = Served<ResourceTracker>;
+
+export class ResourceTrackerService implements Protocol {
   private readonly decommissioning: Decommissioning;
 
   constructor(
@@ -41,7 +43,7 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
     this.decommissioning = new Decommissioning(context, settings.hosts);
   }
 
-  registerNodeManager: Served<ResourceTracker>['registerNodeManager'] = (params) => {
+  registerNodeManager: Protocol['registerNodeManager'] = (params) => {
     const { racks } = this.settings;
     if (!racks) return this.register(params, DEFAULT_RACK);
     const [host = ''] = params.nodeId.split(':');
@@ -52,7 +54,7 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
   private register(
     params: Parameters<ResourceTracker['registerNodeManager']>[0],
     rack: string,
-  ): Awaited<ReturnType<ResourceTracker['registerNodeManager']>> {
+  ): ReturnType<ResourceTracker['registerNodeManager']> {
     const { nodeId, httpPort, resource, containers, applications } = params;
     const { nodes, process, scheduler } = this.context;
     const host = nodeId.slice(0, nodeId.indexOf(':'));
@@ -66,14 +68,11 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
       process.log.info(LOGGER, diagnostics);
       return { action: 'SHUTDOWN', diagnostics };
     }
-    const accepted = {
-      action: 'NORMAL',
-      diagnostics: '',
-      rmIdentifier: this.context.clusterTimestamp,
-    } as const;
+    const rmIdentifier = this.context.clusterTimestamp;
+    const accepted = { action: 'NORMAL', diagnostics: '', rmIdentifier } as const;
     const old = nodes.active(nodeId);
     if (old) process.log.info(LOGGER, `Reconnect from the node at: ${host}`);
-    // A NodeManager that has recovered its containers goes on with them.
+    // A NodeManager that has recovered its containers keeps them.
     const isSame = old !== undefined && applications.length > 0;
     if (old && !isSame) this.remove(old, 'REBOOTED');
     const now = process.sys.clock.wall();
@@ -81,7 +80,7 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
     node.rack = rack;
     if (!isSame) node.healthReport = params.healthReport ?? '';
     if (!isSame) nodes.add(node);
-    this.settings.liveness.heard(nodeId);
+    this.settings.liveness.renew(nodeId);
     const port = nodeId.slice(host.length + 1);
     process.log.info(
       LOGGER,
@@ -103,28 +102,21 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
     return accepted;
   }
 
-  /** A container that was started before a failover. */
+  /** Recovers a container that was started before a failover. */
   private recover(node: RMNode, scheduled: SchedulerNode, status: RegisteredContainer): void {
     const { applications, process, scheduler } = this.context;
     const { containerId, resource, priority, creationTime } = status;
     const id = parseContainerId(containerId);
     const application = applications.get(applicationIdText(id));
-    const attempt = application?.attempts.find(
-      (candidate) => candidate.attemptId === attemptIdText(id),
-    );
+    const attempt = application?.attempt(attemptIdText(id));
     if (!application || !attempt || !scheduler.attempts.has(attempt.attemptId)) {
       const text = `Skip recovering container ${containerId} for unknown application.`;
       process.log.info('scheduler.AbstractYarnScheduler', text);
       if (status.state === 'RUNNING') this.context.nodes.clean(node.nodeId, containerId);
       return;
     }
-    const container = {
-      containerId,
-      nodeId: node.nodeId,
-      nodeHttpAddress: node.httpAddress,
-      resource,
-      priority,
-    };
+    const { nodeId, httpAddress } = node;
+    const container = { containerId, nodeId, nodeHttpAddress: httpAddress, resource, priority };
     const { attemptId } = attempt;
     const live = { container, attemptId, startTime: creationTime, state: 'RUNNING' } as const;
     application.ranOn.add(node.nodeId);
@@ -137,27 +129,21 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
     if (status.state === 'COMPLETE') this.ended(status);
   }
 
-  nodeHeartbeat: Served<ResourceTracker>['nodeHeartbeat'] = ({
-    nodeId,
-    containers,
-    healthReport,
-  }) => {
+  nodeHeartbeat: Protocol['nodeHeartbeat'] = ({ nodeId, containers, healthReport }) => {
     const { nodes, process, scheduler } = this.context;
     const nextIntervalMs = this.settings.heartbeatMs;
-    const nothing = { containersToClean: [], applicationsToClean: [], nextIntervalMs };
+    const refuse = (action: Heartbeat['action'], diagnostics: string): Heartbeat => {
+      process.log.info(LOGGER, diagnostics);
+      const nothing = { containersToClean: [], applicationsToClean: [], nextIntervalMs };
+      return { ...nothing, responseId: 0, action, diagnostics };
+    };
     const host = nodeId.slice(0, nodeId.indexOf(':'));
     const node = nodes.active(nodeId);
     if (node?.state !== 'DECOMMISSIONING' && !this.settings.hosts.isValid(host)) {
-      const diagnostics = `Disallowed NodeManager nodeId: ${nodeId} hostname: ${host}`;
-      process.log.info(LOGGER, diagnostics);
-      return { ...nothing, responseId: 0, action: 'SHUTDOWN', diagnostics };
+      return refuse('SHUTDOWN', `Disallowed NodeManager nodeId: ${nodeId} hostname: ${host}`);
     }
-    if (!node) {
-      const diagnostics = `Node not found resyncing ${nodeId}`;
-      process.log.info(LOGGER, diagnostics);
-      return { ...nothing, responseId: 0, action: 'RESYNC', diagnostics };
-    }
-    this.settings.liveness.heard(nodeId);
+    if (!node) return refuse('RESYNC', `Node not found resyncing ${nodeId}`);
+    this.settings.liveness.renew(nodeId);
     node.lastHealthUpdate = process.sys.clock.wall();
     for (const status of containers) {
       if (status.state === 'RUNNING') scheduler.started(status.containerId);
@@ -165,32 +151,27 @@ export class ResourceTrackerService implements Served<ResourceTracker> {
     }
     this.noteHealth(node, healthReport ?? '');
     if (this.decommissioning.isReady(node)) {
-      const diagnostics = `DECOMMISSIONING ${nodeId} is ready to be decommissioned`;
-      process.log.info(LOGGER, diagnostics);
+      const answer = refuse('SHUTDOWN', `DECOMMISSIONING ${nodeId} is ready to be decommissioned`);
       this.remove(node, 'DECOMMISSIONED');
-      return { ...nothing, responseId: 0, action: 'SHUTDOWN', diagnostics };
+      return answer;
     }
     const scheduled = node.state === 'RUNNING' ? scheduler.nodes.get(nodeId) : undefined;
     if (scheduled && this.settings.isReady()) scheduler.allocateOn(scheduled);
-    const { containersToClean, applicationsToClean } = node;
     const containersToForget = node.containersToForget.splice(0);
-    node.containersToClean = [];
-    node.applicationsToClean = [];
     return {
       responseId: ++node.responseId,
       action: 'NORMAL',
       diagnostics: '',
-      containersToClean,
-      applicationsToClean,
+      containersToClean: node.containersToClean.splice(0),
+      applicationsToClean: node.applicationsToClean.splice(0),
       ...(containersToForget.length > 0 && { containersToForget }),
       nextIntervalMs,
     };
   };
 
-  unRegisterNodeManager: Served<ResourceTracker>['unRegisterNodeManager'] = ({ nodeId }) => {
+  unRegisterNodeManager: Protocol['unRegisterNodeManager'] = ({ nodeId }) => {
     const node = this.context.nodes.active(nodeId);
     if (node) this.remove(node, 'SHUTDOWN');
-    return null;
   };
 
   expired(nodeId: string): void {

@@ -1,4 +1,4 @@
-/** What the parts of an active ResourceManager share. It ends with the activation. */
+/** The parts of an active ResourceManager. Each activation has its own. */
 
 import type { DaemonProcess } from '../../hadoop-common/api.ts';
 import type { ContainerStatus } from '../records/container.ts';
@@ -14,13 +14,14 @@ export interface RMContext {
   /** `m1:8088`, for tracking URLs. */
   readonly webAddress: string;
   readonly clusterTimestamp: number;
-  readonly epoch: number;
-  /** Of ApplicationMasters, from their launch on. */
+  /** 0 until the state store has been opened. */
+  epoch: number;
+  /** The liveness of ApplicationMasters, from their launch on. */
   readonly masters: LivenessMonitor;
   readonly store: RMStateStore;
   readonly scheduler: Scheduler;
   readonly nodes: Nodes;
   readonly tokens: TokenRenewer;
-  /** A container has ended or is lost: frees it and tells its application. */
+  /** Frees a container that has ended or is lost, and notifies its application. */
   containerEnded(live: LiveContainer, status: ContainerStatus): void;
 }

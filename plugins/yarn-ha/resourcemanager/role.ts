@@ -1,5 +1,6 @@
 /** The role `ResourceManager`, and the checks of its configuration at the start. */
 
+import { hadoopIllegalArgument, illegalArgument, JAVA } from '../../../core/java/index.ts';
 import { recordRefusal } from '../../../core/plugin/internal.ts';
 import {
   bugHookName,
@@ -21,8 +22,7 @@ import { ResourceManager } from './resource-manager.ts';
 const LOGGER = 'resourcemanager.ResourceManager';
 const HOSTNAME = 'yarn.resourcemanager.hostname';
 const WEB = 'yarn.resourcemanager.webapp.address';
-const ILLEGAL = 'org.apache.hadoop.HadoopIllegalArgumentException';
-/** The keys of tokens, and whose expiry the time between two such keys must exceed. */
+/** Kinds of tokens, each with the liveness monitor whose expiry bounds the rolling interval of its key. */
 const SECRETS = [
   ['container-tokens', 'nm'],
   ['nm-tokens', 'nm'],
@@ -78,8 +78,7 @@ export const resourceManager = daemon({
 function checkConfiguration({ conf, sys }: DaemonProcess): void {
   const scheduler = conf.read(yarnKeys['yarn.resourcemanager.scheduler.class']);
   if (!scheduler.endsWith('.CapacityScheduler')) {
-    const text = recordRefusal(sys, 'ResourceManager', scheduler);
-    throw new JavaException('java.lang.UnsupportedOperationException', text);
+    throw new JavaException(JAVA.unsupported, recordRefusal(sys, 'ResourceManager', scheduler));
   }
   checkLimits(conf);
   if (!isHaEnabled(conf)) return;
@@ -119,8 +118,7 @@ function checkLimits(conf: Configuration): void {
     const rolling = `yarn.resourcemanager.${secret}.master-key-rolling-interval-secs`;
     const expiry = yarnKeys[`yarn.${who}.liveness-monitor.expiry-interval-ms`];
     if (Number(conf.get(rolling)) * 1_000 <= 3 * conf.read(expiry)) {
-      const text = `${rolling} should be more than 3 X ${expiry.name}`;
-      throw new JavaException('java.lang.IllegalArgumentException', text);
+      throw illegalArgument(`${rolling} should be more than 3 X ${expiry.name}`);
     }
   }
   const expiry = yarnKeys['yarn.nm.liveness-monitor.expiry-interval-ms'];
@@ -143,13 +141,11 @@ function checkAddress(conf: Configuration, id: string): void {
 async function formatStateStore(process: DaemonProcess): Promise<number> {
   const name = process.conf.read(yarnKeys['yarn.resourcemanager.store.class']);
   if (!name.endsWith('.ZKRMStateStore')) {
-    throw new JavaException(
-      ILLEGAL,
-      recordRefusal(process.sys, 'ResourceManager', `-format-state-store for ${name}`),
-    );
+    const feature = `-format-state-store for ${name}`;
+    throw hadoopIllegalArgument(recordRefusal(process.sys, 'ResourceManager', feature));
   }
   const store = new ZkBackend(process, process.sys.host.name);
-  // Opening it takes the right to delete from the active ResourceManager.
+  // Opening the store takes over the permission to delete from the active ResourceManager.
   await store.open();
   process.log.info(LOGGER, 'Deleting ResourceManager state store...');
   await store.format();

@@ -1,4 +1,4 @@
-/** What the services of an active ResourceManager share: its parts, and all applications. */
+/** The context of the RPC services of an active ResourceManager: its parts, and all applications. */
 
 import type { Application } from './application.ts';
 import type { RMContext } from './rm-context.ts';

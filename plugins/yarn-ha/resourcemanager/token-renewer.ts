@@ -1,4 +1,4 @@
-/** `DelegationTokenRenewer`: keeps the tokens of applications alive, and cancels them in the end. */
+/** `DelegationTokenRenewer`: renews the tokens of applications, and cancels them when these end. */
 
 import type { Timer } from '../../../core/plugin/index.ts';
 import {
@@ -19,7 +19,7 @@ export class TokenRenewer {
 
   constructor(private readonly process: HadoopProcess) {}
 
-  /** For a new application: why its tokens are of no use. */
+  /** Renews the tokens of a new application. @returns an error message if that fails */
   async failureOf(submission: Submission): Promise<string | undefined> {
     try {
       await this.add(submission);
@@ -37,13 +37,13 @@ export class TokenRenewer {
     for (const token of tokensIn(master.tokens)) await this.renew(applicationId, token);
   }
 
-  /** For an application of the ResourceManager before this one. */
+  /** Renews the tokens of an application that was recovered from the state store. */
   async recover(submission: Submission): Promise<void> {
     const failure = `Failed to renew the tokens of ${submission.applicationId}`;
     await this.logged(failure, () => this.add(submission));
   }
 
-  /** The application has ended. */
+  /** Cancels the tokens of an application that has ended. */
   async remove({ applicationId, master }: Submission): Promise<void> {
     const timers = this.timers.get(applicationId);
     if (!timers || master.tokens === undefined) return;
@@ -56,7 +56,7 @@ export class TokenRenewer {
     }
   }
 
-  /** This ResourceManager is no longer active. */
+  /** Called when this ResourceManager becomes standby. */
   stop(): void {
     for (const timer of [...this.timers.values()].flat()) timer.cancel();
     this.timers.clear();
@@ -67,7 +67,7 @@ export class TokenRenewer {
     return this.fs.client;
   }
 
-  /** The next time is after nine tenths of its life. */
+  /** Renews a token now, and again after nine tenths of its remaining life. */
   private async renew(applicationId: string, token: Token): Promise<void> {
     const { log, sys } = this.process;
     const { identifier } = token;

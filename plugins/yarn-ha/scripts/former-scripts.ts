@@ -2,16 +2,9 @@
 
 import { formerScript } from '../../hadoop-common/api.ts';
 
+const YARN = { now: 'yarn', daemons: 'YARN daemons' } as const;
+
 export const formerScripts = {
-  'yarn-daemon.sh': formerScript({
-    name: 'yarn-daemon.sh',
-    now: 'yarn',
-    daemons: 'YARN daemons',
-  }),
-  'yarn-daemons.sh': formerScript({
-    name: 'yarn-daemons.sh',
-    now: 'yarn',
-    daemons: 'YARN daemons',
-    onWorkers: true,
-  }),
+  'yarn-daemon.sh': formerScript({ ...YARN, name: 'yarn-daemon.sh' }),
+  'yarn-daemons.sh': formerScript({ ...YARN, name: 'yarn-daemons.sh', onWorkers: true }),
 };

@@ -11,19 +11,17 @@ const { admin, client, daemon } = subcommand;
 const YARN = 'org.apache.hadoop.yarn';
 const CLI = `${YARN}.client.cli`;
 const SERVER = `${YARN}.server`;
+const applicationCli = {
+  ...client(`${CLI}.ApplicationCLI`, 'list, show or end them'),
+  passesName: true,
+} as const;
 
 export const SUBCOMMANDS: Subcommands = {
   ...COMMON_SUBCOMMANDS,
-  'app|application': {
-    ...client(`${CLI}.ApplicationCLI`, 'list, show or end them'),
-    passesName: true,
-  },
-  applicationattempt: {
-    ...client(`${CLI}.ApplicationCLI`, 'list, show or end them'),
-    passesName: true,
-  },
+  'app|application': applicationCli,
+  applicationattempt: applicationCli,
   cluster: client(`${CLI}.ClusterCLI`, 'list node labels'),
-  container: { ...client(`${CLI}.ApplicationCLI`, 'list, show or end them'), passesName: true },
+  container: applicationCli,
   daemonlog: admin('org.apache.hadoop.log.LogLevel'),
   fs2cs: client(
     `${SERVER}.resourcemanager.scheduler.fair.converter.FSConfigToCSConfigConverterMain`,

@@ -1,4 +1,4 @@
-/** The build of YARN, as the web pages tell it. Its checksum differs from that of Hadoop's other parts. */
+/** The build of YARN, as the web pages show it. Its checksum differs from that of Hadoop's other parts. */
 
 import { CHECKSUM, COMPILED_AT, COMPILED_BY, REVISION, VERSION } from '../../hadoop-common/api.ts';
 

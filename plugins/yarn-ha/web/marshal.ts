@@ -1,4 +1,4 @@
-/** Writes records as JAXB does: elements that repeat their name. */
+/** Writes records as XML, as JAXB does: a list becomes repeated elements with the same name. */
 
 import { jsonMembers, RawJson } from '../../../core/java/index.ts';
 

@@ -10,7 +10,7 @@ import {
 } from '../../hadoop-common/api.ts';
 import { xml } from './marshal.ts';
 
-/** YARN spells it in another way than HDFS. */
+/** YARN and HDFS spell the name of this header differently. */
 export const FRAMES = { 'X-Frame-Options': 'SAMEORIGIN' } as const;
 
 export function plainText(

@@ -1,4 +1,4 @@
-/** Pages for people, without scripts: the records of the REST API as tables. */
+/** HTML pages without scripts, which show the records of the REST API as tables. */
 
 import { jsonMembers, RawJson } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
@@ -17,7 +17,7 @@ interface Section {
   readonly title: string;
   /** One record is shown with a row for each field, a list with a row for each record. */
   readonly records: object | readonly object[];
-  /** The fields of a list. The first one leads to the page of the record, if `link` is its folder. */
+  /** The columns of a list. With `link`, the first cell links to `link/VALUE`. */
   readonly fields?: readonly string[];
   readonly link?: string;
 }
@@ -35,7 +35,7 @@ export function tablesPage(
   return webPage(sys, html, { type: 'text/html;charset=utf-8', headers: FRAMES });
 }
 
-/** `/` leads to the start page. */
+/** Redirects `/` to the start page. */
 export function toStartPage(sys: System, { headers }: HttpRequest, path: string): HttpResponse {
   const Location = `http://${headers.get('host') ?? sys.host.name}${path}`;
   return webPage(sys, '', { status: 302, headers: { ...FRAMES, Location } });

@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.yarn.client.cli.ApplicationCLI`: `yarn application`, `applicationattempt`, `container`. */
 
-import type { CommandLine, OptionTable } from '../../../../core/java/index.ts';
+import type { OptionTable } from '../../../../core/java/index.ts';
 import { FAILED } from '../../../hadoop-common/api.ts';
 import {
   APPLICATION_OPTIONS,
@@ -8,14 +8,7 @@ import {
   CONTAINER_OPTIONS,
   SERVICE_OPTIONS,
 } from '../cli/options.ts';
-import {
-  invalidUsage,
-  notModelled,
-  printUsage,
-  readLine,
-  type ToolContext,
-  tool,
-} from '../cli/tool.ts';
+import { notModelled, tool, Usage } from '../cli/tool.ts';
 import { type Action, applicationActions } from './applications.ts';
 import { attemptActions } from './attempts.ts';
 import { containerActions } from './containers.ts';
@@ -42,29 +35,15 @@ export const applicationCli = tool({
     const title = word === 'app' ? 'application' : word;
     const subject = Object.hasOwn(SUBJECTS, title) ? SUBJECTS[title] : undefined;
     if (!subject) return notModelled(context.sys, `ApplicationCLI ${word}`);
-    const { options } = subject;
-    const line = readLine(context.sys, title, options, args);
+    const usage = new Usage(context.sys, title, subject.options);
+    const line = usage.parse(args);
     if (typeof line === 'number') return line;
-    if (line.args.length > 0) return printUsage(context.sys, title, options, FAILED);
-    return act(context, title, subject, line);
-  },
-});
-
-async function act(
-  context: ToolContext,
-  title: string,
-  { options, actions }: Subject,
-  line: CommandLine,
-): Promise<number> {
-  const { sys } = context;
-  const chosen = Object.entries(actions).find(([name]) => line.has(name));
-  if (chosen) {
+    if (line.args.length > 0) return usage.print(FAILED);
+    const chosen = Object.entries(subject.actions).find(([name]) => line.has(name));
+    if (!chosen) return usage.noAction(line, 0);
     const [name, { beside, needs, run }] = chosen;
     const isComplete = needs === undefined || line.has(needs);
     const isWrong = !isComplete || (beside !== undefined && line.hasOtherThan(name, ...beside));
-    return isWrong ? printUsage(sys, title, options, FAILED) : run(context, line);
-  }
-  return line.has('help')
-    ? printUsage(sys, title, options, 0)
-    : invalidUsage(sys, title, options, 0);
-}
+    return isWrong ? usage.print(FAILED) : run(context, line);
+  },
+});

@@ -1,10 +1,11 @@
-/** What `yarn application` does. */
+/** The actions of `yarn application`. */
 
 import type { CommandLine } from '../../../../core/java/index.ts';
 import { parseJavaInt } from '../../../../core/java/index.ts';
 import { FAILED, JavaException } from '../../../hadoop-common/api.ts';
 import { findApplication, killApplication } from '../../client/applications.ts';
 import { clientProxy } from '../../client/proxies.ts';
+import { hasEnded } from '../../client/yarn-client.ts';
 import {
   APPLICATION_STATES,
   type ApplicationReport,
@@ -21,14 +22,13 @@ import {
 } from '../cli/tool.ts';
 
 export interface Action {
-  /** The options that may stand beside this one; any by default. */
+  /** The other options that are allowed with this one; any by default. */
   readonly beside?: readonly string[];
   readonly needs?: string;
   run(context: ToolContext, line: CommandLine): Promise<number>;
 }
 
 const VALID_STATES = `The valid application state can be one of the following: ALL,${APPLICATION_STATES.join(',')}`;
-export const ENDED: readonly ApplicationState[] = ['FINISHED', 'FAILED', 'KILLED'];
 const COLUMNS = [30, 20, 20, 10, 10, 18, 18, 15, 35];
 
 export const applicationActions: Readonly<Record<string, Action>> = {
@@ -56,8 +56,8 @@ async function list(context: ToolContext, line: CommandLine): Promise<number> {
     sys.print(VALID_STATES);
     return FAILED;
   }
-  const usual: readonly ApplicationState[] = ['SUBMITTED', 'ACCEPTED', 'RUNNING'];
-  const chosen = named.length === 0 ? usual : named.map(stateOf);
+  const defaultStates: readonly ApplicationState[] = ['SUBMITTED', 'ACCEPTED', 'RUNNING'];
+  const chosen = named.length === 0 ? defaultStates : named.map(stateOf);
   const states = APPLICATION_STATES.filter((state) => isAll || chosen.includes(state));
   const types = upper(line.values('appTypes'));
   const tags = line.values('appTags').map((tag) => tag.trim());
@@ -88,7 +88,7 @@ const upper = (names: readonly string[]): string[] =>
 async function status(context: ToolContext, line: CommandLine): Promise<number> {
   const { sys } = context;
   const applicationId = line.value('status');
-  if (!isApplicationId(applicationId)) {
+  if (!isValidId(parseApplicationId, applicationId)) {
     return notModelled(sys, `application -status of the service ${applicationId}`);
   }
   const report = await reportOf(context, applicationId);
@@ -126,9 +126,9 @@ async function status(context: ToolContext, line: CommandLine): Promise<number> 
   return 0;
 }
 
-function isApplicationId(text: string): boolean {
+export function isValidId(parse: (text: string) => unknown, text: string): boolean {
   try {
-    parseApplicationId(text);
+    parse(text);
     return true;
   } catch (error) {
     if (error instanceof JavaException) return false;
@@ -156,7 +156,7 @@ async function killAll(context: ToolContext, line: CommandLine): Promise<number>
       continue;
     }
     code = 0;
-    if (ENDED.includes(report.state)) {
+    if (hasEnded(report)) {
       sys.print(`Application ${applicationId} has already finished `);
       continue;
     }
@@ -170,8 +170,7 @@ async function move(context: ToolContext, applicationId: string, queue: string):
   const { sys } = context;
   parseApplicationId(applicationId);
   const proxy = clientProxy(context);
-  const { state } = await proxy.getApplicationReport({ applicationId });
-  if (ENDED.includes(state)) {
+  if (hasEnded(await proxy.getApplicationReport({ applicationId }))) {
     sys.print(`Application ${applicationId} has already finished `);
     return 0;
   }

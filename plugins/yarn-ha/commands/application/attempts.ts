@@ -1,9 +1,9 @@
-/** What `yarn applicationattempt` does. */
+/** The actions of `yarn applicationattempt`. */
 
 import { FAILED, isJava } from '../../../hadoop-common/api.ts';
 import { clientProxy } from '../../client/proxies.ts';
 import { YARN } from '../../protocols/exceptions.ts';
-import { applicationOf, parseApplicationId, parseAttemptId } from '../../records/ids.ts';
+import { applicationIdText, parseApplicationId, parseAttemptId } from '../../records/ids.ts';
 import { printReport, printRow, type ToolContext } from '../cli/tool.ts';
 import type { Action } from './applications.ts';
 
@@ -53,7 +53,7 @@ async function status(context: ToolContext, attemptId: string): Promise<number> 
 }
 
 async function fail(context: ToolContext, attemptId: string): Promise<number> {
-  const applicationId = applicationOf(parseAttemptId(attemptId));
+  const applicationId = applicationIdText(parseAttemptId(attemptId));
   context.sys.print(`Failing attempt ${attemptId} of application ${applicationId}`);
   await clientProxy(context).failApplicationAttempt({ attemptId });
   return 0;

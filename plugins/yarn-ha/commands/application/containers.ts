@@ -1,6 +1,6 @@
-/** What `yarn container` does. */
+/** The actions of `yarn container`. */
 
-import { FAILED, isJava, JavaException } from '../../../hadoop-common/api.ts';
+import { FAILED, isJava } from '../../../hadoop-common/api.ts';
 import { clientProxy } from '../../client/proxies.ts';
 import { YARN } from '../../protocols/exceptions.ts';
 import type { ContainerReport } from '../../records/container.ts';
@@ -8,6 +8,7 @@ import { parseAttemptId, parseContainerId } from '../../records/ids.ts';
 import { timeText } from '../../web/times.ts';
 import { notModelled, printReport, printRow, type ToolContext } from '../cli/tool.ts';
 import type { Action } from './applications.ts';
+import { isValidId } from './applications.ts';
 
 const COLUMNS = [30, 20, 20, 20, 20, 20, 35];
 const SERVICES = ['appTypes', 'version', 'components', 'states'];
@@ -19,10 +20,7 @@ export const containerActions: Readonly<Record<string, Action>> = {
 
 async function list(context: ToolContext, attemptId: string): Promise<number> {
   const { sys } = context;
-  try {
-    parseAttemptId(attemptId);
-  } catch (error) {
-    if (!(error instanceof JavaException)) throw error;
+  if (!isValidId(parseAttemptId, attemptId)) {
     return notModelled(sys, `container -list of the service ${attemptId}`);
   }
   const containers = await clientProxy(context).getContainers({ attemptId });

@@ -19,7 +19,7 @@ export const APPLICATION_OPTIONS = {
   '-clusterId <Cluster ID>': 'without effect',
 };
 
-/** For applications that YARN keeps running itself. */
+/** Options for YARN services: long-running applications that YARN manages. */
 export const SERVICE_OPTIONS = {
   '-launch <Application Name> <File Name>': NOT_MODELLED,
   '-stop <Application Name or ID>': NOT_MODELLED,

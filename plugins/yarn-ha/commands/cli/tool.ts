@@ -1,4 +1,4 @@
-/** What all tools of YARN share: configuration, proxies, exit codes and the text of exceptions. */
+/** Shared by all tools of YARN: configuration, parsing of options, usage texts and tables. */
 
 import {
   type CommandLine,
@@ -64,33 +64,33 @@ export function parseLine(options: OptionTable, args: readonly string[]): Comman
   }
 }
 
-/** The command line, or the exit code after the usage text: without options, or without a value. */
-export function readLine(
-  sys: System,
-  title: string,
-  options: OptionTable,
-  args: readonly string[],
-): CommandLine | number {
-  const line = parseLine(options, args);
-  if (line) return line;
-  sys.print('Missing argument for options');
-  return printUsage(sys, title, options, FAILED);
-}
+/** The usage text of a tool. Its methods print it, and return the exit code. */
+export class Usage {
+  constructor(
+    private readonly sys: System,
+    private readonly title: string,
+    private readonly options: OptionTable,
+  ) {}
 
-export function printUsage(sys: System, title: string, options: OptionTable, code: number): number {
-  sys.stdout.write(`usage: ${title}\n${optionHelp(options)}`);
-  return code;
-}
+  /** Parses a command line. Prints the usage instead if an option lacks its value. */
+  parse(args: readonly string[]): CommandLine | number {
+    const line = parseLine(this.options, args);
+    if (line) return line;
+    this.sys.print('Missing argument for options');
+    return this.print(FAILED);
+  }
 
-/** The answer to a command line without a command. */
-export function invalidUsage(
-  sys: System,
-  title: string,
-  options: OptionTable,
-  code: number,
-): number {
-  sys.stderr.write('Invalid Command Usage : \n');
-  return printUsage(sys, title, options, code);
+  print(code: number): number {
+    this.sys.stdout.write(`usage: ${this.title}\n${optionHelp(this.options)}`);
+    return code;
+  }
+
+  /** For a command line without an action, which is an error unless it has `-help`. */
+  noAction(line: CommandLine, errorCode: number): number {
+    if (line.has('help')) return this.print(0);
+    this.sys.stderr.write('Invalid Command Usage : \n');
+    return this.print(errorCode);
+  }
 }
 
 /** Cells aligned to the right, separated by tabs: `String.format("%30s\t%20s")`. */
@@ -102,7 +102,7 @@ export function printRow(
   sys.print(cells.map((cell, at) => String(cell).padStart(widths[at] ?? 0)).join('\t'));
 }
 
-/** A report: a first line, and one for each value. */
+/** Prints a title, and an indented line for each value. */
 export function printReport(
   sys: System,
   title: string,
@@ -112,7 +112,7 @@ export function printReport(
   sys.stdout.write(`${title}\n${lines.join('')}`);
 }
 
-/** The first use of `Resource` looks for a file that hardly anybody has. */
+/** Logs what Java logs when it first uses `Resource` and finds no `resource-types.xml`. */
 export function lookForResourceTypes({ log }: ToolContext): void {
   log.info('conf.Configuration', 'resource-types.xml not found');
   log.info('resource.ResourceUtils', "Unable to find 'resource-types.xml'.");

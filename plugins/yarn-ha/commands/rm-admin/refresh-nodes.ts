@@ -5,7 +5,7 @@ import type { System } from '../../../../core/plugin/index.ts';
 import type { Remote } from '../../../hadoop-common/api.ts';
 import type { ResourceManagerAdministrationProtocol } from '../../protocols/resource-manager-administration-protocol.ts';
 
-/** The ResourceManager ends the time itself; the client waits a little longer. */
+/** The ResourceManager enforces the time-out itself, so the client waits a little longer. */
 const GRACE_SECONDS = 5;
 const NO_LIMIT = -1;
 const OPTIONS = ['-refreshNodes', '-g,--graceful [<seconds>]', '-client', '-server'];

@@ -1,10 +1,10 @@
 /** `org.apache.hadoop.yarn.client.cli.RMAdminCLI`: `yarn rmadmin`. */
 
+import { illegalArgument } from '../../../../core/java/index.ts';
 import {
   FAILED,
   HAAdmin,
   type HAServiceTarget,
-  JAVA,
   JavaException,
   type Remote,
   userOf,
@@ -21,7 +21,7 @@ import { ADMIN_USAGE, HA_USAGE, rmAdminHelp, rmAdminUsage } from './usage.ts';
 type Administration = Remote<ResourceManagerAdministrationProtocol>;
 
 /** Commands that only ask the active ResourceManager to read something again. */
-const REFRESH: Readonly<Record<string, (proxy: Administration) => Promise<null>>> = {
+const REFRESH: Readonly<Record<string, (proxy: Administration) => Promise<void>>> = {
   '-refreshQueues': (proxy) => proxy.refreshQueues({}),
   '-refreshNodes': (proxy) => proxy.refreshNodes({}),
   '-refreshNodesResources': (proxy) => proxy.refreshNodesResources({}),
@@ -42,26 +42,25 @@ class RMAdminCLI extends HAAdmin {
   protected resolveTarget(id: string): HAServiceTarget {
     if (this.targetIds.includes(id)) return new RMHAServiceTarget(this.context, id);
     const ids = this.targetIds.map((targetId) => `${targetId} `).join('');
-    const message = `${id} is not a valid serviceId. It should be one of ${ids}`;
-    throw new JavaException(JAVA.illegalArgument, message);
+    throw illegalArgument(`${id} is not a valid serviceId. It should be one of ${ids}`);
   }
 
   protected override async runCommand(args: readonly string[]): Promise<number> {
     const { conf, sys } = this.context;
-    const hasSeveral = isHaEnabled(conf);
+    const isHa = isHaEnabled(conf);
     const [command, ...words] = args;
     const usage = (of: string, code: number): number => {
-      sys.stderr.write(rmAdminUsage(of, hasSeveral));
+      sys.stderr.write(rmAdminUsage(of, isHa));
       return code;
     };
     if (command === undefined) return usage('', FAILED);
     if (command === '-help') {
       if (words[0] !== undefined) return usage(words[0], 0);
-      sys.stdout.write(rmAdminHelp(hasSeveral));
+      sys.stdout.write(rmAdminHelp(isHa));
       return 0;
     }
     if (Object.hasOwn(HA_USAGE, command)) {
-      if (hasSeveral) return super.runCommand(args);
+      if (isHa) return super.runCommand(args);
       sys.print(`Cannot run ${command} when ResourceManager HA is not enabled`);
       return FAILED;
     }

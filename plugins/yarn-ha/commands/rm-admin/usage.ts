@@ -54,7 +54,7 @@ const entries = (hasSeveral: boolean): (readonly [string, UsageInfo])[] => [
   ...(hasSeveral ? Object.entries(HA_USAGE) : []),
 ];
 
-/** `printUsage`: of one command, or of all for a name that is none. */
+/** `printUsage`: the usage of one command, or of all commands if the name is unknown. */
 export function rmAdminUsage(command: string, hasSeveral: boolean): string {
   const all = { ...ADMIN_USAGE, ...HA_USAGE };
   const info = Object.hasOwn(all, command) ? all[command] : undefined;

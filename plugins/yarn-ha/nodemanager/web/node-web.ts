@@ -14,7 +14,7 @@ import {
 import { ABSENT_ROUTES } from '../../absent.ts';
 import { yarnKeys } from '../../keys/index.ts';
 import { logText } from '../../records/container-log.ts';
-import { applicationOf, parseContainerId } from '../../records/ids.ts';
+import { applicationIdText, parseContainerId } from '../../records/ids.ts';
 import type { Resource } from '../../records/resource.ts';
 import { buildInfo } from '../../web/build-info.ts';
 import { answer, FRAMES, notFound, plainText } from '../../web/responses.ts';
@@ -100,7 +100,7 @@ function logsPage({ sys }: DaemonProcess, view: NodeView, request: HttpRequest):
   }
   // The second part is `logs`, or the user in a link.
   const [containerId = '', , name] = path.slice((isLink ? LINKS : CONTAINERS).length).split('/');
-  const folder = `${view.logs}/${applicationOf(parseContainerId(containerId))}/${containerId}`;
+  const folder = `${view.logs}/${applicationIdText(parseContainerId(containerId))}/${containerId}`;
   if (!sys.disk.exists(folder)) throw notFound(`container with id: ${containerId} not found`);
   const files = sys.disk
     .list(folder)

@@ -13,7 +13,7 @@ import {
 } from '../../proto/recovery_pb.ts';
 import type { LaunchContext, LocalResource } from '../../records/application.ts';
 import { applicationIdText } from '../../records/ids.ts';
-import { applicationId, resource } from './message-parts.ts';
+import { applicationId, readApplicationId, readResource, resource } from './message-parts.ts';
 import type { StoredApplication } from './stored-records.ts';
 
 /** `LocalResourceType`: a file as it is, or a jar that is unpacked by a pattern. */
@@ -30,7 +30,7 @@ function localResource({ name, url, size, timestamp, pattern }: LocalResource) {
       timestamp: BigInt(timestamp),
       type: pattern === undefined ? LOCAL_RESOURCE.file : LOCAL_RESOURCE.pattern,
       visibility: LOCAL_RESOURCE.forApplication,
-      ...(pattern === undefined ? {} : { pattern }),
+      pattern,
     },
   };
 }
@@ -40,12 +40,10 @@ const ACLS = [
   { accessType: ApplicationAccess.VIEW_APP, acl: ' ' },
 ];
 
-function launchContext({
-  command,
-  environment,
-  localResources,
-  tokens,
-}: LaunchContext): MessageInitShape<typeof ContainerLaunchContextSchema> {
+function launchContext(
+  launch: LaunchContext,
+): MessageInitShape<typeof ContainerLaunchContextSchema> {
+  const { command, environment, localResources, tokens } = launch;
   return {
     localResources: localResources.map(localResource),
     environment: Object.entries(environment).map(([key, value]) => ({ key, value })),
@@ -101,7 +99,7 @@ export function encodeApplication(application: StoredApplication): Uint8Array {
     ...(isEnded && {
       applicationState: RMAppState[`RMAPP_${final.state}`],
       finishTime: BigInt(final.finishTime),
-      ...(final.diagnostics !== undefined && { diagnostics: final.diagnostics }),
+      diagnostics: final.diagnostics,
     }),
   });
   return toBinary(ApplicationStateDataSchema, message);
@@ -129,23 +127,16 @@ export function decodeApplication(bytes: Uint8Array): StoredApplication {
 }
 
 function submissionOf({ applicationSubmissionContext: context }: ApplicationStateData) {
-  const id = context?.applicationId;
   const spec = context?.amContainerSpec;
   return {
-    applicationId: applicationIdText({
-      clusterTimestamp: Number(id?.clusterTimestamp ?? 0n),
-      id: id?.id ?? 0,
-    }),
+    applicationId: applicationIdText(readApplicationId(context?.applicationId)),
     name: context?.applicationName ?? '',
     type: context?.applicationType ?? '',
     ...(context?.applicationTags.length && { tags: context.applicationTags }),
     queue: context?.queue ?? '',
     priority: context?.priority?.priority ?? 0,
     maxAttempts: context?.maxAppAttempts ?? 0,
-    resource: {
-      memoryMb: Number(context?.resource?.memory ?? 0n),
-      vcores: context?.resource?.virtualCores ?? 0,
-    },
+    resource: readResource(context?.resource),
     master: {
       command: spec?.command[0] ?? '',
       environment: Object.fromEntries(

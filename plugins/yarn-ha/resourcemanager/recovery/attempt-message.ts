@@ -9,10 +9,16 @@ import {
 } from '../../proto/recovery_pb.ts';
 import { type Container, EXIT } from '../../records/container.ts';
 import { attemptIdText, containerIdText, splitContainerNumber } from '../../records/ids.ts';
-import { attemptId, containerId, resource } from './message-parts.ts';
+import {
+  attemptId,
+  containerId,
+  readApplicationId,
+  readResource,
+  resource,
+} from './message-parts.ts';
 import type { StoredAttempt } from './stored-records.ts';
 
-/** What makes the tokens of a container: random in life, and of the same length here. */
+/** The inputs of container tokens. Nothing checks the tokens; they only have the real length. */
 export interface Secrets {
   readonly masterKeyId: number;
   readonly clusterTimestamp: number;
@@ -98,13 +104,8 @@ const STATUSES = { 1: 'SUCCEEDED', 2: 'FAILED', 3: 'KILLED' } as const;
 
 export function decodeAttempt(bytes: Uint8Array): StoredAttempt {
   const message = fromBinary(ApplicationAttemptStateDataSchema, bytes);
-  const of = message.attemptId;
-  const master = message.masterContainer;
-  const parts = {
-    clusterTimestamp: Number(of?.applicationId?.clusterTimestamp ?? 0n),
-    id: of?.applicationId?.id ?? 0,
-    attempt: of?.attemptId ?? 0,
-  };
+  const { attemptId: id, masterContainer: master } = message;
+  const parts = { ...readApplicationId(id?.applicationId), attempt: id?.attemptId ?? 0 };
   const state = ATTEMPT_STATES[message.appAttemptState as keyof typeof ATTEMPT_STATES];
   return {
     attemptId: attemptIdText(parts),
@@ -115,10 +116,7 @@ export function decodeAttempt(bytes: Uint8Array): StoredAttempt {
       }),
       nodeId: `${master?.nodeId?.host}:${master?.nodeId?.port}`,
       nodeHttpAddress: master?.nodeHttpAddress ?? '',
-      resource: {
-        memoryMb: Number(master?.resource?.memory ?? 0n),
-        vcores: master?.resource?.virtualCores ?? 0,
-      },
+      resource: readResource(master?.resource),
       priority: master?.priority?.priority ?? 0,
     },
     startTime: Number(message.startTime),

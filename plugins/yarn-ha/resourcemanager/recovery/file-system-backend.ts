@@ -15,14 +15,13 @@ const APPLICATION = /^(RMAppRoot\/(application_\w+))$/;
 /** The few operations that the store needs of a file system. */
 interface Files {
   read(path: string): Promise<Uint8Array | undefined>;
-  /** Replaces the file at once: a crash leaves the old or the new content. */
+  /** Replaces the file atomically: a crash leaves the old or the new content. */
   write(path: string, data: Uint8Array): Promise<void>;
   list(path: string): Promise<readonly string[]>;
   remove(path: string): Promise<void>;
 }
 
 export class FileSystemBackend implements StateBackend {
-  readonly name = 'FileSystemRMStateStore';
   private readonly root: string;
   private readonly files: Files;
 

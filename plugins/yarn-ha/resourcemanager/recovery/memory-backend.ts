@@ -3,7 +3,6 @@
 import type { StateBackend } from './state-backend.ts';
 
 export class MemoryBackend implements StateBackend {
-  readonly name = 'MemoryRMStateStore';
   private readonly records = new Map<string, Uint8Array>();
 
   async open(): Promise<void> {}

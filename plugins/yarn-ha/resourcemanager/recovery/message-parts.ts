@@ -22,6 +22,14 @@ export function resource({ memoryMb, vcores }: Resource): MessageInitShape<typeo
   };
 }
 
+export function readResource(message?: { memory: bigint; virtualCores: number }): Resource {
+  return { memoryMb: Number(message?.memory ?? 0n), vcores: message?.virtualCores ?? 0 };
+}
+
+export function readApplicationId(message?: { clusterTimestamp: bigint; id: number }) {
+  return { clusterTimestamp: Number(message?.clusterTimestamp ?? 0n), id: message?.id ?? 0 };
+}
+
 export function applicationId(text: string) {
   const { clusterTimestamp, id } = parseApplicationId(text);
   return { id, clusterTimestamp: BigInt(clusterTimestamp) };
@@ -29,10 +37,7 @@ export function applicationId(text: string) {
 
 export function attemptId(text: string) {
   const { clusterTimestamp, id, attempt } = parseAttemptId(text);
-  return {
-    applicationId: { id, clusterTimestamp: BigInt(clusterTimestamp) },
-    attemptId: attempt,
-  };
+  return { applicationId: { id, clusterTimestamp: BigInt(clusterTimestamp) }, attemptId: attempt };
 }
 
 export function containerId(text: string) {

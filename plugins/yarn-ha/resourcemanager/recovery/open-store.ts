@@ -1,5 +1,6 @@
 /** `RMStateStoreFactory`: the state store that the configuration asks for. */
 
+import { JAVA } from '../../../../core/java/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
 import { type HadoopProcess, JavaException } from '../../../hadoop-common/api.ts';
 import { yarnKeys } from '../../keys/index.ts';
@@ -10,20 +11,13 @@ import { ZkBackend } from './zk-backend.ts';
 
 const PACKAGE = 'org.apache.hadoop.yarn.server.resourcemanager.recovery.';
 
-/** The class in the log and on the web pages. */
-export function storeClass({ conf }: HadoopProcess): string {
-  return conf.read(yarnKeys['yarn.resourcemanager.recovery.enabled'])
-    ? conf.read(yarnKeys['yarn.resourcemanager.store.class'])
-    : `${PACKAGE}NullRMStateStore`;
-}
-
 /** Without recovery nothing is stored. @throws JavaException for an unknown class */
 export function openBackend(process: HadoopProcess, owner: string): StateBackend {
-  const name = storeClass(process);
-  process.log.info(
-    'recovery.RMStateStoreFactory',
-    `Using RMStateStore implementation - class ${name}`,
-  );
+  const { conf, log, sys } = process;
+  const name = conf.read(yarnKeys['yarn.resourcemanager.recovery.enabled'])
+    ? conf.read(yarnKeys['yarn.resourcemanager.store.class'])
+    : `${PACKAGE}NullRMStateStore`;
+  log.info('recovery.RMStateStoreFactory', `Using RMStateStore implementation - class ${name}`);
   switch (name) {
     case `${PACKAGE}ZKRMStateStore`:
       return new ZkBackend(process, owner);
@@ -33,10 +27,7 @@ export function openBackend(process: HadoopProcess, owner: string): StateBackend
     case `${PACKAGE}NullRMStateStore`:
       return new MemoryBackend();
     case `${PACKAGE}LeveldbRMStateStore`:
-      throw new JavaException(
-        'java.lang.UnsupportedOperationException',
-        recordRefusal(process.sys, 'ResourceManager', name),
-      );
+      throw new JavaException(JAVA.unsupported, recordRefusal(sys, 'ResourceManager', name));
     default: {
       const cause = `java.lang.ClassNotFoundException: Class ${name} not found`;
       throw new JavaException('java.lang.RuntimeException', cause);

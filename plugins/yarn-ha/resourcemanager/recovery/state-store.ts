@@ -1,4 +1,4 @@
-/** `RMStateStore`: what a new active ResourceManager must know about applications. */
+/** `RMStateStore`: stores applications and attempts, so that a new active ResourceManager can recover them. */
 
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
@@ -85,18 +85,16 @@ export class RMStateStore {
   storeApplication(application: StoredApplication, isNew: boolean): Promise<void> {
     const id = application.submission.applicationId;
     this.process.log.info(LOGGER, `${isNew ? 'Storing' : 'Updating'} info for app: ${id}`);
-    return this.write(`${isNew ? 'storing' : 'updating'} app: ${id}`, `${APPLICATIONS}/${id}`, () =>
-      encodeApplication(application),
+    return this.enqueue(`${isNew ? 'storing' : 'updating'} app: ${id}`, () =>
+      this.backend.write(`${APPLICATIONS}/${id}`, encodeApplication(application)),
     );
   }
 
   storeAttempt(attempt: StoredAttempt, user: string): Promise<void> {
     const { attemptId, final } = attempt;
-    const application = applicationIdText(parseAttemptId(attemptId));
-    return this.write(
-      `${final ? 'updating' : 'storing'} appAttempt: ${attemptId}`,
-      `${APPLICATIONS}/${application}/${attemptId}`,
-      () => encodeAttempt(attempt, user, this.secrets),
+    const path = `${APPLICATIONS}/${applicationIdText(parseAttemptId(attemptId))}/${attemptId}`;
+    return this.enqueue(`${final ? 'updating' : 'storing'} appAttempt: ${attemptId}`, () =>
+      this.backend.write(path, encodeAttempt(attempt, user, this.secrets)),
     );
   }
 
@@ -111,10 +109,6 @@ export class RMStateStore {
     return this.backend.close();
   }
 
-  private write(what: string, path: string, encode: () => Uint8Array): Promise<void> {
-    return this.enqueue(what, () => this.backend.write(path, encode()));
-  }
-
   private enqueue(what: string, task: () => Promise<void>): Promise<void> {
     const { log, sys } = this.process;
     const write = async () => {
@@ -123,8 +117,7 @@ export class RMStateStore {
       sys.observe('yarn-ha/write-done', { epoch: this.epoch });
     };
     const done = this.queue.then(write).catch((error: unknown): Promise<void> => {
-      const isKnown = error instanceof KeeperException || error instanceof JavaException;
-      if (!isKnown) throw error;
+      if (!(error instanceof KeeperException || error instanceof JavaException)) throw error;
       const why = javaOf(error);
       log.error(LOGGER, `Error ${what}`, why);
       log.error(LOGGER, 'State store operation failed ', why);

@@ -1,11 +1,6 @@
-/** Applications and attempts as the state store keeps them, and their protobuf messages. */
+/** Applications and attempts as the state store keeps them. */
 
-import type {
-  ApplicationReport,
-  FinalStatus,
-  ResourceUsage,
-  Submission,
-} from '../../records/application.ts';
+import type { FinalStatus, ResourceUsage, Submission } from '../../records/application.ts';
 import type { Container } from '../../records/container.ts';
 
 export interface StoredApplication {
@@ -16,7 +11,7 @@ export interface StoredApplication {
   /** When the first ApplicationMaster was launched. */
   readonly launchTime?: number;
   readonly final?: {
-    readonly state: Extract<ApplicationReport['state'], 'FINISHED' | 'FAILED' | 'KILLED'>;
+    readonly state: 'FINISHED' | 'FAILED' | 'KILLED';
     /** Undefined for an application that finished by itself. */
     readonly diagnostics: string | undefined;
     readonly finishTime: number;
@@ -29,7 +24,7 @@ export interface StoredAttempt {
   readonly startTime: number;
   readonly final?: {
     readonly state: 'FINISHED' | 'FAILED' | 'KILLED';
-    readonly status: FinalStatus | undefined;
+    readonly status?: FinalStatus;
     readonly trackingUrl: string;
     readonly diagnostics: string;
     readonly exitStatus: number;

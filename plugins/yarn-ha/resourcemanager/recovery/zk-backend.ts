@@ -1,6 +1,6 @@
 /**
- * `ZKRMStateStore`: the active ResourceManager alone may create and delete below the root. Each write
- * creates and deletes a lock znode in the same transaction, so an old active one fails with NoAuth.
+ * `ZKRMStateStore`: only the active ResourceManager may create and delete below the root. Each write creates
+ * and deletes a lock znode in the same transaction, so a deposed ResourceManager fails with NoAuth.
  */
 
 import {
@@ -42,7 +42,6 @@ const FOLDERS = [
 ];
 
 export class ZkBackend implements StateBackend {
-  readonly name = 'ZKRMStateStore';
   private readonly root: string;
   private readonly acl: readonly Acl[];
   private readonly client: ZooKeeper;
@@ -66,29 +65,30 @@ export class ZkBackend implements StateBackend {
   }
 
   async open(): Promise<void> {
-    const { conf, sys } = this.process;
     const parts = this.root.split('/').slice(1);
     for (let depth = 1; depth <= parts.length; depth++) {
       await this.make(`/${parts.slice(0, depth).join('/')}`);
     }
-    const given = conf.read(yarnKeys['yarn.resourcemanager.zk-state-store.root-node.acl']);
-    if (isMutantOn(sys, 'skip-store-fencing')) {
-      await this.retrying(() => this.client.setACL(this.root, this.acl));
-    } else if (given !== undefined) {
-      await this.retrying(() => this.client.setACL(this.root, parseAcls(given)));
-    } else {
-      const password = BigInt.asIntN(64, bytesToLong(sys.random('ZKRMStateStore').bytes(8)));
-      const credentials = `${this.owner}:${password}`;
-      this.client.addAuth('digest', credentials);
-      const id = digestId(new TextEncoder().encode(credentials), 'sha1');
-      const others = this.acl.map((acl) => ({ ...acl, perms: acl.perms & ~CREATE_DELETE }));
-      const own = { perms: CREATE_DELETE, scheme: 'digest', id };
-      await this.retrying(() => this.client.setACL(this.root, [...others, own]));
-    }
+    const acl = this.rootAcl();
+    await this.retrying(() => this.client.setACL(this.root, acl));
     if (await this.retrying(() => this.client.exists(this.at(FENCING_LOCK)))) {
       await this.retrying(() => this.client.delete(this.at(FENCING_LOCK)));
     }
     for (const folder of FOLDERS) await this.make(this.at(folder));
+  }
+
+  /** By default, it grants create and delete only to a new random identity of this session. */
+  private rootAcl(): readonly Acl[] {
+    const { conf, sys } = this.process;
+    const given = conf.read(yarnKeys['yarn.resourcemanager.zk-state-store.root-node.acl']);
+    if (isMutantOn(sys, 'skip-store-fencing')) return this.acl;
+    if (given !== undefined) return parseAcls(given);
+    const password = BigInt.asIntN(64, bytesToLong(sys.random('ZKRMStateStore').bytes(8)));
+    const credentials = `${this.owner}:${password}`;
+    this.client.addAuth('digest', credentials);
+    const id = digestId(new TextEncoder().encode(credentials), 'sha1');
+    const others = this.acl.map((acl) => ({ ...acl, perms: acl.perms & ~CREATE_DELETE }));
+    return [...others, { perms: CREATE_DELETE, scheme: 'digest', id }];
   }
 
   async read(path: string): Promise<Uint8Array | undefined> {
@@ -127,7 +127,7 @@ export class ZkBackend implements StateBackend {
     await this.client.close();
   }
 
-  /** `yarn resourcemanager -format-state-store`: checks nothing and asks nobody. */
+  /** `yarn resourcemanager -format-state-store`: deletes everything, without a check or a confirmation. */
   async format(): Promise<void> {
     const tree = await this.retrying(() => this.treeOf(this.root));
     for (const node of tree) await this.retrying(() => this.client.delete(node));
@@ -167,7 +167,7 @@ export class ZkBackend implements StateBackend {
   /** Curator's `RetryNTimes`: a lost connection delays an operation, and does not fail it. */
   private async retrying<T>(action: () => Promise<T>): Promise<T> {
     const { conf, sys } = this.process;
-    const most = conf.read(yarnKeys['hadoop.zk.num-retries']);
+    const maxRetries = conf.read(yarnKeys['hadoop.zk.num-retries']);
     const pauseMs = conf.read(yarnKeys['hadoop.zk.retry-interval-ms']);
     for (let retries = 0; ; retries++) {
       try {
@@ -176,7 +176,7 @@ export class ZkBackend implements StateBackend {
         const isLost =
           error instanceof KeeperException &&
           (isUncertain(error.code) || is(error, 'sessionExpired'));
-        if (!isLost || !this.isOpen || retries >= most) throw error;
+        if (!isLost || !this.isOpen || retries >= maxRetries) throw error;
       }
       await sys.sleep(pauseMs);
     }

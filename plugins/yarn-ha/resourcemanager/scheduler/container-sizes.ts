@@ -9,7 +9,7 @@ import type { SchedulerNode } from './scheduler-node.ts';
 export interface SizeLimits {
   readonly minimum: Resource;
   readonly maximum: Resource;
-  /** How long only `maximum` counts: nodes are still registering. */
+  /** How long after the start only `maximum` applies, because nodes are still registering. */
   readonly nodesReturnMs: number;
 }
 
@@ -37,7 +37,7 @@ export class ContainerSizes {
   }
 
   /**
-   * `SchedulerUtils.normalizeAndValidateRequest`: memory is rounded up to a multiple of the least.
+   * `SchedulerUtils.normalizeAndValidateRequest`: memory is rounded up to a multiple of the minimum.
    * @throws JavaException InvalidResourceRequestException
    */
   normalize({ memoryMb, vcores }: Resource): Resource {

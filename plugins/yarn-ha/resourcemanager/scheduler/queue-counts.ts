@@ -1,8 +1,8 @@
-/** What has happened in the queues since the activation of this ResourceManager. */
+/** The counters of each queue since this ResourceManager became active. */
 
 import { leavesOf, type Queue } from './queues.ts';
 
-const NOTHING = {
+const ZEROS = {
   appsSubmitted: 0,
   appsCompleted: 0,
   appsFailed: 0,
@@ -11,25 +11,25 @@ const NOTHING = {
   containersReleased: 0,
 };
 
-type Counted = keyof typeof NOTHING;
+type Counter = keyof typeof ZEROS;
 
-const ENDS: Readonly<Record<string, Counted>> = {
+const ENDS: Readonly<Record<string, Counter>> = {
   FINISHED: 'appsCompleted',
   FAILED: 'appsFailed',
   KILLED: 'appsKilled',
 };
 
 export class QueueCounts {
-  private readonly queues = new Map<string, Record<Counted, number>>();
+  private readonly queues = new Map<string, Record<Counter, number>>();
 
   /** @param path of a leaf: `root.default` */
-  add(path: string, what: Counted): void {
-    const counts = this.queues.get(path) ?? { ...NOTHING };
+  add(path: string, what: Counter): void {
+    const counts = this.queues.get(path) ?? { ...ZEROS };
     counts[what] += 1;
     this.queues.set(path, counts);
   }
 
-  /** An application changes its state. Its queue does not know it before its first attempt. */
+  /** Counts a change of state. An application that ends before its first attempt is not counted. */
   application(
     { attempts, queuePath }: { readonly attempts: readonly unknown[]; readonly queuePath: string },
     state: string,
@@ -40,12 +40,12 @@ export class QueueCounts {
     if (end && event !== 'RECOVER' && attempts.length > 0) this.add(queuePath, end);
   }
 
-  /** With the queues below it. */
-  of(queue: Queue): Readonly<Record<Counted, number>> {
-    const sum = { ...NOTHING };
+  /** The counters of a queue, including the queues below it. */
+  of(queue: Queue): Readonly<Record<Counter, number>> {
+    const sum = { ...ZEROS };
     for (const { path } of leavesOf(queue)) {
       for (const [what, count] of Object.entries(this.queues.get(path) ?? {})) {
-        sum[what as Counted] += count;
+        sum[what as Counter] += count;
       }
     }
     return sum;

@@ -1,4 +1,4 @@
-/** `QueueMetrics`: what the applications of a queue have, and what they wait for. */
+/** `QueueMetrics`: the allocated and pending resources of a queue. */
 
 import { total } from '../../records/resource.ts';
 import { leavesOf, type Queue } from './queues.ts';
@@ -11,7 +11,7 @@ export function useOf(scheduler: Scheduler, queue: Queue) {
   );
   const containers = attempts.flatMap((attempt) => [...attempt.containers.values()]);
   const asks = attempts.flatMap(({ pending }) => pending);
-  // An application runs from its first container on.
+  // An application counts as running from its first container on.
   const running = attempts.filter((attempt) => attempt.started + attempt.containers.size > 0);
   return {
     ...scheduler.counts.of(queue),

@@ -1,6 +1,6 @@
 /** The queues of `capacity-scheduler.xml`. They take jobs; their capacities are not enforced. */
 
-import { floatText } from '../../../../core/java/index.ts';
+import { floatText, illegalArgument, numberFormatException } from '../../../../core/java/index.ts';
 import { type Configuration, JAVA, JavaException, readList } from '../../../hadoop-common/api.ts';
 
 export interface Queue {
@@ -9,9 +9,9 @@ export interface Queue {
   /** `root.default` */
   readonly path: string;
   readonly state: 'RUNNING' | 'STOPPED';
-  /** Its part of its parent, from 0 to 1. */
+  /** Its share of its parent, from 0 to 1. */
   readonly part: number;
-  /** Its part of the cluster. */
+  /** Its share of the cluster. */
   readonly capacity: number;
   readonly maximumCapacity: number;
   readonly children: readonly Queue[];
@@ -23,7 +23,7 @@ const KEYS = {
   capacity: 'yarn.scheduler.capacity.root.*.capacity',
   'maximum-capacity': 'yarn.scheduler.capacity.root.*.maximum-capacity',
 } as const;
-/** How far the parts of siblings may be from 1 together. */
+/** How far the sum of the shares of siblings may be from 1. */
 const TOLERANCE = 0.0005;
 
 /**
@@ -32,10 +32,8 @@ const TOLERANCE = 0.0005;
  */
 export function readQueues(conf: Configuration, before?: Queue): Queue {
   if (readList(conf.get('yarn.scheduler.capacity.root.queues') ?? '').length === 0) {
-    throw new JavaException(
-      'java.lang.IllegalStateException',
-      'Queue configuration missing child queue names for root',
-    );
+    const text = 'Queue configuration missing child queue names for root';
+    throw new JavaException(JAVA.illegalState, text);
   }
   const root = readQueue(conf, 'root', { capacity: 1, most: 1, isStopped: false }, before);
   for (const { path, state, children } of before ? allOf(before) : []) {
@@ -52,8 +50,8 @@ export function readQueues(conf: Configuration, before?: Queue): Queue {
   return root;
 }
 
-/** What a queue takes over from its parent. */
-interface Above {
+/** The values that a queue inherits from its parent. */
+interface Inherited {
   readonly capacity: number;
   readonly most: number;
   readonly isStopped: boolean;
@@ -62,7 +60,7 @@ interface Above {
 function readQueue(
   conf: Configuration,
   path: string,
-  above: Above,
+  above: Inherited,
   before: Queue | undefined,
 ): Queue {
   const setting = (of: string, key: keyof typeof KEYS) =>
@@ -100,7 +98,7 @@ function readQueue(
     (children.length > 0 &&
       !isWhole &&
       `Illegal capacity of ${floatText(sum)} for children of queue ${name}`);
-  if (problem) throw new JavaException(JAVA.illegalArgument, problem);
+  if (problem) throw illegalArgument(problem);
   return {
     name,
     path,
@@ -112,26 +110,21 @@ function readQueue(
   };
 }
 
-/** A percentage, from 0 to 1. Amounts of resources, such as `[memory=4096]`, count as not given. */
+/** Parses a percentage into a fraction. Absolute resources, such as `[memory=4096]`, give the default. */
 function partIn(text: string | undefined, usual: number): number {
   if (text === undefined || text.startsWith('[')) return usual;
   const percent = Number(text.replace(/(?<=[\d.])[fd]$/i, ''));
   if (text !== '' && !Number.isNaN(percent)) return percent / 100;
-  throw new JavaException('java.lang.NumberFormatException', `For input string: "${text}"`);
+  throw numberFormatException(text);
 }
 
 const allOf = (queue: Queue): readonly Queue[] => [queue, ...queue.children.flatMap(allOf)];
 
 export function leavesOf(queue: Queue): readonly Queue[] {
-  return queue.children.length === 0 ? [queue] : queue.children.flatMap(leavesOf);
+  return allOf(queue).filter(({ children }) => children.length === 0);
 }
 
 /** Finds a queue by its name or its path. */
 export function queueNamed(root: Queue, name: string): Queue | undefined {
-  if (root.name === name || root.path === name) return root;
-  for (const child of root.children) {
-    const found = queueNamed(child, name);
-    if (found) return found;
-  }
-  return undefined;
+  return allOf(root).find((queue) => queue.name === name || queue.path === name);
 }

@@ -1,6 +1,7 @@
 /** `FiCaSchedulerApp`: the requests and containers of one application attempt. */
 
 import type { Allocation, ResourceRequest } from '../../protocols/application-master-protocol.ts';
+import type { Submission } from '../../records/application.ts';
 import type { Container, ContainerStatus } from '../../records/container.ts';
 import { containerIdText, parseAttemptId } from '../../records/ids.ts';
 import type { Resource } from '../../records/resource.ts';
@@ -8,41 +9,37 @@ import type { LiveContainer, SchedulerNode } from './scheduler-node.ts';
 
 const ANY = '*';
 
-export interface Wanted {
-  readonly priority: number;
-  readonly resource: Resource;
-}
+export type Wanted = Pick<ResourceRequest, 'priority' | 'resource'>;
 
-interface Ended {
+interface EndedContainer {
   readonly nodeId: string;
   readonly status: ContainerStatus;
 }
 
 export class SchedulerAttempt {
   readonly containers = new Map<string, LiveContainer>();
-  /** For the next answer to the ApplicationMaster. */
-  allocated: Container[] = [];
-  completed: Ended[] = [];
+  /** Containers that were allocated or have ended since the last answer to the ApplicationMaster. */
+  readonly allocated: Container[] = [];
+  readonly completed: EndedContainer[] = [];
   /** The last answer, which may have been lost. */
-  sent: { readonly answer: Allocation; readonly ended: readonly Ended[] } | undefined;
+  sent: { readonly answer: Allocation; readonly ended: readonly EndedContainer[] } | undefined;
   /** Whether its queue lets it run; until then it gets no container. */
   isActive = false;
   /** Whether the next container is the one of its ApplicationMaster. */
   needsMaster = false;
   memorySeconds = 0;
   vcoreSeconds = 0;
+  /** The number of containers that it has been given. */
   started = 0;
   private readonly asks = new Map<string, ResourceRequest>();
-  /** Heartbeats of nodes without its data, since the last container. */
+  /** Heartbeats of nodes that it did not prefer, since its last container. */
   private missed = 0;
-  private lastContainer = 0;
 
   constructor(
     readonly attemptId: string,
     public queue: string,
     readonly user: string,
-    readonly priority: number,
-    readonly master: Resource,
+    readonly submission: Pick<Submission, 'priority' | 'resource'>,
     private readonly epoch: number,
   ) {}
 
@@ -60,8 +57,8 @@ export class SchedulerAttempt {
   }
 
   /**
-   * The most urgent request that this node can serve. A task with a preferred host lets others go
-   * by for a while.
+   * The most urgent request that this node can serve. A request with preferred hosts skips other nodes
+   * until it has missed `patience` of them (delay scheduling).
    */
   wantedOn(
     node: SchedulerNode,
@@ -82,7 +79,7 @@ export class SchedulerAttempt {
     return undefined;
   }
 
-  /** Counts a container as given out on a node. */
+  /** Counts down the requests that a new container on this node satisfies. */
   serve(node: SchedulerNode, priority: number): void {
     this.missed = 0;
     for (const place of [ANY, node.host]) {
@@ -93,17 +90,12 @@ export class SchedulerAttempt {
   }
 
   nextContainerId(): string {
-    this.lastContainer++;
     this.started++;
-    const { epoch } = this;
-    return containerIdText({
-      ...parseAttemptId(this.attemptId),
-      epoch,
-      container: this.lastContainer,
-    });
+    const { epoch, started } = this;
+    return containerIdText({ ...parseAttemptId(this.attemptId), epoch, container: started });
   }
 
-  /** Adds what a container has used since its start. */
+  /** Adds the resource seconds that a container has used since its start. */
   account({ container, startTime }: LiveContainer, now: number): void {
     const seconds = (now - startTime) / 1_000;
     this.memorySeconds += Math.floor(seconds * container.resource.memoryMb);

@@ -1,4 +1,4 @@
-/** What the scheduler knows of a node: its size, and the containers on it. */
+/** The scheduler's view of a node: its size, and the containers on it. */
 
 import type { Container } from '../../records/container.ts';
 import { difference, type Resource, total } from '../../records/resource.ts';
@@ -7,7 +7,7 @@ export interface LiveContainer {
   readonly container: Container;
   readonly attemptId: string;
   readonly startTime: number;
-  /** As in the log: given out, fetched by the ApplicationMaster, started. */
+  /** ACQUIRED: the ApplicationMaster has fetched it, but the node has not reported it yet. */
   state: 'ALLOCATED' | 'ACQUIRED' | 'RUNNING';
 }
 

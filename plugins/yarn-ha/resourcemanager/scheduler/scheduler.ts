@@ -1,35 +1,35 @@
 /**
- * The scheduler: gives containers to applications when a node reports. Queues with less in use come
- * first; in a queue, applications are served by priority and age.
+ * The scheduler allocates containers when a node reports. Queues with less in use come first; within a
+ * queue, applications are served by priority and age.
  */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import type { Logger } from '../../../hadoop-common/api.ts';
 import { type Container, type ContainerStatus, EXIT } from '../../records/container.ts';
-import { NOTHING, type Resource, resourceText, total } from '../../records/resource.ts';
+import { type Resource, resourceText, total } from '../../records/resource.ts';
 import { ContainerSizes, type SizeLimits } from './container-sizes.ts';
 import { QueueCounts } from './queue-counts.ts';
 import { leavesOf, type Queue } from './queues.ts';
-import type { SchedulerAttempt } from './scheduler-attempt.ts';
+import type { SchedulerAttempt, Wanted } from './scheduler-attempt.ts';
 import type { LiveContainer, SchedulerNode } from './scheduler-node.ts';
 
 const LOGGER = 'capacity.CapacityScheduler';
 const CONTAINERS = 'rmcontainer.RMContainerImpl';
 
 export interface SchedulerLimits extends SizeLimits {
-  /** Part of the cluster for ApplicationMasters. */
+  /** The share of the cluster that ApplicationMasters may use. */
   readonly masters: number;
   readonly localityDelay: number;
   /** Whether a node can run out of cores, and not only of memory. */
   readonly countsCores: boolean;
-  /** Whether an application without a queue ends the recovery, and is not killed. */
+  /** Whether an application whose queue is gone fails the recovery, instead of being killed. */
   readonly failsFast: boolean;
 }
 
 interface Context {
   readonly sys: System;
   readonly log: Logger;
-  /** How long the token of a container lets a node start it. */
+  /** How long the token of a container is valid. */
   readonly tokenMs: number;
   readonly rmIdentifier: number;
   /** The container of an ApplicationMaster was allocated. */
@@ -65,7 +65,7 @@ export class Scheduler {
 
   addNode(node: SchedulerNode): void {
     this.nodes.set(node.nodeId, node);
-    this.sayNode('Added', node);
+    this.logNode('Added', node);
     this.activate();
   }
 
@@ -74,16 +74,16 @@ export class Scheduler {
     const node = this.nodes.get(nodeId);
     if (!node) return [];
     this.nodes.delete(nodeId);
-    this.sayNode('Removed', node);
+    this.logNode('Removed', node);
     return [...node.containers.values()];
   }
 
-  private sayNode(what: string, { nodeId }: SchedulerNode): void {
+  private logNode(what: string, { nodeId }: SchedulerNode): void {
     const text = `${what} node ${nodeId} clusterResource: ${resourceText(this.clusterResource)}`;
     this.context.log.info(LOGGER, text);
   }
 
-  /** A container that a node reports after a failover. */
+  /** Adds a container that a node reports after a failover. */
   recover(node: SchedulerNode, attempt: SchedulerAttempt, live: LiveContainer): void {
     const { containerId } = live.container;
     node.containers.set(containerId, live);
@@ -96,10 +96,8 @@ export class Scheduler {
   addAttempt(attempt: SchedulerAttempt): void {
     this.attempts.set(attempt.attemptId, attempt);
     this.activate();
-    this.context.log.info(
-      LOGGER,
-      `Added Application Attempt ${attempt.attemptId} to scheduler from user ${attempt.user} in queue ${attempt.queue}`,
-    );
+    const text = `Added Application Attempt ${attempt.attemptId} to scheduler from user ${attempt.user} in queue ${attempt.queue}`;
+    this.context.log.info(LOGGER, text);
   }
 
   move(attempt: SchedulerAttempt, { path }: Queue): void {
@@ -129,7 +127,7 @@ export class Scheduler {
         : "Queue's AM resource limit exceeded.";
     const details = [
       'AM Partition = <DEFAULT_PARTITION>',
-      `AM Resource Request = ${resourceText(attempt.master)}`,
+      `AM Resource Request = ${resourceText(attempt.submission.resource)}`,
       `Queue Resource Limit for AM = ${resourceText(limit)}`,
       `User AM Resource Limit of the queue = ${resourceText(limit)}`,
       `Queue AM Resource Usage = ${resourceText(used)}`,
@@ -143,7 +141,7 @@ export class Scheduler {
     for (const attempt of this.attempts.values()) {
       if (attempt.isActive) continue;
       const used = this.mastersIn(attempt.queue);
-      const wouldUse = used.memoryMb + attempt.master.memoryMb;
+      const wouldUse = used.memoryMb + attempt.submission.resource.memoryMb;
       if (used.memoryMb > 0 && wouldUse > this.masterLimit().memoryMb) continue;
       attempt.isActive = true;
       const application = attempt.attemptId.replace(/^appattempt(.*)_\d+$/, 'application$1');
@@ -165,30 +163,25 @@ export class Scheduler {
     const active = [...this.attempts.values()].filter(
       (attempt) => attempt.isActive && attempt.queue === queue,
     );
-    return total(active.map(({ master }) => master));
+    return total(active.map(({ submission }) => submission.resource));
   }
 
-  /** With the queues below it. */
+  /** The resources in use by a queue, including the queues below it. */
   usedBy(queue: string): Resource {
     const own = [...this.attempts.values()].filter((attempt) =>
       `${attempt.queue}.`.startsWith(`${queue}.`),
     );
-    return total(
-      own.flatMap(({ containers }) =>
-        [...containers.values()].map(({ container }) => container.resource),
-      ),
-    );
+    const live = own.flatMap(({ containers }) => [...containers.values()]);
+    return total(live.map(({ container }) => container.resource));
   }
 
   // --- containers ------------------------------------------------------------------------------
 
-  /** Gives out what fits on a node that has reported. One container at most goes to a strange host. */
+  /** Allocates containers on a node that has reported, up to the first that does not prefer this host. */
   allocateOn(node: SchedulerNode): void {
-    for (let strangers = 0; strangers < 1; ) {
-      const found = this.nextFor(node);
-      if (!found) return;
-      if (!found.wanted.isLocal) strangers++;
+    for (let found = this.nextFor(node); found; found = this.nextFor(node)) {
       this.allocate(node, found.attempt, found.wanted);
+      if (!found.wanted.isLocal) return;
     }
   }
 
@@ -200,7 +193,7 @@ export class Scheduler {
     for (const { queue } of queues) {
       const waiting = [...this.attempts.values()]
         .filter((attempt) => attempt.isActive && attempt.queue === queue.path)
-        .toSorted((a, b) => b.priority - a.priority);
+        .toSorted((a, b) => b.submission.priority - a.submission.priority);
       for (const attempt of waiting) {
         const wanted = attempt.wantedOn(node, patience, this.limits.countsCores);
         if (wanted) return { attempt, wanted };
@@ -209,11 +202,8 @@ export class Scheduler {
     return undefined;
   }
 
-  private allocate(
-    node: SchedulerNode,
-    attempt: SchedulerAttempt,
-    { priority, resource }: { priority: number; resource: Resource },
-  ): void {
+  private allocate(node: SchedulerNode, attempt: SchedulerAttempt, wanted: Wanted): void {
+    const { priority, resource } = wanted;
     const { log, sys } = this.context;
     const isMaster = attempt.needsMaster;
     const container: Container = {
@@ -266,10 +256,10 @@ export class Scheduler {
     live.state = 'RUNNING';
   }
 
-  /** Frees a container. Returns undefined if the scheduler does not know it. */
-  complete(containerId: string, exitStatus: number): LiveContainer | undefined {
+  /** Frees a container, if the scheduler knows it. */
+  complete(containerId: string, exitStatus: number): void {
     const live = this.containerOf(containerId);
-    if (!live) return undefined;
+    if (!live) return;
     const how = exitStatus === EXIT.aborted ? 'KILLED' : 'COMPLETED';
     this.transition(containerId, live.state, how);
     this.nodes.get(live.container.nodeId)?.containers.delete(containerId);
@@ -279,10 +269,9 @@ export class Scheduler {
     attempt?.account(live, sys.clock.wall());
     if (attempt) this.counts.add(attempt.queue, 'containersReleased');
     sys.observe('yarn-ha/container-completed', { container: containerId, exitStatus });
-    return live;
   }
 
-  /** Hands the end of a container to its ApplicationMaster. */
+  /** Queues the end of a container for the next answer to its ApplicationMaster. */
   report(live: LiveContainer, status: ContainerStatus): void {
     this.attempts.get(live.attemptId)?.completed.push({ nodeId: live.container.nodeId, status });
   }
@@ -295,17 +284,13 @@ export class Scheduler {
     return undefined;
   }
 
-  /** What an application could still get. */
+  /** The resources that an application could still get. */
   get headroom(): Resource {
-    return this.nodes.size === 0
-      ? NOTHING
-      : total([...this.nodes.values()].map(({ available }) => available));
+    return total([...this.nodes.values()].map(({ available }) => available));
   }
 
   private transition(containerId: string, from: string, to: string): void {
-    this.context.log.info(
-      CONTAINERS,
-      `${containerId} Container Transitioned from ${from} to ${to}`,
-    );
+    const text = `${containerId} Container Transitioned from ${from} to ${to}`;
+    this.context.log.info(CONTAINERS, text);
   }
 }

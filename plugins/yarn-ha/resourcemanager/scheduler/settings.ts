@@ -1,8 +1,7 @@
-/** What the scheduler reads from `yarn-site.xml` and `capacity-scheduler.xml`: at the start, and at each refresh. */
+/** Reads the scheduler's settings from `yarn-site.xml` and `capacity-scheduler.xml`, at the start and at each refresh. */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../../core/plugin/internal.ts';
-import type { HadoopKey } from '../../../hadoop-common/api.ts';
 import { Configuration, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { capacityKeys } from '../../keys/capacity-scheduler.ts';
 import { CAPACITY_SCHEDULER, YARN_SITE, yarnKeys } from '../../keys/index.ts';
@@ -17,7 +16,7 @@ type Unenforced = readonly [
   what: Text,
 ];
 
-/** Keys by which the real scheduler refuses, holds back or kills a job that runs here. */
+/** Keys with which the real scheduler would refuse, delay or kill a job that runs here. */
 const UNENFORCED: readonly Unenforced[] = [
   [
     /\.queue-mappings$/,
@@ -54,22 +53,12 @@ export interface SchedulerSettings {
 /** @param before the settings in use. @throws JavaException for what a ResourceManager refuses */
 export function readSchedulerSettings(sys: System, before?: SchedulerSettings): SchedulerSettings {
   const conf = Configuration.load(sys, YARN_SITE, CAPACITY_SCHEDULER);
-  const memory = rangeOf(
-    conf,
-    'memory',
-    yarnKeys['yarn.scheduler.minimum-allocation-mb'],
-    yarnKeys['yarn.scheduler.maximum-allocation-mb'],
-  );
-  const cores = rangeOf(
-    conf,
-    'vcores',
-    yarnKeys['yarn.scheduler.minimum-allocation-vcores'],
-    yarnKeys['yarn.scheduler.maximum-allocation-vcores'],
-  );
+  const memory = rangeOf(conf, 'memory', 'mb');
+  const cores = rangeOf(conf, 'vcores', 'vcores');
   const limits = {
     // Only a restart changes the smallest container.
-    minimum: before?.limits.minimum ?? { memoryMb: memory.least, vcores: cores.least },
-    maximum: { memoryMb: memory.most, vcores: cores.most },
+    minimum: before?.limits.minimum ?? { memoryMb: memory.min, vcores: cores.min },
+    maximum: { memoryMb: memory.max, vcores: cores.max },
     nodesReturnMs: conf.read(
       yarnKeys['yarn.resourcemanager.work-preserving-recovery.scheduling-wait-ms'],
     ),
@@ -99,15 +88,12 @@ function noteUnenforced(sys: System, conf: Configuration): void {
   }
 }
 
-function rangeOf(
-  conf: Configuration,
-  what: string,
-  low: HadoopKey<number>,
-  high: HadoopKey<number>,
-): { least: number; most: number } {
-  const [least, most] = [conf.read(low), conf.read(high)];
-  if (least > 0 && least <= most) return { least, most };
+function rangeOf(conf: Configuration, what: string, unit: 'mb' | 'vcores') {
+  const low = yarnKeys[`yarn.scheduler.minimum-allocation-${unit}`];
+  const high = yarnKeys[`yarn.scheduler.maximum-allocation-${unit}`];
+  const [min, max] = [conf.read(low), conf.read(high)];
+  if (min > 0 && min <= max) return { min, max };
   throw yarnRuntimeException(
-    `Invalid resource scheduler ${what} allocation configuration, ${low.name}=${least}, ${high.name}=${most}, min and max should be greater than 0, max should be no smaller than min.`,
+    `Invalid resource scheduler ${what} allocation configuration, ${low.name}=${min}, ${high.name}=${max}, min and max should be greater than 0, max should be no smaller than min.`,
   );
 }

@@ -1,4 +1,4 @@
-/** What an application has used, and uses now. */
+/** The resource usage of an application: so far, and now. */
 
 import type { ResourceUsage } from '../../records/application.ts';
 import { total } from '../../records/resource.ts';

@@ -13,7 +13,7 @@ import { answer, notFound } from '../../web/responses.ts';
 import type { ActiveServices } from '../active-services.ts';
 
 const BAD_REQUEST = 'org.apache.hadoop.yarn.webapp.BadRequestException';
-/** The default of `hadoop.http.staticuser.user`: who a request without `user.name` is from. */
+/** The default of `hadoop.http.staticuser.user`: the user of a request without `user.name`. */
 const STATIC_USER = 'dr.who';
 
 /** @throws JavaException NotFoundException, BadRequestException */

@@ -1,4 +1,4 @@
-/** `RmController`: the applications and nodes of an active ResourceManager, for people. */
+/** `RmController`: the HTML pages with the applications and nodes of an active ResourceManager. */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import type { HttpRequest, HttpResponse } from '../../../hadoop-common/api.ts';
@@ -17,7 +17,7 @@ const NODE = [
   ...['usedMemoryMB', 'availMemoryMB', 'usedVirtualCores', 'availableVirtualCores', 'version'],
 ];
 
-/** What the REST API answers below the names of its pages. */
+/** The top-level members in the answers of the REST API. */
 interface Answers {
   readonly clusterMetrics?: object;
   readonly apps?: { readonly app?: readonly object[] };
@@ -39,15 +39,9 @@ export function browserPage(
   if (root !== 'cluster') return undefined;
   if (page === 'app' && id) {
     const attempts = ask(`apps/${id}/appattempts`).appAttempts?.appAttempt ?? [];
-    return tablesPage(
-      sys,
-      `Application ${id}`,
-      [
-        { title: 'Application Overview', records: ask(`apps/${id}`).app ?? {} },
-        { title: 'Attempts', records: attempts, fields: ATTEMPT },
-      ],
-      LINKS,
-    );
+    const overview = { title: 'Application Overview', records: ask(`apps/${id}`).app ?? {} };
+    const sections = [overview, { title: 'Attempts', records: attempts, fields: ATTEMPT }];
+    return tablesPage(sys, `Application ${id}`, sections, LINKS);
   }
   const metrics = { title: 'Cluster Metrics', records: ask('metrics').clusterMetrics ?? {} };
   if (page === 'apps') {

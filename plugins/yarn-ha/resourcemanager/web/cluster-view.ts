@@ -1,4 +1,4 @@
-/** What the web pages need of a ResourceManager. */
+/** The members of a ResourceManager that its web pages use. */
 
 import type { Bean, HAServiceState } from '../../../hadoop-common/api.ts';
 import type { ActiveServices } from '../active-services.ts';
@@ -13,7 +13,7 @@ export interface ClusterView {
   /** The connection of the elector; undefined without one. */
   readonly zooKeeperState: string | undefined;
   readonly rpcActivity: readonly Bean[];
-  /** Undefined in a standby. */
   readonly settings: SchedulerSettings;
+  /** Undefined in a standby. */
   readonly active: ActiveServices | undefined;
 }

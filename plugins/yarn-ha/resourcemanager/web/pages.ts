@@ -1,9 +1,8 @@
 /** The pages of `/ws/v1/cluster` that an active ResourceManager has (`RMWebServices`). */
 
-import { javaFloat } from '../../../../core/java/index.ts';
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { illegalArgument, javaFloat } from '../../../../core/java/index.ts';
 import type { NodeState } from '../../records/node.ts';
-import { sum, total } from '../../records/resource.ts';
+import { total } from '../../records/resource.ts';
 import { notFound } from '../../web/responses.ts';
 import type { ActiveServices } from '../active-services.ts';
 import type { Application } from '../application.ts';
@@ -30,12 +29,14 @@ export function clusterPage(
   if (part === undefined) return { app: shown(active, application) };
   if (part === 'state') return { state: application.report.state };
   if (part !== 'appattempts') return undefined;
-  const { user } = application.report;
-  return {
-    appAttempts: {
-      appAttempt: application.attempts.map(({ report }) => attemptInfo(report, user)),
-    },
-  };
+  const attempts = application.attempts.map(({ report }) => attemptInfo(report, application.user));
+  return { appAttempts: { appAttempt: attempts } };
+}
+
+/** The values of a parameter that is a list, in upper case. */
+function listIn(query: Query, name: string): readonly string[] | undefined {
+  const words = query.get(name)?.split(',');
+  return words?.map((word) => word.trim().toUpperCase());
 }
 
 // --- applications ------------------------------------------------------------------------------
@@ -47,11 +48,7 @@ function shown({ context }: ActiveServices, { report, attempts }: Application): 
 }
 
 function applications(active: ActiveServices, query: Query): object {
-  const wanted = (name: string) =>
-    query
-      .get(name)
-      ?.split(',')
-      .map((word) => word.trim().toUpperCase());
+  const wanted = (name: string) => listIn(query, name);
   const states = wanted('states') ?? wanted('state');
   const fits = (words: readonly string[] | undefined, value: string) =>
     words === undefined || words.includes(value.toUpperCase());
@@ -65,7 +62,7 @@ function applications(active: ActiveServices, query: Query): object {
   );
   const limit = query.get('limit');
   if (limit !== undefined && !/^[1-9]\d*$/.test(limit)) {
-    throw new JavaException(JAVA.illegalArgument, 'limit value must be greater then 0');
+    throw illegalArgument('limit value must be greater then 0');
   }
   const most = found.slice(0, limit === undefined ? undefined : Number(limit));
   if (most.length === 0) return { apps: {} };
@@ -75,11 +72,7 @@ function applications(active: ActiveServices, query: Query): object {
 // --- nodes -------------------------------------------------------------------------------------
 
 function nodes({ context }: ActiveServices, query: Query): object {
-  const states = query
-    .get('states')
-    ?.split(',')
-    .map((state) => state.trim().toUpperCase());
-  const found = context.nodes.reports(states as readonly NodeState[] | undefined);
+  const found = context.nodes.reports(listIn(query, 'states') as readonly NodeState[] | undefined);
   return { nodes: found.length === 0 ? {} : { node: found.map(nodeInfo) } };
 }
 
@@ -139,8 +132,7 @@ function metrics({ context }: ActiveServices): object {
 
 function scheduler(active: ActiveServices): object {
   const { queues } = active.context.scheduler;
-  const shares = leavesOf(queues).map((queue) => active.context.scheduler.usedBy(queue.path));
-  const used = shares.reduce(sum, total([]));
+  const used = total(leavesOf(queues).map((queue) => active.context.scheduler.usedBy(queue.path)));
   return {
     schedulerInfo: {
       type: 'capacityScheduler',

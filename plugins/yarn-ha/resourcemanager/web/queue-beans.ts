@@ -7,7 +7,7 @@ import type { Queue } from '../scheduler/queues.ts';
 import type { Scheduler } from '../scheduler/scheduler.ts';
 import { QUEUE } from './metrics.ts';
 
-/** Parts of the cluster, from 0 to 1. */
+/** The guaranteed and the maximum share of the cluster, from 0 to 1. */
 interface Share {
   readonly capacity: number;
   readonly most: number;

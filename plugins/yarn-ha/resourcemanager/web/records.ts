@@ -111,7 +111,7 @@ function logsLink(address: string, containerId: string | undefined, user: string
   return `http://${address}/node/containerlogs/${containerId}/${user}`;
 }
 
-/** What processes use is not measured. */
+/** The simulation does not measure the real use of memory and CPU. */
 const UNMEASURED = {
   nodePhysicalMemoryMB: 0,
   nodeVirtualMemoryMB: 0,

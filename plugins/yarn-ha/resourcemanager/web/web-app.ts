@@ -1,5 +1,5 @@
 /**
- * `RMWebApp` and `RMWebAppFilter`: a standby tells about itself, and sends everybody else to the
+ * `RMWebApp` and `RMWebAppFilter`: a standby answers requests about itself, and redirects all others to the
  * active ResourceManager.
  */
 
@@ -34,7 +34,7 @@ const APP_STATE = /^\/ws\/v1\/cluster\/apps\/([^/]+)\/state\/?$/;
 const RETRY_SECONDS = 5;
 const NO_ELECTOR =
   'Could not find leader elector. Verify both HA and automatic failover are enabled.';
-/** For the question which ResourceManager is active. */
+/** The time-out for asking another ResourceManager whether it is active. */
 const ASK = { timeoutMs: 5_000, key: 'RMHAUtils.getHAState' };
 
 export function startWeb(process: DaemonProcess, view: ClusterView): HttpServer {
@@ -127,7 +127,7 @@ async function redirect(
   return plainText(sys, 307, text, { Refresh: `${seconds};url=${next}` });
 }
 
-/** `RMHAUtils.findActiveRMHAId`: asks the others in turn. */
+/** `RMHAUtils.findActiveRMHAId`: asks the other ResourceManagers in turn. */
 async function activeId(process: DaemonProcess, { id: own }: ClusterView) {
   for (const id of resourceManagerIds(process.conf)) {
     if (id === undefined || id === own) continue;
