@@ -98,7 +98,7 @@ export class Coordinator {
     this.applyTimelineResult();
     const { pace } = this.options;
     for (;;) {
-      this.takeArrivals();
+      for (const message of pace?.take(this.executed, this.agenda.first) ?? []) this.route(message);
       const next = this.agenda.first;
       const ended = this.timeline.endedAt ?? Number.POSITIVE_INFINITY;
       if (ended <= next && ended < Number.POSITIVE_INFINITY) return this.outcome(ended, 'ended');
@@ -118,12 +118,6 @@ export class Coordinator {
       for (const result of await running) this.applyResult(result);
       this.applyTimelineResult();
     }
-  }
-
-  private takeArrivals(): void {
-    const { pace } = this.options;
-    if (!pace) return;
-    for (const message of pace.take(this.executed, this.agenda.first)) this.route(message);
   }
 
   /** The last sealed records in merged order, and the number of records before them. */
@@ -151,19 +145,19 @@ export class Coordinator {
 
   private window(start: number): Results | Promise<Results> {
     const { agenda, timeline } = this;
-    const { reach, others } = this.windowEnds(start);
-    assert(start < others && others <= reach, 'a window includes its first event');
+    const { reach, othersEnd } = this.windowEnds(start);
+    assert(start < othersEnd && othersEnd <= reach, 'a window includes its first event');
     this.executed = Math.max(this.executed, reach);
     const requests: WindowRequest[] = [];
     let timelineEnd: number | undefined;
-    for (const lane of agenda.before(others)) {
-      const end = agenda.timeOf(lane) === start ? reach : others;
+    for (const lane of agenda.before(othersEnd)) {
+      const end = agenda.timeOf(lane) === start ? reach : othersEnd;
       if (lane === TIMELINE) timelineEnd = end;
       else requests.push({ lane, end, inbox: this.takeInbox(lane) });
     }
     const running = requests.length > 0 ? this.executor.window(requests) : [];
     if (timelineEnd === undefined) return running;
-    this.deliverAll(timeline.lane, this.takeInbox(TIMELINE));
+    this.deliverToTimeline();
     const handled = timeline.lane.run(timelineEnd);
     return handled ? handled.then(() => running) : running;
   }
@@ -172,22 +166,22 @@ export class Coordinator {
   private async step(next: number): Promise<Results> {
     const lane = this.agenda.before(next + 1).find((due) => this.agenda.timeOf(due) === next)!;
     if (lane !== TIMELINE) return [await this.executor.step!(lane, this.takeInbox(lane))];
-    this.deliverAll(this.timeline.lane, this.takeInbox(TIMELINE));
+    this.deliverToTimeline();
     await this.timeline.lane.step();
     return [];
   }
 
   /**
-   * Each lane may run until one look-ahead after the first event of any other lane. `reach` is the end
-   * of the window for the lane with the earliest event, and `others` for the rest.
+   * Each lane may run until one look-ahead after the first event of any other lane. The window ends at
+   * `reach` for the lane with the earliest event, and at `othersEnd` for all other lanes.
    */
-  private windowEnds(start: number): { readonly reach: number; readonly others: number } {
+  private windowEnds(start: number): { readonly reach: number; readonly othersEnd: number } {
     const { windows, lookahead, pace } = this.options;
-    if (typeof windows === 'number') return { reach: start + windows, others: start + windows };
+    if (typeof windows === 'number') return { reach: start + windows, othersEnd: start + windows };
     const due = pace ? pace.horizon + 1 : Number.POSITIVE_INFINITY;
     const maxEnd = start + Math.max(lookahead, MAX_WINDOW);
     const reach = Math.min(this.agenda.second + lookahead, maxEnd, due);
-    return { reach, others: Math.min(start + lookahead, due) };
+    return { reach, othersEnd: Math.min(start + lookahead, due) };
   }
 
   private takeInbox(lane: number): Message[] {
@@ -196,8 +190,8 @@ export class Coordinator {
     return inbox;
   }
 
-  private deliverAll(lane: Lane, inbox: readonly Message[]): void {
-    for (const message of inbox) lane.deliver(message);
+  private deliverToTimeline(): void {
+    for (const message of this.takeInbox(TIMELINE)) this.timeline.lane.deliver(message);
   }
 
   private applyResult(result: WindowResult): void {

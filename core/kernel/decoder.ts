@@ -33,9 +33,10 @@ export class Decoder {
     return (low | (this.byte() << 16) | (this.byte() << 24)) >>> 0;
   }
 
-  /** A view of the next bytes. Created on demand, because few values need one. */
-  private view(length: number): DataView {
-    return new DataView(this.bytes.buffer, this.bytes.byteOffset + this.at, length);
+  /** Skips the next eight bytes and returns a view of them. Few values need a view, so none is kept. */
+  private nextWord(): DataView {
+    this.at += 8;
+    return new DataView(this.bytes.buffer, this.bytes.byteOffset + this.at - 8, 8);
   }
 
   byte(): number {
@@ -60,8 +61,7 @@ export class Decoder {
   }
 
   value(): PlainValue {
-    const tag = this.byte();
-    switch (tag) {
+    switch (this.byte()) {
       case TYPE_TAG.null:
         return null;
       case TYPE_TAG.false:
@@ -72,16 +72,10 @@ export class Decoder {
         return this.varint();
       case TYPE_TAG.negative:
         return -this.varint();
-      case TYPE_TAG.float: {
-        const value = this.view(8).getFloat64(0);
-        this.at += 8;
-        return value;
-      }
-      case TYPE_TAG.bigint: {
-        const value = this.view(8).getBigInt64(0);
-        this.at += 8;
-        return value;
-      }
+      case TYPE_TAG.float:
+        return this.nextWord().getFloat64(0);
+      case TYPE_TAG.bigint:
+        return this.nextWord().getBigInt64(0);
       case TYPE_TAG.string:
         return this.string();
       case TYPE_TAG.bytes:
@@ -121,8 +115,7 @@ export class Decoder {
 
   protected raw(): Uint8Array {
     const length = this.varint();
-    const bytes = this.bytes.subarray(this.at, this.at + length);
     this.at += length;
-    return bytes;
+    return this.bytes.subarray(this.at - length, this.at);
   }
 }

@@ -78,7 +78,7 @@ export class Lane {
   private limit = 0;
   private resolved = false;
   private violationBeforeEvent = lastViolation;
-  private readonly outside: Promise<unknown>[] = [];
+  private readonly held: Promise<unknown>[] = [];
 
   constructor(options: LaneOptions) {
     this.index = options.index;
@@ -129,14 +129,8 @@ export class Lane {
   /** Sends a message that arrives at `time`, at least one look-ahead from now. */
   send(to: number, time: number, body: PlainValue): void {
     assert(time >= this.now + this.lookahead, 'a message takes at least one look-ahead');
-    this.outbox.push({
-      to,
-      time,
-      source: this.index,
-      sequence: this.sequence++,
-      cause: this.cause,
-      body,
-    });
+    const { index: source, cause } = this;
+    this.outbox.push({ to, time, source, sequence: this.sequence++, cause, body });
     this.limitWindow();
   }
 
@@ -181,10 +175,10 @@ export class Lane {
   }
 
   /** Stops virtual time until a promise of the real world settles, such as a user's input. */
-  hold<T>(outside: Promise<T>): Promise<T> {
+  hold<T>(promise: Promise<T>): Promise<T> {
     this.resolved = true;
-    this.outside.push(outside.catch(() => {}));
-    return outside;
+    this.held.push(promise.catch(() => {}));
+    return promise;
   }
 
   /** Ends the run with a failure of this lane, which fires no more events. */
@@ -232,7 +226,7 @@ export class Lane {
     for (;;) {
       while (this.resolved) {
         this.resolved = false;
-        if (this.outside.length > 0) await Promise.all(this.outside.splice(0));
+        if (this.held.length > 0) await Promise.all(this.held.splice(0));
         await drainMicrotasks();
       }
       this.finish();

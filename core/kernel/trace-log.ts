@@ -56,7 +56,7 @@ export class TraceLog {
   /** Returns all annotations before `time`, in merged order. Unlike records, they are never dropped. */
   annotations(time: number): Annotation[] {
     const all = this.lanes.flatMap(({ reader }) => reader.annotations);
-    return all.filter((aside) => aside.time < time).sort((a, b) => a.time - b.time);
+    return all.filter((annotation) => annotation.time < time).sort((a, b) => a.time - b.time);
   }
 
   /** All kept records before `time` in merged order, sealed or not. */
@@ -86,7 +86,7 @@ const NONE: readonly TraceRecord[] = [];
 
 interface PendingChunk {
   readonly bytes: Uint8Array;
-  readonly passages: readonly RecordSpan[];
+  readonly spans: readonly RecordSpan[];
   sealed: number;
 }
 
@@ -112,16 +112,16 @@ class LaneLog {
   push(chunk: Uint8Array, wants: KindFilter): readonly TraceRecord[] {
     const bytes = chunk.subarray(1);
     if (this.keep > 0) this.blockFor(bytes.length).add(bytes);
-    const passages = this.reader.read(bytes, wants, chunk[0] === 0);
-    this.pending.push({ bytes, passages, sealed: 0 });
-    return recordsOf(passages);
+    const spans = this.reader.read(bytes, wants, chunk[0] === 0);
+    this.pending.push({ bytes, spans, sealed: 0 });
+    return recordsOf(spans);
   }
 
   seal(time: number): void {
     let whole = 0;
     for (const pending of this.pending) {
       this.sealChunk(pending, time);
-      if (pending.sealed < pending.passages.length) break;
+      if (pending.sealed < pending.spans.length) break;
       whole++;
     }
     if (whole > 0) this.pending.splice(0, whole);
@@ -131,8 +131,8 @@ class LaneLog {
   records(wants: KindFilter, end = Number.POSITIVE_INFINITY): TraceRecord[] {
     return this.blocks.flatMap(({ from, written }) => {
       const reader = new TraceReader(this.lane, this.reader.names, from);
-      const passages = reader.read(written, wants, false);
-      return recordsOf(passages.slice(0, Math.max(0, end - from.sequence)));
+      const spans = reader.read(written, wants, false);
+      return recordsOf(spans.slice(0, Math.max(0, end - from.sequence)));
     });
   }
 
@@ -141,15 +141,15 @@ class LaneLog {
   }
 
   private sealChunk(pending: PendingChunk, time: number): void {
-    const { bytes, passages, sealed } = pending;
+    const { bytes, spans, sealed } = pending;
     let end = sealed;
-    while (end < passages.length && passages[end]!.time < time) end++;
+    while (end < spans.length && spans[end]!.time < time) end++;
     if (end === sealed) return;
-    let { begin } = passages[sealed]!;
+    let { begin } = spans[sealed]!;
     for (let at = sealed; at < end; at++) {
-      const next = at + 1 < end ? passages[at + 1]!.begin : -1;
-      if (next === passages[at]!.end) continue;
-      this.sum.add(bytes.subarray(begin, passages[at]!.end));
+      const next = at + 1 < end ? spans[at + 1]!.begin : -1;
+      if (next === spans[at]!.end) continue;
+      this.sum.add(bytes.subarray(begin, spans[at]!.end));
       begin = next;
     }
     this.sealed += end - sealed;
@@ -171,9 +171,9 @@ class LaneLog {
   }
 }
 
-function recordsOf(passages: readonly RecordSpan[]): TraceRecord[] {
+function recordsOf(spans: readonly RecordSpan[]): TraceRecord[] {
   const records: TraceRecord[] = [];
-  for (const { record } of passages) if (record) records.push(record);
+  for (const { record } of spans) if (record) records.push(record);
   return records;
 }
 

@@ -59,7 +59,7 @@ export class TraceReader {
    */
   read(bytes: Uint8Array, wants: (kind: string) => boolean, canSkip: boolean): RecordSpan[] {
     const { decoder } = this;
-    const passages: RecordSpan[] = [];
+    const spans: RecordSpan[] = [];
     decoder.feed(bytes);
     while (!decoder.done) {
       let length = decoder.length();
@@ -78,11 +78,11 @@ export class TraceReader {
       const isWanted = wants(kind);
       const record = isWanted || !canSkip ? this.decodeRecord(pid, kind, hint) : undefined;
       assert(record ? decoder.at === end : end <= bytes.length, 'a record has its stated length');
-      passages.push({ time: this.time, begin, end, record: isWanted ? record : undefined });
+      spans.push({ time: this.time, begin, end, record: isWanted ? record : undefined });
       this.sequence++;
       decoder.at = end;
     }
-    return passages;
+    return spans;
   }
 
   private decodeRecord(pid: number, kind: string, [reason, awaits]: Hint): TraceRecord {

@@ -21,6 +21,7 @@ export class ArmedFaults {
   }
 
   onCheckpoint(process: Process, when: 'before' | 'after', subject: string): void {
+    if (!this.hasTraps) return;
     for (const armed of [...this.traps]) {
       const { trap } = armed;
       if (trap.when !== when || trap.subject !== subject) continue;

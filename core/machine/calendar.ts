@@ -20,40 +20,24 @@ const MONTHS =
 const WEEKDAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 
 const DAY_MS = 86_400_000;
+/** The Gregorian calendar, weekdays included, repeats every 400 years. */
+const ERA_MS = 146_097 * DAY_MS;
 
-/** Proleptic Gregorian calendar; `ms` since 1970. */
+/** `ms` since 1970. Whole eras are added afterwards, because `Date` has a limited range. */
 function civilTime(ms: number): CivilTime {
-  const days = Math.floor(ms / DAY_MS);
-  const inDay = ms - days * DAY_MS;
-  // Years start in March, so that the leap day is the last day. 400 years have 146097 days.
-  const shifted = days + 719_468;
-  const era = Math.floor(shifted / 146_097);
-  const dayOfEra = shifted - era * 146_097;
-  const yearOfEra = Math.floor(
-    (dayOfEra -
-      Math.floor(dayOfEra / 1_460) +
-      Math.floor(dayOfEra / 36_524) -
-      Math.floor(dayOfEra / 146_096)) /
-      365,
-  );
-  const beforeYear = 365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100);
-  const dayOfYear = dayOfEra - beforeYear;
-  const marchMonth = Math.floor((5 * dayOfYear + 2) / 153);
-  const month = marchMonth < 10 ? marchMonth + 3 : marchMonth - 9;
-  const year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
-  const isLeap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
-  const lengths = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
-  const day = dayOfYear - Math.floor((153 * marchMonth + 2) / 5) + 1;
+  const eras = Math.floor(ms / ERA_MS);
+  const inEra = ms - eras * ERA_MS;
+  const date = new Date(inEra);
   return {
-    year,
-    month,
-    day,
-    weekday: (((days + 4) % 7) + 7) % 7,
-    yearDay: lengths.slice(0, month - 1).reduce((sum, length) => sum + length, 0) + day,
-    hour: Math.floor(inDay / 3_600_000),
-    minute: Math.floor(inDay / 60_000) % 60,
-    second: Math.floor(inDay / 1_000) % 60,
-    millisecond: inDay % 1_000,
+    year: date.getUTCFullYear() + 400 * eras,
+    month: date.getUTCMonth() + 1,
+    day: date.getUTCDate(),
+    weekday: date.getUTCDay(),
+    yearDay: Math.floor((inEra - Date.UTC(date.getUTCFullYear(), 0)) / DAY_MS) + 1,
+    hour: date.getUTCHours(),
+    minute: date.getUTCMinutes(),
+    second: date.getUTCSeconds(),
+    millisecond: inEra % 1_000,
   };
 }
 

@@ -20,8 +20,9 @@ export class HostClock {
     this.wallBase = epochMs * 1_000;
   }
 
-  wallMicros(now: number): number {
-    return this.wallBase + this.elapsed(now);
+  /** Whole milliseconds since 1970. */
+  wallMs(now: number): number {
+    return Math.floor((this.wallBase + this.elapsed(now)) / 1_000);
   }
 
   monotonicMicros(now: number): number {
@@ -36,13 +37,10 @@ export class HostClock {
     return this.since + Number((BigInt(ahead) * BigInt(MILLION) + rate - 1n) / rate);
   }
 
-  change(
-    now: number,
-    change: { offsetMs?: number | undefined; ratePpm?: number | undefined },
-  ): void {
+  change(now: number, offsetMs: number | undefined, ratePpm = this.ratePpm): void {
     this.rebase(now);
-    if (change.offsetMs !== undefined) this.wallBase += Math.round(change.offsetMs * 1_000);
-    if (change.ratePpm !== undefined) this.ratePpm = change.ratePpm;
+    if (offsetMs !== undefined) this.wallBase += Math.round(offsetMs * 1_000);
+    this.ratePpm = ratePpm;
     assert(this.ratePpm > -MILLION, 'a clock runs forward');
   }
 

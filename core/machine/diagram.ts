@@ -38,16 +38,10 @@ export function toDiagramAnnotation(
   const origin = [program, String(pid)] as const;
   if (count === MAX_DIAGRAM_ANNOTATIONS) return [DIAGRAM_TAG, 'full', '', '', ...origin];
   if ('text' in shown) {
-    const [verb, host] =
-      'to' in shown ? (['to', shown.to] as const) : (['from', shown.from] as const);
-    return [
-      DIAGRAM_TAG,
-      verb,
-      String(host),
-      String(shown.text),
-      ...origin,
-      ...messageToNotes(shown.text),
-    ];
+    const isSent = 'to' in shown;
+    const host = String(isSent ? shown.to : shown.from);
+    const notes = messageToNotes(shown.text);
+    return [DIAGRAM_TAG, isSent ? 'to' : 'from', host, String(shown.text), ...origin, ...notes];
   }
   if ('gives' in shown) return [DIAGRAM_TAG, 'gives', String(shown.gives), '', ...origin];
   return [DIAGRAM_TAG, 'takes', String(shown.takes), String(shown.session ?? ''), ...origin];

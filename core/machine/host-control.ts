@@ -12,6 +12,7 @@ import { Probes } from './probes.ts';
 import type { Process } from './process.ts';
 import type { SystemError } from './system.ts';
 import { HostTerminal } from './terminals.ts';
+import { getOrCreate } from './threads.ts';
 
 export class HostControl {
   readonly armed = new ArmedFaults((trap, process) => this.fireTrap(trap, process));
@@ -53,7 +54,7 @@ export class HostControl {
       case 'clock':
         return machine.changeClock(control.offsetMs ?? undefined, control.ratePpm ?? undefined);
       case 'hook':
-        return this.setHook(control.pid, control.name, control.open);
+        return table.living.get(control.pid)?.setHook(control.name, control.open);
       case 'program-hook':
         return table.setHook(control.program, control.name, control.open);
       case 'command': {
@@ -80,11 +81,8 @@ export class HostControl {
     const words = [kind, name, english(text), process.program.name, ...certain];
     lane.annotateOnce(`${kind} ${name}`, [...words, ...messageToNotes(text)]);
     if ('notModelled' in caveat && caveat.isRefused) {
-      lane.emit(
-        EVENT_KIND.refused,
-        { name, terminal: this.terminalOf(process) ?? '' },
-        process.pid,
-      );
+      const terminal = this.terminalOf(process) ?? '';
+      lane.emit(EVENT_KIND.refused, { name, terminal }, process.pid);
     }
   }
 
@@ -99,17 +97,10 @@ export class HostControl {
 
   private type(line: Extract<HostCommand, { verb: 'type' }>): void {
     const { machine } = this;
-    if (!machine.powered) {
-      const { terminal, id } = line;
-      machine.lane.emit(EVENT_KIND.lineEnded, { terminal, id, code: 255, prompt: '' });
-      return;
-    }
-    let terminal = this.terminals.get(line.terminal);
-    if (!terminal) {
-      terminal = new HostTerminal(machine, line.terminal);
-      this.terminals.set(line.terminal, terminal);
-    }
-    terminal.type(line);
+    const { terminal, id } = line;
+    if (machine.powered) {
+      getOrCreate(this.terminals, terminal, () => new HostTerminal(machine, terminal)).type(line);
+    } else machine.lane.emit(EVENT_KIND.lineEnded, { terminal, id, code: 255, prompt: '' });
   }
 
   private edit(edit: Extract<HostCommand, { verb: 'edit' }>): void {
@@ -145,10 +136,6 @@ export class HostControl {
       disk.replaceSynced(HOSTS_FILE, updateHostsFile(text, change, net.hostName));
   }
 
-  private setHook(pid: number, name: string, open: boolean): void {
-    this.machine.table.living.get(pid)?.setHook(name, open);
-  }
-
   private fireTrap(trap: Trap, process: Process): void {
     this.machine.lane.emit(EVENT_KIND.fired, { id: trap.id }, process.pid);
     for (const action of trap.actions) this.execute(action);
@@ -165,9 +152,7 @@ export class HostControl {
     const found = [...table.living.values()].find(({ program }) => program.name === probe.program);
     const path = found?.logFile ?? table.logs.get(probe.program);
     if (probe.kind === 'complaints') return this.machine.logWarnings.ofFile(path);
-    if (probe.kind === 'log') {
-      return path === undefined ? null : this.fileAnswer(path);
-    }
+    if (probe.kind === 'log') return path === undefined ? null : this.fileAnswer(path);
     const view = found?.views.get(probe.view);
     return view === undefined ? null : view(probe.argument);
   }

@@ -23,6 +23,7 @@ import { NetworkStack } from './network/stack.ts';
 import { type Process, ProcessEnded } from './process.ts';
 import { ProcessTable } from './process-table.ts';
 import { ProgramError } from './system.ts';
+import { getOrCreate } from './threads.ts';
 
 export class Machine implements Host {
   readonly lane: Lane;
@@ -54,7 +55,7 @@ export class Machine implements Host {
       seed: network.seed,
       host: self.name,
       ...options.disk,
-      wallMs: () => Math.floor(this.clock.wallMicros(this.lane.now) / 1_000),
+      wallMs: () => this.clock.wallMs(this.lane.now),
     });
     this.net = new NetworkStack(this.lane, self, network, {
       wake: (owner, run) => this.wake(owner, run),
@@ -76,12 +77,9 @@ export class Machine implements Host {
   }
 
   random(label: string): RandomStream {
-    let stream = this.randomStreams.get(label);
-    if (!stream) {
-      stream = new RandomStream(this.options.network.seed, `${this.options.self.name}/${label}`);
-      this.randomStreams.set(label, stream);
-    }
-    return stream;
+    const { network, self } = this.options;
+    const create = () => new RandomStream(network.seed, `${self.name}/${label}`);
+    return getOrCreate(this.randomStreams, label, create);
   }
 
   // --- waking processes --------------------------------------------------------------------
@@ -175,7 +173,7 @@ export class Machine implements Host {
   }
 
   changeClock(offsetMs: number | undefined, ratePpm: number | undefined): void {
-    this.clock.change(this.lane.now, { offsetMs, ratePpm });
+    this.clock.change(this.lane.now, offsetMs, ratePpm);
     this.lane.retime((deadline) => this.clock.runTimeOfDeadline(deadline));
   }
 

@@ -82,13 +82,7 @@ export class OutsideHost {
   readonly lane: Lane;
   readonly net: NetworkStack;
   private readonly gate: OutsideGate | undefined;
-  private readonly owner = new Process({
-    pid: 0,
-    ppid: 0,
-    program: PROGRAM,
-    argv: [],
-    user: 'root',
-  });
+  private readonly owner = new Process(0, 0, PROGRAM, [], 'root');
   private readonly open = new Map<number, OpenConnection>();
   private readonly pendingSyns = new Map<number, Packet>();
   private dialled = 0;

@@ -4,11 +4,10 @@
  */
 
 import { DiskAccess, ROOT } from './disk/access.ts';
+import type { Done } from './disk/device.ts';
 import type { Host } from './host.ts';
 import type { Process } from './process.ts';
 import { type Disk, type FileStat, type SymbolicLink, SystemError } from './system.ts';
-
-type Done = (error?: SystemError) => void;
 
 export class ProcessDisk implements Disk {
   private readonly access: DiskAccess;
@@ -147,8 +146,7 @@ export class ProcessDisk implements Disk {
     process.enterSyscall(name);
     const begin = (complete: Done) =>
       start((error) => {
-        if (machine.control.armed.hasTraps)
-          machine.control.armed.onCheckpoint(process, 'after', name);
+        machine.control.armed.onCheckpoint(process, 'after', name);
         machine.enter(process, () => complete(error));
       });
     if (done) return begin(done);

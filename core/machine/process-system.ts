@@ -35,7 +35,7 @@ import {
   type TraceData,
   type TraceValue,
 } from './system.ts';
-import { getOrCreate, ProcessLock, ProcessThread, type ThreadHost } from './threads.ts';
+import { getOrCreate, ProcessLock, ProcessThread } from './threads.ts';
 
 const USAGE_EXIT_CODE = 2;
 
@@ -56,7 +56,6 @@ export class ProcessSystem implements System {
   /** Only threads with tasks are kept, because a program may create one for each file that it writes. */
   private readonly threads = new Map<string, ProcessThread>();
   private readonly locks = new Map<string, ProcessLock>();
-  private readonly threadHost: ThreadHost;
   private readonly sleepers = new PromiseWaiters();
 
   constructor(
@@ -64,7 +63,7 @@ export class ProcessSystem implements System {
     readonly process: Process,
     options: StartOptions,
   ) {
-    process.onCall = (call) => this.guard(call);
+    process.enterSyscall = (call) => this.guard(call);
     this.host = { name: machine.net.hostName, address: machine.net.address };
     const { jvm, cachesDns = jvm } = process.program;
     if (cachesDns) process.dnsCache = createDnsCache(machine, options);
@@ -78,12 +77,6 @@ export class ProcessSystem implements System {
     this.clock = createClock(machine, process);
     this.net = createNetwork(machine, process);
     this.disk = new ProcessDisk(machine, process);
-    this.threadHost = {
-      called: (call) => this.guard(call),
-      soon: (run) => machine.post(process, run),
-      promise: (start) => machine.promise(process, start),
-      failed: (error) => machine.handleError(process, error),
-    };
     attachStreams(machine, process, this.streams, options);
   }
 
@@ -144,11 +137,10 @@ export class ProcessSystem implements System {
   }
 
   thread(name: string): Thread {
-    const { threads } = this;
-    const end = () => threads.delete(name);
+    const { machine, process, threads } = this;
+    const create = () => new ProcessThread(machine, process, () => threads.delete(name));
     return {
-      run: (task) =>
-        getOrCreate(threads, name, () => new ProcessThread(this.threadHost, end)).run(task),
+      run: (task) => getOrCreate(threads, name, create).run(task),
       get queued() {
         return threads.get(name)?.queued ?? 0;
       },
@@ -156,7 +148,7 @@ export class ProcessSystem implements System {
   }
 
   lock(name: string): Lock {
-    return getOrCreate(this.locks, name, () => new ProcessLock(this.threadHost));
+    return getOrCreate(this.locks, name, () => new ProcessLock(this.machine, this.process));
   }
 
   // --- output and trace --------------------------------------------------------------------
@@ -186,9 +178,9 @@ export class ProcessSystem implements System {
     const { machine, process } = this;
     const { plugin } = process.program;
     const kind = plugin === undefined || name.includes('/') ? name : `${plugin}/${name}`;
-    if (machine.control.armed.hasTraps) this.checkTraps('before', kind);
+    this.checkTraps('before', kind);
     machine.lane.emit(kind, data, process.pid, awaits);
-    if (machine.control.armed.hasTraps) this.checkTraps('after', kind);
+    this.checkTraps('after', kind);
   }
 
   caveat(caveat: Caveat): void {
@@ -291,12 +283,14 @@ export class ProcessSystem implements System {
       });
       throw PROCESS_ENDED;
     }
-    if (machine.control.armed.hasTraps) this.checkTraps('before', call);
+    this.checkTraps('before', call);
     process.lastCall = call;
   }
 
   private checkTraps(when: 'before' | 'after', subject: string): void {
-    this.machine.control.armed.onCheckpoint(this.process, when, subject);
+    const { armed } = this.machine.control;
+    if (!armed.hasTraps) return;
+    armed.onCheckpoint(this.process, when, subject);
     if (!this.process.alive) throw PROCESS_ENDED;
   }
 

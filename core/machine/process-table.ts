@@ -45,20 +45,13 @@ export class ProcessTable implements HostProcesses {
     if (!program) throw new SystemError('ENOEXEC', name);
     assert(machine.powered, 'only a host with power starts processes');
     const { ppid, user = ROOT } = options;
-    const process = new Process({ pid: this.nextPid++, ppid, program, argv, user });
+    const process = new Process(this.nextPid++, ppid, program, argv, user);
     process.java = options.java;
     for (const hook of this.hooks.get(name) ?? []) process.setHook(hook, true);
     this.living.set(process.pid, process);
     const { jvm, kind } = program;
     const terminal = options.terminal?.name ?? '';
-    const data = {
-      program: name,
-      role: kind === 'role',
-      jvm,
-      ppid: options.ppid,
-      argv: [...argv],
-      terminal,
-    };
+    const data = { program: name, role: kind === 'role', jvm, ppid, argv: [...argv], terminal };
     machine.lane.emit(EVENT_KIND.started, data, process.pid);
     const sys = new ProcessSystem(machine, process, options);
     machine.lane.at(machine.lane.now + this.startupOf(program), () =>

@@ -21,9 +21,7 @@ export function armTimer(
   const due = () => {
     process.timers.delete(event);
     machine.enter(process, () => {
-      if (origin) {
-        emitTimeOut(lane, origin, ms, process.pid);
-      }
+      if (origin) emitTimeOut(lane, origin, ms, process.pid);
       return fire();
     });
   };

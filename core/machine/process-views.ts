@@ -6,13 +6,13 @@ import type { Process } from './process.ts';
 import { type Clock, type Network, type SocketInfo, SystemError } from './system.ts';
 
 export function createClock({ lane, clock }: Host, process: Process): Clock {
-  const wall = () => Math.floor(clock.wallMicros(lane.now) / 1_000);
+  const wall = () => clock.wallMs(lane.now);
   return {
     wall,
     monotonic: () => clock.monotonicMicros(lane.now) / 1_000,
     set(wallMs) {
       if (!process.isPrivileged) throw new SystemError('EPERM', 'settimeofday');
-      clock.change(lane.now, { offsetMs: wallMs - wall() });
+      clock.change(lane.now, wallMs - wall());
     },
   };
 }
@@ -50,13 +50,8 @@ export function createNetwork(machine: Host, process: Process): Network {
 function socketsOf({ net, table }: Host): readonly SocketInfo[] {
   const listening = net.listeners.ports.map((port): SocketInfo => {
     const { owner, address, backlog } = net.listeners.get(port)!;
-    return {
-      state: 'LISTEN',
-      local: { address: address ?? '0.0.0.0', port },
-      remote: undefined,
-      pid: owner.pid,
-      backlog,
-    };
+    const local = { address: address ?? '0.0.0.0', port };
+    return { state: 'LISTEN', local, remote: undefined, pid: owner.pid, backlog };
   });
   const connected = [...table.living.values()].flatMap(({ pid, sockets }) =>
     [...sockets].flatMap(({ state, local, remote }): SocketInfo[] =>

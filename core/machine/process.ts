@@ -30,24 +30,11 @@ interface HeldSocket {
   abandon(): void;
 }
 
-export interface ProcessIdentity {
-  readonly pid: number;
-  readonly ppid: number;
-  readonly program: Program;
-  readonly argv: readonly string[];
-  readonly user: string;
-}
-
 export class Process {
-  readonly pid: number;
-  readonly program: Program;
-  readonly argv: readonly string[];
-  readonly user: string;
   java: readonly string[] | undefined;
   dnsCache: JavaDnsCache | undefined;
   /** Name in reports: `QuorumPeerMain (pid 1203)`. */
   readonly title: string;
-  ppid: number;
   alive = true;
   stopped = false;
   stoppedMs = 0;
@@ -76,16 +63,20 @@ export class Process {
   /** Writes an uncaught failure to the standard error of the process. */
   writeStderr: (text: string) => void = () => {};
 
-  /** Called at each system call. May end the process (armed faults). */
-  onCall: (call: string) => void = () => {};
+  /**
+   * Called by every system call. May end the process (armed faults).
+   * @throws ProcessEnded if this process is dead or is not the running process
+   */
+  enterSyscall: (call: string) => void = () => {};
 
-  constructor(identity: ProcessIdentity) {
-    this.pid = identity.pid;
-    this.ppid = identity.ppid;
-    this.program = identity.program;
-    this.argv = identity.argv;
-    this.user = identity.user;
-    this.title = `${identity.program.name} (pid ${identity.pid})`;
+  constructor(
+    readonly pid: number,
+    public ppid: number,
+    readonly program: Program,
+    readonly argv: readonly string[],
+    readonly user: string,
+  ) {
+    this.title = `${program.name} (pid ${pid})`;
   }
 
   get isPrivileged(): boolean {
@@ -95,10 +86,5 @@ export class Process {
   setHook(name: string, open: boolean): void {
     if (open) this.hooks.add(name);
     else this.hooks.delete(name);
-  }
-
-  /** Called by every system call. @throws ProcessEnded if this process is dead or is not the running process */
-  enterSyscall(call: string): void {
-    this.onCall(call);
   }
 }

@@ -9,36 +9,12 @@
  */
 
 import type { Text } from '../errors/message.ts';
+import type { PlainValue } from '../kernel/plain-value.ts';
 import type { Caveat } from './caveat.ts';
 import type { Shown } from './diagram.ts';
 import type { Release } from './release.ts';
 
-/** The Linux errno values that the simulation uses. */
-export type Errno =
-  | 'EACCES'
-  | 'EADDRINUSE'
-  | 'EADDRNOTAVAIL'
-  | 'ECHILD'
-  | 'ECONNREFUSED'
-  | 'ECONNRESET'
-  | 'EEXIST'
-  | 'EHOSTUNREACH'
-  | 'EINVAL'
-  | 'EIO'
-  | 'EISDIR'
-  | 'ENOENT'
-  | 'ENOEXEC'
-  | 'ENOSPC'
-  | 'ENOTDIR'
-  | 'ENOTEMPTY'
-  | 'ENOTFOUND'
-  | 'EPERM'
-  | 'EPIPE'
-  | 'ESRCH'
-  | 'ETIMEDOUT';
-
-/** The text of Linux's `strerror` for each {@link Errno}. `ENOTFOUND` has the resolver's text. */
-export const ERRNO_TEXT: Readonly<Record<Errno, string>> = {
+const STRERROR = {
   EACCES: 'Permission denied',
   EADDRINUSE: 'Address already in use',
   EADDRNOTAVAIL: 'Cannot assign requested address',
@@ -61,6 +37,12 @@ export const ERRNO_TEXT: Readonly<Record<Errno, string>> = {
   ESRCH: 'No such process',
   ETIMEDOUT: 'Connection timed out',
 };
+
+/** The Linux errno values that the simulation uses. */
+export type Errno = keyof typeof STRERROR;
+
+/** The text of Linux's `strerror` for each {@link Errno}. `ENOTFOUND` has the resolver's text. */
+export const ERRNO_TEXT: Readonly<Record<Errno, string>> = STRERROR;
 
 /**
  * An expected failure of a program. If uncaught, it ends the process with exit code 1 and its
@@ -551,15 +533,7 @@ export interface Terminal {
 }
 
 /** A value in a trace event: plain data with a canonical encoding. */
-export type TraceValue =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | Uint8Array
-  | readonly TraceValue[]
-  | { readonly [key: string]: TraceValue };
+export type TraceValue = PlainValue;
 
 export type TraceData = Readonly<Record<string, TraceValue>>;
 

@@ -36,13 +36,8 @@ export class HostTerminal implements ShellTerminal {
 
   type(line: Extract<HostCommand, { verb: 'type' }>): void {
     if (!this.shell?.alive) this.open();
-    this.lines.push({
-      id: line.id,
-      text: line.text,
-      stdin: line.stdin ?? undefined,
-      env: line.env,
-      dir: line.dir ?? undefined,
-    });
+    const { id, text, stdin, env, dir } = line;
+    this.lines.push({ id, text, stdin: stdin ?? undefined, env, dir: dir ?? undefined });
     this.dispatchLine();
   }
 
@@ -52,7 +47,7 @@ export class HostTerminal implements ShellTerminal {
     const text = 'line' in input ? input.line : input.key;
     this.emitOutput('typed', text, { prompt: this.prompt });
     this.lastScreenLine = '';
-    if ('line' in input) this.keyboard.type(new TextEncoder().encode(`${text}\n`));
+    if ('line' in input) this.keyboard.type(toBytes(`${text}\n`));
     else if (input.key === '^D') this.keyboard.endInput();
     // The shell passes Ctrl-C to the foreground program.
     else if (this.shell) this.machine.table.signal(this.shell, 'INT');
@@ -143,13 +138,12 @@ export class HostTerminal implements ShellTerminal {
 
   private open(): void {
     this.keyboard = this.newKeyboard();
-    const shell = this.machine.table.start(SHELL, ['-bash'], {
+    this.shell = this.machine.table.start(SHELL, ['-bash'], {
       ppid: 1,
       env: loginEnvironment(this.machine.options.self.name),
       cwd: '/root',
       terminal: this,
     });
-    this.shell = shell;
     this.lastScreenLine = '';
   }
 

@@ -1,20 +1,16 @@
 /** Java threads and locks for roles. They prevent the interleaving that `await` allows. */
 
+import type { Host } from './host.ts';
+import type { Process } from './process.ts';
 import type { Lock, Thread } from './system.ts';
-
-export interface ThreadHost {
-  called(call: string): void;
-  soon(run: () => void): void;
-  promise<T>(start: (resolve: (value: T) => void) => void): Promise<T>;
-  failed(error: unknown): void;
-}
 
 export class ProcessThread implements Thread {
   private readonly tasks: (() => void | Promise<void>)[] = [];
   private busy = false;
 
   constructor(
-    private readonly host: ThreadHost,
+    private readonly machine: Host,
+    private readonly process: Process,
     private readonly idle: () => void,
   ) {}
 
@@ -23,7 +19,7 @@ export class ProcessThread implements Thread {
   }
 
   run(task: () => void | Promise<void>): void {
-    this.host.called('thread');
+    this.process.enterSyscall('thread');
     this.tasks.push(task);
     this.next();
   }
@@ -31,7 +27,7 @@ export class ProcessThread implements Thread {
   private next(): void {
     if (this.busy || this.tasks.length === 0) return;
     this.busy = true;
-    this.host.soon(() => this.runOne(this.tasks.shift()!));
+    this.machine.post(this.process, () => this.runOne(this.tasks.shift()!));
   }
 
   private runOne(task: () => void | Promise<void>): void {
@@ -43,7 +39,7 @@ export class ProcessThread implements Thread {
     const result = task();
     if (result instanceof Promise) {
       result.then(done, (error) => {
-        this.host.failed(error);
+        this.machine.handleError(this.process, error);
         done();
       });
     } else done();
@@ -52,26 +48,29 @@ export class ProcessThread implements Thread {
 
 export class ProcessLock implements Lock {
   held = false;
-  private readonly waiters: ((value: undefined) => void)[] = [];
+  private readonly waiters: (() => void)[] = [];
 
-  constructor(private readonly host: ThreadHost) {}
+  constructor(
+    private readonly machine: Host,
+    private readonly process: Process,
+  ) {}
 
   acquire(): Promise<void> {
-    this.host.called('lock');
-    return this.host.promise<undefined>((resolve) => {
+    this.process.enterSyscall('lock');
+    return this.machine.promise<void>(this.process, (resolve) => {
       if (this.held) this.waiters.push(resolve);
       else {
         this.held = true;
-        resolve(undefined);
+        resolve();
       }
-    }) as Promise<unknown> as Promise<void>;
+    });
   }
 
   release(): void {
-    this.host.called('unlock');
+    this.process.enterSyscall('unlock');
     const next = this.waiters.shift();
     if (next === undefined) this.held = false;
-    else this.host.soon(() => next(undefined));
+    else this.machine.post(this.process, next);
   }
 }
 

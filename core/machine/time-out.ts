@@ -3,19 +3,15 @@
 import { english, messageToNotes } from '../errors/message.ts';
 import type { Lane } from '../kernel/lane.ts';
 import { EVENT_KIND } from './kinds.ts';
-import type { TimerOrigin } from './system.ts';
+import type { Awaited, TimerOrigin } from './system.ts';
 
 export function emitTimeOut(lane: Lane, origin: TimerOrigin, ms: number, pid: number): void {
   const { label, key = '', limitMs = ms, awaits = [] } = origin;
-  const peers = [awaits]
-    .flat()
-    .map((peer) =>
-      typeof peer === 'object' && 'remoteProcess' in peer
-        ? String(peer.remoteProcess)
-        : String(peer),
-    );
-  lane.emit(EVENT_KIND.timeout, { label: english(label), key, ms: limitMs }, pid, [
-    ...peers,
-    ...messageToNotes(label),
-  ]);
+  const peers = [awaits].flat().map(describePeer);
+  const data = { label: english(label), key, ms: limitMs };
+  lane.emit(EVENT_KIND.timeout, data, pid, [...peers, ...messageToNotes(label)]);
+}
+
+function describePeer(peer: Awaited): string {
+  return String(typeof peer === 'object' && 'remoteProcess' in peer ? peer.remoteProcess : peer);
 }

@@ -45,7 +45,7 @@ interface Device {
   waiting: (() => void)[];
 }
 
-type Done = (error?: SystemError) => void;
+export type Done = (error?: SystemError) => void;
 
 /** The fixed total size that is charged for the system's programs and account files. */
 const SYSTEM_BYTES = 1292;
@@ -120,6 +120,7 @@ export class DiskDevice {
     return this.deviceOf(path).freeBytes ?? this.options.capacityBytes - this.used;
   }
 
+  /** Like {@link freeBytes}, for a process: a fault becomes the `reason` of its next event. */
   statFree(path?: string): number {
     this.attachFaultReason();
     return this.freeBytes(path);
@@ -236,12 +237,8 @@ export class DiskDevice {
   /** @param reserved for process output: ignores a `full` fault, and keeps `content` without copying it */
   append(path: string, content: Uint8Array | string, reserved = false): void {
     const file = this.tree.create(path);
-    const bytes =
-      typeof content === 'string'
-        ? encodeUtf8(content)
-        : reserved
-          ? content
-          : immutableCopy(content);
+    let bytes = typeof content === 'string' ? encodeUtf8(content) : content;
+    if (bytes === content && !reserved) bytes = immutableCopy(bytes);
     const isFull = this.deviceOf(path).fault?.kind === 'full';
     const free = reserved && isFull ? bytes.length : Math.max(0, this.freeBytes(path));
     const fits = Math.min(bytes.length, free);
@@ -340,7 +337,7 @@ export class DiskDevice {
   mount(path: string, source: string): void {
     if (this.tree.find(path)) return;
     this.tree.mkdir(parentOf(path), true);
-    this.tree.mount(path, source);
+    this.tree.place(path, this.tree.directory(source));
   }
 
   /**

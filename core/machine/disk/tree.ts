@@ -68,8 +68,7 @@ export class DirectoryTree {
 
   symlink(target: string, path: string): void {
     if (this.link(path) || this.find(path)) fail('EEXIST', path);
-    const { parent, name } = this.split(path);
-    this.set(parent, name, new Link(target, this.wallMs()));
+    this.place(path, new Link(target, this.wallMs()));
   }
 
   get(path: string): Directory | File {
@@ -90,21 +89,15 @@ export class DirectoryTree {
   create(path: string): File {
     const found = this.find(path);
     if (found) return found instanceof File ? found : fail('EISDIR', path);
-    const { parent, name } = this.split(path);
     const file = new File();
-    this.set(parent, name, file);
+    this.place(path, file);
     return file;
   }
 
-  /** Adds or replaces a file. Its directory must exist. */
-  place(path: string, file: File | ImageFile): void {
+  /** Adds or replaces an entry. Its directory must exist. */
+  place(path: string, entry: Entry): void {
     const { parent, name } = this.split(path);
-    this.set(parent, name, file);
-  }
-
-  mount(path: string, source: string): void {
-    const { parent, name } = this.split(path);
-    this.set(parent, name, this.directory(source));
+    this.set(parent, name, entry);
   }
 
   mkdir(path: string, parents: boolean): void {
@@ -114,8 +107,7 @@ export class DirectoryTree {
       return;
     }
     if (parents) this.mkdir(parentOf(path), true);
-    const { parent, name } = this.split(path);
-    this.set(parent, name, this.newDirectory());
+    this.place(path, this.newDirectory());
   }
 
   remove(path: string, recursive: boolean): void {
@@ -123,8 +115,7 @@ export class DirectoryTree {
     if (node instanceof Directory && !recursive) {
       fail(node.entries.size > 0 ? 'ENOTEMPTY' : 'EISDIR', path);
     }
-    const { parent, name } = this.split(path);
-    this.delete(parent, name);
+    this.delete(path);
   }
 
   rename(from: string, to: string): void {
@@ -135,8 +126,7 @@ export class DirectoryTree {
       if (target.entries.size > 0) fail('ENOTEMPTY', to);
     }
     const { parent, name } = this.split(to);
-    const source = this.split(from);
-    this.delete(source.parent, source.name);
+    this.delete(from);
     this.set(parent, name, node);
   }
 
@@ -171,7 +161,8 @@ export class DirectoryTree {
     parent.modifiedMs = this.wallMs();
   }
 
-  private delete(parent: Directory, name: string): void {
+  private delete(path: string): void {
+    const { parent, name } = this.split(path);
     this.invalidate(parent.entries.get(name));
     parent.entries.delete(name);
     parent.modifiedMs = this.wallMs();

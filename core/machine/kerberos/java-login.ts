@@ -5,7 +5,7 @@ import { readTicketCache, ticketPath } from '../ticket-cache.ts';
 import { JAVA_KDC_TIMEOUTS, KerberosError, requestTicket } from './kdc-client.ts';
 import { type KeytabEntry, newestKey, readKeytab } from './keytab.ts';
 import { Krb5Conf } from './krb5-conf.ts';
-import { MAX_SKEW_MS, type ServiceTicket } from './messages.ts';
+import { type KdcRequest, MAX_SKEW_MS, type ServiceTicket } from './messages.ts';
 
 const NO_KEY =
   'Invalid argument (400) - Cannot find key of appropriate type to decrypt AP-REQ - AES256 CTS mode with HMAC SHA1-96';
@@ -83,11 +83,7 @@ export class JavaLogin {
     return acceptTicket(this.sys, this.keytab, ticket, clientMs);
   }
 
-  private async requestFromKdc(request: {
-    client?: string;
-    ticket?: ServiceTicket;
-    server: string;
-  }) {
+  private async requestFromKdc(request: KdcRequest) {
     const { sys, realm } = this;
     try {
       const asked = { ...request, ...(request.ticket && { nowMs: sys.clock.wall() }) };

@@ -34,12 +34,8 @@ export function parseJsonLines<T extends object>(text: string): T[] {
 }
 
 export function newestKey(entries: readonly KeytabEntry[], principal: string) {
-  return entries
-    .filter((entry) => entry.principal === principal)
-    .reduce<KeytabEntry | undefined>(
-      (best, entry) => (best && best.kvno > entry.kvno ? best : entry),
-      undefined,
-    );
+  const own = entries.filter((entry) => entry.principal === principal);
+  return own.sort((a, b) => a.kvno - b.kvno).at(-1);
 }
 
 /** Derives a key from a password (Kerberos `string-to-key`). */

@@ -9,7 +9,8 @@ import { millisToMicros, SECOND } from '../../kernel/time.ts';
 import type { Process } from '../process.ts';
 import { SystemError } from '../system.ts';
 import type { LocalNetwork } from './local-network.ts';
-import { ANY_ADDRESS, acceptsAddress, type HostNames } from './names.ts';
+import { EPHEMERAL_PORTS, FIRST_EPHEMERAL_PORT } from './local-network.ts';
+import { ANY_ADDRESS, acceptsAddress } from './names.ts';
 import type { PeerHost } from './peers.ts';
 
 export interface Endpoint {
@@ -37,8 +38,6 @@ export interface DatagramSocket extends Endpoint {
 /** `net.core.rmem_default`. Each datagram also counts `OVERHEAD_BYTES` of kernel metadata. */
 export const RECEIVE_BUFFER_BYTES = 212_992;
 const OVERHEAD_BYTES = 768;
-const FIRST_EPHEMERAL_PORT = 32_768;
-const EPHEMERAL_PORTS = 28_232;
 /** Salts that make random draws for datagrams independent of those for connections. */
 const DRAW = { loss: 101, jitter: 102 };
 
@@ -47,17 +46,16 @@ export class Datagrams {
   private sent = 0;
   private ports = 0;
 
-  constructor(
-    private readonly stack: LocalNetwork,
-    private readonly names: HostNames,
-    private readonly hosts: readonly PeerHost[],
-  ) {}
+  constructor(private readonly stack: LocalNetwork) {}
 
   /** Port 0 selects a free port. @throws SystemError EADDRINUSE, EADDRNOTAVAIL */
   bind(wanted: Omit<DatagramSocket, 'groups' | 'bufferedBytes'>): DatagramSocket {
     const { address, isShared } = wanted;
     const port = wanted.port || this.freePort();
-    if (!isGroupAddress(address) && this.names.hostAt(address)?.lane !== this.stack.lane.index) {
+    if (
+      !isGroupAddress(address) &&
+      this.stack.names.hostAt(address)?.lane !== this.stack.lane.index
+    ) {
       throw new SystemError('EADDRNOTAVAIL', `${address}:${port}`);
     }
     if (this.socketsAt({ address, port }).some((other) => !isShared || !other.isShared)) {
@@ -85,13 +83,15 @@ export class Datagrams {
     const to = target.address === ANY_ADDRESS ? { ...target, address: '127.0.0.1' } : target;
     const address = to.address.startsWith('127.') ? '127.0.0.1' : this.stack.address;
     const datagram = { from: { address, port: socket.port }, to, bytes };
-    const peers = isGroupAddress(to.address) ? this.hosts : [this.names.hostAt(to.address)];
+    const { names, options } = this.stack;
+    const peers = isGroupAddress(to.address) ? options.hosts : [names.hostAt(to.address)];
     for (const peer of peers) if (peer && !peer.isOutside) this.transmit(peer, datagram);
   }
 
   receive(datagram: Datagram): void {
     const { to, bytes } = datagram;
-    if (this.names.isFormer(to.address)) return;
+    const { lane, machine, names } = this.stack;
+    if (names.isFormer(to.address)) return;
     const bound = this.socketsAt(to);
     const listening = isMulticast(to.address)
       ? bound.filter(({ groups }) => groups.has(to.address))
@@ -101,8 +101,8 @@ export class Datagrams {
       if (socket.bufferedBytes >= RECEIVE_BUFFER_BYTES) continue;
       socket.bufferedBytes += size;
       // Schedule one event per socket, because an event may wake only one process.
-      this.stack.lane.at(this.stack.lane.now, () =>
-        this.stack.wake(socket.owner, () => {
+      lane.at(lane.now, () =>
+        machine.wake(socket.owner, () => {
           socket.bufferedBytes -= size;
           if (this.sockets.has(socket)) socket.onMessage(datagram);
         }),
@@ -112,18 +112,15 @@ export class Datagrams {
 
   private transmit(peer: PeerHost, datagram: Datagram): void {
     const { stack } = this;
-    const { lane } = stack;
+    const { lane, options } = stack;
     const arrival = lane.now + stack.latencyTo(peer);
     if (peer.lane === lane.index) return void lane.at(arrival, () => this.receive(datagram));
     const link = stack.links.state(stack.hostName, peer.name, datagram.to.port);
-    const identity = [stack.seed, lane.index, this.sent++];
+    const identity = [options.seed, lane.index, this.sent++];
     if (link.cut || hashToInt(1_000_000, ...identity, DRAW.loss) < link.lossPpm) return;
-    const jitter = hashToInt(
-      stack.jitter + millisToMicros(link.jitterMs) + 1,
-      ...identity,
-      DRAW.jitter,
-    );
-    const transfer = Math.ceil((datagram.bytes.length * SECOND) / stack.bytesPerSecond);
+    const maxJitter = options.jitter + millisToMicros(link.jitterMs);
+    const jitter = hashToInt(maxJitter + 1, ...identity, DRAW.jitter);
+    const transfer = Math.ceil((datagram.bytes.length * SECOND) / options.bytesPerSecond);
     const time = arrival + millisToMicros(link.delayMs) + jitter + transfer;
     lane.send(peer.lane, time, ['datagram', datagram as unknown as PlainValue]);
   }

@@ -42,14 +42,12 @@ export class LinkTable {
     if (this.rules.length === 0) return CLEAR;
     const applying = this.rules.filter((rule) => applies(rule, from, to, port));
     if (applying.length === 0) return CLEAR;
+    const lossPpm = sum(applying, (rule) => rule.lossPpm);
     return {
       cut: applying.some((rule) => rule.cut === true),
       delayMs: sum(applying, (rule) => rule.delayMs),
       jitterMs: sum(applying, (rule) => rule.jitterMs),
-      lossPpm: Math.min(
-        1_000_000,
-        sum(applying, (rule) => rule.lossPpm),
-      ),
+      lossPpm: Math.min(1_000_000, lossPpm),
     };
   }
 }

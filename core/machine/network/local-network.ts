@@ -1,22 +1,35 @@
 /** The interface of a host's network stack to its connections. */
 
 import type { Lane } from '../../kernel/lane.ts';
+import { SECOND } from '../../kernel/time.ts';
 import type { Process } from '../process.ts';
 import type { LinkTable } from './links.ts';
+import type { HostNames, HostsFile } from './names.ts';
 import type { Packet } from './packet.ts';
-import type { PeerHost } from './peers.ts';
+import type { NetworkOptions, PeerHost } from './peers.ts';
+
+export const FIRST_EPHEMERAL_PORT = 32_768;
+/** `net.ipv4.ip_local_port_range` ends at 60999. */
+export const EPHEMERAL_PORTS = 28_232;
+/** Time until an ARP request fails, for an unassigned address or a host that is off. */
+export const NO_ROUTE_AFTER = 3 * SECOND;
+
+/** What a network stack needs from its machine. */
+export interface NetworkHost {
+  /** Wakes a process in the current event or in a new one. */
+  wake(owner: Process, run: () => void): void;
+  checkBytes(): void;
+  readonly hostsFile?: () => HostsFile | undefined;
+}
 
 export interface LocalNetwork {
   readonly hostName: string;
   readonly address: string;
   readonly lane: Lane;
   readonly links: LinkTable;
-  readonly seed: number;
-  readonly jitter: number;
-  readonly bytesPerSecond: number;
-  /** Wakes a process in the current event or in a new one. */
-  readonly wake: (owner: Process, run: () => void) => void;
-  readonly checkBytes: () => void;
+  readonly names: HostNames;
+  readonly options: NetworkOptions;
+  readonly machine: NetworkHost;
   latencyTo(peer: PeerHost): number;
   /** Sends a packet that arrives at `time`, which includes all delays. */
   sendAt(peer: PeerHost, time: number, packet: Packet): void;

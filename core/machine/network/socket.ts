@@ -5,20 +5,19 @@
 
 import { assert } from '../../kernel/assert.ts';
 import type { LaneEvent } from '../../kernel/lane.ts';
-import { SECOND } from '../../kernel/time.ts';
 import { type EventRef, withReason } from '../../kernel/trace.ts';
 import type { Process } from '../process.ts';
+import { toBytes } from '../streams.ts';
 import type { Connection, SocketAddress } from '../system.ts';
 import { type Errno, SystemError } from '../system.ts';
 import type { LocalNetwork } from './local-network.ts';
+import { NO_ROUTE_AFTER } from './local-network.ts';
 import type { Packet } from './packet.ts';
 import type { PeerHost } from './peers.ts';
 import { Transmitter } from './transmitter.ts';
 
 /** Receive buffer of the host for a process that does not read. */
 const RECEIVE_BUFFER_BYTES = 256 * 1024;
-/** Time until an ARP request for a host that is off fails. */
-const NO_ROUTE_AFTER = 3 * SECOND;
 
 export class Socket implements Connection {
   readonly local: SocketAddress;
@@ -93,7 +92,7 @@ export class Socket implements Connection {
   write(data: Uint8Array | string): void {
     this.owner.enterSyscall('send');
     if (this.state === 'closed') return;
-    const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data;
+    const bytes = toBytes(data);
     if (this.state === 'connecting') this.earlyWrites.push(bytes);
     else this.sendData(bytes);
   }
@@ -144,7 +143,6 @@ export class Socket implements Connection {
 
   /** The process died: sends the remaining data, then end of stream or a reset. */
   abandon(): void {
-    if (this.state === 'closed') return;
     this.release(this.unreadBytes > 0 ? 'reset' : 'fin');
   }
 
@@ -292,7 +290,7 @@ export class Socket implements Connection {
   }
 
   private wake(run: () => void): void {
-    this.stack.wake(this.owner, run);
+    this.stack.machine.wake(this.owner, run);
   }
 
   private giveUp(why: Packet['why']): void {

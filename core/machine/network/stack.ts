@@ -5,7 +5,7 @@ import { assert } from '../../kernel/assert.ts';
 import type { PlainValue } from '../../kernel/codec.ts';
 import type { Lane } from '../../kernel/lane.ts';
 import { hashToInt } from '../../kernel/random.ts';
-import { MILLISECOND, millisToMicros, SECOND } from '../../kernel/time.ts';
+import { MILLISECOND, millisToMicros } from '../../kernel/time.ts';
 import { type EventRef, withReason } from '../../kernel/trace.ts';
 import type { Process } from '../process.ts';
 import {
@@ -20,7 +20,13 @@ import { Datagrams } from './datagrams.ts';
 import { LinkTable } from './links.ts';
 import { Listeners } from './listeners.ts';
 import type { LocalNetwork } from './local-network.ts';
-import { ANY_ADDRESS, acceptsAddress, HostNames, type HostsFile } from './names.ts';
+import {
+  EPHEMERAL_PORTS,
+  FIRST_EPHEMERAL_PORT,
+  type NetworkHost,
+  NO_ROUTE_AFTER,
+} from './local-network.ts';
+import { ANY_ADDRESS, acceptsAddress, HostNames } from './names.ts';
 import { type Packet, replyTo } from './packet.ts';
 import type { NetworkOptions, PeerHost } from './peers.ts';
 import { Socket } from './socket.ts';
@@ -29,18 +35,10 @@ import { Socket } from './socket.ts';
 const LOOPBACK_LATENCY = 20;
 /** The default of Java's ServerSocket. */
 const DEFAULT_BACKLOG = 50;
-const FIRST_EPHEMERAL_PORT = 32_768;
-/** `net.ipv4.ip_local_port_range` ends at 60999. */
-const EPHEMERAL_PORTS = 28_232;
-/** Time until an ARP request for an unassigned address fails. */
-const NO_ROUTE_AFTER = 3 * SECOND;
 
 export class NetworkStack implements LocalNetwork {
   readonly links = new LinkTable();
-  readonly datagrams: Datagrams;
-  readonly seed: number;
-  readonly jitter: number;
-  readonly bytesPerSecond: number;
+  readonly datagrams = new Datagrams(this);
   /** Sockets by connection id. A loopback connection is in both maps. */
   private readonly initiators = new Map<string, Socket>();
   private readonly acceptors = new Map<string, Socket>();
@@ -53,8 +51,6 @@ export class NetworkStack implements LocalNetwork {
   powered = true;
   /** Called for each SYN. A handler may accept it later. */
   onSyn: (syn: Packet) => void = (syn) => this.accept(syn);
-  readonly wake: (owner: Process, run: () => void) => void;
-  readonly checkBytes: () => void;
   readonly names: HostNames;
 
   reachesLoopback = false;
@@ -62,20 +58,10 @@ export class NetworkStack implements LocalNetwork {
   constructor(
     readonly lane: Lane,
     self: PeerHost,
-    private readonly options: NetworkOptions,
-    machine: {
-      readonly wake: (owner: Process, run: () => void) => void;
-      readonly checkBytes: () => void;
-      readonly hostsFile?: () => HostsFile | undefined;
-    },
+    readonly options: NetworkOptions,
+    readonly machine: NetworkHost,
   ) {
     this.names = new HostNames(self, options.hosts, machine.hostsFile);
-    this.datagrams = new Datagrams(this, this.names, options.hosts);
-    this.wake = machine.wake;
-    this.checkBytes = machine.checkBytes;
-    this.seed = options.seed;
-    this.jitter = options.jitter;
-    this.bytesPerSecond = options.bytesPerSecond;
   }
 
   private get self(): PeerHost {
@@ -141,8 +127,12 @@ export class NetworkStack implements LocalNetwork {
   ): Socket {
     const address = options.resolved ? options.resolved.address : this.lookUp(owner, host);
     const peer = address === undefined ? undefined : this.names.hostAt(address);
-    const to = this.reachesLoopback ? ANY_ADDRESS : address;
-    const socket = this.open(owner, peer ?? this.self, { host, address: to, port, sourcePort });
+    const socket = this.open(owner, peer ?? this.self, {
+      remoteName: host,
+      destination: this.reachesLoopback ? ANY_ADDRESS : (address ?? ''),
+      port,
+      sourcePort,
+    });
     if (!peer) {
       const isResolved = address !== undefined;
       const failsAt = this.lane.now + (isResolved ? NO_ROUTE_AFTER : MILLISECOND);
@@ -208,25 +198,16 @@ export class NetworkStack implements LocalNetwork {
   private open(
     owner: Process,
     peer: PeerHost,
-    to: {
-      readonly host: string;
-      readonly address: string | undefined;
-      readonly port: number;
-      readonly sourcePort: number;
-    },
+    to: { remoteName: string; destination: string; port: number; sourcePort: number },
   ): Socket {
     const id = `${this.self.lane}.${this.connections++}`;
     const identity = hashToInt(0x7fffffff, this.self.lane, this.connections, 1);
-    const { host: remoteName, address = '', port, sourcePort } = to;
     const socket = new Socket(this, owner, peer, {
       id,
       initiator: true,
-      sourcePort,
-      port,
       identity,
-      remoteName,
       farPid: 0,
-      destination: address,
+      ...to,
     });
     assert(this.powered, 'only a host with power opens connections');
     this.initiators.set(id, socket);
@@ -238,12 +219,8 @@ export class NetworkStack implements LocalNetwork {
     const { timeoutMs: ms = 0, timeoutKey: key } = options;
     const { host, port } = socket.remote;
     socket.connectTimer = this.lane.at(this.lane.now + millisToMicros(ms), () => {
-      const origin = {
-        label: msg`[connect] connect to ${host}:${port}`,
-        awaits: socket,
-        ...(key && { key }),
-      };
-      emitTimeOut(this.lane, origin, ms, owner.pid);
+      const label = msg`[connect] connect to ${host}:${port}`;
+      emitTimeOut(this.lane, { label, awaits: socket, ...(key && { key }) }, ms, owner.pid);
       socket.fail('ETIMEDOUT');
     });
   }
@@ -290,7 +267,7 @@ export class NetworkStack implements LocalNetwork {
     listening.owner.sockets.add(socket);
     socket.sendPacket('syn-ack');
     listening.waiting++;
-    this.wake(listening.owner, () => {
+    this.machine.wake(listening.owner, () => {
       listening.waiting--;
       if (socket.state === 'open') listening.accept(socket);
     });

@@ -34,27 +34,18 @@ export class Transmitter {
   private lastArrival = 0;
   private peerFull = false;
   private why: Packet['why'] = null;
-  private readonly port: number;
-  private readonly identity: number;
-  private readonly onGiveUp: (why: Packet['why']) => void;
-  private readonly onIdle: () => void;
 
   constructor(
     private readonly stack: LocalNetwork,
     private readonly peer: PeerHost,
-    options: {
+    private readonly options: {
       readonly port: number;
       /** Hashed with the seed, so that each side of a connection gets its own jitter and packet loss. */
       readonly identity: number;
       readonly onGiveUp: (why: Packet['why']) => void;
       readonly onIdle: () => void;
     },
-  ) {
-    this.port = options.port;
-    this.identity = options.identity;
-    this.onGiveUp = options.onGiveUp;
-    this.onIdle = options.onIdle;
-  }
+  ) {}
 
   send(packet: Packet): void {
     const free = this.waiting.length === 0 && !this.peerFull && !this.confirm;
@@ -94,7 +85,7 @@ export class Transmitter {
   private enqueue(packet: Packet): void {
     this.waiting.push(packet);
     this.pendingBytes += packet.bytes?.length ?? 0;
-    this.stack.checkBytes();
+    this.stack.machine.checkBytes();
   }
 
   private armRetry(): void {
@@ -112,7 +103,7 @@ export class Transmitter {
     const maxRetries = syn ? RETRIES.syn : this.orphan ? RETRIES.orphan : RETRIES.data;
     if (this.attempt > maxRetries) {
       this.stop();
-      this.onGiveUp(this.why);
+      this.options.onGiveUp(this.why);
       return;
     }
     const [head] = this.waiting;
@@ -146,11 +137,12 @@ export class Transmitter {
       if (!this.transmit(packet)) return this.armRetry();
       this.dequeue(packet);
     }
-    if (this.waiting.length === 0) this.onIdle();
+    if (this.waiting.length === 0) this.options.onIdle();
   }
 
   private transmit(packet: Packet): boolean {
-    const { stack, peer, port } = this;
+    const { stack, peer } = this;
+    const { port, identity } = this.options;
     const size = packet.bytes?.length ?? 0;
     const forward = stack.links.state(stack.hostName, peer.name, port);
     if (forward.cut || this.isLost(forward.lossPpm, packet)) return false;
@@ -159,10 +151,10 @@ export class Transmitter {
       if (this.unacknowledged + size > WINDOW_BYTES) return false;
       this.unacknowledged += size;
     } else this.unacknowledged = 0;
-    const jitter = stack.jitter + millisToMicros(forward.jitterMs);
+    const jitter = stack.options.jitter + millisToMicros(forward.jitterMs);
     const extra =
-      jitter > 0 ? hashToInt(jitter + 1, stack.seed, this.identity, packet.number, 1) : 0;
-    const transfer = Math.ceil((size * SECOND) / stack.bytesPerSecond);
+      jitter > 0 ? hashToInt(jitter + 1, stack.options.seed, identity, packet.number, 1) : 0;
+    const transfer = Math.ceil((size * SECOND) / stack.options.bytesPerSecond);
     const delay = stack.latencyTo(peer) + millisToMicros(forward.delayMs) + extra + transfer;
     this.lastArrival = Math.max(this.lastArrival, stack.lane.now + delay);
     stack.sendAt(peer, this.lastArrival, packet);
@@ -171,7 +163,9 @@ export class Transmitter {
 
   private isLost(lossPpm: number, packet: Packet): boolean {
     if (lossPpm === 0) return false;
-    const { seed } = this.stack;
-    return hashToInt(1_000_000, seed, this.identity, packet.number, 2 + this.attempt) < lossPpm;
+    const { seed } = this.stack.options;
+    return (
+      hashToInt(1_000_000, seed, this.options.identity, packet.number, 2 + this.attempt) < lossPpm
+    );
   }
 }

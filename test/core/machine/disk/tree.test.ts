@@ -13,7 +13,7 @@ const CHANGES: readonly ((tree: DirectoryTree, one: string, other: string) => un
   (tree, one) => tree.remove(one, true),
   (tree, one, other) => tree.rename(one, other),
   (tree, one, other) => tree.symlink(one, other),
-  (tree, one, other) => tree.mount(one, other),
+  (tree, one, other) => tree.place(one, tree.directory(other)),
 ];
 
 test('cached and uncached look-ups of a path agree', () => {
