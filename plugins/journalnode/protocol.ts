@@ -8,19 +8,17 @@ export interface NamespaceInfo {
   readonly cTime: number;
 }
 
-/** `RequestInfo`: sent with every call of a writer. */
-export interface RequestInfo {
+export interface JournalRef {
   readonly journalId: string;
   readonly nameServiceId: string | null;
+}
+
+/** `RequestInfo`: sent with every call of a writer. */
+export interface RequestInfo extends JournalRef {
   readonly epoch: number;
   readonly ipcSerialNumber: number;
   /** -1 if the writer does not know it yet. */
   readonly committedTxId: number;
-}
-
-export interface JournalRef {
-  readonly journalId: string;
-  readonly nameServiceId: string | null;
 }
 
 export interface SegmentState {
@@ -36,11 +34,14 @@ export interface PrepareRecoveryResponse {
   readonly lastCommittedTxId?: number;
 }
 
-export interface RemoteEditLog {
-  readonly startTxId: number;
-  /** -1 while in progress. */
-  readonly endTxId: number;
-  readonly isInProgress: boolean;
+/** A segment in a manifest. */
+export type RemoteEditLog = SegmentState;
+
+export interface EditBatch {
+  readonly segmentTxId: number;
+  readonly firstTxnId: number;
+  readonly numTxns: number;
+  readonly records: Uint8Array;
 }
 
 export interface EditLogManifest {
@@ -60,14 +61,7 @@ export interface QJournalProtocol {
     readonly lastSegmentTxId?: number;
   };
   startLogSegment(params: RequestInfo & { txid: number; layoutVersion: number }): null;
-  journal(
-    params: RequestInfo & {
-      segmentTxId: number;
-      firstTxnId: number;
-      numTxns: number;
-      records: Uint8Array;
-    },
-  ): null;
+  journal(params: RequestInfo & EditBatch): null;
   heartbeat(params: RequestInfo): null;
   finalizeLogSegment(params: RequestInfo & { startTxId: number; endTxId: number }): null;
   purgeLogsOlderThan(params: RequestInfo & { minTxIdToKeep: number }): null;
@@ -87,9 +81,7 @@ export interface QJournalProtocol {
 
 /** Used by JournalNodes to find the segments that they lack. */
 export interface InterQJournalProtocol {
-  getEditLogManifestFromJournal(
-    params: JournalRef & { sinceTxId: number; inProgressOk: boolean },
-  ): EditLogManifest;
+  getEditLogManifestFromJournal: QJournalProtocol['getEditLogManifest'];
 }
 
 export const QJOURNAL_PROTOCOL = 'org.apache.hadoop.hdfs.qjournal.protocol.QJournalProtocol';

@@ -21,7 +21,7 @@ function policy(
   return { id, name, codec, dataUnits, parityUnits, cellBytes: CELL_BYTES };
 }
 
-/** By name, as they are listed. */
+/** Sorted by name, as in listings. */
 export const ERASURE_CODING_POLICIES: readonly ErasureCodingPolicy[] = [
   policy(5, 'rs', 10, 4),
   policy(2, 'rs', 3, 2),
@@ -33,27 +33,21 @@ export const ERASURE_CODING_POLICIES: readonly ErasureCodingPolicy[] = [
 /** `dfs.namenode.ec.system.default.policy`: RS-6-3-1024k. */
 export const DEFAULT_EC_POLICY = 1;
 
-/** Set on a directory, so that its files are replicated although one above has a policy. */
+/** The pseudo-policy that makes a directory use replication although an ancestor has a policy. */
 export const REPLICATION = 'replication';
 
-export function ecPolicyById(id: number): ErasureCodingPolicy | undefined {
-  return ERASURE_CODING_POLICIES.find((erasureCodingPolicy) => erasureCodingPolicy.id === id);
+export function ecPolicyById(id: number | undefined): ErasureCodingPolicy | undefined {
+  return ERASURE_CODING_POLICIES.find((candidate) => candidate.id === id);
 }
 
-/** As lists show them. */
+/** Returns the names of these policies, sorted. */
 export function namesOf(ids: ReadonlySet<number>): readonly string[] {
   return ERASURE_CODING_POLICIES.filter(({ id }) => ids.has(id)).map(({ name }) => name);
 }
 
 /** `ContentSummary.getErasureCodingPolicy`: empty for a directory without one. */
-export function ecPolicyName({
-  ecPolicy = 0,
-  isDirectory,
-}: {
-  readonly ecPolicy?: number;
-  readonly isDirectory: boolean;
-}): string {
-  return ecPolicyById(ecPolicy)?.name ?? (isDirectory ? '' : 'Replicated');
+export function ecPolicyName(status: { ecPolicy?: number; isDirectory: boolean }): string {
+  return ecPolicyById(status.ecPolicy)?.name ?? (status.isDirectory ? '' : 'Replicated');
 }
 
 /** `StripedBlockUtil.getInternalBlockLength`. @param unit data first, then parity */
@@ -67,7 +61,7 @@ export function unitLength(policy: ErasureCodingPolicy, groupBytes: number, unit
   return whole + Math.min(cellBytes, Math.max(0, last - before));
 }
 
-/** `getRealTotalBlockNum`: a small group has fewer units of data, but all of parity. */
+/** `getRealTotalBlockNum`: a small group uses fewer data units, but all parity units. */
 export function usedUnits(policy: ErasureCodingPolicy, groupBytes: number): readonly number[] {
   const units = Array.from({ length: policy.dataUnits + policy.parityUnits }, (_, unit) => unit);
   return units.filter((unit) => unitLength(policy, groupBytes, unit) > 0);

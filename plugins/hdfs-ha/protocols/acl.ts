@@ -5,7 +5,7 @@ import { illegalArgument } from '../../../core/java/index.ts';
 export const ACL_TYPES = ['user', 'group', 'mask', 'other'] as const;
 
 export interface AclEntry {
-  /** For what is created in a directory later. */
+  /** A default entry is inherited by new files and subdirectories. */
   readonly isDefault: boolean;
   readonly type: (typeof ACL_TYPES)[number];
   /** Empty for the owner and the group of the file. */
@@ -14,7 +14,7 @@ export interface AclEntry {
   readonly permission: number;
 }
 
-/** The bits that have a place in an ACL, and the entries that have none in the bits. */
+/** An ACL as it is stored: the permission bits, and the entries that do not fit into them. */
 export interface AclParts {
   readonly mode: number;
   readonly acl?: readonly AclEntry[] | undefined;
@@ -27,17 +27,21 @@ const entry = (type: AclEntry['type'], permission: number, name = ''): AclEntry 
   permission: permission & 7,
 });
 
-/** All entries. With entries for more users, the bits of the group are the mask. */
+export const accessEntries = (acl: readonly AclEntry[]) =>
+  acl.filter(({ isDefault }) => !isDefault);
+export const defaultEntries = (acl: readonly AclEntry[]) =>
+  acl.filter(({ isDefault }) => isDefault);
+
+/** Returns all entries. If there are named entries, the group's bits are the mask. */
 export function wholeAcl({ mode, acl = [] }: AclParts): AclEntry[] {
-  const more = acl.filter(({ isDefault }) => !isDefault);
+  const more = accessEntries(acl);
   const group = more.length > 0 ? [...more, entry('mask', mode >> 3)] : [entry('group', mode >> 3)];
-  const defaults = acl.filter(({ isDefault }) => isDefault);
-  return [entry('user', mode >> 6), ...group, entry('other', mode), ...defaults];
+  return [entry('user', mode >> 6), ...group, entry('other', mode), ...defaultEntries(acl)];
 }
 
 /** The opposite of {@link wholeAcl}. @param mode for the sticky bit */
 export function aclParts(entries: readonly AclEntry[], mode: number): AclParts {
-  const access = entries.filter(({ isDefault }) => !isDefault);
+  const access = accessEntries(entries);
   const bitsOf = (type: AclEntry['type']) =>
     access.find((aclEntry) => aclEntry.type === type && aclEntry.name === '')?.permission;
   const bits = [bitsOf('user'), bitsOf('mask') ?? bitsOf('group'), bitsOf('other')];

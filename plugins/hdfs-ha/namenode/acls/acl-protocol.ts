@@ -1,32 +1,22 @@
 /** `FSDirAclOp`: the ACL methods of `ClientProtocol`. */
 
-import { JAVA, JavaException, type RpcCall, type Served } from '../../../hadoop-common/api.ts';
+import { isJava } from '../../../../core/java/index.ts';
+import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { type AclEntry, aclParts, wholeAcl } from '../../protocols/acl.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import { permissionsOf } from '../namesystem/inode.ts';
-import type { Namesystem } from '../namesystem/namesystem.ts';
+import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
 import { checkAccess, checkOwner } from '../namesystem/permission-checker.ts';
 import { merged, reduced, refused, replaced } from './acl-transformation.ts';
 
-type Methods = Pick<
-  ClientProtocol,
-  | 'getAclStatus'
-  | 'modifyAclEntries'
-  | 'removeAclEntries'
-  | 'setAcl'
-  | 'removeDefaultAcl'
-  | 'removeAcl'
->;
-
 type Change = (old: readonly AclEntry[]) => readonly AclEntry[];
 
-export function serveAcls(ns: Namesystem): Served<Methods> {
+export function serveAcls(ns: Namesystem) {
   const change = async (method: string, src: string, call: RpcCall, after: Change) => {
     checkEnabled(ns);
     await ns.mutate(method, `Cannot change the ACL of ${src}`, () => {
-      const inode = inodeAt(ns, src, `Directory/File does not exist ${src}`);
+      const inode = ns.dir.existing(src, `Directory/File does not exist ${src}`);
       checkOwner(ns, call, src);
       const entries = withPath(src, () => {
         const changed = after(wholeAcl(inode));
@@ -44,7 +34,7 @@ export function serveAcls(ns: Namesystem): Served<Methods> {
       checkEnabled(ns);
       return ns.read('getAclStatus', () => {
         checkAccess(ns, call, src);
-        return permissionsOf(inodeAt(ns, src, `cannot find ${src}`));
+        return permissionsOf(ns.dir.existing(src, `cannot find ${src}`));
       });
     },
     modifyAclEntries: ({ src, entries }, call) =>
@@ -56,7 +46,7 @@ export function serveAcls(ns: Namesystem): Served<Methods> {
     removeDefaultAcl: ({ src }, call) =>
       change('removeDefaultAcl', src, call, (old) => old.filter(({ isDefault }) => !isDefault)),
     removeAcl: ({ src }, call) => change('removeAcl', src, call, () => []),
-  };
+  } satisfies ClientMethods;
 }
 
 /** @param entries none: only the permission bits remain */
@@ -67,18 +57,12 @@ export function setAcl(inode: INode, entries: readonly AclEntry[]): void {
   Object.assign(inode, aclParts(entries.length > 0 ? entries : base, inode.mode));
 }
 
-function inodeAt(ns: Namesystem, src: string, refusal: string): INode {
-  const inode = ns.dir.lookup(src);
-  if (inode) return inode;
-  throw new JavaException(JAVA.fileNotFound, refusal);
-}
-
-/** A refused ACL is told with the path. */
+/** Adds the path to the message of an `AclException`. */
 function withPath<T>(src: string, body: () => T): T {
   try {
     return body();
   } catch (error) {
-    if (!(error instanceof JavaException && error.javaClass === HDFS.acl)) throw error;
+    if (!isJava(error, HDFS.acl)) throw error;
     throw new JavaException(HDFS.acl, `${error.message} Path: ${src}`);
   }
 }

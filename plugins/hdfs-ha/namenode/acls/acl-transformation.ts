@@ -1,7 +1,14 @@
-/** `AclTransformation`: the ACL that follows from a change, or why there is none. */
+/** `AclTransformation`: applies a change to an ACL, and validates the result. */
 
 import { JavaException } from '../../../hadoop-common/api.ts';
-import { type AclEntry, byPlace, entryText, isSameEntry } from '../../protocols/acl.ts';
+import {
+  type AclEntry,
+  accessEntries,
+  byPlace,
+  defaultEntries,
+  entryText,
+  isSameEntry,
+} from '../../protocols/acl.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 
 type Acl = readonly AclEntry[];
@@ -9,39 +16,30 @@ type Acl = readonly AclEntry[];
 const MAX_ENTRIES = 32;
 
 export function merged(old: Acl, spec: Acl): Acl {
-  return settled([...without(old, spec), ...spec], spec);
+  return completeAcl([...without(old, spec), ...spec], spec);
 }
 
 export function reduced(old: Acl, spec: Acl): Acl {
-  return settled(
-    without(old, spec),
-    spec.filter((entry) => old.some((had) => isSameEntry(had, entry))),
-  );
+  const removed = spec.filter((entry) => old.some((had) => isSameEntry(had, entry)));
+  return completeAcl(without(old, spec), removed);
 }
 
-/** Replaces the access ACL, the default ACL or both: what the entries are for. */
+/** Replaces the access ACL, the default ACL or both, depending on the entries in `spec`. */
 export function replaced(old: Acl, spec: Acl): Acl {
   const others = old.filter((had) => spec.every(({ isDefault }) => isDefault !== had.isDefault));
-  return settled([...spec, ...others], spec);
+  return completeAcl([...spec, ...others], spec);
 }
 
 function without(acl: Acl, spec: Acl): Acl {
   return acl.filter((had) => !spec.some((entry) => isSameEntry(had, entry)));
 }
 
-/** @param given what the user named */
-function settled(entries: Acl, given: Acl): Acl {
-  const access = entries.filter(({ isDefault }) => !isDefault);
-  const defaults = entries.filter(({ isDefault }) => isDefault);
+/** Adds masks and missing default entries, then sorts and validates. @param given the user's entries */
+function completeAcl(entries: Acl, given: Acl): Acl {
+  const access = accessEntries(entries);
   const all = [
-    ...withMask(
-      access,
-      given.filter(({ isDefault }) => !isDefault),
-    ),
-    ...withMask(
-      withBase(defaults, access),
-      given.filter(({ isDefault }) => isDefault),
-    ),
+    ...withMask(access, accessEntries(given)),
+    ...withMask(withBase(defaultEntries(entries), access), defaultEntries(given)),
   ];
   return checked(all.sort(byPlace));
 }
@@ -54,7 +52,7 @@ function withBase(defaults: Acl, access: Acl): Acl {
   return [...defaults, ...without(copies, defaults)];
 }
 
-/** A mask that the user did not set allows all that named users and groups may do. */
+/** Unless the user sets the mask, it is the union of the rights of all groups and named users. */
 function withMask(entries: Acl, given: Acl): Acl {
   const mask = entries.find(isMask);
   const isNeeded = entries.some(({ name }) => name !== '');

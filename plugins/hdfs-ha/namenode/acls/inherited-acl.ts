@@ -3,7 +3,7 @@
 import { type AclEntry, type AclParts, aclParts } from '../../protocols/acl.ts';
 import type { INode } from '../blocks/block-info.ts';
 
-/** @param mode what the client asks for limits the owner, the mask and others */
+/** @param mode the requested mode, which limits the entries for owner, mask and others */
 export function inheritedAcl(
   defaults: readonly AclEntry[],
   mode: number,

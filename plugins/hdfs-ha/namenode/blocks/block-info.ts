@@ -3,7 +3,15 @@
 import { DEFAULT_RACK } from '../../../hadoop-common/api.ts';
 import type { ErasureCodingPolicy } from '../../erasure/policies.ts';
 import type { AclEntry } from '../../protocols/acl.ts';
-import type { Block, DatanodeInfo, ReplicaState, StorageReport } from '../../protocols/blocks.ts';
+import { xferAddress } from '../../protocols/block-names.ts';
+import type {
+  Block,
+  DatanodeInfo,
+  ExtendedBlock,
+  LocatedBlock,
+  ReplicaState,
+  StorageReport,
+} from '../../protocols/blocks.ts';
 import type { DatanodeRegistration } from '../../protocols/datanode-protocol.ts';
 import type { StorageType } from '../../protocols/storage-policy.ts';
 import type { XAttr } from '../../protocols/xattr.ts';
@@ -17,7 +25,7 @@ interface INodeFields {
   mode: number;
   acl?: readonly AclEntry[] | undefined;
   xattrs?: readonly XAttr[] | undefined;
-  /** The id of a storage policy. Without one, that of the directory above applies. */
+  /** The id of a storage policy. If unset, the parent directory's policy applies. */
   storagePolicy?: number | undefined;
   /** Wall-clock time in ms. */
   mtime: number;
@@ -42,7 +50,7 @@ export interface INodeFile extends INodeFields {
   readonly frozenLength?: number;
 }
 
-/** Names and bytes of a tree, with all replicas: what it uses, or may use. */
+/** The usage or the quota of a tree: its number of names, and its bytes including all replicas. */
 export interface TreeSize {
   readonly names: number;
   readonly space: number;
@@ -74,7 +82,7 @@ export interface ExpectedReplica {
 /** The internal blocks of a group. */
 export interface Units {
   readonly policy: ErasureCodingPolicy;
-  /** By unit. Those that a small group does not use are missing. */
+  /** By unit index. */
   readonly blocks: ReadonlyMap<number, BlockInfo>;
 }
 
@@ -101,6 +109,19 @@ export interface BlockInfo {
 
 export function plainBlock({ id, bytes, stamp }: Block): Block {
   return { id, bytes, stamp };
+}
+
+export function expectedStorages(block: BlockInfo): StorageInfo[] {
+  return block.expected.map(({ storage }) => storage);
+}
+
+export function locatedBlock(
+  block: ExtendedBlock,
+  offset: number,
+  storages: readonly StorageInfo[],
+): LocatedBlock {
+  const locations = storages.map((storage) => storage.node.info(storage));
+  return { block, offset, locations, corrupt: false };
 }
 
 export function isComplete(block: BlockInfo): boolean {
@@ -152,8 +173,6 @@ export class DatanodeDescriptor {
   rack = DEFAULT_RACK;
   /** Not allowed by the include file at the last `refreshNodes`. */
   disallowed = false;
-  /** The next heartbeat is answered with a request to register again. */
-  forceRegistration = false;
   /** Sent with the next heartbeat, in bytes per second; then 0. */
   balancerBandwidth = 0;
   readonly toReplicate: ReplicationTask[] = [];
@@ -169,7 +188,7 @@ export class DatanodeDescriptor {
 
   /** `DatanodeInfo.toString`: address and data transfer port. */
   get name(): string {
-    return `${this.registration.address}:${this.registration.xferPort}`;
+    return xferAddress(this.registration);
   }
 
   /** Its place in the network topology: rack and address. */
@@ -179,6 +198,10 @@ export class DatanodeDescriptor {
 
   get blocks(): number {
     return this.sum(({ blocks }) => blocks.size);
+  }
+
+  get heldBlocks(): BlockInfo[] {
+    return [...this.storages.values()].flatMap((storage) => [...storage.blocks]);
   }
 
   get remaining(): number {
@@ -215,7 +238,6 @@ export class DatanodeDescriptor {
     return storage;
   }
 
-  /** Records a heartbeat. */
   recordHeartbeat(
     reports: readonly StorageReport[],
     xceivers: number,
@@ -225,11 +247,11 @@ export class DatanodeDescriptor {
     this.lastUpdateMs = now;
     this.lastUpdateWall = wall;
     this.xceivers = xceivers;
-    for (const { storageId, type = 'DISK', ...report } of reports) {
-      const { capacity, dfsUsed, remaining, blockPoolUsed, failed } = report;
-      const storage = this.storage(storageId);
-      Object.assign(storage, { type, capacity, dfsUsed, remaining, blockPoolUsed, failed });
-      storage.heartbeatedSinceFailover = true;
+    for (const { type = 'DISK', ...report } of reports) {
+      Object.assign(this.storage(report.storageId), report, {
+        type,
+        heartbeatedSinceFailover: true,
+      });
     }
   }
 
@@ -247,6 +269,14 @@ export class DatanodeDescriptor {
     );
   }
 
+  /** Distrusts the known replicas until each storage has sent a full report. */
+  markStale(): void {
+    for (const storage of this.storages.values()) {
+      storage.contentsStale = true;
+      storage.heartbeatedSinceFailover = false;
+    }
+  }
+
   clearQueues(): void {
     this.toReplicate.length = 0;
     this.toRecover.length = 0;
@@ -254,12 +284,11 @@ export class DatanodeDescriptor {
     this.toReconstruct.length = 0;
   }
 
-  /** @param storage the one that has a replica, or gets one */
+  /** @param storage listed first in `storageIds`, because it holds or receives a replica */
   info(storage?: StorageInfo): DatanodeInfo {
     const { uuid, hostName, address, xferPort, infoPort, ipcPort } = this.registration;
-    const capacity = this.capacity;
+    const { capacity, remaining } = this;
     const dfsUsed = this.sum((storage) => storage.dfsUsed);
-    const remaining = this.remaining;
     return {
       uuid,
       hostName,

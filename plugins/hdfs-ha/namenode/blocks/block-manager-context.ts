@@ -5,6 +5,7 @@ import type { Block } from '../../protocols/blocks.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
 import type { BlockInfo, DatanodeDescriptor, StorageInfo } from './block-info.ts';
+import type { BlocksMap } from './blocks-map.ts';
 import type { DatanodeManager } from './datanode-manager.ts';
 import type { ReplicaCount } from './redundancy-queues.ts';
 import type { ReplicaSet } from './replica-sets.ts';
@@ -18,16 +19,12 @@ export interface BlockManagerHost {
   inSafeMode(): boolean;
 }
 
-export interface Blocks {
+export interface Blocks extends BlocksMap {
   readonly host: BlockManagerHost;
   readonly datanodes: DatanodeManager;
   readonly corrupt: ReplicaSet;
-  readonly all: Iterable<BlockInfo>;
-  /** The groups of erasure-coded files. */
-  readonly striped: readonly BlockInfo[];
   readonly active: boolean;
   readonly now: number;
-  get(id: number): BlockInfo | undefined;
   count(block: BlockInfo): ReplicaCount;
   addStored(block: BlockInfo, storage: StorageInfo, hint?: DatanodeDescriptor): void;
   removeStored(block: BlockInfo, node: DatanodeDescriptor): void;

@@ -2,7 +2,7 @@
 
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { blockName } from '../../protocols/block-names.ts';
-import type { Block } from '../../protocols/blocks.ts';
+import type { Block, StorageReport } from '../../protocols/blocks.ts';
 import { StartupSafeMode } from '../safemode/startup-safe-mode.ts';
 import type { DatanodeDescriptor, StorageInfo } from './block-info.ts';
 import { type BlockInfo, isComplete, isCompleteOrCommitted } from './block-info.ts';
@@ -23,7 +23,7 @@ import {
   updateUnits,
 } from './striped-blocks.ts';
 
-export class BlockManager implements Blocks {
+export class BlockManager extends BlocksMap implements Blocks {
   readonly datanodes: DatanodeManager;
   readonly reports: BlockReports;
   readonly monitor: RedundancyMonitor;
@@ -35,9 +35,9 @@ export class BlockManager implements Blocks {
   active = false;
   inTransition = false;
   private readonly safeBlocks = new WeakSet<BlockInfo>();
-  private readonly map = new BlocksMap();
 
   constructor(readonly host: BlockManagerHost) {
+    super();
     this.datanodes = new DatanodeManager(host.sys, host.settings, host.log);
     this.redundancy = new Redundancy(this);
     this.recoveries = new RecoveryAttempts(host);
@@ -57,48 +57,20 @@ export class BlockManager implements Blocks {
     });
   }
 
-  get(id: number): BlockInfo | undefined {
-    return this.map.get(id);
-  }
-
-  ofFile(id: number): BlockInfo | undefined {
-    return this.map.ofFile(id);
-  }
-
-  get all(): Iterable<BlockInfo> {
-    return this.map.all;
-  }
-
-  get striped(): readonly BlockInfo[] {
-    return this.map.groups;
-  }
-
-  get total(): number {
-    return this.map.total;
-  }
-
-  get completeTotal(): number {
-    return this.map.completeTotal;
-  }
-
-  add(block: BlockInfo): void {
-    this.map.add(block);
-  }
-
   /** For a deleted file or an abandoned block. */
   remove(block: BlockInfo): void {
     if (isComplete(block) && !block.group) this.countSafe(block, -1);
     if (block.units) {
       for (const unit of block.units.blocks.values()) this.remove(unit);
       block.file = null;
-      this.map.delete(block);
+      this.delete(block);
       return;
     }
     this.redundancy.deleteReplicas(block);
     for (const storage of block.storages) storage.blocks.delete(block);
     block.storages.clear();
     block.file = null;
-    this.map.delete(block);
+    this.delete(block);
     this.redundancy.forget(block);
     this.corrupt.forget(block);
   }
@@ -144,13 +116,10 @@ export class BlockManager implements Blocks {
   /** Ignores the number of replicas, because a standby calls this for edits. */
   complete(block: BlockInfo): void {
     if (isComplete(block)) return;
-    const awaited = block.expected.filter(
-      ({ storage }) => !block.storages.has(storage) && storage.node.alive,
-    );
-    this.redundancy.await(
-      block,
-      awaited.map(({ storage }) => storage.node),
-    );
+    const awaited = block.expected
+      .map(({ storage }) => storage)
+      .filter((storage) => !block.storages.has(storage) && storage.node.alive);
+    this.redundancy.expectReplicas(block, awaited);
     for (const unit of block.units?.blocks.values() ?? []) this.complete(unit);
     block.state = 'COMPLETE';
     block.expected = [];
@@ -232,11 +201,15 @@ export class BlockManager implements Blocks {
     this.safeMode.review();
   }
 
-  /** A storage that a heartbeat leaves out has failed, and its replicas are lost. */
-  removeUnreportedStorages(
-    node: DatanodeDescriptor,
-    reported: readonly { readonly storageId: string }[],
-  ): void {
+  /** Marks a DataNode as dead, if it is not yet, and forgets its replicas. */
+  retire(node: DatanodeDescriptor): void {
+    if (!node.alive) return;
+    this.datanodes.retire(node);
+    this.removeNode(node);
+  }
+
+  /** A storage that is missing from a heartbeat has failed, and its replicas are lost. */
+  removeUnreportedStorages(node: DatanodeDescriptor, reported: readonly StorageReport[]): void {
     for (const [id, storage] of node.storages) {
       if (reported.some(({ storageId }) => storageId === id)) continue;
       for (const block of [...storage.blocks]) this.removeStored(block, node);
@@ -272,11 +245,8 @@ export class BlockManager implements Blocks {
     const expected = expectedReplicas(block);
     const isExpendable = replica.stamp < block.stamp || live + corrupt > expected;
     const needed = isExpendable ? Math.min(expected, this.host.settings.minReplication) : expected;
-    if (live >= needed) {
-      this.redundancy.invalidate(block, storage.node, replica);
-    } else {
-      this.redundancy.updateNeeded(block);
-    }
+    if (live >= needed) this.redundancy.invalidate(block, storage.node, replica);
+    else this.redundancy.updateNeeded(block);
   }
 
   /** A client or a block scanner reported a corrupt replica. */
@@ -288,8 +258,8 @@ export class BlockManager implements Blocks {
   }
 
   /**
-   * Tells safe mode whether a block has enough replicas, those on decommissioning nodes included.
-   * @param total 1 for a block that has become complete, -1 for one that no longer is
+   * Tells safe mode whether a block has enough replicas, including replicas on decommissioning nodes.
+   * @param total 1 if the block has become complete, -1 if it is no longer complete
    */
   private countSafe(block: BlockInfo, total = 0): void {
     if (!this.safeMode.on) return;

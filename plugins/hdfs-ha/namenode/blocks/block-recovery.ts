@@ -1,7 +1,6 @@
 /** `BlockUnderConstructionFeature.initializeBlockRecovery`, and commands for DataNodes. */
 
 import { blockName } from '../../protocols/block-names.ts';
-import type { DatanodeInfo } from '../../protocols/blocks.ts';
 import type {
   DatanodeCommand,
   ReconstructionTask,
@@ -14,7 +13,7 @@ import {
   type StorageInfo,
 } from './block-info.ts';
 import type { BlockManager } from './block-manager.ts';
-import { goodUnits } from './striped-blocks.ts';
+import { locateGroup } from './striped-blocks.ts';
 
 /** Makes one DataNode the primary that gives all replicas the same length and stamp. */
 export function startBlockRecovery(
@@ -37,16 +36,10 @@ export function startBlockRecovery(
   if (living.every(({ chosenAsPrimary }) => chosenAsPrimary)) {
     for (const replica of block.expected) replica.chosenAsPrimary = false;
   }
-  // The node with the latest heartbeat among those not tried yet.
-  const primary = living
+  // Of the nodes not tried yet, the one with the latest heartbeat becomes the primary.
+  const [primary] = living
     .filter(({ chosenAsPrimary }) => !chosenAsPrimary)
-    .reduce<(typeof living)[number] | undefined>(
-      (best, replica) =>
-        best && best.storage.node.lastUpdateMs >= replica.storage.node.lastUpdateMs
-          ? best
-          : replica,
-      undefined,
-    );
+    .sort((a, b) => b.storage.node.lastUpdateMs - a.storage.node.lastUpdateMs);
   if (!primary) return;
   primary.chosenAsPrimary = true;
   primary.storage.node.toRecover.push(block);
@@ -89,7 +82,7 @@ export function commandsFor(
   return commands;
 }
 
-/** The sources are the good internal blocks of now. */
+/** The sources are the internal blocks that are currently good. */
 function reconstruction(
   { corrupt }: BlockManager,
   block: BlockInfo,
@@ -97,17 +90,10 @@ function reconstruction(
   poolId: string,
 ): ReconstructionTask {
   const group = block.group!;
-  const found = goodUnits(group, corrupt);
   return {
     block: { ...plainBlock(block), poolId },
     ...(type !== 'DISK' && { storageType: type }),
-    group: {
-      block: { ...plainBlock(group), poolId },
-      offset: 0,
-      locations: found.map(({ storage }) => storage.node.info(storage)),
-      corrupt: false,
-      striped: { policy: group.units!.policy.id, units: found.map(({ unit }) => unit) },
-    },
+    group: locateGroup(group, corrupt, poolId, 0),
   };
 }
 
@@ -115,12 +101,10 @@ function recovering(blocks: BlockManager, block: BlockInfo, poolId: string): Rec
   const all = block.expected.map(({ storage }) => storage.node);
   // Stale nodes would only delay the recovery.
   const fresh = all.filter((node) => node.alive && !blocks.datanodes.stale(node));
-  const chosen: readonly DatanodeInfo[] = (fresh.length > 1 ? fresh : all).map((node) =>
-    node.info(),
-  );
+  const chosen = fresh.length > 1 ? fresh : all;
   return {
-    block: { id: block.id, bytes: block.bytes, stamp: block.stamp, poolId },
-    locations: chosen,
+    block: { ...plainBlock(block), poolId },
+    locations: chosen.map((node) => node.info()),
     newStamp: block.recoveryId,
     ...(block.truncateTo === null ? {} : { truncateTo: block.truncateTo }),
   };

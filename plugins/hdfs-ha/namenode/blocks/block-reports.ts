@@ -8,8 +8,7 @@ import type {
   ReceivedDeletedBlocks,
   StorageBlockReport,
 } from '../../protocols/datanode-protocol.ts';
-import type { BlockState, DatanodeDescriptor, StorageInfo } from './block-info.ts';
-import { type BlockInfo, plainBlock } from './block-info.ts';
+import type { BlockInfo, BlockState, DatanodeDescriptor, StorageInfo } from './block-info.ts';
 import type { Blocks } from './block-manager-context.ts';
 import { PendingDatanodeMessages, type ReportedReplica } from './pending-messages.ts';
 import type { Redundancy } from './redundancy.ts';
@@ -133,7 +132,7 @@ export class BlockReports {
 
   /** Records a replica of a block that is being written. */
   private expect(stored: BlockInfo, storage: StorageInfo, block: Block, state: ReplicaState): void {
-    const { bytes, stamp } = plainBlock(block);
+    const { bytes, stamp } = block;
     const known = stored.expected.find((replica) => replica.storage.node === storage.node);
     if (known?.storage === storage) Object.assign(known, { bytes, stamp, state });
     else {
@@ -143,7 +142,7 @@ export class BlockReports {
   }
 }
 
-/** The states of a block in which a replica of each state takes part in its writing. */
+/** For each replica state, the block states in which such a replica is still being written. */
 const WRITTEN_IN: Partial<Record<ReplicaState, readonly BlockState[]>> = {
   FINALIZED: ['UNDER_CONSTRUCTION', 'UNDER_RECOVERY'],
   RBW: ['UNDER_CONSTRUCTION', 'UNDER_RECOVERY', 'COMMITTED'],

@@ -7,12 +7,12 @@ export class BlocksMap {
   private readonly blocks = new Map<number, BlockInfo>();
   private readonly groupsById = new Map<number, BlockInfo>();
 
-  /** As DataNodes know it: an internal block, not its group. */
+  /** Looks up a block by a DataNode's id, which denotes an internal block and never its group. */
   get(id: number): BlockInfo | undefined {
     return this.blocks.get(id);
   }
 
-  /** As clients know it: a group has the id of its first internal block. */
+  /** Looks up a block by a client's id. A group has the id of its first internal block. */
   ofFile(id: number): BlockInfo | undefined {
     return this.groupsById.get(id) ?? this.blocks.get(id);
   }
@@ -22,7 +22,7 @@ export class BlocksMap {
   }
 
   /** The block groups of erasure-coded files. */
-  get groups(): readonly BlockInfo[] {
+  get striped(): readonly BlockInfo[] {
     return [...this.groupsById.values()];
   }
 
@@ -34,7 +34,7 @@ export class BlocksMap {
 
   /** The number of complete blocks. */
   get completeTotal(): number {
-    let count = this.groups.filter(isComplete).length;
+    let count = this.striped.filter(isComplete).length;
     for (const block of this.all) if (isComplete(block) && !block.group) count += 1;
     return count;
   }
@@ -48,7 +48,7 @@ export class BlocksMap {
     for (const unit of block.units.blocks.values()) this.add(unit);
   }
 
-  delete({ id, units }: BlockInfo): void {
+  protected delete({ id, units }: BlockInfo): void {
     if (units) this.groupsById.delete(id);
     else this.blocks.delete(id);
   }

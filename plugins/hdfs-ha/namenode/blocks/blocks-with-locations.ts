@@ -1,9 +1,9 @@
 /** `BlockManager.getBlocksWithLocations`: blocks that the balancer can move away from a DataNode. */
 
-import { JavaException } from '../../../hadoop-common/api.ts';
+import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
+import { xferAddress } from '../../protocols/block-names.ts';
 import type { BlockWithLocations, NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
-import { type BlockInfo, isComplete, plainBlock, type StorageInfo } from './block-info.ts';
+import { isComplete, plainBlock } from './block-info.ts';
 import type { BlockManager } from './block-manager.ts';
 
 /** Starts at a random block and stops at `size` bytes. @throws HadoopIllegalArgumentException */
@@ -12,10 +12,7 @@ export function blocksWithLocations(
   { datanode, size, minBlockSize }: Parameters<NamenodeProtocol['getBlocks']>[0],
 ): readonly BlockWithLocations[] {
   const node = blocks.datanodes.get(datanode.uuid);
-  if (!node) {
-    const name = `${datanode.address}:${datanode.xferPort}`;
-    throw new JavaException(HDFS.illegalArgument, `Datanode ${name} not found.`);
-  }
+  if (!node) throw hadoopIllegalArgument(`Datanode ${xferAddress(datanode)} not found.`);
   // After a failover, the replicas on a stale storage may already have been deleted.
   const known = [...node.storages.values()].filter(({ contentsStale }) => !contentsStale);
   const all = known.flatMap((storage) => [...storage.blocks]);
@@ -25,9 +22,11 @@ export function blocksWithLocations(
   let total = 0;
   for (const block of [...all.slice(start), ...all.slice(0, start)]) {
     if (total >= size) break;
-    // Two internal blocks of a group must not meet on a DataNode, so they stay.
+    // Internal blocks are not moved, because two of one group must not share a DataNode.
     if (!isComplete(block) || block.group || block.bytes < minBlockSize) continue;
-    const storages = locations(blocks, block);
+    const storages = [...block.storages].filter(
+      ({ node }) => !blocks.redundancy.invalidates.has(block, node),
+    );
     if (storages.length === 0) continue;
     const datanodes = storages.map(({ node }) => node.uuid);
     const types = storages.map(({ type }) => type);
@@ -36,9 +35,4 @@ export function blocksWithLocations(
     total += block.bytes;
   }
   return found;
-}
-
-/** The replicas of a block, without those that will be deleted. */
-function locations({ redundancy }: BlockManager, block: BlockInfo): StorageInfo[] {
-  return [...block.storages].filter(({ node }) => !redundancy.invalidates.has(block, node));
 }

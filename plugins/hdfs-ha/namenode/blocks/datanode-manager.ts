@@ -2,13 +2,14 @@
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { DEFAULT_RACK, JavaException } from '../../../hadoop-common/api.ts';
-import type { StorageReport } from '../../protocols/blocks.ts';
+import { xferAddress } from '../../protocols/block-names.ts';
+import type { DatanodeId } from '../../protocols/blocks.ts';
 import type { DatanodeReportType } from '../../protocols/client-protocol.ts';
 import type { DatanodeRegistration } from '../../protocols/datanode-protocol.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
-import { DatanodeDescriptor } from './block-info.ts';
+import { DatanodeDescriptor, type StorageInfo } from './block-info.ts';
 import { HostLists, hasName } from './host-lists.ts';
 import { checkRack } from './rack-placement.ts';
 import { BlockReportLeaseManager } from './report-leases.ts';
@@ -22,7 +23,7 @@ const REPORTED: Readonly<Record<DatanodeReportType, (node: DatanodeDescriptor) =
   DECOMMISSIONING: ({ adminState }) => adminState === 'Decommission in progress',
 };
 
-/** What is assumed of a DataNode that is only known from `dfs.hosts`. */
+/** Default values for a DataNode that is listed in `dfs.hosts` but has never registered. */
 const UNSEEN = {
   uuid: '',
   xferPort: 9866,
@@ -32,9 +33,9 @@ const UNSEEN = {
   storage: { layoutVersion: 0, namespaceId: 0, clusterId: '', cTime: 0 },
 };
 
-/** `DisallowedDatanodeException` */
-export function denial(why: string, registration: DatanodeRegistration): string {
-  return `Datanode denied communication with namenode because ${why}: ${describeRegistration(registration)}`;
+export function disallowed(why: string, registration: DatanodeRegistration): JavaException {
+  const text = `Datanode denied communication with namenode because ${why}: ${describeRegistration(registration)}`;
+  return new JavaException(HDFS.disallowed, text);
 }
 
 export class DatanodeManager {
@@ -63,11 +64,15 @@ export class DatanodeManager {
     return this.nodes.get(uuid);
   }
 
+  /** Returns the storage with the id `storageIds[i]` for each known DataNode `nodes[i]`. */
+  storagesOf(nodes: readonly DatanodeId[], storageIds: readonly string[]): StorageInfo[] {
+    return nodes.flatMap(({ uuid }, at) => this.get(uuid)?.storage(storageIds[at]!) ?? []);
+  }
+
   /** Finds the DataNode of a registration. @throws UnregisteredNodeException */
   registered(registration: DatanodeRegistration): DatanodeDescriptor | undefined {
     const node = this.nodes.get(registration.uuid);
-    const address = `${registration.address}:${registration.xferPort}`;
-    if (node && node.name !== address) {
+    if (node && node.name !== xferAddress(registration)) {
       throw new JavaException(
         HDFS.unregistered,
         `Data node ${describeRegistration(registration)} is attempting to report storage ID ${registration.uuid}. Node ${node.name} is expected to serve this storage.`,
@@ -88,7 +93,7 @@ export class DatanodeManager {
     return this.live.filter(({ inService }) => inService);
   }
 
-  /** Writable ones that are not stale, if those are avoided and at most half of all. */
+  /** The writable nodes, without stale ones if those are avoided and make up at most half of the live nodes. */
   get preferred(): readonly DatanodeDescriptor[] {
     const { live, writable } = this;
     if (!this.settings.avoidWriteStale) return writable;
@@ -106,12 +111,11 @@ export class DatanodeManager {
     return this.sys.clock.monotonic() - node.lastUpdateMs >= this.settings.staleIntervalMs;
   }
 
-  /** The number of racks. */
   get racks(): number {
     return new Set(this.live.map(({ rack }) => rack)).size;
   }
 
-  /** `verifyBlockPlacement`: the number of racks that a block with these replicas should have more. */
+  /** `verifyBlockPlacement`: how many more racks a block with these replicas needs. */
   missingRacks(replicas: readonly { readonly rack?: string }[], replication: number): number {
     if (!this.hadRacks) return 0;
     const used = new Set(replicas.map(({ rack = DEFAULT_RACK }) => rack)).size;
@@ -119,7 +123,7 @@ export class DatanodeManager {
   }
 
   /**
-   * Returns the live node, the nodes to remove, and whether the cluster has its second rack now.
+   * Returns the registered node, the old nodes at its address, and whether it adds the second rack.
    * @throws DisallowedDatanodeException, InvalidTopologyException
    */
   register(
@@ -134,16 +138,14 @@ export class DatanodeManager {
     if (this.settings.needsHostNames && !hasName(this.sys, address)) {
       const why = `hostname cannot be resolved (ip=${address}, hostname=${address})`;
       this.log.warn('blockmanagement.DatanodeManager', `Unresolved datanode registration: ${why}`);
-      throw new JavaException(HDFS.disallowed, denial(why, registration));
+      throw disallowed(why, registration);
     }
-    if (!this.hosts.allows(registration)) {
-      throw new JavaException(HDFS.disallowed, denial(NOT_INCLUDED, registration));
-    }
+    if (!this.hosts.allows(registration)) throw disallowed(NOT_INCLUDED, registration);
     this.log.info(
       'hdfs.StateChange',
       `BLOCK* registerDatanode: from ${describeRegistration(registration)} storage ${registration.uuid}`,
     );
-    const name = `${registration.address}:${registration.xferPort}`;
+    const name = xferAddress(registration);
     const replaced = this.all.filter(
       (node) => node.name === name && node.uuid !== registration.uuid,
     );
@@ -152,39 +154,26 @@ export class DatanodeManager {
       this.nodes.delete(old.uuid);
     }
     checkRack(rack, name, this.live, this.log);
-    let node = this.nodes.get(registration.uuid);
-    if (!node) {
-      node = new DatanodeDescriptor(registration);
-      node.rack = rack;
-      this.nodes.set(registration.uuid, node);
-      this.log.info('net.NetworkTopology', `Adding a new node: ${node.path}`);
-      this.log.info(
-        'blockmanagement.BlockReportLeaseManager',
-        `Registered DN ${node.uuid} (${name}).`,
-      );
-    } else if (!node.alive) {
-      this.log.info('net.NetworkTopology', `Adding a new node: ${rack}/${name}`);
+    const known = this.nodes.get(registration.uuid);
+    const node = known ?? new DatanodeDescriptor(registration);
+    this.nodes.set(registration.uuid, node);
+    if (!node.alive) this.log.info('net.NetworkTopology', `Adding a new node: ${rack}/${name}`);
+    if (!known) {
+      const text = `Registered DN ${node.uuid} (${name}).`;
+      this.log.info('blockmanagement.BlockReportLeaseManager', text);
     }
     node.rack = rack;
     node.registration = registration;
     node.alive = true;
-    node.forceRegistration = false;
     node.disallowed = false;
     node.lastUpdateMs = this.sys.clock.monotonic();
     node.lastUpdateWall = this.sys.clock.wall();
-    for (const storage of node.storages.values()) {
-      storage.contentsStale = true;
-      storage.heartbeatedSinceFailover = false;
-      storage.reports = 0;
-    }
+    node.markStale();
+    for (const storage of node.storages.values()) storage.reports = 0;
     this.startOrStopDecommission(node);
     const isFirstOfSecondRack = !this.hadRacks && this.racks > 1;
     this.hadRacks ||= isFirstOfSecondRack;
     return { node, replaced, isFirstOfSecondRack };
-  }
-
-  heartbeat(node: DatanodeDescriptor, reports: readonly StorageReport[], xceivers: number): void {
-    node.recordHeartbeat(reports, xceivers, this.sys.clock.monotonic(), this.sys.clock.wall());
   }
 
   /** A DataNode is dead after this long without a heartbeat. */
@@ -218,12 +207,7 @@ export class DatanodeManager {
   /** After a failover, the previous active NameNode may have ordered deletions not reported yet. */
   markAllStale(): void {
     this.log.info('blockmanagement.DatanodeManager', 'Marking all datanodes as stale');
-    for (const node of this.nodes.values()) {
-      for (const storage of node.storages.values()) {
-        storage.contentsStale = true;
-        storage.heartbeatedSinceFailover = false;
-      }
-    }
+    for (const node of this.nodes.values()) node.markStale();
   }
 
   clearQueues(): void {
@@ -239,15 +223,12 @@ export class DatanodeManager {
     }
   }
 
-  /** Of the included hosts. One that has never registered counts as dead. */
+  /** Lists the DataNodes that `dfs.hosts` allows. A listed host that never registered counts as dead. */
   report(type: DatanodeReportType): readonly DatanodeDescriptor[] {
     const { all, hosts } = this;
     const absent = hosts.absentFrom(all.map(({ registration }) => registration)).map((entry) => {
-      const node = new DatanodeDescriptor({
-        ...UNSEEN,
-        ...entry,
-        xferPort: entry.xferPort ?? UNSEEN.xferPort,
-      });
+      const xferPort = entry.xferPort ?? UNSEEN.xferPort;
+      const node = new DatanodeDescriptor({ ...UNSEEN, ...entry, xferPort });
       if (hosts.excludes(node.registration)) node.adminState = 'Decommissioned';
       return node;
     });

@@ -1,7 +1,6 @@
 /**
  * The DataNodes that may join (`dfs.hosts`) and those that must leave (`dfs.hosts.exclude`). A NameNode
- * reads the names of the two files only when it starts. It resolves their entries when it reads
- * them, and drops those that it cannot resolve.
+ * reads the names of the two files only at its start. Entries that do not resolve are dropped.
  */
 
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
@@ -44,16 +43,16 @@ export class HostLists {
   }
 
   allows(node: DatanodeId): boolean {
-    return this.included.length === 0 || this.included.some((entry) => names(entry, node));
+    return this.included.length === 0 || this.included.some((entry) => matches(entry, node));
   }
 
   excludes(node: DatanodeId): boolean {
-    return this.excluded.some((entry) => names(entry, node));
+    return this.excluded.some((entry) => matches(entry, node));
   }
 
-  /** Included hosts that are none of these. */
+  /** Returns the included hosts that match none of `nodes`. */
   absentFrom(nodes: readonly DatanodeId[]): readonly Entry[] {
-    return this.included.filter((entry) => !nodes.some((node) => names(entry, node)));
+    return this.included.filter((entry) => !nodes.some((node) => matches(entry, node)));
   }
 
   private read(kind: string, file: string): Entry[] {
@@ -75,11 +74,11 @@ export class HostLists {
   }
 }
 
-function names({ address, xferPort }: Entry, node: DatanodeId): boolean {
+function matches({ address, xferPort }: Entry, node: DatanodeId): boolean {
   return address === node.address && (xferPort ?? node.xferPort) === node.xferPort;
 }
 
-/** Whether a host finds a name for an address. Without `/etc/hosts`, all hosts know each other. */
+/** Whether a reverse look-up of the address succeeds. It always does without `/etc/hosts`. */
 export function hasName(sys: System, address: string): boolean {
   return !sys.disk.exists(HOSTS) || hostsIn(sys, HOSTS).has(address);
 }

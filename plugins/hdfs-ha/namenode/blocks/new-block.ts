@@ -6,14 +6,14 @@ import type { BlockInfo, INodeFile, StorageInfo } from './block-info.ts';
 import { updateUnits } from './striped-blocks.ts';
 
 export function newBlock(block: Block, file: INodeFile): BlockInfo {
-  const policy = ecPolicyById(file.ecPolicy ?? 0);
+  const policy = ecPolicyById(file.ecPolicy);
   const added = emptyBlock(block, file);
   if (!policy) return added;
-  const units = Array.from({ length: policy.dataUnits + policy.parityUnits }, (_, unit) => {
-    const { stamp } = block;
-    return [unit, { ...emptyBlock({ id: block.id + unit, bytes: 0, stamp }, file), group: added }];
-  });
-  added.units = { policy, blocks: new Map(units as [number, BlockInfo][]) };
+  const blocks = new Map<number, BlockInfo>();
+  for (let unit = 0; unit < policy.dataUnits + policy.parityUnits; unit += 1) {
+    blocks.set(unit, { ...emptyBlock({ ...block, id: block.id + unit }, file), group: added });
+  }
+  added.units = { policy, blocks };
   updateUnits(added, block);
   return added;
 }
@@ -32,7 +32,7 @@ function emptyBlock({ id, bytes, stamp }: Block, file: INodeFile): BlockInfo {
   };
 }
 
-/** `setExpectedLocations`: of a group, one storage for each internal block. */
+/** `setExpectedLocations`. A group takes one storage for each internal block. */
 export function expectOn(block: BlockInfo, storages: readonly StorageInfo[]): void {
   if (block.units) {
     const units = [...block.units.blocks.values()];

@@ -13,7 +13,7 @@ export interface ReportedReplica {
 }
 
 export class PendingDatanodeMessages {
-  /** Blocks of which Hadoop 3.3.6 would still have a message that is older than the edits. */
+  /** Ids of blocks for which Hadoop 3.3.6 would still have an outdated report in its queue. */
   readonly outdated = new Set<number>();
   private readonly queues = new Map<number, readonly ReportedReplica[]>();
 
@@ -55,8 +55,6 @@ export class PendingDatanodeMessages {
   }
 
   get count(): number {
-    let sum = 0;
-    for (const queue of this.queues.values()) sum += queue.length;
-    return sum;
+    return [...this.queues.values()].flat().length;
   }
 }

@@ -23,11 +23,11 @@ export interface PlacementRequest {
   /** Storages that have a replica or take part in writing it. */
   readonly chosen: readonly StorageInfo[];
   readonly blockSize: number;
-  /** Of the file. */
+  /** The storage policy of the file. */
   readonly policy?: StoragePolicy;
-  /** False if lost or badly distributed replicas are replaced: policies have other fallbacks for them. */
+  /** False for re-replication, for which storage policies have different fallbacks. */
   readonly isNewBlock?: boolean;
-  /** Only for an internal block, or a whole group: DataNodes with other internal blocks. */
+  /** Set for erasure coding only: the DataNodes that have other internal blocks of the group. */
   readonly siblings?: readonly DatanodeDescriptor[];
 }
 

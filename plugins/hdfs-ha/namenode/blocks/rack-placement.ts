@@ -1,6 +1,6 @@
 /**
  * `BlockPlacementPolicyDefault` for several racks: the first replica is on the writer's own DataNode, the
- * second in another rack, and the third beside the second.
+ * second in another rack, and the third in the same rack as the second.
  */
 
 import type { Random } from '../../../../core/plugin/index.ts';
@@ -28,7 +28,7 @@ export function chooseInRacks(
   { wanted, chosen, local, all }: RackRequest,
 ): DatanodeDescriptor[] {
   const total = Math.min(all.length, chosen.length + wanted.types.length);
-  const most = maxPerRack(total, new Set(all.map(({ rack }) => rack)).size);
+  const rackLimit = maxPerRack(total, new Set(all.map(({ rack }) => rack)).size);
   const results = [...chosen];
   const free = (scope: Scope) =>
     good.filter(
@@ -36,7 +36,7 @@ export function chooseInRacks(
         scope(node) &&
         wanted.has(node) &&
         !results.includes(node) &&
-        results.filter(({ rack }) => rack === node.rack).length < most,
+        results.filter(({ rack }) => rack === node.rack).length < rackLimit,
     );
   while (results.length < total) {
     const scopes = scopesFor(results, chosen.length === 0, local);
@@ -49,7 +49,7 @@ export function chooseInRacks(
   return pipeline(results.slice(chosen.length), local);
 }
 
-/** `BlockPlacementPolicyRackFaultTolerant`: a rack that fails takes as few internal blocks as possible. */
+/** `BlockPlacementPolicyRackFaultTolerant`: minimizes the internal blocks that are lost with one rack. */
 export function spreadOverRacks(
   good: readonly DatanodeDescriptor[],
   random: Random,
@@ -72,11 +72,11 @@ export function spreadOverRacks(
 /** How many replicas of a block one rack may have. */
 function maxPerRack(replicas: number, racks: number): number {
   if (replicas <= 1) return 1;
-  const most = Math.floor((replicas - 1) / racks) + 2;
-  return most === replicas ? most - 1 : most;
+  const rackLimit = Math.floor((replicas - 1) / racks) + 2;
+  return rackLimit === replicas ? rackLimit - 1 : rackLimit;
 }
 
-/** `chooseTargetInOrder`: where the next replica belongs, and where else if there is no room. */
+/** `chooseTargetInOrder`: filters for the node of the next replica, the preferred one first. */
 function scopesFor(
   results: readonly DatanodeDescriptor[],
   isNew: boolean,
@@ -97,26 +97,20 @@ function scopesFor(
   return [beside(mate), beside(results.find((node) => node !== mate)), anywhere];
 }
 
-/** Each DataNode sends to the nearest of those that are left. */
+/** Orders the nodes so that each sends to the nearest remaining one. */
 function pipeline(nodes: readonly DatanodeDescriptor[], sender = nodes[0]): DatanodeDescriptor[] {
   const [next] = nodes.toSorted((a, b) => distance(sender, a) - distance(sender, b));
-  return next
-    ? [
-        next,
-        ...pipeline(
-          nodes.filter((node) => node !== next),
-          next,
-        ),
-      ]
-    : [];
+  if (!next) return [];
+  const rest = nodes.filter((node) => node !== next);
+  return [next, ...pipeline(rest, next)];
 }
 
-function distance(a: DatanodeDescriptor | undefined, b: DatanodeDescriptor | undefined): number {
+function distance(a: DatanodeDescriptor | undefined, b: DatanodeDescriptor): number {
   if (a === b) return 0;
-  return a?.rack === b?.rack ? 2 : 4;
+  return a?.rack === b.rack ? 2 : 4;
 }
 
-/** `NetworkTopology.add`: all racks have names with the same number of parts. */
+/** `NetworkTopology.add`: checks that all rack names have the same depth. */
 export function checkRack(
   rack: string,
   name: string,

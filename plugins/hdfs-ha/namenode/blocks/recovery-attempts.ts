@@ -1,4 +1,4 @@
-/** `PendingRecoveryBlocks`: DataNodes that still recover a block are not asked again. */
+/** `PendingRecoveryBlocks`: prevents a new recovery of a block while an earlier one may still run. */
 
 import { blockName } from '../../protocols/block-names.ts';
 import type { BlockInfo } from './block-info.ts';

@@ -3,7 +3,7 @@
 import type { Random } from '../../../../core/plugin/index.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import { storagePolicyOf } from '../namesystem/inode.ts';
-import type { DatanodeDescriptor, StorageInfo } from './block-info.ts';
+import type { DatanodeDescriptor } from './block-info.ts';
 import { type BlockInfo, isComplete, plainBlock } from './block-info.ts';
 import type { Blocks } from './block-manager-context.ts';
 import { chooseTargets } from './placement.ts';
@@ -31,12 +31,12 @@ export class RedundancyMonitor {
   /** Schedules copies of the most urgent blocks. */
   private replicate(): void {
     const { datanodes, redundancy, host } = this.blocks;
-    const most = datanodes.live.length * host.settings.workMultiplier;
-    for (const block of redundancy.needed.choose(most)) this.replicateOne(block);
+    const limit = datanodes.live.length * host.settings.workMultiplier;
+    for (const block of redundancy.needed.choose(limit)) this.replicateOne(block);
   }
 
   private replicateOne(block: BlockInfo): void {
-    const { datanodes, host } = this.blocks;
+    const { datanodes } = this.blocks;
     const { needed, pending } = this.blocks.redundancy;
     const missing = expectedReplicas(block) - this.blocks.count(block).live - pending.count(block);
     const isBadlyDistributed = missing <= 0 && !this.blocks.redundancy.isSpread(block);
@@ -64,31 +64,23 @@ export class RedundancyMonitor {
     // Another replica helps only if it is in a new rack.
     const { rack } = targets[0]!.node;
     if (isBadlyDistributed && holders.some(({ node }) => node.rack === rack)) return;
-    if (!source) {
-      this.restore(block, targets[0]!);
-      return;
-    }
-    source.toReplicate.push({ block: plainBlock(block), targets });
     const nodes = targets.map(({ node }) => node);
-    pending.add(block, nodes, this.blocks.now);
-    const names = nodes.map(({ name }) => name).join(' ');
-    host.log.info(
-      'BlockStateChange',
-      `BLOCK* ask ${source.name} to replicate ${blockName(block)} to datanode(s) ${names}`,
-    );
+    if (source) {
+      source.toReplicate.push({ block: plainBlock(block), targets });
+      const names = nodes.map(({ name }) => name).join(' ');
+      this.logOrder(`ask ${source.name} to replicate ${blockName(block)} to datanode(s) ${names}`);
+    } else {
+      // `ErasureCodingWork`: the new DataNode computes the internal block from the others.
+      const target = targets[0]!;
+      target.node.toReconstruct.push({ block, target });
+      this.logOrder(`ask ${target.node.name} to reconstruct ${blockName(block)}`);
+    }
+    pending.add(block, source ? nodes : nodes.slice(0, 1), this.blocks.now);
     this.blocks.redundancy.updateNeeded(block);
   }
 
-  /** `ErasureCodingWork`: the new DataNode computes the internal block from the others. */
-  private restore(block: BlockInfo, target: StorageInfo): void {
-    const { pending } = this.blocks.redundancy;
-    target.node.toReconstruct.push({ block, target });
-    pending.add(block, [target.node], this.blocks.now);
-    this.blocks.host.log.info(
-      'BlockStateChange',
-      `BLOCK* ask ${target.node.name} to reconstruct ${blockName(block)}`,
-    );
-    this.blocks.redundancy.updateNeeded(block);
+  private logOrder(text: string): void {
+    this.blocks.host.log.info('BlockStateChange', `BLOCK* ${text}`);
   }
 
   /** `chooseSourceDatanodes`: a node with a good replica and few running transfers. */
@@ -111,29 +103,24 @@ export class RedundancyMonitor {
     for (const node of nodes) {
       const taken = invalidates.take(node, host.settings.invalidateLimit);
       node.toInvalidate.push(...taken);
-      host.log.info(
-        'BlockStateChange',
-        `BLOCK* BlockManager: ask ${node.name} to delete [${taken.map(blockName).join(', ')}]`,
+      this.logOrder(
+        `BlockManager: ask ${node.name} to delete [${taken.map(blockName).join(', ')}]`,
       );
     }
   }
 
   /** Queues again the blocks whose copies have not arrived in time. */
   private retryTimedOut(): void {
-    const { pendingTimeoutMs } = this.blocks.host.settings;
-    for (const block of this.blocks.redundancy.pending.takeTimedOut(
-      this.blocks.now,
-      pendingTimeoutMs,
-    )) {
-      this.blocks.redundancy.updateNeeded(block);
-    }
+    const { host, now, redundancy } = this.blocks;
+    const late = redundancy.pending.takeTimedOut(now, host.settings.pendingTimeoutMs);
+    for (const block of late) redundancy.updateNeeded(block);
   }
 
   /** `DatanodeAdminManager`: a node may leave when its blocks have enough other replicas. */
   private decommission(): void {
     for (const node of this.blocks.datanodes.live) {
       if (node.adminState !== 'Decommission in progress') continue;
-      const held = [...node.storages.values()].flatMap((storage) => [...storage.blocks]);
+      const held = node.heldBlocks;
       for (const block of held) this.blocks.redundancy.updateNeeded(block);
       const safe = held.every((block) => this.blocks.count(block).live >= expectedReplicas(block));
       if (!safe) continue;

@@ -20,10 +20,7 @@ export interface ReplicaCount {
 }
 
 export class LowRedundancyBlocks {
-  private readonly levels: readonly Set<BlockInfo>[] = Array.from(
-    { length: LEVELS },
-    () => new Set<BlockInfo>(),
-  );
+  private readonly levels = Array.from({ length: LEVELS }, () => new Set<BlockInfo>());
 
   /** @param urgency from {@link urgencyOf} */
   update(block: BlockInfo, needed: boolean, urgency: number): void {
@@ -73,22 +70,17 @@ export function urgencyOf({ live, decommissioning }: ReplicaCount, expected: num
 
 interface Pending {
   readonly targets: Set<DatanodeDescriptor>;
-  startedMs: number;
+  readonly startedMs: number;
 }
 
 export class PendingReconstructionBlocks {
   private readonly pending = new Map<BlockInfo, Pending>();
-  /** Replicas that arrived, and blocks that waited in vain, since the start. */
+  /** Since the start: replicas that arrived, and blocks whose replication timed out. */
   readonly counts = { arrived: 0, timedOut: 0 };
 
   add(block: BlockInfo, targets: readonly DatanodeDescriptor[], nowMs: number): void {
-    const known = this.pending.get(block);
-    if (!known) {
-      this.pending.set(block, { targets: new Set(targets), startedMs: nowMs });
-      return;
-    }
-    for (const target of targets) known.targets.add(target);
-    known.startedMs = nowMs;
+    const all = new Set([...this.targets(block), ...targets]);
+    this.pending.set(block, { targets: all, startedMs: nowMs });
   }
 
   arrived(block: BlockInfo, node: DatanodeDescriptor): void {

@@ -5,7 +5,12 @@ import type { Block } from '../../protocols/blocks.ts';
 import { excessTypes } from '../../protocols/storage-policy.ts';
 import { storagePolicyOf } from '../namesystem/inode.ts';
 import type { DatanodeDescriptor } from './block-info.ts';
-import { type BlockInfo, isComplete, isCompleteOrCommitted } from './block-info.ts';
+import {
+  type BlockInfo,
+  isComplete,
+  isCompleteOrCommitted,
+  type StorageInfo,
+} from './block-info.ts';
 import type { Blocks } from './block-manager-context.ts';
 import { chooseExcess } from './placement.ts';
 import {
@@ -36,10 +41,7 @@ export class Redundancy {
   updateNeeded(block: BlockInfo): void {
     if (!this.populating || !isComplete(block) || !block.file) return;
     const group = block.units ? block : block.group;
-    if (!group) {
-      this.updatePart(block);
-      return;
-    }
+    if (!group) return this.updatePart(block);
     const urgency = unitUrgency(group, this.blocks.count(group));
     for (const unit of unitsInUse(group)) this.updatePart(unit, urgency);
   }
@@ -62,13 +64,13 @@ export class Redundancy {
 
   /**
    * Selects excess replicas and schedules their deletion.
-   * @param hint whose replica the balancer has copied to `added`
+   * @param hint the DataNode whose replica the balancer has copied to `added`
    */
   processExtra(block: BlockInfo, hint?: DatanodeDescriptor, added?: DatanodeDescriptor): void {
     this.postponed.delete(block);
     if (!this.populating || !isComplete(block) || !block.file) return;
     const { corrupt } = this.blocks;
-    const good = [...block.storages].filter(
+    let good = [...block.storages].filter(
       ({ node }) => node.inService && !corrupt.has(block, node) && !this.excess.has(block, node),
     );
     const expected = expectedReplicas(block);
@@ -80,17 +82,11 @@ export class Redundancy {
     }
     const policy = storagePolicyOf(block.file);
     for (let left = surplus; left > 0; left -= 1) {
-      const types = excessTypes(
-        policy,
-        expected,
-        good.map(({ type }) => type),
-      );
+      const existing = good.map(({ type }) => type);
+      const types = excessTypes(policy, expected, existing);
       const candidates = good.filter(({ type }) => types.includes(type)).map(({ node }) => node);
       const node = chooseExcess(candidates, left === surplus ? hint : undefined, added);
-      good.splice(
-        good.findIndex((storage) => storage.node === node),
-        1,
-      );
+      good = good.filter((storage) => storage.node !== node);
       this.excess.add(block, node);
       this.invalidates.add(block, node);
     }
@@ -118,7 +114,8 @@ export class Redundancy {
   }
 
   /** Expects the replicas that the pipeline has written and that are not reported yet. */
-  await(block: BlockInfo, nodes: readonly DatanodeDescriptor[]): void {
+  expectReplicas(block: BlockInfo, storages: readonly StorageInfo[]): void {
+    const nodes = storages.map(({ node }) => node);
     if (this.populating && nodes.length > 0) this.pending.add(block, nodes, this.blocks.now);
   }
 

@@ -67,8 +67,8 @@ export class InvalidateBlocks {
     return [...this.blocks.keys()];
   }
 
-  take(node: DatanodeDescriptor, most: number): Block[] {
-    const taken = [...(this.blocks.get(node)?.values() ?? [])].slice(0, most);
+  take(node: DatanodeDescriptor, limit: number): Block[] {
+    const taken = [...(this.blocks.get(node)?.values() ?? [])].slice(0, limit);
     for (const { id } of taken) this.remove(id, node);
     return taken;
   }

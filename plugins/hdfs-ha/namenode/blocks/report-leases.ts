@@ -13,7 +13,7 @@ export class BlockReportLeaseManager {
 
   constructor(
     private readonly random: Random,
-    private readonly most: number,
+    private readonly maxLeases: number,
     private readonly lengthMs: number,
   ) {}
 
@@ -23,7 +23,7 @@ export class BlockReportLeaseManager {
     for (const [holder, { sinceMs }] of this.leases) {
       if (nowMs > sinceMs + this.lengthMs) this.leases.delete(holder);
     }
-    if (this.leases.size >= this.most) return 0;
+    if (this.leases.size >= this.maxLeases) return 0;
     const id = this.random.int(1, 0x7fff_ffff);
     this.leases.set(node, { id, sinceMs: nowMs });
     return id;

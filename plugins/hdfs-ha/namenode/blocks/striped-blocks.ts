@@ -4,13 +4,15 @@
  */
 
 import { unitLength, usedUnits } from '../../erasure/policies.ts';
-import type { Block } from '../../protocols/blocks.ts';
+import type { Block, LocatedBlock } from '../../protocols/blocks.ts';
 import type { GroupStats } from '../../protocols/client-protocol.ts';
 import {
   type BlockInfo,
   type DatanodeDescriptor,
+  expectedStorages,
   isComplete,
-  type StorageInfo,
+  locatedBlock,
+  plainBlock,
 } from './block-info.ts';
 import type { Blocks } from './block-manager-context.ts';
 import {
@@ -19,12 +21,7 @@ import {
   urgencyOf,
 } from './redundancy-queues.ts';
 import type { ReplicaSet } from './replica-sets.ts';
-
-export function unitOf(block: BlockInfo): number {
-  return block.group ? block.id - block.group.id : 0;
-}
-
-/** What DataNodes have of a block: itself, or the internal blocks of a group. */
+/** Returns the blocks that DataNodes store: the block itself, or the internal blocks of a group. */
 export function partsOf(block: BlockInfo): readonly BlockInfo[] {
   return block.units ? [...block.units.blocks.values()] : [block];
 }
@@ -56,18 +53,21 @@ export function unitsInUse({ bytes, units }: BlockInfo): readonly BlockInfo[] {
   return bytes === 0 ? all : all.filter((unit) => unit.bytes > 0);
 }
 
-/** The good internal blocks of a group, and where they are, or will be. */
-export function goodUnits(
+/** `LocatedStripedBlock`: the good internal blocks of a group, and their current or expected locations. */
+export function locateGroup(
   group: BlockInfo,
   corrupt: ReplicaSet,
-): readonly { readonly unit: number; readonly storage: StorageInfo }[] {
-  return unitsInUse(group).flatMap((unit) => {
-    const storages = isComplete(group)
-      ? [...unit.storages]
-      : unit.expected.map(({ storage }) => storage);
-    const good = storages.find(({ node }) => node.alive && !corrupt.has(unit, node));
-    return good ? [{ unit: unitOf(unit), storage: good }] : [];
+  poolId: string,
+  offset: number,
+): LocatedBlock {
+  const found = unitsInUse(group).flatMap((unit) => {
+    const storages = isComplete(group) ? [...unit.storages] : expectedStorages(unit);
+    const storage = storages.find(({ node }) => node.alive && !corrupt.has(unit, node));
+    return storage ? [{ unit: unit.id - group.id, storage }] : [];
   });
+  const storages = found.map(({ storage }) => storage);
+  const striped = { policy: group.units!.policy.id, units: found.map(({ unit }) => unit) };
+  return { ...locatedBlock({ ...plainBlock(group), poolId }, offset, storages), striped };
 }
 
 /** DataNodes that have, or will have, another internal block of the same group. */
@@ -75,13 +75,11 @@ export function nodesOfSiblings(
   block: BlockInfo,
   pending: PendingReconstructionBlocks,
 ): readonly DatanodeDescriptor[] {
-  const others = block.group ? [...block.group.units!.blocks.values()] : [];
-  return others
-    .filter((blockInfo) => blockInfo !== block)
-    .flatMap((blockInfo) => [
-      ...[...blockInfo.storages].map(({ node }) => node),
-      ...pending.targets(blockInfo),
-    ]);
+  const siblings = block.group ? partsOf(block.group).filter((unit) => unit !== block) : [];
+  return siblings.flatMap((unit) => [
+    ...[...unit.storages].map(({ node }) => node),
+    ...pending.targets(unit),
+  ]);
 }
 
 /** How many internal blocks of a group have a live replica, a corrupt one, and so on. */

@@ -5,14 +5,10 @@ import type { DatanodeDescriptor, StorageInfo } from './block-info.ts';
 
 export class WantedStorages {
   readonly found: StorageInfo[] = [];
-  readonly types: StorageType[];
-
   constructor(
-    types: readonly StorageType[],
+    readonly types: StorageType[],
     private readonly blockSize: number,
-  ) {
-    this.types = [...types];
-  }
+  ) {}
 
   has(node: DatanodeDescriptor): boolean {
     return this.storageOf(node) !== undefined;

@@ -14,7 +14,6 @@ import {
 } from '../../../journalnode/api.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { DataOutput } from '../ops/data-stream.ts';
-import type { EditLog } from '../ops/edit-log.ts';
 import { type EditOp, encodeOp } from '../ops/edit-op.ts';
 import { inEachJournal, type Journal, type JournalSet, readJournals } from './journal-set.ts';
 
@@ -28,7 +27,7 @@ export interface FSEditLogOptions {
   readonly log: Logger;
 }
 
-export class FSEditLog implements EditLog {
+export class FSEditLog {
   lastWrittenTxId = 0;
   /** The current segment, or the last one. */
   segment = { first: 0, isOpen: false, batched: 0, syncs: 0, syncMs: 0 };

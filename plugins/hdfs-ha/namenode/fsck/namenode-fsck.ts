@@ -173,7 +173,7 @@ class NamenodeFsck {
       this.policies.add(types, policyById(status.storagePolicy ?? 0) ?? HOT);
     }
     if (this.options.has('files') || located.underConstruction) {
-      const policy = ecPolicyById(status.ecPolicy ?? 0);
+      const policy = ecPolicyById(status.ecPolicy);
       const redundancy = policy
         ? `erasure-coded: policy=${policy.name}`
         : `replicated: replication=${status.replication}`;

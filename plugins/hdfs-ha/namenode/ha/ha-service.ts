@@ -84,7 +84,7 @@ export class HAService implements Served<HAServiceProtocol> {
         return { state, readyToBecomeActive: false, notReadyReason };
       }
       if (!namesystem.inSafeMode) return { state, readyToBecomeActive: true };
-      const notReadyReason = `The NameNode is in safemode. ${namesystem.safeModeTip}`;
+      const notReadyReason = `The NameNode is in safemode. ${namesystem.safeMode.tip}`;
       return { state, readyToBecomeActive: false, notReadyReason };
     });
   }

@@ -20,19 +20,11 @@ export function checkLease(
   const who = lease ? describeLease(lease) : `Holder ${clientName} does not have any open files.`;
   const where = `${src} (inode ${fileId}) ${who}`;
   if (!inode) throw new JavaException(JAVA.fileNotFound, `File does not exist: ${where}`);
-  if (inode.kind === 'directory') {
-    throw new JavaException(HDFS.leaseExpired, `INode is not a regular file: ${where}`);
-  }
-  if (!inode.writer) {
-    throw new JavaException(HDFS.leaseExpired, `File is not open for writing: ${where}`);
-  }
-  if (inode.writer.clientName !== clientName) {
-    throw new JavaException(
-      HDFS.leaseExpired,
-      `Client (=${clientName}) is not the lease owner (=${inode.writer.clientName}: ${where}`,
-    );
-  }
-  return inode;
+  if (inode.kind === 'directory') throw leaseExpired(`INode is not a regular file: ${where}`);
+  if (!inode.writer) throw leaseExpired(`File is not open for writing: ${where}`);
+  const owner = inode.writer.clientName;
+  if (owner === clientName) return inode;
+  throw leaseExpired(`Client (=${clientName}) is not the lease owner (=${owner}: ${where}`);
 }
 
 /** Returns the block if it is under construction by this client. @throws IOException */
@@ -56,22 +48,22 @@ export function checkPipeline(
       `The file ${blockName(stored)} belonged to does not exist or it is not under construction.`,
     );
   }
-  if (file.writer.clientName !== clientName) {
-    throw new JavaException(
-      HDFS.leaseExpired,
-      `Lease mismatch: ${extendedName(block)} is accessed by a non lease holder ${clientName}`,
-    );
-  }
-  return { file, stored };
+  if (file.writer.clientName === clientName) return { file, stored };
+  throw leaseExpired(
+    `Lease mismatch: ${extendedName(block)} is accessed by a non lease holder ${clientName}`,
+  );
+}
+
+function leaseExpired(message: string): JavaException {
+  return new JavaException(HDFS.leaseExpired, message);
 }
 
 /** @throws IOException for a block of another block pool */
 export function checkPool(ns: Namesystem, block: ExtendedBlock | null): void {
-  const { blockPoolId } = ns.context.namespaceInfo();
-  if (block === null || block.poolId === blockPoolId) return;
+  if (block === null || block.poolId === ns.poolId) return;
   throw new JavaException(
     JAVA.io,
-    `Unexpected BlockPoolId ${block.poolId} - expected ${blockPoolId}`,
+    `Unexpected BlockPoolId ${block.poolId} - expected ${ns.poolId}`,
   );
 }
 

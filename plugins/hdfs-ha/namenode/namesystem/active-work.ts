@@ -1,4 +1,4 @@
-/** What only an active NameNode does by itself: it repairs blocks, and recovers abandoned files. */
+/** The background work of an active NameNode: block replication, and recovery of abandoned files. */
 
 import { LeaseMonitor } from './lease-monitor.ts';
 import type { Namesystem } from './namesystem.ts';

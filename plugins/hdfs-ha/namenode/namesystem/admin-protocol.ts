@@ -1,26 +1,11 @@
 /** Administration methods of `ClientProtocol`, used by `dfsadmin`. */
 
 import { msg } from '../../../../core/plugin/internal.ts';
-import { JAVA, JavaException, type Served } from '../../../hadoop-common/api.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
-import type { Namesystem } from './namesystem.ts';
+import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { checkSuperuser } from './permission-checker.ts';
 
-type Administration = Pick<
-  ClientProtocol,
-  | 'setBalancerBandwidth'
-  | 'setSafeMode'
-  | 'saveNamespace'
-  | 'rollEdits'
-  | 'restoreFailedStorage'
-  | 'refreshNodes'
-  | 'finalizeUpgrade'
-  | 'getGroupsForUser'
-  | 'metaSave'
-  | 'reportBadBlocks'
->;
-
-export function serveAdministrators(ns: Namesystem): Served<Administration> {
+export function serveAdministrators(ns: Namesystem) {
   return {
     async setBalancerBandwidth({ bytesPerSecond }, call) {
       ns.checkOperation('WRITE');
@@ -32,11 +17,10 @@ export function serveAdministrators(ns: Namesystem): Served<Administration> {
       if (action !== 'SAFEMODE_GET') checkSuperuser(ns, call);
       if (isChecked) ns.checkOperation('READ');
       if (action === 'SAFEMODE_ENTER') await enterSafeMode(ns);
-      else if (action !== 'SAFEMODE_GET') await ns.locked(() => ns.leaveSafeMode());
+      else if (action !== 'SAFEMODE_GET') await ns.locked(() => ns.safeMode.leave());
       return ns.inSafeMode;
     },
     async saveNamespace({ timeWindow, txGap }, call) {
-      ns.checkOperation('UNCHECKED');
       checkSuperuser(ns, call);
       if (!ns.inSafeMode) {
         throw new JavaException(
@@ -45,9 +29,7 @@ export function serveAdministrators(ns: Namesystem): Served<Administration> {
         );
       }
       const saved = await ns.context.saveNamespace(timeWindow * 1_000, txGap);
-      if (saved) {
-        ns.context.log.info('namenode.FSNamesystem', 'New namespace image has been created');
-      }
+      if (saved) ns.log.info('namenode.FSNamesystem', 'New namespace image has been created');
       return saved;
     },
     async rollEdits(_, call) {
@@ -61,14 +43,12 @@ export function serveAdministrators(ns: Namesystem): Served<Administration> {
       return ns.context.restoreFailedStorage(arg === 'check' ? undefined : arg === 'true');
     },
     async refreshNodes(_, call) {
-      ns.checkOperation('UNCHECKED');
       checkSuperuser(ns, call);
       await ns.locked(() => ns.blocks.datanodes.refresh());
       return null;
     },
     async finalizeUpgrade(_, call) {
       // Nothing to finalize: an upgrade would need an older release.
-      ns.checkOperation('UNCHECKED');
       checkSuperuser(ns, call);
       return null;
     },
@@ -93,11 +73,11 @@ export function serveAdministrators(ns: Namesystem): Served<Administration> {
       });
       return null;
     },
-  };
+  } satisfies ClientMethods;
 }
 
 /** Syncs the edits already logged, because nothing can be logged in safe mode. */
 async function enterSafeMode(ns: Namesystem): Promise<void> {
-  await ns.locked(() => ns.enterSafeMode(false));
+  await ns.locked(() => ns.safeMode.enter(false));
   if (ns.context.state() === 'active') await ns.context.editLog().logSync();
 }

@@ -15,7 +15,7 @@ type Params = Parameters<DatanodeProtocol['commitBlockSynchronization']>[0];
 /** @throws IOException if it is not the current recovery */
 export function commitSynchronization(ns: Namesystem, params: Params): void {
   const { block, newStamp, newLength, newTargets, closeFile, deleteBlock } = params;
-  const log = (text: string) => ns.context.log.info('namenode.FSNamesystem', text);
+  const log = (text: string) => ns.log.info('namenode.FSNamesystem', text);
   const name = blockName(block);
   const targets = newTargets.map(xferAddress).join(', ');
   log(
@@ -41,10 +41,7 @@ export function commitSynchronization(ns: Namesystem, params: Params): void {
     renewBlock(ns, stored, { ...stored, bytes: newLength, stamp: newStamp });
     stored.state = 'UNDER_CONSTRUCTION';
     stored.truncateTo = null;
-    const storages = newTargets.flatMap(({ uuid }, at) => {
-      const node = ns.blocks.datanodes.get(uuid);
-      return node ? [node.storage(params.newTargetStorages[at]!)] : [];
-    });
+    const storages = ns.blocks.datanodes.storagesOf(newTargets, params.newTargetStorages);
     expectOn(stored, storages);
     if (closeFile) for (const storage of storages) ns.blocks.addStored(stored, storage);
   }

@@ -13,13 +13,12 @@ import {
   mkdirs,
   remove,
   rename,
-  setOwner,
-  setPermission,
   setQuota,
   setReplication,
   setTimes,
 } from './directory-operations.ts';
 import { serveErasureCoding } from './erasure-protocol.ts';
+import { applyOwner } from './file-changes.ts';
 import { append, create, truncate } from './file-operations.ts';
 import {
   abandonBlock,
@@ -77,10 +76,9 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
       return ns.mutate('updateBlockForPipeline', refusal, () => bumpStamp(ns, params));
     },
     async updatePipeline(params, call) {
-      await ns.mutateOnce(call, 'updatePipeline', 'Pipeline not updated', () => {
-        updatePipeline(ns, call, params);
-        return null;
-      });
+      await ns.mutateOnce(call, 'updatePipeline', 'Pipeline not updated', () =>
+        updatePipeline(ns, call, params),
+      );
       return null;
     },
     async renewLease({ clientName }) {
@@ -109,7 +107,8 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
     async setPermission({ src, permission }, call) {
       await ns.mutate('setPermission', `Cannot set permission for ${src}`, () => {
         checkOwner(ns, call, src);
-        setPermission(ns, src, permission);
+        ns.dir.existing(src, `cannot find ${src}`).mode = permission;
+        ns.logEdit({ op: 'OP_SET_PERMISSIONS', path: src, mode: permission });
       });
       return null;
     },
@@ -117,7 +116,9 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
       await ns.mutate('setOwner', `Cannot set owner for ${src}`, () => {
         checkOwner(ns, call, src);
         checkNewOwner(ns, call, owner, group);
-        setOwner(ns, src, owner, group);
+        const op = { op: 'OP_SET_OWNER', path: src, owner, group } as const;
+        applyOwner(ns.dir.existing(src, `cannot find ${src}`), op);
+        ns.logEdit(op);
       });
       return null;
     },

@@ -1,22 +1,17 @@
 /** What the namesystem needs from its process: `NameNode`, the edit log and the image. */
 
-import type { HAServiceState, RackMapping } from '../../../hadoop-common/api.ts';
+import type { HAServiceState, Logger, RackMapping } from '../../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../../journalnode/api.ts';
-import type { EditLog } from '../ops/edit-log.ts';
+import type { FSEditLog } from '../edit-log/fs-edit-log.ts';
 
-/** The logger name has the short form `namenode.FSNamesystem`. */
-export interface NamesystemLog {
-  info(logger: string, text: string): void;
-  warn(logger: string, text: string): void;
-  error(logger: string, text: string): void;
-}
+export type NamesystemLog = Pick<Logger, 'info' | 'warn' | 'error'>;
 
 export interface NamesystemContext {
   readonly log: NamesystemLog;
   /** `FSNamesystem.haEnabled`: whether there are other NameNodes. */
   readonly haEnabled: boolean;
   /** Open for writing in the state `active`. */
-  editLog(): EditLog;
+  editLog(): Pick<FSEditLog, 'logEdit' | 'logSync' | 'lastWrittenTxId'>;
   /** `HAContext.getState`: used to check operation categories. */
   state(): HAServiceState;
   namespaceInfo(): NamespaceInfo;

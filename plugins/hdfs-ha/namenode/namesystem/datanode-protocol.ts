@@ -12,10 +12,11 @@ import type {
   DatanodeCommand,
   DatanodeProtocol,
   DatanodeRegistration,
+  StorageBlockReport,
 } from '../../protocols/datanode-protocol.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
 import { commandsFor } from '../blocks/block-recovery.ts';
-import { denial, describeRegistration, NOT_INCLUDED } from '../blocks/datanode-manager.ts';
+import { describeRegistration, disallowed, NOT_INCLUDED } from '../blocks/datanode-manager.ts';
 import { commitSynchronization } from './block-synchronization.ts';
 import { HDFS } from './exceptions.ts';
 import type { Namesystem } from './namesystem.ts';
@@ -23,28 +24,18 @@ import type { Namesystem } from './namesystem.ts';
 const REGISTER: DatanodeCommand = { action: 'register' };
 
 export function serveDatanodes(ns: Namesystem): Served<DatanodeProtocol> {
-  const { blocks } = ns;
-  const { log } = ns.context;
+  const { blocks, log } = ns;
   return {
-    async versionRequest() {
-      return {
-        ...ns.context.namespaceInfo(),
-        softwareVersion: VERSION,
-        state: ns.context.state(),
-      };
-    },
+    versionRequest: async () => versionInfo(ns),
 
     async registerDatanode({ registration }) {
-      // Without a mapping, nothing may wait here: traces would change.
+      // Await only if there is a mapping: an extra `await` would change the order of events.
       const rack = ns.context.racks && (await rackOf(ns, ns.context.racks, registration));
       return ns.locked(() => {
         checkStorage(ns, registration);
-        const { node, replaced, isFirstOfSecondRack } = blocks.datanodes.register(
-          registration,
-          rack,
-        );
-        for (const old of replaced) blocks.removeNode(old);
-        if (isFirstOfSecondRack) spreadBlocks(ns, node);
+        const added = blocks.datanodes.register(registration, rack);
+        for (const old of added.replaced) blocks.removeNode(old);
+        if (added.isFirstOfSecondRack) spreadBlocks(ns, added.node);
         blocks.safeMode.review();
         return registration;
       });
@@ -56,18 +47,20 @@ export function serveDatanodes(ns: Namesystem): Served<DatanodeProtocol> {
         const node = blocks.datanodes.registered(registration);
         const state = ns.context.state();
         const txid = lastTxId(ns);
-        if (node?.disallowed) return denied(ns, node);
-        if (!node?.alive || node.forceRegistration) {
+        if (node?.disallowed) {
+          blocks.retire(node);
+          throw disallowed(NOT_INCLUDED, node.registration);
+        }
+        if (!node?.alive) {
           checkStorage(ns, registration);
           return { commands: [REGISTER], state, txid, fullBlockReportLeaseId: 0 };
         }
-        blocks.datanodes.heartbeat(node, reports, xceiverCount);
+        node.recordHeartbeat(reports, xceiverCount, blocks.now, ns.wall);
         node.failedVolumes = request.failedVolumes;
         if (node.failedVolumes > 0) blocks.removeUnreportedStorages(node, reports);
-        const { blockPoolId } = ns.context.namespaceInfo();
         const working = blocks.active && !ns.inSafeMode;
         return {
-          commands: working ? commandsFor(blocks, node, blockPoolId) : [],
+          commands: working ? commandsFor(blocks, node, ns.poolId) : [],
           state,
           txid,
           fullBlockReportLeaseId: requestFullBlockReportLease
@@ -118,21 +111,12 @@ export function serveDatanodes(ns: Namesystem): Served<DatanodeProtocol> {
       await ns.locked(() => {
         const node = blocks.datanodes.registered(registration);
         const name = node?.name ?? 'Unknown DataNode';
-        switch (code) {
-          case 'NOTIFY':
-            return log.info('namenode.NameNode', `Error report from ${name}: ${message}`);
-          case 'DISK_ERROR':
-            return log.warn('namenode.NameNode', `Disk error on ${name}: ${message}`);
-          case 'FATAL_DISK_ERROR':
-            log.warn('namenode.NameNode', `Fatal disk error on ${name}: ${message}`);
-            if (node?.alive) {
-              blocks.datanodes.retire(node);
-              blocks.removeNode(node);
-            }
-            return;
-          case 'INVALID_BLOCK':
-            return log.info('namenode.NameNode', `Error report from ${name}: ${message}`);
-        }
+        if (code === 'FATAL_DISK_ERROR') {
+          log.warn('namenode.NameNode', `Fatal disk error on ${name}: ${message}`);
+          if (node) blocks.retire(node);
+        } else if (code === 'DISK_ERROR') {
+          log.warn('namenode.NameNode', `Disk error on ${name}: ${message}`);
+        } else log.info('namenode.NameNode', `Error report from ${name}: ${message}`);
       });
       return null;
     },
@@ -154,6 +138,11 @@ export function serveDatanodes(ns: Namesystem): Served<DatanodeProtocol> {
   };
 }
 
+/** The reply to `versionRequest`. */
+export function versionInfo({ context }: Namesystem) {
+  return { ...context.namespaceInfo(), softwareVersion: VERSION, state: context.state() };
+}
+
 /** Lets DataNodes find the newer of two active NameNodes. */
 function lastTxId(ns: Namesystem): number {
   if (ns.context.state() !== 'active') return ns.lastAppliedTxId;
@@ -167,30 +156,17 @@ function checkStorage(ns: Namesystem, registration: DatanodeRegistration): void 
   );
   if (own === theirs) return;
   const text = `Registration IDs mismatched: the DatanodeRegistration ID is ${theirs} but the expected ID is ${own}`;
-  ns.context.log.warn('namenode.NameNode', text);
+  ns.log.warn('namenode.NameNode', text);
   throw new JavaException(
     HDFS.unregistered,
     `Unregistered server: ${describeRegistration(registration)}`,
   );
 }
 
-/** @throws DisallowedDatanodeException */
-function denied(ns: Namesystem, node: DatanodeDescriptor): never {
-  if (node.alive) {
-    ns.blocks.datanodes.retire(node);
-    ns.blocks.removeNode(node);
-  }
-  throw new JavaException(HDFS.disallowed, denial(NOT_INCLUDED, node.registration));
-}
-
 /** During startup safe mode, only the first report of a storage is processed. */
-function reportStorage(
-  ns: Namesystem,
-  node: DatanodeDescriptor,
-  report: Parameters<typeof ns.blocks.reports.full>[1],
-): void {
-  if (ns.inStartupSafeMode && node.storage(report.storageId).reports > 0) {
-    ns.context.log.info(
+function reportStorage(ns: Namesystem, node: DatanodeDescriptor, report: StorageBlockReport): void {
+  if (ns.safeMode.startup && node.storage(report.storageId).reports > 0) {
+    ns.log.info(
       'BlockStateChange',
       `BLOCK* processReport: discarded non-initial block report from ${node.name} because namenode still in startup phase`,
     );
@@ -201,22 +177,22 @@ function reportStorage(
 
 /** The default rack if the mapping has no answer. */
 async function rackOf(
-  { context: { log } }: Namesystem,
+  { log }: Namesystem,
   racks: RackMapping,
   { address, hostName }: DatanodeRegistration,
 ): Promise<string> {
   const rack = await racks.rackOf(address);
   if (rack !== undefined) return rack;
-  const complain = (text: string) => log.error('blockmanagement.DatanodeManager', text);
-  complain('The resolve call returned null!');
-  complain(`Unresolved topology mapping. Using ${DEFAULT_RACK} for host ${hostName}`);
+  const logger = 'blockmanagement.DatanodeManager';
+  log.error(logger, 'The resolve call returned null!');
+  log.error(logger, `Unresolved topology mapping. Using ${DEFAULT_RACK} for host ${hostName}`);
   return DEFAULT_RACK;
 }
 
 /** When a second rack appears, every block needs a replica there. */
-function spreadBlocks({ blocks, context }: Namesystem, node: DatanodeDescriptor): void {
+function spreadBlocks({ blocks, log }: Namesystem, node: DatanodeDescriptor): void {
   if (!blocks.redundancy.populating) return;
-  context.log.info(
+  log.info(
     'blockmanagement.DatanodeManager',
     `DN ${node.name} joining cluster has expanded a formerly single-rack cluster to be multi-rack. Re-checking all blocks for replication, since they should now be replicated cross-rack`,
   );

@@ -1,25 +1,22 @@
 /** `FSDirMkdirOp`, `FSDirDeleteOp`, `FSDirRenameOp`, `FSDirAttrOp`. Callers hold the lock. */
 
+import { encodeUtf8 } from '../../../../core/plugin/internal.ts';
 import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
+import { defaultEntries } from '../../protocols/acl.ts';
 import { type CreateModes, unmaskedMode } from '../../protocols/create-modes.ts';
 import { inheritedAcl } from '../acls/inherited-acl.ts';
 import type { INode, INodeDirectory } from '../blocks/block-info.ts';
-import type { PermissionStatus } from '../ops/edit-op.ts';
+import type { PermissionStatus, RpcIds } from '../ops/edit-op.ts';
 import { checkSnapshots } from '../snapshots/snapshot-changes.ts';
 import { HDFS } from './exceptions.ts';
-import { deleteCounted, setReplicationOf } from './file-changes.ts';
+import { applyTimes, deleteCounted, setReplicationOf } from './file-changes.ts';
 import type { Namesystem } from './namesystem.ts';
 import { componentsOf, nameOf, parentOf } from './path.ts';
 import { checkAccess } from './permission-checker.ts';
 import { initialQuota, NONE, ONE_NAME, usageOf, verifyQuota } from './quotas.ts';
 
-const utf8 = new TextEncoder();
-
 /** Call ids stored in edits, so that a retried call is recognized. */
-export function rpcIds(call: RpcCall): {
-  readonly rpcClientId: string;
-  readonly rpcCallId: number;
-} {
+export function rpcIds(call: RpcCall): RpcIds {
   return { rpcClientId: call.clientId, rpcCallId: call.callId };
 }
 
@@ -31,7 +28,7 @@ export function permissionsFor(
   kind: INode['kind'],
 ): PermissionStatus {
   const { group } = parent;
-  const defaults = parent.acl?.filter(({ isDefault }) => isDefault) ?? [];
+  const defaults = defaultEntries(parent.acl ?? []);
   if (defaults.length === 0) return { owner, group, mode: modes.permission };
   return { owner, group, ...inheritedAcl(defaults, unmaskedMode(modes, kind), kind) };
 }
@@ -45,9 +42,8 @@ export function mkdirs(
 ): boolean {
   checkAccess(ns, call, path);
   const inode = ns.dir.lookup(path);
-  if (inode?.kind === 'file') {
+  if (inode?.kind === 'file')
     throw new JavaException(HDFS.fileExists, `Path is not a directory: ${path}`);
-  }
   if (inode) return true;
   checkAccess(ns, call, path, { ancestor: 'WRITE' });
   if (!createParent) ns.dir.parent(path);
@@ -79,7 +75,7 @@ function mkdir(ns: Namesystem, user: string, path: string, modes: CreateModes): 
   const timestamp = ns.wall;
   const permissions = permissionsFor(ns.dir.parent(path), user, modes, 'directory');
   const inodeId = ns.dir.nextInodeId();
-  ns.dir.addDirectory(path, { id: inodeId, permissions, mtime: timestamp });
+  ns.dir.addDirectory(path, inodeId, { permissions, mtime: timestamp });
   ns.counts.created += 1;
   ns.logEdit({ op: 'OP_MKDIR', inodeId, path, timestamp, permissions });
 }
@@ -89,7 +85,7 @@ export function verifyLimits(ns: Namesystem, path: string): void {
   const parent = parentOf(path);
   const name = nameOf(path);
   const { maxComponentLength, maxDirectoryItems } = ns.settings;
-  const length = utf8.encode(name).length;
+  const { length } = encodeUtf8(name);
   if (maxComponentLength !== 0 && length > maxComponentLength) {
     throw new JavaException(
       HDFS.componentTooLong,
@@ -113,7 +109,7 @@ export function remove(ns: Namesystem, call: RpcCall, path: string, recursive: b
   }
   if (!inode) return false;
   if (inode === ns.dir.root) {
-    ns.context.log.warn(
+    ns.log.warn(
       'hdfs.StateChange',
       `DIR* FSDirectory.unprotectedDelete: failed to remove ${path} because the root is not allowed to be deleted`,
     );
@@ -140,7 +136,7 @@ export function rename(ns: Namesystem, call: RpcCall, src: string, target: strin
   checkSnapshots(ns, inode);
   if (dst.startsWith(`${src}/`)) return false;
   const refuse = (why: string) => {
-    ns.context.log.warn(
+    ns.log.warn(
       'hdfs.StateChange',
       `DIR* FSDirectory.unprotectedRenameTo: failed to rename ${src} to ${dst} because ${why}`,
     );
@@ -154,23 +150,6 @@ export function rename(ns: Namesystem, call: RpcCall, src: string, target: strin
   ns.dir.rename(inode, dst, timestamp);
   ns.logEdit({ op: 'OP_RENAME_OLD', src, dst, timestamp, ...rpcIds(call) });
   return true;
-}
-
-export function setPermission(ns: Namesystem, path: string, mode: number): void {
-  existing(ns, path, `cannot find ${path}`).mode = mode;
-  ns.logEdit({ op: 'OP_SET_PERMISSIONS', path, mode });
-}
-
-export function setOwner(
-  ns: Namesystem,
-  path: string,
-  owner: string | null,
-  group: string | null,
-): void {
-  const inode = existing(ns, path, `cannot find ${path}`);
-  inode.owner = owner ?? inode.owner;
-  inode.group = group ?? inode.group;
-  ns.logEdit({ op: 'OP_SET_OWNER', path, owner, group });
 }
 
 /** Null keeps a limit, -1 removes it. */
@@ -191,9 +170,7 @@ export function setQuota(
 }
 
 export function setTimes(ns: Namesystem, path: string, mtime: number, atime: number): void {
-  const inode = existing(ns, path, `File/Directory ${path} does not exist.`);
-  if (mtime !== -1) inode.mtime = mtime;
-  if (atime !== -1 && inode.kind === 'file') inode.atime = atime;
+  applyTimes(ns.dir.existing(path, `File/Directory ${path} does not exist.`), { mtime, atime });
   ns.logEdit({ op: 'OP_TIMES', path, mtime, atime });
 }
 
@@ -209,7 +186,7 @@ export function setReplication(ns: Namesystem, path: string, replication: number
   const space = (usageOf(inode).space / before) * (replication - before);
   verifyQuota(inode.parent!, { names: 0, space });
   setReplicationOf(ns, inode, replication);
-  ns.context.log.info('namenode.FSDirectory', change);
+  ns.log.info('namenode.FSDirectory', change);
   ns.logEdit({ op: 'OP_SET_REPLICATION', path, replication });
   return true;
 }
@@ -227,10 +204,4 @@ export function verifyReplication(ns: Namesystem, path: string, replication: num
       `${text} is less than the required minimum of ${minReplication} for ${path}`,
     );
   }
-}
-
-function existing(ns: Namesystem, path: string, refusal: string) {
-  const inode = ns.dir.lookup(path);
-  if (!inode) throw new JavaException(JAVA.fileNotFound, refusal);
-  return inode;
 }

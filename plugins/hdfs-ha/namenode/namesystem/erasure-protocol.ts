@@ -1,6 +1,6 @@
 /** `FSDirErasureCodingOp`: the erasure coding methods of `ClientProtocol`. */
 
-import { JAVA, JavaException, type RpcCall, type Served } from '../../../hadoop-common/api.ts';
+import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import {
   DEFAULT_EC_POLICY,
   ERASURE_CODING_POLICIES,
@@ -9,63 +9,50 @@ import {
   namesOf,
   REPLICATION,
 } from '../../erasure/policies.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import { hexOfText } from '../../protocols/xattr.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { without, withXAttrs } from '../xattrs/xattr-protocol.ts';
 import { rpcIds } from './directory-operations.ts';
 import { HDFS } from './exceptions.ts';
 import { EC_POLICY_XATTR, ecPolicyId } from './inode.ts';
-import type { Namesystem } from './namesystem.ts';
+import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { checkAccess, checkSuperuser } from './permission-checker.ts';
 
-type Methods = Pick<
-  ClientProtocol,
-  | 'disableErasureCodingPolicy'
-  | 'enableErasureCodingPolicy'
-  | 'getErasureCodingPolicies'
-  | 'getErasureCodingPolicy'
-  | 'removeErasureCodingPolicy'
-  | 'setErasureCodingPolicy'
-  | 'unsetErasureCodingPolicy'
->;
+const ON_FILE = {
+  set: 'Attempt to set an erasure coding policy for a file',
+  unset: 'Cannot unset an erasure coding policy on a file',
+};
 
-export function serveErasureCoding(ns: Namesystem): Served<Methods> {
-  const change = (method: string, src: string, call: RpcCall, body: (inode: INode) => void) =>
-    ns.mutateOnce(
-      call,
-      method,
-      `Cannot ${method.replace(/Erasure.*/, '')} erasure coding policy on ${src}`,
-      () => {
-        checkAccess(ns, call, src, { self: 'WRITE' });
-        const inode = existing(ns, src);
-        if (inode.kind === 'file') {
-          const attempt = method.startsWith('un')
-            ? 'Cannot unset an erasure coding policy on a file'
-            : 'Attempt to set an erasure coding policy for a file';
-          throw new JavaException(JAVA.io, `${attempt} ${src}`);
-        }
-        body(inode);
-        return null;
-      },
-    );
-  const enable = (method: string, policy: string, call: RpcCall, isEnabled: boolean) =>
-    ns.mutateOnce(
-      call,
-      method,
-      `Cannot ${isEnabled ? 'enable' : 'disable'} erasure coding policy ${policy}`,
-      () => {
-        checkSuperuser(ns, call);
-        const { id } = named(policy);
-        if (ns.ecPolicies.has(id) === isEnabled) return null;
-        switchPolicy(ns, id, isEnabled);
-        const op = isEnabled
-          ? 'OP_ENABLE_ERASURE_CODING_POLICY'
-          : 'OP_DISABLE_ERASURE_CODING_POLICY';
-        ns.logEdit({ op, policy, ...rpcIds(call) });
-        return null;
-      },
-    );
+export function serveErasureCoding(ns: Namesystem) {
+  const change = (
+    verb: 'set' | 'unset',
+    src: string,
+    call: RpcCall,
+    body: (inode: INode) => void,
+  ) => {
+    const refusal = `Cannot ${verb} erasure coding policy on ${src}`;
+    return ns.mutateOnce(call, `${verb}ErasureCodingPolicy`, refusal, () => {
+      checkAccess(ns, call, src, { self: 'WRITE' });
+      const inode = ns.dir.existing(src, `Path not found: ${src}`);
+      if (inode.kind === 'file') throw new JavaException(JAVA.io, `${ON_FILE[verb]} ${src}`);
+      body(inode);
+      return null;
+    });
+  };
+  const toggle = (verb: 'enable' | 'disable', policy: string, call: RpcCall) => {
+    const refusal = `Cannot ${verb} erasure coding policy ${policy}`;
+    const isEnabled = verb === 'enable';
+    return ns.mutateOnce(call, `${verb}ErasureCodingPolicy`, refusal, () => {
+      checkSuperuser(ns, call);
+      const { id } = named(policy);
+      if (ns.ecPolicies.has(id) === isEnabled) return null;
+      if (isEnabled) ns.ecPolicies.add(id);
+      else ns.ecPolicies.delete(id);
+      const op = isEnabled ? 'OP_ENABLE_ERASURE_CODING_POLICY' : 'OP_DISABLE_ERASURE_CODING_POLICY';
+      ns.logEdit({ op, policy, ...rpcIds(call) });
+      return null;
+    });
+  };
   return {
     async getErasureCodingPolicies() {
       ns.checkOperation('READ');
@@ -77,13 +64,12 @@ export function serveErasureCoding(ns: Namesystem): Served<Methods> {
     async getErasureCodingPolicy({ src }, call) {
       return ns.read('getErasureCodingPolicy', () => {
         checkAccess(ns, call, src, { self: 'READ' });
-        const inode = existing(ns, src);
-        const id = inode.kind === 'file' ? inode.ecPolicy : ecPolicyId(inode);
-        return ecPolicyById(id ?? 0) ?? null;
+        const inode = ns.dir.existing(src, `Path not found: ${src}`);
+        return ecPolicyById(inode.kind === 'file' ? inode.ecPolicy : ecPolicyId(inode)) ?? null;
       });
     },
     async setErasureCodingPolicy({ src, policy }, call) {
-      return change('setErasureCodingPolicy', src, call, (inode) => {
+      return change('set', src, call, (inode) => {
         const name = policy ?? ecPolicyById(DEFAULT_EC_POLICY)!.name;
         if (name !== REPLICATION) checkEnabled(ns, name);
         const value = hexOfText(name);
@@ -94,13 +80,11 @@ export function serveErasureCoding(ns: Namesystem): Served<Methods> {
       });
     },
     async unsetErasureCodingPolicy({ src }, call) {
-      return change('unsetErasureCodingPolicy', src, call, (inode) => {
+      return change('unset', src, call, (inode) => {
         const xattr = inode.xattrs?.find(({ name }) => name === EC_POLICY_XATTR);
         if (!xattr) {
-          throw new JavaException(
-            HDFS.noEcPolicySet,
-            `No erasure coding policy explicitly set on ${src}`,
-          );
+          const text = `No erasure coding policy explicitly set on ${src}`;
+          throw new JavaException(HDFS.noEcPolicySet, text);
         }
         inode.xattrs = without(inode, EC_POLICY_XATTR);
         ns.logEdit({ op: 'OP_REMOVE_XATTR', path: src, xattrs: [xattr], ...rpcIds(call) });
@@ -113,18 +97,9 @@ export function serveErasureCoding(ns: Namesystem): Served<Methods> {
         throw new JavaException(HDFS.illegalArgument, why);
       });
     },
-    async enableErasureCodingPolicy({ policy }, call) {
-      return enable('enableErasureCodingPolicy', policy, call, true);
-    },
-    async disableErasureCodingPolicy({ policy }, call) {
-      return enable('disableErasureCodingPolicy', policy, call, false);
-    },
-  };
-}
-
-export function switchPolicy({ ecPolicies }: Namesystem, id: number, isEnabled: boolean): void {
-  if (isEnabled) ecPolicies.add(id);
-  else ecPolicies.delete(id);
+    enableErasureCodingPolicy: async ({ policy }, call) => toggle('enable', policy, call),
+    disableErasureCodingPolicy: async ({ policy }, call) => toggle('disable', policy, call),
+  } satisfies ClientMethods;
 }
 
 /** @throws HadoopIllegalArgumentException */
@@ -142,10 +117,4 @@ function checkEnabled({ ecPolicies }: Namesystem, policy: string): void {
     HDFS.illegalArgument,
     `Policy '${policy}' does not match any enabled erasure coding policies: [${names.join(', ')}]. ${hint}`,
   );
-}
-
-function existing(ns: Namesystem, src: string): INode {
-  const inode = ns.dir.lookup(src);
-  if (inode) return inode;
-  throw new JavaException(JAVA.fileNotFound, `Path not found: ${src}`);
 }

@@ -4,9 +4,10 @@ import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';
 import type { INode, INodeFile } from '../blocks/block-info.ts';
-import { type BlockInfo, isComplete } from '../blocks/block-info.ts';
+import { type BlockInfo, isComplete, type UnderConstruction } from '../blocks/block-info.ts';
 import { expectOn, newBlock } from '../blocks/new-block.ts';
 import { partsOf, updateUnits } from '../blocks/striped-blocks.ts';
+import type { EditOpOf } from '../ops/edit-op.ts';
 import { filesOf, pathOf } from './inode.ts';
 import type { Namesystem } from './namesystem.ts';
 
@@ -20,11 +21,23 @@ export function deleteInode(ns: Namesystem, inode: INode, mtime: number): void {
   }
 }
 
-/** For clients: edits that are replayed do not count. */
+/** Like {@link deleteInode}, and updates the metrics, which replayed edits must not do. */
 export function deleteCounted(ns: Namesystem, inode: INode, mtime: number): void {
   const before = ns.dir.size;
   deleteInode(ns, inode, mtime);
   ns.counts.deleted += before - ns.dir.size;
+}
+
+/** Null keeps a value. */
+export function applyOwner(inode: INode, { owner, group }: EditOpOf<'OP_SET_OWNER'>): void {
+  inode.owner = owner ?? inode.owner;
+  inode.group = group ?? inode.group;
+}
+
+/** -1 keeps a time. */
+export function applyTimes(inode: INode, { mtime, atime }: { mtime: number; atime: number }): void {
+  if (mtime !== -1) inode.mtime = mtime;
+  if (atime !== -1 && inode.kind === 'file') inode.atime = atime;
 }
 
 export function setReplicationOf(ns: Namesystem, file: INodeFile, replication: number): void {
@@ -32,12 +45,8 @@ export function setReplicationOf(ns: Namesystem, file: INodeFile, replication: n
   for (const block of file.blocks) ns.blocks.redundancy.review(block);
 }
 
-export function openFile(
-  ns: Namesystem,
-  file: INodeFile,
-  clientName: string,
-  clientMachine: string,
-): void {
+export function openFile(ns: Namesystem, file: INodeFile, writer: UnderConstruction): void {
+  const { clientName, clientMachine } = writer;
   file.writer = { clientName, clientMachine };
   ns.leases.add(clientName, file.id);
 }
@@ -59,10 +68,10 @@ export function removeLastBlock(ns: Namesystem, file: INodeFile): void {
   if (last) removeBlock(ns, last);
 }
 
-/** Unless a snapshot has the block. */
+/** Removes a block, unless a snapshot still needs it. */
 export function removeBlock(ns: Namesystem, block: BlockInfo): void {
   if (ns.dir.snapshots.takeOver(block)) return;
-  const { blockPoolId: pool } = ns.context.namespaceInfo();
+  const pool = ns.poolId;
   for (const { id } of partsOf(block)) ns.sys.observe('block-removed', { pool, block: id });
   ns.blocks.remove(block);
 }
@@ -119,7 +128,7 @@ export function renewBlock(ns: Namesystem, block: BlockInfo, { bytes, stamp }: B
 }
 
 /**
- * Makes the blocks of a file those that an edit lists. The list may lack the last block, give it a new
+ * Updates the blocks of a file to the list in an edit. The list may lack the last block, give it a new
  * stamp, or add blocks. A known block is complete if another follows, or the file is closed.
  * @throws IOException for any other difference
  */

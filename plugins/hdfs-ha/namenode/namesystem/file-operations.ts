@@ -6,6 +6,7 @@ import { blockName } from '../../protocols/block-names.ts';
 import type { ClientProtocol, FileStatus } from '../../protocols/client-protocol.ts';
 import { isComplete, plainBlock } from '../blocks/block-info.ts';
 import { startBlockRecovery } from '../blocks/block-recovery.ts';
+import type { EditOpOf } from '../ops/edit-op.ts';
 import {
   createAncestors,
   permissionsFor,
@@ -18,7 +19,7 @@ import { HDFS } from './exceptions.ts';
 import { deleteCounted, openFile, reopen, reopenLastBlock, truncateFile } from './file-changes.ts';
 import { appendedBlock, statusOf } from './file-status.ts';
 import { ecPolicyId, lengthOf } from './inode.ts';
-import { refusal as leaseRefusal, recoverLease } from './lease-recovery.ts';
+import { leaseRefusal, recoverLease } from './lease-recovery.ts';
 import type { Namesystem } from './namesystem.ts';
 import { checkAccess } from './permission-checker.ts';
 import { ONE_NAME, verifyQuota } from './quotas.ts';
@@ -27,11 +28,11 @@ type Params<M extends keyof ClientProtocol> = Parameters<ClientProtocol[M]>[0];
 
 export function create(ns: Namesystem, call: RpcCall, params: Params<'create'>): FileStatus {
   const { src, clientName, overwrite, replication, blockSize } = params;
-  const least = ns.settings.minBlockSize;
-  if (blockSize < least) {
+  const minimum = ns.settings.minBlockSize;
+  if (blockSize < minimum) {
     throw new JavaException(
       JAVA.io,
-      `Specified block size is less than configured minimum value (dfs.namenode.fs-limits.min-block-size): ${blockSize} < ${least}`,
+      `Specified block size is less than configured minimum value (dfs.namenode.fs-limits.min-block-size): ${blockSize} < ${minimum}`,
     );
   }
   verifyReplication(ns, src, replication);
@@ -50,33 +51,28 @@ export function create(ns: Namesystem, call: RpcCall, params: Params<'create'>):
   if (old) deleteCounted(ns, old, mtime);
   createAncestors(ns, call.user, src, withBits(params, 'file', 0o111));
   verifyLimits(ns, src);
-  // An old file has made room for the new one.
+  // A file that replaces another needs no additional name.
   if (!old) verifyQuota(ns.dir.parent(src), ONE_NAME);
-  const permissions = permissionsFor(ns.dir.parent(src), call.user, params, 'file');
-  const inodeId = ns.dir.nextInodeId();
-  const redundancy = -ecPolicyId(ns.dir.parent(src)) || replication;
-  const file = ns.dir.addFile(
-    src,
-    { id: inodeId, permissions, mtime },
-    { atime: mtime, replication: redundancy, blockSize, writer: null },
-  );
-  openFile(ns, file, clientName, call.address);
-  ns.counts.created += 1;
-  ns.logEdit({
+  const parent = ns.dir.parent(src);
+  const op: EditOpOf<'OP_ADD'> = {
     op: 'OP_ADD',
-    inodeId,
+    permissions: permissionsFor(parent, call.user, params, 'file'),
+    inodeId: ns.dir.nextInodeId(),
     path: src,
-    replication: redundancy,
+    replication: -ecPolicyId(parent) || replication,
     mtime,
     atime: mtime,
     blockSize,
     blocks: [],
-    permissions,
     clientName,
     clientMachine: call.address,
     overwrite,
     ...rpcIds(call),
-  });
+  };
+  const file = ns.dir.addFile(src, op.inodeId, op);
+  openFile(ns, file, op);
+  ns.counts.created += 1;
+  ns.logEdit(op);
   return statusOf(file, '');
 }
 
@@ -85,13 +81,10 @@ type Appended = ReturnType<ClientProtocol['append']>;
 export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>): Appended {
   const { src, clientName, newBlock = false } = params;
   checkAccess(ns, call, src, { self: 'WRITE' });
-  const file = ns.dir.lookup(src);
-  if (!file) {
-    throw new JavaException(
-      JAVA.fileNotFound,
-      `Failed to append to non-existent file ${src} for client ${call.address}`,
-    );
-  }
+  const file = ns.dir.existing(
+    src,
+    `Failed to append to non-existent file ${src} for client ${call.address}`,
+  );
   if (file.kind === 'directory') {
     throw new JavaException(
       HDFS.fileExists,
@@ -122,16 +115,10 @@ export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>):
     const space = (file.blockSize - last.bytes) * file.replication;
     verifyQuota(file.parent!, { names: 0, space });
   }
-  openFile(ns, file, clientName, call.address);
+  const writer = { clientName, clientMachine: call.address };
+  openFile(ns, file, writer);
   const reopened = newBlock ? last : reopenLastBlock(ns, file);
-  ns.logEdit({
-    op: 'OP_APPEND',
-    path: src,
-    clientName,
-    clientMachine: call.address,
-    newBlock,
-    ...rpcIds(call),
-  });
+  ns.logEdit({ op: 'OP_APPEND', path: src, ...writer, newBlock, ...rpcIds(call) });
   return {
     lastBlock: reopened ? appendedBlock(ns, file, reopened) : null,
     status: statusOf(file, ''),
@@ -166,31 +153,22 @@ export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate
     throw new JavaException(HDFS.illegalArgument, text);
   }
   if (file.blocks.some((block) => ns.dir.snapshots.has(block))) {
-    throw new JavaException(
-      JAVA.unsupported,
-      recordRefusal(ns.sys, 'NameNode', 'truncating a file that is in a snapshot'),
-    );
+    const text = recordRefusal(ns.sys, 'NameNode', 'truncating a file that is in a snapshot');
+    throw new JavaException(JAVA.unsupported, text);
   }
   const timestamp = ns.wall;
   const cut = truncateFile(ns, file, newLength, timestamp);
+  const writer = { clientName, clientMachine: call.address };
   let truncateBlock = null;
   if (cut.last && !cut.onBoundary) {
-    openFile(ns, file, clientName, call.address);
+    openFile(ns, file, writer);
     reopen(ns, cut.last);
     cut.last.truncateTo = cut.lastLength;
     const stamp = ns.nextStamp();
     truncateBlock = { ...plainBlock(cut.last), stamp };
     startBlockRecovery(ns.blocks, cut.last, stamp);
   }
-  ns.logEdit({
-    op: 'OP_TRUNCATE',
-    path: src,
-    clientName,
-    clientMachine: call.address,
-    newLength,
-    timestamp,
-    truncateBlock,
-    ...rpcIds(call),
-  });
+  const fields = { path: src, ...writer, newLength, timestamp, truncateBlock };
+  ns.logEdit({ op: 'OP_TRUNCATE', ...fields, ...rpcIds(call) });
   return cut.onBoundary;
 }

@@ -3,8 +3,14 @@
 import type { LocatedBlock } from '../../protocols/blocks.ts';
 import type { FileStatus, LocatedBlocks } from '../../protocols/client-protocol.ts';
 import type { DatanodeDescriptor, INode, INodeFile, StorageInfo } from '../blocks/block-info.ts';
-import { type BlockInfo, isComplete } from '../blocks/block-info.ts';
-import { goodUnits } from '../blocks/striped-blocks.ts';
+import {
+  type BlockInfo,
+  expectedStorages,
+  isComplete,
+  locatedBlock,
+  plainBlock,
+} from '../blocks/block-info.ts';
+import { locateGroup } from '../blocks/striped-blocks.ts';
 import { ecPolicyId, lengthOf, storagePolicyId } from './inode.ts';
 import type { Namesystem } from './namesystem.ts';
 
@@ -32,24 +38,20 @@ export function statusOf(inode: INode, name: string): FileStatus {
   };
 }
 
-export function pipelineBlock(
-  ns: Namesystem,
-  block: BlockInfo,
-  offset: number,
-  storages: readonly StorageInfo[],
-): LocatedBlock {
-  const { blockPoolId: poolId } = ns.context.namespaceInfo();
-  return {
-    block: { id: block.id, bytes: block.bytes, stamp: block.stamp, poolId },
-    offset,
-    locations: storages.map((storage) => storage.node.info(storage)),
-    corrupt: false,
-  };
+/** A block that is being written, with its expected locations. */
+export function pipelineBlock(ns: Namesystem, block: BlockInfo, offset: number): LocatedBlock {
+  const { poolId } = ns;
+  if (block.units) return locateGroup(block, ns.blocks.corrupt, poolId, offset);
+  return locatedBlock({ ...plainBlock(block), poolId }, offset, expectedStorages(block));
 }
 
-export function appendedBlock(ns: Namesystem, file: INodeFile, block: BlockInfo): LocatedBlock {
-  const storages = block.expected.map(({ storage }) => storage);
-  return pipelineBlock(ns, block, lengthOf(file) - block.bytes, storages);
+export function appendedBlock(
+  { poolId }: Namesystem,
+  file: INodeFile,
+  block: BlockInfo,
+): LocatedBlock {
+  const offset = lengthOf(file) - block.bytes;
+  return locatedBlock({ ...plainBlock(block), poolId }, offset, expectedStorages(block));
 }
 
 export function locatedBlocks(
@@ -80,28 +82,21 @@ export function locatedBlocks(
 }
 
 function locate(ns: Namesystem, block: BlockInfo, offset: number, client: string): LocatedBlock {
-  if (block.units) return locateUnits(ns, block, offset);
+  const { poolId } = ns;
   const { corrupt } = ns.blocks;
-  const all = isComplete(block)
-    ? [...block.storages]
-    : block.expected.map(({ storage }) => storage);
+  if (block.units) return locateGroup(block, corrupt, poolId, offset);
+  const all = isComplete(block) ? [...block.storages] : expectedStorages(block);
   const good = all.filter(({ node }) => !corrupt.has(block, node));
   // A block with only corrupt replicas is returned and marked as corrupt.
   const isCorrupt = isComplete(block) && good.length === 0 && all.length > 0;
   const storages = sortByDistance(ns, isCorrupt ? all : good, client);
-  return { ...pipelineBlock(ns, block, offset, storages), corrupt: isCorrupt };
+  return {
+    ...locatedBlock({ ...plainBlock(block), poolId }, offset, storages),
+    corrupt: isCorrupt,
+  };
 }
 
-/** `LocatedStripedBlock`: the good internal blocks of a group, and where they are. */
-export function locateUnits(ns: Namesystem, group: BlockInfo, offset: number): LocatedBlock {
-  const found = goodUnits(group, ns.blocks.corrupt);
-  const storages = found.map(({ storage }) => storage);
-  const units = found.map(({ unit }) => unit);
-  const { id: policy } = group.units!.policy;
-  return { ...pipelineBlock(ns, group, offset, storages), striped: { policy, units } };
-}
-
-/** The reader's own DataNode first, then those of its rack; stale ones last. */
+/** Sorts replicas: the reader's own DataNode first, then its rack, and stale DataNodes last. */
 function sortByDistance(
   ns: Namesystem,
   storages: readonly StorageInfo[],

@@ -6,16 +6,22 @@ import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import type { INodeFile, StorageInfo } from '../blocks/block-info.ts';
-import { type BlockInfo, isComplete, plainBlock } from '../blocks/block-info.ts';
+import {
+  type BlockInfo,
+  expectedStorages,
+  isComplete,
+  locatedBlock,
+  plainBlock,
+} from '../blocks/block-info.ts';
 import { expectOn } from '../blocks/new-block.ts';
 import { chooseFavoredTargets, chooseTargets } from '../blocks/placement.ts';
 import { partsOf } from '../blocks/striped-blocks.ts';
-import { NO_RPC } from '../ops/edit-op.ts';
+import { NO_RPC, type RpcIds } from '../ops/edit-op.ts';
 import { checkLease, checkPipeline, checkPool, sameBlock } from './access.ts';
 import { rpcIds } from './directory-operations.ts';
 import { HDFS } from './exceptions.ts';
 import { addBlockTo, closeFile, removeLastBlock, renewBlock } from './file-changes.ts';
-import { locateUnits, pipelineBlock } from './file-status.ts';
+import { pipelineBlock } from './file-status.ts';
 import { lengthOf, pathOf, redundancyOf, storagePolicyOf } from './inode.ts';
 import type { Namesystem } from './namesystem.ts';
 import { spaceOfBlock, verifyQuota } from './quotas.ts';
@@ -49,7 +55,7 @@ export function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock
   verifyQuota(file.parent!, { names: 0, space: spaceOfBlock(file) });
   const block = addBlockTo(ns, file, allocated);
   expectOn(block, targets);
-  ns.context.log.info(
+  ns.log.info(
     'hdfs.StateChange',
     `BLOCK* allocate ${blockName(block)}, replicas=${targets.map(({ node }) => node.name).join(', ')} for ${src}`,
   );
@@ -59,7 +65,7 @@ export function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock
     penultimateBlock: last ? plainBlock(last) : null,
     lastBlock: plainBlock(block),
   });
-  return block.units ? locateUnits(ns, block, offset) : pipelineBlock(ns, block, offset, targets);
+  return pipelineBlock(ns, block, offset);
 }
 
 /** Handles a repeated call whose first response was lost, or an invalid previous block. */
@@ -83,7 +89,7 @@ function retriedBlock(
       `Request looked like a retry to allocate block ${blockName(last)} but it already contains ${last.bytes} bytes`,
     );
   }
-  ns.context.log.info(
+  ns.log.info(
     'hdfs.StateChange',
     `BLOCK* allocateBlock: caught retry for allocation of a new block in ${src}. Returning previously allocated block ${blockName(last)}`,
   );
@@ -91,9 +97,7 @@ function retriedBlock(
     // The edit log has no locations: a NameNode that has taken over chooses new ones.
     expectOn(last, targetsFor(ns, call, file, params));
   }
-  if (last.units) return locateUnits(ns, last, lengthOf(file));
-  const storages = last.expected.map(({ storage }) => storage);
-  return pipelineBlock(ns, last, lengthOf(file), storages);
+  return pipelineBlock(ns, last, lengthOf(file));
 }
 
 /** Chooses the pipeline of a new block. @throws IOException if fewer than the minimum are available */
@@ -104,7 +108,7 @@ function targetsFor(
   { src, excluded, favoredNodes = [] }: Params<'addBlock'>,
 ): StorageInfo[] {
   const { datanodes } = ns.blocks;
-  const policy = ecPolicyById(file.ecPolicy ?? 0);
+  const policy = ecPolicyById(file.ecPolicy);
   const request = {
     replicas: policy ? policy.dataUnits + policy.parityUnits : file.replication,
     writer: call.address,
@@ -138,10 +142,8 @@ export function additionalDatanode(
   const { src, clientName, block, existing, excluded, number } = params;
   checkPool(ns, block);
   const file = checkLease(ns, src, clientName, 0);
-  const known = existing.flatMap(({ uuid, storageIds }) => {
-    const node = ns.blocks.datanodes.get(uuid);
-    return node ? [node.storage(storageIds[0]!)] : [];
-  });
+  const firstIds = existing.map(({ storageIds }) => storageIds[0]!);
+  const known = ns.blocks.datanodes.storagesOf(existing, firstIds);
   const more = chooseTargets(ns.blocks.datanodes, ns.sys.random('BlockPlacementPolicyDefault'), {
     replicas: number,
     writer: known[0]?.node.registration.address ?? '',
@@ -150,12 +152,7 @@ export function additionalDatanode(
     blockSize: file.blockSize,
     policy: storagePolicyOf(file),
   });
-  return {
-    block,
-    offset: -1,
-    locations: [...known, ...more].map((storage) => storage.node.info(storage)),
-    corrupt: false,
-  };
+  return locatedBlock(block, -1, [...known, ...more]);
 }
 
 /** False while committed blocks have no replica yet; the client then retries. */
@@ -164,7 +161,7 @@ export function complete(ns: Namesystem, params: Params<'complete'>): boolean {
   checkPool(ns, last);
   const closed = ns.dir.inode(fileId);
   if (closed?.kind === 'file' && !closed.writer && sameBlock(last, closed.blocks.at(-1))) {
-    ns.context.log.info(
+    ns.log.info(
       'hdfs.StateChange',
       `DIR* completeFile: request from ${clientName} to complete inode ${fileId}(${src}) which is already closed. But, it appears to be an RPC retry. Returning success`,
     );
@@ -177,7 +174,7 @@ export function complete(ns: Namesystem, params: Params<'complete'>): boolean {
   if (last && block) ns.blocks.commitOrComplete(block, last);
   if (!blocksComplete(ns, src, file.blocks)) return false;
   finalizeFile(ns, file);
-  ns.context.log.info('hdfs.StateChange', `DIR* completeFile: ${src} is closed by ${clientName}`);
+  ns.log.info('hdfs.StateChange', `DIR* completeFile: ${src} is closed by ${clientName}`);
   return true;
 }
 
@@ -187,7 +184,7 @@ function blocksComplete(ns: Namesystem, src: string, blocks: readonly BlockInfo[
   if (!open) return true;
   const { live } = ns.blocks.count(open);
   const minimum = ns.settings.minReplication;
-  ns.context.log.info(
+  ns.log.info(
     'hdfs.StateChange',
     `BLOCK* ${blockName(open)} is ${open.state} but not COMPLETE(numNodes= ${live} ${live < minimum ? '<' : '>='}  minimum = ${minimum}) in file ${src}`,
   );
@@ -223,7 +220,7 @@ export function abandonBlock(ns: Namesystem, params: Params<'abandonBlock'>): vo
 
 export function fsync(ns: Namesystem, params: Params<'fsync'>): void {
   const { src, clientName, fileId, lastBlockLength } = params;
-  ns.context.log.info('hdfs.StateChange', `BLOCK* fsync: ${src} for ${clientName}`);
+  ns.log.info('hdfs.StateChange', `BLOCK* fsync: ${src} for ${clientName}`);
   const file = checkLease(ns, src, clientName, fileId);
   const last = file.blocks.at(-1);
   if (last && lastBlockLength > 0) last.bytes = lastBlockLength;
@@ -233,12 +230,7 @@ export function fsync(ns: Namesystem, params: Params<'fsync'>): void {
 export function bumpStamp(ns: Namesystem, params: Params<'updateBlockForPipeline'>): LocatedBlock {
   const { block, clientName } = params;
   const { stored } = checkPipeline(ns, block, clientName);
-  return {
-    block: { ...block, stamp: ns.nextStamp() },
-    offset: 0,
-    locations: stored.expected.map(({ storage }) => storage.node.info(storage)),
-    corrupt: false,
-  };
+  return locatedBlock({ ...block, stamp: ns.nextStamp() }, 0, expectedStorages(stored));
 }
 
 export function updatePipeline(
@@ -247,7 +239,7 @@ export function updatePipeline(
   params: Params<'updatePipeline'>,
 ): void {
   const { clientName, oldBlock, newBlock, newNodes, storageIds } = params;
-  const log = (text: string) => ns.context.log.info('namenode.FSNamesystem', text);
+  const log = (text: string) => ns.log.info('namenode.FSNamesystem', text);
   log(
     `updatePipeline(${blockName(oldBlock)}, newGS=${newBlock.stamp}, newLength=${newBlock.bytes}, newNodes=[${newNodes.map(xferAddress).join(', ')}], client=${clientName})`,
   );
@@ -265,20 +257,12 @@ export function updatePipeline(
     );
   }
   renewBlock(ns, stored, newBlock);
-  const storages = newNodes.flatMap(({ uuid }, at) => {
-    const node = ns.blocks.datanodes.get(uuid);
-    return node ? [node.storage(storageIds[at]!)] : [];
-  });
-  expectOn(stored, storages);
+  expectOn(stored, ns.blocks.datanodes.storagesOf(newNodes, storageIds));
   persistBlocks(ns, file, rpcIds(call));
   log(`updatePipeline(${blockName(oldBlock)} => ${blockName(newBlock)}) success`);
 }
 
-export function persistBlocks(
-  ns: Namesystem,
-  file: INodeFile,
-  ids: ReturnType<typeof rpcIds> = NO_RPC,
-): void {
+export function persistBlocks(ns: Namesystem, file: INodeFile, ids: RpcIds = NO_RPC): void {
   const blocks = file.blocks.map(plainBlock);
   ns.logEdit({ op: 'OP_UPDATE_BLOCKS', path: pathOf(file), blocks, ...ids });
 }

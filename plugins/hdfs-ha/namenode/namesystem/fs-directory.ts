@@ -13,18 +13,20 @@ import { NO_QUOTA, ROOT_QUOTA } from './quotas.ts';
 
 /** `INodeId.ROOT_INODE_ID`: lower ids are reserved. */
 export const ROOT_INODE_ID = 16_385;
-/** Directories that are found by their paths without a walk from the root. */
+/** The size of the cache of directories by path. */
 const MAX_KNOWN = 1_000;
 
-export interface NewINode {
-  readonly id: number;
+interface NewINode {
   readonly permissions: PermissionStatus;
   readonly mtime: number;
 }
 
-/** Without the rest of an unfinished block. */
+/** A negative `replication` is an erasure coding policy: see `redundancyOf`. */
+type NewFile = NewINode & Pick<INodeFile, 'atime' | 'replication' | 'blockSize'>;
+
+/** The bytes of a file on all disks. An unfinished block counts with its current length. */
 function consumedBy(file: INodeFile): number {
-  const policy = ecPolicyById(file.ecPolicy ?? 0);
+  const policy = ecPolicyById(file.ecPolicy);
   if (!policy) return lengthOf(file) * file.replication;
   return file.blocks.reduce((sum, { bytes }) => sum + storedBytes(policy, bytes), 0);
 }
@@ -34,7 +36,7 @@ export class FSDirectory {
   lastInodeId = ROOT_INODE_ID;
   readonly snapshots = new Snapshots();
   private readonly byId = new Map<number, INode>();
-  /** By path with a slash at the end: one operation asks for the same directory several times. */
+  /** Caches directories by their path with a final slash, because operations repeat look-ups. */
   private readonly known = new Map<string, INodeDirectory>();
 
   constructor(root: PermissionStatus) {
@@ -43,9 +45,7 @@ export class FSDirectory {
       id: ROOT_INODE_ID,
       name: '',
       parent: null,
-      owner: root.owner,
-      group: root.group,
-      mode: root.mode,
+      ...root,
       mtime: 0,
       quota: ROOT_QUOTA,
       children: new Map(),
@@ -87,7 +87,7 @@ export class FSDirectory {
     return at;
   }
 
-  /** After directories got other paths. */
+  /** Clears the cache. Call it when the path of a directory has changed. */
   forgetPaths(): void {
     this.known.clear();
   }
@@ -97,10 +97,16 @@ export class FSDirectory {
     this.known.set(path, directory);
   }
 
+  /** @throws FileNotFoundException with this message */
+  existing(path: string, message = `File/Directory does not exist: ${path}`): INode {
+    const inode = this.lookup(path);
+    if (!inode) throw new JavaException(JAVA.fileNotFound, message);
+    return inode;
+  }
+
   /** @throws FileNotFoundException */
   file(path: string): INodeFile {
-    const inode = this.lookup(path);
-    if (!inode) throw new JavaException(JAVA.fileNotFound, `File does not exist: ${path}`);
+    const inode = this.existing(path, `File does not exist: ${path}`);
     if (inode.kind === 'directory') {
       throw new JavaException(JAVA.fileNotFound, `Path is not a file: ${path}`);
     }
@@ -109,8 +115,7 @@ export class FSDirectory {
 
   /** @throws FileNotFoundException, PathIsNotDirectoryException */
   directory(path: string): INodeDirectory {
-    const inode = this.lookup(path);
-    if (!inode) throw new JavaException(JAVA.fileNotFound, `Directory does not exist: ${path}`);
+    const inode = this.existing(path, `Directory does not exist: ${path}`);
     if (inode.kind === 'file') {
       throw new JavaException(HDFS.notDirectory, `\`${path}': Is not a directory`);
     }
@@ -120,16 +125,14 @@ export class FSDirectory {
   /** The parent directory of a path. @throws FileNotFoundException, ParentNotDirectoryException */
   parent(path: string): INodeDirectory {
     const above = parentOf(path);
-    const inode = this.lookup(above);
-    if (!inode)
-      throw new JavaException(JAVA.fileNotFound, `Parent directory doesn't exist: ${above}`);
+    const inode = this.existing(above, `Parent directory doesn't exist: ${above}`);
     if (inode.kind === 'file') {
       throw new JavaException(HDFS.parentNotDirectory, `Parent path is not a directory: ${above}`);
     }
     return inode;
   }
 
-  addDirectory(path: string, { id, permissions, mtime }: NewINode): INodeDirectory {
+  addDirectory(path: string, id: number, { permissions, mtime }: NewINode): INodeDirectory {
     return this.add(path, {
       kind: 'directory',
       id,
@@ -142,12 +145,8 @@ export class FSDirectory {
     });
   }
 
-  addFile(
-    path: string,
-    { id, permissions, mtime }: NewINode,
-    /** A negative replication is a policy: see `redundancyOf`. */
-    { replication, ...file }: Pick<INodeFile, 'atime' | 'replication' | 'blockSize' | 'writer'>,
-  ): INodeFile {
+  addFile(path: string, id: number, file: NewFile): INodeFile {
+    const { permissions, mtime, atime, blockSize } = file;
     return this.add(path, {
       kind: 'file',
       id,
@@ -155,8 +154,10 @@ export class FSDirectory {
       parent: null,
       ...permissions,
       mtime,
-      ...file,
-      ...fromRedundancy(replication),
+      atime,
+      blockSize,
+      writer: null,
+      ...fromRedundancy(file.replication),
       blocks: [],
     });
   }

@@ -14,6 +14,7 @@ import {
   headerField,
   type ImageFile,
   inodeField,
+  inodeRecord,
   MAGIC,
   writeTail,
 } from './image-content.ts';
@@ -21,7 +22,7 @@ import { pathOf, permissionsOf, redundancyOf, walk } from './inode.ts';
 import type { Namesystem } from './namesystem.ts';
 import { hasOwnQuota } from './quotas.ts';
 
-/** @param options `durable` omits the length of a block being written, known only to the active */
+/** @param options `durable` omits the length of an open block, which only the active NameNode knows */
 export function writeImage(
   ns: Namesystem,
   options: { readonly durable?: boolean } = {},
@@ -39,16 +40,8 @@ export function writeImage(
   });
   for (const inode of walk(root)) {
     if (inode === root) continue;
-    const { id, mtime } = inode;
-    const isFile = inode.kind === 'file';
-    inodeField.write(out, {
-      id,
-      path: pathOf(inode),
-      mtime,
-      permissions: permissionsOf(inode),
-      isFile,
-    });
-    if (isFile) fileField.write(out, fileData(inode, options.durable ?? false));
+    inodeField.write(out, inodeRecord(inode));
+    if (inode.kind === 'file') fileField.write(out, fileData(inode, options.durable ?? false));
   }
   writeTail(out, {
     quotas: quotasBelow(root),
@@ -66,9 +59,9 @@ export function readImage(ns: Namesystem, image: Uint8Array): void {
   const { root } = ns.dir;
   Object.assign(root, start.rootPermissions);
   const directories: (readonly [INodeDirectory, number])[] = [[root, start.rootMtime]];
-  for (const { id, path, mtime, permissions, file } of inodes) {
-    if (file) readFile(ns, path, { id, permissions, mtime }, file);
-    else directories.push([ns.dir.addDirectory(path, { id, permissions, mtime }), mtime]);
+  for (const { id, path, file, ...inode } of inodes) {
+    if (file) restoreBlocks(ns, ns.dir.addFile(path, id, { ...inode, ...file }), file);
+    else directories.push([ns.dir.addDirectory(path, id, inode), inode.mtime]);
   }
   const { quotas, snapshots, attributes, erasure, tokens } = tail();
   for (const { path, names, space } of quotas) ns.dir.directory(path).quota = { names, space };
@@ -92,15 +85,9 @@ export function readImage(ns: Namesystem, image: Uint8Array): void {
   for (const [directory, mtime] of directories) directory.mtime = mtime;
 }
 
-function readFile(
-  ns: Namesystem,
-  path: string,
-  inode: Parameters<typeof ns.dir.addFile>[1],
-  { atime, replication, blockSize, blocks, writer }: ImageFile,
-): void {
-  const file = ns.dir.addFile(path, inode, { atime, replication, blockSize, writer: null });
+function restoreBlocks(ns: Namesystem, file: INodeFile, { blocks, writer }: ImageFile): void {
   for (const block of blocks) addBlockTo(ns, file, block);
-  if (writer) openFile(ns, file, writer.clientName, writer.clientMachine);
+  if (writer) openFile(ns, file, writer);
   const done = writer ? file.blocks.slice(0, -1) : file.blocks;
   for (const block of done) ns.blocks.complete(block);
 }

@@ -1,6 +1,7 @@
 /** `FSImageFormat` in a compact form: equal namespaces give equal bytes. */
 
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import type { INode } from '../blocks/block-info.ts';
 import { DataInput, type DataOutput } from '../ops/data-stream.ts';
 import { blockField, permissionStatus, tokenFields, xattrList } from '../ops/edit-op.ts';
 import {
@@ -16,6 +17,7 @@ import {
   text,
   type ValueOf,
 } from '../ops/field.ts';
+import { pathOf, permissionsOf } from './inode.ts';
 
 /** Starts with the same letters as `FSImageUtil.MAGIC_HEADER`. */
 export const MAGIC = 'HDFSIMG1';
@@ -44,20 +46,31 @@ export const headerField = struct(header);
 export const fileField = struct(file);
 export const inodeField = struct(inode);
 
+export function inodeRecord(node: INode): StructOf<typeof inode> {
+  const { id, mtime, kind } = node;
+  return {
+    id,
+    path: pathOf(node),
+    mtime,
+    permissions: permissionsOf(node),
+    isFile: kind === 'file',
+  };
+}
+
 const quota = struct({ path: text, names: long, space: long });
-/** The inodes of a snapshot, parents first. Their paths are those that clients use. */
+/** An inode in a snapshot, with the path that clients use. Parents come first. */
 const snapshotEntry = struct({ inode: inodeField, file: nullable(fileField) });
 const snapshot = struct({ name: text, entries: list(snapshotEntry) });
 const snapshottable = struct({ path: text, snapshots: list(snapshot) });
-/** Of current inodes and of those in snapshots. */
+/** The attributes of a current inode, or of an inode in a snapshot. */
 const attributes = struct({ path: text, storagePolicy: short, xattrs: xattrList });
 
-/** Follows the inodes up to the last list that is not empty: plain images keep their form. */
+/** Lists that follow the inodes. Empty lists at the end are omitted, so that older images stay valid. */
 const TAIL = {
   quotas: list(quota),
   snapshots: list(snapshottable),
   attributes: list(attributes),
-  /** One, or none if there has been no striped file, and the policies are as usual. */
+  /** Has one entry, or none if no file was ever striped and only the default policy is enabled. */
   erasure: list(struct({ lastGroupId: long, enabled: list(short) })),
   tokens: list(struct({ ...tokenFields, expiryMs: long })),
 };
@@ -92,7 +105,7 @@ export interface ImageContent {
   readonly header: StructOf<typeof header>;
   /** All but the root; parents come before their children. */
   readonly inodes: Iterable<ImageInode>;
-  /** After all inodes have been read. */
+  /** Call it after all inodes have been read. */
   tail(): ImageTail;
 }
 

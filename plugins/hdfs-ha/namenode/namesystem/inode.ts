@@ -15,7 +15,7 @@ export function childNames(directory: INodeDirectory): string[] {
   return [...directory.children.keys()].sort();
 }
 
-/** Also `.snapshot`, which is in no listing. */
+/** Also finds `.snapshot`, which listings do not show. */
 export function childOf(directory: INodeDirectory, name: string): INode | undefined {
   return directory.children.get(name) ?? (name === DOT_SNAPSHOT ? directory.snapshots : undefined);
 }
@@ -30,7 +30,7 @@ export function permissionsOf({ owner, group, mode, acl }: INode): PermissionSta
   return acl ? { owner, group, mode, acl } : { owner, group, mode };
 }
 
-/** The policy of the inode, or that of the nearest directory with one; 0 is none. */
+/** The id of the inode's storage policy, or of its nearest ancestor's; 0 if there is none. */
 export function storagePolicyId(inode: INode): number {
   let at: INode | null = inode;
   while (at && !at.storagePolicy) at = at.parent;

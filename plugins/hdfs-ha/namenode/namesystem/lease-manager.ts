@@ -40,16 +40,12 @@ export class LeaseManager {
     return [...this.byFile.keys()];
   }
 
-  add(holder: string, fileId: number): Lease {
-    let lease = this.leases.get(holder);
-    if (!lease) {
-      lease = { holder, lastUpdateMs: 0, files: new Set() };
-      this.leases.set(holder, lease);
-    }
+  add(holder: string, fileId: number): void {
+    const lease = this.leases.get(holder) ?? { holder, lastUpdateMs: 0, files: new Set() };
+    this.leases.set(holder, lease);
     this.renew(lease);
     this.byFile.set(fileId, lease);
     lease.files.add(fileId);
-    return lease;
   }
 
   removeFile(fileId: number): void {
@@ -60,9 +56,9 @@ export class LeaseManager {
     if (lease.files.size === 0) this.leases.delete(lease.holder);
   }
 
-  reassign(fileId: number, holder: string): Lease {
+  reassign(fileId: number, holder: string): void {
     this.removeFile(fileId);
-    return this.add(holder, fileId);
+    this.add(holder, fileId);
   }
 
   renew(lease: Lease): void {

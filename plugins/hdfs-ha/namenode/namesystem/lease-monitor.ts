@@ -5,7 +5,7 @@ import { describeLease } from './lease-manager.ts';
 import { releaseLease } from './lease-recovery.ts';
 import type { Namesystem } from './namesystem.ts';
 
-/** The NameNode holds recovered leases under this name and a date, which it renews after the hard limit. */
+/** The NameNode holds recovered leases under this prefix and a date, which changes after each hard limit. */
 const HOLDER_PREFIX = 'HDFS_NameNode-';
 
 export class LeaseMonitor {
@@ -21,10 +21,7 @@ export class LeaseMonitor {
       if (ns.inSafeMode) return false;
       const before = ns.lastAppliedTxId;
       for (const lease of ns.leases.pastHardLimit()) {
-        ns.context.log.info(
-          'namenode.LeaseManager',
-          `${describeLease(lease)} has expired hard limit`,
-        );
+        ns.log.info('namenode.LeaseManager', `${describeLease(lease)} has expired hard limit`);
         for (const id of [...lease.files]) this.release(id);
       }
       return ns.lastAppliedTxId > before;
@@ -34,10 +31,7 @@ export class LeaseMonitor {
 
   private release(fileId: number): void {
     const file = this.ns.dir.inode(fileId);
-    if (file?.kind !== 'file') {
-      this.ns.leases.removeFile(fileId);
-      return;
-    }
+    if (file?.kind !== 'file') return this.ns.leases.removeFile(fileId);
     try {
       releaseLease(this.ns, file, this.internalHolder());
     } catch (error) {

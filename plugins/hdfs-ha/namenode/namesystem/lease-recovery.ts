@@ -39,11 +39,11 @@ export function recoverLease(
   if (!file.writer) return true;
   const { clientName: owner, clientMachine } = file.writer;
   const refused = (why: string, javaClass: string = HDFS.alreadyBeingCreated) =>
-    new JavaException(javaClass, refusal(op, claim, why));
+    new JavaException(javaClass, leaseRefusal(op, claim, why));
   const lease = ns.leases.of(file.id);
   if (lease?.holder !== owner) throw refused('the file is under construction but no leases found.');
   const say = (start: string, end: string) =>
-    ns.context.log.info(
+    ns.log.info(
       'namenode.FSNamesystem',
       `${start} ${describeLease(lease)}, src=${claim.src} ${end} ${owner}`,
     );
@@ -63,14 +63,18 @@ export function recoverLease(
   throw refused('lease recovery is in progress. Try again later.', HDFS.recoveryInProgress);
 }
 
-export function refusal(op: RecoverLeaseOp, { src, holder, machine }: Claim, why: string): string {
+export function leaseRefusal(
+  op: RecoverLeaseOp,
+  { src, holder, machine }: Claim,
+  why: string,
+): string {
   return `Failed to ${op} ${src} for ${holder} on ${machine} because ${why}`;
 }
 
 /** True if the file is closed. @throws AlreadyBeingCreatedException */
 export function releaseLease(ns: Namesystem, file: INodeFile, newHolder: string | null): boolean {
   const path = pathOf(file);
-  const warn = (text: string) => ns.context.log.warn('hdfs.StateChange', text);
+  const warn = (text: string) => ns.log.warn('hdfs.StateChange', text);
   const open = file.blocks.filter((block) => !isComplete(block));
   const last = file.blocks.at(-1);
   const isLengthKnown = !last || open.length === 0 || last.state === 'COMMITTED';
@@ -101,7 +105,7 @@ export function releaseLease(ns: Namesystem, file: INodeFile, newHolder: string 
       `DIR* NameSystem.internalReleaseLease: File ${path} has not been closed. Lease recovery is in progress. RecoveryId = ${last.recoveryId} for block ${blockName(last)}`,
     );
   }
-  // The lease starts anew, so that the recovery has time.
+  // Renew the lease, so that the recovery has time to finish.
   const writer = file.writer!;
   const leaseHolder = writer.clientName;
   writer.clientName = newHolder ?? leaseHolder;

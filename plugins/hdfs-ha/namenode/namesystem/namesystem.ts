@@ -1,15 +1,23 @@
-/** What all operations of a NameNode share: namespace, blocks, leases, the lock, and how a call runs. */
+/** The state that all operations of a NameNode share, and the locking and logging of each call. */
 
 import type { Lock, System } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException, kerberosUserOf, type RpcCall } from '../../../hadoop-common/api.ts';
+import {
+  type HAServiceState,
+  JAVA,
+  JavaException,
+  kerberosUserOf,
+  type RpcCall,
+  type Served,
+} from '../../../hadoop-common/api.ts';
 import { DEFAULT_EC_POLICY } from '../../erasure/policies.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { FIRST_GROUP_ID } from '../../protocols/block-names.ts';
+import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import { BlockManager } from '../blocks/block-manager.ts';
 import { type EditOp, recordDigest } from '../ops/edit-op.ts';
 import { NamesystemSafeMode } from '../safemode/namesystem-safe-mode.ts';
 import { DelegationTokens } from '../security/delegation-tokens.ts';
-import type { NamesystemContext } from './context.ts';
+import type { NamesystemContext, NamesystemLog } from './context.ts';
 import { FSDirectory } from './fs-directory.ts';
 import { LeaseManager } from './lease-manager.ts';
 import { OperationCounts } from './operation-counts.ts';
@@ -23,11 +31,15 @@ const MAX_UNITS = 16;
 /** `HdfsConstants.LAST_RESERVED_GENERATION_STAMP`; `GenerationStamp` starts above it. */
 const LAST_RESERVED_STAMP = 1_000;
 
-export type OperationCategory = 'UNCHECKED' | 'READ' | 'WRITE' | 'CHECKPOINT' | 'JOURNAL';
+export type OperationCategory = 'READ' | 'WRITE' | 'JOURNAL';
+
+/** Some methods of `ClientProtocol`. `serveClients` puts them together. */
+export type ClientMethods = Partial<Served<ClientProtocol>>;
 
 export class Namesystem {
+  readonly log: NamesystemLog;
   readonly lock: Lock;
-  /** The user of the NameNode: `nn`, if that is who logged in to Kerberos. */
+  /** The NameNode's own user, or the short name of its Kerberos principal. */
   readonly superuser: string;
   readonly dir: FSDirectory;
   readonly leases: LeaseManager;
@@ -43,7 +55,7 @@ export class Namesystem {
   lastGroupId = FIRST_GROUP_ID;
   /** Ids of the erasure coding policies that directories can get. */
   readonly ecPolicies = new Set([DEFAULT_EC_POLICY]);
-  private readonly safeMode: NamesystemSafeMode;
+  readonly safeMode: NamesystemSafeMode;
   private logged: string[] = [];
 
   constructor(
@@ -51,6 +63,7 @@ export class Namesystem {
     readonly settings: NamesystemSettings,
     readonly context: NamesystemContext,
   ) {
+    this.log = context.log;
     this.lock = sys.lock('FSNamesystem');
     this.superuser = kerberosUserOf(sys)?.shortName ?? sys.user;
     this.dir = new FSDirectory({ owner: this.superuser, group: settings.superGroup, mode: 0o755 });
@@ -88,11 +101,15 @@ export class Namesystem {
     return this.lastBlockId;
   }
 
-  /** The next ids belong to the internal blocks of the group. */
+  /** Allocates the id of a block group. Its internal blocks get the following ids. */
   nextGroupId(): number {
     this.lastGroupId += MAX_UNITS;
     this.logEdit({ op: 'OP_ALLOCATE_BLOCK_ID', blockId: this.lastGroupId });
     return this.lastGroupId;
+  }
+
+  get poolId(): string {
+    return this.context.namespaceInfo().blockPoolId;
   }
 
   get wall(): number {
@@ -112,7 +129,7 @@ export class Namesystem {
     if (!isMutantOn(this.sys, 'hdfs-17368')) this.safeMode.forgetResources();
   }
 
-  /** The tailer and the checkpointer belong to the process. */
+  /** `HAContext` stops the tailer and the checkpointer. */
   stopStandbyServices(): void {
     this.blocks.inTransition = true;
   }
@@ -126,10 +143,7 @@ export class Namesystem {
     this.blocks.reports.processAll();
     this.safeMode.becomeActive();
     if (this.inSafeMode) return;
-    this.context.log.info(
-      'namenode.FSNamesystem',
-      'Reprocessing replication and invalidation queues',
-    );
+    this.log.info('namenode.FSNamesystem', 'Reprocessing replication and invalidation queues');
     this.blocks.redundancy.initialize();
   }
 
@@ -137,22 +151,6 @@ export class Namesystem {
 
   get inSafeMode(): boolean {
     return this.safeMode.on;
-  }
-
-  get inStartupSafeMode(): boolean {
-    return this.safeMode.startup;
-  }
-
-  get safeModeTip(): string {
-    return this.safeMode.tip;
-  }
-
-  enterSafeMode(resourcesLow: boolean): void {
-    this.safeMode.enter(resourcesLow);
-  }
-
-  leaveSafeMode(): void {
-    this.safeMode.leave();
   }
 
   /** @throws SafeModeException, RetriableException */
@@ -164,19 +162,16 @@ export class Namesystem {
   /** @throws StandbyException, RetriableException */
   checkOperation(category: OperationCategory): void {
     const state = this.context.state();
-    if (category === 'UNCHECKED' || state === 'active') return;
+    if (state === 'active') return;
     if (state === 'initializing') {
       throw new JavaException(JAVA.retriable, 'NameNode still not started');
     }
     if (category === 'READ' && this.servesReadsIn(state)) return;
     if (isMutantOn(this.sys, 'skip-operation-check')) return;
-    throw new JavaException(
-      JAVA.standby,
-      `Operation category ${category} is not supported in state ${state}. Visit https://s.apache.org/sbnn-error`,
-    );
+    throw standbyException(category, state);
   }
 
-  private servesReadsIn(state: ReturnType<NamesystemContext['state']>): boolean {
+  private servesReadsIn(state: HAServiceState): boolean {
     return state === 'observer' || this.settings.allowStaleReads;
   }
 
@@ -249,10 +244,18 @@ export class Namesystem {
 
   private watchHeartbeats(): void {
     this.sys.timer(this.settings.heartbeatRecheckMs, () => {
-      if (!this.inStartupSafeMode) {
+      if (!this.safeMode.startup) {
         for (const node of this.blocks.datanodes.takeDead()) this.blocks.removeNode(node);
       }
       this.watchHeartbeats();
     });
   }
+}
+
+export function standbyException(
+  category: OperationCategory,
+  state: HAServiceState,
+): JavaException {
+  const text = `Operation category ${category} is not supported in state ${state}. Visit https://s.apache.org/sbnn-error`;
+  return new JavaException(JAVA.standby, text);
 }

@@ -18,9 +18,8 @@ function pathView(dir: FSDirectory, path: string, serving: boolean): TraceValue 
   const { owner, group, mode } = inode;
   const common = { path, serving, exists: true, owner, group, permission: permissionText(mode) };
   if (inode.kind === 'directory') {
-    const kindOf = (name: string) => inode.children.get(name)!.kind;
     const children = childNames(inode).map((name) =>
-      kindOf(name) === 'directory' ? `${name}/` : name,
+      inode.children.get(name)!.kind === 'directory' ? `${name}/` : name,
     );
     return { ...common, children };
   }

@@ -7,7 +7,7 @@ import { HDFS } from './exceptions.ts';
 const MAX_PATH_LENGTH = 8_000;
 const MAX_PATH_DEPTH = 1_000;
 
-/** Where the snapshots of a directory are. */
+/** The hidden subdirectory that contains the snapshots of a directory. */
 export const DOT_SNAPSHOT = '.snapshot';
 
 /** The path components; empty for the root. @throws InvalidPathException */

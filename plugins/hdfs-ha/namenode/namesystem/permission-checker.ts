@@ -2,6 +2,7 @@
 
 import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { permissionText } from '../../commands/fs/format.ts';
+import { accessEntries } from '../../protocols/acl.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { checkNotSnapshot } from '../snapshots/snapshot-changes.ts';
 import { HDFS } from './exceptions.ts';
@@ -12,15 +13,15 @@ import { componentsOf } from './path.ts';
 const BITS = { EXECUTE: 1, WRITE: 2, READ: 4, READ_EXECUTE: 5, ALL: 7 } as const;
 export type FsAction = keyof typeof BITS;
 
-const STICKY = 0o1000;
+export const STICKY = 0o1000;
 
-/** What the user must be allowed to do, besides passing through all directories above the path. */
+/** The permissions that an operation needs, besides search permission on all ancestors of the path. */
 export interface Demands {
-  /** With the nearest existing directory above the path. */
+  /** On the nearest existing ancestor. */
   readonly ancestor?: FsAction;
   readonly parent?: FsAction;
   readonly self?: FsAction;
-  /** With the path and all directories below it. */
+  /** On the path and all directories below it. */
   readonly below?: FsAction;
   /** `below` is not demanded for empty directories. */
   readonly exceptEmpty?: boolean;
@@ -85,7 +86,7 @@ export function checkOwner(ns: Namesystem, caller: Caller, path: string): void {
   refuse(`Permission denied. user=${caller.user} is not the owner of inode=${path}`);
 }
 
-/** Only superusers give files away, and others only to groups of their own. @throws AccessControlException */
+/** Only a superuser may change the owner, or set a group to which the caller does not belong. @throws AccessControlException */
 export function checkNewOwner(
   ns: Namesystem,
   caller: Caller,
@@ -118,14 +119,14 @@ function resolve(
   return { above: found.slice(0, -1), inode: found.at(-1) };
 }
 
-/** Only the first that applies counts: the owner, a named user, all groups of the user, others. */
+/** The first class that matches the user decides: owner, named user, groups, others. */
 function isAllowed(ns: Namesystem, user: string, access: FsAction, inode: INode): boolean {
   const { owner, group, mode, acl = [] } = inode;
   const allows = (rights: number) => (rights & BITS[access]) === BITS[access];
   if (owner === user) return allows(mode >> 6);
-  const more = acl.filter(({ isDefault }) => !isDefault);
+  const more = accessEntries(acl);
   const named = more.find(({ type, name }) => type === 'user' && name === user);
-  // With more entries, the bits of the group are the mask.
+  // If there are named entries, the group's bits are the mask.
   if (named) return allows(named.permission & (mode >> 3));
   const groups = ns.context.groupsOf(user);
   if (more.length === 0) return allows(groups.includes(group) ? mode >> 3 : mode);
@@ -151,6 +152,6 @@ function described(inode: INode): string {
   return `"${pathOf(inode)}":${owner}:${group}:${type}${permissionText(mode)}`;
 }
 
-function refuse(message: string): never {
+export function refuse(message: string): never {
   throw new JavaException(JAVA.accessControl, message);
 }

@@ -62,14 +62,14 @@ export function usageOf(inode: INode): TreeSize {
   return { names, space };
 }
 
-/** Of a new block, which is not full yet. */
-export function spaceOfBlock({ blockSize, ecPolicy = 0, replication }: INodeFile): number {
+/** The space that is reserved for a new block: that of a full block with all replicas. */
+export function spaceOfBlock({ blockSize, ecPolicy, replication }: INodeFile): number {
   const policy = ecPolicyById(ecPolicy);
   return blockSize * (policy ? policy.dataUnits + policy.parityUnits : replication);
 }
 
 /** `storagespaceConsumed`: a block that is being written counts as a full one. */
-function spaceOf({ blocks, blockSize, replication, ecPolicy = 0 }: INodeFile): number {
+function spaceOf({ blocks, blockSize, replication, ecPolicy }: INodeFile): number {
   const policy = ecPolicyById(ecPolicy);
   const bytes = blocks.map((block) => (isComplete(block) ? block.bytes : blockSize));
   const stored = policy ? bytes.map((byte) => storedBytes(policy, byte)) : bytes;

@@ -1,7 +1,8 @@
 /** Read operations of clients: `FSDirStatAndListingOp`, statistics and reports. */
 
-import { JAVA, JavaException, type Served } from '../../../hadoop-common/api.ts';
-import type { ClientProtocol, LocatedBlocks } from '../../protocols/client-protocol.ts';
+import { isJava } from '../../../../core/java/index.ts';
+import { JavaException } from '../../../hadoop-common/api.ts';
+import type { LocatedBlocks } from '../../protocols/client-protocol.ts';
 import type { BlockInfo, INodeFile } from '../blocks/block-info.ts';
 import { groupStats } from '../blocks/striped-blocks.ts';
 import { checkReadable } from '../xattrs/xattr-protocol.ts';
@@ -9,23 +10,10 @@ import { setTimes } from './directory-operations.ts';
 import { HDFS } from './exceptions.ts';
 import { locatedBlocks, statusOf } from './file-status.ts';
 import { childNames } from './inode.ts';
-import type { Namesystem } from './namesystem.ts';
+import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { checkAccess, checkSuperuser } from './permission-checker.ts';
 
-type Reads = Pick<
-  ClientProtocol,
-  | 'getServerDefaults'
-  | 'getFileInfo'
-  | 'getListing'
-  | 'getContentSummary'
-  | 'getBlockLocations'
-  | 'getStats'
-  | 'getDatanodeReport'
-  | 'getDatanodeStorageReport'
-  | 'msync'
->;
-
-export function serveReaders(ns: Namesystem): Served<Reads> {
+export function serveReaders(ns: Namesystem) {
   const { settings } = ns;
   return {
     async getServerDefaults() {
@@ -54,11 +42,7 @@ export function serveReaders(ns: Namesystem): Served<Reads> {
     async getContentSummary({ src }, call) {
       return ns.read('getContentSummary', () => {
         checkAccess(ns, call, src, { below: 'READ_EXECUTE' });
-        const inode = ns.dir.lookup(src);
-        if (!inode) {
-          throw new JavaException(JAVA.fileNotFound, `File/Directory does not exist: ${src}`);
-        }
-        return ns.dir.summary(inode);
+        return ns.dir.summary(ns.dir.existing(src));
       });
     },
     async getBlockLocations({ src, offset, length }, call) {
@@ -80,12 +64,10 @@ export function serveReaders(ns: Namesystem): Served<Reads> {
     },
     async getDatanodeReport({ type }, call) {
       checkSuperuser(ns, call);
-      ns.checkOperation('UNCHECKED');
       return ns.locked(() => ns.blocks.datanodes.report(type).map((node) => node.info()));
     },
     async getDatanodeStorageReport({ type }, call) {
       checkSuperuser(ns, call);
-      ns.checkOperation('UNCHECKED');
       return ns.locked(() =>
         ns.blocks.datanodes.report(type).map((node) => ({
           datanode: node.info(),
@@ -98,7 +80,7 @@ export function serveReaders(ns: Namesystem): Served<Reads> {
       ns.checkOperation('WRITE');
       return null;
     },
-  };
+  } satisfies ClientMethods;
 }
 
 /** A superuser gets null instead of an error if a parent is a file. */
@@ -106,7 +88,7 @@ function unlessBelowFile<T>(find: () => T): T | null {
   try {
     return find();
   } catch (error) {
-    if (error instanceof JavaException && error.javaClass === HDFS.parentNotDirectory) return null;
+    if (isJava(error, HDFS.parentNotDirectory)) return null;
     throw error;
   }
 }

@@ -1,24 +1,21 @@
 /** Applies an edit to the namespace, at startup and on a standby. */
 
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import type { ClientProtocol, FileStatus } from '../../protocols/client-protocol.ts';
 import { setAcl } from '../acls/acl-protocol.ts';
-import type { INode, INodeFile } from '../blocks/block-info.ts';
 import { isComplete } from '../blocks/block-info.ts';
 import { startBlockRecovery } from '../blocks/block-recovery.ts';
 import type { EditOp, EditOpOf } from '../ops/edit-op.ts';
-import {
-  createSnapshot,
-  deleteSnapshot,
-  renameSnapshot,
-  snapshotPath,
-} from '../snapshots/snapshot-changes.ts';
+import { createSnapshot, deleteSnapshot, renameSnapshot } from '../snapshots/snapshot-changes.ts';
 import { setStoragePolicy } from '../storage-policies/storage-policy-protocol.ts';
 import { without, withXAttrs } from '../xattrs/xattr-protocol.ts';
 import { verifyLimits } from './directory-operations.ts';
-import { named, switchPolicy } from './erasure-protocol.ts';
+import { named } from './erasure-protocol.ts';
 import { HDFS } from './exceptions.ts';
 import {
   addBlockTo,
+  applyOwner,
+  applyTimes,
   blockRead,
   closeFile,
   deleteInode,
@@ -35,6 +32,12 @@ import type { Namesystem } from './namesystem.ts';
 
 /** @throws JavaException if the edit does not match the namespace */
 export function replayOp(ns: Namesystem, op: EditOp): void {
+  const result = apply(ns, op);
+  if ('rpcCallId' in op) ns.retryCache.add(op.rpcClientId, op.rpcCallId, result ?? null);
+}
+
+/** Returns the result of the client's call, if it has one, for the retry cache. */
+function apply(ns: Namesystem, op: EditOp): unknown {
   switch (op.op) {
     case 'OP_ADD':
       return add(ns, op);
@@ -43,53 +46,50 @@ export function replayOp(ns: Namesystem, op: EditOp): void {
     case 'OP_ADD_BLOCK':
       return addBlock(ns, op);
     case 'OP_UPDATE_BLOCKS':
-      updateBlocks(ns, ns.dir.file(op.path), op.blocks, false);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, null);
+      return updateBlocks(ns, ns.dir.file(op.path), op.blocks, false);
     case 'OP_APPEND':
       return append(ns, op);
     case 'OP_TRUNCATE':
       return truncate(ns, op);
-    case 'OP_MKDIR': {
-      const { inodeId: id, permissions, timestamp: mtime } = op;
+    case 'OP_MKDIR':
       checkLimits(ns, op.path);
-      ns.dir.addDirectory(op.path, { id, permissions, mtime });
+      ns.dir.addDirectory(op.path, op.inodeId, { ...op, mtime: op.timestamp });
       return;
-    }
     case 'OP_DELETE':
-      deleteInode(ns, inodeAt(ns, op.path), op.timestamp);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, true);
+      deleteInode(ns, ns.dir.existing(op.path), op.timestamp);
+      return true;
     case 'OP_RENAME_OLD':
-      ns.dir.rename(inodeAt(ns, op.src), op.dst, op.timestamp);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, true);
+      ns.dir.rename(ns.dir.existing(op.src), op.dst, op.timestamp);
+      return true;
     case 'OP_SET_REPLICATION':
       return setReplicationOf(ns, ns.dir.file(op.path), op.replication);
     case 'OP_SET_PERMISSIONS':
-      inodeAt(ns, op.path).mode = op.mode;
+      ns.dir.existing(op.path).mode = op.mode;
       return;
     case 'OP_SET_ACL':
-      return setAcl(inodeAt(ns, op.path), op.entries);
+      return setAcl(ns.dir.existing(op.path), op.entries);
     case 'OP_SET_XATTR': {
-      const inode = inodeAt(ns, op.path);
+      const inode = ns.dir.existing(op.path);
       inode.xattrs = withXAttrs(inode, op.xattrs);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, null);
+      return;
     }
     case 'OP_REMOVE_XATTR': {
-      const inode = inodeAt(ns, op.path);
+      const inode = ns.dir.existing(op.path);
       for (const { name } of op.xattrs) inode.xattrs = without(inode, name);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, null);
+      return;
     }
     case 'OP_SET_STORAGE_POLICY':
-      return setStoragePolicy(inodeAt(ns, op.path), op.policy);
+      return setStoragePolicy(ns.dir.existing(op.path), op.policy);
     case 'OP_ENABLE_ERASURE_CODING_POLICY':
-      switchPolicy(ns, named(op.policy).id, true);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, null);
+      ns.ecPolicies.add(named(op.policy).id);
+      return;
     case 'OP_DISABLE_ERASURE_CODING_POLICY':
-      switchPolicy(ns, named(op.policy).id, false);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, null);
+      ns.ecPolicies.delete(named(op.policy).id);
+      return;
     case 'OP_SET_OWNER':
-      return setOwner(inodeAt(ns, op.path), op);
+      return applyOwner(ns.dir.existing(op.path), op);
     case 'OP_TIMES':
-      return setTimes(inodeAt(ns, op.path), op);
+      return applyTimes(ns.dir.existing(op.path), op);
     case 'OP_SET_QUOTA':
       ns.dir.directory(op.path).quota = { names: op.names, space: op.space };
       return;
@@ -105,14 +105,11 @@ export function replayOp(ns: Namesystem, op: EditOp): void {
       return;
     }
     case 'OP_CREATE_SNAPSHOT':
-      createSnapshot(ns, op);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, snapshotPath(op));
+      return createSnapshot(ns, op);
     case 'OP_DELETE_SNAPSHOT':
-      deleteSnapshot(ns, op);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, null);
+      return deleteSnapshot(ns, op);
     case 'OP_RENAME_SNAPSHOT':
-      renameSnapshot(ns, op);
-      return ns.retryCache.add(op.rpcClientId, op.rpcCallId, null);
+      return renameSnapshot(ns, op);
     case 'OP_ALLOW_SNAPSHOT':
       return ns.dir.snapshots.allow(ns.dir.directory(op.path));
     case 'OP_DISALLOW_SNAPSHOT':
@@ -130,30 +127,25 @@ export function replayOp(ns: Namesystem, op: EditOp): void {
   }
 }
 
-/** A standby applies its own limits, and ends if they are lower. At its start it only complains. */
+/** A standby applies its own limits, and exits if an edit exceeds them. At startup it only logs an error. */
 function checkLimits(ns: Namesystem, path: string): void {
   try {
     verifyLimits(ns, path);
   } catch (error) {
     if (!(error instanceof JavaException) || ns.context.state() !== 'initializing') throw error;
     const check = error.javaClass === HDFS.directoryFull ? 'MaxDirItems' : 'MaxComponentLength';
-    ns.context.log.error('namenode.NameNode', `FSDirectory.verify${check}: ${error.message}`);
+    ns.log.error('namenode.NameNode', `FSDirectory.verify${check}: ${error.message}`);
   }
 }
 
-function add(ns: Namesystem, op: EditOpOf<'OP_ADD'>): void {
+function add(ns: Namesystem, op: EditOpOf<'OP_ADD'>): FileStatus {
   const old = ns.dir.lookup(op.path);
   if (old && op.overwrite) deleteInode(ns, old, op.mtime);
   checkLimits(ns, op.path);
-  const { inodeId: id, permissions, mtime, atime, replication, blockSize } = op;
-  const file = ns.dir.addFile(
-    op.path,
-    { id, permissions, mtime },
-    { atime, replication, blockSize, writer: null },
-  );
-  openFile(ns, file, op.clientName, op.clientMachine);
+  const file = ns.dir.addFile(op.path, op.inodeId, op);
+  openFile(ns, file, op);
   updateBlocks(ns, file, op.blocks, false);
-  ns.retryCache.add(op.rpcClientId, op.rpcCallId, statusOf(file, ''));
+  return statusOf(file, '');
 }
 
 function close(ns: Namesystem, op: EditOpOf<'OP_CLOSE'>): void {
@@ -186,41 +178,21 @@ function addBlock(ns: Namesystem, op: EditOpOf<'OP_ADD_BLOCK'>): void {
   blockRead(ns, addBlockTo(ns, file, op.lastBlock));
 }
 
-function append(ns: Namesystem, op: EditOpOf<'OP_APPEND'>): void {
+function append(ns: Namesystem, op: EditOpOf<'OP_APPEND'>): ReturnType<ClientProtocol['append']> {
   const file = ns.dir.file(op.path);
-  openFile(ns, file, op.clientName, op.clientMachine);
+  openFile(ns, file, op);
   const last = op.newBlock ? null : reopenLastBlock(ns, file);
-  ns.retryCache.add(op.rpcClientId, op.rpcCallId, {
-    lastBlock: last && appendedBlock(ns, file, last),
-    status: statusOf(file, ''),
-  });
+  return { lastBlock: last && appendedBlock(ns, file, last), status: statusOf(file, '') };
 }
 
-function truncate(ns: Namesystem, op: EditOpOf<'OP_TRUNCATE'>): void {
+function truncate(ns: Namesystem, op: EditOpOf<'OP_TRUNCATE'>): boolean {
   const file = ns.dir.file(op.path);
   const { last, onBoundary, lastLength } = truncateFile(ns, file, op.newLength, op.timestamp);
   if (last && op.truncateBlock) {
-    openFile(ns, file, op.clientName, op.clientMachine);
+    openFile(ns, file, op);
     reopen(ns, last);
     last.truncateTo = lastLength;
     startBlockRecovery(ns.blocks, last, op.truncateBlock.stamp);
   }
-  ns.retryCache.add(op.rpcClientId, op.rpcCallId, onBoundary);
-}
-
-function setOwner(inode: INode, { owner, group }: EditOpOf<'OP_SET_OWNER'>): void {
-  inode.owner = owner ?? inode.owner;
-  inode.group = group ?? inode.group;
-}
-
-function setTimes(inode: INode, { mtime, atime }: EditOpOf<'OP_TIMES'>): void {
-  if (mtime !== -1) inode.mtime = mtime;
-  if (atime !== -1 && inode.kind === 'file') inode.atime = atime;
-}
-
-/** @throws FileNotFoundException */
-function inodeAt(ns: Namesystem, path: string): INode {
-  const inode: INodeFile | INode | null = ns.dir.lookup(path);
-  if (!inode) throw new JavaException(JAVA.fileNotFound, `File/Directory does not exist: ${path}`);
-  return inode;
+  return onBoundary;
 }

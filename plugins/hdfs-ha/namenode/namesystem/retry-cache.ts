@@ -7,11 +7,11 @@ import { isMutantOn } from '../../mutants.ts';
 interface CacheEntry {
   readonly expiresMs: number;
   /** Retries wait for this while the first call runs. */
-  done: Promise<void> | undefined;
-  answer: { readonly value: unknown } | undefined;
+  readonly done?: Promise<void>;
+  answer?: { readonly value: unknown };
 }
 
-const LOOK_EVERY_MS = 1_000;
+const CLEANUP_INTERVAL_MS = 1_000;
 
 export class RetryCache {
   private readonly entries = new Map<string, CacheEntry>();
@@ -24,7 +24,7 @@ export class RetryCache {
 
   /** Runs the call unless it has succeeded before. Failures are not cached. */
   async once<T>(call: RpcCall, run: () => Promise<T>): Promise<T> {
-    // Calls over HTTP have no number.
+    // Calls over HTTP have no client id.
     if (call.clientId === '' || isMutantOn(this.sys, 'forget-retry-cache')) return run();
     const key = keyOf(call.clientId, call.callId);
     for (let known = this.find(key); known; known = this.find(key)) {
@@ -37,7 +37,6 @@ export class RetryCache {
       done: this.sys.promise((resolve) => {
         settle = () => resolve(undefined);
       }),
-      answer: undefined,
     };
     this.entries.set(key, entry);
     try {
@@ -52,11 +51,8 @@ export class RetryCache {
   add(clientId: string, callId: number, value: unknown): void {
     if (clientId === '') return;
     this.forgetExpired();
-    this.entries.set(keyOf(clientId, callId), {
-      expiresMs: this.sys.clock.monotonic() + this.expiryMs,
-      done: undefined,
-      answer: { value },
-    });
+    const expiresMs = this.sys.clock.monotonic() + this.expiryMs;
+    this.entries.set(keyOf(clientId, callId), { expiresMs, answer: { value } });
   }
 
   get size(): number {
@@ -69,11 +65,11 @@ export class RetryCache {
     return entry && entry.expiresMs > this.sys.clock.monotonic() ? entry : undefined;
   }
 
-  /** Once a second: a map looks past all that it has forgotten each time it is read from the start. */
+  /** Runs at most once a second, because iterating a `Map` also steps over its deleted entries. */
   private forgetExpired(): void {
     const now = this.sys.clock.monotonic();
     if (now < this.nextLookMs) return;
-    this.nextLookMs = now + LOOK_EVERY_MS;
+    this.nextLookMs = now + CLEANUP_INTERVAL_MS;
     for (const [oldest, { expiresMs }] of this.entries) {
       if (expiresMs > now) break;
       this.entries.delete(oldest);

@@ -8,18 +8,18 @@ export class DataOutput {
   private length = 0;
 
   byte(value: number): void {
-    this.room(1);
+    this.ensureCapacity(1);
     this.bytes[this.length++] = value;
   }
 
   short(value: number): void {
-    this.room(2);
+    this.ensureCapacity(2);
     this.bytes[this.length++] = value >>> 8;
     this.bytes[this.length++] = value;
   }
 
   int(value: number): void {
-    this.room(4);
+    this.ensureCapacity(4);
     this.bytes[this.length++] = value >>> 24;
     this.bytes[this.length++] = value >>> 16;
     this.bytes[this.length++] = value >>> 8;
@@ -36,7 +36,7 @@ export class DataOutput {
   /** `FSImageSerialization.writeString`: UTF-8 with a length prefix. */
   text(value: string): void {
     // A character has at most three bytes.
-    this.room(4 + 3 * value.length);
+    this.ensureCapacity(4 + 3 * value.length);
     const start = this.length;
     this.length += 4;
     const { written } = utf8.encodeInto(value, this.bytes.subarray(this.length));
@@ -52,7 +52,7 @@ export class DataOutput {
     return taken;
   }
 
-  private room(more: number): void {
+  private ensureCapacity(more: number): void {
     if (this.length + more <= this.bytes.length) return;
     const grown = new Uint8Array(Math.max(this.bytes.length * 2, this.length + more));
     grown.set(this.bytes);

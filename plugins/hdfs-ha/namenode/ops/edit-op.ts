@@ -58,6 +58,7 @@ export const xattrList = list(struct({ name: text, value: text }));
 export const NO_RPC = { rpcClientId: '', rpcCallId: -2 } as const;
 
 const rpc = { rpcClientId: text, rpcCallId: int };
+export type RpcIds = StructOf<typeof rpc>;
 
 const file = {
   inodeId: long,
@@ -100,7 +101,7 @@ const OPERATIONS = {
   OP_CLOSE: { code: 9, fields: file },
   /** -1 keeps a time unchanged. */
   OP_TIMES: { code: 13, fields: { path: text, mtime: long, atime: long } },
-  /** Both limits as they are from now on; -1 is none. */
+  /** The new limits; -1 means no limit. */
   OP_SET_QUOTA: { code: 14, fields: { path: text, names: long, space: long } },
   OP_GET_DELEGATION_TOKEN: { code: 18, fields: { ...tokenFields, expiryMs: long } },
   OP_RENEW_DELEGATION_TOKEN: { code: 19, fields: { ...tokenFields, expiryMs: long } },
@@ -123,7 +124,7 @@ const OPERATIONS = {
     code: 33,
     fields: { path: text, penultimateBlock: nullable(blockField), lastBlock: blockField },
   },
-  /** The whole ACL; none if there is one no more. */
+  /** The complete new ACL; empty if the ACL was removed. */
   OP_SET_ACL: { code: 40, fields: { path: text, entries: aclField } },
   OP_SET_XATTR: { code: 43, fields: { path: text, xattrs: xattrList, ...rpc } },
   OP_REMOVE_XATTR: { code: 44, fields: { path: text, xattrs: xattrList, ...rpc } },

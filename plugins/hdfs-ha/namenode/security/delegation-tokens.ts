@@ -3,7 +3,7 @@
 import { INVALID_TOKEN, JavaException, type TokenIdentifier } from '../../../hadoop-common/api.ts';
 
 export interface KnownToken extends TokenIdentifier {
-  /** When it ends, unless somebody renews it. */
+  /** Wall-clock time at which it expires, unless it is renewed. */
   readonly expiryMs: number;
 }
 

@@ -6,27 +6,20 @@ import {
   JavaException,
   kerberosUserOf,
   type RpcCall,
-  type Served,
   type TokenIdentifier,
 } from '../../../hadoop-common/api.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
-import type { Namesystem } from '../namesystem/namesystem.ts';
+import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
 
 const KIND = 'HDFS_DELEGATION_TOKEN';
 
-type Methods = Pick<
-  Served<ClientProtocol>,
-  'getDelegationToken' | 'renewDelegationToken' | 'cancelDelegationToken'
->;
-
-export function serveTokens(ns: Namesystem): Methods {
+export function serveTokens(ns: Namesystem) {
   const { renewIntervalMs, maxLifetimeMs } = ns.settings.tokens;
   return {
     async getDelegationToken({ renewer: principal }, call) {
       const self = kerberosUserOf(ns.sys);
       if (!self) {
         const text = 'trying to get DT with no secret manager running';
-        ns.context.log.warn('namenode.FSNamesystem', text);
+        ns.log.warn('namenode.FSNamesystem', text);
         return null;
       }
       const owner = call.principal;
@@ -69,7 +62,7 @@ export function serveTokens(ns: Namesystem): Methods {
       });
       return null;
     },
-  };
+  } satisfies ClientMethods;
 }
 
 /** @throws JavaException AccessControlException */

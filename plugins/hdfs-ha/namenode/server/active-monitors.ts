@@ -26,7 +26,7 @@ export class ActiveMonitors {
       if (!this.hasResources()) {
         const text = namesystem.inSafeMode ? 'Already in safe mode.' : 'Entering safe mode.';
         log.warn(LOGGER, `NameNode low on available disk space. ${text}`);
-        namesystem.enterSafeMode(true);
+        namesystem.safeMode.enter(true);
       }
       await this.loop.sleep(node.conf.read(hdfsKeys['dfs.namenode.resource.check.interval']));
     }

@@ -63,7 +63,7 @@ export class NamenodeProtocolServer implements Served<NamenodeProtocol> {
     if (namesystem.inSafeMode) {
       throw new JavaException(
         'org.apache.hadoop.hdfs.server.namenode.SafeModeException',
-        `Log not rolled. Name node is in safe mode.\n${namesystem.safeModeTip}`,
+        `Log not rolled. Name node is in safe mode.\n${namesystem.safeMode.tip}`,
       );
     }
     log.info('namenode.FSNamesystem', `Roll Edit Log from ${address}`);

@@ -7,37 +7,26 @@ import { removeBlock } from '../namesystem/file-changes.ts';
 import { pathOf } from '../namesystem/inode.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
 import { componentsOf, DOT_SNAPSHOT } from '../namesystem/path.ts';
+import type { EditOpName, EditOpOf } from '../ops/edit-op.ts';
 
-interface Named {
-  readonly path: string;
-  readonly name: string;
-  readonly mtime: number;
-}
+type Fields<N extends EditOpName> = Omit<EditOpOf<N>, 'op'>;
 
-export function createSnapshot(ns: Namesystem, { path, name, mtime }: Named): void {
+/** Returns the path of the snapshot. */
+export function createSnapshot(ns: Namesystem, fields: Fields<'OP_CREATE_SNAPSHOT'>): string {
+  const { path, name, mtime } = fields;
   ns.dir.snapshots.create(ns.dir.directory(path), name, mtime);
-}
-
-export function snapshotPath({ path, name }: Pick<Named, 'path' | 'name'>): string {
   return `${path === '/' ? '' : path}/${DOT_SNAPSHOT}/${name}`;
 }
 
-export function deleteSnapshot(ns: Namesystem, { path, name, mtime }: Named): void {
+export function deleteSnapshot(ns: Namesystem, fields: Fields<'OP_DELETE_SNAPSHOT'>): void {
+  const { path, name, mtime } = fields;
   const directory = ns.dir.directory(path);
   directory.mtime = mtime;
   ns.dir.forgetPaths();
   for (const block of ns.dir.snapshots.delete(directory, name)) removeBlock(ns, block);
 }
 
-export function renameSnapshot(
-  ns: Namesystem,
-  renamed: {
-    readonly path: string;
-    readonly oldName: string;
-    readonly newName: string;
-    readonly mtime: number;
-  },
-): void {
+export function renameSnapshot(ns: Namesystem, renamed: Fields<'OP_RENAME_SNAPSHOT'>): void {
   const directory = ns.dir.directory(renamed.path);
   directory.mtime = renamed.mtime;
   ns.dir.forgetPaths();

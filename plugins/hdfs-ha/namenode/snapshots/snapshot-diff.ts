@@ -2,7 +2,7 @@
 
 import { entryText } from '../../protocols/acl.ts';
 import type { SnapshotDiffEntry } from '../../protocols/client-protocol.ts';
-import type { INode, INodeDirectory } from '../blocks/block-info.ts';
+import type { INode, INodeDirectory, INodeFile } from '../blocks/block-info.ts';
 import { childNames, lengthOf, walk } from '../namesystem/inode.ts';
 
 type Type = SnapshotDiffEntry['type'];
@@ -27,7 +27,7 @@ export function snapshotDiff(
     const hasOther = created.length + deleted.length > 0 || attributes(old) !== attributes(now);
     if (hasOther) add('M', path);
     for (const name of created) {
-      // Shown where it was before.
+      // A renamed entry is reported below, under its old path.
       if (!from.has(now.children.get(name)!.id)) add(isReversed ? '-' : '+', `${path}/${name}`);
     }
     for (const name of deleted) {
@@ -38,14 +38,10 @@ export function snapshotDiff(
     for (const name of childNames(old)) {
       const child = old.children.get(name)!;
       const same = to.get(child.id)?.inode;
-      if (child.kind === 'directory' && same?.kind === 'directory') {
-        compare(child, same, `${path}/${name}`);
-      } else if (
-        child.kind === 'file' &&
-        same?.kind === 'file' &&
-        content(child) !== content(same)
-      ) {
-        add('M', `${path}/${name}`);
+      const below = `${path}/${name}`;
+      if (child.kind === 'directory' && same?.kind === 'directory') compare(child, same, below);
+      if (child.kind === 'file' && same?.kind === 'file' && content(child) !== content(same)) {
+        add('M', below);
       }
     }
   };
@@ -71,6 +67,6 @@ function attributes({ owner, group, mode, acl = [], xattrs = [] }: INode): strin
   return `${owner} ${group} ${mode} ${acl.map(entryText)} ${named}`;
 }
 
-function content(file: Extract<INode, { kind: 'file' }>): string {
+function content(file: INodeFile): string {
   return `${attributes(file)} ${file.mtime} ${file.replication} ${lengthOf(file)}`;
 }

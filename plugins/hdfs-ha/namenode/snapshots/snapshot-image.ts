@@ -1,17 +1,12 @@
 /** Snapshots in an image. */
 
+import type { Block } from '../../protocols/blocks.ts';
 import type { INode, INodeDirectory, INodeFile } from '../blocks/block-info.ts';
-import { plainBlock } from '../blocks/block-info.ts';
+import { type BlockInfo, plainBlock } from '../blocks/block-info.ts';
 import { newBlock } from '../blocks/new-block.ts';
 import type { ImageTail, SnapshotEntry } from '../namesystem/image-content.ts';
-import {
-  fromRedundancy,
-  lengthOf,
-  pathOf,
-  permissionsOf,
-  redundancyOf,
-  walk,
-} from '../namesystem/inode.ts';
+import { inodeRecord } from '../namesystem/image-content.ts';
+import { fromRedundancy, lengthOf, pathOf, redundancyOf, walk } from '../namesystem/inode.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
 import { NO_QUOTA } from '../namesystem/quotas.ts';
 
@@ -28,12 +23,7 @@ export function snapshotsIn(ns: Namesystem): Snapshots {
 }
 
 function entryOf(inode: INode): SnapshotEntry {
-  const { id, mtime } = inode;
-  const isFile = inode.kind === 'file';
-  return {
-    inode: { id, path: pathOf(inode), mtime, permissions: permissionsOf(inode), isFile },
-    file: isFile ? fileOf(inode) : null,
-  };
+  return { inode: inodeRecord(inode), file: inode.kind === 'file' ? fileOf(inode) : null };
 }
 
 function fileOf(file: INodeFile): SnapshotEntry['file'] {
@@ -42,8 +32,7 @@ function fileOf(file: INodeFile): SnapshotEntry['file'] {
   const blocks = file.blocks.map(plainBlock);
   const last = blocks.pop();
   // The last block can have grown since.
-  const before = blocks.reduce((sum, { bytes }) => sum + bytes, 0);
-  if (last) blocks.push({ ...last, bytes: lengthOf(file) - before });
+  if (last) blocks.push({ ...last, bytes: lengthOf(file) - sizeOf(blocks) });
   return { atime, replication, blockSize, blocks, writer: null };
 }
 
@@ -52,11 +41,10 @@ export function readSnapshots(ns: Namesystem, directories: Snapshots): void {
     const directory = ns.dir.directory(path);
     ns.dir.snapshots.allow(directory);
     for (const { name, entries } of snapshots) {
-      const known = new Map<string, INodeDirectory>([
-        [pathOf(directory.snapshots!), directory.snapshots!],
-      ]);
+      const all = directory.snapshots!;
+      const known = new Map([[pathOf(all), all]]);
       for (const entry of entries) addEntry(ns, known, entry);
-      ns.dir.snapshots.hold(directory.snapshots!.children.get(name)!);
+      ns.dir.snapshots.hold(all.children.get(name)!);
     }
   }
 }
@@ -78,7 +66,7 @@ function addEntry(
         ...fromRedundancy(file.replication),
         blocks: [],
         writer: null,
-        frozenLength: sizeOf(file),
+        frozenLength: sizeOf(file.blocks),
       }
     : { kind: 'directory', ...fields, quota: NO_QUOTA, children: new Map() };
   parent.children.set(added.name, added);
@@ -86,12 +74,12 @@ function addEntry(
   else for (const block of file!.blocks) added.blocks.push(shared(ns, block, added));
 }
 
-function sizeOf({ blocks }: NonNullable<SnapshotEntry['file']>): number {
+function sizeOf(blocks: readonly Block[]): number {
   return blocks.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-/** The block of the current file, if it is still there. */
-function shared(ns: Namesystem, block: Parameters<typeof newBlock>[0], file: INodeFile) {
+/** Returns the block that the namespace already has, or adds one that only snapshots use. */
+function shared(ns: Namesystem, block: Block, file: INodeFile): BlockInfo {
   const current = ns.blocks.ofFile(block.id);
   if (current) return current;
   const own = newBlock(block, file);

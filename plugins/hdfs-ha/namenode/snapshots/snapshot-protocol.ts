@@ -1,37 +1,20 @@
 /** `FSDirSnapshotOp`: the snapshot methods of `ClientProtocol`. */
 
-import { JavaException, type Served } from '../../../hadoop-common/api.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
+import { JavaException } from '../../../hadoop-common/api.ts';
 import type { INodeDirectory } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import { pathOf } from '../namesystem/inode.ts';
-import type { Namesystem } from '../namesystem/namesystem.ts';
+import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
 import { DOT_SNAPSHOT, isName } from '../namesystem/path.ts';
 import { checkOwner, checkSuperuser } from '../namesystem/permission-checker.ts';
-import {
-  createSnapshot,
-  deleteSnapshot,
-  renameSnapshot,
-  snapshotPath,
-} from './snapshot-changes.ts';
+import { createSnapshot, deleteSnapshot, renameSnapshot } from './snapshot-changes.ts';
 import { snapshotDiff } from './snapshot-diff.ts';
 
 /** `dfs.namenode.snapshot.max.limit` */
 const QUOTA = 65_536;
 
-type Methods = Pick<
-  ClientProtocol,
-  | 'allowSnapshot'
-  | 'disallowSnapshot'
-  | 'createSnapshot'
-  | 'deleteSnapshot'
-  | 'renameSnapshot'
-  | 'getSnapshottableDirListing'
-  | 'getSnapshotDiffReport'
->;
-
-export function serveSnapshots(ns: Namesystem): Served<Methods> {
+export function serveSnapshots(ns: Namesystem) {
   const { snapshots } = ns.dir;
   return {
     async allowSnapshot({ src }, call) {
@@ -71,10 +54,10 @@ export function serveSnapshots(ns: Namesystem): Served<Methods> {
           const text = `there is already a snapshot with the same name "${chosen}".`;
           throw refused(`Failed to add snapshot: ${text}`);
         }
-        const mtime = ns.wall;
-        createSnapshot(ns, { path: src, name: chosen, mtime });
-        ns.logEdit({ op: 'OP_CREATE_SNAPSHOT', path: src, name: chosen, mtime, ...rpcIds(call) });
-        return snapshotPath({ path: src, name: chosen });
+        const fields = { path: src, name: chosen, mtime: ns.wall, ...rpcIds(call) };
+        const path = createSnapshot(ns, fields);
+        ns.logEdit({ op: 'OP_CREATE_SNAPSHOT', ...fields });
+        return path;
       });
     },
     async deleteSnapshot({ src, name }, call) {
@@ -84,9 +67,9 @@ export function serveSnapshots(ns: Namesystem): Served<Methods> {
           const text = `Cannot delete snapshot ${name} from path ${src}`;
           throw refused(`${text}: the snapshot does not exist.`);
         }
-        const mtime = ns.wall;
-        deleteSnapshot(ns, { path: src, name, mtime });
-        ns.logEdit({ op: 'OP_DELETE_SNAPSHOT', path: src, name, mtime, ...rpcIds(call) });
+        const fields = { path: src, name, mtime: ns.wall, ...rpcIds(call) };
+        deleteSnapshot(ns, fields);
+        ns.logEdit({ op: 'OP_DELETE_SNAPSHOT', ...fields });
       });
       return null;
     },
@@ -102,9 +85,9 @@ export function serveSnapshots(ns: Namesystem): Served<Methods> {
         if (children.has(newName)) {
           throw refused(`The snapshot ${newName} already exists for directory ${src}`);
         }
-        const renamed = { path: src, oldName, newName, mtime: ns.wall };
-        renameSnapshot(ns, renamed);
-        ns.logEdit({ op: 'OP_RENAME_SNAPSHOT', ...renamed, ...rpcIds(call) });
+        const fields = { path: src, oldName, newName, mtime: ns.wall, ...rpcIds(call) };
+        renameSnapshot(ns, fields);
+        ns.logEdit({ op: 'OP_RENAME_SNAPSHOT', ...fields });
       });
       return null;
     },
@@ -133,15 +116,13 @@ export function serveSnapshots(ns: Namesystem): Served<Methods> {
         }
         const names = [...directory.snapshots.children.keys()];
         const [first, second] = [from, to].map((name) => stateOf(directory, name));
-        // Later snapshots were added later, and the current state is the last.
+        // `names` is in order of creation, and the current state is the newest.
         const age = (name: string) => (name === '' ? names.length : names.indexOf(name));
-        const isReversed = age(from) > age(to);
-        return isReversed
-          ? snapshotDiff(second!, first!, true)
-          : snapshotDiff(first!, second!, false);
+        if (age(from) > age(to)) return snapshotDiff(second!, first!, true);
+        return snapshotDiff(first!, second!, false);
       });
     },
-  };
+  } satisfies ClientMethods;
 }
 
 /** @param name empty for the current state */

@@ -1,6 +1,6 @@
 /**
- * `SnapshotManager`: directories that can have snapshots, and the snapshots. One is a frozen copy of the
- * tree, found below `.snapshot`. It shares blocks with the tree and keeps them from being deleted.
+ * `SnapshotManager`: the snapshottable directories. A snapshot is a frozen copy of a tree below
+ * `.snapshot`. It shares blocks with the tree and keeps them from being deleted.
  */
 
 import type { BlockInfo, INode, INodeDirectory, INodeFile } from '../blocks/block-info.ts';
@@ -43,14 +43,11 @@ export class Snapshots {
     this.hold(copy);
   }
 
-  /** Called for a new snapshot, with the files that an image has. */
+  /** Registers the files of a new or loaded snapshot as holders of their blocks. */
   hold(snapshot: INode): void {
     for (const file of filesOf(snapshot)) {
-      for (const { id } of file.blocks) {
-        const known = this.holders.get(id);
-        if (known) known.add(file);
-        else this.holders.set(id, new Set([file]));
-      }
+      for (const { id } of file.blocks)
+        this.holders.set(id, (this.holders.get(id) ?? new Set()).add(file));
     }
   }
 
@@ -77,7 +74,7 @@ export class Snapshots {
     for (const snapshot of inOrder) children.set(snapshot.name, snapshot);
   }
 
-  /** A block of a deleted file goes to a snapshot that has it, if there is one. */
+  /** Gives the block of a deleted file to a snapshot that contains it. False if there is none. */
   takeOver(block: BlockInfo): boolean {
     const [holder] = this.holders.get(block.id) ?? [];
     if (!holder) {
@@ -107,8 +104,13 @@ function frozen(inode: INode, name: string, parent: INodeDirectory): INode {
     const length = lengthOf(inode);
     return { ...inode, parent, blocks: [...inode.blocks], writer: null, frozenLength: length };
   }
-  const copy: INodeDirectory = { ...inode, name, parent, children: new Map() };
-  copy.snapshots = undefined;
+  const copy: INodeDirectory = {
+    ...inode,
+    name,
+    parent,
+    children: new Map(),
+    snapshots: undefined,
+  };
   for (const child of inode.children.values()) {
     copy.children.set(child.name, frozen(child, child.name, copy));
   }

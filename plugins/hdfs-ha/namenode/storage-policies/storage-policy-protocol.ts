@@ -1,9 +1,8 @@
 /** `FSDirAttrOp.setStoragePolicy` and related methods of `ClientProtocol`. */
 
-import { JAVA, JavaException, type RpcCall, type Served } from '../../../hadoop-common/api.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
+import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
+import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import {
-  HOT,
   policyById,
   policyText,
   STORAGE_POLICIES,
@@ -11,27 +10,17 @@ import {
 } from '../../protocols/storage-policy.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
-import { storagePolicyId } from '../namesystem/inode.ts';
-import type { Namesystem } from '../namesystem/namesystem.ts';
+import { storagePolicyOf } from '../namesystem/inode.ts';
+import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
 import { checkAccess } from '../namesystem/permission-checker.ts';
-
-type Methods = Pick<
-  ClientProtocol,
-  | 'getStoragePolicies'
-  | 'getStoragePolicy'
-  | 'satisfyStoragePolicy'
-  | 'setStoragePolicy'
-  | 'unsetStoragePolicy'
->;
 
 const LAZY_PERSIST = 15;
 
-export function serveStoragePolicies(ns: Namesystem): Served<Methods> {
-  const change = async (method: string, src: string, call: RpcCall, policy: number) => {
-    const verb = method === 'setStoragePolicy' ? 'set' : 'unset';
-    await ns.mutate(method, `Cannot ${verb} storage policy for ${src}`, () => {
+export function serveStoragePolicies(ns: Namesystem) {
+  const change = async (verb: 'set' | 'unset', src: string, call: RpcCall, policy: number) => {
+    await ns.mutate(`${verb}StoragePolicy`, `Cannot ${verb} storage policy for ${src}`, () => {
       checkAccess(ns, call, src, { self: 'WRITE' });
-      const inode = existing(ns, src);
+      const inode = ns.dir.existing(src);
       if (inode.kind === 'file' && policy !== 0) checkChangeable(inode, policyById(policy)!);
       setStoragePolicy(inode, policy);
       ns.logEdit({ op: 'OP_SET_STORAGE_POLICY', path: src, policy });
@@ -46,18 +35,15 @@ export function serveStoragePolicies(ns: Namesystem): Served<Methods> {
     async getStoragePolicy({ src }, call) {
       return ns.read('getStoragePolicy', () => {
         checkAccess(ns, call, src, { self: 'READ' });
-        return policyById(storagePolicyId(existing(ns, src))) ?? HOT;
+        return storagePolicyOf(ns.dir.existing(src));
       });
     },
     async setStoragePolicy({ src, policy: name }, call) {
-      const policy = STORAGE_POLICIES.find(
-        (storagePolicy) => storagePolicy.name === name.toUpperCase(),
-      );
-      if (policy) return change('setStoragePolicy', src, call, policy.id);
-      const text = `Cannot find a block policy with the name ${name}`;
-      throw new JavaException(HDFS.illegalArgument, text);
+      const policy = STORAGE_POLICIES.find((candidate) => candidate.name === name.toUpperCase());
+      if (policy) return change('set', src, call, policy.id);
+      throw hadoopIllegalArgument(`Cannot find a block policy with the name ${name}`);
     },
-    unsetStoragePolicy: ({ src }, call) => change('unsetStoragePolicy', src, call, 0),
+    unsetStoragePolicy: ({ src }, call) => change('unset', src, call, 0),
     async satisfyStoragePolicy() {
       ns.checkOperation('WRITE');
       const why =
@@ -65,7 +51,7 @@ export function serveStoragePolicies(ns: Namesystem): Served<Methods> {
       const hint = 'Seek for an admin help to enable it or use Mover tool.';
       throw new JavaException(HDFS.unsupportedAction, `${why} ${hint}`);
     },
-  };
+  } satisfies ClientMethods;
 }
 
 /** @param policy 0 for none */
@@ -73,21 +59,13 @@ export function setStoragePolicy(inode: INode, policy: number): void {
   inode.storagePolicy = policy === 0 ? undefined : policy;
 }
 
-/** Replicas in memory are made when a file is written. @throws HadoopIllegalArgumentException */
+/** `LAZY_PERSIST` takes effect only while a file is first written. @throws HadoopIllegalArgumentException */
 function checkChangeable(inode: INode, policy: StoragePolicy): void {
-  const refuse = (text: string) => {
-    throw new JavaException(HDFS.illegalArgument, text);
-  };
   if (policy.id === LAZY_PERSIST) {
-    refuse(`Policy ${policyText(policy)} cannot be set after file creation.`);
+    throw hadoopIllegalArgument(`Policy ${policyText(policy)} cannot be set after file creation.`);
   }
-  if (inode.storagePolicy === LAZY_PERSIST) {
-    refuse('Existing policy LAZY_PERSIST cannot be changed after file creation.');
-  }
-}
-
-function existing(ns: Namesystem, src: string): INode {
-  const inode = ns.dir.lookup(src);
-  if (inode) return inode;
-  throw new JavaException(JAVA.fileNotFound, `File/Directory does not exist: ${src}`);
+  if (inode.storagePolicy !== LAZY_PERSIST) return;
+  throw hadoopIllegalArgument(
+    'Existing policy LAZY_PERSIST cannot be changed after file creation.',
+  );
 }

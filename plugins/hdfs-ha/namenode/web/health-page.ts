@@ -30,14 +30,14 @@ export function healthPage(parts: NameNodeParts): string {
 }
 
 function summary({ namesystem }: NameNodeParts): string {
-  const { blocks, dir, inSafeMode, safeModeTip } = namesystem;
+  const { blocks, dir, safeMode } = namesystem;
   const { capacity, used, remaining, ...stats } = statistics(namesystem);
   const dead = blocks.datanodes.report('DEAD').length;
   const other = Math.max(0, capacity - used - remaining);
   const share = (bytes: number) =>
     `${size(bytes)} (${((100 * bytes) / Math.max(1, capacity)).toFixed(2)}%)`;
   const rows = tableRows([
-    ['Safe mode', inSafeMode ? safeModeTip : 'off'],
+    ['Safe mode', safeMode.on ? safeMode.tip : 'off'],
     ['Files and directories', dir.size],
     ['Blocks', blocks.total],
     ['Configured Capacity', size(capacity)],

@@ -34,7 +34,7 @@ export function nameNodeInfo(parts: NameNodeParts) {
     Free: remaining,
     Total: capacity,
     ProvidedCapacity: 0,
-    Safemode: namesystem.inSafeMode ? `Safe mode is ON. ${namesystem.safeModeTip}` : '',
+    Safemode: namesystem.inSafeMode ? `Safe mode is ON. ${namesystem.safeMode.tip}` : '',
     NonDfsUsedSpace: Math.max(0, capacity - used - remaining),
     PercentUsed: percentOf(used, capacity, 100),
     BlockPoolUsedSpace: poolUsed,

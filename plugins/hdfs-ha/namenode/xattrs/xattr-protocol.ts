@@ -1,20 +1,22 @@
 /** `FSDirXAttrOp`: the methods of `ClientProtocol` for extended attributes. */
 
-import { JAVA, JavaException, type RpcCall, type Served } from '../../../hadoop-common/api.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
+import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import type { XAttr, XAttrSetFlag } from '../../protocols/xattr.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
-import type { Namesystem } from '../namesystem/namesystem.ts';
-import { checkAccess, checkOwner, isSuperuser } from '../namesystem/permission-checker.ts';
-
-type Methods = Pick<ClientProtocol, 'getXAttrs' | 'listXAttrs' | 'removeXAttr' | 'setXAttr'>;
+import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
+import {
+  checkAccess,
+  checkOwner,
+  isSuperuser,
+  refuse,
+  STICKY,
+} from '../namesystem/permission-checker.ts';
 
 const UNREADABLE = 'security.hdfs.unreadable.by.superuser';
-const STICKY = 0o1000;
 
-export function serveXAttrs(ns: Namesystem): Served<Methods> {
+export function serveXAttrs(ns: Namesystem) {
   return {
     async setXAttr({ src, xattr, flags }, call) {
       checkEnabled(ns);
@@ -62,7 +64,7 @@ export function serveXAttrs(ns: Namesystem): Served<Methods> {
         return visibleXAttrs(ns, call, existing(ns, src)).map(({ name }) => name);
       });
     },
-  };
+  } satisfies ClientMethods;
 }
 
 /** @throws AccessControlException if a superuser reads a file that is marked as unreadable for them */
@@ -72,7 +74,7 @@ export function checkReadable(ns: Namesystem, call: RpcCall, { xattrs = [] }: IN
   refuse(`Access is denied for ${call.user} ${why}`);
 }
 
-/** The new ones come first, and replace those with the same names. */
+/** Returns the inode's attributes with `xattrs` in front, replacing any of the same name. */
 export function withXAttrs(inode: INode, xattrs: readonly XAttr[]): readonly XAttr[] {
   const names = new Set(xattrs.map(({ name }) => name));
   return [...xattrs, ...(inode.xattrs ?? []).filter(({ name }) => !names.has(name))];
@@ -136,13 +138,10 @@ function changeable(ns: Namesystem, call: RpcCall, src: string, { name }: XAttr)
 
 /** @throws AccessControlException for an attribute in a namespace that the caller may not use */
 function checkName(ns: Namesystem, call: RpcCall, { name, value }: XAttr): void {
-  if (isVisible(ns, call, name)) {
-    if (name === UNREADABLE && value !== '') {
-      refuse(`Attempt to set a value for '${name}'. Values are not allowed for this xattr.`);
-    }
-    return;
+  if (!isVisible(ns, call, name)) refuse(`User doesn't have permission for xattr: ${name}`);
+  if (name === UNREADABLE && value !== '') {
+    refuse(`Attempt to set a value for '${name}'. Values are not allowed for this xattr.`);
   }
-  refuse(`User doesn't have permission for xattr: ${name}`);
 }
 
 function isVisible(ns: Namesystem, call: RpcCall, name: string): boolean {
@@ -155,9 +154,7 @@ function visibleXAttrs(ns: Namesystem, call: RpcCall, { xattrs = [] }: INode) {
 }
 
 function existing(ns: Namesystem, src: string): INode {
-  const inode = ns.dir.lookup(src);
-  if (inode) return inode;
-  throw new JavaException(JAVA.fileNotFound, `cannot find ${src}`);
+  return ns.dir.existing(src, `cannot find ${src}`);
 }
 
 function checkSize(ns: Namesystem, { name, value }: XAttr): void {
@@ -174,8 +171,4 @@ function checkEnabled(ns: Namesystem): void {
   const why =
     'Support for XAttrs has been disabled by setting dfs.namenode.xattrs.enabled to false.';
   throw new JavaException(JAVA.io, `The XAttr operation has been rejected.  ${why}`);
-}
-
-function refuse(message: string): never {
-  throw new JavaException(JAVA.accessControl, message);
 }

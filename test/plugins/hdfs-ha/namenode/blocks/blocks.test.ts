@@ -94,9 +94,9 @@ test('a standby in safe mode counts the blocks of the edits that it reads', () =
     standby.start();
     written.push(await write(active, '/c', [datanode!], 1));
     standby.tail(active);
-    expect(standby.ns.safeModeTip).toContain('of total blocks 3.');
+    expect(standby.ns.safeMode.tip).toContain('of total blocks 3.');
     await datanode!.join(standby, written);
-    expect(standby.ns.safeModeTip).toContain('The reported blocks 3 has reached');
+    expect(standby.ns.safeMode.tip).toContain('The reported blocks 3 has reached');
     await sys.sleep(31_000);
     expect(standby.ns.inSafeMode).toBe(false);
   }));
@@ -113,8 +113,8 @@ test('safe mode that was entered by hand or for low resources ends only by hand'
 It was turned on manually. Use "hdfs dfsadmin -safemode leave" to turn safe mode off. NamenodeHostName:m1`,
     );
     expect(await safeMode('SAFEMODE_LEAVE')).toBe(false);
-    node.ns.enterSafeMode(true);
-    expect(node.ns.safeModeTip).toMatch(/^Resources are low on NN\./);
+    node.ns.safeMode.enter(true);
+    expect(node.ns.safeMode.tip).toMatch(/^Resources are low on NN\./);
     expect(await safeMode('SAFEMODE_LEAVE')).toBe(false);
     expect(await mkdir(node, '/d')).toBe(true);
   }));
@@ -123,7 +123,7 @@ It was turned on manually. Use "hdfs dfsadmin -safemode leave" to turn safe mode
 async function steppedDown(sys: System): Promise<boolean> {
   const node = new Node(sys, 'active');
   node.start();
-  node.ns.enterSafeMode(true);
+  node.ns.safeMode.enter(true);
   node.stopActiveWork();
   node.state = 'standby';
   node.ns.startStandbyServices();
