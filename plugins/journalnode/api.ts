@@ -1,10 +1,6 @@
 /** The API of `journalnode`: edit log files, and access to a quorum of journals. */
 
-export type { JournalUri } from './client/journal-uri.ts';
-export {
-  QuorumJournalManager,
-  type QuorumJournalOptions,
-} from './client/quorum-journal-manager.ts';
+export { QuorumJournalManager } from './client/quorum-journal-manager.ts';
 export * from './edits/edit-log-file.ts';
 export * from './edits/edit-log-header.ts';
 export * from './edits/edit-record-codec.ts';
@@ -16,3 +12,5 @@ export * from './edits/segment-scan.ts';
 export { SegmentWriter } from './edits/segment-writer.ts';
 export { journalKeys } from './keys.ts';
 export * from './protocol.ts';
+export { checkDownload, transferOptions } from './server/journal-files.ts';
+export { writeAtomically } from './server/persistent-long-file.ts';

@@ -1,4 +1,4 @@
-/** Trace events of the namesystem. The digest of a mutation consists of those of its edits. */
+/** Trace events of the namesystem. The digest of a mutation is the concatenation of its edits' digests. */
 
 import { type EventDefinition, t } from '../../../core/plugin/index.ts';
 

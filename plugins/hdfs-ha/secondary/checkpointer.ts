@@ -11,7 +11,12 @@ import {
   JavaException,
   type Remote,
 } from '../../hadoop-common/api.ts';
-import { finalizedName, type NamespaceInfo, type RemoteEditLog } from '../../journalnode/api.ts';
+import {
+  finalizedName,
+  type NamespaceInfo,
+  type RemoteEditLog,
+  writeAtomically,
+} from '../../journalnode/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
 import { loadEdits } from '../namenode/image/edits-loader.ts';
 import { observeFiles } from '../namenode/image/list-files.ts';
@@ -34,10 +39,10 @@ export class Checkpointer {
   private readonly node: NodeConf;
   private readonly namenode: Remote<NamenodeProtocol>;
   private core: NameNodeCore;
-  /** An image has been loaded into the namespace, or a part of one. */
+  /** True once the namespace has been loaded, even partly. */
   private isUsed = false;
   private lastCheckpointMs = 0;
-  /** In a row. After one, the namespace is loaded anew. */
+  /** Consecutive failed merges. After a failure, the namespace is loaded again. */
   private mergeErrors = 0;
 
   constructor(
@@ -62,10 +67,8 @@ export class Checkpointer {
     await this.core.image.storage.openForCheckpoints();
     const seconds = Math.floor(conf.read(hdfsKeys['dfs.namenode.checkpoint.period']) / 1_000);
     const txns = conf.read(hdfsKeys['dfs.namenode.checkpoint.txns']);
-    log.info(
-      SECONDARY_LOGGER,
-      `Checkpoint Period   :${seconds} secs (${Math.floor(seconds / 60)} min)`,
-    );
+    const period = `${seconds} secs (${Math.floor(seconds / 60)} min)`;
+    log.info(SECONDARY_LOGGER, `Checkpoint Period   :${period}`);
     log.info(SECONDARY_LOGGER, `Log Size Trigger    :${txns} txns`);
   }
 
@@ -98,7 +101,7 @@ export class Checkpointer {
 
   /** Rolls the NameNode's log, builds an image up to there, and uploads it. @throws JavaException */
   private async checkpoint(): Promise<void> {
-    const { sys, conf, log } = this.process;
+    const { sys, log } = this.process;
     const signature = await this.namenode.rollEditLog({});
     checkSameCluster(signature, this.core.image.storage.storedInfo ?? signature);
     const isNew = await this.takeImage(signature);
@@ -120,8 +123,7 @@ export class Checkpointer {
     }
     observeFiles(namesystem, signature.namespaceId, txid);
     const bytes = sys.disk.read(image.storage.imagePath(image.storage.imageDirs[0]!, txid));
-    const to = this.node.http;
-    await uploadImage(sys, log, conf, { to, txid, info: signature, image: bytes });
+    await uploadImage(this.core, { http: this.node.http, info: signature }, txid, bytes);
     log.warn(SECONDARY_LOGGER, `Checkpoint done. New Image Size: ${bytes.length}`);
   }
 
@@ -133,20 +135,15 @@ export class Checkpointer {
     image.editLog.openForRead();
     if (isNew) await image.load(namesystem, { toAtLeastTxId: txid });
     else {
-      const streams = await image.editLog.selectInputStreams({
-        fromTxId: namesystem.lastAppliedTxId + 1,
-        toAtLeastTxId: txid,
-        inProgressOk: false,
-        onlyDurableTxns: false,
-      });
+      const streams = await image.editLog.selectFinalized(namesystem.lastAppliedTxId + 1, txid);
       await loadEdits(sys, log, namesystem, streams);
     }
     await image.saveImage(namesystem, txid);
   }
 
-  /** Downloads the image of the NameNode if it is not the one made here. @returns whether it was */
+  /** Downloads the NameNode's image unless it is the last one made here. Returns whether it did. */
   private async takeImage(signature: CheckpointSignature): Promise<boolean> {
-    const { sys, conf, log } = this.process;
+    const { sys, log } = this.process;
     const { mostRecentCheckpointTxId: txid } = signature;
     const isIntact = this.isUsed && this.mergeErrors === 0;
     if (isIntact && this.core.image.storage.mostRecentCheckpoint.txid === txid) {
@@ -158,8 +155,12 @@ export class Checkpointer {
     this.isUsed = false;
     const { storage } = this.core.image;
     await storage.adopt(signature);
-    const request = { from: this.node.http, txid, info: signature, forStandby: false };
-    const bytes = await downloadImage(sys, log, conf, request);
+    const bytes = await downloadImage(
+      this.core,
+      { http: this.node.http, info: signature },
+      txid,
+      false,
+    );
     await storage.inEveryImageDir(async (dir) => {
       sys.disk.write(storage.checkpointPath(dir, txid), bytes);
       await this.core.image.placeCheckpoint(dir, txid, md5Of(bytes));
@@ -168,15 +169,15 @@ export class Checkpointer {
   }
 
   private async takeEdits(info: CheckpointSignature, edits: RemoteEditLog): Promise<void> {
-    const { sys, conf, log } = this.process;
+    const { sys } = this.process;
     const { startTxId, endTxId } = edits;
     const { storage } = this.core.image;
     const paths = storage.dirs.map(
       (dir) => `${NNStorage.current(dir)}/${finalizedName(startTxId, endTxId)}`,
     );
     if (paths.every((path) => sys.disk.exists(path))) return;
-    const bytes = await downloadEdits(sys, log, conf, { from: this.node.http, info, edits });
-    for (const path of paths) await storage.writeAtomically(path, bytes);
+    const bytes = await downloadEdits(this.core, { http: this.node.http, info }, edits);
+    for (const path of paths) await writeAtomically(sys, path, bytes);
   }
 }
 

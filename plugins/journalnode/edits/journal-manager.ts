@@ -1,7 +1,5 @@
 /** `JournalManager`: stores edits, as `FileJournalManager` (local) or `QuorumJournalManager`. */
 
-import type { NamespaceInfo } from '../protocol.ts';
-
 export interface EditRecord {
   /** `FSEditLogOpCodes` */
   readonly opcode: number;
@@ -14,7 +12,7 @@ export interface EditRecord {
 export interface EditLogOutputStream {
   /** For logs. */
   readonly name: string;
-  /** For web pages; without it, the name says enough. */
+  /** A description for web pages. Default: `name`. */
   report?(): string;
   /** Waits until the records are durable. @throws JavaException */
   append(records: readonly EditRecord[]): Promise<void>;
@@ -33,22 +31,21 @@ export interface EditLogInputStream {
   read(): Promise<readonly EditRecord[]>;
 }
 
+export interface EditSelection {
+  readonly fromTxId: number;
+  readonly inProgressOk: boolean;
+  readonly onlyDurableTxns: boolean;
+}
+
 export interface JournalManager {
   /** For logs: `FileJournalManager(root=…)`, `QJM to [192.168.0.2:8485, …]`. */
   toString(): string;
-  format(nsInfo: NamespaceInfo, force: boolean): Promise<void>;
-  hasSomeData(): Promise<boolean>;
   /** Makes this the only writer and recovers the last segment on all journals. */
   recoverUnfinalizedSegments(): Promise<void>;
   startLogSegment(txid: number, layoutVersion: number): Promise<EditLogOutputStream>;
   finalizeLogSegment(firstTxId: number, lastTxId: number): Promise<void>;
   /** All segments with transactions from `fromTxId` on, in order. */
-  selectInputStreams(options: {
-    readonly fromTxId: number;
-    readonly inProgressOk: boolean;
-    readonly onlyDurableTxns: boolean;
-  }): Promise<readonly EditLogInputStream[]>;
+  selectInputStreams(selection: EditSelection): Promise<readonly EditLogInputStream[]>;
   purgeLogsOlderThan(minTxIdToKeep: number): Promise<void>;
-  discardSegments(startTxId: number): Promise<void>;
   close(): Promise<void>;
 }

@@ -2,6 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import {
+  type Configuration,
   type HttpOptions,
   type HttpRequest,
   type HttpResponse,
@@ -9,20 +10,15 @@ import {
   JavaException,
 } from '../../hadoop-common/api.ts';
 import { listEditLogs } from '../edits/edit-log-file.ts';
+import { journalKeys } from '../keys.ts';
+import type { NamespaceInfo } from '../protocol.ts';
 import type { JNStorage } from './jn-storage.ts';
 
 export const JOURNAL_PATH = '/getJournal';
 
-/** `HttpGetFailedException` */
-const GET_FAILED = 'org.apache.hadoop.hdfs.server.common.HttpGetFailedException';
-
-export interface SegmentQuery {
+export interface SegmentQuery extends Omit<NamespaceInfo, 'blockPoolId'> {
   readonly journalId: string;
   readonly segmentTxId: number;
-  readonly namespaceId: number;
-  readonly clusterId: string;
-  readonly cTime: number;
-  readonly layoutVersion: number;
   readonly inProgressOk: boolean;
 }
 
@@ -51,16 +47,34 @@ export function serveSegment(sys: System, storage: JNStorage, request: HttpReque
   return { status: 200, body: sys.disk.read(file.path) };
 }
 
+/** Uses the value of `timeoutKey` as the time-out for both connecting and reading. */
+export function transferOptions(
+  conf: Configuration,
+  timeoutKey: 'dfs.image.transfer.timeout' | 'dfs.edit.log.transfer.timeout',
+): HttpOptions {
+  const timeoutMs = conf.read(journalKeys[timeoutKey]);
+  return { connectTimeoutMs: timeoutMs, readTimeoutMs: timeoutMs, timeoutKey };
+}
+
 /** @throws JavaException */
 export async function fetchSegment(
   sys: System,
   url: string,
   options: HttpOptions,
 ): Promise<Uint8Array> {
-  const { status, reason, body } = await httpGet(sys, url, options);
-  if (status === 200) return body;
+  const response = await httpGet(sys, url, options);
+  checkDownload(url, response);
+  return response.body;
+}
+
+/** @throws JavaException HttpGetFailedException */
+export function checkDownload(
+  url: string,
+  { status, reason }: Pick<HttpResponse, 'status' | 'reason'>,
+): void {
+  if (status === 200) return;
   throw new JavaException(
-    GET_FAILED,
+    'org.apache.hadoop.hdfs.server.common.HttpGetFailedException',
     `Image transfer servlet at ${url} failed with status code ${status}\nResponse message:\n${reason}`,
   );
 }

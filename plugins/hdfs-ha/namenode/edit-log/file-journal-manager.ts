@@ -13,6 +13,7 @@ import {
   type EditLogInputStream,
   type EditLogOutputStream,
   type EditRecord,
+  type EditSelection,
   encodeRecords,
   finalizedName,
   INVALID_TXID,
@@ -34,13 +35,6 @@ export class FileJournalManager implements JournalManager {
 
   toString(): string {
     return `FileJournalManager(root=${this.root})`;
-  }
-
-  /** Nothing to do: the directory is formatted with its storage. */
-  async format(): Promise<void> {}
-
-  async hasSomeData(): Promise<boolean> {
-    return false;
   }
 
   /** Finalizes segments left open by an earlier process at their last complete transaction. */
@@ -78,11 +72,10 @@ export class FileJournalManager implements JournalManager {
     }
   }
 
-  async selectInputStreams(options: {
-    readonly fromTxId: number;
-    readonly inProgressOk: boolean;
-  }): Promise<readonly EditLogInputStream[]> {
-    const { fromTxId, inProgressOk } = options;
+  async selectInputStreams({
+    fromTxId,
+    inProgressOk,
+  }: EditSelection): Promise<readonly EditLogInputStream[]> {
     return this.files().flatMap((file) => {
       const lastTxId = file.inProgress ? scanEditLog(this.sys, file).lastTxId : file.lastTxId;
       if ((file.inProgress && !inProgressOk) || lastTxId < fromTxId) return [];
@@ -93,15 +86,8 @@ export class FileJournalManager implements JournalManager {
   async purgeLogsOlderThan(minTxIdToKeep: number): Promise<void> {
     this.log.info(LOGGER, `Purging logs older than ${minTxIdToKeep}`);
     for (const file of this.files()) {
-      if (file.firstTxId < minTxIdToKeep && !file.inProgress && file.lastTxId < minTxIdToKeep) {
-        this.sys.disk.remove(file.path);
-      }
-    }
-  }
-
-  async discardSegments(startTxId: number): Promise<void> {
-    for (const { firstTxId, path } of this.files()) {
-      if (firstTxId >= startTxId) await this.sys.disk.rename(path, `${path}.trash`);
+      const isOld = file.firstTxId < minTxIdToKeep && file.lastTxId < minTxIdToKeep;
+      if (isOld && !file.inProgress) this.sys.disk.remove(file.path);
     }
   }
 
@@ -126,22 +112,19 @@ export class FileJournalManager implements JournalManager {
   }
 
   private async recover(file: EditLogFile): Promise<void> {
-    if (this.sys.disk.stat(file.path).size === 0) {
-      this.log.info(LOGGER, `Deleting zero-length edit log file ${file.path}`);
-      this.sys.disk.remove(file.path);
-      return;
+    const { log, sys } = this;
+    const { path } = file;
+    if (sys.disk.stat(path).size === 0) {
+      log.info(LOGGER, `Deleting zero-length edit log file ${path}`);
+      return sys.disk.remove(path);
     }
-    const scan = scanEditLog(this.sys, file);
-    if (scan.hasCorruptHeader) {
-      await this.sys.disk.rename(file.path, `${file.path}.corrupt`);
-    } else if (scan.lastTxId === INVALID_TXID) {
-      this.log.info(
-        LOGGER,
-        `Moving aside edit log file that seems to have zero transactions ${file.path}`,
-      );
-      await this.sys.disk.rename(file.path, `${file.path}.empty`);
+    const scan = scanEditLog(sys, file);
+    if (scan.hasCorruptHeader) await sys.disk.rename(path, `${path}.corrupt`);
+    else if (scan.lastTxId === INVALID_TXID) {
+      log.info(LOGGER, `Moving aside edit log file that seems to have zero transactions ${path}`);
+      await sys.disk.rename(path, `${path}.empty`);
     } else {
-      if (scan.torn) this.sys.disk.truncate(file.path, scan.validLength);
+      if (scan.torn) sys.disk.truncate(path, scan.validLength);
       await this.finalizeLogSegment(file.firstTxId, scan.lastTxId);
     }
   }

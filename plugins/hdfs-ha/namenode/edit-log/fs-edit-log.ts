@@ -1,7 +1,7 @@
 /**
- * The edit log of a NameNode numbers the transactions, and writes them to the journals in batches.
- * One batch is under way at a time; what is logged meanwhile makes the next. A segment begins and
- * ends with a transaction of its own. A NameNode that cannot sync ends.
+ * The edit log of a NameNode numbers the transactions, and writes them to the journals, one batch at a
+ * time. Edits logged during a write form the next batch. A segment begins and ends with a marker
+ * transaction. A NameNode that cannot sync exits.
  */
 
 import type { System } from '../../../../core/plugin/index.ts';
@@ -9,6 +9,7 @@ import { exceptionOf, JAVA, JavaException, type Logger } from '../../../hadoop-c
 import {
   type EditLogInputStream,
   type EditRecord,
+  type EditSelection,
   LAYOUT_VERSION,
   QuorumJournalManager,
 } from '../../../journalnode/api.ts';
@@ -31,7 +32,7 @@ export class FSEditLog {
   lastWrittenTxId = 0;
   /** The current segment, or the last one. */
   segment = { first: 0, isOpen: false, batched: 0, syncs: 0, syncMs: 0 };
-  /** Since the start. The edits of other NameNodes before a batch count as batched. */
+  /** Totals since the start. As in Hadoop, edits of earlier active NameNodes count as batched. */
   readonly totals = { transactions: 0, batched: 0, syncs: 0 };
   private use: { readonly mode: 'read' | 'write'; readonly set: JournalSet } | undefined;
   private waiting: EditRecord[] = [];
@@ -63,7 +64,7 @@ export class FSEditLog {
     return manager instanceof QuorumJournalManager ? manager : undefined;
   }
 
-  /** Of the writer in a quorum journal; 0 before recovery. */
+  /** This writer's epoch in the quorum journal; 0 before recovery. */
   get epoch(): number {
     return this.quorum?.epoch ?? 0;
   }
@@ -86,11 +87,8 @@ export class FSEditLog {
   async continueAfter(lastTxId: number): Promise<void> {
     this.lastWrittenTxId = lastTxId;
     const fromTxId = lastTxId + 1;
-    const [unread] = await readJournals(this.set, {
-      fromTxId,
-      inProgressOk: true,
-      onlyDurableTxns: false,
-    });
+    const selection = { fromTxId, inProgressOk: true, onlyDurableTxns: false };
+    const [unread] = await readJournals(this.set, selection);
     if (!unread) return this.startSegment();
     const text = `Cannot start writing at txid ${fromTxId} when there is a stream available for read: ${unread.name}`;
     throw new JavaException(JAVA.illegalState, text);
@@ -156,7 +154,7 @@ export class FSEditLog {
       `Number of transactions: ${last - first + 1} Total time for transactions(ms): 0 Number of transactions batched in Syncs: ${segment.batched} Number of syncs: ${segment.syncs} SyncTimes(ms): ${Math.round(segment.syncMs)} `,
     );
     segment.isOpen = false;
-    // If too few journals are left, the next segment ends the process.
+    // If too few journals are left, the process exits when it starts the next segment.
     await exceptionOf(() =>
       this.inEach(`finalize log segment ${first}, ${last}`, (journal) => {
         const isOwed = journal.segment && !isMutantOn(this.sys, 'roll-without-finalize');
@@ -174,23 +172,27 @@ export class FSEditLog {
     return this.segment.first;
   }
 
-  /** Transactions from `fromTxId` on. @throws JavaException for a gap up to `toAtLeastTxId` */
-  async selectInputStreams(wanted: {
-    readonly fromTxId: number;
-    readonly toAtLeastTxId: number;
-    readonly inProgressOk: boolean;
-    readonly onlyDurableTxns: boolean;
-  }): Promise<readonly EditLogInputStream[]> {
+  /** The finalized segments from `fromTxId` on. @throws JavaException for a gap up to `toAtLeastTxId` */
+  selectFinalized(fromTxId: number, toAtLeastTxId = 0): Promise<readonly EditLogInputStream[]> {
+    const selection = { fromTxId, inProgressOk: false, onlyDurableTxns: false };
+    return this.selectInputStreams(selection, toAtLeastTxId);
+  }
+
+  /** @throws JavaException for a gap up to `toAtLeastTxId` */
+  async selectInputStreams(
+    wanted: EditSelection,
+    toAtLeastTxId = 0,
+  ): Promise<readonly EditLogInputStream[]> {
     const streams = await readJournals(this.set, wanted);
-    // Nobody knows yet where an open segment will end.
+    // The end of an open segment is not known yet.
     const missing = streams.reduce((next, { firstTxId, lastTxId, isInProgress }) => {
       if (firstTxId > next) return next;
       return Math.max(next, isInProgress ? Number.POSITIVE_INFINITY : lastTxId + 1);
     }, wanted.fromTxId);
-    if (missing > wanted.toAtLeastTxId) return streams;
+    if (missing > toAtLeastTxId) return streams;
     throw new JavaException(
       JAVA.io,
-      `Gap in transactions. Expected to be able to read up until at least txid ${wanted.toAtLeastTxId} but unable to find any edit logs containing txid ${missing}`,
+      `Gap in transactions. Expected to be able to read up until at least txid ${toAtLeastTxId} but unable to find any edit logs containing txid ${missing}`,
     );
   }
 

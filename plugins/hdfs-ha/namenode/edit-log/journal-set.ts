@@ -1,7 +1,7 @@
 /**
- * All journals of a NameNode. What is done to the edit log is done to each of them in turn. If a
- * required journal fails, the process ends. Any other one sits out until the next segment, as long
- * as `dfs.namenode.edits.dir.minimum` of them remain.
+ * All journals of a NameNode. Each operation on the edit log runs on each of them in turn. If a
+ * required journal fails, the process exits. Any other journal is disabled until the next segment,
+ * as long as `dfs.namenode.edits.dir.minimum` journals remain.
  */
 
 import {
@@ -15,6 +15,7 @@ import {
   chainStreams,
   type EditLogInputStream,
   type EditLogOutputStream,
+  type EditSelection,
   type JournalManager,
 } from '../../../journalnode/api.ts';
 
@@ -36,7 +37,7 @@ export interface JournalSet {
   readonly log: Logger;
 }
 
-/** @param what for the log. @throws JavaException if too few journals are left */
+/** @param what names the operation in the log. @throws JavaException if too few journals are left */
 export async function inEachJournal(
   { journals, minimum, terminate, log }: JournalSet,
   what: string,
@@ -67,10 +68,10 @@ export async function inEachJournal(
   throw new JavaException(JAVA.io, `${what} failed for too many journals`);
 }
 
-/** What the journals that answer have, with the copies of a segment as one stream. */
+/** Returns the segments of all journals that respond. Copies of a segment form one stream. */
 export async function readJournals(
   { journals, log }: JournalSet,
-  selection: Parameters<JournalManager['selectInputStreams']>[0],
+  selection: EditSelection,
 ): Promise<readonly EditLogInputStream[]> {
   const copies: EditLogInputStream[] = [];
   for (const journal of journals) {

@@ -1,4 +1,4 @@
-/** The journals of a NameNode for each use. A writer has the shared one first; a standby reads only that. */
+/** Builds the journal sets of a NameNode. A writer lists the shared journal first; a standby reads only it. */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import {
@@ -23,7 +23,7 @@ export interface JournalsOptions {
   readonly namespaceInfo: () => NamespaceInfo;
 }
 
-/** Looks the JournalNodes up anew at every change of state. @throws JavaException */
+/** Resolves the names of the JournalNodes again on each call. @throws JavaException */
 export function sharedJournal(
   options: Omit<JournalsOptions, 'terminate'>,
 ): QuorumJournalManager | undefined {

@@ -1,4 +1,4 @@
-/** For `fsck`: counts and describes what is wrong with the blocks of a file. */
+/** For `fsck`: counts and describes the problems in the blocks of a file. */
 
 import { blockIdText, extendedName } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
@@ -19,7 +19,7 @@ export class BlockChecks {
     private readonly result: FsckResult,
   ) {}
 
-  /** A group is missing if what is left of it cannot restore the rest. */
+  /** A group is missing if too few internal blocks are left to restore the others. */
   isMissing({ block, corrupt, locations, striped }: LocatedBlock): boolean {
     if (!striped) return locations.length === 0 && !corrupt;
     const group = this.namesystem.blocks.ofFile(block.id);

@@ -1,11 +1,10 @@
 /** `NamenodeFsck.Result`: the counters of a check and their report, for each kind of redundancy. */
 
 import { floatText } from '../../../../core/java/index.ts';
-import { share } from './share.ts';
 
 const STARS = `  ${'*'.repeat(32)}`;
 
-/** How the report calls things. */
+/** The labels of the report, which differ for replicated and erasure-coded blocks. */
 interface Words {
   readonly title: string;
   readonly blocks: string;
@@ -140,4 +139,9 @@ export class FsckResult {
   private of(count: number): string {
     return this.blocks > 0 ? `${count} ${share(count, this.blocks)}` : String(count);
   }
+}
+
+/** Formats a percentage: `(9.090909 %)`. */
+function share(part: number, whole: number): string {
+  return `(${floatText(Math.fround(part * 100) / Math.fround(whole))} %)`;
 }

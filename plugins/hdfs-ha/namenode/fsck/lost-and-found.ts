@@ -1,4 +1,4 @@
-/** `fsck -move`: saves what is left of a damaged file. */
+/** `fsck -move`: saves the readable blocks of a damaged file. */
 
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { DistributedFileSystem } from '../../client/distributed-file-system.ts';

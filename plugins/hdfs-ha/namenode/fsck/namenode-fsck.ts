@@ -20,7 +20,7 @@ import type { BlockManager } from '../blocks/block-manager.ts';
 import { BlockChecks } from './block-checks.ts';
 import { ERASURE_CODED, FsckResult, REPLICATED } from './fsck-result.ts';
 import { saveRemains } from './lost-and-found.ts';
-import { blockLine, describeBlock, type Options } from './replicas.ts';
+import { blockLine, describeBlock } from './replicas.ts';
 import { StoragePolicySummary } from './storage-policy-summary.ts';
 
 export interface CheckedNamesystem {
@@ -42,7 +42,8 @@ export async function serveFsck(
 
 class NamenodeFsck {
   private readonly call: RpcCall;
-  private readonly options: Options;
+  private readonly options: HttpRequest['query'];
+  private readonly protocol: Served<ClientProtocol>;
   private dirs = 0;
   private readonly replicated: FsckResult;
   private readonly striped: FsckResult;
@@ -55,26 +56,27 @@ class NamenodeFsck {
   constructor(
     private readonly sys: System,
     private readonly namesystem: CheckedNamesystem,
-    private readonly request: HttpRequest,
+    request: HttpRequest,
   ) {
     this.replicated = new FsckResult(REPLICATED, namesystem.minReplication);
     this.striped = new FsckResult(ERASURE_CODED, namesystem.minReplication);
+    this.protocol = namesystem.clientProtocol;
     this.options = request.query;
     const user = request.query.get('ugi') ?? 'root';
     this.call = { user, address: request.address, clientId: '', callId: -1, retryCount: 0 };
   }
 
   async run(): Promise<string> {
-    const path = this.request.query.get('path') ?? '/';
+    const path = this.options.get('path') ?? '/';
     const began = this.sys.clock.monotonic();
     const date = () => javaDate(this.sys.clock.wall());
-    const ids = this.request.query.get('blockId');
-    if (ids !== null && ids !== undefined) return this.blocksById(ids, date());
+    const ids = this.options.get('blockId');
+    if (ids !== undefined) return this.blocksById(ids, date());
     if (!this.options.has('listcorruptfileblocks')) {
       this.out += `FSCK started by ${this.call.user} (auth:SIMPLE) from /${this.call.address} for path ${path} at ${date()}\n\n`;
     }
     try {
-      const status = await this.namesystem.clientProtocol.getFileInfo({ src: path }, this.call);
+      const status = await this.protocol.getFileInfo({ src: path }, this.call);
       if (!status) return `${this.out}\n\nFsck on path '${path}' does not exist`;
       if (this.options.has('includeSnapshots')) await this.findSnapshots();
       await this.check(path, status);
@@ -92,20 +94,16 @@ class NamenodeFsck {
 
   private blocksById(ids: string, date: string): string {
     const { user, address } = this.call;
-    const answers = ids
-      .trim()
-      .split(' ')
-      .map((id) =>
-        id.includes('blk_')
-          ? `\n${describeBlock(this.namesystem.blocks, id)}`
-          : `Incorrect blockId format: ${id}\n`,
-      );
+    const answer = (id: string) =>
+      id.includes('blk_')
+        ? `\n${describeBlock(this.namesystem.blocks, id)}`
+        : `Incorrect blockId format: ${id}\n`;
+    const answers = ids.trim().split(' ').map(answer);
     return `FSCK started by ${user} (auth:SIMPLE) from /${address} at ${date}\n${answers.join('')}`;
   }
 
   private async findSnapshots(): Promise<void> {
-    const { clientProtocol } = this.namesystem;
-    const found = await clientProtocol.getSnapshottableDirListing({}, this.call);
+    const found = await this.protocol.getSnapshottableDirListing({}, this.call);
     for (const { path } of found) this.snapshottable.add(path);
   }
 
@@ -120,9 +118,8 @@ class NamenodeFsck {
   }
 
   private async summary(): Promise<string> {
-    const { clientProtocol } = this.namesystem;
-    const nodes = await clientProtocol.getDatanodeReport({ type: 'LIVE' }, this.call);
-    const { replication } = await clientProtocol.getServerDefaults({}, this.call);
+    const nodes = await this.protocol.getDatanodeReport({ type: 'LIVE' }, this.call);
+    const { replication } = await this.protocol.getServerDefaults({}, this.call);
     const lines = [
       `Status: ${this.health}`,
       ` Number of data-nodes:\t${nodes.length}`,
@@ -135,16 +132,11 @@ class NamenodeFsck {
 
   private async check(path: string, status: FileStatus): Promise<void> {
     if (!status.isDirectory) return this.checkFile(path, status);
-    if (this.snapshottable.has(path)) {
-      await this.check(childOf(path, '.snapshot'), { ...status, isDirectory: true });
-    }
+    if (this.snapshottable.has(path)) await this.check(childOf(path, '.snapshot'), status);
     if (this.options.has('files')) this.out += `${path} <dir>\n`;
     this.dirs++;
     for (let startAfter = ''; ; ) {
-      const page = await this.namesystem.clientProtocol.getListing(
-        { src: path, startAfter },
-        this.call,
-      );
+      const page = await this.protocol.getListing({ src: path, startAfter }, this.call);
       for (const child of page?.entries ?? []) await this.check(childOf(path, child.name), child);
       if (!page || page.remaining === 0) return;
       startAfter = page.entries.at(-1)?.name ?? '';
@@ -153,10 +145,8 @@ class NamenodeFsck {
 
   private async checkFile(path: string, status: FileStatus): Promise<void> {
     const result = this.resultOf(status);
-    const located = await this.namesystem.clientProtocol.getBlockLocations(
-      { src: path, offset: 0, length: Number.MAX_SAFE_INTEGER },
-      this.call,
-    );
+    const whole = { src: path, offset: 0, length: Number.MAX_SAFE_INTEGER };
+    const located = await this.protocol.getBlockLocations(whole, this.call);
     if (!located) return;
     const { blocks } = located;
     if (located.underConstruction && !this.options.has('openforwrite')) {
@@ -197,24 +187,24 @@ class NamenodeFsck {
     const corrupt = blocks.filter((block) => block.corrupt);
     const isUnder = blocks.map((block) => checks.check(block)).some(Boolean);
     this.out += checks.text;
-    if (missing.length + corrupt.length > 0) {
+    const state = [damage('MISSING', missing), damage('CORRUPT', corrupt)].filter(Boolean);
+    if (state.length > 0) {
       result.corruptFiles++;
-      this.damaged(path, missing, corrupt);
+      for (const { block } of [...missing, ...corrupt]) {
+        this.corrupt.push(`blk_${blockIdText(block.id)}\t${path}`);
+      }
+      if (!this.options.has('files') && !this.options.has('listcorruptfileblocks')) {
+        this.out += state.map((text) => `\n${path}: ${text}.`).join('');
+      }
       if (!underConstruction) await this.repair(path, status.permission, blocks);
     }
     if (!this.options.has('files')) return;
-    const state = [damage('MISSING', missing), damage('CORRUPT', corrupt)].filter(Boolean);
     if (state.length > 0) this.out += state.map((text) => ` ${text}\n`).join('');
     else if (!isUnder) this.out += ' OK\n';
     if (!this.options.has('blocks')) return;
+    const { namesystem, options } = this;
     const describe = (block: LocatedBlock) =>
-      blockLine(
-        this.namesystem.blocks,
-        this.options,
-        block,
-        all.indexOf(block),
-        block === unfinished,
-      );
+      blockLine(namesystem.blocks, options, block, all.indexOf(block), block === unfinished);
     this.out += `${blocks.map(describe).join('')}\n`;
     if (unfinished) this.out += `Under Construction Block:\n${describe(unfinished)}\n`;
   }
@@ -223,30 +213,14 @@ class NamenodeFsck {
     return ecPolicy ? this.striped : this.replicated;
   }
 
-  private damaged(
-    path: string,
-    missing: readonly LocatedBlock[],
-    corrupt: readonly LocatedBlock[],
-  ): void {
-    for (const { block } of [...missing, ...corrupt]) {
-      this.corrupt.push(`blk_${blockIdText(block.id)}\t${path}`);
-    }
-    if (!this.options.has('files') && !this.options.has('listcorruptfileblocks')) {
-      for (const text of [damage('MISSING', missing), damage('CORRUPT', corrupt)]) {
-        if (text) this.out += `\n${path}: ${text}.`;
-      }
-    }
-  }
-
   private async repair(
     path: string,
     permission: number,
     blocks: readonly LocatedBlock[],
   ): Promise<void> {
-    const { clientProtocol, fileSystem } = this.namesystem;
-    if (this.options.has('move')) await saveRemains(fileSystem(), path, permission, blocks);
-    if (this.options.has('delete'))
-      await clientProtocol.delete({ src: path, recursive: false }, this.call);
+    const { namesystem, options, protocol } = this;
+    if (options.has('move')) await saveRemains(namesystem.fileSystem(), path, permission, blocks);
+    if (options.has('delete')) await protocol.delete({ src: path, recursive: false }, this.call);
   }
 }
 

@@ -11,6 +11,7 @@ import {
 import type { DatanodeInfo, LocatedBlock } from '../../protocols/blocks.ts';
 import type { BlockInfo, DatanodeDescriptor, StorageInfo } from '../blocks/block-info.ts';
 import type { BlockManager } from '../blocks/block-manager.ts';
+import { partsOf } from '../blocks/striped-blocks.ts';
 import { pathOf } from '../namesystem/inode.ts';
 
 /** The query of the request: `locations`, `racks`, … */
@@ -56,7 +57,7 @@ function internal(id: number): string {
 function replicaDetails(blocks: BlockManager, id: number, withRacks: boolean): string[] {
   const whole = blocks.ofFile(id);
   if (!whole) return [];
-  return [...(whole.units?.blocks.values() ?? [whole])].flatMap((block) =>
+  return partsOf(whole).flatMap((block) =>
     [...block.storages].map((storage) => {
       const { node } = storage;
       const name = withRacks ? node.path : datanodeName(node.info(storage));

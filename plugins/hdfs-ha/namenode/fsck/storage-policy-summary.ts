@@ -1,4 +1,4 @@
-/** `StoragePolicySummary`: how many blocks have their replicas on the types that their policy wants. */
+/** `StoragePolicySummary`: counts the blocks whose storage types match their policy, and the others. */
 
 import {
   STORAGE_POLICIES,
@@ -30,7 +30,8 @@ export class StoragePolicySummary {
   toString(): string {
     const good: string[] = [];
     const bad: string[] = [];
-    for (const { types, specified, count } of this.byCount()) {
+    const byCount = [...this.combinations.values()].sort((a, b) => b.count - a.count);
+    for (const { types, specified, count } of byCount) {
       const actual = policyOf(types);
       const counts = STORAGE_TYPES.flatMap((type) => {
         const found = types.filter((candidate) => candidate === type).length;
@@ -46,10 +47,6 @@ export class StoragePolicySummary {
 Blocks satisfying the specified storage policy:
 Storage Policy                  # of blocks       % of blocks
 ${good.join('')}${bad.length === 0 ? ALL_GOOD : `${BAD}${bad.join('')}`}`;
-  }
-
-  private byCount(): readonly Combination[] {
-    return [...this.combinations.values()].sort((a, b) => b.count - a.count);
   }
 }
 

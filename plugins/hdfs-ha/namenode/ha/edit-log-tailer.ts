@@ -1,7 +1,7 @@
 /**
- * A standby reads the shared edits at intervals, which may grow while there are none. It reads only
- * finalized segments unless told otherwise, so after a long time without news it asks the active
- * NameNode to finalize its segment: once for each position that it has reached.
+ * A standby reads the shared edits at intervals, which may grow while there are none. By default it
+ * reads only finalized segments, so after a long time without edits it asks the active NameNode to
+ * roll its log, at most once for each txid that it has reached.
  */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
@@ -30,9 +30,9 @@ const LOGGER = 'ha.EditLogTailer';
 
 export class EditLogTailer {
   private readonly loop: DaemonLoop;
-  /** The first is asked for a roll; one that fails goes to the end. */
+  /** Rolls are requested from the first peer. A peer that fails moves to the end. */
   private readonly peers: RemoteNameNode[];
-  /** The proxy of the first peer. Only it remembers a new address of that peer. */
+  /** The proxy of the first peer. It is kept, because it remembers a changed address. */
   private active: Remote<NamenodeProtocol> | undefined;
   private newsMs: number;
   private lastRoll: Promise<unknown> | undefined;
@@ -53,34 +53,34 @@ export class EditLogTailer {
 
   async run(): Promise<void> {
     const { log, namesystem, node } = this.core;
-    const patienceMs = node.conf.read(hdfsKeys['dfs.ha.log-roll.period']);
+    const rollPeriodMs = node.conf.read(hdfsKeys['dfs.ha.log-roll.period']);
     const shortestMs = node.conf.read(hdfsKeys['dfs.ha.tail-edits.period']);
     const longestMs = node.conf.read(hdfsKeys['dfs.ha.tail-edits.period.backoff-max']);
     log.info(
       LOGGER,
-      patienceMs < 0
+      rollPeriodMs < 0
         ? 'Not going to trigger log rolls on active node because dfs.ha.log-roll.period is negative.'
-        : `Will roll logs on active node every ${Math.floor(patienceMs / 1_000)} seconds.`,
+        : `Will roll logs on active node every ${Math.floor(rollPeriodMs / 1_000)} seconds.`,
     );
-    const mayAsk = patienceMs >= 0 && this.peers.length > 0;
+    const mayAsk = rollPeriodMs >= 0 && this.peers.length > 0;
     let rolledAt: number | undefined;
     for (let pauseMs = shortestMs; this.loop.running; ) {
       const isIdle = (await this.readInTurn()) === 0;
       pauseMs = Math.max(shortestMs, isIdle ? Math.min(2 * pauseMs, longestMs) : 0);
       if (this.loop.running) await this.loop.sleep(pauseMs);
       const position = namesystem.lastAppliedTxId;
-      const isDue = mayAsk && this.sinceLastLoadMs > patienceMs && rolledAt !== position;
+      const isDue = mayAsk && this.sinceLastLoadMs > rollPeriodMs && rolledAt !== position;
       if (this.loop.running && isDue && (await this.askForRoll())) rolledAt = position;
     }
   }
 
-  /** It never stops in the middle of edits, because the caller holds the lock of the namesystem. */
+  /** Never interrupts the loading of edits, because the caller holds the lock of the namesystem. */
   async stop(): Promise<void> {
     this.loop.stop();
     if (hasBug(this.core.sys, BUGS, 'HDFS-4176')) await this.lastRoll;
   }
 
-  /** Before this NameNode writes. The caller holds the lock of the namesystem. */
+  /** Reads the remaining edits before this NameNode writes. The caller holds the lock of the namesystem. */
   async catchUp(): Promise<void> {
     // A lagging JournalNode may not know that the last segment is finalized, and would hide its
     // missing edits from a read of edits in progress.
@@ -119,20 +119,19 @@ export class EditLogTailer {
   /** Returns the number of edits. @throws JavaException if they cannot be applied */
   private async read(mayBeOpen: boolean): Promise<number> {
     const { sys, log, namesystem, node, image } = this.core;
-    const isRash = isMutantOn(sys, 'tail-undurable-edits');
+    const readsUndurable = isMutantOn(sys, 'tail-undurable-edits');
     const readsOpen = mayBeOpen && node.conf.read(hdfsKeys['dfs.ha.tail-edits.in-progress']);
     const streams = await image.editLog.selectInputStreams({
       fromTxId: namesystem.lastAppliedTxId + 1,
-      toAtLeastTxId: 0,
-      inProgressOk: readsOpen || isRash,
-      onlyDurableTxns: !isRash,
+      inProgressOk: readsOpen || readsUndurable,
+      onlyDurableTxns: !readsUndurable,
     });
     const count = await loadEdits(sys, log, namesystem, streams);
     if (count > 0) this.newsMs = sys.clock.monotonic();
     return count;
   }
 
-  /** Returns whether a segment was finalized in time. A late call goes on. */
+  /** Returns whether the roll finished in time. A call that is late is not cancelled. */
   private async askForRoll(): Promise<boolean> {
     const { sys, log, node } = this.core;
     log.info(LOGGER, 'Triggering log roll on remote NameNode');
@@ -142,11 +141,12 @@ export class EditLogTailer {
     await sys.sleep(limitMs, Promise.race([this.lastRoll, this.loop.stopped]));
     if (answers.length === 0) log.warn(LOGGER, `Unable to finish rolling edits in ${limitMs} ms`);
     else if (!answers[0]) {
-      const error = new JavaException(
-        JAVA.io,
-        'Cannot find any valid remote NN to service request!',
+      const text = 'Cannot find any valid remote NN to service request!';
+      log.warn(
+        LOGGER,
+        'Unable to trigger a roll of the active NN',
+        new JavaException(JAVA.io, text),
       );
-      log.warn(LOGGER, 'Unable to trigger a roll of the active NN', error);
     }
     return answers[0] ?? false;
   }
@@ -163,11 +163,8 @@ export class EditLogTailer {
       const error = await exceptionOf(() => other.rollEditLog({}));
       this.active = error ? undefined : other;
       if (!error) return true;
-      log.warn(
-        LOGGER,
-        `Exception from remote name node ${describePeer(sys, peer)}, try next.`,
-        error,
-      );
+      const text = `Exception from remote name node ${describePeer(sys, peer)}, try next.`;
+      log.warn(LOGGER, text, error);
       peers.push(peers.shift()!);
     }
     return false;

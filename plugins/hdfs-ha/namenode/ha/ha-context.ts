@@ -1,6 +1,6 @@
 /**
- * How a NameNode changes its state. The work of the old state stops and that of the new one starts
- * with the lock of the namesystem held; an error then ends the process.
+ * The state transitions of a NameNode. The services of the old state stop and the new services start
+ * under the lock of the namesystem. An error during a transition ends the process.
  */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
@@ -11,19 +11,20 @@ import { isMutantOn } from '../../mutants.ts';
 import { startActiveWork } from '../namesystem/active-work.ts';
 import { ActiveMonitors } from '../server/active-monitors.ts';
 import type { NameNodeCore } from '../server/core.ts';
-import { hasAvailableDiskSpace } from '../server/resource-checker.ts';
 import { checkOwnId } from '../startup/node-conf.ts';
 import { EditLogTailer } from './edit-log-tailer.ts';
 import { StandbyCheckpointer } from './standby-checkpointer.ts';
 
 const LOGGER = 'namenode.FSNamesystem';
 
+export type ServingState = Exclude<HAServiceState, 'initializing' | 'stopping'>;
+
 export class HAContext {
   /** `cpLock`: prevents loading edits while a checkpoint is saved. */
   private readonly checkpointLock: Lock;
   /** Wall-clock time of the last change on request; 0 before any. */
   lastTransitionMs = 0;
-  private current: HAServiceState = 'initializing';
+  state: HAServiceState = 'initializing';
   private tailer: EditLogTailer | undefined;
   private checkpointer: StandbyCheckpointer | undefined;
   private monitors: ActiveMonitors | undefined;
@@ -33,31 +34,21 @@ export class HAContext {
     this.checkpointLock = core.sys.lock('FSNamesystem.cpLock');
   }
 
-  get state(): HAServiceState {
-    return this.current;
-  }
-
   /** How long a standby has loaded no edits; 0 for an active NameNode. */
   get sinceLastLoadMs(): number {
     return this.tailer?.sinceLastLoadMs ?? 0;
   }
 
-  /** `FSNamesystem.nameNodeHasResourcesAvailable`, without a cached result. */
-  hasResources(): boolean {
-    const { sys, log, node } = this.core;
-    return hasAvailableDiskSpace(sys, log, node);
-  }
-
-  async enterFirst(next: 'active' | 'standby' | 'observer'): Promise<void> {
+  async enterFirst(next: ServingState): Promise<void> {
     await this.underLock(() => this.enter(next));
   }
 
   /** Leaves the current HA state and enters the next. */
-  async changeTo(next: 'active' | 'standby' | 'observer'): Promise<void> {
-    if (next === this.current) return;
+  async changeTo(next: ServingState): Promise<void> {
+    if (next === this.state) return;
     if (this.checkpointer) this.checkpointer.cancelled = 'About to leave standby state';
     await this.underLock(async () => {
-      if (this.current === 'active') await this.stopActiveServices();
+      if (this.state === 'active') await this.stopActiveServices();
       else await this.stopStandbyServices();
       await this.enter(next);
       this.lastTransitionMs = this.core.sys.clock.wall();
@@ -102,9 +93,9 @@ export class HAContext {
     }
   }
 
-  private async enter(next: 'active' | 'standby' | 'observer'): Promise<void> {
+  private async enter(next: ServingState): Promise<void> {
     const { sys, node, image, namesystem } = this.core;
-    this.current = next;
+    this.state = next;
     const nn = node.nameNodeId ?? '';
     if (next === 'active') {
       await this.startActiveServices();
@@ -112,7 +103,7 @@ export class HAContext {
       sys.state('active', epoch);
       sys.observe('became-active', { nn, epoch, txid: segment.first });
     } else {
-      this.startStandbyServices(next === 'observer');
+      this.startStandbyServices();
       sys.state(next);
       sys.observe('became-standby', { nn, state: next, txid: namesystem.lastAppliedTxId });
     }
@@ -138,12 +129,9 @@ export class HAContext {
     await editLog.continueAfter(next - 1);
     this.stopActiveWork = startActiveWork(namesystem);
     this.tailer = undefined;
-    this.monitors = new ActiveMonitors(this.core, {
-      hasResources: () => this.hasResources(),
-      roll: () => this.rollEditLog(),
-    });
+    this.monitors = new ActiveMonitors(this.core);
     void this.monitors.watchResources();
-    void this.monitors.rollLongLogs();
+    void this.monitors.rollLongLogs(() => this.rollEditLog());
   }
 
   private async stopActiveServices(): Promise<void> {
@@ -159,15 +147,15 @@ export class HAContext {
 
   // --- standby -----------------------------------------------------------------------------
 
-  private startStandbyServices(isObserver: boolean): void {
+  private startStandbyServices(): void {
     const { log, node, image, namesystem } = this.core;
-    log.info(LOGGER, `Starting services required for ${isObserver ? 'observer' : 'standby'} state`);
+    log.info(LOGGER, `Starting services required for ${this.state} state`);
     image.editLog.openForRead();
     namesystem.startStandbyServices();
     checkOwnId(node);
     this.tailer = new EditLogTailer(this.core, this.checkpointLock);
     void this.tailer.run();
-    if (!isObserver && node.conf.read(hdfsKeys['dfs.ha.standby.checkpoints'])) {
+    if (this.state === 'standby' && node.conf.read(hdfsKeys['dfs.ha.standby.checkpoints'])) {
       this.checkpointer = new StandbyCheckpointer(this.core, this.checkpointLock);
       void this.checkpointer.run();
     }
@@ -175,10 +163,8 @@ export class HAContext {
 
   private async stopStandbyServices(): Promise<void> {
     const { log, namesystem } = this.core;
-    log.info(
-      LOGGER,
-      `Stopping services started for ${this.current === 'observer' ? 'observer' : 'standby'} state`,
-    );
+    const state = this.state === 'observer' ? 'observer' : 'standby';
+    log.info(LOGGER, `Stopping services started for ${state} state`);
     this.checkpointer?.loop.stop();
     this.checkpointer = undefined;
     await this.tailer?.stop();

@@ -13,7 +13,8 @@ import {
 } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { NameNodeCore } from '../server/core.ts';
-import type { HAContext } from './ha-context.ts';
+import { hasAvailableDiskSpace } from '../server/resource-checker.ts';
+import type { HAContext, ServingState } from './ha-context.ts';
 
 export class HAService implements Served<HAServiceProtocol> {
   private readonly monitor: Lock;
@@ -28,49 +29,37 @@ export class HAService implements Served<HAServiceProtocol> {
   async monitorHealth(): Promise<null> {
     return withLock(this.monitor, async () => {
       if (!this.core.node.haEnabled) return null;
-      if (!this.context.hasResources()) {
+      if (!hasAvailableDiskSpace(this.core)) {
         throw new JavaException(JAVA.healthCheckFailed, 'The NameNode has no resources available');
       }
       if (this.mustLeaveSafeModeFirst) {
-        throw new JavaException(
-          JAVA.healthCheckFailed,
-          'The NameNode is configured to report UNHEALTHY to ZKFC in Safemode.',
-        );
+        const text = 'The NameNode is configured to report UNHEALTHY to ZKFC in Safemode.';
+        throw new JavaException(JAVA.healthCheckFailed, text);
       }
       return null;
     });
   }
 
-  async transitionToActive(params: { source: RequestSource }, call: RpcCall): Promise<null> {
-    this.checkHaStateChange(params.source, call);
-    return withLock(this.monitor, async () => {
-      this.checkHaEnabled();
-      this.refuse('observer', 'active');
-      if (this.mustLeaveSafeModeFirst) {
-        throw new JavaException(JAVA.serviceFailed, 'NameNode still not leave safemode');
-      }
-      await this.context.changeTo('active');
-      return null;
-    });
-  }
+  transitionToActive = this.transitionTo('active', 'observer');
+  transitionToStandby = this.transitionTo('standby');
+  transitionToObserver = this.transitionTo('observer', 'active');
 
-  async transitionToStandby(params: { source: RequestSource }, call: RpcCall): Promise<null> {
-    this.checkHaStateChange(params.source, call);
-    return withLock(this.monitor, async () => {
-      this.checkHaEnabled();
-      await this.context.changeTo('standby');
-      return null;
-    });
-  }
-
-  async transitionToObserver(params: { source: RequestSource }, call: RpcCall): Promise<null> {
-    this.checkHaStateChange(params.source, call);
-    return withLock(this.monitor, async () => {
-      this.checkHaEnabled();
-      this.refuse('active', 'observer');
-      await this.context.changeTo('observer');
-      return null;
-    });
+  private transitionTo(next: ServingState, forbiddenFrom?: ServingState) {
+    return async ({ source }: { source: RequestSource }, call: RpcCall): Promise<null> => {
+      this.checkHaStateChange(source, call);
+      return withLock(this.monitor, async () => {
+        this.checkHaEnabled();
+        if (this.context.state === forbiddenFrom) {
+          const text = `Cannot transition from '${forbiddenFrom}' to '${next}'`;
+          throw new JavaException(JAVA.serviceFailed, text);
+        }
+        if (next === 'active' && this.mustLeaveSafeModeFirst) {
+          throw new JavaException(JAVA.serviceFailed, 'NameNode still not leave safemode');
+        }
+        await this.context.changeTo(next);
+        return null;
+      });
+    };
   }
 
   async getServiceStatus(): Promise<HAServiceStatus> {
@@ -78,13 +67,12 @@ export class HAService implements Served<HAServiceProtocol> {
       this.checkHaEnabled();
       const { state } = this.context;
       const { namesystem } = this.core;
-      if (state === 'active') return { state, readyToBecomeActive: true };
-      if (state !== 'standby') {
-        const notReadyReason = `State is ${state}`;
-        return { state, readyToBecomeActive: false, notReadyReason };
-      }
-      if (!namesystem.inSafeMode) return { state, readyToBecomeActive: true };
-      const notReadyReason = `The NameNode is in safemode. ${namesystem.safeMode.tip}`;
+      const isReady = state === 'active' || (state === 'standby' && !namesystem.inSafeMode);
+      if (isReady) return { state, readyToBecomeActive: true };
+      const notReadyReason =
+        state === 'standby'
+          ? `The NameNode is in safemode. ${namesystem.safeMode.tip}`
+          : `State is ${state}`;
       return { state, readyToBecomeActive: false, notReadyReason };
     });
   }
@@ -121,10 +109,5 @@ export class HAService implements Served<HAServiceProtocol> {
   private checkHaEnabled(): void {
     if (this.core.node.haEnabled) return;
     throw new JavaException(JAVA.serviceFailed, 'HA for namenode is not enabled');
-  }
-
-  private refuse(from: 'active' | 'observer', to: 'active' | 'observer'): void {
-    if (this.context.state !== from) return;
-    throw new JavaException(JAVA.serviceFailed, `Cannot transition from '${from}' to '${to}'`);
   }
 }

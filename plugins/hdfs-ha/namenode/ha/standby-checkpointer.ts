@@ -1,7 +1,7 @@
 /**
  * A standby saves an image when enough edits or enough time have passed, and offers it to the other
- * NameNodes. One that refused the last offer is left alone until it has had no image from here for a
- * quiet period. A failover cancels the checkpoint at its next step.
+ * NameNodes. A peer that refused an image gets no new one until a quiet period after the last image
+ * that it accepted. A failover cancels the checkpoint at its next step.
  */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
@@ -47,9 +47,9 @@ export class StandbyCheckpointer implements Canceler {
     const everyMs = node.conf.read(hdfsKeys['dfs.namenode.checkpoint.check.period']);
     for (let doneMs = sys.clock.monotonic(); this.loop.running; ) {
       await this.loop.sleep(everyMs);
-      const occasion = this.loop.running && this.occasion(doneMs);
-      if (!occasion) continue;
-      this.say(`Triggering checkpoint because ${occasion}`);
+      const triggerReason = this.loop.running && this.occasion(doneMs);
+      if (!triggerReason) continue;
+      this.say(`Triggering checkpoint because ${triggerReason}`);
       if (this.cancelled) {
         this.say('But skipping this checkpoint since we are about to failover!');
         continue;
@@ -112,9 +112,9 @@ export class StandbyCheckpointer implements Canceler {
   }
 
   private async offer(peer: RemoteNameNode, txid: number, bytes: Uint8Array) {
-    const { image, log, node, sys } = this.core;
-    const request = { to: peer.http, txid, info: image.storage.namespaceInfo, image: bytes };
-    const result = await resultOrException(() => uploadImage(sys, log, node.conf, request));
+    const { image, node, sys } = this.core;
+    const to = { http: peer.http, info: image.storage.namespaceInfo };
+    const result = await resultOrException(() => uploadImage(this.core, to, txid, bytes));
     if (result instanceof JavaException) return result;
     if (result === 'SUCCESS') this.acceptedMs.set(peer, sys.clock.monotonic());
     else {

@@ -63,9 +63,7 @@ async function recordsOf(stream: EditLogInputStream): ReturnType<EditLogInputStr
     return await stream.read();
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
-    throw new JavaException(
-      EDIT_LOG_INPUT,
-      `Error reading edit log stream ${stream.name}: ${error.message}`,
-    );
+    const text = `Error reading edit log stream ${stream.name}: ${error.message}`;
+    throw new JavaException(EDIT_LOG_INPUT, text);
   }
 }

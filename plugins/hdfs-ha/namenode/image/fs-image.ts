@@ -7,7 +7,7 @@ import {
   JavaException,
   type Logger,
 } from '../../../hadoop-common/api.ts';
-import { type NamespaceInfo, paddedTxId } from '../../../journalnode/api.ts';
+import { type NamespaceInfo, paddedTxId, writeAtomically } from '../../../journalnode/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { FSEditLog } from '../edit-log/fs-edit-log.ts';
 import { readImage, writeImage } from '../namesystem/fs-image.ts';
@@ -15,10 +15,11 @@ import type { Namesystem } from '../namesystem/namesystem.ts';
 import type { NNStorage } from '../storage/nn-storage.ts';
 import { newNamespaceInfo } from '../storage/storage-info.ts';
 import { loadEdits } from './edits-loader.ts';
-import { md5Of, md5Text, storedMd5 } from './md5-file.ts';
+import { md5Of, storedMd5 } from './md5-file.ts';
 
 const LOGGER = 'namenode.FSImage';
 const PROTOBUF = 'namenode.FSImageFormatProtobuf';
+const RETENTION = 'namenode.NNStorageRetentionManager';
 
 /** `SaveNamespaceCancelledException` */
 export const SAVE_CANCELLED =
@@ -30,25 +31,13 @@ export interface Canceler {
 }
 
 export class FSImage {
-  readonly storage: NNStorage;
-  readonly editLog: FSEditLog;
-  private readonly conf: Configuration;
-  private readonly log: Logger;
-
   constructor(
     private readonly sys: System,
-    options: {
-      readonly conf: Configuration;
-      readonly log: Logger;
-      readonly storage: NNStorage;
-      readonly editLog: FSEditLog;
-    },
-  ) {
-    this.conf = options.conf;
-    this.log = options.log;
-    this.storage = options.storage;
-    this.editLog = options.editLog;
-  }
+    private readonly conf: Configuration,
+    private readonly log: Logger,
+    readonly storage: NNStorage,
+    readonly editLog: FSEditLog,
+  ) {}
 
   /** `FSImage.format`: formats the directories for a new file system. */
   async format(clusterId: string): Promise<NamespaceInfo> {
@@ -65,15 +54,9 @@ export class FSImage {
   async load(namesystem: Namesystem, { toAtLeastTxId }: { toAtLeastTxId: number }): Promise<void> {
     const images = this.storage.images();
     const newest = images[0]?.txid;
-    if (newest === undefined) {
+    if (newest === undefined)
       throw new JavaException(JAVA.fileNotFound, 'No valid image files found');
-    }
-    const streams = await this.editLog.selectInputStreams({
-      fromTxId: newest + 1,
-      toAtLeastTxId,
-      inProgressOk: false,
-      onlyDurableTxns: false,
-    });
+    const streams = await this.editLog.selectFinalized(newest + 1, toAtLeastTxId);
     if (streams.length === 0) this.log.info(LOGGER, 'No edit log streams selected.');
     for (const stream of streams) {
       this.log.info(LOGGER, `Planning to load edit log stream: ${stream.name}`);
@@ -85,10 +68,8 @@ export class FSImage {
         'Failed to load FSImage file, see error(s) above for more info.',
       );
     }
-    this.storage.mostRecentCheckpoint = {
-      txid: newest,
-      wallMs: this.sys.disk.stat(candidates[0]!.path).modifiedMs,
-    };
+    const wallMs = this.sys.disk.stat(candidates[0]!.path).modifiedMs;
+    this.storage.mostRecentCheckpoint = { txid: newest, wallMs };
     await loadEdits(this.sys, this.log, namesystem, streams);
     this.editLog.lastWrittenTxId = namesystem.lastAppliedTxId;
   }
@@ -133,10 +114,8 @@ export class FSImage {
         this.sys.disk.remove(path);
         throw new JavaException(SAVE_CANCELLED, canceler.cancelled);
       }
-      this.log.info(
-        PROTOBUF,
-        `Image file ${path} of size ${image.length} bytes saved in 0 seconds .`,
-      );
+      const text = `Image file ${path} of size ${image.length} bytes saved in 0 seconds .`;
+      this.log.info(PROTOBUF, text);
     });
     await this.acceptCheckpoint(txid, digest);
     this.sys.observe('checkpoint', { txid, digest, from: this.sys.host.name });
@@ -149,47 +128,37 @@ export class FSImage {
     await this.purgeOldStorage();
   }
 
-  /** Renames a stored checkpoint to an image and writes its digest. @throws SystemError */
+  /** Writes a checkpoint's digest in the format of md5sum, and renames it to an image. @throws SystemError */
   async placeCheckpoint(dir: string, txid: number, digest: string): Promise<void> {
     const image = this.storage.imagePath(dir, txid);
-    const name = `fsimage_${paddedTxId(txid)}`;
-    await this.storage.writeAtomically(`${image}.md5`, md5Text(digest, name));
+    await writeAtomically(this.sys, `${image}.md5`, `${digest} *fsimage_${paddedTxId(txid)}\n`);
     await this.sys.disk.rename(this.storage.checkpointPath(dir, txid), image);
   }
 
   /** Deletes the images and edits beyond the configured retention. */
   async purgeOldStorage(): Promise<void> {
-    const txids = [...new Set(this.storage.images().map(({ txid }) => txid))];
-    const retained = txids.slice(
-      0,
-      this.conf.read(hdfsKeys['dfs.namenode.num.checkpoints.retained']),
-    );
+    const { conf, log, storage, sys } = this;
+    const txids = [...new Set(storage.images().map(({ txid }) => txid))];
+    const retained = txids.slice(0, conf.read(hdfsKeys['dfs.namenode.num.checkpoints.retained']));
     const oldest = retained.at(-1) ?? 0;
-    this.log.info(
-      'namenode.NNStorageRetentionManager',
-      `Going to retain ${retained.length} images with txid >= ${oldest}`,
-    );
-    for (const { path, txid } of this.storage.images()) {
+    log.info(RETENTION, `Going to retain ${retained.length} images with txid >= ${oldest}`);
+    for (const { path, txid } of storage.images()) {
       if (txid >= oldest) continue;
-      this.log.info(
-        'namenode.NNStorageRetentionManager',
-        `Purging old image FSImageFile(file=${path}, cpktTxId=${paddedTxId(txid)})`,
-      );
-      this.sys.disk.remove(path);
-      if (this.sys.disk.exists(`${path}.md5`)) this.sys.disk.remove(`${path}.md5`);
+      log.info(RETENTION, `Purging old image ${describeImage(path, txid)}`);
+      sys.disk.remove(path);
+      if (sys.disk.exists(`${path}.md5`)) sys.disk.remove(`${path}.md5`);
     }
-    const purgeBelow =
-      oldest + 1 - this.conf.read(hdfsKeys['dfs.namenode.num.extra.edits.retained']);
+    const purgeBelow = oldest + 1 - conf.read(hdfsKeys['dfs.namenode.num.extra.edits.retained']);
     if (purgeBelow > 0) await this.editLog.purgeLogsOlderThan(purgeBelow);
   }
 
   private loadImage(namesystem: Namesystem, path: string, txid: number): boolean {
-    const file = `FSImageFile(file=${path}, cpktTxId=${paddedTxId(txid)})`;
+    const file = describeImage(path, txid);
     this.log.info(LOGGER, `Planning to load image: ${file}`);
     const image = this.sys.disk.read(path);
     const expected = storedMd5(this.sys, path);
     const digest = md5Of(image);
-    if (expected === undefined || expected !== digest) {
+    if (expected !== digest) {
       const why =
         expected === undefined
           ? `No MD5 file found corresponding to image file ${path}`
@@ -204,4 +173,8 @@ export class FSImage {
     this.log.info(LOGGER, `Loaded image for txid ${txid} from ${path}`);
     return true;
   }
+}
+
+function describeImage(path: string, txid: number): string {
+  return `FSImageFile(file=${path}, cpktTxId=${paddedTxId(txid)})`;
 }

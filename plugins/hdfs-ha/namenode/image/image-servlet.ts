@@ -29,27 +29,16 @@ const GONE = 410;
 const EXPECTATION_FAILED = 417;
 
 export class ImageServlet {
-  private readonly log: Logger;
-  private readonly conf: Configuration;
-  private readonly image: FSImage;
-  private readonly state: () => HAServiceState;
   /** The txids of the images that are being received. */
   private readonly uploads = new Set<number>();
 
   constructor(
     private readonly sys: System,
-    options: {
-      readonly log: Logger;
-      readonly conf: Configuration;
-      readonly image: FSImage;
-      readonly state: () => HAServiceState;
-    },
-  ) {
-    this.log = options.log;
-    this.conf = options.conf;
-    this.image = options.image;
-    this.state = options.state;
-  }
+    private readonly log: Logger,
+    private readonly conf: Configuration,
+    private readonly image: FSImage,
+    private readonly state: () => HAServiceState,
+  ) {}
 
   handle(request: HttpRequest): HttpResponse | Promise<HttpResponse> {
     const mine = colonSeparated(this.image.storage.namespaceInfo);
@@ -94,9 +83,7 @@ export class ImageServlet {
 
   private async put({ query, body, address }: HttpRequest): Promise<HttpResponse> {
     const txid = Number(query.get('txid'));
-    const refusal = isMutantOn(this.sys, 'accept-any-image')
-      ? undefined
-      : this.refusal(txid, address);
+    const refusal = !isMutantOn(this.sys, 'accept-any-image') && this.refusal(txid, address);
     if (refusal) return refusal;
     this.uploads.add(txid);
     try {

@@ -1,4 +1,4 @@
-/** Tells the invariant `checkpoints-match` which files a namespace has at a transaction. */
+/** Traces a digest of a namespace's files at a transaction, for the invariant `checkpoints-match`. */
 
 import { encodeUtf8 } from '../../../../core/plugin/internal.ts';
 import { pathOf, walk } from '../namesystem/inode.ts';

@@ -7,11 +7,6 @@ export function md5Of(bytes: Uint8Array): string {
   return createHash('md5').update(bytes).digest('hex');
 }
 
-/** `<digest> *<name>`, the format of md5sum. */
-export function md5Text(digest: string, imageName: string): string {
-  return `${digest} *${imageName}\n`;
-}
-
 export function storedMd5(sys: System, imagePath: string): string | undefined {
   const path = `${imagePath}.md5`;
   return sys.disk.exists(path) ? /^([0-9a-f]{32}) /.exec(sys.disk.readText(path))?.[1] : undefined;

@@ -3,7 +3,6 @@
 import type { System } from '../../../../core/plugin/index.ts';
 import {
   type Configuration,
-  type HttpOptions,
   httpGet,
   httpPut,
   JAVA,
@@ -12,51 +11,40 @@ import {
   type NetAddress,
 } from '../../../hadoop-common/api.ts';
 import type { NamespaceInfo, RemoteEditLog } from '../../../journalnode/api.ts';
-import { paddedTxId } from '../../../journalnode/api.ts';
-import { hdfsKeys } from '../../keys/index.ts';
+import { checkDownload, paddedTxId, transferOptions } from '../../../journalnode/api.ts';
+import type { NameNodeCore } from '../server/core.ts';
 import { colonSeparated } from '../storage/storage-info.ts';
 
 const LOGGER = 'namenode.TransferFsImage';
 
-/** `TransferFsImage.TransferResult`, including the reasons for a refusal. */
-export type TransferResult =
-  | 'SUCCESS'
-  | 'AUTHENTICATION_FAILURE'
-  | 'NOT_ACTIVE_NAMENODE_FAILURE'
-  | 'OLD_TRANSACTION_ID_FAILURE'
-  | 'UNEXPECTED_FAILURE';
-
-const RESULTS: Readonly<Record<number, TransferResult>> = {
+/** `TransferFsImage.TransferResult` by HTTP status. Any other status is an error. */
+const RESULTS = {
   200: 'SUCCESS',
   403: 'AUTHENTICATION_FAILURE',
   409: 'OLD_TRANSACTION_ID_FAILURE',
   417: 'NOT_ACTIVE_NAMENODE_FAILURE',
-};
+} as const;
 
-function optionsOf(conf: Configuration): HttpOptions {
-  const timeoutMs = conf.read(hdfsKeys['dfs.image.transfer.timeout']);
-  return {
-    connectTimeoutMs: timeoutMs,
-    readTimeoutMs: timeoutMs,
-    timeoutKey: 'dfs.image.transfer.timeout',
-  };
+type TransferResult = (typeof RESULTS)[keyof typeof RESULTS];
+
+/** The web server of another NameNode, and the namespace that it must have. */
+interface Peer {
+  readonly http: NetAddress;
+  readonly info: NamespaceInfo;
 }
+
+const servletUrl = ({ host, port }: NetAddress) => `http://${host}:${port}/imagetransfer`;
 
 /** `downloadImageToStorage`: returns the image. @throws JavaException */
 export async function downloadImage(
-  sys: System,
-  log: Logger,
-  conf: Configuration,
-  request: {
-    readonly from: NetAddress;
-    readonly txid: number;
-    readonly info: NamespaceInfo;
-    readonly forStandby?: boolean;
-  },
+  core: NameNodeCore,
+  { http, info }: Peer,
+  txid: number,
+  forStandby: boolean,
 ): Promise<Uint8Array> {
-  const { from, txid, info, forStandby = true } = request;
-  const url = `http://${from.host}:${from.port}/imagetransfer?getimage=1&txid=${txid}&storageInfo=${colonSeparated(info)}&bootstrapstandby=${forStandby}`;
-  const { body } = await download(sys, log, conf, url);
+  const { sys, log, node } = core;
+  const url = `${servletUrl(http)}?getimage=1&txid=${txid}&storageInfo=${colonSeparated(info)}&bootstrapstandby=${forStandby}`;
+  const { body } = await download(sys, log, node.conf, url);
   log.info(LOGGER, `Downloaded file fsimage.ckpt_${paddedTxId(txid)} size ${body.length} bytes.`);
   return body;
 }
@@ -68,65 +56,45 @@ export async function downloadLatestImage(
   conf: Configuration,
   from: NetAddress,
 ): Promise<{ readonly url: string; readonly name: string; readonly image: Uint8Array }> {
-  const url = `http://${from.host}:${from.port}/imagetransfer?getimage=1&txid=latest`;
+  const url = `${servletUrl(from)}?getimage=1&txid=latest`;
   const { body, headers } = await download(sys, log, conf, url);
   return { url, name: headers.get('x-image-edits-name') ?? '', image: body };
 }
 
 /** `downloadEditsToStorage`: returns one segment. @throws JavaException */
 export async function downloadEdits(
-  sys: System,
-  log: Logger,
-  conf: Configuration,
-  request: {
-    readonly from: NetAddress;
-    readonly info: NamespaceInfo;
-    readonly edits: RemoteEditLog;
-  },
+  { sys, log, node }: NameNodeCore,
+  { http, info }: Peer,
+  { startTxId, endTxId }: RemoteEditLog,
 ): Promise<Uint8Array> {
-  const { from, info } = request;
-  const { startTxId, endTxId } = request.edits;
-  const url = `http://${from.host}:${from.port}/imagetransfer?getedit=1&startTxId=${startTxId}&endTxId=${endTxId}&storageInfo=${colonSeparated(info)}`;
-  const { body } = await download(sys, log, conf, url);
+  const url = `${servletUrl(http)}?getedit=1&startTxId=${startTxId}&endTxId=${endTxId}&storageInfo=${colonSeparated(info)}`;
+  const { body } = await download(sys, log, node.conf, url);
   const name = `edits_tmp_${paddedTxId(startTxId)}-${paddedTxId(endTxId)}_${paddedTxId(Math.floor(sys.clock.monotonic()))}`;
   log.info(LOGGER, `Downloaded file ${name} size 0 bytes.`);
   return body;
 }
 
-async function download(
-  sys: System,
-  log: Logger,
-  conf: Configuration,
-  url: string,
-): Promise<{ readonly body: Uint8Array; readonly headers: ReadonlyMap<string, string> }> {
+async function download(sys: System, log: Logger, conf: Configuration, url: string) {
   log.info(LOGGER, `Opening connection to ${url}`);
-  const { status, reason, body, headers } = await httpGet(sys, url, optionsOf(conf));
-  if (status === 200) return { body, headers };
-  throw new JavaException(
-    'org.apache.hadoop.hdfs.server.common.HttpGetFailedException',
-    `Image transfer servlet at ${url} failed with status code ${status}\nResponse message:\n${reason}`,
-  );
+  const response = await httpGet(sys, url, transferOptions(conf, 'dfs.image.transfer.timeout'));
+  checkDownload(url, response);
+  return response;
 }
 
 /** Sends an image to a NameNode. @throws JavaException if it is unreachable or fails */
 export async function uploadImage(
-  sys: System,
-  log: Logger,
-  conf: Configuration,
-  request: {
-    readonly to: NetAddress;
-    readonly txid: number;
-    readonly info: NamespaceInfo;
-    readonly image: Uint8Array;
-  },
+  { sys, log, node }: NameNodeCore,
+  { http, info }: Peer,
+  txid: number,
+  image: Uint8Array,
 ): Promise<TransferResult> {
-  const { to, txid, info, image } = request;
-  const base = `http://${to.host}:${to.port}`;
+  const base = `http://${http.host}:${http.port}`;
   const start = sys.clock.monotonic();
   const url = `${base}/imagetransfer?txid=${txid}&imageFile=IMAGE&File-Length=${image.length}&storageInfo=${colonSeparated(info)}`;
-  const { status, reason } = await httpPut(sys, url, image, optionsOf(conf));
-  const result = RESULTS[status] ?? 'UNEXPECTED_FAILURE';
-  if (result === 'UNEXPECTED_FAILURE') {
+  const options = transferOptions(node.conf, 'dfs.image.transfer.timeout');
+  const { status, reason } = await httpPut(sys, url, image, options);
+  const result = RESULTS[status as keyof typeof RESULTS];
+  if (!result) {
     throw new JavaException(
       JAVA.io,
       `Image uploading failed, status: ${status}, url: ${base}/imagetransfer, message: ${reason}`,

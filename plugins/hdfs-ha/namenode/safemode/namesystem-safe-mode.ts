@@ -15,7 +15,7 @@ const RESOURCES_LOW =
 export class NamesystemSafeMode {
   private manual = false;
   private resourcesLow = false;
-  /** Hadoop 3.3.6 would still be in safe mode. */
+  /** True if low resources were forgotten in a failover, after which Hadoop 3.3.6 stays in safe mode. */
   private hasForgotten = false;
 
   constructor(

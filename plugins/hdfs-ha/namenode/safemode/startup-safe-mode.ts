@@ -4,7 +4,7 @@
  * It waits for two goals: a share of the complete blocks has enough replicas, and enough DataNodes
  * are alive. Once both are reached it waits for the extension, and ends at the first full second
  * after it at which both still hold. Without blocks there is no extension. It never ends during a
- * transition to active. While it lasts, it logs where it stands at most every 20 seconds.
+ * transition to active. While it lasts, it logs its status at most every 20 seconds.
  */
 
 import type { System } from '../../../../core/plugin/index.ts';
@@ -20,12 +20,12 @@ export interface SafeModeHost {
   readonly settings: NamesystemSettings;
   readonly log: NamesystemLog;
   census(): { readonly datanodes: number; readonly racks: number; readonly lowBlocks: number };
-  /** Called when enough is known of the blocks to repair them. */
+  /** Called when enough blocks have been reported to start replication. */
   blocksKnown(): void;
   isInTransition(): boolean;
 }
 
-/** A condition of the end, with the sentence that tells of it. */
+/** A condition for leaving safe mode, and its sentence in the status. */
 interface Goal {
   readonly missing: number;
   readonly text: string;
@@ -54,7 +54,7 @@ export class StartupSafeMode {
     this.host.sys.observe('safe-mode', { on: true });
   }
 
-  /** The numbers of blocks with enough replicas, and of complete blocks, have changed by this. */
+  /** Adds to the number of blocks with enough replicas, and to the number of complete blocks. */
   count(safe: number, total = 0): void {
     if (!this.wait) return;
     this.wait.safe += safe;
@@ -62,7 +62,7 @@ export class StartupSafeMode {
     this.review();
   }
 
-  /** Called when anything has changed that it waits for. */
+  /** Checks the goals again. Call it after blocks or DataNodes have changed. */
   review(): void {
     const { wait, host } = this;
     if (!wait || host.isInTransition()) return;
@@ -82,7 +82,7 @@ export class StartupSafeMode {
     } else if (this.now >= this.quietUntilMs) this.announce('ON.');
   }
 
-  /** Its lines are logged at the end of a manual safe mode too. */
+  /** Also called at the end of a manual safe mode, which logs the same lines. */
   end(): void {
     const { log, sys } = this.host;
     const wasOn = this.on;
@@ -99,7 +99,7 @@ export class StartupSafeMode {
     if (wasOn) sys.observe('safe-mode', { on: false });
   }
 
-  /** Where it stands, and when it will end; empty when it is off. */
+  /** The status and the expected end of safe mode; empty when it is off. */
   get tip(): string {
     if (!this.wait) return '';
     const { endMs } = this.wait;
@@ -116,7 +116,7 @@ export class StartupSafeMode {
     return this.missingBlocks <= 0 && this.goals.every(({ missing }) => missing <= 0);
   }
 
-  /** The share is a Java float, and so is the product. */
+  /** Java computes the threshold and the product in single precision. */
   private get missingBlocks(): number {
     const { safe, total } = this.wait!;
     return (
@@ -125,7 +125,7 @@ export class StartupSafeMode {
   }
 
   private get goals(): readonly Goal[] {
-    const { safeModeThreshold, safeModeMinDatanodes: least } = this.host.settings;
+    const { safeModeThreshold, safeModeMinDatanodes: minimum } = this.host.settings;
     const { safe, total } = this.wait!;
     const goal = (subject: string, missing: number, needs: string, mark: string): Goal => ({
       missing,
@@ -138,13 +138,13 @@ export class StartupSafeMode {
       `additional ${missingBlocks} blocks`,
       `threshold ${Math.fround(safeModeThreshold).toFixed(4)} of total blocks ${total}`,
     );
-    if (least === 0) {
+    if (minimum === 0) {
       return [blocks, { missing: 0, text: 'The minimum number of live datanodes is not required' }];
     }
     const live = this.host.census().datanodes;
-    const more = `an additional ${least - live} live datanodes`;
+    const more = `an additional ${minimum - live} live datanodes`;
     const subject = `The number of live datanodes ${live}`;
-    return [blocks, goal(subject, least - live, more, `minimum number ${least}`)];
+    return [blocks, goal(subject, minimum - live, more, `minimum number ${minimum}`)];
   }
 
   private announce(news: string): void {

@@ -3,27 +3,21 @@
 import { DaemonLoop, ioException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { NameNodeCore } from './core.ts';
+import { hasAvailableDiskSpace } from './resource-checker.ts';
 
 const LOGGER = 'namenode.FSNamesystem';
 
 export class ActiveMonitors {
   private readonly loop: DaemonLoop;
-  private readonly hasResources: () => boolean;
-  private readonly roll: () => Promise<number>;
 
-  constructor(
-    private readonly core: NameNodeCore,
-    does: { readonly hasResources: () => boolean; readonly roll: () => Promise<number> },
-  ) {
+  constructor(private readonly core: NameNodeCore) {
     this.loop = new DaemonLoop(core.sys);
-    this.hasResources = does.hasResources;
-    this.roll = does.roll;
   }
 
   async watchResources(): Promise<void> {
     const { log, namesystem, node } = this.core;
     while (this.loop.running) {
-      if (!this.hasResources()) {
+      if (!hasAvailableDiskSpace(this.core)) {
         const text = namesystem.inSafeMode ? 'Already in safe mode.' : 'Entering safe mode.';
         log.warn(LOGGER, `NameNode low on available disk space. ${text}`);
         namesystem.safeMode.enter(true);
@@ -32,7 +26,7 @@ export class ActiveMonitors {
     }
   }
 
-  async rollLongLogs(): Promise<void> {
+  async rollLongLogs(roll: () => Promise<number>): Promise<void> {
     const { log, image, node } = this.core;
     const threshold = Math.trunc(
       node.conf.read(hdfsKeys['dfs.namenode.edit.log.autoroll.multiplier.threshold']) *
@@ -46,10 +40,9 @@ export class ActiveMonitors {
           `NameNode rolling its own edit log because number of edits in open segment exceeds threshold of ${threshold}`,
         );
         try {
-          await this.roll();
+          await roll();
         } catch (error) {
-          const thrown = ioException(error);
-          log.error(LOGGER, 'Swallowing exception in NameNodeEditLogRoller:', thrown);
+          log.error(LOGGER, 'Swallowing exception in NameNodeEditLogRoller:', ioException(error));
         }
       }
       await this.loop.sleep(

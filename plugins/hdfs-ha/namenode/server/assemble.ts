@@ -62,7 +62,7 @@ export function assemble(
     beforeSegment: () => storage.restoreRemovedDirs(),
     log,
   });
-  const image = new FSImage(sys, { conf: node.conf, log, storage, editLog });
+  const image = new FSImage(sys, node.conf, log, storage, editLog);
   const namesystem = new Namesystem(sys, readSettings(node.conf), {
     log,
     haEnabled: node.haEnabled,

@@ -1,14 +1,12 @@
 /** `NameNode.initialize`: starts HTTP server, namespace, RPC server and services, in this order. */
 
 import {
-  type Configuration,
   commonKeys,
   HA_SERVICE_PROTOCOL,
   type HAServiceProtocol,
   ioException,
   type NetAddress,
   RpcServer,
-  type Served,
   socketAddressText,
 } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
@@ -20,27 +18,29 @@ import {
   type ReconfigurationProtocol,
   serveReconfiguration,
 } from '../../reconfiguration.ts';
+import type { ServingState } from '../ha/ha-context.ts';
 import { HAService } from '../ha/ha-service.ts';
 import { serveClients } from '../namesystem/client-protocol.ts';
 import { serveDatanodes } from '../namesystem/datanode-protocol.ts';
 import { checkSuperuser } from '../namesystem/permission-checker.ts';
+import { observeStorageIds } from '../storage/storage-info.ts';
 import { startHttpServer } from '../web/name-node-http-server.ts';
 import { NAMENODE_LOGGER } from './assemble.ts';
-import { NamenodeProtocolServer } from './namenode-protocol-server.ts';
+import { serveNameNodes } from './namenode-protocol-server.ts';
 import type { NameNodeParts } from './parts.ts';
 import { nameNodeKeys } from './reconfigurable-keys.ts';
 
 const FSNAMESYSTEM = 'namenode.FSNamesystem';
 
 /** Returns when the NameNode is serving. @throws JavaException if it cannot start */
-export async function startNameNode(
-  parts: NameNodeParts,
-  first: 'active' | 'standby' | 'observer',
-): Promise<void> {
+export async function startNameNode(parts: NameNodeParts, first: ServingState): Promise<void> {
   const { core, context } = parts;
   const { log, node, namesystem } = core;
   core.sys.state('initializing');
-  sayWhoIsServed(core.log, node.conf, node.nameserviceId);
+  const uri = node.conf.read(commonKeys['fs.defaultFS']) ?? 'file:///';
+  log.info('namenode.NameNodeUtils', `fs.defaultFS is ${uri}`);
+  const service = node.nameserviceId ?? uri.replace('hdfs://', '');
+  log.info(NAMENODE_LOGGER, `Clients should use ${service} to access this namenode/service.`);
   startHttpServer(parts);
   try {
     await loadNamesystem(parts, first);
@@ -54,19 +54,8 @@ export async function startNameNode(
   await context.enterFirst(first);
 }
 
-function sayWhoIsServed(
-  log: NameNodeParts['core']['log'],
-  conf: Configuration,
-  nameserviceId: string | undefined,
-): void {
-  const uri = conf.read(commonKeys['fs.defaultFS']) ?? 'file:///';
-  log.info('namenode.NameNodeUtils', `fs.defaultFS is ${uri}`);
-  const service = nameserviceId ?? uri.replace('hdfs://', '');
-  log.info(NAMENODE_LOGGER, `Clients should use ${service} to access this namenode/service.`);
-}
-
 /** Opens the storage, and loads the image and the edits. */
-async function loadNamesystem({ core }: NameNodeParts, first: string): Promise<void> {
+async function loadNamesystem({ core }: NameNodeParts, first: ServingState): Promise<void> {
   const { sys, log, node, image, namesystem } = core;
   const { storage, editLog } = image;
   if (node.nameDirs.length === 1) {
@@ -87,8 +76,7 @@ async function loadNamesystem({ core }: NameNodeParts, first: string): Promise<v
   else editLog.openForRead();
   const toAtLeastTxId = first === 'active' ? storage.maxSeenTxId() : 0;
   await image.load(namesystem, { toAtLeastTxId });
-  const { namespaceId, clusterId, blockPoolId } = storage.namespaceInfo;
-  sys.observe('storage-ids', { namespaceId, clusterId, poolId: blockPoolId });
+  observeStorageIds(sys, storage.namespaceInfo);
   const mustSave = hasNewDirs && !node.haEnabled;
   log.info(
     FSNAMESYSTEM,
@@ -100,13 +88,12 @@ async function loadNamesystem({ core }: NameNodeParts, first: string): Promise<v
 }
 
 /** `NameNodeRpcServer`: optionally with a second port for DataNodes and controllers. */
-function startRpc(parts: NameNodeParts): void {
-  const { sys, log, node } = parts.core;
+function startRpc({ core, context, rpcServers }: NameNodeParts): void {
+  const { sys, log, namesystem, node } = core;
   log.info(NAMENODE_LOGGER, `RPC server is binding to ${node.rpc.host}:${node.rpc.port}`);
   log.info(NAMENODE_LOGGER, 'Enable NameNode state context:false');
-  const service = new HAService(parts.core, parts.context);
+  const service = new HAService(core, context);
   const handlers = node.conf.read(hdfsKeys['dfs.namenode.handler.count']);
-  const { namesystem } = parts;
   const reconfiguration = serveReconfiguration({
     sys,
     log,
@@ -114,39 +101,28 @@ function startRpc(parts: NameNodeParts): void {
     keys: nameNodeKeys(namesystem.settings, node.rpc.port),
     checkSuperuser: (call) => checkSuperuser(namesystem, call),
   });
-  const services = { service, reconfiguration };
-  serve(parts, services, node.rpc, node.rpcBind, handlers);
+  const serve = ({ host, port }: NetAddress, bindHost: string | undefined, handlers: number) => {
+    const server = new RpcServer(sys, {
+      name: host,
+      port,
+      handlers,
+      bind: bindHost ?? host,
+      checkToken: (token) => namesystem.tokens.check(token, namesystem.wall),
+    });
+    server.serve<HAServiceProtocol>(HA_SERVICE_PROTOCOL, service);
+    server.serve<NamenodeProtocol>(NAMENODE_PROTOCOL, serveNameNodes(core, context));
+    server.serve<ClientProtocol>(CLIENT_PROTOCOL, serveClients(namesystem));
+    server.serve<DatanodeProtocol>(DATANODE_PROTOCOL, serveDatanodes(namesystem));
+    server.serve<ReconfigurationProtocol>(RECONFIGURATION_PROTOCOL, reconfiguration);
+    server.start();
+    rpcServers.push(server);
+  };
+  serve(node.rpc, node.rpcBind, handlers);
   if (node.serviceRpc) {
     const count = node.conf.read(hdfsKeys['dfs.namenode.service.handler.count']);
-    serve(parts, services, node.serviceRpc, node.serviceRpcBind, count);
+    serve(node.serviceRpc, node.serviceRpcBind, count);
     const text = socketAddressText(sys, node.serviceRpc);
     log.info(NAMENODE_LOGGER, `NameNode service RPC up at: ${text}`);
   }
   log.info(NAMENODE_LOGGER, `NameNode RPC up at: ${socketAddressText(sys, node.rpc)}`);
-}
-
-function serve(
-  { core, context, rpcServers }: NameNodeParts,
-  {
-    service,
-    reconfiguration,
-  }: { service: HAService; reconfiguration: Served<ReconfigurationProtocol> },
-  { host, port }: NetAddress,
-  bindHost: string | undefined,
-  handlers: number,
-): void {
-  const server = new RpcServer(core.sys, {
-    name: host,
-    port,
-    handlers,
-    bind: bindHost ?? host,
-    checkToken: (token) => core.namesystem.tokens.check(token, core.namesystem.wall),
-  });
-  server.serve<HAServiceProtocol>(HA_SERVICE_PROTOCOL, service);
-  server.serve<NamenodeProtocol>(NAMENODE_PROTOCOL, new NamenodeProtocolServer(core, context));
-  server.serve<ClientProtocol>(CLIENT_PROTOCOL, serveClients(core.namesystem));
-  server.serve<DatanodeProtocol>(DATANODE_PROTOCOL, serveDatanodes(core.namesystem));
-  server.serve<ReconfigurationProtocol>(RECONFIGURATION_PROTOCOL, reconfiguration);
-  server.start();
-  rpcServers.push(server);
 }

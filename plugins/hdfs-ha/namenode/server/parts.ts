@@ -1,4 +1,4 @@
-/** The parts of a NameNode process, from which it is served. */
+/** Everything that the servers of a NameNode process use. */
 
 import type { RpcServer } from '../../../hadoop-common/api.ts';
 import type { HAContext } from '../ha/ha-context.ts';
@@ -9,7 +9,7 @@ export interface NameNodeParts {
   readonly core: NameNodeCore;
   readonly context: HAContext;
   readonly namesystem: Namesystem;
-  /** One for all, or a second one for DataNodes and controllers. */
+  /** The main RPC server, and optionally a second one for DataNodes and controllers. */
   readonly rpcServers: RpcServer[];
   /** Wall-clock time. */
   readonly startedMs: number;

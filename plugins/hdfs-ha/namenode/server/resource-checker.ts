@@ -1,16 +1,14 @@
 /** `NameNodeResourceChecker`: checks the free disk space of the edits directories. */
 
-import type { System } from '../../../../core/plugin/index.ts';
-import type { Logger } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import type { NodeConf } from '../startup/node-conf.ts';
+import type { NameNodeCore } from './core.ts';
 
 /** The only disk of a host, as named by `df`. */
 const VOLUME = '/dev/sda1';
 
-export function hasAvailableDiskSpace(sys: System, log: Logger, node: NodeConf): boolean {
+export function hasAvailableDiskSpace({ sys, log, node }: NameNodeCore): boolean {
   const reserved = node.conf.read(hdfsKeys['dfs.namenode.resource.du.reserved']);
-  // Of the directories on one disk it watches one, and finds no space in it if it is gone.
+  // Hadoop checks only one directory per disk, and finds no space if that directory is gone.
   const watched =
     node.requiredEditsDirs.find((dir) => dir !== node.sharedEdits) ?? node.editsDirs.at(-1);
   const isGone = watched !== undefined && !sys.disk.exists(watched);

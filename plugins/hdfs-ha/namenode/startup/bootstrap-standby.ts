@@ -1,7 +1,7 @@
 /**
  * `hdfs namenode -bootstrapStandby`: fills the name directories with the newest image of another
- * NameNode. It first takes a description of that NameNode, which changes nothing here, and then
- * installs its image. Each way to give up has an exit code of its own.
+ * NameNode. It first queries that NameNode, without changing anything locally, and then installs
+ * its image. Each kind of failure has its own exit code.
  */
 
 import type { System } from '../../../../core/plugin/index.ts';
@@ -22,7 +22,7 @@ import { downloadImage } from '../image/transfer-fs-image.ts';
 import { assemble } from '../server/assemble.ts';
 import type { NameNodeCore } from '../server/core.ts';
 import { confirmFormat } from '../storage/confirm-format.ts';
-import { NNStorage } from '../storage/nn-storage.ts';
+import { observeStorageIds } from '../storage/storage-info.ts';
 import { checkOwnId, describePeer, type NodeConf, type RemoteNameNode } from './node-conf.ts';
 
 const LOGGER = 'ha.BootstrapStandby';
@@ -123,41 +123,37 @@ ${rule}
 
 /** The directories are formatted before the edits are checked, so a failure leaves them without an image. */
 async function install(
-  { sys, log, node, image }: NameNodeCore,
+  core: NameNodeCore,
   { peer, info, txids }: Source,
   args: readonly string[],
 ): Promise<Failure | undefined> {
+  const { sys, log, node, image } = core;
   const { storage, editLog } = image;
-  const dirs = storage.dirs.map((dir) => ({
-    name: NNStorage.describe(dir),
-    hasSomeData: () => storage.hasSomeData(dir),
-  }));
   const prompt = { force: args.includes('-force'), interactive: !args.includes('-nonInteractive') };
-  if (!(await confirmFormat(sys, dirs, prompt))) return { reason: 'declined' };
+  if (!(await confirmFormat(sys, storage.formattables, prompt))) return { reason: 'declined' };
   await storage.format(info);
   log.info('namenode.FSEditLog', 'Edit logging is async:true');
   editLog.openForRead();
 
   // The new standby has to get everything after the image from the JournalNodes.
   if (txids.log !== txids.image && !args.includes('-skipSharedEditsCheck')) {
-    const range = { fromTxId: txids.image + 1, toAtLeastTxId: txids.log };
+    const fromTxId = txids.image + 1;
     const onlyDurableTxns = node.conf.read(hdfsKeys['dfs.ha.tail-edits.in-progress']);
     const gap = await exceptionOf(() =>
-      editLog.selectInputStreams({ ...range, inProgressOk: true, onlyDurableTxns }),
+      editLog.selectInputStreams({ fromTxId, inProgressOk: true, onlyDurableTxns }, txids.log),
     );
     if (gap) {
-      const logLine = `Unable to read transaction ids ${range.fromTxId}-${txids.log} from the configured shared edits storage ${node.sharedEdits}. Please copy these logs into the shared edits storage or call saveNamespace on the active node.\nError: ${gap.message}`;
+      const logLine = `Unable to read transaction ids ${fromTxId}-${txids.log} from the configured shared edits storage ${node.sharedEdits}. Please copy these logs into the shared edits storage or call saveNamespace on the active node.\nError: ${gap.message}`;
       return { reason: 'editsMissing', logLine };
     }
   }
 
   await storage.writeSeenTxId(txids.log);
   const txid = txids.image;
-  const bytes = await downloadImage(sys, log, node.conf, { from: peer.http, txid, info });
+  const bytes = await downloadImage(core, { http: peer.http, info }, txid, true);
   await storage.writeCheckpoint(txid, bytes);
   await storage.inEveryImageDir((dir) => image.placeCheckpoint(dir, txid, md5Of(bytes)));
   log.info(LOGGER, 'Skipping InMemoryAliasMap bootstrap as it was not configured');
-  const { namespaceId, clusterId, blockPoolId: poolId } = info;
-  sys.observe('storage-ids', { namespaceId, clusterId, poolId });
+  observeStorageIds(sys, info);
   return undefined;
 }

@@ -1,4 +1,4 @@
-/** The values with which a NameNode refuses to start or to format, and what it says of them. */
+/** Validates the configuration values of a NameNode before it starts or formats, with Hadoop's messages. */
 
 import {
   checkNumbers,

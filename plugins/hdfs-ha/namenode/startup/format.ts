@@ -5,8 +5,7 @@ import type { NamespaceInfo } from '../../../journalnode/api.ts';
 import { sharedJournal } from '../edit-log/journals.ts';
 import { assemble, NAMENODE_LOGGER } from '../server/assemble.ts';
 import { confirmFormat } from '../storage/confirm-format.ts';
-import { NNStorage } from '../storage/nn-storage.ts';
-import { newClusterId } from '../storage/storage-info.ts';
+import { newClusterId, observeStorageIds } from '../storage/storage-info.ts';
 import type { NodeConf } from './node-conf.ts';
 import type { StartupOption } from './startup-option.ts';
 
@@ -32,18 +31,13 @@ export async function format(
   log.info('namenode.FSEditLog', 'Edit logging is async:true');
   try {
     const shared = sharedJournal({ sys, log, rpc, node, namespaceInfo: () => NO_NAMESPACE });
-    const storages = image.storage.dirs.map((dir) => ({
-      name: NNStorage.describe(dir),
-      hasSomeData: () => image.storage.hasSomeData(dir),
-    }));
-    const journals = shared ? [{ name: `${shared}`, hasSomeData: () => shared.hasSomeData() }] : [];
-    if (!(await confirmFormat(sys, [...storages, ...journals], option))) return 1;
+    const items = [...image.storage.formattables, ...(shared ? [shared] : [])];
+    if (!(await confirmFormat(sys, items, option))) return 1;
     const info = await image.format(clusterId);
-    // A confirmed prompt is not enough for JournalNodes with data.
+    // JournalNodes with data need `-force`, even if the user has confirmed.
     await shared?.format(info, option.force);
     await image.saveImage(namesystem, 0);
-    const { namespaceId, blockPoolId: poolId } = info;
-    sys.observe('storage-ids', { namespaceId, clusterId, poolId });
+    observeStorageIds(sys, info);
     return 0;
   } catch (error) {
     const thrown = ioException(error);

@@ -23,10 +23,8 @@ export async function initializeSharedEdits(
   if (node.sharedEdits === undefined) {
     const name = node.nameserviceId ?? 'null';
     const namenode = node.nameNodeId === undefined ? '' : ` namenode ${node.nameNodeId}`;
-    log.error(
-      NAMENODE_LOGGER,
-      `No shared edits directory configured for namespace ${name}${namenode}`,
-    );
+    const text = `No shared edits directory configured for namespace ${name}${namenode}`;
+    log.error(NAMENODE_LOGGER, text);
     return 1;
   }
   try {
@@ -35,24 +33,19 @@ export async function initializeSharedEdits(
     await image.load(namesystem, { toAtLeastTxId: 0 });
     const info = image.storage.namespaceInfo;
     const shared = sharedJournal({ sys, log, rpc, node, namespaceInfo: () => info })!;
-    const question = { name: `${shared}`, hasSomeData: () => shared.hasSomeData() };
-    if (!(await confirmFormat(sys, [question], option))) return 1;
+    if (!(await confirmFormat(sys, [shared], option))) return 1;
     await shared.format(info, option.force);
     await shared.recoverUnfinalizedSegments();
-    const streams = await image.editLog.selectInputStreams({
-      fromTxId: image.storage.mostRecentCheckpoint.txid + 1,
-      toAtLeastTxId: 0,
-      inProgressOk: false,
-      onlyDurableTxns: false,
-    });
+    const streams = await image.editLog.selectFinalized(
+      image.storage.mostRecentCheckpoint.txid + 1,
+    );
     for (const stream of streams) {
       log.info(NAMENODE_LOGGER, `Beginning to copy stream ${stream.name} to shared edits`);
       await copySegment(stream, shared);
     }
     return 0;
   } catch (error) {
-    const thrown = ioException(error);
-    log.error(NAMENODE_LOGGER, 'Could not initialize shared edits dir', thrown);
+    log.error(NAMENODE_LOGGER, 'Could not initialize shared edits dir', ioException(error));
     return 1;
   } finally {
     image.storage.unlock();

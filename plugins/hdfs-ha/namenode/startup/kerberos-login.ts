@@ -1,10 +1,10 @@
-/** How a NameNode logs in to Kerberos, and its failover controller too. */
+/** The Kerberos login of a NameNode, which its failover controller uses too. */
 
 import type { DaemonProcess } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isLocalToHost, ownNameNodeId, ownNameserviceId } from '../../nameservices.ts';
 
-/** The key table and the principal. */
+/** Returns the keytab and the principal. */
 export function nameNodeLogin({ sys, conf }: DaemonProcess) {
   const isLocal = isLocalToHost(sys);
   const nameserviceId = ownNameserviceId(conf, isLocal);

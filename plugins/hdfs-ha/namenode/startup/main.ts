@@ -11,7 +11,7 @@ import { bootstrapStandby } from './bootstrap-standby.ts';
 import { checkValues } from './check-values.ts';
 import { format } from './format.ts';
 import { initializeSharedEdits } from './initialize-shared-edits.ts';
-import { type NodeConf, nodeConfOf } from './node-conf.ts';
+import { nodeConfOf } from './node-conf.ts';
 import { NAMENODE_USAGE, parseStartupOption, type StartupOption } from './startup-option.ts';
 
 /** Prints the help if requested. Returns the exit code, or undefined for other arguments. */
@@ -53,17 +53,10 @@ async function run(daemon: DaemonProcess, option: StartupOption): Promise<number
       return await bootstrapStandby(daemon, node, option.args);
     case 'initializeSharedEdits':
       return await initializeSharedEdits(daemon, node, option);
-    default:
-      return await serve(daemon, node, option.name);
+    default: {
+      checkBlockTokens(daemon, 'NameNode');
+      const usual = node.haEnabled ? 'standby' : 'active';
+      await startNameNode(assemble(daemon, node), option.name === 'observer' ? 'observer' : usual);
+    }
   }
-}
-
-async function serve(
-  daemon: DaemonProcess,
-  node: NodeConf,
-  name: 'regular' | 'observer',
-): Promise<undefined> {
-  checkBlockTokens(daemon, 'NameNode');
-  const first = name === 'observer' ? 'observer' : node.haEnabled ? 'standby' : 'active';
-  await startNameNode(assemble(daemon, node), first);
 }

@@ -74,7 +74,10 @@ export function nodeConfOf(sys: System, conf: Configuration): NodeConf {
     nameNodeId,
     haEnabled,
     autoFailover: conf.read(hdfsKeys['dfs.ha.automatic-failover.enabled'], ...ids),
-    rpc: nameNodeRpcAddress(conf, nameserviceId, nameNodeId) ?? addressOfFileSystem(conf),
+    rpc:
+      nameNodeRpcAddress(conf, nameserviceId, nameNodeId) ??
+      fileSystemAddress(conf.read(commonKeys['fs.defaultFS'])) ??
+      noAddress(conf),
     rpcBind: conf.read(hdfsKeys['dfs.namenode.rpc-bind-host'], ...ids),
     serviceRpc: service === undefined ? undefined : parseAddress(service),
     serviceRpcBind: conf.read(hdfsKeys['dfs.namenode.servicerpc-bind-host'], ...ids),
@@ -88,13 +91,13 @@ export function nodeConfOf(sys: System, conf: Configuration): NodeConf {
     sharedEdits: conf.read(hdfsKeys['dfs.namenode.shared.edits.dir'], ...ids) || undefined,
     others: others.map((id) => ({
       id,
-      ipc: serviceAddressOf(conf, nameserviceId, id),
+      ipc: nameNodeServiceAddress(conf, nameserviceId, id) ?? noAddress(conf),
       http: nameNodeHttpAddress(conf, nameserviceId, id),
     })),
   };
 }
 
-/** For work that involves the other NameNodes. @throws JavaException on the wrong host */
+/** Call before work that involves the other NameNodes. @throws JavaException on a host without a NameNode */
 export function checkOwnId({ nameserviceId, nameNodeId }: NodeConf): void {
   if (nameNodeId !== undefined) return;
   throw new JavaException(
@@ -103,13 +106,7 @@ export function checkOwnId({ nameserviceId, nameNodeId }: NodeConf): void {
   );
 }
 
-function serviceAddressOf(
-  conf: Configuration,
-  nameserviceId: string | undefined,
-  id: string,
-): NetAddress {
-  const address = nameNodeServiceAddress(conf, nameserviceId, id);
-  if (address) return address;
+function noAddress(conf: Configuration): never {
   throw new JavaException(
     JAVA.illegalArgument,
     `Invalid URI for NameNode address (check fs.defaultFS): ${conf.read(commonKeys['fs.defaultFS'])} has no authority.`,
@@ -136,17 +133,7 @@ function pathsOf(uris: readonly string[]): readonly string[] {
   return [...new Set(paths)];
 }
 
-function addressOfFileSystem(conf: Configuration): NetAddress {
-  const uri = conf.read(commonKeys['fs.defaultFS']);
-  const address = fileSystemAddress(uri);
-  if (address) return address;
-  throw new JavaException(
-    JAVA.illegalArgument,
-    `Invalid URI for NameNode address (check fs.defaultFS): ${uri} has no authority.`,
-  );
-}
-
-/** As logs name another NameNode. */
+/** `RemoteNameNodeInfo.toString` */
 export function describePeer(sys: System, { id, ipc, http }: RemoteNameNode): string {
   return `RemoteNameNodeInfo [nnId=${id}, ipcAddress=${socketAddressText(sys, ipc)}, httpAddress=http://${http.host}:${http.port}]`;
 }

@@ -2,20 +2,16 @@
 
 import type { Logger } from '../../../hadoop-common/api.ts';
 
+export interface FormatPrompt {
+  readonly force: boolean;
+  readonly interactive: boolean;
+}
+
 export type StartupOption =
   | { readonly name: 'regular' | 'observer' | 'genclusterid' | 'metadataVersion' }
-  | {
-      readonly name: 'format';
-      readonly clusterId: string | undefined;
-      readonly force: boolean;
-      readonly interactive: boolean;
-    }
+  | ({ readonly name: 'format'; readonly clusterId: string | undefined } & FormatPrompt)
   | { readonly name: 'bootstrapStandby'; readonly args: readonly string[] }
-  | {
-      readonly name: 'initializeSharedEdits';
-      readonly force: boolean;
-      readonly interactive: boolean;
-    };
+  | ({ readonly name: 'initializeSharedEdits' } & FormatPrompt);
 
 export const NAMENODE_USAGE = `Usage: hdfs namenode [-backup] | 
 \t[-checkpoint] | 
@@ -68,11 +64,7 @@ function parseFormat(log: Logger, args: readonly string[]): StartupOption | unde
     else if (word === '-noninteractive') interactive = false;
     else if (word === '-clusterid') {
       clusterId = args[++at];
-      if (
-        clusterId === undefined ||
-        clusterId === '' ||
-        /^-(force|noninteractive)$/i.test(clusterId)
-      ) {
+      if (!clusterId || /^-(force|noninteractive)$/i.test(clusterId)) {
         log.error('namenode.NameNode', 'Must specify a valid cluster ID after the -clusterid flag');
         return undefined;
       }
@@ -83,9 +75,7 @@ function parseFormat(log: Logger, args: readonly string[]): StartupOption | unde
 
 function parseInitializeSharedEdits(args: readonly string[]): StartupOption | undefined {
   const words = args.map((word) => word.toLowerCase());
-  if (!words.every((word) => word === '-force' || word === '-noninteractive')) {
-    return undefined;
-  }
+  if (!words.every((word) => word === '-force' || word === '-noninteractive')) return undefined;
   return {
     name: 'initializeSharedEdits',
     force: words.includes('-force'),

@@ -2,10 +2,11 @@
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { confirmPrompt } from '../../../hadoop-common/api.ts';
+import type { FormatPrompt } from '../startup/startup-option.ts';
 
 export interface Formattable {
   /** The name in the question. */
-  readonly name: string;
+  toString(): string;
   hasSomeData(): boolean | Promise<boolean>;
 }
 
@@ -13,19 +14,19 @@ export interface Formattable {
 export async function confirmFormat(
   sys: System,
   items: readonly Formattable[],
-  options: { readonly force: boolean; readonly interactive: boolean },
+  options: FormatPrompt,
 ): Promise<boolean> {
   for (const item of items) {
     if (!(await item.hasSomeData())) continue;
     if (options.force) {
-      sys.stderr.write(`Data exists in ${item.name}. Formatting anyway.\n`);
+      sys.stderr.write(`Data exists in ${item}. Formatting anyway.\n`);
     } else if (!options.interactive) {
       sys.stderr.write(
-        `Running in non-interactive mode, and data appears to exist in ${item.name}. Not formatting.\n`,
+        `Running in non-interactive mode, and data appears to exist in ${item}. Not formatting.\n`,
       );
       return false;
-    } else if (!(await confirmPrompt(sys, `Re-format filesystem in ${item.name} ?`))) {
-      sys.stderr.write(`Format aborted in ${item.name}\n`);
+    } else if (!(await confirmPrompt(sys, `Re-format filesystem in ${item} ?`))) {
+      sys.stderr.write(`Format aborted in ${item}\n`);
       return false;
     }
   }

@@ -5,17 +5,21 @@
 
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
 import { JAVA, JavaException, type Logger, withJavaIo } from '../../../hadoop-common/api.ts';
-import { LAYOUT_VERSION, type NamespaceInfo, paddedTxId } from '../../../journalnode/api.ts';
 import {
-  checkLayout,
-  checkUpgraded,
-  conflictOf,
-  parseVersion,
-  versionText,
-} from './storage-info.ts';
-
-const LOGGER = 'common.Storage';
-const INCONSISTENT = 'org.apache.hadoop.hdfs.server.common.InconsistentFSStateException';
+  LAYOUT_VERSION,
+  type NamespaceInfo,
+  paddedTxId,
+  writeAtomically,
+} from '../../../journalnode/api.ts';
+import type { Formattable } from './confirm-format.ts';
+import {
+  lockDirectory,
+  readProperties,
+  STORAGE_LOGGER,
+  unlockDirectory,
+  writeProperties,
+} from './storage-files.ts';
+import { checkLayout, checkUpgraded, conflictOf, parseVersion } from './storage-info.ts';
 
 export interface ImageFile {
   readonly path: string;
@@ -25,8 +29,9 @@ export interface ImageFile {
 export class NNStorage {
   readonly dirs: readonly string[];
   private readonly forImages: readonly string[];
-  private info: NamespaceInfo | undefined;
-  private locked: string[] = [];
+  /** Undefined if no directory has been formatted. */
+  storedInfo: NamespaceInfo | undefined;
+  private readonly locked: string[] = [];
   /** Directories disabled after a failed write (`removedStorageDirs`). */
   private readonly removed = new Set<string>();
   /** Whether disabled directories are tried again. */
@@ -45,13 +50,8 @@ export class NNStorage {
 
   /** @throws JavaException before the storage is formatted or loaded */
   get namespaceInfo(): NamespaceInfo {
-    if (this.info) return this.info;
+    if (this.storedInfo) return this.storedInfo;
     throw new JavaException(JAVA.illegalState, 'NameNode is not formatted.');
-  }
-
-  /** Undefined if no directory has been formatted. */
-  get storedInfo(): NamespaceInfo | undefined {
-    return this.info;
   }
 
   get usable(): readonly string[] {
@@ -66,10 +66,6 @@ export class NNStorage {
     return `${dir}/current`;
   }
 
-  static describe(dir: string): string {
-    return `Storage Directory root= ${dir}; location= null`;
-  }
-
   imagePath(dir: string, txid: number): string {
     return `${NNStorage.current(dir)}/fsimage_${paddedTxId(txid)}`;
   }
@@ -78,40 +74,41 @@ export class NNStorage {
     return `${NNStorage.current(dir)}/fsimage.ckpt_${paddedTxId(txid)}`;
   }
 
-  /** `StorageDirectory.hasSomeData`: whether `current` contains files. */
-  hasSomeData(dir: string): boolean {
+  /** The directories, for {@link confirmFormat}. */
+  get formattables(): Formattable[] {
     const { disk } = this.sys;
-    return disk.exists(NNStorage.current(dir)) && disk.list(NNStorage.current(dir)).length > 0;
+    return this.dirs.map((dir) => {
+      const current = NNStorage.current(dir);
+      const hasSomeData = () => disk.exists(current) && disk.list(current).length > 0;
+      return { toString: () => describeDirectory(dir), hasSomeData };
+    });
   }
 
   /** Clears every directory and writes the initial files. @throws JavaException */
   async format(info: NamespaceInfo): Promise<void> {
-    this.info = info;
+    this.storedInfo = info;
     for (const dir of this.dirs) {
       await this.formatDir(dir);
-      this.log.info(LOGGER, `Storage directory ${dir} has been successfully formatted.`);
+      this.log.info(STORAGE_LOGGER, `Storage directory ${dir} has been successfully formatted.`);
     }
   }
 
   /**
-   * Locks the directories. An empty one is formatted if another is not; returns whether any was.
+   * Locks the directories. Formats empty ones if another is formatted, and returns whether there were any.
    * @throws JavaException if one is missing or locked, or all are empty
    */
   async open(): Promise<boolean> {
     for (const dir of this.dirs) {
       const problem = this.whyUnusable(dir);
       if (problem) {
-        this.log.warn(LOGGER, problem);
-        throw new JavaException(
-          INCONSISTENT,
-          `Directory ${dir} is in an inconsistent state: storage directory does not exist or is not accessible.`,
-        );
+        this.log.warn(STORAGE_LOGGER, problem);
+        throw inconsistent(dir, 'storage directory does not exist or is not accessible.');
       }
       await withJavaIo(() => this.lock(dir));
     }
     const empty = await withJavaIo(() => this.dirs.filter((dir) => !this.readVersion(dir)));
-    if (!this.info) throw new JavaException(JAVA.io, 'NameNode is not formatted.');
-    checkUpgraded(this.info);
+    if (!this.storedInfo) throw new JavaException(JAVA.io, 'NameNode is not formatted.');
+    checkUpgraded(this.storedInfo);
     for (const dir of empty) {
       this.log.info('namenode.FSImage', `Storage directory ${dir} is not formatted.`);
       this.log.info('namenode.FSImage', 'Formatting ...');
@@ -134,11 +131,11 @@ export class NNStorage {
       if (disk.exists(current)) disk.remove(current, { recursive: true });
       disk.mkdir(current, { parents: true });
       await this.writeVersion(dir);
-      await this.writeAtomically(`${current}/seen_txid`, '0\n');
+      await writeAtomically(this.sys, `${current}/seen_txid`, '0\n');
     });
   }
 
-  /** `CheckpointStorage.recoverCreate`: as {@link open}, but what is missing is created. */
+  /** `CheckpointStorage.recoverCreate`: like {@link open}, but creates missing directories. */
   async openForCheckpoints(): Promise<void> {
     for (const dir of this.dirs) {
       await withJavaIo(async () => {
@@ -149,9 +146,9 @@ export class NNStorage {
     }
   }
 
-  /** Takes the ids of the NameNode whose checkpoints are made here. @throws JavaException */
+  /** For a SecondaryNameNode: stores the ids of its NameNode. @throws JavaException */
   async adopt(info: NamespaceInfo): Promise<void> {
-    this.info = info;
+    this.storedInfo = info;
     for (const dir of this.dirs) {
       await withJavaIo(async () => {
         this.sys.disk.mkdir(NNStorage.current(dir), { parents: true });
@@ -162,11 +159,7 @@ export class NNStorage {
 
   /** `unlockAll`, on a clean JVM exit. */
   unlock(): void {
-    for (const dir of this.locked) {
-      const path = `${dir}/in_use.lock`;
-      if (this.sys.disk.exists(path)) this.sys.disk.remove(path);
-    }
-    this.locked = [];
+    for (const dir of this.locked.splice(0)) unlockDirectory(this.sys, dir);
   }
 
   /** All images, newest first. A directory with a damaged `seen_txid` does not count. */
@@ -176,7 +169,7 @@ export class NNStorage {
       const current = NNStorage.current(dir);
       if (!this.sys.disk.exists(current)) continue;
       if (Number.isNaN(this.seenTxId(dir))) {
-        const text = `Unable to determine the max transaction ID seen by ${NNStorage.describe(dir)}`;
+        const text = `Unable to determine the max transaction ID seen by ${describeDirectory(dir)}`;
         this.log.warn('namenode.FSImageTransactionalStorageInspector', text);
         continue;
       }
@@ -200,13 +193,13 @@ export class NNStorage {
 
   /** Records in every directory up to which transaction a later start must find edits. */
   async writeSeenTxId(txid: number): Promise<void> {
-    await this.inEveryDir(async (dir) => {
-      await this.writeAtomically(`${NNStorage.current(dir)}/seen_txid`, `${txid}\n`);
-    });
+    await this.inEach(this.usable, (dir) =>
+      writeAtomically(this.sys, `${NNStorage.current(dir)}/seen_txid`, `${txid}\n`),
+    );
   }
 
   setRestoring(isOn: boolean): void {
-    this.log.warn(LOGGER, `set restore failed storage to ${isOn}`);
+    this.log.warn(STORAGE_LOGGER, `set restore failed storage to ${isOn}`);
     this.isRestoring = isOn;
   }
 
@@ -215,21 +208,16 @@ export class NNStorage {
     const { log, removed, sys } = this;
     if (!this.isRestoring || removed.size === 0) return;
     log.info(
-      LOGGER,
+      STORAGE_LOGGER,
       `NNStorage.attemptRestoreRemovedStorage: check removed(failed) storage. removedStorages size = ${removed.size}`,
     );
     for (const dir of [...removed].filter((path) => sys.disk.exists(path))) {
-      log.info(LOGGER, `restoring dir ${dir}`);
+      log.info(STORAGE_LOGGER, `restoring dir ${dir}`);
       removed.delete(dir);
     }
   }
 
-  /** Disables directories where the action fails. @throws JavaException if none is left */
-  async inEveryDir(act: (dir: string) => Promise<void>): Promise<void> {
-    await this.inEach(this.usable, act);
-  }
-
-  /** The same for image directories. @throws JavaException if none is left */
+  /** Runs `act` in each image directory, and disables those where it fails. @throws JavaException if none is left */
   async inEveryImageDir(act: (dir: string) => Promise<void>): Promise<void> {
     await this.inEach(this.imageDirs, act);
     if (this.imageDirs.length > 0) return;
@@ -248,6 +236,7 @@ export class NNStorage {
     });
   }
 
+  /** Disables the directories where `act` fails. @throws JavaException if none is left */
   private async inEach(
     dirs: readonly string[],
     act: (dir: string) => Promise<void>,
@@ -257,8 +246,11 @@ export class NNStorage {
         await act(dir);
       } catch (error) {
         if (!(error instanceof SystemError)) throw error;
-        this.log.error(LOGGER, `Error reported on storage directory ${NNStorage.describe(dir)}`);
-        this.log.warn(LOGGER, `About to remove corresponding storage: ${dir}`);
+        this.log.error(
+          STORAGE_LOGGER,
+          `Error reported on storage directory ${describeDirectory(dir)}`,
+        );
+        this.log.warn(STORAGE_LOGGER, `About to remove corresponding storage: ${dir}`);
         this.removed.add(dir);
       }
     }
@@ -267,65 +259,42 @@ export class NNStorage {
     }
   }
 
-  /** Writes a temporary file, syncs and renames it. @throws SystemError */
-  async writeAtomically(path: string, content: Uint8Array | string): Promise<void> {
-    this.sys.disk.write(`${path}.tmp`, content);
-    await this.sys.disk.fsync(`${path}.tmp`);
-    await this.sys.disk.rename(`${path}.tmp`, path);
+  private writeVersion(dir: string): Promise<void> {
+    const info = this.namespaceInfo;
+    return writeProperties(this.sys, `${NNStorage.current(dir)}/VERSION`, {
+      namespaceID: info.namespaceId,
+      clusterID: info.clusterId,
+      cTime: info.cTime,
+      storageType: 'NAME_NODE',
+      blockpoolID: info.blockPoolId,
+      layoutVersion: info.layoutVersion,
+    });
   }
 
-  private async writeVersion(dir: string): Promise<void> {
-    const path = `${NNStorage.current(dir)}/VERSION`;
-    this.sys.disk.write(path, versionText(this.sys, this.namespaceInfo));
-    await this.sys.disk.fsync(path);
-  }
-
-  /** Returns whether the directory has one. */
+  /** Returns false if the directory has no `VERSION` file. */
   private readVersion(dir: string): boolean {
     const path = `${NNStorage.current(dir)}/VERSION`;
     if (!this.sys.disk.exists(path)) return false;
-    const info = parseVersion(this.sys.disk.readText(path));
-    if (!info) {
-      throw new JavaException(
-        INCONSISTENT,
-        `Directory ${dir} is in an inconsistent state: file VERSION is invalid.`,
-      );
-    }
+    const info = parseVersion(readProperties(this.sys, path));
+    if (!info) throw inconsistent(dir, 'file VERSION is invalid.');
     checkLayout(dir, info.layoutVersion, LAYOUT_VERSION);
-    const conflict = this.info && conflictOf(this.info, info);
-    if (conflict) {
-      throw new JavaException(
-        INCONSISTENT,
-        `Directory ${dir} is in an inconsistent state: ${conflict}`,
-      );
-    }
-    this.info = info;
+    const conflict = this.storedInfo && conflictOf(this.storedInfo, info);
+    if (conflict) throw inconsistent(dir, conflict);
+    this.storedInfo = info;
     return true;
   }
 
-  /** `StorageDirectory.lock`: ignored if the process that holds it is dead. */
   private async lock(dir: string): Promise<void> {
-    const path = `${dir}/in_use.lock`;
-    const { disk } = this.sys;
-    const owner = disk.exists(path) ? disk.readText(path).trim() : '';
-    const pid = Number.parseInt(owner, 10);
-    const isHeld =
-      pid !== this.sys.pid &&
-      this.sys.processes().some((info) => info.pid === pid && info.program.endsWith('NameNode'));
-    if (isHeld) {
-      this.log.error(
-        LOGGER,
-        `It appears that another node  ${owner} has already locked the storage directory: ${dir}`,
-      );
-      throw new JavaException(
-        JAVA.io,
-        `Cannot lock storage ${dir}. The directory is already locked`,
-      );
-    }
-    const name = `${this.sys.pid}@${this.sys.host.name}`;
-    disk.write(path, name);
-    await disk.fsync(path);
+    await lockDirectory(this.sys, this.log, dir, 'NameNode');
     this.locked.push(dir);
-    this.log.info(LOGGER, `Lock on ${path} acquired by nodename ${name}`);
   }
+}
+
+function describeDirectory(dir: string): string {
+  return `Storage Directory root= ${dir}; location= null`;
+}
+
+function inconsistent(dir: string, why: string): JavaException {
+  const javaClass = 'org.apache.hadoop.hdfs.server.common.InconsistentFSStateException';
+  return new JavaException(javaClass, `Directory ${dir} is in an inconsistent state: ${why}`);
 }

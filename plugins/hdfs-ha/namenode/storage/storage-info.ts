@@ -3,7 +3,7 @@
 import type { System } from '../../../../core/plugin/index.ts';
 import { JAVA, JavaException, randomUuid } from '../../../hadoop-common/api.ts';
 import { LAYOUT_VERSION, type NamespaceInfo } from '../../../journalnode/api.ts';
-import { javaDate } from '../../../zookeeper/api.ts';
+import type { Properties } from './storage-files.ts';
 
 /** `StorageInfo.toColonSeparatedString`: identifies a storage in image requests. */
 export function colonSeparated(info: NamespaceInfo): string {
@@ -28,31 +28,18 @@ export function newClusterId(sys: System): string {
   return `CID-${randomUuid(sys, 'NNStorage.newClusterID')}`;
 }
 
-/** The file `VERSION`, in the order of `Properties` in JDK 8. */
-export function versionText(sys: System, info: NamespaceInfo): string {
-  return [
-    `#${javaDate(sys.clock.wall())}`,
-    `namespaceID=${info.namespaceId}`,
-    `clusterID=${info.clusterId}`,
-    `cTime=${info.cTime}`,
-    'storageType=NAME_NODE',
-    `blockpoolID=${info.blockPoolId}`,
-    `layoutVersion=${info.layoutVersion}`,
-    '',
-  ].join('\n');
+export function observeStorageIds(sys: System, info: NamespaceInfo): void {
+  const { namespaceId, clusterId, blockPoolId: poolId } = info;
+  sys.observe('storage-ids', { namespaceId, clusterId, poolId });
 }
 
-/** Parses a `VERSION` file; undefined if a value is missing. */
-export function parseVersion(text: string): NamespaceInfo | undefined {
-  const lines = text.split('\n').map((line) => /^([^#=]+)=(.*)$/.exec(line));
-  const values = new Map(lines.flatMap((line) => (line ? [[line[1]!, line[2]!] as const] : [])));
-  const number = (name: string): number => Number(values.get(name) ?? Number.NaN);
-  const clusterId = values.get('clusterID');
-  const blockPoolId = values.get('blockpoolID');
+/** Parses the values of a `VERSION` file; undefined if one is missing. */
+export function parseVersion(values: Properties): NamespaceInfo | undefined {
+  const { clusterID: clusterId, blockpoolID: blockPoolId } = values;
   const info = {
-    layoutVersion: number('layoutVersion'),
-    namespaceId: number('namespaceID'),
-    cTime: number('cTime'),
+    layoutVersion: Number(values.layoutVersion),
+    namespaceId: Number(values.namespaceID),
+    cTime: Number(values.cTime),
   };
   if (clusterId === undefined || blockPoolId === undefined) return undefined;
   if (!Object.values(info).every(Number.isSafeInteger)) return undefined;
@@ -77,7 +64,7 @@ export function checkUpgraded({ layoutVersion }: NamespaceInfo): void {
   );
 }
 
-/** Why a directory does not belong to those read before it. The misspelling is Hadoop's. */
+/** Returns the message for a directory whose ids differ from the known ids. The misspelling is Hadoop's. */
 export function conflictOf(known: NamespaceInfo, other: NamespaceInfo): string | undefined {
   if (known.namespaceId !== other.namespaceId) return 'namespaceID is incompatible with others.';
   if (known.clusterId !== other.clusterId) return 'cluster Id is incompatible with others.';

@@ -1,10 +1,9 @@
 /**
- * The beans of what a NameNode does: `NameNodeActivity`, and an `IPCLoggerChannel` for each
+ * The activity beans of a NameNode: `NameNodeActivity`, and an `IPCLoggerChannel` for each
  * JournalNode that it writes to.
  */
 
 import { type Bean, type Figures, metricsBean } from '../../../hadoop-common/api.ts';
-import { QuorumJournalManager } from '../../../journalnode/api.ts';
 import type { NameNodeParts } from '../server/parts.ts';
 import { type ACTIVITY, CHANNEL } from './metrics.ts';
 
@@ -32,10 +31,7 @@ export function activity({ core, namesystem }: NameNodeParts): Figures<typeof AC
 }
 
 export function journalChannels({ core }: NameNodeParts): readonly Bean[] {
-  const quorums = core.image.editLog.journals.flatMap(({ manager }) =>
-    manager instanceof QuorumJournalManager ? manager.links : [],
-  );
-  return quorums.map((channel) => {
+  return (core.image.editLog.quorum?.links ?? []).map((channel) => {
     const source = `IPCLoggerChannel-${`${channel}`.replace(':', '-')}`;
     return metricsBean(`Hadoop:service=NameNode,name=${source}`, CHANNEL, () => {
       const { bench, progress, backlogBytes } = channel;

@@ -7,12 +7,12 @@ import { ACTIVITY, NAMESYSTEM } from './metrics.ts';
 import { nameNodeInfo } from './name-node-info.ts';
 import { groupsState, namesystemMetrics, namesystemState } from './namesystem-beans.ts';
 
-/** What the RPC server calls itself. */
+/** The name of the RPC server in its bean. */
 const RPC_NAME = 'ClientNamenodeProtocol';
 const PREFIX = 'Hadoop:service=NameNode,name=';
 const FSNAMESYSTEM = 'org.apache.hadoop.hdfs.server.namenode.FSNamesystem';
 
-/** There are none before the image is loaded. */
+/** Returns no beans until the image is loaded. */
 export function nameNodeBeans(parts: NameNodeParts): readonly Bean[] {
   if (parts.context.state === 'initializing') return [];
   const bean = (name: string, modelerType: string, attributes: Bean['attributes']): Bean => ({

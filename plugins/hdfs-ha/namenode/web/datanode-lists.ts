@@ -1,4 +1,4 @@
-/** `LiveNodes`, `DeadNodes`, `DecomNodes` and `NodeUsage` of `NameNodeInfo`: JSON in a text. */
+/** `LiveNodes`, `DeadNodes`, `DecomNodes` and `NodeUsage` of `NameNodeInfo`, each a string of JSON. */
 
 import { json } from '../../../../core/java/index.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
@@ -55,8 +55,7 @@ export function deadNodes(parts: NameNodeParts): string {
 export function decommissioningNodes({ namesystem }: NameNodeParts): string {
   const { blocks } = namesystem;
   return byName(blocks.datanodes.report('DECOMMISSIONING'), (node) => {
-    const held = [...node.storages.values()].flatMap((storage) => [...storage.blocks]);
-    const waiting = held.filter(
+    const waiting = node.heldBlocks.filter(
       (block) => blocks.count(block).live < (block.file?.replication ?? 0),
     );
     return {
@@ -87,11 +86,8 @@ export function nodeUsage({ namesystem }: NameNodeParts): string {
   });
 }
 
-function secondsSinceContact(
-  { core }: NameNodeParts,
-  { lastUpdateMs }: DatanodeDescriptor,
-): number {
-  return Math.floor((core.sys.clock.monotonic() - lastUpdateMs) / 1000);
+export function secondsSinceContact({ core }: NameNodeParts, node: DatanodeDescriptor): number {
+  return Math.floor((core.sys.clock.monotonic() - node.lastUpdateMs) / 1000);
 }
 
 function byName(

@@ -5,6 +5,7 @@ import { htmlTable, tableRows } from '../../../hadoop-common/api.ts';
 import { binaryPrefix } from '../../commands/fs/format.ts';
 import { statistics } from '../namesystem/reads.ts';
 import type { NameNodeParts } from '../server/parts.ts';
+import { secondsSinceContact } from './datanode-lists.ts';
 import { nameNodeInfo } from './name-node-info.ts';
 
 const size = (bytes: number): string => binaryPrefix(bytes, 'B', 2);
@@ -54,22 +55,15 @@ function summary({ namesystem }: NameNodeParts): string {
   return htmlTable('Summary', rows);
 }
 
-function dataNodes({ core, namesystem }: NameNodeParts): string {
+function dataNodes(parts: NameNodeParts): string {
   const heads = ['Node', 'State', 'Last contact', 'Capacity', 'Used', 'Blocks', 'Rack'];
-  const rows = namesystem.blocks.datanodes.all.map((node) => {
+  const rows = parts.namesystem.blocks.datanodes.all.map((node) => {
     const { hostName, infoPort } = node.registration;
     const { capacity, dfsUsed, blocks } = node.info();
-    const seconds = Math.floor((core.sys.clock.monotonic() - node.lastUpdateMs) / 1_000);
+    const contact = `${secondsSinceContact(parts, node)}s`;
     const state = node.alive ? node.adminState.replace('Normal', 'In service') : 'Dead';
-    return [
-      `${hostName}:${infoPort}`,
-      state,
-      `${seconds}s`,
-      size(capacity),
-      size(dfsUsed),
-      blocks,
-      node.rack,
-    ];
+    const name = `${hostName}:${infoPort}`;
+    return [name, state, contact, size(capacity), size(dfsUsed), blocks, node.rack];
   });
   const cells = rows.map((row) => row.map((text) => `<td>${text}</td>`).join('')).sort();
   const all = [heads.map((head) => `<th>${head}</th>`).join(''), ...cells];

@@ -1,4 +1,4 @@
-/** `NameNodeHttpServer`: images for other NameNodes, `fsck`, and the pages of people and monitoring. */
+/** `NameNodeHttpServer`: serves images to other NameNodes, `fsck`, WebHDFS, and the status pages. */
 
 import {
   ALL_METHODS,
@@ -34,8 +34,7 @@ export function startHttpServer(parts: NameNodeParts): void {
     daemon: 'NameNode',
     absent: ABSENT_ROUTES.NameNode,
   });
-  const state = () => context.state;
-  const servlet = new ImageServlet(sys, { log, conf: node.conf, image, state });
+  const servlet = new ImageServlet(sys, log, node.conf, image, () => context.state);
   server.handle('/imagetransfer', (request) => servlet.handle(request), ['GET', 'PUT']);
   const clientProtocol = serveClients(namesystem);
   const minReplication = node.conf.read(hdfsKeys['dfs.namenode.replication.min']);

@@ -1,4 +1,4 @@
-/** The bean `NameNodeInfo`: the figures of the NameNode's web page. Some are JSON in a text. */
+/** The bean `NameNodeInfo`: the figures of the NameNode's web page. Some values are strings of JSON. */
 
 import { json } from '../../../../core/java/index.ts';
 import { COMPILED_AT, COMPILED_BY, REVISION, VERSION } from '../../../hadoop-common/api.ts';

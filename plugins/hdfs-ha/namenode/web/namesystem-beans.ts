@@ -138,7 +138,7 @@ function queues({ namesystem }: NameNodeParts) {
   return {
     PendingReplicationBlocks: pending.size,
     PendingReconstructionBlocks: pending.size,
-    // With the missing ones, which `dfsadmin -report` leaves out.
+    // Includes missing blocks, unlike `dfsadmin -report`.
     UnderReplicatedBlocks: needed.size,
     LowRedundancyBlocks: needed.size,
   };
