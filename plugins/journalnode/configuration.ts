@@ -2,10 +2,10 @@
 
 import { type HostPlan, isNamed } from '../../core/plugin/index.ts';
 import { plannedKeys, plannedPort } from '../hadoop-common/api.ts';
+import { JOURNALNODE_RPC_PORT } from './client/journal-uri.ts';
 import { journalKeys } from './keys.ts';
 
 const SHARED_EDITS = 'dfs.namenode.shared.edits.dir';
-const DEFAULT_PORT = 8485;
 
 type Host = Omit<HostPlan, 'roles'>;
 
@@ -19,7 +19,7 @@ export function runsJournalNode(host: Host): boolean {
 }
 
 export function journalNodePort(host: Host): number {
-  return plannedPort(host, journalKeys['dfs.journalnode.rpc-address']) ?? DEFAULT_PORT;
+  return plannedPort(host, journalKeys['dfs.journalnode.rpc-address']) ?? JOURNALNODE_RPC_PORT;
 }
 
 function hostsOf(uri: string): readonly string[] {

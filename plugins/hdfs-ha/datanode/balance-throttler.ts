@@ -1,7 +1,7 @@
 /**
- * How many blocks a DataNode moves for the balancer at once, and how fast. Bandwidth is granted in a
- * slice every half second, and a sender waits until all that has been asked for is granted. Slices that
- * nobody has taken for a second are lost.
+ * Limits the number and the bandwidth of a DataNode's moves for the balancer. Bandwidth is granted in
+ * slices of half a second, and a sender waits until the grants cover all requests. Slices that stay
+ * unused for a second are lost.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
@@ -10,7 +10,7 @@ const SLICE_MS = 500;
 
 export class BalanceThrottler {
   moves = 0;
-  /** Totals of bytes. */
+  /** Running totals. */
   private readonly bytes = { asked: 0, sent: 0, granted: 0 };
   private nextSliceMs: number;
 

@@ -1,4 +1,4 @@
-/** The beans of a DataNode at `/jmx`: its disks, and what it hears from each NameNode. */
+/** The beans of a DataNode at `/jmx`: its disks, and the state of its link to each NameNode. */
 
 import { json } from '../../../core/java/index.ts';
 import {

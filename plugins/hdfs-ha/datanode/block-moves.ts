@@ -1,8 +1,8 @@
 /** The operations `REPLACE_BLOCK` and `COPY_BLOCK`, with which the balancer moves a replica. */
 
-import { ioException } from '../../hadoop-common/api.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { BlockOpResponse, CopyBlock, ReplaceBlock } from '../protocols/data-transfer.ts';
+import { opResponse } from '../protocols/data-transfer.ts';
 import { DataChannel } from '../transfer/channel.ts';
 import { checkStatus } from '../transfer/check-status.ts';
 import { BlockReceiver } from './block-receiver.ts';
@@ -11,13 +11,7 @@ import type { DataNode } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
 import type { Replica } from './replica.ts';
 
-const answer = (status: BlockOpResponse['status'], message = ''): BlockOpResponse => ({
-  status,
-  firstBadLink: '',
-  message,
-});
-
-/** The balancer asks the new DataNode, which takes a copy from a DataNode that has the block. */
+/** Runs on the target of a move, which copies the replica from `proxySource`. */
 export async function replaceBlock(
   datanode: DataNode,
   channel: DataChannel,
@@ -29,11 +23,11 @@ export async function replaceBlock(
     const why = `because threads quota=${balancing.maxMoves} is exceeded.`;
     const text = `Not able to receive block ${block.id} from ${channel.remote} ${why}`;
     log.warn(DATANODE_LOG, text);
-    channel.send(answer('ERROR', text));
+    channel.send(opResponse('ERROR', text));
     return;
   }
   balancing.moves += 1;
-  let response = answer('SUCCESS');
+  let response = opResponse('SUCCESS');
   try {
     if (proxySource.uuid === datanode.storage.uuid) {
       const from = datanode.dataset.get(block).volume.type;
@@ -47,11 +41,8 @@ export async function replaceBlock(
     const text = `Moved ${extendedName(block)} from ${channel.remote}, delHint=${delHint}`;
     log.info(DATANODE_LOG, text);
   } catch (error) {
-    const failure = ioException(error);
-    const text = `opReplaceBlock ${extendedName(block)} received exception ${failure.text}`;
-    log.info(DATANODE_LOG, text);
-    response = answer('ERROR', text);
-    throw failure;
+    response = opResponse('ERROR', datanode.logFailedOp('opReplaceBlock', block, error));
+    throw error;
   } finally {
     balancing.moves -= 1;
     channel.send(response);
@@ -65,29 +56,29 @@ async function receiveCopy(
   { block, proxySource, storageType: type }: ReplaceBlock,
 ): Promise<Replica> {
   const { balancing, dataset, settings, sys } = datanode;
-  const patience = settings.socketTimeout;
+  const timeout = settings.socketTimeout;
   const { address, xferPort } = proxySource;
-  const proxy = await DataChannel.connect(sys, address, xferPort, patience);
+  const proxy = await DataChannel.connect(sys, address, xferPort, timeout);
   try {
     const request: CopyBlock = { op: 'COPY_BLOCK', block };
     proxy.send(request);
-    const { header } = await proxy.receive<BlockOpResponse>(patience);
+    const { header } = await proxy.receive<BlockOpResponse>(timeout);
     checkStatus(header, `copy block ${extendedName(block)} from ${proxy.remote}`);
     // The volume needs room for a block of the usual size.
     const room = { ...block, bytes: settings.blockSize };
     const replica = dataset.create(room, 'TEMPORARY', { type });
     let answeredMs = sys.clock.monotonic();
     const throttle = (bytes: number) => {
-      if (sys.clock.monotonic() - answeredMs > patience.ms / 2) {
-        balancer.send(answer('IN_PROGRESS'));
+      if (sys.clock.monotonic() - answeredMs > timeout.ms / 2) {
+        balancer.send(opResponse('IN_PROGRESS'));
         answeredMs = sys.clock.monotonic();
       }
       return balancing.throttle(bytes);
     };
     const write = { clientName: '', stage: 'PIPELINE_SETUP_CREATE', targets: [] } as const;
     await new BlockReceiver(datanode, write, replica, proxy, undefined, throttle).receive();
-    // The other DataNode says when it can make the next copy.
-    await proxy.receive(patience);
+    // The source sends one more message when it is ready for the next copy.
+    await proxy.receive(timeout);
     return replica;
   } finally {
     proxy.close();
@@ -104,23 +95,21 @@ export async function copyBlock(
     const why = `because threads quota=${balancing.maxMoves} is exceeded.`;
     const text = `Not able to copy block ${block.id} to ${channel.remote} ${why}`;
     log.info(DATANODE_LOG, text);
-    channel.send(answer('ERROR', text));
+    channel.send(opResponse('ERROR', text));
     return;
   }
   balancing.moves += 1;
   try {
     const range = { offset: 0, length: dataset.get(block).visibleBytes };
     const sender = await BlockSender.open(datanode, block, range);
-    channel.send(answer('SUCCESS'));
+    channel.send(opResponse('SUCCESS'));
     await sender.send(channel, settings.writeTimeout, (bytes) => balancing.throttle(bytes));
     counts.blocksRead += 1;
     counts.bytesRead += sender.wireBytes;
     log.info(DATANODE_LOG, `Copied ${extendedName(block)} to ${channel.remote}`);
   } catch (error) {
-    const failure = ioException(error);
-    const text = `opCopyBlock ${extendedName(block)} received exception ${failure.text}`;
-    log.info(DATANODE_LOG, text);
-    throw failure;
+    datanode.logFailedOp('opCopyBlock', block, error);
+    throw error;
   } finally {
     balancing.moves -= 1;
   }

@@ -1,9 +1,9 @@
 /**
  * The NameNodes of one nameservice, as a DataNode sees them.
  *
- * The first that answers says which namespace it is; the others must agree. All hear of changes, but
- * only one is obeyed. A NameNode becomes that one by claiming to be active at a later transaction than
- * its predecessor ever did, so one that has missed a failover cannot come back.
+ * The first NameNode that answers defines the namespace, and the others must match it. All of them
+ * receive reports, but only the active one is obeyed. A claim to be active needs a higher txid than
+ * the previous active NameNode ever reported, so a NameNode that missed a failover cannot take over.
  */
 
 import type { Lock } from '../../../core/plugin/index.ts';
@@ -11,25 +11,21 @@ import {
   exceptionOf,
   type HAServiceState,
   type NetAddress,
-  type Remote,
+  VERSION,
   withLock,
 } from '../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../journalnode/api.ts';
 import { isMutantOn } from '../mutants.ts';
-import type {
-  DatanodeCommand,
-  DatanodeProtocol,
-  DatanodeRegistration,
-} from '../protocols/datanode-protocol.ts';
-import type { DataNode } from './datanode.ts';
+import type { DatanodeCommand, DatanodeRegistration } from '../protocols/datanode-protocol.ts';
+import { DATANODE_LAYOUT_VERSION } from './data-storage.ts';
+import type { DataNode, NameNodeCall } from './datanode.ts';
 import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 import { type LinkedPool, NameNodeLink } from './namenode-link.ts';
-import { DATANODE_LAYOUT_VERSION } from './storage-files.ts';
 
 export type Order = Exclude<DatanodeCommand, { action: 'register' }>;
 
-/** As logs show commands. */
+/** The action codes of `DatanodeProtocol`, which appear in the log. */
 const NUMBERS: Readonly<Record<Order['action'], number>> = {
   transfer: 1,
   invalidate: 2,
@@ -49,8 +45,10 @@ const IDS = [
 export class BlockPool implements LinkedPool {
   info: NamespaceInfo | undefined;
   links: readonly NameNodeLink[] = [];
-  /** Who is obeyed, if anybody, and the last transaction heard from such a NameNode. */
-  reign: { readonly by?: NameNodeLink; readonly txid: number } = { txid: -1 };
+  /** The NameNode whose commands are obeyed. */
+  active: NameNodeLink | undefined;
+  /** The highest transaction that such a NameNode has reported. */
+  private activeTxId = -1;
   private readonly joining: Lock;
 
   constructor(
@@ -82,7 +80,7 @@ export class BlockPool implements LinkedPool {
   registration(): DatanodeRegistration {
     const { namespaceId, clusterId, cTime } = this.info!;
     const storage = { layoutVersion: DATANODE_LAYOUT_VERSION, namespaceId, clusterId, cTime };
-    return this.datanode.registration(storage);
+    return { ...this.datanode.id, softwareVersion: VERSION, storage };
   }
 
   /** @throws JavaException if the storage or another NameNode has another namespace */
@@ -91,11 +89,10 @@ export class BlockPool implements LinkedPool {
     theirs: NamespaceInfo & { readonly state: HAServiceState },
   ): Promise<void> {
     return withLock(this.joining, async () => {
-      if (theirs.state === 'active' && !this.reign.by) {
-        const { txid } = this.reign;
-        this.reign = { by: link, txid };
+      if (theirs.state === 'active' && !this.active) {
+        this.active = link;
         this.say(`Acknowledging ACTIVE Namenode during handshake${link}`);
-        this.tellClaim(link, txid, 'acknowledged', theirs.blockPoolId);
+        this.observeClaim(link, this.activeTxId, 'acknowledged', theirs.blockPoolId);
       }
       if (!this.info) await this.datanode.initBlockPool(theirs);
       this.info ??= theirs;
@@ -109,38 +106,37 @@ export class BlockPool implements LinkedPool {
     });
   }
 
-  hearState(link: NameNodeLink, state: HAServiceState, txid: number): void {
+  onHeartbeatResponse(link: NameNodeLink, state: HAServiceState, txid: number): void {
     const { counts, log, sys } = this.datanode;
-    const { by: ruler, txid: known } = this.reign;
+    const { active, activeTxId } = this;
     counts.heartbeats += 1;
-    if (link === ruler) {
-      this.reign = state === 'active' ? { by: link, txid } : { txid: known };
-      if (!this.reign.by) {
-        this.say(`Namenode ${link} relinquishing ACTIVE state with txid=${txid}`);
-        this.tellClaim(link, txid, 'relinquished');
-      }
+    if (link === active && state === 'active') this.activeTxId = txid;
+    else if (link === active) {
+      this.active = undefined;
+      this.say(`Namenode ${link} relinquishing ACTIVE state with txid=${txid}`);
+      this.observeClaim(link, txid, 'relinquished');
     } else if (state === 'active') {
       this.say(`Namenode ${link} trying to claim ACTIVE state with txid=${txid}`);
-      const wins = txid > known || isMutantOn(sys, 'ignore-claim-txid');
-      if (wins) this.reign = { by: link, txid };
-      const verdict = !wins
-        ? `NN ${link} tried to claim ACTIVE state at txid=${txid} but there was already a more recent claim at txid=${known}`
-        : ruler
-          ? `Namenode ${link} taking over ACTIVE state from ${ruler} at higher txid=${txid}`
-          : `Acknowledging ACTIVE Namenode ${link}`;
-      log.log(wins ? 'INFO' : 'WARN', DATANODE_LOG, verdict);
-      this.tellClaim(link, txid, wins ? 'acknowledged' : 'refused');
-      if (!wins) return;
+      if (txid <= activeTxId && !isMutantOn(sys, 'ignore-claim-txid')) {
+        const text = `NN ${link} tried to claim ACTIVE state at txid=${txid} but there was already a more recent claim at txid=${activeTxId}`;
+        log.warn(DATANODE_LOG, text);
+        return this.observeClaim(link, txid, 'refused');
+      }
+      this.active = link;
+      this.activeTxId = txid;
+      const takeover = `Namenode ${link} taking over ACTIVE state from ${active} at higher txid=${txid}`;
+      this.say(active ? takeover : `Acknowledging ACTIVE Namenode ${link}`);
+      this.observeClaim(link, txid, 'acknowledged');
     }
     this.datanode.showState();
   }
 
   /** @throws JavaException, SystemError */
-  async hearCommand(link: NameNodeLink, order: Order): Promise<void> {
+  async onCommand(link: NameNodeLink, order: Order): Promise<void> {
     const { log, sys } = this.datanode;
     const { action } = order;
-    const { by, txid } = this.reign;
-    const accepted = link === by || isMutantOn(sys, 'obey-standby');
+    const txid = this.activeTxId;
+    const accepted = link === this.active || isMutantOn(sys, 'obey-standby');
     const pool = this.info!.blockPoolId;
     sys.observe('command-executed', { pool, from: link.address.host, action, txid, accepted });
     if (accepted) return this.execute(this, link, order);
@@ -148,25 +144,20 @@ export class BlockPool implements LinkedPool {
     log.warn(DATANODE_LOG, text);
   }
 
-  /** Calls each NameNode that knows this DataNode. Errors are ignored. */
-  async tellAll(
-    call: (
-      namenode: Remote<DatanodeProtocol>,
-      registration: DatanodeRegistration,
-    ) => Promise<unknown>,
-  ): Promise<void> {
+  /** Calls each NameNode at which this DataNode is registered. Errors are ignored. */
+  async callAll(call: NameNodeCall): Promise<void> {
     for (const { namenode, registration } of this.links) {
       if (registration) await exceptionOf(() => call(namenode, registration));
     }
   }
 
   remove(link: NameNodeLink): void {
-    if (link === this.reign.by) this.reign = { txid: this.reign.txid };
+    if (link === this.active) this.active = undefined;
     this.links = this.links.filter((nameNodeLink) => nameNodeLink !== link);
     if (this.links.length === 0) this.datanode.removePool(this);
   }
 
-  private tellClaim(
+  private observeClaim(
     link: NameNodeLink,
     txid: number,
     outcome: string,

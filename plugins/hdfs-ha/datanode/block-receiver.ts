@@ -1,7 +1,7 @@
 /** `BlockReceiver`: writes the packets of a block to a replica and forwards them. */
 
 import { ioException, isJava, JAVA, JavaException } from '../../hadoop-common/api.ts';
-import { extendedName, xferAddress } from '../protocols/block-names.ts';
+import { extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
 import { HEARTBEAT_SEQNO, type PacketHeader, type WriteBlock } from '../protocols/data-transfer.ts';
 import type { DataChannel, Message, Patience } from '../transfer/channel.ts';
 import { crc32c } from '../transfer/crc32c.ts';
@@ -9,9 +9,7 @@ import type { DataNode } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
 import { PacketResponder } from './packet-responder.ts';
 import type { Replica, ReplicaWriter } from './replica.ts';
-
-/** `HdfsConstants.READ_TIMEOUT_EXTENSION`, per downstream DataNode. */
-const EXTENSION_MS = 5_000;
+import { pipelineTimeout } from './settings.ts';
 
 export class BlockReceiver implements ReplicaWriter {
   private readonly responder: PacketResponder | undefined;
@@ -56,10 +54,9 @@ export class BlockReceiver implements ReplicaWriter {
     try {
       for (;;) {
         const packet = await this.next(settings.socketTimeout);
-        const { header, data } = packet;
         await this.packet(packet);
-        if (this.throttle) await this.throttle(data.length);
-        if (header.last) return;
+        if (this.throttle) await this.throttle(packet.data.length);
+        if (packet.header.last) return;
       }
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
@@ -100,7 +97,7 @@ export class BlockReceiver implements ReplicaWriter {
     if (replica.writer !== this) throw new JavaException(JAVA.io, 'Interrupted receiveBlock');
   }
 
-  /** A client learns of it from the acknowledgement. @throws JavaException for a copy */
+  /** A client gets the error in the acknowledgement. @throws JavaException if the sender is a DataNode */
   private async rejectPacket(): Promise<void> {
     const { datanode, name, replica, request, upstream } = this;
     const { log } = datanode;
@@ -126,9 +123,7 @@ export class BlockReceiver implements ReplicaWriter {
       if (known < data.length) dataset.files.append(replica, data.subarray(known));
       if (sync) await this.sync();
     } catch (error) {
-      const failure = ioException(error);
-      this.datanode.checkDisk();
-      throw failure;
+      throw this.diskError(error);
     }
   }
 
@@ -139,10 +134,8 @@ export class BlockReceiver implements ReplicaWriter {
     await dataset.files.sync(this.replica);
     const tookMs = Math.floor(sys.clock.monotonic() - startedMs);
     if (tookMs <= settings.slowIoMs) return;
-    log.warn(
-      DATANODE_LOG,
-      `Slow flushOrSync took ${tookMs}ms (threshold=${settings.slowIoMs}ms), isSync:true`,
-    );
+    const text = `Slow flushOrSync took ${tookMs}ms (threshold=${settings.slowIoMs}ms), isSync:true`;
+    log.warn(DATANODE_LOG, text);
   }
 
   private async complete(): Promise<void> {
@@ -155,41 +148,47 @@ export class BlockReceiver implements ReplicaWriter {
     try {
       await this.datanode.dataset.finalize(this.replica);
     } catch (error) {
-      const failure = ioException(error);
-      this.datanode.checkDisk();
-      throw failure;
+      throw this.diskError(error);
     }
   }
 
+  /** Converts the error, and starts a check of the volumes. */
+  private diskError(error: unknown): JavaException {
+    const failure = ioException(error);
+    void this.datanode.checkVolumes();
+    return failure;
+  }
+
   private get name(): string {
-    return extendedName({ ...this.replica.block, poolId: this.replica.poolId });
+    return extendedName(this.replica);
   }
 
   private newResponder(): PacketResponder {
     const { datanode, request, replica, upstream, mirror } = this;
     const { targets } = request;
     const type = mirror
-      ? `HAS_DOWNSTREAM_IN_PIPELINE, downstreams=${targets.length}:${xferList(targets)}`
+      ? `HAS_DOWNSTREAM_IN_PIPELINE, downstreams=${targets.length}:${xferAddresses(targets)}`
       : 'LAST_IN_PIPELINE';
-    const { ms, key } = datanode.settings.socketTimeout;
     return new PacketResponder(datanode.sys, datanode.log, {
       name: `PacketResponder: ${this.name}, type=${type}`,
       upstream,
       mirror,
-      mirrorPatience: { ms: ms + EXTENSION_MS * targets.length, key },
+      mirrorPatience: pipelineTimeout(datanode.settings, targets.length),
       acknowledged: (end) => {
         replica.bytesAcked = Math.max(replica.bytesAcked, end);
       },
       finalize: async () => {
         await this.finalize();
         datanode.written(replica);
-        const tookMs = datanode.sys.clock.monotonic() - this.beganMs;
-        datanode.traceWrite(request, replica, upstream, tookMs);
+        const ends = `src: ${upstream.remote}, dest: ${upstream.local}`;
+        const what = `bytes: ${replica.bytesOnDisk}, op: HDFS_WRITE, cliID: ${request.clientName}, offset: 0`;
+        const block = `srvID: ${datanode.storage.uuid}, blockid: ${this.name}`;
+        const tookNs = Math.round((datanode.sys.clock.monotonic() - this.beganMs) * 1_000_000);
+        datanode.log.info(
+          'DataNode.clienttrace',
+          `${ends}, ${what}, ${block}, duration(ns): ${tookNs}`,
+        );
       },
     });
   }
-}
-
-function xferList(targets: WriteBlock['targets']): string {
-  return `[${targets.map(({ address, xferPort }) => `${address}:${xferPort}`).join(', ')}]`;
 }

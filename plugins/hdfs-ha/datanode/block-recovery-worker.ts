@@ -1,19 +1,19 @@
 /**
- * The DataNode that a NameNode chooses brings the replicas of an abandoned block to one length.
+ * Block recovery: the DataNode that a NameNode chooses gives all replicas of a block the same length.
  *
- * It freezes all replicas, and drops those that are empty or of an older pipeline. Finalized replicas
- * set the length. Without one, the shortest of those being written does, and failing that the shortest
- * of those that survived a restart. Replicas of that length and kind get the new stamp, and the active
- * NameNode is told who has them.
+ * It stops their writers, and ignores replicas that are empty or have an older stamp. The length is that
+ * of the finalized replicas, else of the shortest RBW replica, else of the shortest RWR replica. The
+ * replicas that qualify get the new stamp, and their locations are reported to the active NameNode.
  */
 
 import { exceptionOf, JavaException, resultOrException } from '../../hadoop-common/api.ts';
-import { blockName, extendedName, xferAddress } from '../protocols/block-names.ts';
-import type { Block, DatanodeInfo, ReplicaState } from '../protocols/blocks.ts';
+import { blockName, extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
+import type { DatanodeInfo, ReplicaState } from '../protocols/blocks.ts';
 import {
   INTER_DATANODE_PROTOCOL,
   type InterDatanodeProtocol,
   type RecoveringBlock,
+  type ReplicaRecoveryInfo,
 } from '../protocols/datanode-protocol.ts';
 import type { BlockPool } from './block-pool.ts';
 import { io, RECOVERY_IN_PROGRESS } from './exceptions.ts';
@@ -21,10 +21,8 @@ import { DATANODE_LOG } from './log.ts';
 
 const PROTOCOL_LOG = 'protocol.InterDatanodeProtocol';
 
-interface Frozen {
+interface StoppedReplica extends ReplicaRecoveryInfo {
   readonly node: DatanodeInfo;
-  readonly block: Block;
-  readonly originalState: ReplicaState;
 }
 
 export async function recoverBlocks(
@@ -50,14 +48,12 @@ async function recover(pool: BlockPool, task: RecoveringBlock): Promise<void> {
   const { log, rpc, settings } = pool.datanode;
   const { block, locations, newStamp } = task;
   const name = extendedName(block);
-  const limit = {
-    rpcTimeoutMs: settings.socketTimeout.ms,
-    rpcTimeoutKey: settings.socketTimeout.key,
-  };
+  const { ms: rpcTimeoutMs, key: rpcTimeoutKey } = settings.socketTimeout;
+  const limit = { rpcTimeoutMs, rpcTimeoutKey };
   const peer = ({ address: host, ipcPort: port }: DatanodeInfo) =>
     rpc.proxy<InterDatanodeProtocol>(INTER_DATANODE_PROTOCOL, { host, port }, limit);
 
-  const answers: (Frozen | null)[] = [];
+  const answers: (StoppedReplica | null)[] = [];
   for (const node of locations) {
     const answer = await resultOrException(() =>
       peer(node).initReplicaRecovery({ recovering: task }),
@@ -71,13 +67,11 @@ async function recover(pool: BlockPool, task: RecoveringBlock): Promise<void> {
       log.warn(PROTOCOL_LOG, `Failed to recover block (block=${name}, datanode=${at})`, answer);
   }
   if (answers.length === 0)
-    throw io(`All datanodes failed: block=${name}, datanodeids=${listed(locations)}`);
+    throw io(`All datanodes failed: block=${name}, datanodeids=${xferAddresses(locations)}`);
   const members = membersOf(task, answers);
   const lengths = members.map((member) => member.block.bytes);
   const deleteBlock = members.length === 0;
-  const newLength = deleteBlock
-    ? 0
-    : Math.min(...lengths, task.truncateTo ?? Number.POSITIVE_INFINITY);
+  const newLength = deleteBlock ? 0 : Math.min(...lengths, task.truncateTo ?? Infinity);
   if (deleteBlock) {
     const text = `syncBlock for block ${name}, all datanodes don't have the block or their replicas have 0 length. The block can be deleted.`;
     log.info(DATANODE_LOG, text);
@@ -95,12 +89,11 @@ async function recover(pool: BlockPool, task: RecoveringBlock): Promise<void> {
     } else storages.set(node, answer.storageId);
   }
   if (storages.size === 0 && !deleteBlock) {
-    throw io(
-      `Cannot recover ${name}, the following datanodes failed: ${listed(members.map(({ node }) => node))}`,
-    );
+    const failed = xferAddresses(members.map(({ node }) => node));
+    throw io(`Cannot recover ${name}, the following datanodes failed: ${failed}`);
   }
-  if (!pool.reign.by) throw io(`Block pool ${block.poolId} has not recognized an active NN`);
-  await pool.reign.by.namenode.commitBlockSynchronization({
+  if (!pool.active) throw io(`Block pool ${block.poolId} has not recognized an active NN`);
+  await pool.active.namenode.commitBlockSynchronization({
     block,
     newStamp,
     newLength,
@@ -111,33 +104,29 @@ async function recover(pool: BlockPool, task: RecoveringBlock): Promise<void> {
   });
 }
 
-/** The replicas that stay; none if the block has no data. @throws JavaException */
+/** Returns the replicas that the recovery keeps; none if the block has no data. @throws JavaException */
 function membersOf(
   { block, locations }: RecoveringBlock,
-  answers: readonly (Frozen | null)[],
-): Frozen[] {
+  answers: readonly (StoppedReplica | null)[],
+): StoppedReplica[] {
   const current = answers.filter(
-    (answer): answer is Frozen =>
+    (answer): answer is StoppedReplica =>
       answer !== null && answer.block.stamp >= block.stamp && answer.block.bytes > 0,
   );
-  const those = (...states: ReplicaState[]) =>
+  const inState = (...states: ReplicaState[]) =>
     current.filter(({ originalState }) => states.includes(originalState));
-  const [model, ...others] = those('FINALIZED');
+  const [model, ...others] = inState('FINALIZED');
   if (model) {
     const { bytes } = model.block;
     const odd = others.find((replica) => replica.block.bytes !== bytes)?.block;
-    if (!odd) return those('FINALIZED', 'RBW').filter((replica) => replica.block.bytes === bytes);
+    if (!odd) return inState('FINALIZED', 'RBW').filter((replica) => replica.block.bytes === bytes);
     throw io(
       `Inconsistent size of finalized replicas. Replica ${blockName(odd)}[numBytes=${odd.bytes},originalReplicaState=FINALIZED] expected size: ${bytes}`,
     );
   }
-  const best = [those('RBW'), those('RWR')].find(({ length }) => length > 0);
+  const best = [inState('RBW'), inState('RWR')].find(({ length }) => length > 0);
   if (best || current.length === 0) return best ?? [];
   throw io(
-    `Found ${current.length} replica(s) for block ${extendedName(block)} but none is in RWR or better state. datanodeids=${listed(locations)}`,
+    `Found ${current.length} replica(s) for block ${extendedName(block)} but none is in RWR or better state. datanodeids=${xferAddresses(locations)}`,
   );
-}
-
-function listed(nodes: readonly DatanodeInfo[]): string {
-  return `[${nodes.map(xferAddress).join(', ')}]`;
 }

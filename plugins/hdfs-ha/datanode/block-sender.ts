@@ -12,7 +12,7 @@ import { io } from './exceptions.ts';
 import type { Replica } from './replica.ts';
 
 const PACKET_BYTES = 64 * 1024;
-/** A disk delivers this much at once, and then takes a moment for the next part. */
+/** The disk reads `bytes` at once, and then needs `ms` before the next burst. */
 const BURST = { bytes: 4 * 1024 * 1024, ms: 4 };
 const CHECKSUM_BYTES = 4;
 /** `waitForMinLength`: waits for data that the reader knows of but that has not arrived yet. */
@@ -50,7 +50,7 @@ export class BlockSender {
       throw io(`Replica is not readable, block=${name}, replica=${replica}`);
     }
     if (!sys.disk.exists(replica.metaPath)) {
-      // This is how the NameNodes learn of a replica that somebody has deleted.
+      // The files were deleted by hand, so report the replica as deleted.
       datanode.announce(replica, 'DELETED_BLOCK');
       dataset.invalidate(replica.poolId, [replica.block], () => {});
       throw new JavaException(JAVA.fileNotFound, `Meta-data not found for ${name}`);
@@ -62,7 +62,7 @@ export class BlockSender {
     return new BlockSender(datanode, replica, range);
   }
 
-  /** What the real one sends for this range. */
+  /** The bytes that Hadoop sends for this range, including checksums. */
   get wireBytes(): number {
     return this.data.length + (this.chunks.length / BYTES_PER_CHECKSUM) * CHECKSUM_BYTES;
   }

@@ -1,6 +1,6 @@
 /**
- * The changes of replicas that one NameNode has not confirmed yet, the latest for each replica.
- * Deletions wait for a heartbeat. Other changes are due at once, but two reports keep a distance.
+ * Incremental block reports: the latest change of each replica that a NameNode has not confirmed yet.
+ * Deletions wait for a heartbeat. Other changes are due at once, but at most once per interval.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
@@ -9,7 +9,7 @@ import type { ReceivedDeletedBlocks } from '../protocols/datanode-protocol.ts';
 export type Change = ReceivedDeletedBlocks['blocks'][number];
 
 export class ChangeReports {
-  private readonly owed = new Map<string, { storageId: string; change: Change }>();
+  private readonly pending = new Map<string, { storageId: string; change: Change }>();
   private isUrgent = false;
   private notBeforeMs: number;
 
@@ -27,8 +27,8 @@ export class ChangeReports {
 
   note(storageId: string, change: Change): void {
     const key = `${storageId} ${change.block.id}`;
-    this.owed.delete(key);
-    this.owed.set(key, { storageId, change });
+    this.pending.delete(key);
+    this.pending.set(key, { storageId, change });
     this.isUrgent ||= change.status !== 'DELETED_BLOCK';
   }
 
@@ -38,15 +38,15 @@ export class ChangeReports {
   }
 
   forget(): void {
-    this.owed.clear();
+    this.pending.clear();
   }
 
-  /** @throws what `deliver` throws; the changes are then still owed */
+  /** If `deliver` throws, the changes stay pending. */
   async send(deliver: (blocks: ReceivedDeletedBlocks[]) => Promise<unknown>): Promise<void> {
-    const sent = [...this.owed];
+    const sent = [...this.pending];
     this.isUrgent = false;
     if (sent.length === 0) return;
-    const entries = [...this.owed.values()];
+    const entries = [...this.pending.values()];
     const reports = [...new Set(entries.map(({ storageId }) => storageId))].map((storageId) => ({
       storageId,
       blocks: entries.filter((entry) => entry.storageId === storageId).map(({ change }) => change),
@@ -57,7 +57,7 @@ export class ChangeReports {
       this.isUrgent = true;
       throw error;
     }
-    for (const [key, entry] of sent) if (this.owed.get(key) === entry) this.owed.delete(key);
+    for (const [key, entry] of sent) if (this.pending.get(key) === entry) this.pending.delete(key);
     this.notBeforeMs = this.sys.clock.monotonic() + this.distanceMs;
   }
 }

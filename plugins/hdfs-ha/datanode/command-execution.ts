@@ -1,5 +1,6 @@
 /** Executes commands of the active NameNode. */
 
+import { JAVA } from '../../../core/java/index.ts';
 import { ioException, JavaException } from '../../hadoop-common/api.ts';
 import { datanodeName, extendedName } from '../protocols/block-names.ts';
 import type { Block, DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';
@@ -38,10 +39,7 @@ export async function executeCommand(
       datanode.log.info(DATANODE_LOG, `Got finalize command for block pool ${command.poolId}`);
       return;
     case 'shutdown':
-      throw new JavaException(
-        'java.lang.UnsupportedOperationException',
-        'Received unimplemented DNA_SHUTDOWN',
-      );
+      throw new JavaException(JAVA.unsupported, 'Received unimplemented DNA_SHUTDOWN');
   }
 }
 
@@ -72,7 +70,7 @@ async function transfer(
   if (replica?.state !== 'FINALIZED' || replica.stamp !== block.stamp) {
     const message = `Can't send invalid block ${name}`;
     log.info(DATANODE_LOG, message);
-    return pool.tellAll((namenode, registration) =>
+    return pool.callAll((namenode, registration) =>
       namenode.errorReport({ registration, code: 'INVALID_BLOCK', message }),
     );
   }
@@ -87,10 +85,8 @@ async function transfer(
     return datanode.reportBad(block);
   }
   const to = targets.map(datanodeName).join(' ');
-  log.info(
-    DATANODE_LOG,
-    `${datanode.registrationText} Starting thread to transfer ${name} to ${to}`,
-  );
+  const text = `${datanode.registrationText} Starting thread to transfer ${name} to ${to}`;
+  log.info(DATANODE_LOG, text);
   void send(datanode, block, targets);
 }
 
@@ -102,7 +98,7 @@ async function send(
   try {
     await sendReplica(datanode, { block, targets, stage: 'PIPELINE_SETUP_CREATE', clientName: '' });
   } catch (error) {
-    const what = `Failed to transfer ${extendedName(block)} to ${datanodeName(targets[0] as DatanodeInfo)} got`;
+    const what = `Failed to transfer ${extendedName(block)} to ${datanodeName(targets[0]!)} got`;
     const text = `${datanode.registrationText}:${what}`;
     datanode.log.warn(DATANODE_LOG, text, ioException(error));
   }

@@ -10,16 +10,19 @@ import {
 } from '../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../journalnode/api.ts';
 import { isMutantOn } from '../mutants.ts';
-import { checkLayout } from '../namenode/storage/storage-info.ts';
 import {
-  DATANODE_LAYOUT_VERSION,
+  lockDirectory,
   type Properties,
   readProperties,
+  STORAGE_LOGGER,
+  unlockDirectory,
   writeProperties,
-} from './storage-files.ts';
+} from '../namenode/storage/storage-files.ts';
+import { checkLayout } from '../namenode/storage/storage-info.ts';
 import { locationText, parseLocation, type StorageLocation } from './storage-location.ts';
 
-const LOG = 'common.Storage';
+/** `DataNodeLayoutVersion` with replicas in 32 × 32 folders. */
+export const DATANODE_LAYOUT_VERSION = -57;
 
 export interface Volume extends StorageLocation {
   /** `DS-…` */
@@ -56,7 +59,11 @@ export class DataStorage {
           loaded.push(await this.loadDir(location, info));
         } catch (error) {
           const failure = ioException(error);
-          this.log.warn(LOG, `Failed to add storage directory ${locationText(location)}`, failure);
+          this.log.warn(
+            STORAGE_LOGGER,
+            `Failed to add storage directory ${locationText(location)}`,
+            failure,
+          );
         }
       }
       if (loaded.length === 0) {
@@ -72,24 +79,16 @@ export class DataStorage {
 
   /** `unlockAll`, on a clean JVM exit. */
   unlock(): void {
-    for (const { dir } of this.volumes) {
-      const path = lockOf(dir);
-      if (this.sys.disk.exists(path)) this.sys.disk.remove(path);
-    }
+    for (const { dir } of this.volumes) unlockDirectory(this.sys, dir);
   }
 
   private async loadDir(location: StorageLocation, info: NamespaceInfo): Promise<Volume> {
     const { dir } = location;
-    const { disk } = this.sys;
-    await this.lock(dir);
+    await lockDirectory(this.sys, this.log, dir, 'DataNode');
     const version = `${dir}/current/VERSION`;
-    if (!disk.exists(version)) return this.format(location, info);
-    const {
-      storageID = '',
-      clusterID,
-      datanodeUuid,
-      layoutVersion,
-    } = readProperties(this.sys, version);
+    if (!this.sys.disk.exists(version)) return this.format(location, info);
+    const stored = readProperties(this.sys, version);
+    const { storageID = '', clusterID, datanodeUuid, layoutVersion } = stored;
     checkLayout(dir, Number(layoutVersion), DATANODE_LAYOUT_VERSION);
     if (clusterID !== info.clusterId && !isMutantOn(this.sys, 'join-any-cluster')) {
       const theirs = `namenode clusterID = ${info.clusterId}; datanode clusterID = ${clusterID}`;
@@ -108,9 +107,12 @@ export class DataStorage {
     const { dir } = location;
     const what = `Storage directory with location ${locationText(location)}`;
     const { namespaceId, clusterId } = info;
-    this.log.info(LOG, `${what} is not formatted for namespace ${namespaceId}. Formatting...`);
+    this.log.info(
+      STORAGE_LOGGER,
+      `${what} is not formatted for namespace ${namespaceId}. Formatting...`,
+    );
     const storageId = `DS-${randomUuid(this.sys, 'DatanodeStorage')}`;
-    this.log.info(LOG, `Generated new storageID ${storageId} for directory ${dir} `);
+    this.log.info(STORAGE_LOGGER, `Generated new storageID ${storageId} for directory ${dir} `);
     if (this.uuid === undefined) {
       this.uuid = randomUuid(this.sys, 'DataNode.uuid');
       const text = `Generated and persisted new Datanode UUID ${this.uuid}`;
@@ -120,10 +122,10 @@ export class DataStorage {
     await writeProperties(this.sys, `${dir}/current/VERSION`, {
       storageID: storageId,
       clusterID: clusterId,
-      cTime: '0',
+      cTime: 0,
       datanodeUuid: this.uuid,
       storageType: 'DATA_NODE',
-      layoutVersion: String(DATANODE_LAYOUT_VERSION),
+      layoutVersion: DATANODE_LAYOUT_VERSION,
     });
     this.clusterId = clusterId;
     return { ...location, storageId };
@@ -139,52 +141,26 @@ export class DataStorage {
     if (disk.exists(version)) return checkPool(dir, readProperties(this.sys, version), info);
     const location = `Block pool storage directory for location ${locationText(volume)}`;
     const what = `block pool id ${blockPoolId} is not formatted. Formatting ...`;
-    this.log.info(LOG, `${location} and ${what}`);
-    this.log.info(LOG, `Formatting block pool ${blockPoolId} directory ${pool}/current`);
+    this.log.info(STORAGE_LOGGER, `${location} and ${what}`);
+    this.log.info(STORAGE_LOGGER, `Formatting block pool ${blockPoolId} directory ${pool}/current`);
     for (const name of ['current/finalized', 'current/rbw', 'tmp']) {
       disk.mkdir(`${pool}/${name}`, { parents: true });
     }
     await writeProperties(this.sys, version, {
-      namespaceID: String(namespaceId),
-      cTime: String(cTime),
+      namespaceID: namespaceId,
+      cTime,
       blockpoolID: blockPoolId,
-      layoutVersion: String(DATANODE_LAYOUT_VERSION),
+      layoutVersion: DATANODE_LAYOUT_VERSION,
     });
-  }
-
-  /** `StorageDirectory.lock`: ignored if the process that holds it is dead. */
-  private async lock(dir: string): Promise<void> {
-    const { disk, host, pid } = this.sys;
-    const path = lockOf(dir);
-    const owner = disk.exists(path) ? disk.readText(path).trim() : '';
-    const holder = Number.parseInt(owner, 10);
-    const isHeld = this.sys
-      .processes()
-      .some((info) => info.pid === holder && holder !== pid && info.program === 'DataNode');
-    if (isHeld) {
-      const text = `It appears that another node  ${owner} has already locked the storage directory: ${dir}`;
-      this.log.error(LOG, text);
-      const why = `Cannot lock storage ${dir}. The directory is already locked`;
-      throw new JavaException(JAVA.io, why);
-    }
-    const name = `${pid}@${host.name}`;
-    disk.write(path, name);
-    await disk.fsync(path);
-    this.log.info(LOG, `Lock on ${path} acquired by nodename ${name}`);
   }
 }
 
-/** @throws JavaException if the pool is another one, or newer than the NameNode's */
+/** @throws JavaException if the stored pool has other ids, or is newer than the NameNode's */
 function checkPool(dir: string, stored: Properties, info: NamespaceInfo): void {
-  checkLayout(
-    `${dir}/current/${info.blockPoolId}`,
-    Number(stored.layoutVersion),
-    DATANODE_LAYOUT_VERSION,
-  );
-  for (const [id, own] of [
-    ['namespaceID', info.namespaceId],
-    ['blockpoolID', info.blockPoolId],
-  ] as const) {
+  const root = `${dir}/current/${info.blockPoolId}`;
+  checkLayout(root, Number(stored.layoutVersion), DATANODE_LAYOUT_VERSION);
+  const ids = { namespaceID: info.namespaceId, blockpoolID: info.blockPoolId };
+  for (const [id, own] of Object.entries(ids)) {
     if (stored[id] === String(own)) continue;
     const both = `namenode ${id} = ${own}; datanode ${id} = ${stored[id]}`;
     throw new JavaException(JAVA.io, `Incompatible ${id}s in ${dir}: ${both}`);
@@ -193,8 +169,4 @@ function checkPool(dir: string, stored: Properties, info: NamespaceInfo): void {
     const text = `Datanode state: LV = ${stored.layoutVersion} CTime = ${stored.cTime} is newer than the namespace state: LV = ${info.layoutVersion} CTime = ${info.cTime}`;
     throw new JavaException(JAVA.io, text);
   }
-}
-
-function lockOf(dir: string): string {
-  return `${dir}/in_use.lock`;
 }

@@ -1,6 +1,6 @@
 /** `DataNode.DataTransfer`: sends a replica to another DataNode, or to a new pipeline member. */
 
-import { extendedName, xferAddress } from '../protocols/block-names.ts';
+import { extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';
 import {
   type BlockConstructionStage,
@@ -29,8 +29,8 @@ export async function sendReplica(datanode: DataNode, transfer: Transfer): Promi
   const target = targets[0] as DatanodeInfo;
   const range = { offset: 0, length: block.bytes };
   const sender = await BlockSender.open(datanode, block, range);
-  const patience = settings.socketTimeout;
-  const channel = await DataChannel.connect(sys, target.address, target.xferPort, patience);
+  const timeout = settings.socketTimeout;
+  const channel = await DataChannel.connect(sys, target.address, target.xferPort, timeout);
   try {
     const request: WriteBlock = {
       op: 'WRITE_BLOCK',
@@ -52,12 +52,9 @@ export async function sendReplica(datanode: DataNode, transfer: Transfer): Promi
       datanode.counts.blocksReplicated += 1;
       return;
     }
-    const { header } = await channel.receive<BlockOpResponse>(patience);
-    if (header.status !== 'SUCCESS') {
-      throw io(
-        `Bad connect ack, targets=[${targets.map(xferAddress).join(', ')}] status=${header.status}`,
-      );
-    }
+    const { header } = await channel.receive<BlockOpResponse>(timeout);
+    if (header.status === 'SUCCESS') return;
+    throw io(`Bad connect ack, targets=${xferAddresses(targets)} status=${header.status}`);
   } finally {
     channel.close();
   }

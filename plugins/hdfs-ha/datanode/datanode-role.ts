@@ -67,7 +67,7 @@ function runsOn(host: Omit<HostPlan, 'roles'>): boolean {
   const hasOnlyYarn = host.conf['yarn-site.xml'] && !host.conf['hdfs-site.xml'];
   if (hasOnlyYarn) return false;
   const conf = plannedKeys(host);
-  // The `workers` of the distribution says `localhost`: a lone NameNode has a DataNode beside it.
+  // The stock `workers` file lists `localhost`, so a single NameNode's host also runs a DataNode.
   const hasUsual = () =>
     conf.get('dfs.nameservices') !== undefined || hasOwnNameNode(conf, isLocalToPlan(host));
   return isWorker(host) ?? hasUsual();

@@ -1,5 +1,6 @@
 /** Starts a DataNode: its three servers, and a link to every NameNode. */
 
+import { JAVA } from '../../../core/java/index.ts';
 import { SystemError } from '../../../core/plugin/index.ts';
 import {
   ALL_METHODS,
@@ -44,7 +45,7 @@ import { WEBHDFS } from '../webhdfs/parameters.ts';
 import { dataNodeBeans } from './beans.ts';
 import { BlockPool } from './block-pool.ts';
 import { executeCommand } from './command-execution.ts';
-import { DataXceiver } from './data-xceiver.ts';
+import { serveConnection } from './data-xceiver.ts';
 import type { DataNode } from './datanode.ts';
 import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
@@ -93,10 +94,7 @@ function checkSuperuser({ conf, sys }: DataNode, { user }: RpcCall): void {
   if (!conf.read(hdfsKeys['dfs.permissions.enabled']) || user === userOf(sys)) return;
   if (groupNamesOf(sys, user).includes(conf.read(hdfsKeys['dfs.permissions.superusergroup'])))
     return;
-  throw new JavaException(
-    'org.apache.hadoop.security.AccessControlException',
-    'Permission denied.',
-  );
+  throw new JavaException(JAVA.accessControl, 'Permission denied.');
 }
 
 /** @throws JavaException BindException */
@@ -108,7 +106,7 @@ function startXceiverServer(datanode: DataNode): void {
       const channel = new DataChannel(sys, connection);
       if (datanode.xceiverCount >= settings.maxXceivers) return refuse(datanode, channel);
       datanode.xceiverCount++;
-      void new DataXceiver(datanode, channel).run().finally(() => datanode.xceiverCount--);
+      void serveConnection(datanode, channel).finally(() => datanode.xceiverCount--);
     });
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
@@ -155,7 +153,7 @@ function startIpcServer(datanode: DataNode): RpcServer {
     getReplicaVisibleLength: ({ block }) => dataset.visibleLength(block),
     refreshNamenodes: (_, call) => {
       checkSuperuser(datanode, call);
-      // As in Hadoop, a later `-reconfig` compares with these files, and misses their changes.
+      // As in Hadoop, a later `-reconfig` compares with the reloaded files, so it misses earlier changes.
       datanode.conf = Configuration.load(sys, HDFS_SITE);
       updateBlockPools(datanode);
       return null;
@@ -194,8 +192,7 @@ function startIpcServer(datanode: DataNode): RpcServer {
 
 /** The NameNode addresses of a nameservice. @throws JavaException if none is configured */
 function addressesOf(datanode: DataNode, nameserviceId: string | undefined) {
-  const ids = nameNodeIds(datanode.conf, nameserviceId);
-  const known = ids.length === 0 ? [undefined] : ids;
+  const known = orUnsuffixed(nameNodeIds(datanode.conf, nameserviceId));
   const all = known.map((id) => nameNodeServiceAddress(datanode.conf, nameserviceId, id));
   const addresses = all.filter((address) => address !== undefined);
   if (addresses.length > 0) return addresses;

@@ -1,21 +1,20 @@
-/** What the parts of a DataNode share: settings, storage, and its block pools. */
+/** The state that the parts of a DataNode share: settings, storage and block pools. */
 
 import { type System, SystemError } from '../../../core/plugin/index.ts';
 import type { Remote } from '../../hadoop-common/api.ts';
 import {
   type Configuration,
+  ioException,
   type Logger,
   type NetAddress,
   RpcClient,
-  VERSION,
   withJavaIo,
 } from '../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../journalnode/api.ts';
+import { observeStorageIds } from '../namenode/storage/storage-info.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { DatanodeId, ExtendedBlock } from '../protocols/blocks.ts';
-import type { WriteBlock } from '../protocols/data-transfer.ts';
 import type { DatanodeProtocol, DatanodeRegistration } from '../protocols/datanode-protocol.ts';
-import type { DataChannel } from '../transfer/channel.ts';
 import { BalanceThrottler } from './balance-throttler.ts';
 import type { Change } from './change-reports.ts';
 import { DataStorage } from './data-storage.ts';
@@ -25,12 +24,17 @@ import type { Replica } from './replica.ts';
 import { type DataNodeSettings, readSettings } from './settings.ts';
 import { checkVolumeCount, maySurvive } from './volume-failures.ts';
 
-/** A nameservice, as far as the DataNode as a whole knows it. */
+export type NameNodeCall = (
+  namenode: Remote<DatanodeProtocol>,
+  registration: DatanodeRegistration,
+) => Promise<unknown>;
+
+/** The members of `BlockPool` that the DataNode uses. */
 interface Pool {
   readonly nameserviceId: string;
   setNameNodes(addresses: readonly NetAddress[]): void;
   readonly info: NamespaceInfo | undefined;
-  readonly reign: { readonly by?: unknown };
+  readonly active: object | undefined;
   readonly links: readonly {
     readonly address: NetAddress;
     readonly addressText: string;
@@ -38,12 +42,7 @@ interface Pool {
     noteChange(storageId: string, change: Change): void;
     triggerBlockReport(incremental: boolean): void;
   }[];
-  tellAll(
-    call: (
-      namenode: Remote<DatanodeProtocol>,
-      registration: DatanodeRegistration,
-    ) => Promise<unknown>,
-  ): Promise<void>;
+  callAll(call: NameNodeCall): Promise<void>;
 }
 
 export class DataNode {
@@ -92,7 +91,7 @@ export class DataNode {
   /** `join`: waits until all block pools are removed or the disk has failed. */
   join(): Promise<void> {
     return this.sys.promise<void>((resolve) => {
-      this.shutDown = () => resolve();
+      this.shutDown = resolve;
     });
   }
 
@@ -106,8 +105,7 @@ export class DataNode {
     const setting = `nsid=${namespaceId};bpid=${blockPoolId};lv=-57;nsInfo=${ns};dnuuid=${storage.uuid}`;
     this.log.info(DATANODE_LOG, `Setting up storage: ${setting}`);
     await withJavaIo(() => dataset.addPool(blockPoolId, storage.volumes));
-    const ids = { namespaceId, clusterId: storage.clusterId ?? '', poolId: blockPoolId };
-    this.sys.observe('storage-ids', ids);
+    observeStorageIds(this.sys, { ...info, clusterId: storage.clusterId ?? '' });
   }
 
   get id(): DatanodeId {
@@ -122,10 +120,6 @@ export class DataNode {
     };
   }
 
-  registration(storage: DatanodeRegistration['storage']): DatanodeRegistration {
-    return { ...this.id, softwareVersion: VERSION, storage };
-  }
-
   /** `DatanodeRegistration.toString`, without the storage. */
   get registrationText(): string {
     const { settings, storage, sys } = this;
@@ -134,7 +128,7 @@ export class DataNode {
     return `DatanodeRegistration(${at}, datanodeUuid=${storage.uuid}, ${ports})`;
   }
 
-  // --- what NameNodes hear -------------------------------------------------------------------
+  // --- reports to NameNodes ------------------------------------------------------------------
 
   /** @param delHint the uuid of the DataNode that can delete its replica instead */
   announce(replica: Replica, status: Change['status'], delHint: string | null = null): void {
@@ -146,7 +140,7 @@ export class DataNode {
   /** @param holder the DataNode that has the bad replica */
   async reportBad(block: ExtendedBlock, holder = this.id): Promise<void> {
     const pool = this.pools.find(({ info }) => info?.blockPoolId === block.poolId);
-    await pool?.tellAll((namenode) =>
+    await pool?.callAll((namenode) =>
       namenode.reportBadBlocks({ blocks: [block], datanode: holder }),
     );
   }
@@ -156,27 +150,19 @@ export class DataNode {
     this.announce(replica, 'RECEIVED_BLOCK');
   }
 
-  /** The log line of a completed write in `DataNode.clienttrace`. */
-  traceWrite(
-    request: Pick<WriteBlock, 'clientName'>,
-    replica: Replica,
-    upstream: DataChannel,
-    tookMs: number,
-  ): void {
-    const { poolId, id, stamp, bytesOnDisk } = replica;
-    const ends = `src: ${upstream.remote}, dest: ${upstream.local}`;
-    const what = `bytes: ${bytesOnDisk}, op: HDFS_WRITE, cliID: ${request.clientName}, offset: 0`;
-    const block = `srvID: ${this.storage.uuid}, blockid: ${extendedName({ poolId, id, stamp })}`;
-    const duration = `duration(ns): ${Math.round(tookMs * 1_000_000)}`;
-    this.log.info('DataNode.clienttrace', `${ends}, ${what}, ${block}, ${duration}`);
+  /** Logs the failure of a data transfer operation, and returns the text. */
+  logFailedOp(op: string, block: ExtendedBlock, error: unknown): string {
+    const text = `${op} ${extendedName(block)} received exception ${ioException(error).text}`;
+    this.log.info(DATANODE_LOG, text);
+    return text;
   }
 
   /** The process state for selectors: `serving` once an active NameNode is known. */
   showState(): void {
-    this.sys.state(this.pools.some(({ reign }) => reign.by) ? 'serving' : 'registered');
+    this.sys.state(this.pools.some(({ active }) => active) ? 'serving' : 'registered');
   }
 
-  // --- the end -------------------------------------------------------------------------------
+  // --- shutdown ------------------------------------------------------------------------------
 
   /** The DataNode ends when its last block pool is removed. */
   removePool(pool: Pool): void {
@@ -186,11 +172,7 @@ export class DataNode {
   }
 
   /** `checkDiskErrorAsync`: checks the disk after a failed write. */
-  checkDisk(): void {
-    void this.checkVolumes();
-  }
-
-  private async checkVolumes(): Promise<void> {
+  async checkVolumes(): Promise<void> {
     const failed: string[] = [];
     for (const { dir } of this.storage.volumes) {
       try {
@@ -202,11 +184,8 @@ export class DataNode {
     }
     if (failed.length === 0) return;
     const { log, settings, storage } = this;
-    const list = failed.join(', ');
-    log.warn(
-      DATANODE_LOG,
-      `checkDiskErrorAsync callback got ${failed.length} failed volumes: [${list}]`,
-    );
+    const list = `${failed.length} failed volumes: [${failed.join(', ')}]`;
+    log.warn(DATANODE_LOG, `checkDiskErrorAsync callback got ${list}`);
     const what = `DataNode failed volumes:${failed.join(';')};`;
     const healthy = storage.volumes.filter(({ dir }) => !failed.includes(dir));
     const goesOn = maySurvive(settings, healthy.length);
@@ -218,7 +197,7 @@ export class DataNode {
     }
     const report = { code: goesOn ? 'DISK_ERROR' : 'FATAL_DISK_ERROR', message: what } as const;
     for (const pool of this.pools) {
-      await pool.tellAll((namenode, registration) =>
+      await pool.callAll((namenode, registration) =>
         namenode.errorReport({ registration, ...report }),
       );
     }

@@ -1,4 +1,4 @@
-/** `ErasureCodingWorker`: makes a lost internal block of a group from the others. */
+/** `ErasureCodingWorker`: computes a lost internal block from the other blocks of its group. */
 
 import { ioException } from '../../hadoop-common/api.ts';
 import { StripedReader } from '../client/streams/striped-reader.ts';

@@ -24,7 +24,7 @@ export function noReplica(block: string): JavaException {
   return replicaNotFound(`Replica not found for ${block}. ${HARMLESS}`);
 }
 
-/** Also if nobody wants to append to it. */
+/** Hadoop uses this message for moves too. */
 export function unfinalized(block: ExtendedBlock): JavaException {
   return replicaNotFound(`Cannot append to an unfinalized replica ${extendedName(block)}`);
 }

@@ -3,7 +3,7 @@
 import type { Lock, System } from '../../../core/plugin/index.ts';
 import { JavaException, type Logger, withLock } from '../../hadoop-common/api.ts';
 import { blockName, extendedName } from '../protocols/block-names.ts';
-import type { Block, ExtendedBlock, ReplicaState, StorageReport } from '../protocols/blocks.ts';
+import type { Block, ExtendedBlock, StorageReport } from '../protocols/blocks.ts';
 import type { StorageBlockReport } from '../protocols/datanode-protocol.ts';
 import type { StorageType } from '../protocols/storage-policy.ts';
 import { crc32c } from '../transfer/crc32c.ts';
@@ -57,7 +57,7 @@ export class FsDataset {
     for (const replica of replicas) if (replica.state === 'RWR') this.observe(replica);
   }
 
-  /** Forgets the replicas of all other volumes. Their files stay. */
+  /** Forgets the replicas on all other volumes, without deleting their files. */
   retainVolumes(volumes: readonly Volume[]): void {
     this.volumes = volumes;
     for (const pool of this.pools.values()) {
@@ -143,7 +143,7 @@ export class FsDataset {
     if (replica.state === 'TEMPORARY') this.remove(replica);
   }
 
-  /** Deletes replicas; their files go in the background. @throws JavaException */
+  /** Removes replicas at once, and deletes their files in the background. @throws JavaException */
   invalidate(poolId: string, blocks: readonly Block[], deleted: (replica: Replica) => void): void {
     const errors: string[] = [];
     for (const block of blocks) {
@@ -178,7 +178,7 @@ export class FsDataset {
       storageId: volume.storageId,
       blocks: replicas
         .filter((replica) => replica.volume === volume && replica.state !== 'TEMPORARY')
-        .map((replica) => ({ block: replica.block, state: stateOf(replica) })),
+        .map((replica) => ({ block: replica.block, state: replica.originalState })),
     }));
   }
 
@@ -200,19 +200,12 @@ export class FsDataset {
   }
 
   observe(replica: Replica, state: string = replica.state): void {
-    const { poolId, id, stamp, bytesOnDisk } = replica;
+    const { poolId: pool, id: block, stamp, bytesOnDisk: bytes } = replica;
     const digest = state === 'FINALIZED' ? crc32c(this.files.read(replica)).toString(16) : '';
-    this.sys.observe('replica', {
-      pool: poolId,
-      block: id,
-      stamp,
-      bytes: bytesOnDisk,
-      state,
-      digest,
-    });
+    this.sys.observe('replica', { pool, block, stamp, bytes, state, digest });
   }
 
-  /** With the lock held. */
+  /** Finalizes a replica. The caller holds the lock. */
   private async complete(replica: Replica): Promise<void> {
     if (replica.state === 'FINALIZED') return;
     await this.files.move(replica, () => {
@@ -232,11 +225,10 @@ export class FsDataset {
     isTransfer: boolean,
   ): void {
     const isInPipeline = existing.state === 'RBW' || existing.state === 'TEMPORARY';
-    const gives = state === 'TEMPORARY' && (isTransfer || isInPipeline);
-    if (gives && existing.stamp < block.stamp) {
+    const mayReplace = state === 'TEMPORARY' && (isTransfer || isInPipeline);
+    if (mayReplace && existing.stamp < block.stamp) {
       existing.writer?.stop();
-      this.remove(existing);
-      return;
+      return this.remove(existing);
     }
     const what = `already exists in state ${existing.state} and thus cannot be created.`;
     throw replicaAlreadyExists(`Block ${extendedName(block)} ${what}`);
@@ -289,7 +281,7 @@ export class FsDataset {
     this.pools.get(poolId)?.delete(replica.id);
     this.log.info(logger, `Scheduling ${name} replica ${replica} for deletion`);
     this.sys.thread(logger).run(() => {
-      // If somebody else has deleted the data, the DataNode is not to blame.
+      // Trace a deletion only if the DataNode itself removes the data.
       const hadData = this.sys.disk.exists(blockPath);
       this.files.remove(replica);
       if (hadData) this.observe(replica, 'DELETED');
@@ -297,9 +289,4 @@ export class FsDataset {
       deleted(replica);
     });
   }
-}
-
-/** The state for reports: a replica under recovery keeps its original state. */
-function stateOf(replica: Replica): ReplicaState {
-  return replica.recovery?.original ?? replica.state;
 }

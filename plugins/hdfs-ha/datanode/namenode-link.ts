@@ -1,12 +1,12 @@
 /**
- * What a DataNode does for one NameNode.
+ * The thread of a DataNode that serves one NameNode.
  *
- * It asks for the namespace and registers, for as long as it takes. Then it works in rounds: a
- * heartbeat, the changes of replicas, and the list of all replicas, each if it is due. The list needs
- * a lease, which a heartbeat asks for. It is due soon after a registration, then at a random time, so
- * that DataNodes do not report together, and from then on at fixed intervals. Commands run in order
- * on a thread of their own. The link ends when the NameNode rejects the DataNode for good, or when
- * a refresh removes the NameNode.
+ * It retries the handshake and the registration until they succeed. Then it loops: heartbeat,
+ * incremental report and full report, each when it is due. A full report needs a lease, which a
+ * heartbeat requests. The first is due soon after registration, the second at a random time, so that
+ * DataNodes do not report together, and later ones at fixed intervals. Commands run in order on a
+ * separate thread. The link ends when the NameNode rejects the DataNode permanently, or when a
+ * refresh removes the NameNode.
  */
 
 import {
@@ -34,17 +34,17 @@ import { DATANODE_LOG } from './log.ts';
 
 const HANDSHAKE_PAUSE_MS = 5_000;
 const SHORT_PAUSE_MS = 1_000;
-const FOR_GOOD = /\.(UnregisteredNode|DisallowedDatanode|IncorrectVersion)Exception$/;
+const PERMANENT_REJECTION = /\.(UnregisteredNode|DisallowedDatanode|IncorrectVersion)Exception$/;
 
-/** What the links of a nameservice share. */
+/** The members of `BlockPool` that a link uses. */
 export interface LinkedPool {
   readonly datanode: DataNode;
   readonly info: NamespaceInfo | undefined;
   readonly links: readonly NameNodeLink[];
   registration(): DatanodeRegistration;
   join(link: NameNodeLink, info: NamespaceInfo & { readonly state: HAServiceState }): Promise<void>;
-  hearState(link: NameNodeLink, state: HAServiceState, txid: number): void;
-  hearCommand(
+  onHeartbeatResponse(link: NameNodeLink, state: HAServiceState, txid: number): void;
+  onCommand(
     link: NameNodeLink,
     command: Exclude<DatanodeCommand, { action: 'register' }>,
   ): Promise<void>;
@@ -60,19 +60,11 @@ export class NameNodeLink {
   private readonly alarm: Monitor;
   private peerState: HAServiceState | undefined;
   private heartbeatDueMs = 0;
-  /** The next list of all replicas. `turn` says what lets it be sent: a lease, or an order. */
-  private list: {
-    dueMs: number;
-    isOnGrid: boolean;
-    turn?: number | undefined;
-    isOrdered?: boolean;
-  };
-  private listsSent = 0;
+  /** The next full report. It is sent once it has a lease, or when an administrator forces it. */
+  private fullReport: { dueMs: number; isPeriodic: boolean; leaseId: number; isForced?: boolean };
+  private fullReportsSent = 0;
   private isStopped = false;
-  private readonly lastMs: Record<
-    'LastHeartbeat' | 'LastHeartbeatResponseTime' | 'LastBlockReport',
-    number
-  >;
+  private readonly lastMs;
 
   constructor(
     private readonly pool: LinkedPool,
@@ -84,7 +76,7 @@ export class NameNodeLink {
     this.namenode = rpc.proxy<DatanodeProtocol>(DATANODE_PROTOCOL, address);
     this.changes = new ChangeReports(sys, settings.incrementalReportMs);
     this.alarm = new Monitor(sys);
-    this.list = { dueMs: now, isOnGrid: false };
+    this.fullReport = { dueMs: now, isPeriodic: false, leaseId: 0 };
     this.lastMs = { LastHeartbeat: now, LastHeartbeatResponseTime: now, LastBlockReport: now };
   }
 
@@ -127,11 +119,12 @@ export class NameNodeLink {
         await sys.sleep(Math.min(SHORT_PAUSE_MS, settings.heartbeatMs));
         continue;
       }
-      // It goes on while another NameNode has accepted this DataNode, or still may.
+      // Retry while another NameNode has accepted this DataNode, or is still being contacted.
       this.phase = 'INIT_FAILED';
-      const hasHope = this.pool.info || this.pool.links.some(({ phase }) => phase === 'CONNECTING');
+      const mayRetry =
+        this.pool.info || this.pool.links.some(({ phase }) => phase === 'CONNECTING');
       const text = `Initialization failed for ${this}`;
-      if (hasHope) {
+      if (mayRetry) {
         log.error(DATANODE_LOG, `${text} ${error.message}`);
         await sys.sleep(HANDSHAKE_PAUSE_MS);
       } else {
@@ -160,11 +153,11 @@ export class NameNodeLink {
     const kind = incremental ? 'an incremental' : 'a full';
     this.say(`${this.pool}: scheduling ${kind} block report to namenode: ${this.addressText}.`);
     if (incremental) this.changes.hurry();
-    else Object.assign(this.list, { isOrdered: true, isOnGrid: false });
+    else Object.assign(this.fullReport, { isForced: true, isPeriodic: false });
     this.alarm.notifyAll();
   }
 
-  // --- to become known ---------------------------------------------------------------------------
+  // --- registration ------------------------------------------------------------------------------
 
   private async handshake(): Promise<void> {
     await this.pool.join(this, await this.namespace());
@@ -173,7 +166,7 @@ export class NameNodeLink {
   }
 
   private namespace() {
-    return this.persist(
+    return this.retryForever(
       () => this.namenode.versionRequest({}),
       HANDSHAKE_PAUSE_MS,
       (_, problem) => this.datanode.log.warn(DATANODE_LOG, problem),
@@ -185,7 +178,7 @@ export class NameNodeLink {
     const { log, settings, sys } = this.datanode;
     const registration = this.pool.registration();
     this.say(`${this} beginning handshake with NN`);
-    this.registration = await this.persist(
+    this.registration = await this.retryForever(
       () => this.namenode.registerDatanode({ registration }),
       SHORT_PAUSE_MS,
       (error, problem) => {
@@ -201,11 +194,11 @@ export class NameNodeLink {
     this.say(`${this} successfully registered with NN`);
     const spreadMs = settings.initialBlockReportMs;
     const dueMs = this.now + (spreadMs > 0 ? sys.random('blockReport').int(0, spreadMs) : 0);
-    Object.assign(this.list, { dueMs, isOnGrid: false, turn: undefined });
+    Object.assign(this.fullReport, { dueMs, isPeriodic: false, leaseId: 0 });
     this.datanode.showState();
   }
 
-  private async persist<T>(
+  private async retryForever<T>(
     call: () => Promise<T>,
     pauseMs: number,
     complain: (error: JavaException, problem: string) => void,
@@ -223,18 +216,18 @@ export class NameNodeLink {
   // --- rounds ------------------------------------------------------------------------------------
 
   private async round(): Promise<void> {
-    const { changes, list } = this;
+    const { changes, fullReport } = this;
     const beats = this.until(this.heartbeatDueMs) <= 0;
     if (beats) await this.heartbeat();
     if (beats || this.until(changes.dueMs) <= 0) await this.sendChanges();
-    if (list.isOrdered) this.say(`Forcing a full block report to ${this.addressText}`);
-    if (list.isOrdered || list.turn) await this.sendList();
+    if (fullReport.isForced) this.say(`Forcing a full block report to ${this.addressText}`);
+    if (fullReport.isForced || fullReport.leaseId) await this.sendFullReport();
     const restMs = this.until(Math.min(this.heartbeatDueMs, changes.dueMs));
     if (restMs > 0) await this.alarm.wait(restMs);
   }
 
   private async heartbeat(): Promise<void> {
-    const { datanode, list, lastMs, now } = this;
+    const { datanode, fullReport, lastMs, now } = this;
     lastMs.LastHeartbeat = now;
     this.heartbeatDueMs = now + datanode.settings.heartbeatMs;
     const { state, txid, commands, fullBlockReportLeaseId } = await this.namenode.sendHeartbeat({
@@ -242,14 +235,14 @@ export class NameNodeLink {
       reports: datanode.dataset.storageReports(this.sender.poolId),
       xceiverCount: datanode.xceiverCount,
       failedVolumes: datanode.storage.failedVolumes,
-      requestFullBlockReportLease: !list.turn && list.dueMs <= now,
+      requestFullBlockReportLease: !fullReport.leaseId && fullReport.dueMs <= now,
     });
     if (this.isStopped) return;
-    list.turn = fullBlockReportLeaseId || list.turn;
+    fullReport.leaseId = fullBlockReportLeaseId || fullReport.leaseId;
     lastMs.LastHeartbeatResponseTime = this.now;
-    this.pool.hearState(this, state, txid);
+    this.pool.onHeartbeatResponse(this, state, txid);
     this.peerState = state;
-    for (const command of commands) this.carryOut(command);
+    for (const command of commands) this.execute(command);
   }
 
   private sendChanges(): Promise<void> {
@@ -257,37 +250,37 @@ export class NameNodeLink {
     return this.changes.send((blocks) => namenode.blockReceivedAndDeleted({ ...sender, blocks }));
   }
 
-  private async sendList(): Promise<void> {
+  private async sendFullReport(): Promise<void> {
     const { counts, dataset, settings, sys } = this.datanode;
-    const { list } = this;
-    const leaseId = list.turn ?? 0;
-    list.isOrdered = false;
+    const { fullReport } = this;
+    const { leaseId } = fullReport;
+    fullReport.isForced = false;
     await this.sendChanges();
     const reports = dataset.report(this.sender.poolId);
     const sentMs = this.now;
     const command = await this.namenode.blockReport({ ...this.sender, reports, leaseId });
     const { now } = this;
     const everyMs = settings.blockReportMs;
-    const restMs = list.isOnGrid
-      ? everyMs - ((((now - list.dueMs) % everyMs) + everyMs) % everyMs)
+    const restMs = fullReport.isPeriodic
+      ? everyMs - ((((now - fullReport.dueMs) % everyMs) + everyMs) % everyMs)
       : sys.random('blockReport').int(0, everyMs);
-    Object.assign(list, { dueMs: now + restMs, isOnGrid: true, turn: undefined });
+    Object.assign(fullReport, { dueMs: now + restMs, isPeriodic: true, leaseId: 0 });
     this.lastMs.LastBlockReport = now;
     counts.blockReports += 1;
     const blocks = reports.reduce((sum, report) => sum + report.blocks.length, 0);
     const name = command?.action === 'finalize' ? 'FinalizeCommand/5' : 'BlockCommand/2';
     this.say(
-      `Successfully sent block report 0x${(++this.listsSent).toString(16)} with lease ID 0x${leaseId.toString(16)} to namenode: ${this.addressText},  containing ${reports.length} storage report(s), of which we sent ${reports.length}. The reports had ${blocks} total blocks and used 1 RPC(s). This took 0 msecs to generate and ${Math.round(now - sentMs)} msecs for RPC and NN processing. Got back ${command ? `one command: ${name}` : 'no commands'}.`,
+      `Successfully sent block report 0x${(++this.fullReportsSent).toString(16)} with lease ID 0x${leaseId.toString(16)} to namenode: ${this.addressText},  containing ${reports.length} storage report(s), of which we sent ${reports.length}. The reports had ${blocks} total blocks and used 1 RPC(s). This took 0 msecs to generate and ${Math.round(now - sentMs)} msecs for RPC and NN processing. Got back ${command ? `one command: ${name}` : 'no commands'}.`,
     );
-    if (command) this.carryOut(command);
+    if (command) this.execute(command);
   }
 
   // --- commands ----------------------------------------------------------------------------------
 
-  private carryOut(command: DatanodeCommand): void {
+  private execute(command: DatanodeCommand): void {
     const { log, sys } = this.datanode;
     const run = () =>
-      command.action === 'register' ? this.registerAgain() : this.pool.hearCommand(this, command);
+      command.action === 'register' ? this.registerAgain() : this.pool.onCommand(this, command);
     sys.thread(`Command processor ${this.addressText}`).run(async () => {
       const error = await exceptionOf(() => withJavaIo(run));
       if (!error || this.isRejection(error)) return;
@@ -295,7 +288,7 @@ export class NameNodeLink {
     });
   }
 
-  /** A standby learns all from the next list, so it is spared the changes before. */
+  /** Pending changes are not sent to a standby, because the next full report includes them. */
   private async registerAgain(): Promise<void> {
     const state = (this.peerState ?? 'unknown').toUpperCase();
     this.say(`DatanodeCommand action : DNA_REGISTER from ${this.addressText} with ${state} state`);
@@ -306,9 +299,9 @@ export class NameNodeLink {
     this.alarm.notifyAll();
   }
 
-  /** Ends the link if the error is a rejection for good. */
+  /** Ends the link and returns true if the error is a permanent rejection. */
   private isRejection(error: JavaException): boolean {
-    if (!error.remote || !FOR_GOOD.test(error.javaClass)) return false;
+    if (!error.remote || !PERMANENT_REJECTION.test(error.javaClass)) return false;
     this.datanode.log.warn(DATANODE_LOG, `${this} is shutting down`, error);
     this.phase = 'ENDED';
     this.alarm.notifyAll();

@@ -1,4 +1,4 @@
-/** `BlockReceiver.PacketResponder`: acknowledges what this and all downstream DataNodes wrote. */
+/** `BlockReceiver.PacketResponder`: acknowledges a packet once this and all downstream DataNodes have it. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { JAVA, JavaException, type Logger } from '../../hadoop-common/api.ts';
@@ -9,6 +9,7 @@ import {
 } from '../protocols/data-transfer.ts';
 import type { DataChannel, Patience } from '../transfer/channel.ts';
 import { Monitor } from '../transfer/monitor.ts';
+import { DATANODE_LOG } from './log.ts';
 
 export interface WrittenPacket {
   readonly seqno: number;
@@ -29,8 +30,6 @@ export interface ResponderOptions {
   /** Called when the block is complete. @throws JavaException */
   readonly finalize: () => Promise<void>;
 }
-
-const LOG = 'datanode.DataNode';
 
 export class PacketResponder {
   private readonly packets: WrittenPacket[] = [];
@@ -63,39 +62,39 @@ export class PacketResponder {
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       if (!this.isStopped) {
-        this.log.warn(LOG, 'IOException in PacketResponder.run(): ', error);
-        this.log.info(LOG, name, error);
+        this.log.warn(DATANODE_LOG, 'IOException in PacketResponder.run(): ', error);
+        this.log.info(DATANODE_LOG, name, error);
       }
       upstream.close();
     }
     mirror?.close();
-    this.log.info(LOG, `${name} terminating`);
+    this.log.info(DATANODE_LOG, `${name} terminating`);
   }
 
   private async respond(): Promise<boolean> {
     const { upstream, mirror, name } = this.options;
-    let behind: PipelineAck | undefined;
+    let downstream: PipelineAck | undefined;
     if (mirror) {
-      behind = await this.readAck(mirror);
+      downstream = await this.readAck(mirror);
       if (this.isStopped) return false;
-      if (behind === undefined) {
+      if (downstream === undefined) {
         const replies: TransferStatus[] = ['SUCCESS', 'ERROR'];
         upstream.send({ seqno: UNKNOWN_SEQNO, replies });
         return false;
       }
-      if (behind.seqno === UNKNOWN_SEQNO) {
-        upstream.send({ seqno: UNKNOWN_SEQNO, replies: ['SUCCESS', ...behind.replies] });
+      if (downstream.seqno === UNKNOWN_SEQNO) {
+        upstream.send({ seqno: UNKNOWN_SEQNO, replies: ['SUCCESS', ...downstream.replies] });
         return false;
       }
     }
     const packet = await this.nextPacket();
     if (packet === undefined) return false;
-    if (behind && behind.seqno !== packet.seqno) {
-      const text = `${name}seqno: expected=${packet.seqno}, received=${behind.seqno}`;
+    if (downstream && downstream.seqno !== packet.seqno) {
+      const text = `${name}seqno: expected=${packet.seqno}, received=${downstream.seqno}`;
       throw new JavaException(JAVA.io, text);
     }
     if (packet.last) await this.options.finalize();
-    const replies = [packet.status, ...(behind?.replies ?? [])];
+    const replies = [packet.status, ...(downstream?.replies ?? [])];
     if (replies.every((reply) => reply === 'SUCCESS')) this.options.acknowledged(packet.end);
     const ack: PipelineAck = { seqno: packet.seqno, replies };
     upstream.send(ack);
@@ -110,7 +109,7 @@ export class PacketResponder {
       return (await mirror.receive<PipelineAck>(mirrorPatience)).header;
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      if (!this.isStopped) this.log.info(LOG, name, error);
+      if (!this.isStopped) this.log.info(DATANODE_LOG, name, error);
       return undefined;
     }
   }

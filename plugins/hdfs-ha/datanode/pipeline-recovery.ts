@@ -1,7 +1,7 @@
 /**
- * A writer comes back to a replica: to append, or after its pipeline broke. The replica must be in a
- * state that fits the occasion, and have a stamp and a length that the writer expects. It then gets the
- * new stamp. What was written but not acknowledged is cut off, because the writer sends it again.
+ * Reopens a replica for an append or a pipeline recovery. The replica must have a state that fits the
+ * stage, and the stamp and length that the writer expects. It then gets the new stamp. Bytes that
+ * were not acknowledged are truncated, because the writer sends them again.
  */
 
 import { extendedName } from '../protocols/block-names.ts';
@@ -11,7 +11,7 @@ import { io, replicaNotFound, unfinalized } from './exceptions.ts';
 import { DATASET_LOG, type FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
 
-interface Occasion {
+interface StageRule {
   /** The beginning of the log line; an append logs the replica instead. */
   readonly says?: string;
   readonly from: readonly ReplicaState[];
@@ -24,7 +24,7 @@ const CLOSED_OR_OPEN = {
   refusal: "Cannot recover append/close to a replica that's not FINALIZED and not RBW",
 } as const;
 
-const OCCASIONS: Partial<Record<WriteBlock['stage'], Occasion>> = {
+const STAGE_RULES: Partial<Record<WriteBlock['stage'], StageRule>> = {
   PIPELINE_SETUP_APPEND: { from: ['FINALIZED'], to: 'RBW' },
   PIPELINE_SETUP_APPEND_RECOVERY: {
     ...CLOSED_OR_OPEN,
@@ -44,7 +44,7 @@ const OCCASIONS: Partial<Record<WriteBlock['stage'], Occasion>> = {
 export function resumeReplica(dataset: FsDataset, request: WriteBlock): Promise<Replica> {
   const { block, newStamp, stage } = request;
   const name = extendedName(block);
-  const { says, from, to, refusal } = OCCASIONS[stage] ?? {};
+  const { says, from, to, refusal } = STAGE_RULES[stage] ?? {};
   if (!from || !to) throw io(`Unsupported stage ${stage} while receiving block ${name}`);
   if (says) dataset.log.info(DATASET_LOG, `${says} ${name}`);
   return dataset.locked(async () => {
@@ -70,19 +70,19 @@ export function resumeReplica(dataset: FsDataset, request: WriteBlock): Promise<
   });
 }
 
-/** Only in the middle of a block can the writer be unsure of the length. */
+/** Checks the length. Only a streaming recovery accepts a range of lengths, and truncates the replica. */
 function fitLength(dataset: FsDataset, replica: Replica, request: WriteBlock): void {
-  const { stage, minBytesRcvd: least, maxBytesRcvd: most } = request;
+  const { stage, minBytesRcvd: minBytes, maxBytesRcvd: maxBytes } = request;
   const { bytesAcked, bytesOnDisk } = replica;
   if (stage !== 'PIPELINE_SETUP_STREAMING_RECOVERY') {
-    if (bytesOnDisk === least) return;
+    if (bytesOnDisk === minBytes) return;
     throw io(
-      `Corrupted replica ${replica} with a length of ${bytesOnDisk} expected length is ${least}`,
+      `Corrupted replica ${replica} with a length of ${bytesOnDisk} expected length is ${minBytes}`,
     );
   }
-  if (bytesAcked < least || bytesOnDisk > most) {
+  if (bytesAcked < minBytes || bytesOnDisk > maxBytes) {
     throw replicaNotFound(
-      `Unmatched length replica ${replica}: BytesAcked = ${bytesAcked} BytesRcvd = ${bytesOnDisk} are not in the range of [${least}, ${most}].`,
+      `Unmatched length replica ${replica}: BytesAcked = ${bytesAcked} BytesRcvd = ${bytesOnDisk} are not in the range of [${minBytes}, ${maxBytes}].`,
     );
   }
   if (bytesOnDisk > bytesAcked) dataset.files.truncate(replica, bytesAcked);

@@ -46,7 +46,7 @@ export class ReplicaFiles {
     replica.lastChunk = chunks.slice(chunks.length - (replica.bytesOnDisk % BYTES_PER_CHECKSUM));
   }
 
-  /** The bytes of an incomplete chunk: remembered while a replica is written, as Hadoop does. */
+  /** Returns the incomplete last chunk. Like Hadoop, it is cached while the replica is written. */
   private lastChunk(replica: Replica, from: number): Uint8Array {
     const { blockPath, bytesOnDisk: end, lastChunk } = replica;
     if (lastChunk?.length === end - from) return lastChunk;
@@ -83,7 +83,7 @@ export class ReplicaFiles {
     return this.sys.disk.read(replica.blockPath, offset, count);
   }
 
-  /** @param data what the replica has in a range of whole chunks */
+  /** Verifies checksums. @param data the replica's bytes in this range, which consists of whole chunks */
   isIntact(replica: Replica, data: Uint8Array, { offset, length }: Range): boolean {
     const { disk } = this.sys;
     if (!disk.exists(replica.metaPath)) return false;

@@ -2,7 +2,8 @@
 
 import { JavaException } from '../../hadoop-common/api.ts';
 import { extendedName } from '../protocols/block-names.ts';
-import type { Block, ExtendedBlock, ReplicaState } from '../protocols/blocks.ts';
+import type { ExtendedBlock } from '../protocols/blocks.ts';
+import type { ReplicaRecoveryInfo } from '../protocols/datanode-protocol.ts';
 import { io, noReplica, RECOVERY_IN_PROGRESS } from './exceptions.ts';
 import { DATASET_LOG, type FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
@@ -14,7 +15,7 @@ export function initReplicaRecovery(
   dataset: FsDataset,
   block: ExtendedBlock,
   recoveryId: number,
-): { block: Block; originalState: ReplicaState } | null {
+): ReplicaRecoveryInfo | null {
   const { log } = dataset;
   const replica = dataset.find(block.poolId, block.id);
   const name = extendedName(block);
@@ -46,7 +47,7 @@ export function initReplicaRecovery(
     replica.state = 'RUR';
     dataset.observe(replica);
   }
-  return { block: replica.block, originalState: replica.recovery?.original ?? replica.state };
+  return { block: replica.block, originalState: replica.originalState };
 }
 
 /** Finalizes the replica with the agreed length, and the recovery id as its stamp. @throws JavaException */

@@ -17,7 +17,7 @@ export class Replica {
   /** Bytes that all downstream DataNodes have, too. */
   bytesAcked: number;
   writer: ReplicaWriter | undefined;
-  /** What follows the last whole chunk on disk; undefined if it must be read. */
+  /** The bytes after the last whole chunk; undefined if they must be read from disk. */
   lastChunk: Uint8Array | undefined;
   /** `ReplicaUnderRecovery`: the recovery id and the state before the recovery. */
   recovery: { id: number; readonly original: ReplicaState } | undefined;
@@ -38,24 +38,28 @@ export class Replica {
     return { id: this.id, bytes: this.bytesOnDisk, stamp: this.stamp };
   }
 
+  /** The state, or during a recovery the state before it. */
+  get originalState(): ReplicaState {
+    return this.recovery?.original ?? this.state;
+  }
+
   /** Bytes visible to readers; -1 for none. */
   get visibleBytes(): number {
-    switch (this.recovery?.original ?? this.state) {
-      case 'FINALIZED':
-        return this.bytesOnDisk;
-      case 'RBW':
-        return this.bytesAcked;
-      default:
-        return -1;
-    }
+    if (this.originalState === 'FINALIZED') return this.bytesOnDisk;
+    return this.originalState === 'RBW' ? this.bytesAcked : -1;
   }
 
   get bytesUsed(): number {
     return this.bytesOnDisk + metaBytes(this.bytesOnDisk);
   }
 
+  /** `DatanodeUtil.idToBlockDir` for finalized replicas. */
   get dir(): string {
-    return dirOf(this.volume, this.poolId, this.id, this.recovery?.original ?? this.state);
+    const { id, originalState } = this;
+    const pool = `${this.volume.dir}/current/${this.poolId}`;
+    if (originalState === 'TEMPORARY') return `${pool}/tmp`;
+    if (originalState !== 'FINALIZED') return `${pool}/current/rbw`;
+    return `${pool}/current/finalized/subdir${(id >> 16) & 31}/subdir${(id >> 8) & 31}`;
   }
 
   get blockPath(): string {
@@ -78,11 +82,3 @@ const CLASS: Readonly<Record<ReplicaState, string>> = {
   RUR: 'ReplicaUnderRecovery',
   TEMPORARY: 'ReplicaInPipeline',
 };
-
-/** `DatanodeUtil.idToBlockDir` for finalized replicas. */
-export function dirOf(volume: Volume, poolId: string, id: number, state: ReplicaState): string {
-  const pool = `${volume.dir}/current/${poolId}`;
-  if (state === 'TEMPORARY') return `${pool}/tmp`;
-  if (state !== 'FINALIZED') return `${pool}/current/rbw`;
-  return `${pool}/current/finalized/subdir${(id >> 16) & 31}/subdir${(id >> 8) & 31}`;
-}

@@ -1,4 +1,4 @@
-/** With Kerberos, a DataNode starts only if nobody else can take its place. */
+/** With Kerberos, a DataNode starts only if its ports cannot be impersonated. */
 
 import {
   type Configuration,

@@ -1,5 +1,6 @@
 /** `DNConf`: the settings of a DataNode, read at its start. `dfsadmin -reconfig` changes a few. */
 
+import { JAVA } from '../../../core/java/index.ts';
 import {
   type Configuration,
   HANDLER_COUNT,
@@ -8,6 +9,7 @@ import {
   parseAddress,
 } from '../../hadoop-common/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
+import type { Patience } from '../transfer/channel.ts';
 
 export const NUMBERS: Numbers = {
   keys: /^dfs\.(datanode|heartbeat|blockreport|blocksize)/,
@@ -20,12 +22,17 @@ export const NUMBERS: Numbers = {
     'dfs.datanode.disk.check.timeout': [
       isPositive,
       (name, value) => `Invalid value configured for ${name} - ${value} (should be > 0)`,
-      'org.apache.hadoop.HadoopIllegalArgumentException',
+      JAVA.hadoopIllegalArgument,
     ],
   },
 };
 
 export type DataNodeSettings = ReturnType<typeof readSettings>;
+
+/** The socket time-out, plus `HdfsConstants.READ_TIMEOUT_EXTENSION` for each downstream DataNode. */
+export function pipelineTimeout({ socketTimeout }: DataNodeSettings, downstream: number): Patience {
+  return { ...socketTimeout, ms: socketTimeout.ms + 5_000 * downstream };
+}
 
 /** @throws JavaException for an invalid address */
 export function readSettings(conf: Configuration) {

@@ -1,6 +1,6 @@
 /** `StorageLocation`: an entry of `dfs.datanode.data.dir`, such as `[SSD]file:///ssd`. */
 
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { illegalArgument } from '../../../core/java/index.ts';
 import { STORAGE_TYPES, type StorageType } from '../protocols/storage-policy.ts';
 
 export interface StorageLocation {
@@ -13,10 +13,7 @@ export function parseLocation(text: string): StorageLocation {
   const [, word = '', path = text] = /^\[(\w*)\](.+)$/.exec(text.trim()) ?? [];
   const name = word.toUpperCase() || 'DISK';
   const type = STORAGE_TYPES.find((storageType) => storageType === name);
-  if (!type) {
-    const enumName = 'org.apache.hadoop.fs.StorageType';
-    throw new JavaException(JAVA.illegalArgument, `No enum constant ${enumName}.${name}`);
-  }
+  if (!type) throw illegalArgument(`No enum constant org.apache.hadoop.fs.StorageType.${name}`);
   return { dir: path.trim().replace(/^file:\/*/, '/'), type };
 }
 

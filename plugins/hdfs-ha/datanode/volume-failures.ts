@@ -1,4 +1,4 @@
-/** How many of its directories a DataNode may lose: `dfs.datanode.failed.volumes.tolerated`. */
+/** Checks of `dfs.datanode.failed.volumes.tolerated`: how many directories a DataNode may lose. */
 
 import { hadoopIllegalArgument } from '../../../core/java/index.ts';
 import { JavaException } from '../../hadoop-common/api.ts';

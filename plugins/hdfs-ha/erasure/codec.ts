@@ -35,8 +35,8 @@ function rowOf({ codec, dataUnits }: ErasureCodingPolicy, unit: number): Row {
 }
 
 /**
- * Restores units from others, each as long as the longest.
- * @param known at least `dataUnits` units by their number; shorter ones end with zeros
+ * Computes the `wanted` units. Each result is as long as the longest known unit.
+ * @param known at least `dataUnits` units by index; shorter units are padded with zeros
  */
 export function restoreUnits(
   policy: ErasureCodingPolicy,

@@ -10,7 +10,7 @@ export interface UnitRange {
   readonly length: number;
 }
 
-/** The part of one cell that begins at `at` and ends before `end`, both in the group. */
+/** Maps the group's bytes from `at` up to `end`, or to the end of that cell, to an internal block. */
 export function cellRange(
   { cellBytes, dataUnits }: ErasureCodingPolicy,
   at: number,
@@ -39,7 +39,7 @@ export async function restoreRange(
   for (let unit = 0; unit < policy.dataUnits + policy.parityUnits; unit += 1) {
     if (unit === wanted || known.size === policy.dataUnits) continue;
     const rest = unitLength(policy, groupBytes, unit) - offset;
-    // Data that a short stripe does not have counts as zeros.
+    // Data beyond the end of a short stripe counts as zeros.
     const bytes =
       rest > 0 ? await read({ unit, offset, length: Math.min(rest, length) }) : new Uint8Array(0);
     if (bytes) known.set(unit, bytes);

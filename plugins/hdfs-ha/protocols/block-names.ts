@@ -30,6 +30,11 @@ export function xferAddress(node: Pick<DatanodeId, 'address' | 'xferPort'>): str
   return `${node.address}:${node.xferPort}`;
 }
 
+/** `[192.168.0.2:9866, 192.168.0.3:9866]` */
+export function xferAddresses(nodes: readonly DatanodeId[]): string {
+  return `[${nodes.map(xferAddress).join(', ')}]`;
+}
+
 /** `DatanodeInfoWithStorage.toString()` */
 export function datanodeName(node: DatanodeInfo): string {
   const { storageIds, storageType = 'DISK' } = node;

@@ -48,7 +48,7 @@ export interface DatanodeInfo extends DatanodeId {
   readonly lastBlockReport: number;
   readonly blocks: number;
   readonly adminState: 'Normal' | 'Decommission in progress' | 'Decommissioned';
-  /** First the one that is meant, if the DataNode has several: `DatanodeInfoWithStorage`. */
+  /** `DatanodeInfoWithStorage`: in the location of a block, the storage with the replica comes first. */
   readonly storageIds: readonly string[];
   /** Of the first storage. Absent for a disk. */
   readonly storageType?: StorageType;
@@ -57,7 +57,7 @@ export interface DatanodeInfo extends DatanodeId {
 }
 
 export interface LocatedBlock {
-  /** `LocatedStripedBlock`: what each location has of a group. */
+  /** `LocatedStripedBlock`: the policy's id, and the index of the internal block at each location. */
   readonly striped?: { readonly policy: number; readonly units: readonly number[] };
   readonly block: ExtendedBlock;
   /** Offset from the start of the file. */

@@ -21,7 +21,7 @@ export interface FileStatus {
   readonly accessTime: number;
   /** Mode bits as for `chmod`: 0o755. */
   readonly permission: number;
-  /** Only if it has entries that the mode cannot hold. */
+  /** Set if the ACL has entries beyond the mode bits. */
   readonly hasAcl?: true;
   readonly owner: string;
   readonly group: string;
@@ -108,7 +108,7 @@ interface AclSpec extends Src {
   readonly entries: readonly AclEntry[];
 }
 
-interface Held extends Src {
+interface LeasedSrc extends Src {
   /** `DFSClient_NONMAPREDUCE_…`: the lease holder name. */
   readonly clientName: string;
 }
@@ -131,7 +131,7 @@ export interface ClientProtocol {
   getBlockLocations(params: Src & { offset: number; length: number }): LocatedBlocks | null;
 
   create(
-    params: Held &
+    params: LeasedSrc &
       CreateModes & {
         overwrite: boolean;
         createParent: boolean;
@@ -140,12 +140,12 @@ export interface ClientProtocol {
       },
   ): FileStatus;
   /** @param newBlock leave the last block as it is */
-  append(params: Held & { readonly newBlock?: boolean }): {
+  append(params: LeasedSrc & { readonly newBlock?: boolean }): {
     readonly lastBlock: LocatedBlock | null;
     readonly status: FileStatus;
   };
   addBlock(
-    params: Held & {
+    params: LeasedSrc & {
       previous: ExtendedBlock | null;
       excluded: readonly string[];
       fileId: number;
@@ -153,17 +153,17 @@ export interface ClientProtocol {
       favoredNodes?: readonly string[];
     },
   ): LocatedBlock;
-  abandonBlock(params: Held & { block: ExtendedBlock; fileId: number }): null;
+  abandonBlock(params: LeasedSrc & { block: ExtendedBlock; fileId: number }): null;
   getAdditionalDatanode(
-    params: Held & {
+    params: LeasedSrc & {
       block: ExtendedBlock;
       existing: readonly DatanodeInfo[];
       excluded: readonly DatanodeInfo[];
       number: number;
     },
   ): LocatedBlock;
-  complete(params: Held & { last: ExtendedBlock | null; fileId: number }): boolean;
-  fsync(params: Held & { fileId: number; lastBlockLength: number }): null;
+  complete(params: LeasedSrc & { last: ExtendedBlock | null; fileId: number }): boolean;
+  fsync(params: LeasedSrc & { fileId: number; lastBlockLength: number }): null;
   updateBlockForPipeline(params: { block: ExtendedBlock; clientName: string }): LocatedBlock;
   updatePipeline(params: {
     clientName: string;
@@ -173,7 +173,7 @@ export interface ClientProtocol {
     storageIds: readonly string[];
   }): null;
   renewLease(params: { clientName: string }): null;
-  recoverLease(params: Held): boolean;
+  recoverLease(params: LeasedSrc): boolean;
 
   setReplication(params: Src & { replication: number }): boolean;
   setPermission(params: Src & { permission: number }): null;
@@ -182,7 +182,7 @@ export interface ClientProtocol {
   /** -1 removes a limit, null keeps it. */
   setQuota(params: Src & { names: number | null; space: number | null }): null;
   rename(params: Src & { dst: string }): boolean;
-  truncate(params: Held & { newLength: number }): boolean;
+  truncate(params: LeasedSrc & { newLength: number }): boolean;
   delete(params: Src & { recursive: boolean }): boolean;
   mkdirs(params: Src & CreateModes & { createParent: boolean }): boolean;
 
@@ -205,7 +205,7 @@ export interface ClientProtocol {
   ): readonly (ErasureCodingPolicy & { readonly isEnabled: boolean })[];
   /** Of a file, or for the new files of a directory. Null for replication. */
   getErasureCodingPolicy(params: Src): ErasureCodingPolicy | null;
-  /** Null is the usual policy. */
+  /** A null policy selects the default policy. */
   setErasureCodingPolicy(params: Src & { policy: string | null }): null;
   unsetErasureCodingPolicy(params: Src): null;
   enableErasureCodingPolicy(params: { policy: string }): null;
@@ -213,7 +213,7 @@ export interface ClientProtocol {
   removeErasureCodingPolicy(params: { policy: string }): null;
 
   setXAttr(params: Src & { xattr: XAttr; flags: readonly XAttrSetFlag[] }): null;
-  /** Without names, all that the user can see. */
+  /** With an empty list of names, returns all attributes that the user may see. */
   getXAttrs(params: Src & { names: readonly string[] }): readonly XAttr[];
   listXAttrs(params: Src): readonly string[];
   removeXAttr(params: Src & { name: string }): null;
@@ -224,14 +224,14 @@ export interface ClientProtocol {
   createSnapshot(params: Src & { name: string }): string;
   deleteSnapshot(params: Src & { name: string }): null;
   renameSnapshot(params: Src & { oldName: string; newName: string }): null;
-  /** Those of the user; a superuser sees all. */
+  /** Lists the caller's own directories; a superuser sees all. */
   getSnapshottableDirListing(params: Record<string, never>): readonly SnapshottableDirectory[];
   /** An empty name is the current state. */
   getSnapshotDiffReport(params: Src & { from: string; to: string }): readonly SnapshotDiffEntry[];
 
   /** Null without Kerberos. */
   getDelegationToken(params: { renewer: string }): TokenIdentifier | null;
-  /** Returns when it ends now. */
+  /** Returns the new expiry time. */
   renewDelegationToken(params: { identifier: TokenIdentifier }): number;
   cancelDelegationToken(params: { identifier: TokenIdentifier }): null;
 

@@ -2,7 +2,7 @@
 
 export interface CreateModes {
   readonly permission: number;
-  /** Before the umask. Absent if it is what {@link unmaskedMode} expects, which keeps calls short. */
+  /** The mode before the umask. Omitted if {@link unmaskedMode} can infer it, to keep calls short. */
   readonly unmasked?: number;
 }
 

@@ -44,7 +44,7 @@ export interface WriteBlock {
   readonly source?: DatanodeId;
 }
 
-/** The part of a {@link WriteBlock} that says where the replicas go. */
+/** Returns the fields of a {@link WriteBlock} for the first node: its storage type, and the nodes after it. */
 export function targetsOf(
   nodes: readonly DatanodeInfo[],
 ): Pick<WriteBlock, 'storageType' | 'targets'> {
@@ -95,6 +95,10 @@ export interface BlockOpResponse {
   readonly message: string;
 }
 
+export function opResponse(status: TransferStatus, message = ''): BlockOpResponse {
+  return { status, firstBadLink: '', message };
+}
+
 export interface PacketHeader {
   readonly seqno: number;
   /** Offset in the block. */
@@ -121,5 +125,5 @@ export const UNKNOWN_SEQNO = -2;
 /** `DFSPacket.HEART_BEAT_SEQNO` */
 export const HEARTBEAT_SEQNO = -1;
 
-/** Of a large amount of data, so many packets travel as one, which is that much cheaper to play. */
+/** In a large transfer, this many packets travel as one message, which makes the simulation faster. */
 export const PACKETS_AS_ONE = 16;

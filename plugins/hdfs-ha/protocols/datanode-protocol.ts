@@ -15,12 +15,7 @@ import type { StorageType } from './storage-policy.ts';
 
 export interface DatanodeRegistration extends DatanodeId {
   readonly softwareVersion: string;
-  readonly storage: {
-    readonly layoutVersion: number;
-    readonly namespaceId: number;
-    readonly clusterId: string;
-    readonly cTime: number;
-  };
+  readonly storage: Omit<NamespaceInfo, 'blockPoolId'>;
 }
 
 export interface HeartbeatResponse {
@@ -127,12 +122,14 @@ export interface DatanodeProtocol {
   }): null;
 }
 
+export interface ReplicaRecoveryInfo {
+  readonly block: Block;
+  readonly originalState: ReplicaState;
+}
+
 /** `InterDatanodeProtocol`: block recovery calls to the `ipcPort` of a DataNode. */
 export interface InterDatanodeProtocol {
-  initReplicaRecovery(params: { recovering: RecoveringBlock }): {
-    readonly block: Block;
-    readonly originalState: ReplicaState;
-  } | null;
+  initReplicaRecovery(params: { recovering: RecoveringBlock }): ReplicaRecoveryInfo | null;
   updateReplicaUnderRecovery(params: {
     block: ExtendedBlock;
     recoveryId: number;
@@ -147,10 +144,7 @@ export interface ClientDatanodeProtocol {
   getReplicaVisibleLength(params: { block: ExtendedBlock }): number;
   refreshNamenodes(params: Record<string, never>): null;
   /** Sends a report to one NameNode, or to all if null. */
-  triggerBlockReport(params: {
-    readonly incremental: boolean;
-    readonly namenode: NetAddress | null;
-  }): null;
+  triggerBlockReport(params: { incremental: boolean; namenode: NetAddress | null }): null;
 }
 
 export const DATANODE_PROTOCOL = 'org.apache.hadoop.hdfs.server.protocol.DatanodeProtocol';

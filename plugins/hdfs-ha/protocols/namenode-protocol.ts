@@ -1,8 +1,8 @@
 /** `NamenodeProtocol`: calls of other NameNodes and of the balancer. */
 
-import type { HAServiceState } from '../../hadoop-common/api.ts';
 import type { NamespaceInfo, RemoteEditLog } from '../../journalnode/api.ts';
 import type { Block, DatanodeInfo } from './blocks.ts';
+import type { DatanodeProtocol } from './datanode-protocol.ts';
 import type { StorageType } from './storage-policy.ts';
 
 export interface CheckpointSignature extends NamespaceInfo {
@@ -25,11 +25,8 @@ export interface NamenodeProtocol {
     readonly size: number;
     readonly minBlockSize: number;
   }): readonly BlockWithLocations[];
-  versionRequest(params: Record<string, never>): NamespaceInfo & {
-    readonly softwareVersion: string;
-    readonly state: HAServiceState;
-  };
-  /** Without block tokens, there are none. */
+  versionRequest: DatanodeProtocol['versionRequest'];
+  /** Always null, because block tokens are not modelled. */
   getBlockKeys(params: Record<string, never>): null;
   isUpgradeFinalized(params: Record<string, never>): boolean;
   getTransactionId(params: Record<string, never>): number;

@@ -7,9 +7,9 @@ export type StorageType = (typeof STORAGE_TYPES)[number];
 export interface StoragePolicy {
   readonly id: number;
   readonly name: string;
-  /** One for each replica; the last one is for all others. */
+  /** The type for each replica. The last type also applies to all further replicas. */
   readonly types: readonly StorageType[];
-  /** Instead of a type without room, for a new block and for a later replica. */
+  /** Replacements for a type that is full: when a block is created, and when it is re-replicated. */
   readonly creationFallbacks: readonly StorageType[];
   readonly replicationFallbacks: readonly StorageType[];
 }
@@ -49,7 +49,7 @@ export function policyText(storagePolicy: StoragePolicy): string {
   return `BlockStoragePolicy{${storagePolicy.name}:${storagePolicy.id}, ${lists.join(', ')}}`;
 }
 
-/** The storage type of each replica. Memory is not chosen, because it does not keep a replica. */
+/** The storage type of each replica. `RAM_DISK` is skipped, because it is not persistent. */
 export function typesFor({ types }: StoragePolicy, replication: number): StorageType[] {
   const lasting = types.filter((type) => type !== 'RAM_DISK');
   return Array.from(
@@ -58,7 +58,7 @@ export function typesFor({ types }: StoragePolicy, replication: number): Storage
   );
 }
 
-/** The types of which there are replicas beyond the policy. */
+/** Returns the types of the replicas that the policy does not ask for. */
 export function excessTypes(
   storagePolicy: StoragePolicy,
   replication: number,
@@ -67,7 +67,7 @@ export function excessTypes(
   return difference(existing, typesFor(storagePolicy, replication));
 }
 
-/** The types for the replicas that are missing. @param unavailable types without room */
+/** Returns the types for the missing replicas. @param unavailable the types that are full */
 export function missingTypes(
   storagePolicy: StoragePolicy,
   replication: number,

@@ -14,9 +14,7 @@ export type XAttrSetFlag = 'CREATE' | 'REPLACE';
 
 const NAMESPACES = ['user', 'trusted', 'security', 'system', 'raw'];
 
-/**
- * `XAttrHelper.buildXAttr`: the namespace in small letters. @throws HadoopIllegalArgumentException
- */
+/** `XAttrHelper.buildXAttr`: returns the name with a lower-case namespace. @throws HadoopIllegalArgumentException */
 export function checkXAttrName(name: string): string {
   const dot = name.indexOf('.');
   const space = name.slice(0, Math.max(0, dot)).toLowerCase();

@@ -4,6 +4,7 @@
  */
 
 import type { Connection, System, SystemError } from '../../../core/plugin/index.ts';
+import { ERRNO_TEXT } from '../../../core/plugin/index.ts';
 import { encodeUtf8, isZeros, msg } from '../../../core/plugin/internal.ts';
 import { JAVA, JavaException, joinBytes } from '../../hadoop-common/api.ts';
 
@@ -28,7 +29,7 @@ interface Waiting {
 const NOTHING = new Uint8Array(0);
 const fromUtf8 = new TextDecoder();
 const PREFIX_BYTES = 6;
-/** One for all messages: a view of each would take longer than all else. */
+/** Shared by all messages, because creating a `DataView` for each one is slow. */
 const PREFIX = new Uint8Array(PREFIX_BYTES);
 const LENGTHS = new DataView(PREFIX.buffer);
 /** Unsent data allowed before a sender waits, similar to a socket's send buffer. */
@@ -65,12 +66,11 @@ export class DataChannel {
     patience: Patience,
   ): Promise<DataChannel> {
     return sys.promise((resolve, reject) => {
-      const connection = sys.net.connect(address, port, {
-        timeoutMs: patience.ms,
-        timeoutKey: patience.key,
-      });
+      const options = { timeoutMs: patience.ms, timeoutKey: patience.key };
+      const connection = sys.net.connect(address, port, options);
       connection.onOpen = () => resolve(new DataChannel(sys, connection));
-      connection.onError = (error) => reject(connectException(error, address, port, patience));
+      connection.onError = (error) =>
+        reject(connectException(error, `/${address}:${port}`, patience));
     });
   }
 
@@ -186,11 +186,8 @@ export class DataChannel {
   }
 
   private timedOut(patience: Patience, what: 'read' | 'write'): JavaException {
-    const channel = `java.nio.channels.SocketChannel[connected local=${this.local} remote=${this.remote}]`;
-    return new JavaException(
-      JAVA.socketTimeout,
-      `${patience.ms} millis timeout while waiting for channel to be ready for ${what}. ch : ${channel}`,
-    );
+    const state = `connected local=${this.local} remote=${this.remote}`;
+    return new JavaException(JAVA.socketTimeout, timeoutText(patience, what, state));
   }
 }
 
@@ -198,23 +195,21 @@ const UNEXPECTED_EOF = 'Unexpected EOF while trying to read response from server
 export const CLOSED_CHANNEL = 'java.nio.channels.ClosedChannelException';
 
 /** The `java.net` exception for an errno on an open connection. */
-function exceptionOf(error: SystemError): JavaException {
-  const text = error.message.slice(error.subject.length + 2);
-  return new JavaException(error.code === 'ETIMEDOUT' ? JAVA.connect : JAVA.io, text);
+function exceptionOf({ code }: SystemError): JavaException {
+  return new JavaException(code === 'ETIMEDOUT' ? JAVA.connect : JAVA.io, ERRNO_TEXT[code]);
 }
 
 function connectException(
-  error: SystemError,
-  address: string,
-  port: number,
+  { code }: SystemError,
+  remote: string,
   patience: Patience,
 ): JavaException {
-  const text = error.message.slice(error.subject.length + 2);
-  if (error.code === 'EHOSTUNREACH') return new JavaException(JAVA.noRoute, text);
-  if (error.code !== 'ETIMEDOUT') return new JavaException(JAVA.connect, text);
-  const channel = `java.nio.channels.SocketChannel[connection-pending remote=/${address}:${port}]`;
-  return new JavaException(
-    JAVA.connectTimeout,
-    `${patience.ms} millis timeout while waiting for channel to be ready for connect. ch : ${channel}`,
-  );
+  if (code === 'EHOSTUNREACH') return new JavaException(JAVA.noRoute, ERRNO_TEXT[code]);
+  if (code !== 'ETIMEDOUT') return new JavaException(JAVA.connect, ERRNO_TEXT[code]);
+  const text = timeoutText(patience, 'connect', `connection-pending remote=${remote}`);
+  return new JavaException(JAVA.connectTimeout, text);
+}
+
+function timeoutText({ ms }: Patience, operation: string, state: string): string {
+  return `${ms} millis timeout while waiting for channel to be ready for ${operation}. ch : java.nio.channels.SocketChannel[${state}]`;
 }

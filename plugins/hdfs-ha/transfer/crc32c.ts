@@ -9,7 +9,7 @@ const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1;
   return crc;
 });
-/** For bytes that one, two and three others follow ("slicing by four"). */
+/** Tables for bytes that are followed by one, two and three more bytes ("slicing by four"). */
 const TABLE_1 = TABLE.map(next);
 const TABLE_2 = TABLE_1.map(next);
 const TABLE_3 = TABLE_2.map(next);
@@ -19,7 +19,7 @@ function next(crc: number): number {
 }
 
 const RUN_BYTES = 4_096;
-/** A CRC is linear: this is what a run of zeros makes of each of its 32 bits. */
+/** A CRC is linear, so the effect of a run of zeros can be precomputed for each of its 32 bits. */
 let afterRun: Int32Array | undefined;
 
 function afterZeros(crc: number): number {

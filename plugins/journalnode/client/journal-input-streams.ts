@@ -5,7 +5,7 @@
  */
 
 import { JAVA, JavaException, resultOrException } from '../../hadoop-common/api.ts';
-import type { EditLogInputStream } from '../edits/journal-manager.ts';
+import type { EditLogInputStream, EditSelection } from '../edits/journal-manager.ts';
 import { chainStreams } from '../edits/redundant-input-stream.ts';
 import { INVALID_TXID } from '../edits/segment-name.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
@@ -17,12 +17,6 @@ import type { Quorum } from './quorum.ts';
 
 const LIMIT = journalKeys['dfs.qjournal.select-input-streams.timeout.ms'];
 
-export interface Selection {
-  readonly fromTxId: number;
-  readonly inProgressOk: boolean;
-  readonly onlyDurableTxns: boolean;
-}
-
 /** Edits that one JournalNode can deliver. */
 interface Offer extends Omit<EditLogInputStream, 'read'> {
   download(): Promise<Uint8Array>;
@@ -31,7 +25,7 @@ interface Offer extends Omit<EditLogInputStream, 'read'> {
 /** @throws JavaException without a majority */
 export async function selectInputStreams(
   quorum: Quorum,
-  asked: Selection,
+  asked: EditSelection,
 ): Promise<readonly EditLogInputStream[]> {
   const { conf, log, sys } = quorum.writer;
   const onlyDurableTxns = asked.onlyDurableTxns && !isMutantOn(sys, 'serve-undurable-edits');
@@ -47,7 +41,7 @@ export async function selectInputStreams(
   return chainStreams(offers.map(streamOf), asked.fromTxId, log);
 }
 
-async function cached(quorum: Quorum, wanted: Selection): Promise<Offer[]> {
+async function cached(quorum: Quorum, wanted: EditSelection): Promise<Offer[]> {
   const { conf, log, ref } = quorum.writer;
   const { fromTxId: sinceTxId } = wanted;
   log.info(QJM_LOGGER, `Tailing edits starting from txn ID ${sinceTxId} via RPC mechanism`);
@@ -59,24 +53,24 @@ async function cached(quorum: Quorum, wanted: Selection): Promise<Offer[]> {
   });
   const counts = replies.map(([, { txnCount }]) => txnCount);
   const witnesses = wanted.onlyDurableTxns ? quorum.majority : 1;
-  const isVouched = (count: number) =>
+  const hasWitnesses = (count: number) =>
     counts.filter((candidate) => candidate >= count).length >= witnesses;
-  const most = Math.max(...counts.filter(isVouched));
-  if (most === 0) return [];
-  const text = `Selected loggers with >= ${most} transactions starting from lowest txn ID ${sinceTxId}`;
+  const maxCount = Math.max(...counts.filter(hasWitnesses));
+  if (maxCount === 0) return [];
+  const text = `Selected loggers with >= ${maxCount} transactions starting from lowest txn ID ${sinceTxId}`;
   log.info(QJM_LOGGER, text);
   return replies
     .filter(([, { txnCount }]) => txnCount > 0)
     .map(([link, { txnCount, records }]) => ({
       name: `byte-array edits from ${link}`,
       firstTxId: sinceTxId,
-      lastTxId: sinceTxId + Math.min(most, txnCount) - 1,
+      lastTxId: sinceTxId + Math.min(maxCount, txnCount) - 1,
       isInProgress: true,
       download: async () => records,
     }));
 }
 
-async function stored(quorum: Quorum, wanted: Selection): Promise<Offer[]> {
+async function stored(quorum: Quorum, wanted: EditSelection): Promise<Offer[]> {
   const { conf, log, ref, sys } = quorum.writer;
   const { fromTxId: sinceTxId, inProgressOk } = wanted;
   const replies = await quorum.ofMajority({

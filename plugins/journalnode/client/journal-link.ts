@@ -1,9 +1,9 @@
 /**
- * A NameNode's line to one JournalNode.
+ * A NameNode's connection to one JournalNode.
  *
- * The calls of a writer go out one after the other, so a slow JournalNode builds up a backlog and
- * delays nobody. Edits beyond the limit of the backlog are dropped. After a failed write the
- * JournalNode is benched until a segment starts: it gets no edits, only a heartbeat each second.
+ * The calls of a writer are sent one at a time, so a slow JournalNode builds up a backlog and delays
+ * no other. Edits beyond the limit of the backlog are dropped. After a failed write the JournalNode
+ * is out of sync until the next segment starts: it gets no edits, only a heartbeat each second.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
@@ -20,6 +20,7 @@ import {
 } from '../../hadoop-common/api.ts';
 import { journalKeys } from '../keys.ts';
 import {
+  type EditBatch,
   type JournalRef,
   type NamespaceInfo,
   QJOURNAL_PROTOCOL,
@@ -34,7 +35,7 @@ export const QJM_LOGGER = 'client.QuorumJournalManager';
 const HEARTBEAT_MS = 1_000;
 const SLOW_BATCH_MS = 1_000;
 
-/** What all links of one journal share. */
+/** The state that all links of one journal share. */
 export interface Writer {
   readonly sys: System;
   readonly conf: Configuration;
@@ -47,19 +48,12 @@ export interface Writer {
   isClosed: boolean;
 }
 
-export interface Batch {
-  readonly segmentTxId: number;
-  readonly firstTxnId: number;
-  readonly numTxns: number;
-  readonly records: Uint8Array;
-}
-
 export class JournalLink {
   readonly node: Remote<QJournalProtocol>;
   readonly progress = new WriteProgress();
   backlogBytes = 0;
-  /** Defined while it is benched. */
-  bench: { nextHeartbeatMs: number } | undefined;
+  /** Set after a failed write, until the next segment starts. */
+  outOfSync: { nextHeartbeatMs: number } | undefined;
   /** Known from replies. */
   httpPort: number | undefined;
   private readonly name: string;
@@ -89,13 +83,13 @@ export class JournalLink {
     return result;
   }
 
-  /** Adds what says who writes, and the number of the call. */
+  /** Adds the `RequestInfo`: the writer's identity and the serial number of the call. */
   sign<P>(params: P): RequestInfo & P {
     const { ref, epoch = 0, committedTxId } = this.writer;
     return { ...ref, epoch, ipcSerialNumber: this.signed++, committedTxId, ...params };
   }
 
-  /** Notes the web port that a reply names. */
+  /** Records the HTTP port in a reply. */
   async withPort<R extends { readonly httpPort: number }>(reply: Promise<R>): Promise<R> {
     const answer = await reply;
     this.httpPort = answer.httpPort;
@@ -114,18 +108,16 @@ export class JournalLink {
     return this.inOrder(async (node) => {
       await node.startLogSegment(this.sign({ txid, layoutVersion }));
       const text = `Restarting previously-stopped writes to ${this} in segment starting at txid ${txid}`;
-      if (this.bench) this.writer.log.info(QJM_LOGGER, text);
-      this.bench = undefined;
+      if (this.outOfSync) this.writer.log.info(QJM_LOGGER, text);
+      this.outOfSync = undefined;
     });
   }
 
   finalize(startTxId: number, endTxId: number): Promise<unknown> {
-    return this.unlessBenched(() =>
-      this.node.finalizeLogSegment(this.sign({ startTxId, endTxId })),
-    );
+    return this.ifInSync(() => this.node.finalizeLogSegment(this.sign({ startTxId, endTxId })));
   }
 
-  async append(batch: Batch): Promise<void> {
+  async append(batch: EditBatch): Promise<void> {
     const { conf, log } = this.writer;
     const bytes = batch.records.length;
     const limit = conf.read(journalKeys['dfs.qjournal.queued-edits.limit.mb']) * 2 ** 20;
@@ -139,12 +131,12 @@ export class JournalLink {
       throw new JavaException(javaClass, '');
     }
     this.backlogBytes += bytes;
-    const error = await exceptionOf(() => this.unlessBenched(() => this.deliver(batch)));
+    const error = await exceptionOf(() => this.ifInSync(() => this.deliver(batch)));
     this.backlogBytes -= bytes;
     if (error) throw error;
   }
 
-  private async deliver(batch: Batch): Promise<void> {
+  private async deliver(batch: EditBatch): Promise<void> {
     const { log, sys } = this.writer;
     const { firstTxnId: first, numTxns, records } = batch;
     const last = first + numTxns - 1;
@@ -154,7 +146,7 @@ export class JournalLink {
     if (error) {
       const text = `Remote journal ${this} failed to write txns ${first}-${last}. Will try to write to this JN again after the next log roll.`;
       log.warn(QJM_LOGGER, text, error);
-      this.bench = { nextHeartbeatMs: Number.NEGATIVE_INFINITY };
+      this.outOfSync = { nextHeartbeatMs: Number.NEGATIVE_INFINITY };
     } else this.progress.acknowledge(last, nowMs);
     const tookMs = Math.floor(nowMs - sentMs);
     if (tookMs > SLOW_BATCH_MS) {
@@ -164,18 +156,18 @@ export class JournalLink {
     if (error) throw error;
   }
 
-  private unlessBenched<T>(call: () => Promise<T>): Promise<T> {
-    return this.inOrder(() => this.checkBench().then(call));
+  private ifInSync<T>(call: () => Promise<T>): Promise<T> {
+    return this.inOrder(() => this.checkInSync().then(call));
   }
 
-  /** @throws JavaException while it is benched */
-  private async checkBench(): Promise<void> {
-    const { bench, node, writer } = this;
-    if (!bench) return;
+  /** @throws JavaException while the JournalNode is out of sync */
+  private async checkInSync(): Promise<void> {
+    const { outOfSync: state, node, writer } = this;
+    if (!state) return;
     let error: JavaException | undefined;
-    if (writer.sys.clock.monotonic() > bench.nextHeartbeatMs) {
+    if (writer.sys.clock.monotonic() > state.nextHeartbeatMs) {
       error = await exceptionOf(() => node.heartbeat(this.sign({})));
-      bench.nextHeartbeatMs = writer.sys.clock.monotonic() + HEARTBEAT_MS;
+      state.nextHeartbeatMs = writer.sys.clock.monotonic() + HEARTBEAT_MS;
     }
     throw error ?? outOfSync('Journal disabled until next roll');
   }

@@ -1,12 +1,12 @@
 /** `qjournal://m1:8485;m2:8485;m3:8485/mycluster`: the JournalNodes and the journal id. */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import { JAVA, JavaException, type NetAddress, parseAddress } from '../../hadoop-common/api.ts';
 
 /** `DFS_JOURNALNODE_RPC_PORT_DEFAULT` */
 export const JOURNALNODE_RPC_PORT = 8485;
 
 export interface JournalUri {
-  readonly text: string;
   readonly addresses: readonly NetAddress[];
   readonly journalId: string;
 }
@@ -14,23 +14,13 @@ export interface JournalUri {
 /** @throws JavaException */
 export function parseJournalUri(text: string): JournalUri {
   const [, authority = '', path = ''] = /^qjournal:\/\/([^/]*)(.*)$/.exec(text.trim()) ?? [];
-  if (authority === '') {
-    throw new JavaException(JAVA.io, `URI has no authority: ${text}`);
-  }
-  if (path === '') {
-    throw new JavaException(
-      JAVA.illegalArgument,
-      `Bad URI '${text}': must identify journal in path component`,
-    );
-  }
+  if (authority === '') throw new JavaException(JAVA.io, `URI has no authority: ${text}`);
+  if (path === '')
+    throw illegalArgument(`Bad URI '${text}': must identify journal in path component`);
   const journalId = path.slice(1);
   checkJournalId(journalId);
   const parts = authority.split(';').filter((part) => part.trim() !== '');
-  return {
-    text,
-    addresses: parts.map((part) => parseAddress(part, JOURNALNODE_RPC_PORT)),
-    journalId,
-  };
+  return { addresses: parts.map((part) => parseAddress(part, JOURNALNODE_RPC_PORT)), journalId };
 }
 
 /** @throws JavaException */

@@ -20,12 +20,13 @@ import type {
   EditLogInputStream,
   EditLogOutputStream,
   EditRecord,
+  EditSelection,
   JournalManager,
 } from '../edits/journal-manager.ts';
 import { journalKeys } from '../keys.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { NamespaceInfo, QJournalProtocol } from '../protocol.ts';
-import { type Selection, selectInputStreams } from './journal-input-streams.ts';
+import { selectInputStreams } from './journal-input-streams.ts';
 import { JournalLink, QJM_LOGGER, type Writer } from './journal-link.ts';
 import { parseJournalUri } from './journal-uri.ts';
 import { Quorum } from './quorum.ts';
@@ -39,19 +40,15 @@ export interface QuorumJournalOptions {
   readonly log?: Logger;
 }
 
-/** Calls that need all JournalNodes: whom they wait for, and what is said if one refuses. */
+/** For calls that need all JournalNodes: the text of a time-out, and the text of a refusal. */
 const UNANIMOUS = {
   format: ['format() response', 'Could not format one or more JournalNodes'],
   hasSomeData: ['response from loggers', 'Unable to check if JNs are ready for formatting'],
-  discardSegments: [
-    'discardSegments() response',
-    'Could not perform discardSegments of one or more JournalNodes',
-  ],
 } as const;
 
 export class QuorumJournalManager implements JournalManager {
   readonly links: readonly JournalLink[];
-  /** Where the recovered segment ended on the JournalNodes, before the recovery. */
+  /** The last txid of each JournalNode's copy of the recovered segment, before the recovery. */
   readonly endsFound = new Set<number | undefined>();
   private readonly writer: Writer;
   private readonly quorum: Quorum;
@@ -89,11 +86,6 @@ export class QuorumJournalManager implements JournalManager {
   async hasSomeData(): Promise<boolean> {
     const replies = await this.withAll('hasSomeData', (node) => node.isFormatted(this.writer.ref));
     return replies.some(([, isFormatted]) => isFormatted);
-  }
-
-  async discardSegments(startTxId: number): Promise<void> {
-    const { ref } = this.writer;
-    await this.withAll('discardSegments', (node) => node.discardSegments({ ...ref, startTxId }));
   }
 
   async recoverUnfinalizedSegments(): Promise<void> {
@@ -135,7 +127,7 @@ export class QuorumJournalManager implements JournalManager {
     return {
       name,
       report() {
-        const each = links.map((link) => `${link} (${link.progress.report(!!link.bench)})`);
+        const each = links.map((link) => `${link} (${link.progress.report(!!link.outOfSync)})`);
         return `Writing segment beginning at txid ${firstTxId}. \n${each.join(', ')}`;
       },
       append: (records) => this.append(firstTxId, records),
@@ -147,7 +139,7 @@ export class QuorumJournalManager implements JournalManager {
     return finalizeSegment(this.quorum, firstTxId, lastTxId);
   }
 
-  selectInputStreams(selection: Selection): Promise<readonly EditLogInputStream[]> {
+  selectInputStreams(selection: EditSelection): Promise<readonly EditLogInputStream[]> {
     return selectInputStreams(this.quorum, selection);
   }
 

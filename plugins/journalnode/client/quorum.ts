@@ -2,7 +2,7 @@
  * Sends a call to all JournalNodes, and waits until enough have answered.
  *
  * After 30% of its time limit, a wait is logged every second; after 70%, as a warning. If the whole
- * process stood still for more than 30% of the limit, that time does not count.
+ * process was paused for more than 30% of the limit, that time does not count.
  */
 
 import { type HadoopKey, JAVA, JavaException, resultOrException } from '../../hadoop-common/api.ts';
@@ -13,7 +13,7 @@ const REMINDER_MS = 1_000;
 /** In the order of arrival. */
 export type Replies<R> = readonly (readonly [JournalLink, R])[];
 
-interface Question<R> {
+interface QuorumCall<R> {
   /** Its name in the log. */
   readonly name: string;
   readonly limit: HadoopKey<number>;
@@ -36,7 +36,7 @@ export class Quorum {
   }
 
   /** @throws JavaException with fewer good replies than needed */
-  async ofMajority<R>(question: Question<R>, needed = this.majority): Promise<Replies<R>> {
+  async ofMajority<R>(question: QuorumCall<R>, needed = this.majority): Promise<Replies<R>> {
     const { majority, links, writer } = this;
     const tally = await this.poll(question, needed, majority);
     if (!tally) {
@@ -52,7 +52,7 @@ export class Quorum {
   }
 
   /** @throws JavaException at the first bad reply */
-  async ofAll<R>(question: Question<R>, late: string, failed: string): Promise<Replies<R>> {
+  async ofAll<R>(question: QuorumCall<R>, late: string, failed: string): Promise<Replies<R>> {
     const tally = await this.poll(question, this.links.length, 0);
     if (!tally) throw new JavaException(JAVA.io, late);
     if (tally.bad.length > 0) throw quorumException(failed, tally);
@@ -61,9 +61,9 @@ export class Quorum {
 
   /** Undefined after the time limit. */
   private async poll<R>(
-    { name, limit, ask }: Question<R>,
+    { name, limit, ask }: QuorumCall<R>,
     enoughGood: number,
-    mostBad: number,
+    maxBad: number,
   ): Promise<Tally<R> | undefined> {
     const { conf, log, sys } = this.writer;
     const limitMs = conf.read(limit);
@@ -81,7 +81,7 @@ export class Quorum {
     const startMs = Math.floor(sys.clock.monotonic());
     const waited = () => Math.floor(sys.clock.monotonic()) - startMs;
     const due = { reminder: 0.3 * limitMs, end: limitMs };
-    while (silent.size > 0 && tally.good.length < enoughGood && tally.bad.length <= mostBad) {
+    while (silent.size > 0 && tally.good.length < enoughGood && tally.bad.length <= maxBad) {
       const ms = waited();
       if (ms > due.reminder) {
         const text = `Waited ${ms} ms (timeout=${limitMs} ms) for a response for ${name}${soFar(tally)}`;
@@ -90,15 +90,9 @@ export class Quorum {
       }
       if (ms >= due.end) return undefined;
       const untilMs = Math.max(ms + 1, Math.min(due.reminder, due.end));
+      const timeOut = { label: 'no quorum of JournalNodes', key: limit.name, limitMs };
       const origin =
-        untilMs < due.end
-          ? undefined
-          : {
-              label: 'no quorum of JournalNodes',
-              key: limit.name,
-              limitMs,
-              awaits: [...silent].map(String),
-            };
+        untilMs < due.end ? undefined : { ...timeOut, awaits: [...silent].map(String) };
       await sys.promise<void>((resolve) => {
         const timer = sys.timer(untilMs - ms, () => resolve(), origin);
         interrupt = () => {
@@ -121,7 +115,8 @@ export class Quorum {
 
 function soFar<R>({ good, bad }: Tally<R>): string {
   const succeeded = good.length > 0 ? `. Succeeded so far: [${good.map(([link]) => link)}]` : '';
-  const failed = bad.length > 0 ? `. Exceptions so far: [${bad.map(complaint).join(', ')}]` : '';
+  const failed =
+    bad.length > 0 ? `. Exceptions so far: [${bad.map(describeFailure).join(', ')}]` : '';
   return succeeded + failed || '. No responses yet.';
 }
 
@@ -130,11 +125,14 @@ function quorumException<R>(text: string, { good, bad }: Tally<R>): JavaExceptio
   const successes = replies && `${good.length} successful responses:\n${replies}`;
   return new JavaException(
     'org.apache.hadoop.hdfs.qjournal.client.QuorumException',
-    `${text}. ${successes}${bad.length} exceptions thrown:\n${bad.map(complaint).join('\n')}`,
+    `${text}. ${successes}${bad.length} exceptions thrown:\n${bad.map(describeFailure).join('\n')}`,
   );
 }
 
-function complaint([link, { message, javaClass }]: readonly [JournalLink, JavaException]): string {
+function describeFailure([link, { message, javaClass }]: readonly [
+  JournalLink,
+  JavaException,
+]): string {
   return `${link}: ${message || javaClass}`;
 }
 

@@ -1,5 +1,5 @@
 /**
- * How a new writer settles the last segment of the old one: a round of Paxos.
+ * How a new writer recovers the last segment of the old writer: a round of Paxos.
  *
  * A majority describes its copies. The best of them has every acknowledged edit: a finalized copy,
  * else one of the newest epoch, else the longest. A majority then takes that copy and finalizes it.
@@ -13,7 +13,7 @@ import { textOfCopy, textOfSegment } from '../server/paxos-record.ts';
 import { QJM_LOGGER } from './journal-link.ts';
 import type { Quorum } from './quorum.ts';
 
-/** @param ends gets the last transaction of each copy, also of late answers. @throws JavaException */
+/** @param ends receives the last txid of each copy, including late replies. @throws JavaException */
 export async function recoverSegment(
   quorum: Quorum,
   segmentTxId: number,
@@ -76,7 +76,7 @@ export async function finalizeSegment(quorum: Quorum, first: number, last: numbe
   });
 }
 
-/** The first of equals; undefined if nobody has the segment. @throws JavaException */
+/** Of equally good copies, returns the first; undefined if no JournalNode has the segment. @throws JavaException */
 export function bestCopy(replies: readonly Copy[], isLengthFirst = false): Copy | undefined {
   const length = ({ segmentState }: Copy) => segmentState!.endTxId;
   const epoch = (copy: Copy) => Math.max(copy.acceptedInEpoch ?? 0, copy.lastWriterEpoch);

@@ -1,4 +1,4 @@
-/** How far a JournalNode is behind its writer, as `IPCLoggerChannel.appendReport` tells it. */
+/** How far a JournalNode is behind its writer, in the words of `IPCLoggerChannel.appendReport`. */
 
 export class WriteProgress {
   private committed = { txid: -1, atMs: 0 };
@@ -30,7 +30,7 @@ export class WriteProgress {
 
   private lag(): string {
     if (this.lagTxns === 0) return '';
-    // The real one forgets the bracket, too.
+    // Hadoop omits the closing parenthesis too.
     if (!this.acknowledged) return ' (never written';
     return ` (${this.lagTxns} txns/${this.lagMs}ms behind)`;
   }

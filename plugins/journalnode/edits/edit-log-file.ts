@@ -38,7 +38,7 @@ export function scanEditLog(sys: System, file: EditLogFile): SegmentScan {
   return scanSegment(sys.disk.read(file.path));
 }
 
-/** The manifest of the segments that reach `sinceTxId`. One in progress counts up to `lastReadableTxId`. */
+/** Lists the segments that contain `sinceTxId` or later edits. An open one ends at `lastReadableTxId` at most. */
 export function remoteEditLogs(
   sys: System,
   dir: string,

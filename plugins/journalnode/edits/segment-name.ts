@@ -25,16 +25,8 @@ export function finalizedName(firstTxId: number, lastTxId: number): string {
 }
 
 export function parseSegmentName(name: string): SegmentName | undefined {
-  const finalized = /^edits_(\d+)-(\d+)$/.exec(name);
-  if (finalized) {
-    return {
-      firstTxId: Number(finalized[1]),
-      lastTxId: Number(finalized[2]),
-      inProgress: false,
-    };
-  }
-  const open = /^edits_inprogress_(\d+)$/.exec(name);
-  return open
-    ? { firstTxId: Number(open[1]), lastTxId: INVALID_TXID, inProgress: true }
-    : undefined;
+  const [, first, last] =
+    /^edits_(\d+)-(\d+)$/.exec(name) ?? /^edits_inprogress_(\d+)$/.exec(name) ?? [];
+  if (first === undefined) return undefined;
+  return { firstTxId: Number(first), lastTxId: Number(last ?? INVALID_TXID), inProgress: !last };
 }

@@ -20,21 +20,10 @@ export interface SegmentScan {
 }
 
 export function scanSegment(bytes: Uint8Array): SegmentScan {
-  if (decodeHeader(bytes) === undefined) {
-    return {
-      records: [],
-      lastTxId: INVALID_TXID,
-      hasCorruptHeader: true,
-      validLength: 0,
-      torn: bytes.length > 0,
-    };
-  }
-  const { records, offsets, torn } = decodeRecords(bytes, HEADER_LENGTH);
-  return {
-    records,
-    lastTxId: records.at(-1)?.txid ?? INVALID_TXID,
-    hasCorruptHeader: false,
-    validLength: offsets.at(-1)!,
-    torn,
-  };
+  const hasCorruptHeader = decodeHeader(bytes) === undefined;
+  const { records, offsets, torn } = hasCorruptHeader
+    ? { records: [], offsets: [0], torn: bytes.length > 0 }
+    : decodeRecords(bytes, HEADER_LENGTH);
+  const lastTxId = records.at(-1)?.txid ?? INVALID_TXID;
+  return { records, lastTxId, hasCorruptHeader, validLength: offsets.at(-1)!, torn };
 }

@@ -15,9 +15,9 @@ interface Segment {
   /** The last transaction of the gapless durable part, and its digest. */
   durable: number;
   digest: number;
-  /** First transaction -> batches sent after the durable part. */
+  /** The batches that were sent after the durable part, by their first transaction. */
   readonly batches: Map<number, Batch[]>;
-  finalized: { readonly last: number; readonly digest: number; readonly host: string } | undefined;
+  finalized?: Batch & { readonly host: string };
 }
 
 /** By journal and first transaction. */
@@ -26,12 +26,7 @@ type State = Map<string, Map<number, Segment>>;
 function segmentOf(state: State, event: TraceEvent, first: number): Segment {
   const segments = state.get(journalOf(event)) ?? new Map<number, Segment>();
   state.set(journalOf(event), segments);
-  const known = segments.get(first) ?? {
-    durable: first - 1,
-    digest: 0,
-    batches: new Map(),
-    finalized: undefined,
-  };
+  const known = segments.get(first) ?? { durable: first - 1, digest: 0, batches: new Map() };
   segments.set(first, known);
   return known;
 }
@@ -43,10 +38,8 @@ function extendsDurablePart({ batches, digest, durable }: Segment, end: Batch): 
     if (candidate.next === end.last + 1 && candidate.digest === end.digest) return true;
     for (const batch of batches.get(candidate.next) ?? []) {
       if (batch.last > end.last) return true;
-      candidates.push({
-        next: batch.last + 1,
-        digest: (candidate.digest + batch.digest) % MODULUS,
-      });
+      const sum = (candidate.digest + batch.digest) % MODULUS;
+      candidates.push({ next: batch.last + 1, digest: sum });
     }
   }
   return false;
@@ -68,14 +61,15 @@ function checkFinalized(segment: Segment, first: number, fail: Fail): void {
   }
 }
 
+const batchOf = (event: TraceEvent): Batch => ({
+  last: numberOf(event, 'last'),
+  digest: numberOf(event, 'digest'),
+});
+
 function finalize(state: State, event: TraceEvent, fail: Fail): void {
   const first = numberOf(event, 'first');
   const segment = segmentOf(state, event, first);
-  segment.finalized = {
-    last: numberOf(event, 'last'),
-    digest: numberOf(event, 'digest'),
-    host: event.host,
-  };
+  segment.finalized = { ...batchOf(event), host: event.host };
   checkFinalized(segment, first, fail);
 }
 
@@ -90,7 +84,7 @@ export const durableSurvive = defineInvariant({
       const { batches, durable } = segmentOf(state, event, numberOf(event, 'segment'));
       const first = numberOf(event, 'first');
       if (first <= durable) return;
-      const batch = { last: numberOf(event, 'last'), digest: numberOf(event, 'digest') };
+      const batch = batchOf(event);
       const known = batches.get(first) ?? [];
       if (known.some(({ last, digest }) => last === batch.last && digest === batch.digest)) return;
       batches.set(first, [...known, batch]);

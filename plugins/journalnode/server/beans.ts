@@ -17,13 +17,10 @@ const PREFIX = 'Hadoop:service=JournalNode,name=';
 
 export function journalNodeBeans(
   sys: System,
-  view: {
-    readonly address: string;
-    readonly journals: readonly Journal[];
-    readonly rpc: RpcServer;
-  },
+  address: string,
+  journals: readonly Journal[],
+  rpc: RpcServer,
 ): readonly Bean[] {
-  const { address, journals, rpc } = view;
   const info: Bean = {
     name: `${PREFIX}JournalNodeInfo`,
     modelerType: 'org.apache.hadoop.hdfs.qjournal.server.JournalNode',

@@ -9,15 +9,12 @@ import type { NamespaceInfo } from '../protocol.ts';
 import { LOGGER } from './loggers.ts';
 
 /** Contents of `VERSION`. */
-export interface JournalIdentity {
-  readonly namespaceId: number;
-  readonly clusterId: string;
-  readonly cTime: number;
-}
+export type JournalIdentity = Pick<NamespaceInfo, 'namespaceId' | 'clusterId' | 'cTime'>;
 
 export class JNStorage {
   readonly current: string;
-  private known: JournalIdentity | undefined;
+  /** Undefined if the journal is not formatted. */
+  identity: JournalIdentity | undefined;
 
   /** `analyzeStorage`: reads the existing state. */
   constructor(
@@ -30,11 +27,7 @@ export class JNStorage {
   }
 
   get isFormatted(): boolean {
-    return this.known !== undefined;
-  }
-
-  get identity(): JournalIdentity | undefined {
-    return this.known;
+    return this.identity !== undefined;
   }
 
   /** `Storage Directory root= /root/hadoop/journal/mycluster; location= null` */
@@ -72,7 +65,7 @@ export class JNStorage {
       );
     }
     this.log.info(LOGGER.storage, `Formatting journal ${this} with nsid: ${nsInfo.namespaceId}`);
-    this.known = undefined;
+    this.identity = undefined;
     if (disk.exists(this.current)) disk.remove(this.current, { recursive: true });
     disk.mkdir(`${this.current}/paxos`, { parents: true });
     const version = `${this.current}/VERSION`;
@@ -83,7 +76,7 @@ export class JNStorage {
 
   /** @throws JavaException */
   checkConsistentNamespace({ namespaceId, clusterId }: NamespaceInfo): void {
-    const mine = this.known;
+    const mine = this.identity;
     if (mine?.namespaceId !== namespaceId) {
       throw new JavaException(
         JAVA.io,
@@ -120,8 +113,8 @@ export class JNStorage {
     const { disk } = this.sys;
     const version = `${this.current}/VERSION`;
     if (disk.exists(this.root)) this.lock();
-    this.known = disk.exists(version) ? identityOf(disk.readText(version)) : undefined;
-    if (this.known) disk.mkdir(`${this.current}/paxos`, { parents: true });
+    this.identity = disk.exists(version) ? identityOf(disk.readText(version)) : undefined;
+    if (this.identity) disk.mkdir(`${this.current}/paxos`, { parents: true });
   }
 
   private lock(): void {

@@ -1,6 +1,6 @@
 /**
- * The calls that a JournalNode serves. Calls on one journal exclude each other. Those of a writer
- * pass one gate: the journal is formatted, and the writer's epoch is the promised one or newer.
+ * The calls that a JournalNode serves. Calls on one journal run one at a time. A writer's call is
+ * accepted only if the journal is formatted, and the writer's epoch is the promised one or newer.
  */
 
 import type { RpcCall, Served } from '../../hadoop-common/api.ts';
@@ -13,21 +13,16 @@ import type {
 } from '../protocol.ts';
 import type { Journal } from './journal.ts';
 import { ioError } from './journal-exceptions.ts';
-import type { JournalReader } from './journal-reader.ts';
+import { discardSegments, readJournaledEdits, readManifest } from './journal-reader.ts';
 import { acceptCopy, describeCopy } from './journal-recovery.ts';
 import { appendBatch, endSegment, startSegment } from './open-segment.ts';
 
-export interface HostedJournal {
-  readonly journal: Journal;
-  readonly reader: JournalReader;
-}
-
 export function journalMethods(
-  of: (ref: JournalRef) => Promise<HostedJournal>,
+  of: (ref: JournalRef) => Promise<Journal>,
   httpPort: number,
 ): Served<QJournalProtocol> & Served<InterQJournalProtocol> {
   const formatted = async <R>(ref: JournalRef, run: (journal: Journal) => R | Promise<R>) => {
-    const { journal } = await of(ref);
+    const journal = await of(ref);
     return journal.exclusive(() => {
       journal.checkFormatted();
       return run(journal);
@@ -44,12 +39,12 @@ export function journalMethods(
         return run(journal, params, address);
       });
   const manifest: Served<QJournalProtocol>['getEditLogManifest'] = async (params) => {
-    const { reader } = await of(params);
-    return { ...(await reader.manifest(params.sinceTxId, params.inProgressOk)), httpPort };
+    const journal = await of(params);
+    return { ...(await readManifest(journal, params.sinceTxId, params.inProgressOk)), httpPort };
   };
   return {
-    isFormatted: async (ref) => (await of(ref)).journal.storage.isFormatted,
-    format: async (params) => (await of(params)).journal.format(params.nsInfo, params.force),
+    isFormatted: async (ref) => (await of(ref)).storage.isFormatted,
+    format: async (params) => (await of(params)).format(params.nsInfo, params.force),
     getJournalState: (ref) =>
       formatted(ref, ({ epochs }) => {
         if (epochs.damage) throw epochs.damage;
@@ -71,7 +66,7 @@ export function journalMethods(
         return newest ? { lastSegmentTxId: newest.firstTxId } : {};
       }),
     async heartbeat(params, { address }) {
-      const { journal } = await of(params);
+      const journal = await of(params);
       await journal.exclusive(() => journal.epochs.admit(params, address));
       return null;
     },
@@ -93,9 +88,9 @@ export function journalMethods(
     }),
     getEditLogManifest: manifest,
     getEditLogManifestFromJournal: manifest,
-    getJournaledEdits: async (params) => (await of(params)).reader.journaledEdits(params),
+    getJournaledEdits: async (params) => readJournaledEdits(await of(params), params),
     async discardSegments(params) {
-      await (await of(params)).reader.discardSegments(params.startTxId);
+      await discardSegments(await of(params), params.startTxId);
       return null;
     },
   };

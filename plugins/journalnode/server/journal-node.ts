@@ -1,5 +1,6 @@
 /** `JournalNode`: stores edits for NameNodes. Each journal is created on first use. */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   addDefaultPages,
@@ -8,16 +9,14 @@ import {
   daemon,
   HttpServer,
   ioException,
-  JAVA,
-  JavaException,
   type Logger,
+  type NetAddress,
   parseAddress,
   plannedPort,
-  type RpcClient,
   RpcServer,
 } from '../../hadoop-common/api.ts';
 import { ABSENT_ROUTES } from '../absent.ts';
-import { checkJournalId } from '../client/journal-uri.ts';
+import { checkJournalId, JOURNALNODE_RPC_PORT } from '../client/journal-uri.ts';
 import { journalNodePort, runsJournalNode } from '../configuration.ts';
 import { JOURNAL_SITE, journalKeys } from '../keys.ts';
 import { MUTANTS } from '../mutants.ts';
@@ -32,21 +31,14 @@ import { journalNodeBeans } from './beans.ts';
 import { JNStorage } from './jn-storage.ts';
 import { Journal } from './journal.ts';
 import type { JournalHost } from './journal-context.ts';
-import { downloadSegment, JOURNAL_PATH, serveSegment } from './journal-files.ts';
-import { type HostedJournal, journalMethods } from './journal-methods.ts';
-import { JournalReader } from './journal-reader.ts';
+import { downloadSegment, JOURNAL_PATH, serveSegment, transferOptions } from './journal-files.ts';
+import { journalMethods } from './journal-methods.ts';
 import { LOGGER } from './loggers.ts';
 import { startSegmentSync } from './segment-sync.ts';
 
-const RPC_PORT = 8485;
 const HTTP_PORT = 8480;
 /** `dfs.journalnode.handler.count` */
 const HANDLERS = 5;
-
-interface KnownJournal extends HostedJournal {
-  /** The nameservices that calls have named, and whether their keys led to peers to sync with. */
-  readonly hasPeers: Map<string | null, boolean>;
-}
 
 export const journalNode = daemon({
   name: 'JournalNode',
@@ -82,21 +74,19 @@ class JournalNode implements JournalHost {
   readonly log: Logger;
   readonly cacheBytes: number | undefined;
   private readonly conf: Configuration;
-  private readonly rpc: RpcClient;
-  private readonly rpcPort: number;
+  private readonly rpcAddress: NetAddress;
   private readonly httpPort: number;
-  private readonly journals = new Map<string, KnownJournal>();
+  private readonly journals = new Map<string, Journal>();
 
   constructor(private readonly process: DaemonProcess) {
-    const { conf, log, rpc, sys } = process;
+    const { conf, log, sys } = process;
     this.sys = sys;
     this.log = log;
     this.conf = conf;
-    this.rpc = rpc;
-    this.rpcPort = parseAddress(
+    this.rpcAddress = parseAddress(
       conf.read(journalKeys['dfs.journalnode.rpc-address']),
-      RPC_PORT,
-    ).port;
+      JOURNALNODE_RPC_PORT,
+    );
     this.httpPort = parseAddress(
       conf.read(journalKeys['dfs.journalnode.http-address']),
       HTTP_PORT,
@@ -108,70 +98,54 @@ class JournalNode implements JournalHost {
 
   /** @throws JavaException, SystemError */
   start(): void {
+    const { conf, httpPort, log, sys } = this;
+    const { host, port } = this.rpcAddress;
     this.journalsDir(null);
-    const http = new HttpServer(this.sys, {
+    const http = new HttpServer(sys, {
       daemon: 'JournalNode',
       absent: ABSENT_ROUTES.JournalNode,
-      port: this.httpPort,
-      bind:
-        this.conf.read(journalKeys['dfs.journalnode.http-bind-host']) ??
-        parseAddress(this.conf.read(journalKeys['dfs.journalnode.http-address'])).host,
+      port: httpPort,
+      bind: this.bindHost('http'),
     });
     http.handle(JOURNAL_PATH, async (request) => {
       const journalId = request.query.get('jid') ?? '';
-      const { storage } = (await this.journalOf({ journalId, nameServiceId: null })).journal;
-      return serveSegment(this.sys, storage, request);
+      const { storage } = await this.journalOf({ journalId, nameServiceId: null });
+      return serveSegment(sys, storage, request);
     });
-    addDefaultPages(http, this.sys, {
-      conf: this.conf,
-      beans: () => journalNodeBeans(this.sys, { ...this.view, rpc }),
+    addDefaultPages(http, sys, {
+      conf,
+      beans: () => journalNodeBeans(sys, `${host}:${port}`, [...this.journals.values()], rpc),
       home: 'journalnode.html',
       title: 'JournalNode Information',
     });
     http.start();
-    const { host } = parseAddress(
-      this.conf.read(journalKeys['dfs.journalnode.rpc-address']),
-      RPC_PORT,
-    );
-    const rpc = new RpcServer(this.sys, {
-      name: host,
-      port: this.rpcPort,
-      handlers: HANDLERS,
-      bind:
-        this.conf.read(journalKeys['dfs.journalnode.rpc-bind-host']) ??
-        parseAddress(this.conf.read(journalKeys['dfs.journalnode.rpc-address'])).host,
-    });
-    this.log.info(
-      'server.JournalNodeRpcServer',
-      `RPC server is binding to ${host}:${this.rpcPort}`,
-    );
-    const methods = journalMethods((ref) => this.journalOf(ref), this.httpPort);
+    const bind = this.bindHost('rpc');
+    const rpc = new RpcServer(sys, { name: host, port, handlers: HANDLERS, bind });
+    log.info('server.JournalNodeRpcServer', `RPC server is binding to ${host}:${port}`);
+    const methods = journalMethods((ref) => this.journalOf(ref), httpPort);
     rpc.serve<QJournalProtocol>(QJOURNAL_PROTOCOL, methods);
     rpc.serve<InterQJournalProtocol>(INTER_QJOURNAL_PROTOCOL, methods);
     rpc.start();
     this.changed();
   }
 
-  private get view() {
-    const { host } = parseAddress(this.conf.read(journalKeys['dfs.journalnode.rpc-address']));
-    const journals = [...this.journals.values()].map(({ journal }) => journal);
-    return { address: `${host}:${this.rpcPort}`, journals };
+  private bindHost(server: 'http' | 'rpc'): string {
+    const address = this.conf.read(journalKeys[`dfs.journalnode.${server}-address`]);
+    return (
+      this.conf.read(journalKeys[`dfs.journalnode.${server}-bind-host`]) ??
+      parseAddress(address).host
+    );
   }
 
   changed(): void {
-    const journals = [...this.journals.values()].map(({ journal }) => journal);
+    const journals = [...this.journals.values()];
     const state = journals.some(({ open }) => open) ? 'writing' : 'idle';
     this.sys.state(state, Math.max(0, ...journals.map(({ epochs }) => epochs.promised)));
   }
 
   download(url: string, path: string): Promise<number> {
-    const timeoutKey = 'dfs.image.transfer.timeout';
-    const ms = this.conf.read(journalKeys[timeoutKey]);
-    return downloadSegment(this.sys, url, path, {
-      connectTimeoutMs: ms,
-      readTimeoutMs: ms,
-      timeoutKey,
-    });
+    const options = transferOptions(this.conf, 'dfs.image.transfer.timeout');
+    return downloadSegment(this.sys, url, path, options);
   }
 
   reportErrorOnFile(path: string): void {
@@ -180,7 +154,7 @@ class JournalNode implements JournalHost {
   }
 
   /** Opens a journal at its first use. @throws JavaException */
-  private async journalOf(ref: JournalRef): Promise<HostedJournal> {
+  private async journalOf(ref: JournalRef): Promise<Journal> {
     const { journalId, nameServiceId } = ref;
     checkJournalId(journalId);
     const lock = this.sys.lock('JournalNode');
@@ -201,21 +175,21 @@ class JournalNode implements JournalHost {
     }
   }
 
-  private async open(journalId: string, nameServiceId: string | null): Promise<KnownJournal> {
+  private async open(journalId: string, nameServiceId: string | null): Promise<Journal> {
     const root = `${this.journalsDir(nameServiceId)}/${journalId}`;
     this.log.info(LOGGER.node, `Initializing journal in directory ${root}`);
     const journal = new Journal(this, journalId, new JNStorage(this.sys, this.log, root));
     await journal.recover();
-    return { journal, reader: new JournalReader(journal), hasPeers: new Map() };
+    return journal;
   }
 
   /** A journal found on disk has no nameservice, so its peers may be unknown until a call names one. */
-  private ensureSync(known: KnownJournal, nameServiceId: string | null): void {
-    const { conf, log, rpc, rpcPort, sys } = this;
-    const { hasPeers } = known;
+  private ensureSync(journal: Journal, nameServiceId: string | null): void {
+    const { conf, log, rpc, sys } = this.process;
+    const { hasPeers } = journal;
     if (hasPeers.has(nameServiceId) || [...hasPeers.values()].includes(true)) return;
     if (!conf.read(journalKeys['dfs.journalnode.enable.sync'])) return;
-    const context = { ...known, sys, conf, log, rpc, rpcPort, nameServiceId };
+    const context = { journal, sys, conf, log, rpc, rpcPort: this.rpcAddress.port, nameServiceId };
     hasPeers.set(nameServiceId, startSegmentSync(context));
   }
 
@@ -223,12 +197,8 @@ class JournalNode implements JournalHost {
   private journalsDir(nameServiceId: string | null): string {
     const suffixes = nameServiceId === null ? [] : [nameServiceId];
     const dir = this.conf.read(journalKeys['dfs.journalnode.edits.dir'], ...suffixes).trim();
-    if (!dir.startsWith('/')) {
-      throw new JavaException(
-        JAVA.illegalArgument,
-        `Journal dir '${dir}' should be an absolute path`,
-      );
-    }
+    if (!dir.startsWith('/'))
+      throw illegalArgument(`Journal dir '${dir}' should be an absolute path`);
     const path = dir.replace(/\/+$/, '');
     this.sys.disk.mkdir(path, { parents: true });
     return path;

@@ -31,7 +31,7 @@ export function journalPeers(
   try {
     return { peers: parseJournalUri(uri).addresses.filter((peer) => !isSelf(peer)), errors: [] };
   } catch (error) {
-    // Rethrows what is not an error of the modelled program.
+    // `ioException` rethrows errors that are bugs of the simulation.
     ioException(error);
     return { peers: [], errors: [`Could not parse JournalNode addresses: ${uri}`] };
   }

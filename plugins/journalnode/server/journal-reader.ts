@@ -1,4 +1,4 @@
-/** Calls of readers, which need no epoch, and file changes outside the normal order of a writer. */
+/** The calls that need no epoch: reading edits, and adding or discarding whole segments. */
 
 import { msg } from '../../../core/plugin/internal.ts';
 import { JavaException, releaseName } from '../../hadoop-common/api.ts';
@@ -14,94 +14,88 @@ import { LOGGER } from './loggers.ts';
 
 type Params<M extends keyof QJournalProtocol> = Parameters<QJournalProtocol[M]>[0];
 
-export class JournalReader {
-  constructor(private readonly journal: Journal) {}
+/** `getEditLogManifest`: a segment in progress ends at the last written transaction. */
+export function readManifest(
+  journal: Journal,
+  sinceTxId: number,
+  inProgressOk: boolean,
+): Promise<Omit<EditLogManifest, 'httpPort'>> {
+  return journal.exclusive(() => {
+    journal.checkFormatted();
+    const { highestWrittenTxId: highest, host, storage } = journal;
+    const found = remoteEditLogs(host.sys, storage.current, sinceTxId, inProgressOk, highest);
+    const logs = found.map((log) => (log.isInProgress ? { ...log, endTxId: highest } : log));
+    return { logs, committedTxId: journal.epochs.committedTxId };
+  });
+}
 
-  /** `getEditLogManifest`: a segment in progress ends at the last written transaction. */
-  manifest(sinceTxId: number, inProgressOk: boolean): Promise<Omit<EditLogManifest, 'httpPort'>> {
-    const { journal } = this;
-    return journal.exclusive(() => {
-      journal.checkFormatted();
-      const { highestWrittenTxId, host, storage } = journal;
-      const logs = remoteEditLogs(
-        host.sys,
-        storage.current,
-        sinceTxId,
-        inProgressOk,
-        highestWrittenTxId,
-      ).map((log) => (log.isInProgress ? { ...log, endTxId: highestWrittenTxId } : log));
-      return { logs, committedTxId: journal.epochs.committedTxId };
-    });
-  }
-
-  /**
-   * `getJournaledEdits`. Fails beyond the next txid, because the reader has already seen edits that
-   * are missing here (HDFS-16771).
-   */
-  journaledEdits({ sinceTxId, maxTxns }: Params<'getJournaledEdits'>) {
-    const { journal } = this;
-    return journal.exclusive(() => {
-      if (!journal.cache) {
-        throw ioError(
-          'The journal edits cache is not enabled, which is a requirement to fetch journaled edits via RPC. Please enable it via dfs.ha.tail-edits.in-progress',
-        );
-      }
-      const highest = journal.highestWrittenTxId;
-      if (sinceTxId > highest + 1 && !isMutantOn(journal.host.sys, 'hdfs-16771')) {
-        journal.host.sys.caveat({
-          bug: 'HDFS-16771',
-          release: releaseName(journal.host.sys),
-          what: msg`[journalnode-lags-says] a JournalNode that lags says that there are no new edits, and the standby falls behind`,
-          isPossible: true,
-        });
-        throw new JavaException(
-          QJOURNAL_EXCEPTIONS.newerTxnId,
-          `Highest txn ID available in the journal is ${highest}, but requested txns starting at ${sinceTxId}.`,
-        );
-      }
-      const edits =
-        sinceTxId > highest
-          ? { txnCount: 0, records: new Uint8Array(0) }
-          : journal.cache.retrieve(sinceTxId, maxTxns);
-      return { ...edits, layoutVersion: LAYOUT_VERSION };
-    });
-  }
-
-  /** `discardSegments`: moves all segments from `startTxId` on aside. */
-  discardSegments(startTxId: number): Promise<void> {
-    const { journal } = this;
-    const { host, storage } = journal;
-    return journal.exclusive(async () => {
-      for (const file of listEditLogs(host.sys, storage.current)) {
-        if (file.firstTxId < startTxId) continue;
-        await host.sys.disk.rename(file.path, `${file.path}.trash`);
-      }
-      journal.epochs.committedTxId = startTxId - 1;
-    });
-  }
-
-  /** Adds a downloaded segment to the journal if all of its transactions are committed. */
-  adopt(path: string, { startTxId, endTxId }: RemoteEditLog): Promise<boolean> {
-    const { journal } = this;
-    const { host, storage } = journal;
-    const target = storage.finalizedPath(startTxId, endTxId);
-    return journal.exclusive(async () => {
-      if (endTxId > journal.epochs.committedTxId) {
-        host.log.error(
-          LOGGER.journal,
-          `The endTxId of the temporary file is not less than the last committed transaction id. Aborting move to final file${target}${journal.suffix}`,
-        );
-        return false;
-      }
-      const { records } = scanSegment(host.sys.disk.read(path));
-      await host.sys.disk.rename(path, target);
-      host.sys.observe('segment-synced', {
-        journal: journal.id,
-        first: startTxId,
-        last: endTxId,
-        digest: digestOf(records),
+/**
+ * `getJournaledEdits`. Fails beyond the next txid, because the reader has already seen edits that
+ * are missing here (HDFS-16771).
+ */
+export function readJournaledEdits(
+  journal: Journal,
+  { sinceTxId, maxTxns }: Params<'getJournaledEdits'>,
+) {
+  return journal.exclusive(() => {
+    if (!journal.cache) {
+      throw ioError(
+        'The journal edits cache is not enabled, which is a requirement to fetch journaled edits via RPC. Please enable it via dfs.ha.tail-edits.in-progress',
+      );
+    }
+    const highest = journal.highestWrittenTxId;
+    if (sinceTxId > highest + 1 && !isMutantOn(journal.host.sys, 'hdfs-16771')) {
+      journal.host.sys.caveat({
+        bug: 'HDFS-16771',
+        release: releaseName(journal.host.sys),
+        what: msg`[journalnode-lags-says] a JournalNode that lags says that there are no new edits, and the standby falls behind`,
+        isPossible: true,
       });
-      return true;
-    });
-  }
+      throw new JavaException(
+        QJOURNAL_EXCEPTIONS.newerTxnId,
+        `Highest txn ID available in the journal is ${highest}, but requested txns starting at ${sinceTxId}.`,
+      );
+    }
+    const edits =
+      sinceTxId > highest
+        ? { txnCount: 0, records: new Uint8Array(0) }
+        : journal.cache.retrieve(sinceTxId, maxTxns);
+    return { ...edits, layoutVersion: LAYOUT_VERSION };
+  });
+}
+
+/** `discardSegments`: moves all segments from `startTxId` on aside. */
+export function discardSegments(journal: Journal, startTxId: number): Promise<void> {
+  const { host, storage } = journal;
+  return journal.exclusive(async () => {
+    for (const file of listEditLogs(host.sys, storage.current)) {
+      if (file.firstTxId < startTxId) continue;
+      await host.sys.disk.rename(file.path, `${file.path}.trash`);
+    }
+    journal.epochs.committedTxId = startTxId - 1;
+  });
+}
+
+/** Adds a downloaded segment to the journal if all of its transactions are committed. */
+export function adoptSegment(
+  journal: Journal,
+  path: string,
+  segment: RemoteEditLog,
+): Promise<boolean> {
+  const { startTxId: first, endTxId: last } = segment;
+  const { host, storage } = journal;
+  const target = storage.finalizedPath(first, last);
+  return journal.exclusive(async () => {
+    if (last > journal.epochs.committedTxId) {
+      host.log.error(
+        LOGGER.journal,
+        `The endTxId of the temporary file is not less than the last committed transaction id. Aborting move to final file${target}${journal.suffix}`,
+      );
+      return false;
+    }
+    const digest = digestOf(scanSegment(host.sys.disk.read(path)).records);
+    await host.sys.disk.rename(path, target);
+    host.sys.observe('segment-synced', { journal: journal.id, first, last, digest });
+    return true;
+  });
 }

@@ -2,8 +2,8 @@
  * A JournalNode's part in the recovery of a segment: the acceptor of Paxos.
  *
  * To accept a copy means to store a vote (`paxos/<txid>`) and to have the copy. A download gets its
- * final name only after the vote is on disk; if the process ends between the two, the next question
- * about the segment finishes the job. A vote outranks the file until the segment is finalized.
+ * final name only after the vote is on disk; after a crash between the two, the next `prepareRecovery`
+ * renames it. A vote takes precedence over the file until the segment is finalized.
  * Finalized or committed edits are never replaced.
  */
 
@@ -65,7 +65,7 @@ export async function acceptCopy(journal: Journal, vote: Vote, url: string): Pro
       : storage.inProgressPath(first);
   const steps = {
     async download() {
-      giveUpOwn(journal, own, chosen);
+      prepareReplacement(journal, own, chosen);
       host.log.info(LOGGER.journal, `Synchronizing log ${textOfSegment(chosen)} from ${url}`);
       await host.download(url, temporary);
     },
@@ -100,8 +100,12 @@ function checkVote(journal: Journal, vote: Vote): void {
   );
 }
 
-/** Both copies begin with the same edit. @throws JavaException if the own one must stay */
-function giveUpOwn(journal: Journal, own: SegmentState | undefined, chosen: SegmentState): void {
+/** Checks that the own copy may be replaced, and updates the highest txid. @throws JavaException */
+function prepareReplacement(
+  journal: Journal,
+  own: SegmentState | undefined,
+  chosen: SegmentState,
+): void {
   const { highestWrittenTxId: highest, suffix } = journal;
   const { committedTxId: committed } = journal.epochs;
   const [mine, theirs] = [own && textOfSegment(own), textOfSegment(chosen)];

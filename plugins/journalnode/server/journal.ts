@@ -28,6 +28,8 @@ export class Journal implements JournalContext {
   readonly counts = { batches: 0, laggingBatches: 0, bytes: 0, txns: 0, synced: 0 };
   /** Wall-clock time of the last write; 0 before any. */
   lastWriteMs = 0;
+  /** For each nameservice that a call has named: whether its keys list peers to sync with. */
+  readonly hasPeers = new Map<string | null, boolean>();
   readonly epochs: WriterEpochs;
   readonly segments: SegmentFiles;
   readonly suffix: string;
@@ -72,10 +74,8 @@ export class Journal implements JournalContext {
   format(nsInfo: NamespaceInfo, force: boolean): Promise<null> {
     return this.exclusive(async () => {
       const { log, sys } = this.host;
-      log.info(
-        LOGGER.journal,
-        `Formatting journal id : ${this.id} with namespace info: ${textOf(nsInfo)} and force: ${force}`,
-      );
+      const text = `Formatting journal id : ${this.id} with namespace info: ${textOf(nsInfo)} and force: ${force}`;
+      log.info(LOGGER.journal, text);
       await this.storage.format(nsInfo, force);
       this.reload();
       const { namespaceId, clusterId } = nsInfo;
@@ -92,7 +92,7 @@ export class Journal implements JournalContext {
     );
   }
 
-  /** The file of a segment that was open stays as it is. */
+  /** Replaces the open segment. The file of the previous one is left unchanged. */
   setOpen(segment: OpenSegment | undefined): void {
     if (segment === this.open) return;
     this.open = segment;

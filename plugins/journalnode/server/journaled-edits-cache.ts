@@ -1,6 +1,6 @@
 /**
- * The latest edits of a journal, for readers of an open segment: a run of whole batches without a
- * gap, of which the oldest make room. A batch that does not continue the run begins a new one.
+ * The latest edits of a journal, for readers of an open segment. The cache holds consecutive batches,
+ * and evicts the oldest first. A batch that follows a gap empties the cache.
  */
 
 import { JavaException, joinBytes, type Logger } from '../../hadoop-common/api.ts';

@@ -1,7 +1,7 @@
 /**
- * The segment that a writer fills. Only the writer that started it may add to it, and only without a
- * gap; one that talks of another segment has missed a roll, and loses the open one. Edits are synced
- * before the reply, unless a majority is known to have them already.
+ * The segment that a writer fills. Only the writer that started it may append, and only without a gap.
+ * A batch for another segment means that this JournalNode missed a roll, so it closes the open one.
+ * Edits are synced before the reply, unless they are already committed.
  */
 
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
@@ -84,7 +84,7 @@ function misfit(open: OpenSegment | undefined, batch: Params<'journal'>): string
     : `Writer out of sync: it thinks it is writing segment ${batch.segmentTxId} but current segment is ${open.first}`;
 }
 
-/** Also for a segment that is not open, after a recovery. It may be repeated with the same end. */
+/** Finalizes a segment, which after a recovery is not open. The call may be repeated with the same end. */
 export async function endSegment(
   journal: Journal,
   { startTxId: first, endTxId: last }: Params<'finalizeLogSegment'>,

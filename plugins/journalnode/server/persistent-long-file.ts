@@ -24,7 +24,7 @@ export class PersistentLongFile {
     return this.value || 0;
   }
 
-  /** What reading the file throws if it has no number. */
+  /** The exception that Hadoop throws if the file contains no number. */
   get damage(): JavaException | undefined {
     if (!Number.isNaN(this.value)) return undefined;
     const why = this.text ? `For input string: "${this.text}"` : 'null';
@@ -43,7 +43,7 @@ export class PersistentLongFile {
   }
 }
 
-/** It is written with each batch of edits. */
+/** Reuses its buffer, because the file is written with each batch of edits. */
 export class BestEffortLongFile {
   private value: number;
   private readonly folder: string;
@@ -67,7 +67,7 @@ export class BestEffortLongFile {
   /** @throws SystemError */
   set(value: number): void {
     this.view.setBigInt64(0, BigInt(value));
-    // The real one keeps the file open, and does not notice if its directory is deleted.
+    // Hadoop keeps the file open, and so does not notice if its directory is deleted.
     if (this.sys.disk.exists(this.folder)) this.sys.disk.write(this.path, this.bytes);
     this.value = value;
   }

@@ -51,7 +51,7 @@ export class SegmentFiles {
     return state;
   }
 
-  /** A new segment may replace only an open one with nothing but its first edit. @throws JavaException */
+  /** A new segment may replace only an open segment that has just its first edit. @throws JavaException */
   checkVacant(txid: number): void {
     const found = this.find(txid);
     if (!found || (found.file.inProgress && found.lastTxId === txid)) return;
@@ -78,7 +78,7 @@ export class SegmentFiles {
     await this.journal.host.sys.disk.rename(path, `${path}.empty`);
   }
 
-  /** A JournalNode that cannot make the file ends. */
+  /** If the file cannot be created, the JournalNode exits. */
   async create(txid: number, layoutVersion: number): Promise<SegmentWriter> {
     const { host, storage } = this.journal;
     const path = storage.inProgressPath(txid);
@@ -98,10 +98,7 @@ export class SegmentFiles {
     const { firstTxId, path } = file;
     let written = digest;
     if (written === undefined) {
-      host.log.info(
-        LOGGER.journal,
-        `Validating log segment ${path} about to be finalized${suffix}`,
-      );
+      this.journal.say(`Validating log segment ${path} about to be finalized`);
       const scan = scanEditLog(host.sys, file);
       if (scan.lastTxId !== endTxId) {
         throw outOfSync(
@@ -119,12 +116,8 @@ export class SegmentFiles {
       host.reportErrorOnFile(target);
       throw new JavaException(JAVA.illegalState, `Unable to finalize edits file ${path}`);
     }
-    host.sys.observe('segment-finalized', {
-      journal: id,
-      first: firstTxId,
-      last: endTxId,
-      digest: written,
-    });
+    const facts = { journal: id, first: firstTxId, last: endTxId, digest: written };
+    host.sys.observe('segment-finalized', facts);
   }
 
   forgetVote(segmentTxId: number): void {

@@ -25,12 +25,14 @@ import {
   type InterQJournalProtocol,
   type RemoteEditLog,
 } from '../protocol.ts';
-import { downloadSegment, segmentUrl } from './journal-files.ts';
-import type { HostedJournal } from './journal-methods.ts';
+import type { Journal } from './journal.ts';
+import { downloadSegment, segmentUrl, transferOptions } from './journal-files.ts';
 import { journalPeers } from './journal-peers.ts';
+import { adoptSegment, readManifest } from './journal-reader.ts';
 import { LOGGER } from './loggers.ts';
 
-export interface SyncContext extends HostedJournal {
+export interface SyncContext {
+  readonly journal: Journal;
   readonly sys: System;
   readonly conf: Configuration;
   readonly log: Logger;
@@ -80,11 +82,12 @@ async function syncRound(
   peer: NetAddress,
   proxy: Remote<InterQJournalProtocol>,
 ): Promise<void> {
-  const { sys, log, rpcPort, journal, reader, nameServiceId } = context;
+  const { sys, log, rpcPort, journal, nameServiceId } = context;
   const self = `${sys.host.name}/${sys.host.address}:${rpcPort}`;
   const name = socketAddressText(sys, peer);
   log.info(LOGGER.syncer, `Syncing Journal ${self} with ${name}, journal id: ${journal.id}`);
-  const present = new Set((await reader.manifest(0, false)).logs.map(({ startTxId }) => startTxId));
+  const own = await readManifest(journal, 0, false);
+  const present = new Set(own.logs.map(({ startTxId }) => startTxId));
   const { httpPort, logs } = await proxy.getEditLogManifestFromJournal({
     journalId: journal.id,
     nameServiceId,
@@ -102,7 +105,7 @@ async function syncRound(
 
 /** Returns whether the journal has the segment now. */
 async function copySegment(
-  { sys, conf, log, journal, reader }: SyncContext,
+  { sys, conf, log, journal }: SyncContext,
   server: string,
   segment: RemoteEditLog,
 ): Promise<boolean> {
@@ -117,9 +120,7 @@ async function copySegment(
     inProgressOk: false,
   });
   log.info(LOGGER.syncer, `Downloading missing Edit Log from ${url} to ${storage.root}`);
-  const timeoutKey = 'dfs.edit.log.transfer.timeout';
-  const timeoutMs = conf.read(journalKeys[timeoutKey]);
-  const options = { connectTimeoutMs: timeoutMs, readTimeoutMs: timeoutMs, timeoutKey };
+  const options = transferOptions(conf, 'dfs.edit.log.transfer.timeout');
   const size = await resultOrException(() =>
     withJavaIo(() => downloadSegment(sys, url, path, options)),
   );
@@ -129,7 +130,7 @@ async function copySegment(
     return false;
   }
   log.info(LOGGER.syncer, `Downloaded file ${name} of size ${size} bytes.`);
-  if (await reader.adopt(path, segment)) return true;
+  if (await adoptSegment(journal, path, segment)) return true;
   log.warn(LOGGER.syncer, `Could not move ${path} to current directory.`);
   if (sys.disk.exists(path)) sys.disk.remove(path);
   return false;

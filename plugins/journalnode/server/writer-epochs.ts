@@ -6,7 +6,6 @@ import { isMutantOn } from '../mutants.ts';
 import type { RequestInfo } from '../protocol.ts';
 import type { JournalContext } from './journal-context.ts';
 import { ioError, outOfSync } from './journal-exceptions.ts';
-import { LOGGER } from './loggers.ts';
 import { BestEffortLongFile, PersistentLongFile } from './persistent-long-file.ts';
 
 export class WriterEpochs {
@@ -50,10 +49,9 @@ export class WriterEpochs {
 
   /** Rejects all writers with a lower epoch from now on. @throws SystemError */
   async promise(epoch: number, client: string): Promise<void> {
-    const { host, id, suffix } = this.journal;
-    host.log.info(
-      LOGGER.journal,
-      `Updating lastPromisedEpoch from ${this.promised} to ${epoch} for client /${client}${suffix}`,
+    const { host, id } = this.journal;
+    this.journal.say(
+      `Updating lastPromisedEpoch from ${this.promised} to ${epoch} for client /${client}`,
     );
     if (isMutantOn(host.sys, 'forget-promise')) this.promisedFile.setInMemory(epoch);
     else await this.promisedFile.set(epoch);
@@ -63,19 +61,17 @@ export class WriterEpochs {
 
   /** Called when a writer with this epoch starts a segment. @throws SystemError */
   async becomeWriter(epoch: number, client: string): Promise<void> {
-    const { host, suffix } = this.journal;
     if (this.lastWriter === epoch) return;
-    host.log.info(
-      LOGGER.journal,
-      `Updating lastWriterEpoch from ${this.lastWriter} to ${epoch} for client /${client}${suffix}`,
+    this.journal.say(
+      `Updating lastWriterEpoch from ${this.lastWriter} to ${epoch} for client /${client}`,
     );
     await this.writerFile.set(epoch);
   }
 
   /**
-   * A writer is let in with the promised epoch, or a newer one, which is promised at once. Within an
-   * epoch, the number of the call must grow, and the committed transaction must not fall.
-   * @param isLax a deliberate error: an old epoch is let in too. @throws JavaException
+   * Accepts a writer with the promised epoch, or with a newer one, which it then promises. Within an
+   * epoch, the serial number of the call must grow, and the committed txid must not fall.
+   * @param isLax a deliberate error: an old epoch is accepted too. @throws JavaException
    */
   async admit(request: RequestInfo, from: string, isLax = false): Promise<void> {
     const { host, id, suffix } = this.journal;

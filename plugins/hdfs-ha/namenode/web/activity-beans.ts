@@ -34,10 +34,10 @@ export function journalChannels({ core }: NameNodeParts): readonly Bean[] {
   return (core.image.editLog.quorum?.links ?? []).map((channel) => {
     const source = `IPCLoggerChannel-${`${channel}`.replace(':', '-')}`;
     return metricsBean(`Hadoop:service=NameNode,name=${source}`, CHANNEL, () => {
-      const { bench, progress, backlogBytes } = channel;
+      const { outOfSync, progress, backlogBytes } = channel;
       return {
         'tag.Context': 'dfs',
-        'tag.IsOutOfSync': `${bench !== undefined}`,
+        'tag.IsOutOfSync': `${outOfSync !== undefined}`,
         'tag.Hostname': core.sys.host.name,
         QueuedEditsSize: backlogBytes,
         LagTimeMillis: progress.lagMs,
