@@ -4,6 +4,7 @@ import type { ConfEdit } from '../import/index.ts';
 import type { Registry } from '../plugin/registry.ts';
 import type { Selector } from '../plugin/selector.ts';
 import type { RunOutput } from '../pool/run-pool.ts';
+import { pluginSpan } from '../scenario/check/stages.ts';
 import { startCommand } from '../scenario/check/start-roles.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import type { Step } from '../scenario/model.ts';
@@ -221,7 +222,7 @@ function isCheckOfRole(check: Check, role: string): boolean {
 }
 
 function declaringPlugin({ at }: Step, { plugins }: Registry): string | undefined {
-  return plugins.find(({ name }) => at.file === `(plugin ${name})`)?.name;
+  return plugins.find(({ name }) => at.file === pluginSpan(name).file)?.name;
 }
 
 function stagesWithout(plugins: ReadonlySet<string>, cluster: LoadedCluster) {

@@ -43,8 +43,8 @@ function placesByWarning({ original, secrets }: ClusterDraft): Map<string, Set<s
 }
 
 /** A key without effect is important only if it looks like a misspelling. */
-function isImportant({ code, hint }: Problem): boolean {
-  if (WITHOUT_EFFECT.includes(code)) return hint?.startsWith('did you mean') === true;
+function isImportant({ code, messages }: Problem): boolean {
+  if (WITHOUT_EFFECT.includes(code)) return messages?.hint?.code === 'did-you-mean';
   return !UNIMPORTANT.includes(code);
 }
 
