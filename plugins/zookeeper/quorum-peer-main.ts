@@ -6,7 +6,7 @@
 import { heapFlagError, reportSmallHeap } from '../../core/java/index.ts';
 import { hasRight, resolvePath } from '../linux/api.ts';
 import type { Command } from './commands/java-tool.ts';
-import { readTextIfExists } from './commands/java-tool.ts';
+import { EXIT_INVALID_INVOCATION, readTextIfExists } from './commands/java-tool.ts';
 import { jvmFlags } from './commands/zk-env.ts';
 import {
   type ConfigFailure,
@@ -19,8 +19,6 @@ import {
   startQuorumPeer,
 } from './platform.ts';
 
-/** `ExitCode` of the server. */
-const EXIT_INVALID_INVOCATION = 2;
 /** Exit code of a JVM whose `main` throws. */
 const EXIT_UNCAUGHT = 1;
 const EXIT_UNABLE_TO_ACCESS_DATADIR = 3;

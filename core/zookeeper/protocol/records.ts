@@ -55,9 +55,6 @@ export type StatPersisted = {
   -readonly [K in keyof ValueOf<typeof StatPersisted>]: ValueOf<typeof StatPersisted>[K];
 };
 
-export const RequestHeader = record({ xid: int, type: int });
-export type RequestHeader = ValueOf<typeof RequestHeader>;
-
 export const ReplyHeader = record({ xid: int, zxid: long, err: int });
 export type ReplyHeader = ValueOf<typeof ReplyHeader>;
 

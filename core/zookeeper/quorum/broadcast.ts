@@ -150,23 +150,23 @@ export class Broadcast implements Proposer {
     return [...this.host.handlers].filter((handler) => handler.isObserver);
   }
 
-  gauges(): readonly (readonly [string, string | number])[] {
+  gauges(): Record<string, number> {
     const learners = [...this.host.handlers];
     const following = learners.filter((handler) => !handler.isObserver);
     const { current } = this.parts.membership;
     const followers = following.filter((handler) => current.isVoter(handler.sid)).length;
     const withSyncs = [...this.outstanding.values()].filter(({ syncs }) => syncs.length > 0);
-    return [
-      ['learners', learners.length],
-      ['synced_followers', followers],
-      ['synced_observers', learners.length - following.length],
-      ['synced_non_voting_followers', following.length - followers],
-      ['pending_syncs', withSyncs.length],
-      ['leader_uptime', this.parts.clients.stats.uptimeMs(this.parts.sys)],
-      ['last_proposal_size', this.proposalStats.last],
-      ['min_proposal_size', this.proposalStats.min],
-      ['max_proposal_size', this.proposalStats.max],
-    ];
+    return {
+      learners: learners.length,
+      synced_followers: followers,
+      synced_observers: learners.length - following.length,
+      synced_non_voting_followers: following.length - followers,
+      pending_syncs: withSyncs.length,
+      leader_uptime: this.parts.clients.stats.uptimeMs(this.parts.sys),
+      last_proposal_size: this.proposalStats.last,
+      min_proposal_size: this.proposalStats.min,
+      max_proposal_size: this.proposalStats.max,
+    };
   }
 
   private isCommitted(proposal: Proposal): boolean {

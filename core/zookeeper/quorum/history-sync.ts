@@ -14,8 +14,6 @@ import type { BlockingDiskStep, PeerContext } from './role.ts';
 import { receiveSnapshot } from './snapshot-receiver.ts';
 
 export interface HistorySyncCallbacks {
-  /** Called when the learner is ready for proposals and commits. */
-  begun(): void;
   readonly blocking: BlockingDiskStep;
   /** Writes a snapshot of the tree. Packets wait until it is done. */
   blockingSnapshot(next: () => void): void;
@@ -24,7 +22,8 @@ export interface HistorySyncCallbacks {
 }
 
 export class HistorySync {
-  method: 'DIFF' | 'TRUNC' | 'SNAP' = 'DIFF';
+  /** Undefined until the learner is ready for proposals and commits. */
+  method: 'DIFF' | 'TRUNC' | 'SNAP' | undefined;
 
   constructor(
     private readonly parts: PeerContext,
@@ -49,7 +48,6 @@ export class HistorySync {
   /** The tree now matches a prefix of the leader's history. The missing transactions follow. */
   private begin(method: 'DIFF' | 'TRUNC' | 'SNAP', zxid: bigint): void {
     this.method = method;
-    this.steps.begun();
     this.parts.writeConfigNode();
     this.parts.logger.info('Learner', `Getting a ${method} from the leader 0x${zxid.toString(16)}`);
     const { sys } = this.parts;

@@ -30,8 +30,6 @@ import { ProposalLogger } from './proposal-logger.ts';
 import { ReadTimeout } from './read-timeout.ts';
 import { type DiskStep, type PeerContext, Role } from './role.ts';
 
-type Phase = 'leader-info' | 'method' | 'catching-up';
-
 /** The reason for ending a role when a reconfiguration changes the role or the leader. */
 const RECONFIG_STOP_REASON = 'changes proposed in reconfig';
 
@@ -40,12 +38,12 @@ export class Learner extends Role {
   private readonly deadline: ReadTimeout;
   private readonly link: LeaderConnector;
   private tcp: Connection | undefined;
-  private phase: Phase = 'leader-info';
+  private hasAckedEpoch = false;
   private epoch = 0;
   private readonly historySync: HistorySync;
   private readonly incoming: ProposalLogger;
   private readonly membership: LearnerMembership;
-  /** Set on UPTODATE, which ends the last phase. */
+  /** Set on UPTODATE. */
   private server: LearnerServer | undefined;
 
   /** `master` is the leader, or for an observer possibly a follower that serves observers. */
@@ -67,9 +65,6 @@ export class Learner extends Role {
     this.incoming = new ProposalLogger(parts, isLogging, isObserver ? undefined : acknowledge);
     this.membership = new LearnerMembership(parts, (start, next) => this.blocking(start, next));
     this.historySync = new HistorySync(parts, this.reader, {
-      begun: () => {
-        this.phase = 'catching-up';
-      },
       blocking: (start, next) => this.blocking(start, next),
       blockingSnapshot: (next) => this.blocking((done) => this.takeSnapshot(done), next),
       stop: (why) => this.stop(why),
@@ -160,8 +155,8 @@ export class Learner extends Role {
   private onPacket(packet: QuorumPacket): void {
     if (this.stopped) return;
     if (this.server !== undefined) this.serve(packet, this.server);
-    else if (this.phase === 'leader-info') this.leaderInfo(packet);
-    else if (this.phase === 'method') this.historySync.start(packet);
+    else if (!this.hasAckedEpoch) this.leaderInfo(packet);
+    else if (this.historySync.method === undefined) this.historySync.start(packet);
     else this.catchUp(packet);
   }
 
@@ -193,7 +188,7 @@ export class Learner extends Role {
 
   /** Sends ACKEPOCH. An epoch of -1 marks a repeated ack, which the leader must not count again. */
   private ackEpoch(currentEpoch: number): void {
-    this.phase = 'method';
+    this.hasAckedEpoch = true;
     this.parts.times.syncStarted();
     this.send(encodePacket(PacketType.ackEpoch, this.parts.db.lastZxid, encode(int, currentEpoch)));
   }

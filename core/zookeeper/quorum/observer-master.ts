@@ -168,7 +168,7 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
     this.server.forwardFromObserver(request);
   }
 
-  gauges(): readonly (readonly [string, number])[] {
-    return [['synced_observers', this.observers().length]];
+  gauges(): Record<string, number> {
+    return { synced_observers: this.observers().length };
   }
 }

@@ -1,27 +1,15 @@
 /** The values of `mntr`: gauges computed on request, then the counters. */
 
 import { javaDouble } from '../../java/index.ts';
-import type { MetricLine, MetricValue } from '../metrics/summary.ts';
+import type { MetricLine } from '../metrics/summary.ts';
 import { FULL_VERSION } from '../version.ts';
 import type { ConnectedClients } from './connected-clients.ts';
-import { quotaGauges } from './quota-gauges.ts';
+import { quotaSums } from './quota-gauges.ts';
 import type { ZooKeeperServer } from './server.ts';
 
 /** Fixed values for the file descriptor gauges: the count with one connection, and the host's limit. */
 const OPEN_FILES = 48;
 const MAX_OPEN_FILES = 20_000;
-
-/** The gauges of all roles, in the order of the real server. */
-const GAUGES = `ephemerals_count num_alive_connections avg_latency min_proposal_size
-  outstanding_requests znode_count global_sessions non_mtls_remote_conn_count
-  last_client_response_size packets_sent packets_received max_proposal_size
-  max_client_response_size synced_followers connection_drop_probability watch_count
-  synced_non_voting_followers synced_observers auth_failed_count min_latency
-  max_file_descriptor_count approximate_data_size open_file_descriptor_count last_proposal_size
-  pending_syncs leader_uptime local_sessions uptime max_latency outstanding_tls_handshake learners
-  min_client_response_size non_mtls_local_conn_count quorum_size`
-  .trim()
-  .split(/\s+/);
 
 export function monitorLines(server: ZooKeeperServer, clients: ConnectedClients): string {
   return [...monitorValues(server, clients)]
@@ -40,26 +28,10 @@ export function* monitorValues(
   if (peer !== undefined) yield ['peer_state', `${PEER_STATES[server.mode]} - broadcast`];
   if (server.mode === 'observer') yield ['observer_master_id', peer?.leaderId() ?? -1];
   yield* gaugeValues(server, clients);
-  yield* quotaGauges(server.db.tree);
-  yield* clients.metrics.lines();
-}
-
-export function* gaugeValues(
-  server: ZooKeeperServer,
-  clients: ConnectedClients,
-): Generator<MetricLine> {
-  const { peer } = clients;
-  const gauges = new Map<string, MetricValue>([
-    ...commonGauges(server, clients),
-    ...(server.learners?.gauges() ?? []),
-    ...(peer === undefined
-      ? []
-      : [['quorum_size', peer.membership.current.voters.length] as const]),
-  ]);
-  for (const name of GAUGES) {
-    const value = gauges.get(name);
-    if (value !== undefined) yield [name, value];
+  for (const [name, sums] of quotaSums(server.db.tree)) {
+    for (const [namespace, sum] of sums) yield [`${namespace}_${name}`, sum];
   }
+  yield* clients.metrics.lines();
 }
 
 const PEER_STATES: Readonly<Record<string, string>> = {
@@ -68,10 +40,8 @@ const PEER_STATES: Readonly<Record<string, string>> = {
   observer: 'observing',
 };
 
-function commonGauges(
-  server: ZooKeeperServer,
-  clients: ConnectedClients,
-): readonly (readonly [string, MetricValue])[] {
+/** The gauges that the server's role has, in the order of the real server. */
+export function gaugeValues(server: ZooKeeperServer, clients: ConnectedClients): MetricLine[] {
   const { tree, sessions } = server.db;
   const { stats } = clients;
   let ephemerals = 0;
@@ -81,30 +51,44 @@ function commonGauges(
   // Count the root's path twice, because the real server's node map has two entries for the root.
   let bytes = '/'.length;
   for (const [path, node] of tree.entries()) bytes += path.length + (node.data?.length ?? 0);
-  return [
-    ['ephemerals_count', ephemerals],
-    ['num_alive_connections', clients.connections.size],
-    ['avg_latency', stats.averageLatency],
-    ['outstanding_requests', server.inProcess],
-    ['znode_count', tree.nodeCount],
-    ['global_sessions', sessions.size],
-    ['non_mtls_remote_conn_count', 0],
-    ['last_client_response_size', stats.responses.last],
-    ['packets_sent', stats.sent],
-    ['packets_received', stats.received],
-    ['max_client_response_size', stats.responses.max],
-    ['connection_drop_probability', javaDouble(0)],
-    ['watch_count', tree.dataWatches.size + tree.childWatches.size],
-    ['auth_failed_count', stats.authFailed],
-    ['min_latency', stats.latencies.min],
-    ['max_file_descriptor_count', MAX_OPEN_FILES],
-    ['approximate_data_size', bytes],
-    ['open_file_descriptor_count', OPEN_FILES + clients.connections.size],
-    ['local_sessions', server.sessions.localCount],
-    ['uptime', stats.uptimeMs(server.sys)],
-    ['max_latency', stats.latencies.max],
-    ['outstanding_tls_handshake', 0],
-    ['min_client_response_size', stats.responses.min],
-    ['non_mtls_local_conn_count', 0],
-  ];
+  const role = server.learners?.gauges() ?? {};
+  const gauges = {
+    ephemerals_count: ephemerals,
+    num_alive_connections: clients.connections.size,
+    avg_latency: stats.averageLatency,
+    min_proposal_size: role.min_proposal_size,
+    outstanding_requests: server.inProcess,
+    znode_count: tree.nodeCount,
+    global_sessions: sessions.size,
+    non_mtls_remote_conn_count: 0,
+    last_client_response_size: stats.responses.last,
+    packets_sent: stats.sent,
+    packets_received: stats.received,
+    max_proposal_size: role.max_proposal_size,
+    max_client_response_size: stats.responses.max,
+    synced_followers: role.synced_followers,
+    connection_drop_probability: javaDouble(0),
+    watch_count: tree.dataWatches.size + tree.childWatches.size,
+    synced_non_voting_followers: role.synced_non_voting_followers,
+    synced_observers: role.synced_observers,
+    auth_failed_count: stats.authFailed,
+    min_latency: stats.latencies.min,
+    max_file_descriptor_count: MAX_OPEN_FILES,
+    approximate_data_size: bytes,
+    open_file_descriptor_count: OPEN_FILES + clients.connections.size,
+    last_proposal_size: role.last_proposal_size,
+    pending_syncs: role.pending_syncs,
+    leader_uptime: role.leader_uptime,
+    local_sessions: server.sessions.localCount,
+    uptime: stats.uptimeMs(server.sys),
+    max_latency: stats.latencies.max,
+    outstanding_tls_handshake: 0,
+    learners: role.learners,
+    min_client_response_size: stats.responses.min,
+    non_mtls_local_conn_count: 0,
+    quorum_size: clients.peer?.membership.current.voters.length,
+  };
+  return Object.entries(gauges).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, value] as const],
+  );
 }

@@ -24,12 +24,6 @@ function limit(hard: number, soft: number): number {
   return hard > -1 ? hard : soft;
 }
 
-export function* quotaGauges(tree: DataTree): Generator<MetricLine> {
-  for (const [name, sums] of quotaSums(tree)) {
-    for (const [namespace, sum] of sums) yield [`${namespace}_${name}`, sum];
-  }
-}
-
 /** The values of each gauge, by namespace. */
 export function* quotaSums(tree: DataTree): Generator<readonly [name: string, MetricLine[]]> {
   for (const { name, kind, of } of GAUGES) {

@@ -38,8 +38,8 @@ export interface LearnerReports {
   /** Sizes of proposals; undefined unless leading. */
   readonly proposalStats?: SizeStats;
   observers(): readonly ConnectedObserver[];
-  /** Additional `mntr` lines of the role. */
-  gauges(): readonly (readonly [string, string | number])[];
+  /** The gauges of `mntr` that only this role has. */
+  gauges(): Readonly<Record<string, number>>;
 }
 
 export type ServerMode = 'standalone' | 'leader' | 'follower' | 'observer' | 'read-only';

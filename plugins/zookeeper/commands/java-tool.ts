@@ -12,6 +12,9 @@ import {
   SystemError,
 } from '../platform.ts';
 
+/** `ExitCode.INVALID_INVOCATION`. */
+export const EXIT_INVALID_INVOCATION = 2;
+
 export interface Command extends Program {
   readonly summary: string;
   readonly usage: string;

@@ -14,9 +14,15 @@ import {
   parseJavaInt,
 } from '../../../core/java/index.ts';
 import { JuteReader, readUnsealed, type System } from '../platform.ts';
-import { fileName, filePath, javaProgram, javaTool, readFile } from './java-tool.ts';
+import {
+  EXIT_INVALID_INVOCATION,
+  fileName,
+  filePath,
+  javaProgram,
+  javaTool,
+  readFile,
+} from './java-tool.ts';
 
-const EXIT_INVALID_INVOCATION = 2;
 const SYNTAX = 'java -cp <classPath> org.apache.zookeeper.server.SnapshotComparer';
 const OPTIONS = {
   '-l,--left <LEFT>': 'the first snapshot',

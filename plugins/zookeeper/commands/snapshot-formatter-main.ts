@@ -14,9 +14,16 @@ import {
   type StatPersisted,
   type System,
 } from '../platform.ts';
-import { exists, fileName, filePath, javaProgram, javaTool, readFile } from './java-tool.ts';
+import {
+  EXIT_INVALID_INVOCATION,
+  exists,
+  fileName,
+  filePath,
+  javaProgram,
+  javaTool,
+  readFile,
+} from './java-tool.ts';
 
-const EXIT_INVALID_INVOCATION = 2;
 const USAGE = `USAGE: SnapshotFormatter [-d|-json] snapshot_file
        -d show data too, in Base64
        -json print JSON`;

@@ -12,14 +12,12 @@ import {
   readProperties,
   type System,
 } from '../platform.ts';
-import { javaProgram, javaTool } from './java-tool.ts';
+import { EXIT_INVALID_INVOCATION, javaProgram, javaTool } from './java-tool.ts';
 import { jvmFlags, readEnvironment } from './zk-env.ts';
 
 const DEFAULT_SERVER = 'localhost:2181';
 const VALUED: ReadonlySet<string> = new Set(['-server', '-timeout', '-client-configuration']);
 const CONFIG_EXCEPTION = 'org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException';
-/** `ExitCode.INVALID_INVOCATION`. */
-const EXIT_INVALID_INVOCATION = 2;
 const DEFAULT_TIMEOUT_MS = '30000';
 /** Start-up time of JLine, which queries the terminal size and loads its completers. */
 const JLINE_MIN_MS = 80;
