@@ -5,6 +5,6 @@ export interface ErrorEntry {
   readonly message: string;
   /** How to fix the error. */
   readonly hint: string;
-  /** Set for a bug in Quorate or a plugin, or an exceeded limit. Errors in the input exit with 2. */
+  /** The exit code for a bug in Quorate or a plugin, or an exceeded limit. Default: 2, for invalid input. */
   readonly exit?: 3;
 }

@@ -23,7 +23,7 @@ export interface Translatable {
   readonly messages?: Readonly<Record<string, Message>> | undefined;
 }
 
-/** The code of a message that is only its facts, one after another. */
+/** The code of a message that has no words of its own, and only concatenates its facts. */
 export const CONCAT = 'concat';
 
 class PrintableMessage implements Message {
@@ -82,7 +82,7 @@ export function joinTexts(items: readonly Fact[], separator: Text = ''): Text {
   return createMessage(CONCAT, Object.fromEntries(facts), text);
 }
 
-/** A name that the page may have a translation for: a state, a verb, a measure. */
+/** Marks a single word, such as a state, verb or measure, so that the web UI can translate it. */
 export function term(name: string): Message {
   return msg`[term] ${name}`;
 }
@@ -136,7 +136,7 @@ export class TranslatableError extends Error implements Translatable {
 
 const NOTE = 'message ';
 
-/** Encodes a message as notes, which a host sends outside the trace so that only the English text is hashed. */
+/** Encodes a message as notes on a trace event. Notes are not hashed, so codes can change without changing hashes. */
 export function messageToNotes(text: Text | undefined): string[] {
   return typeof text === 'object' ? [NOTE + JSON.stringify(text)] : [];
 }

@@ -9,7 +9,7 @@ export interface PlainError {
   readonly detail: string | undefined;
 }
 
-/** An error that is not in the table is reported as an internal error. */
+/** Converts an error to plain data. Anything but a `QuorateError` becomes an internal error. */
 export function plainError(error: unknown): PlainError {
   if (error instanceof QuorateError) {
     const { code, parameters, detail } = error;

@@ -1,4 +1,4 @@
-/** Measures how long a cluster had no leader or active NameNode, and who took over. */
+/** Measures how long a cluster had no leader or active NameNode, and which host took over. */
 
 import type { MeasureValue } from './measurement.ts';
 import type { Period, Takeover } from './workload.ts';

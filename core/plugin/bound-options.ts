@@ -1,14 +1,14 @@
 /** Substitutes run-time variables into the options of a step: `more than ${{ token }}`. */
 
 import { msg, TranslatableError, term } from '../errors/message.ts';
-import { mapValues } from './collections.ts';
 import { type Parsed, parseDuration } from './duration.ts';
 import type { Matcher } from './matcher.ts';
 import type { NameResolver } from './pattern.ts';
 import { expandPlaceholders } from './placeholders.ts';
 import { comparisonBounds, parseBytes, parsePercent } from './quantity.ts';
+import { mapValues } from './records.ts';
 
-/** A name was used as a number, but its value is not a number. */
+/** Thrown if a placeholder in a comparison expands to something that is not a valid number. */
 export class BoundNumberError extends TranslatableError {}
 
 type ComparisonMatcher = Extract<Matcher, { kind: 'comparison' }>;

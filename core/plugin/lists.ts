@@ -13,3 +13,15 @@ export function uniqueBy<T>(items: readonly T[], keyOf: (item: T) => unknown): T
     return !seen.has(key) && seen.add(key);
   });
 }
+
+/** Returns the first item with the highest score, or undefined if there are no items. */
+export function maxBy<T>(items: readonly T[], score: (item: T) => number): T | undefined {
+  let best = items[0];
+  for (const item of items) if (score(item) > score(best!)) best = item;
+  return best;
+}
+
+/** Removes duplicates. Each item keeps the position of its first occurrence. */
+export function unique<T>(items: readonly T[]): T[] {
+  return [...new Set(items)];
+}

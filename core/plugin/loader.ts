@@ -18,13 +18,9 @@ export { resolveSpecifier } from './resolve.ts';
 
 export const IMPORT_SOURCE: PluginSource = { resolve: resolveSpecifier, load: importPlugin };
 
-/** Like {@link loadPluginsFrom}, but imports the plugins from disk by default. */
-export function loadPlugins(
-  specifiers: readonly string[],
-  baseDir: string,
-  source: PluginSource = IMPORT_SOURCE,
-): Promise<PluginDefinition[]> {
-  return loadPluginsFrom(source, specifiers, baseDir);
+/** Like {@link loadPluginsFrom}, but imports the plugins from disk. */
+export function loadPlugins(specifiers: readonly string[], baseDir: string) {
+  return loadPluginsFrom(IMPORT_SOURCE, specifiers, baseDir);
 }
 
 /**

@@ -63,7 +63,7 @@ function containsPart(text: string, part: string, value: NameResolver): Captures
   const filled = expandPlaceholders(part, value).trimEnd();
   if (text.includes(filled)) return {};
   if (part.includes('\n')) return matchText(`...\n${part.trimEnd()}\n...`, text, value);
-  // Without a wildcard, `includes` above has already decided.
+  // Without a wildcard, only the literal search above can match.
   if (!part.includes('<')) return undefined;
   for (const line of contentLines(text)) {
     const captures = matchLine(`<...>${part}<...>`, line, value);

@@ -1,4 +1,4 @@
-/** Suggests the nearest valid spelling of a word, if at most half of the letters differ. */
+/** Finds the intended name for a misspelt word, and builds "did you mean" hints. */
 
 import { distance } from 'fastest-levenshtein';
 import { msg, type Text } from '../errors/message.ts';
@@ -12,7 +12,7 @@ export function findHostByName(text: string, hosts: readonly string[]): string |
   return other === undefined ? found : undefined;
 }
 
-/** Returns the candidate nearest to `word`, ignoring case, or undefined. */
+/** Returns the candidate nearest to `word`, ignoring case, if at most half of the letters differ. */
 export function nearest(word: string, candidates: Iterable<string>): string | undefined {
   const wanted = word.toLowerCase();
   let best: string | undefined;

@@ -30,7 +30,7 @@ export interface Wildcard {
   readonly capture: string | undefined;
 }
 
-/** `<itn as token>`: has the form of a capture, but the wildcard is unknown. */
+/** A capture with a misspelt wildcard, such as `<itn as token>`. */
 export type UnknownWildcard = Omit<Wildcard, 'source'>;
 
 const ANGLES = /<([^<>\n]+?)(?:\s+as\s+([A-Za-z][\w-]*))?>/g;

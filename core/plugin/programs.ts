@@ -3,7 +3,7 @@
 import type { Matcher } from './matcher.ts';
 import type { Standing } from './role.ts';
 
-/** State -> the output lines that show that the program has entered it. */
+/** State -> patterns for the output lines that mark the start of that state. */
 export type StatePatterns = Readonly<Record<string, readonly Matcher[]>>;
 
 export interface ProgramStart {

@@ -6,7 +6,6 @@
 
 import { QuorateError, throwAll } from '../errors/quorate-error.ts';
 import type { AdviceDefinition } from './advice.ts';
-import { mapValues } from './collections.ts';
 import { expandConfigurationSpec } from './configuration-keys.ts';
 import type {
   ClusterPlan,
@@ -23,6 +22,7 @@ import type {
   RoleDefinition,
 } from './define.ts';
 import type { ProgramPlan } from './programs.ts';
+import { mapValues } from './records.ts';
 import { registrationErrors } from './registration.ts';
 import { BUILT_IN_PLUGINS, rootPluginOf } from './reserved.ts';
 import type { ReadContext } from './type.ts';
@@ -104,7 +104,7 @@ function filesOf(
 
 function withKeysOf(first: ConfigurationFile, second: ConfigurationFile): ConfigurationFile {
   const known = [first.known, second.known].filter((names) => names !== undefined);
-  // Cached: thousands of names, needed for every key of a file.
+  // Cached, because the list has thousands of names and is read for every key of a file.
   let names: readonly string[] | undefined;
   return {
     ...first,
@@ -141,7 +141,7 @@ function collectEntries(
     for (const [key, definition] of Object.entries(plugin[kind] ?? {})) {
       const name = qualifiedName(plugin.name, kind, key);
       const other = pieces.get(name);
-      // A duplicate plugin is reported only once.
+      // A plugin that is loaded twice is reported as `plugin/same-name`, and not again for each definition.
       if (other?.plugin === plugin.name) continue;
       // A user's command may override a `linux` command, so that new `linux` commands break no plugin.
       const isUserCommand = kind === 'commands' && !BUILT_IN_PLUGINS.includes(plugin.name);

@@ -1,7 +1,7 @@
 /** Describes each supported software release by how it differs from the modelled release. */
 
 import { compareVersions, type Release, versionNumbers } from '../machine/release.ts';
-import { maxBy } from './collections.ts';
+import { maxBy } from './lists.ts';
 
 /** Product -> version, as under `software:`. */
 export type Versions = Readonly<Record<string, string>>;
@@ -16,7 +16,7 @@ export interface Product {
   readonly modelled: string;
   /** For each release line, the version that the differences were taken from. Oldest first. */
   readonly covered: readonly string[];
-  /** Import ignores version numbers below this one, since they belong to something else, such as an image. */
+  /** An import ignores lower version numbers, since they probably number a container image and not the product. */
   readonly oldest: string;
   /** A distribution (`HDP-2.6`, or `HDP-2` for all other 2.x) -> the Apache release that it ships. */
   readonly distributions: Versions;

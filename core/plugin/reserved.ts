@@ -56,7 +56,7 @@ export function areBuiltIn(plugins: readonly string[]): boolean {
   return plugins.every((name) => BUILT_IN_PLUGINS.includes(name));
 }
 
-/** Keys of a step that contains a fault. Options of faults cannot have these names. */
+/** The keywords of a step. A fault's options are written beside them, so they cannot have these names. */
 export const STEP_KEYS: readonly string[] = [
   'run',
   'type',

@@ -1,6 +1,6 @@
 /** Compares the expected text of a transcript with the actual screen, and updates it. */
 
-import { maxBy } from './collections.ts';
+import { maxBy } from './lists.ts';
 import { contentLines, matchLine, matchText, type NameResolver } from './pattern.ts';
 
 /** Returns the index of the first differing line, or `expected.length` if the screen has extra lines. */
@@ -31,9 +31,9 @@ interface LineList {
   readonly next: LineList | undefined;
 }
 
-/** The score of a kept line; higher than any number of lines matched by `...`. */
+/** The score of keeping an old line. It outweighs the cost of the lines that `...` matches. */
 const KEEP_SCORE = 1_000;
-/** The score of replacing an old line, which is preferred to matching the new one by `...`. */
+/** The score of replacing an old line with a new line. Replacing is preferred to matching by `...`. */
 const REPLACE_SCORE = 400;
 const ELLIPSIS_SCORE = -1;
 const INSERT_SCORE = -10;
@@ -63,7 +63,7 @@ export function rewriteScreen(
     if (line === undefined && shown === undefined) return { score: 0, lines: undefined };
     if (line !== undefined) {
       const isAny = line.trim() === '...';
-      // Removes an old line, or ends the lines that `...` matches.
+      // Advance in the old text only: an ordinary line is dropped, and `...` is kept but matches no more lines.
       options.push(isAny ? keep(line, plan(1, 0)) : plan(1, 0));
       if (shown !== undefined && isAny) {
         const later = plan(0, 1);

@@ -180,7 +180,7 @@ function roleWords(context: ReadContext): string[] {
   return [...roleNames(context), ...context.roles.keys()];
 }
 
-/** Whether `let` treats the text as a selector. After a state or quantifier, a misspelt role also qualifies. */
+/** Whether `let` treats the text as a selector. Also true for a misspelt role after a state or quantifier. */
 export function looksLikeSelector(text: string, context: ReadContext): boolean {
   const words = text.trim().split(/\s+/);
   const [only = ''] = words;

@@ -3,6 +3,7 @@
 import { QuorateError } from '../errors/quorate-error.ts';
 import { nearest, suggest } from './names.ts';
 import { formatList } from './problem.ts';
+import { isRecord } from './records.ts';
 
 const isText = (value: unknown) => typeof value === 'string';
 const isFunction = (value: unknown) => typeof value === 'function';
@@ -252,10 +253,6 @@ function checkShape(value: object, shape: Shape, plugin: string, where = 'it'): 
 
 function wrongShape(plugin: string, what: string, wanted: string, got: unknown): QuorateError {
   return new QuorateError('plugin/wrong-shape', { plugin, what, wanted, got: describeValue(got) });
-}
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function describeValue(value: unknown): string {

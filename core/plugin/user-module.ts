@@ -28,7 +28,7 @@ const leftToNode = new Set<string>();
 
 /** Imports a file of this package, given by its path without the extension. */
 export function importFromPackage(path: string): Promise<Exports> {
-  // Computed, since layering rules forbid imports of plugins, and dist has `.js` where core has `.ts`.
+  // The import is dynamic because core must not import plugins. The sources end in `.ts`, the build in `.js`.
   const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
   return import(/* @vite-ignore */ new URL(`../../${path}.${extension}`, import.meta.url).href);
 }

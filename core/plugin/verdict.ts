@@ -2,7 +2,6 @@
 
 import { joinTexts, mapText, messageAt, msg, render, type Text } from '../errors/message.ts';
 import type { TraceValue } from '../machine/system.ts';
-import { mapValues } from './collections.ts';
 import type {
   BoundMatcher,
   BoundValues,
@@ -13,6 +12,7 @@ import type {
 } from './define.ts';
 import { matcherText, textOf } from './match.ts';
 import type { Matcher } from './matcher.ts';
+import { mapValues } from './records.ts';
 import type { Values } from './type.ts';
 
 /** Returns a verdict that holds if all verdicts hold, and otherwise describes the failed ones. */
@@ -51,7 +51,7 @@ export function collectEvidence(verdicts: readonly Verdict[]): readonly EventPla
   return verdicts.flatMap(({ evidence, about }) => evidence ?? (about ? [about] : []));
 }
 
-/** Describes the missing subjects, if none of these checks found its subject. */
+/** Lists the missing subjects if every verdict lacked its subject. Otherwise returns undefined. */
 export function missingSubjects(verdicts: readonly Verdict[]): string | undefined {
   const absences = verdicts.map(({ absent }) => absent);
   return absences.includes(undefined) ? undefined : [...new Set(absences)].join(', ');

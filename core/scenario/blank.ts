@@ -5,7 +5,7 @@ import type { ScenarioModel } from './model.ts';
 import type { Failure, ScenarioResult } from './result.ts';
 import type { StepBase } from './step-parts.ts';
 
-/** The result of a run without any step, which counts as passed. */
+/** Returns a passed result without steps, as a base for real results. */
 export function blankResult(
   scenario: ScenarioModel,
   { seed, executor }: Pick<ScenarioResult, 'seed' | 'executor'>,

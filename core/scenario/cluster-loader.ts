@@ -189,7 +189,7 @@ export class ClusterLoader {
       const plugin = await source.load(resolved);
       if (plugins.includes(plugin)) return;
       for (const needed of requiredBuiltIns(plugin)) await add(needed, from);
-      // Check again: loading the required parent plugin may have loaded this sub-plugin too.
+      // A sub-plugin requires its parent, and loading the parent above has then loaded the sub-plugin too.
       if (names.includes(resolved)) return;
       names.push(resolved);
       plugins.push(plugin);

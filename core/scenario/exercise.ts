@@ -50,7 +50,7 @@ export interface Trouble {
   readonly zh?: { readonly reason: string; readonly cure: string };
 }
 
-/** The handle of the first step that the learner has to find. */
+/** The handle of the step at which the learner takes over. The solution begins with this step. */
 export const FIX_HANDLE = 'cure';
 
 /** The handle of the step whose commands a learner sees at the beginning. */

@@ -3,17 +3,7 @@
 import type { Span } from '../plugin/source.ts';
 
 /** Values of `fails: { by: … }` in addition to invariants and the names of steps. */
-export const FAILURE_KINDS = [
-  'expectation',
-  'always',
-  'never',
-  'fault',
-  'linearizability',
-] as const;
-
-export function isFailureKind(text: string): boolean {
-  return FAILURE_KINDS.some((word) => word === text);
-}
+export const FAILURE_KINDS = ['expectation', 'always', 'never', 'fault', 'linearizability'];
 
 export interface ExpectedFailure {
   /** An invariant, one of {@link FAILURE_KINDS}, or the handle or name of a step. */

@@ -1,7 +1,7 @@
 /** Loads found files, follows `cluster:` and `extends:`, and returns all problems together. */
 
 import { msg } from '../errors/message.ts';
-import { unique } from '../plugin/collections.ts';
+import { unique } from '../plugin/lists.ts';
 import { didYouMean } from '../plugin/names.ts';
 import type { PluginSource } from '../plugin/plugin-source.ts';
 import { collectInto, formatList, problem } from '../plugin/problem.ts';
@@ -125,7 +125,7 @@ export async function loadFiles(
   const unknown = unread.length > 0 ? [] : unknownParams(given, params);
   problems.push(...unknown);
   return {
-    // With an unknown parameter, nothing runs, since the result would not be the intended one.
+    // Run nothing after a misspelt `--param`, since the scenarios would silently use their defaults.
     scenarios: unknown.length > 0 ? [] : scenarios,
     clusters,
     loaded: details,
@@ -213,7 +213,7 @@ async function loadFile(
   return { params: [], scenarios: [], cluster, problems };
 }
 
-/** Syntax problems that suppress other problems only at the same column, not on the whole line. */
+/** A YAML problem hides all other problems on its line. These codes hide only the problems at the same column. */
 const SINGLE_PLACE_CODES = new Set(['yaml/empty', 'yaml/duplicate-key', 'yaml/tag', 'yaml/alias']);
 
 /** Sorts problems by location, and removes duplicates and those that follow from others. */

@@ -1,4 +1,4 @@
-/** Suggests the command that was meant, for a name that the shell will not find. */
+/** Suggests the intended command for a misspelt command name. */
 
 import { msg, type Text } from '../errors/message.ts';
 import type { WarningCode } from '../errors/warnings.ts';

@@ -4,10 +4,10 @@
  */
 
 import { render, type Translatable } from '../errors/message.ts';
-import { mapValues } from '../plugin/collections.ts';
 import { groupBy } from '../plugin/group-by.ts';
 import type { Matcher } from '../plugin/matcher.ts';
 import { formatValueOrLowerBound } from '../plugin/measurement.ts';
+import { mapValues } from '../plugin/records.ts';
 import type { Span } from '../plugin/source.ts';
 import type { MeasureResult, ScenarioResult } from './result.ts';
 

@@ -2,7 +2,7 @@
 
 import { concat, joinTexts, msg, render, type Translatable, term } from '../errors/message.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
-import { unique } from '../plugin/collections.ts';
+import { unique } from '../plugin/lists.ts';
 import type { Registry } from '../plugin/registry.ts';
 import { leadingStates } from '../plugin/service.ts';
 

@@ -1,4 +1,4 @@
-/** The parts of steps as plain data: results of commands, time limits, checks. */
+/** Types that the steps of several verbs share: common fields, expected results, time limits and checks. */
 
 import { concat, messageAt, type Text, type Translatable, term } from '../errors/message.ts';
 import type { Matcher } from '../plugin/matcher.ts';

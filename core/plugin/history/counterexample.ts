@@ -31,7 +31,7 @@ export function findCounterexample(
   return { operation: stuckAt, before: order.filter((_, i) => shown.has(i)) };
 }
 
-/** Returns the index, at or after `from`, of the operation that ends first. `order[from]` has applied by then. */
+/** Returns the index of the earliest-ending operation from `from` on. Its end proves that `order[from]` took effect. */
 function firstToEnd(order: readonly OrderedOperation[], from: number): number {
   let first = from;
   for (let i = from + 1; i < order.length; i++) {

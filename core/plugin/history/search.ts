@@ -42,7 +42,7 @@ interface Group {
   readonly byBit: ReadonlyMap<bigint, Entry>;
 }
 
-/** The completed operations that have taken effect: all before index `next`, except the entries in `open`. */
+/** The progress of the search. Completed operations before index `next` have taken effect, unless they are in `open`. */
 interface Frontier {
   readonly next: number;
   /** The operations that can take effect next, sorted by their end. */
@@ -57,7 +57,7 @@ interface Configuration extends Frontier {
   readonly last?: { readonly entry: Entry; readonly before: Configuration };
 }
 
-/** This many characters of a key, or comparisons with earlier visits, count as one step. */
+/** One step of the budget pays for this many characters of a key, or comparisons with earlier visits. */
 const WORK_PER_STEP = 64;
 
 export class Search {
@@ -151,7 +151,7 @@ export class Search {
     return [configuration];
   }
 
-  /** Adds to `open` the operations that start before any open one has ended. */
+  /** Adds to `open` the operations that start before the earliest end in `open`. */
   private advance(from: number, open: Entry[]): Frontier {
     let next = from;
     for (let entry = this.completed[next]; entry; entry = this.completed[++next]) {

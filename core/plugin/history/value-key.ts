@@ -17,7 +17,7 @@ export function valueKey(value: unknown): string {
   if (type.endsWith('Array')) return `${type}(${Array.from(value as Iterable<unknown>)})`;
   const entries = Object.entries(value as object);
   const className = Object.getPrototypeOf(value)?.constructor.name ?? 'Object';
-  // All promises, or all objects with only private fields, would count as one state.
+  // Promises and objects with only private fields have no readable content, so they would all compare equal.
   if (type !== 'Object' || (entries.length === 0 && className !== 'Object')) {
     throw new TypeError(`a ${className} cannot be compared by value; use plain data`);
   }

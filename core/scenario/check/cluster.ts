@@ -4,12 +4,12 @@
  */
 
 import { msg } from '../../errors/message.ts';
-import { mapValues } from '../../plugin/collections.ts';
 import { derivedKeys } from '../../plugin/configuration-keys.ts';
 import type { ClusterPlan, ConfPlan, HostPlan, WrittenKeys } from '../../plugin/define.ts';
 import { readOptions } from '../../plugin/options.ts';
 import { report, warning } from '../../plugin/problem.ts';
 import type { ProgramPlan } from '../../plugin/programs.ts';
+import { mapValues } from '../../plugin/records.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import { clusterView } from '../../plugin/registry.ts';
 import { releaseOf } from '../../plugin/releases.ts';
@@ -209,7 +209,7 @@ function derivedFiles(
   return new Map(files);
 }
 
-/** Keeps a file if its plugin has a role on this host, or has commands or workloads, which run on any host. */
+/** Selects the files that a host needs: those of its roles' plugins, and of plugins with commands or workloads. */
 function filesNeededOn(files: LayeredFiles, host: HostPlan, registry: Registry): LayeredFiles {
   const anywhere = [...registry.commands.values(), ...registry.workloads.values()];
   const needed = [...files].filter(([name]) => {
@@ -220,7 +220,7 @@ function filesNeededOn(files: LayeredFiles, host: HostPlan, registry: Registry):
   return new Map(needed);
 }
 
-/** Hosts with the same layers share their files, which are then read and checked once. */
+/** Caches `planFiles`, so that hosts with the same layers share their files and each is checked only once. */
 function memoizePlans(source: ClusterSource) {
   const ids = new Map<Layer, number>();
   const idOf = (layer: Layer) => ids.get(layer) ?? ids.set(layer, ids.size).size - 1;

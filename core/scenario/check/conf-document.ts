@@ -6,11 +6,10 @@
 import type { ErrorObject } from 'ajv';
 import { isMap, isScalar, LineCounter, parseDocument, stringify } from 'yaml';
 import { concat, msg, type Text } from '../../errors/message.ts';
-import { mapValues } from '../../plugin/collections.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/define.ts';
 import { didYouMean } from '../../plugin/names.ts';
 import { report } from '../../plugin/problem.ts';
-import { isRecord } from '../../plugin/shape.ts';
+import { isRecord, mapValues } from '../../plugin/records.ts';
 import type { SourceNode, Span } from '../../plugin/source.ts';
 import type { ConfContext, Layer, TextLayer } from './conf-layers.ts';
 import { entryOf } from './shape.ts';

@@ -42,7 +42,7 @@ interface KeyLayer {
   readonly map?: MapNode;
 }
 
-/** File name -> its layers, lowest first, and the location of the first. */
+/** File name -> its layers, lowest first, and the location of the lowest layer. */
 export type LayeredFiles = ReadonlyMap<string, { layers: readonly Layer[]; at: Span }>;
 
 export interface ConfReporter extends ProblemSink {
@@ -203,7 +203,7 @@ export function placeholdersIn(layers: readonly Layer[]): ReadonlySet<string> {
   return new Set(found.map(([, name = '']) => name));
 }
 
-/** Whether `name` is a typo of `known`. Strict, since real folders have files such as `zoo_sample.cfg`. */
+/** Whether `name` is a typo of `known`. Allows few edits, so that `zoo_sample.cfg` is not taken for `zoo.cfg`. */
 function isMisspelt(name: string, known: string): boolean {
   const stem = (file: string) => file.replace(/(\.(txt|conf|cfg|xml))+$/, '');
   return stem(name) === stem(known) || distance(name.toLowerCase(), known) <= 2;

@@ -60,11 +60,11 @@ function oneOrMore(item: JsonSchema): JsonSchema {
   return ifThenElse({ type: 'array' }, { minItems: 1, items: item }, single);
 }
 
-/** Like {@link asList}, but keeps an empty list, so that it is reported as an error. */
+/** Like {@link asList}, but returns an empty list as its own item, so that the item's reader reports it. */
 const itemsOf = (node: SourceNode): readonly SourceNode[] =>
   asList(node).length === 0 ? [node] : asList(node);
 
-/** Whether the node is a map with one of these keys. False for a check, whose options can have any name. */
+/** Whether the node is a map with one of these keys. Excludes checks, since they may have an option of that name. */
 function isMapWith(node: SourceNode, keys: readonly string[], scope: Scope): node is MapNode {
   if (node.kind !== 'map' || scope.registry.expectations.has(node.entries[0]?.key ?? '')) {
     return false;

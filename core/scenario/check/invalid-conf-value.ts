@@ -1,8 +1,8 @@
 /** Locates the invalid configuration value when a plugin function throws. */
 
 import type { AdvicePlace } from '../../plugin/advice.ts';
-import { mapValues } from '../../plugin/collections.ts';
 import type { ConfPlan, HostPlan } from '../../plugin/define.ts';
+import { mapValues } from '../../plugin/records.ts';
 
 type Host = Omit<HostPlan, 'roles'>;
 

@@ -1,5 +1,6 @@
 /** Indexes the thousands of key names of a Hadoop file, so that suggestions for an unknown key are cheap. */
 
+import { getOrCreate } from '../../machine/threads.ts';
 import { matchesNamePattern } from '../../plugin/configuration-keys.ts';
 import type { ConfigurationFile } from '../../plugin/define.ts';
 import { nearSpelling } from '../../plugin/names.ts';
@@ -34,12 +35,9 @@ export class KeyNames {
   /** Suggests a key. Only the parts that differ are compared, so a long common prefix does not count. */
   suggest(key: string): string | undefined {
     this.byEnds ??= indexByEnds([...Object.keys(this.file.keys), ...this.known]);
-    const { byEnds } = this;
-    const similar = [...endsOf(key), '*'].flatMap((end) => byEnds.get(end) ?? []);
-    const meant = nearSpelling(
-      key,
-      similar.flatMap((name) => instantiate(name, key)),
-    );
+    const similar = [...endsOf(key), '*'].flatMap((end) => this.byEnds!.get(end) ?? []);
+    const candidates = similar.flatMap((name) => instantiate(name, key));
+    const meant = nearSpelling(key, candidates);
     if (meant === undefined) return undefined;
     const [written, known] = [key.split('.'), meant.split('.')];
     while (written.length > 1 && known.length > 1 && written[0] === known[0]) {
@@ -58,7 +56,7 @@ function isPattern(name: string): boolean {
   return name.includes('*');
 }
 
-/** Returns the index terms of a name: its prefix and its suffix. A typo rarely affects both. */
+/** Returns the two keys under which a name is indexed: its prefix and its suffix. A typo rarely affects both. */
 function endsOf(name: string): string[] {
   const letters = name.toLowerCase().replace(/[^a-z\d]/g, '');
   return [`${letters.slice(0, 6)}<`, `>${letters.slice(-4)}`];
@@ -68,8 +66,7 @@ function indexByEnds(names: readonly string[]): Map<string, string[]> {
   const index = new Map<string, string[]>();
   for (const name of names) {
     for (const end of isPattern(name) ? ['*'] : endsOf(name)) {
-      if (!index.has(end)) index.set(end, []);
-      index.get(end)!.push(name);
+      getOrCreate(index, end, () => []).push(name);
     }
   }
   return index;

@@ -58,7 +58,7 @@ export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | unde
   return scope.report('language/unknown-measure', { name: name.text }, name.at, hint);
 }
 
-/** Reports a handle that is not a fault's: only faults span a period. Unbound names are reported elsewhere. */
+/** Checks that `during` or `outside` names a fault, since only faults span a period. Ignores unbound names. */
 function isFault({ value }: MapEntry, scope: Scope): boolean {
   const kind = value.kind === 'scalar' ? scope.boundKind(value.text) : undefined;
   if (value.kind !== 'scalar' || kind === undefined || kind === 'fault') return true;

@@ -16,7 +16,7 @@ export type KeyOrigin =
       readonly kind: 'written';
       readonly at: Span;
       readonly host: string | undefined;
-      /** Maps a line and column of the configuration file to its source location. Only on the whole-file entry. */
+      /** Maps a line and column of the configuration file to its source location. Set only for the key ''. */
       readonly placeAt?: TextLayer['placeAt'];
     };
 

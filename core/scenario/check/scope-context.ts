@@ -32,7 +32,7 @@ export interface ScopeContext {
   readonly loops: ReadonlyMap<string, SourceNode>;
   readonly budget: { steps: number };
   readonly written: StepSources;
-  /** Open terminals. Shared, since a terminal stays open after the branch that opened it. */
+  /** The open terminals. All scopes share this map, since a terminal outlives the branch that opened it. */
   readonly terminals: Map<string, OpenTerminal>;
   readonly workloads: Map<string, WorkloadDefinition>;
 }

@@ -71,7 +71,7 @@ export function readyCheck(
   const settled = states.filter((state) => standing[state] !== 'seeks');
   if (settled.length === 0 || settled.length === states.length) return allAre(states);
   if (settled.some((state) => standing[state] !== 'leads')) return allAre(settled);
-  // The role competes for a lock: one process leads and the others keep seeking, so require only a leader.
+  // The processes compete for a lock, and the losers stay in a `seeks` state. So one leader is enough.
   const any = settled.map((state) => ({ count: `${state} ${name}`, is: 'at least 1' }));
   return [allAre(states), { any }];
 }

@@ -53,7 +53,7 @@ export function readStep(node: SourceNode, scope: Scope): Step | undefined {
 
 function readMap(map: MapNode, scope: Scope): Step | undefined {
   const verbs = map.entries.filter(({ key }) => isVerb(key));
-  // Next to `run` and `type`, `expect` is the expected output.
+  // In a `run` or `type` step, `expect` is not a second verb but the expected output.
   const prints = verbs.some(({ key }) => key === 'run' || key === 'type');
   const own = verbs.filter(({ key }) => !(key === 'expect' && prints));
   const [verb, second] = own;

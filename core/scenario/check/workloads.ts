@@ -4,10 +4,10 @@
  */
 
 import { msg, type Text } from '../../errors/message.ts';
-import { mapValues } from '../../plugin/collections.ts';
 import { convertDurationToMillis } from '../../plugin/conf-reader.ts';
 import { readOptions } from '../../plugin/options.ts';
 import { formatList } from '../../plugin/problem.ts';
+import { mapValues } from '../../plugin/records.ts';
 import { readSelector } from '../../plugin/selector.ts';
 import type { MapEntry, MapNode, Span } from '../../plugin/source.ts';
 import type { WorkloadModel } from '../model.ts';

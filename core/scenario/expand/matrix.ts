@@ -10,8 +10,9 @@ import {
   type Text,
   term,
 } from '../../errors/message.ts';
-import { mapValues, unique } from '../../plugin/collections.ts';
+import { unique } from '../../plugin/lists.ts';
 import { type ProblemSink, reportEmpty, reportShape } from '../../plugin/problem.ts';
+import { mapValues } from '../../plugin/records.ts';
 import type { MapEntry, MapNode, Problem } from '../../plugin/source.ts';
 import { checkName, expectMap } from '../check/shape.ts';
 import { type Axis, combinations } from './combinations.ts';

@@ -30,7 +30,7 @@ function explainFile(file: ConfPlan, host: HostPlan, cluster: LoadedCluster): Ex
   return { name, path, keys, text, origin: whole && describeOrigin(whole, name, cluster) };
 }
 
-/** Keys that are not in a file, with the program's defaults. */
+/** Lists the declared keys that the file does not set, with their defaults. */
 function defaultKeys(
   file: ConfPlan,
   { release }: HostPlan,

@@ -1,4 +1,4 @@
-/** The possible results of a scenario's selectors, as far as they are known before the run. */
+/** Describes which hosts each selector of a scenario can select, without running the scenario. */
 
 import { formatList } from '../../plugin/problem.ts';
 import { describeSelector, type Selector } from '../../plugin/selector.ts';

@@ -12,7 +12,7 @@ export interface PictureSources {
   readonly cluster: ClusterModel;
   readonly registry: Registry;
   readonly endMs: number;
-  asides(): readonly Annotation[];
+  annotations(): readonly Annotation[];
 }
 
 /** For an event kind that ends a session, returns the name of the field with the session's id. */
@@ -22,7 +22,7 @@ export function endedSessionField(kind: string, registry: Registry): string | un
 
 export function buildMessagesAndLocks(
   trace: readonly TraceRecord[],
-  { cluster, registry, endMs, asides }: PictureSources,
+  { cluster, registry, endMs, annotations }: PictureSources,
 ): Pick<RunChart, 'flights' | 'holds'> {
   const ends = endTimes(trace, registry);
   const travelMs = cluster.network.latency / 1_000;
@@ -34,7 +34,7 @@ export function buildMessagesAndLocks(
     const { hold } = held.get(lock) ?? {};
     if (hold) hold.toMs = Math.min(hold.toMs, timeMs);
   };
-  for (const { time, lane, words } of asides()) {
+  for (const { time, lane, words } of annotations()) {
     if (words[0] !== DIAGRAM_TAG) continue;
     const [, verb, name, more, role, pid] = words as DiagramAnnotation;
     const [timeMs, host, by] = [time / 1_000, cluster.hosts[lane - 1]!.name, `${lane}/${pid}`];

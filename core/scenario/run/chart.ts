@@ -98,7 +98,7 @@ interface TrackedProcess {
 }
 
 class HostHistory {
-  private readonly dark: { fromMs: number; toMs: number }[] = [];
+  private readonly powerOffPeriods: { fromMs: number; toMs: number }[] = [];
   private offSince: number | undefined;
   private readonly bands: { readonly role: string; readonly spans: StateSpan[] }[] = [];
   private readonly processes = new Map<number, TrackedProcess>();
@@ -133,12 +133,17 @@ class HostHistory {
     const { roles } = cluster.hosts.find((host) => host.name === name)!;
     const rank = (role: string) => (roles.includes(role) ? roles.indexOf(role) : roles.length);
     const bands = this.bands.filter(({ spans }) => spans.length > 0);
-    return { name, dark: this.dark, bands: bands.sort((a, b) => rank(a.role) - rank(b.role)) };
+    return {
+      name,
+      dark: this.powerOffPeriods,
+      bands: bands.sort((a, b) => rank(a.role) - rank(b.role)),
+    };
   }
 
   private endPowerOff(timeMs: number): void {
     const fromMs = this.offSince;
-    if (fromMs !== undefined && fromMs < timeMs) this.dark.push({ fromMs, toMs: timeMs });
+    if (fromMs !== undefined && fromMs < timeMs)
+      this.powerOffPeriods.push({ fromMs, toMs: timeMs });
     this.offSince = undefined;
   }
 

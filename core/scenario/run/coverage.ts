@@ -7,7 +7,7 @@ import { faultLasts } from '../../plugin/define.ts';
 import { isDaemonRole, type Registry } from '../../plugin/registry.ts';
 import type { FaultRecord, FaultState } from './view/fault-state.ts';
 
-/** The states before the first report of a process, and after its end. */
+/** The implicit states of a process: before it first reports a state, and after it exits. */
 export const STARTING_STATE = 'starting';
 export const ENDED_STATE = 'ended';
 
@@ -56,13 +56,7 @@ export function isCoverageKind(kind: string): boolean {
   return !/^(terminal|workload|probe)\/|^process\/timed-out/.test(kind);
 }
 
-export function readCoverage(trace: readonly TraceRecord[], sources: Sources): RunCoverage {
-  const reader = new CoverageReader(sources);
-  for (const record of trace) reader.apply(record);
-  return reader.coverage;
-}
-
-class CoverageReader {
+export class CoverageReader {
   private readonly daemons = new Map<string, Daemon>();
   private readonly transitions = new Map<string, RunCoverage['transitions'][number]>();
   private readonly states = new Map<string, RunCoverage['states'][number]>();
@@ -76,7 +70,8 @@ class CoverageReader {
 
   constructor(private readonly sources: Sources) {}
 
-  get coverage(): RunCoverage {
+  read(trace: readonly TraceRecord[]): RunCoverage {
+    for (const record of trace) this.apply(record);
     const { roles } = this.sources.registry;
     const led = [...this.daemons.values()].flatMap(({ role, state }) =>
       roles.get(role)!.definition.standing?.[state] === 'leads' ? role : [],
@@ -92,7 +87,7 @@ class CoverageReader {
     };
   }
 
-  apply(record: TraceRecord): void {
+  private apply(record: TraceRecord): void {
     const { kind, data, lane, pid, time } = record;
     if (kind === 'timeline/step') {
       const path = String(data.path);

@@ -20,7 +20,7 @@ export interface RunOptions {
   readonly windows?: WindowMode;
   /** Where the cluster's plugins are loaded from; default: `import`. Only `inline` supports another source. */
   readonly plugins?: PluginSource;
-  /** Blocks the functions that programs must not call, for the whole thread. For threads that only do runs. */
+  /** Blocks the real clock, network and files in the whole thread. Use it only in a thread dedicated to runs. */
   readonly fenced?: boolean;
   readonly keepTrace: boolean;
   readonly keepChart?: boolean;

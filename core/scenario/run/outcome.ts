@@ -29,7 +29,7 @@ export interface FailureDraft {
   /** The event that caused the failure, and the starting point of the cause analysis. */
   readonly about?: EventRef | undefined;
   readonly exit: 1 | 2 | 3;
-  readonly cure?: Text | undefined;
+  readonly hint?: Text | undefined;
   readonly detail?: string | undefined;
   readonly time: number;
 }

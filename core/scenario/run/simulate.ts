@@ -108,7 +108,7 @@ export async function simulate(
       endMs: end / 1_000,
       alterations: runner.alterations,
       outages: () => runner.workloads.outageBars,
-      asides: () => coordinator.annotations(end),
+      annotations: () => coordinator.annotations(end),
       stepAt: (path) => runner.stepTracker.stepAt(path),
     });
   if (options.visitor) {
@@ -212,7 +212,7 @@ function endOnFailure(runner: TimelineRunner, names: readonly string[]): void {
       actual: names[record.lane],
       about: record,
       exit: 3,
-      cure: messageAt(error, 'hint'),
+      hint: messageAt(error, 'hint'),
     });
   });
 }
@@ -226,7 +226,7 @@ function endAtLimit(runner: TimelineRunner): void {
       message: msg`[run-reached-limit] the run reached the limit of ${time / 1e6} s of virtual time`,
       at: runner.currentAt,
       exit: 3,
-      cure: msg`[shorten-scenario-raise] Shorten the scenario, or raise \`limits.time\` in the cluster file, or \`--max-time\`.`,
+      hint: msg`[shorten-scenario-raise] Shorten the scenario, or raise \`limits.time\` in the cluster file, or \`--max-time\`.`,
     }),
   );
 }
@@ -238,7 +238,7 @@ function failOnException(runner: TimelineRunner, error: unknown): void {
     message: msg`[timeline-threw] the timeline threw ${thrown.name}: ${thrown.message}`,
     at: runner.scenario.at,
     exit: 3,
-    cure: msg`[defect-quorate-plugin] This is a defect of Quorate, or of a plugin whose check or fault it is.`,
+    hint: msg`[defect-quorate-plugin] This is a defect of Quorate, or of a plugin whose check or fault it is.`,
     detail: thrown.stack,
   });
 }

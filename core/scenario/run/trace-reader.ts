@@ -3,7 +3,7 @@
 import type { TraceRecord } from '../../kernel/trace.ts';
 import type { RunChart } from '../chart.ts';
 import { buildChart, type ChartSources, isCharted } from './chart.ts';
-import { isCoverageKind, type RunCoverage, readCoverage } from './coverage.ts';
+import { CoverageReader, isCoverageKind, type RunCoverage } from './coverage.ts';
 import { Explainer, type ExplainerSources } from './failure/explainer.ts';
 
 export interface TraceReaderSources
@@ -36,7 +36,7 @@ export class TraceReader {
   }
 
   reach(): RunCoverage {
-    return readCoverage(this.records ?? this.sources.read(isCoverageKind), this.sources);
+    return new CoverageReader(this.sources).read(this.records ?? this.sources.read(isCoverageKind));
   }
 
   chart(): RunChart {

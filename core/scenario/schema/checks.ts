@@ -3,9 +3,9 @@
  * the expectation registered earlier wins. `event` wins over all, since its fields can have any name.
  */
 
-import { mapValues } from '../../plugin/collections.ts';
 import type { ExpectationDefinition } from '../../plugin/define.ts';
 import { choiceSchema, ifThenElse, type JsonSchema, schemaRef } from '../../plugin/json-schema.ts';
+import { mapValues } from '../../plugin/records.ts';
 import { type Registry, subjectOf } from '../../plugin/registry.ts';
 import type { Options } from '../../plugin/type.ts';
 import { t } from '../../plugin/types.ts';

@@ -1,7 +1,6 @@
 /** JSON Schema of cluster files. */
 
 import { WARNINGS } from '../../errors/warnings.ts';
-import { mapValues } from '../../plugin/collections.ts';
 import { matchesNamePattern } from '../../plugin/configuration-keys.ts';
 import type { ConfigurationFile, Options } from '../../plugin/define.ts';
 import {
@@ -13,6 +12,7 @@ import {
   TEXT_LIST_SCHEMA,
   TEXT_SCHEMA,
 } from '../../plugin/json-schema.ts';
+import { mapValues } from '../../plugin/records.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import { productsOf } from '../../plugin/releases.ts';
 import { HOST_NAME_PATTERN } from '../check/hosts.ts';

@@ -1,6 +1,6 @@
 /** Formats the examples of plugin parts as YAML. */
 
-import { isRecord } from '../../plugin/shape.ts';
+import { isRecord } from '../../plugin/records.ts';
 
 export function toFlowYaml(example: Readonly<Record<string, unknown>>): string {
   const entries = Object.entries(example).map(([key, value]) => `${key}: ${flowValue(value)}`);

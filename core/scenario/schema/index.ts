@@ -98,7 +98,7 @@ function reachable(roots: readonly JsonSchema[], all: Readonly<Record<string, Js
   return Object.fromEntries(names.map((name) => [name, all[name]!]));
 }
 
-/** For the test that every shape has a definition. */
+/** Returns the shapes that lack a definition. A test requires that there are none. */
 export function shapesWithoutDefinition(
   registry: Registry,
   shapes: readonly ValueShape[],

@@ -1,7 +1,7 @@
 /** Formats an event's report sentence with field names: `elected server <leader>`. */
 
-import { mapValues } from '../../plugin/collections.ts';
 import type { EventDefinition } from '../../plugin/define.ts';
+import { mapValues } from '../../plugin/records.ts';
 
 /** Returns undefined if the sentence requires real data. */
 export function eventTemplate(event: EventDefinition): string | undefined {

@@ -1,14 +1,14 @@
 /** Replaces rules that a schema repeats with a `$ref` to one definition. */
 
 import { createHash } from 'node:crypto';
-import { mapValues } from '../../plugin/collections.ts';
 import { type JsonSchema, schemaRef } from '../../plugin/json-schema.ts';
+import { mapValues } from '../../plugin/records.ts';
 
 type Definitions = Readonly<Record<string, JsonSchema>>;
 
 /** Rules shorter than this stay inline, where they are easier to read. */
 const MIN_SHARED_LENGTH = 60;
-/** These differ between uses of a rule, so they stay beside the `$ref`. */
+/** Keywords that differ between uses of a rule. They stay beside the `$ref`. */
 const ANNOTATIONS = new Set(['title', 'description', 'markdownDescription', 'default']);
 const HOLDS_SCHEMA = new Set(['items', 'additionalProperties', 'not', 'if', 'then', 'else']);
 const HOLDS_LIST = new Set(['allOf', 'anyOf', 'oneOf']);

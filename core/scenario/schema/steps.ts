@@ -48,7 +48,7 @@ export function stepDefinitions(registry: Registry): Record<string, JsonSchema> 
     },
     step: stepSchema(),
     'step-without-verb': noVerb(),
-    // Checks the world, or the screen of a terminal.
+    // With `terminal`, `expect` checks the terminal's output. Otherwise it checks the cluster.
     'step-expect-anywhere': ifThenElse(
       has('terminal'),
       schemaRef('step-expect-screen'),

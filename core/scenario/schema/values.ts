@@ -111,7 +111,7 @@ function matcherWords() {
   return { ...words, lines: { ...words.lines, ...schemaRef('lines') } };
 }
 
-/** Accepts any text, or a map with these keys, which editors do not insert automatically. */
+/** Accepts any text, or a map with these keys. Editors do not insert the keys on completion. */
 function textOrMap(
   properties: JsonSchema,
   message: string,

@@ -1,7 +1,6 @@
 /** Converts keywords of the grammar tables to JSON Schema: description, example and type. */
 
 import { english, type Text } from '../../errors/message.ts';
-import { mapValues } from '../../plugin/collections.ts';
 import {
   ifThenElse,
   type JsonSchema,
@@ -9,6 +8,7 @@ import {
   schemaRef,
   TEXT_SCHEMA,
 } from '../../plugin/json-schema.ts';
+import { mapValues } from '../../plugin/records.ts';
 import type { Entries } from '../../plugin/registry.ts';
 import type { Options } from '../../plugin/type.ts';
 import type { Type } from '../../plugin/types.ts';

@@ -1,4 +1,4 @@
-/** `expect`: checks the world, or the output that a terminal printed without input. */
+/** `expect`: checks the cluster, or the output of a terminal since its last step. */
 
 import { msg } from '../../errors/message.ts';
 import { t } from '../../plugin/types.ts';

@@ -1,4 +1,4 @@
-/** Where a step is typed: on a host, or in a named terminal, which belongs to a host. */
+/** Reads `host` and `terminal` of a step, which say where its command is typed. */
 
 import { msg } from '../../errors/message.ts';
 import { nearest } from '../../plugin/names.ts';

@@ -1,4 +1,4 @@
-/** `use`: the steps of another file, which sees only the values of `with`. Its names are local. */
+/** `use`: runs the steps of another file. They see only the values of `with`, and bind only local names. */
 
 import { msg } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';

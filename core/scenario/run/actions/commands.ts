@@ -13,7 +13,7 @@ export interface TypedCommand {
   readonly text: string;
   readonly startedAt: number;
   readonly output: ScreenPart[];
-  /** The output begins right after a prompt, so its first newline only ends the prompt's line. */
+  /** Whether the output starts on the line of a prompt. Its first newline is then not shown. */
   readonly behindPrompt: boolean;
   /** The features that the command's processes, or a daemon, rejected as not modelled while it ran. */
   readonly refused: Set<string>;
@@ -69,7 +69,7 @@ export class Commands {
     timeline.on(EVENT_KIND.refused, (record) => this.noteRefusal(record));
   }
 
-  /** Records a not-modelled feature on the running command of its terminal, or on all if it names none. */
+  /** Adds an unmodelled feature to the command running in the event's terminal, or to all running commands. */
   private noteRefusal({ lane, data }: TraceRecord): void {
     for (const command of this.typed.values()) {
       if (command.exit !== undefined) continue;

@@ -47,7 +47,7 @@ export class Supervisor {
 
   constructor(private readonly context: RunContext & { readonly commands: Commands }) {}
 
-  /** Called when the timeline begins. During the stages, only their steps start daemons. */
+  /** Starts supervising. Called when the timeline begins, so that nothing is restarted during the setup. */
   begin(isReal: boolean): void {
     const { timeline, scenario } = this.context;
     this.systemd = scenario.cluster.systemd;

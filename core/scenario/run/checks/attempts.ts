@@ -3,32 +3,18 @@
 import type { LookSummary } from '../../result.ts';
 
 export class Attempts {
-  private times = 0;
-  private firstAt = 0;
-  private lastAt = 0;
+  /** Undefined before the first attempt. */
+  summary: LookSummary | undefined;
   private first: string | undefined;
-  private hasChanged = false;
 
   constructor(private readonly how: LookSummary['how']) {}
 
   /** Records an attempt at `time` (microseconds). `describe` is not called after the first change. */
   record(time: number, describe: () => string): void {
-    if (this.times === 0) this.firstAt = time;
-    this.times++;
-    this.lastAt = time;
-    if (this.hasChanged) return;
-    const seen = describe();
+    const lastMs = time / 1_000;
+    const { times = 0, firstMs = lastMs, same = true } = this.summary ?? {};
+    const seen = same ? describe() : undefined;
     this.first ??= seen;
-    this.hasChanged = seen !== this.first;
-  }
-
-  get summary(): LookSummary {
-    return {
-      how: this.how,
-      times: this.times,
-      firstMs: this.firstAt / 1_000,
-      lastMs: this.lastAt / 1_000,
-      same: !this.hasChanged,
-    };
+    this.summary = { how: this.how, times: times + 1, firstMs, lastMs, same: seen === this.first };
   }
 }

@@ -35,7 +35,7 @@ type Leaf = Extract<Check, { kind: 'check' }>;
 interface PreparedCheck {
   readonly definition: ExpectationDefinition;
   readonly world: StepWorld;
-  /** The options, with bound names replaced by the numbers they had when the step began. */
+  /** The options, with placeholders filled in when the step began. */
   readonly options: BoundValues<Options>;
   questions: readonly WatchedProbe[];
   /** The cached verdict. Only for checks that depend on processes alone. */

@@ -19,7 +19,7 @@ export interface Mismatch {
   readonly message: Text;
   readonly expected: Text;
   readonly actual: Text;
-  readonly cure?: Text;
+  readonly hint?: Text;
 }
 
 /** Returns the difference, if any. `exit`: the default expected exit code. */
@@ -84,7 +84,7 @@ function refusalMismatch(command: TypedCommand): Mismatch {
     message: msg`[not-modelled-so] ${[...command.refused].join(', ')} is not modelled, so the exit code proves nothing`,
     expected: msg`[failure-real-software] a failure that the real software has too`,
     actual: withOutput(msg`[exit] exit ${command.exit}`, command),
-    cure: msg`[use-command-modelled] Use a command that is modelled, or expect the words \`not modelled\` in its output.`,
+    hint: msg`[use-command-modelled] Use a command that is modelled, or expect the words \`not modelled\` in its output.`,
   };
 }
 
@@ -129,7 +129,7 @@ export function mismatchFailure(
     attempts,
     looks: looks?.summary,
     about: command.ended,
-    // `fails` must not accept a failure that is due to the simulation.
+    // `fails` must not accept a command that failed only because it is not modelled.
     ...(command.refused.size > 0 && { by: NOT_MODELLED_FAILURE }),
     ...(at && { at }),
   });

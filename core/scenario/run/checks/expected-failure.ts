@@ -11,26 +11,21 @@ import {
   term,
 } from '../../../errors/message.ts';
 import { blankFailure } from '../../blank.ts';
-import { type ExpectedFailure, isFailureKind, NOT_MODELLED_FAILURE } from '../../fails.ts';
+import { type ExpectedFailure, FAILURE_KINDS, NOT_MODELLED_FAILURE } from '../../fails.ts';
 import type { Failure } from '../../result.ts';
-
-export interface FinalOutcome {
-  readonly failure: Failure | undefined;
-  readonly expectedFailure: Failure | undefined;
-}
 
 /** Compares the failure with `fails`. `names`: the handles and names of the steps that were running. */
 export function applyExpectedFailure(
   fails: ExpectedFailure | undefined,
   failure: Failure | undefined,
   names: readonly string[],
-): FinalOutcome {
-  if (!fails) return { failure, expectedFailure: undefined };
-  if (!failure) return { failure: missingFailure(fails), expectedFailure: undefined };
+): { readonly failure?: Failure | undefined; readonly expectedFailure?: Failure } {
+  if (!fails) return { failure };
+  if (!failure) return { failure: missingFailure(fails) };
   if (failure.exit === 1 && matchesExpected(fails, failure, names)) {
-    return { failure: undefined, expectedFailure: failure };
+    return { expectedFailure: failure };
   }
-  return { failure: differentFailure(fails, failure, names), expectedFailure: undefined };
+  return { failure: differentFailure(fails, failure, names) };
 }
 
 function matchesExpected(
@@ -40,7 +35,7 @@ function matchesExpected(
 ): boolean {
   if (failure.by === NOT_MODELLED_FAILURE) return false;
   if (step !== undefined && !names.includes(step)) return false;
-  return failure.by === by || (!isFailureKind(by) && names.includes(by));
+  return failure.by === by || (!FAILURE_KINDS.includes(by) && names.includes(by));
 }
 
 function describeFails({ by, step }: ExpectedFailure): Text {

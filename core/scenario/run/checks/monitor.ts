@@ -15,7 +15,7 @@ interface Watch {
   readonly word: (typeof WORDS)[number];
   readonly check: Check;
   readonly run: CheckRun;
-  /** Describes the check's subject if every evaluation so far found it missing; otherwise undefined. */
+  /** Describes the missing subject of the check. Undefined once an evaluation has found the subject. */
   absent: string | undefined;
   seenMs?: number;
   saw: Text;

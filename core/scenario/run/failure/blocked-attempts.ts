@@ -2,7 +2,7 @@
 
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
-import { maxBy } from '../../../plugin/collections.ts';
+import { maxBy } from '../../../plugin/lists.ts';
 import type { HostProgram, TraceIndex } from './trace-index.ts';
 
 export interface BlockedAttempt {
@@ -11,12 +11,12 @@ export interface BlockedAttempt {
   readonly obstacle: TraceRecord;
 }
 
-/** An attempt is not followed further back than this many events. */
+/** The maximum number of events in one attempt. */
 const MAX_ATTEMPT_EVENTS = 20;
 
 /** How many of the last events are searched for the source of a livelock. */
 const LIVELOCK_WINDOW = 200;
-/** A process is blamed for a livelock only if its last event is this close to the limit event. */
+/** A process is blamed for a livelock only if it emitted an event this recently before the limit was hit. */
 const MAX_LIVELOCK_GAP_US = 100_000;
 
 /** Returns the blocked attempts, oldest first. `since` is in microseconds. */

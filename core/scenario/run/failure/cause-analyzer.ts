@@ -29,7 +29,7 @@ const MAX_FAULTS = 4;
 /** Microseconds. A daemon counts as stuck only if its state is older than this at the failure. */
 const MIN_STUCK_US = 1_000_000;
 
-/** A delay fault is reported only if it lasted this many microseconds beyond the oldest cause. */
+/** A delay fault is reported only if it was still active this many microseconds after the root cause. */
 const MIN_DELAY_OVERLAP = 1_000_000;
 
 export class CauseAnalyzer {
@@ -98,7 +98,7 @@ export class CauseAnalyzer {
     return !String(root.data.path).startsWith('0') || events.some(isEnd);
   }
 
-  /** Explains a forbidden event. */
+  /** Explains an event that itself violates a check, such as one under `never`. */
   private diagnoseEvent(record: TraceRecord): Diagnosis {
     const concerned = this.membersOf(this.health.rolesOf(this.history.pluginOf(record)));
     return { parts: this.withLastFault(this.reactionChain(record)), concerned };
@@ -271,7 +271,7 @@ export class CauseAnalyzer {
     return { events };
   }
 
-  /** Returns an event's causes. Prefers an obstacle that the daemon hit to the request that it was handling. */
+  /** Returns an event's causes. If the daemon was blocked, follows the obstacle and not the request being handled. */
   private directCause(record: TraceRecord): ChainPart {
     const { history } = this;
     const actor = history.actorOf(record);
@@ -311,7 +311,7 @@ export class CauseAnalyzer {
     return { events, repeats: attempt.length };
   }
 
-  /** The last action that a command caused in one of these daemons, such as entering safe mode. */
+  /** Returns the chain behind the last event that a command caused in these daemons, such as entering safe mode. */
   private lastCommand(actors: readonly HostProgram[], until: number): ChainPart[] {
     const { history } = this;
     const isCommandEffect = (record: TraceRecord) =>

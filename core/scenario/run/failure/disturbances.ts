@@ -6,8 +6,8 @@
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { LinkRule } from '../../../machine/network/links.ts';
-import { maxBy } from '../../../plugin/collections.ts';
 import { type ClusterPlan, faultLasts } from '../../../plugin/define.ts';
+import { maxBy } from '../../../plugin/lists.ts';
 import type { Registry } from '../../../plugin/registry.ts';
 import type { FaultState } from '../view/fault-state.ts';
 
@@ -32,7 +32,7 @@ export interface DisturbanceSources {
   programOf(record: TraceRecord): string;
 }
 
-/** Tolerance in microseconds, since the last packet may precede the start of the timeout. */
+/** Microseconds by which the search window is widened, since a peer can fall silent before the timer starts. */
 const SLACK_US = 2_000_000;
 
 const MAX_ROUND_TRIPS = 10;
@@ -112,7 +112,7 @@ export class Disturbances {
     const inForce = this.all.filter(({ record, endsAt }) => record.time < time && endsAt > from);
     for (const silences of [this.isSilencer, this.touches]) {
       const matching = inForce.filter(({ record }) => silences.call(this, record, peer, timeOut));
-      // Prefers disturbances that lasted until the time-out: only they explain the whole silence.
+      // Prefer disturbances that lasted until the time-out, since a shorter disturbance cannot explain it alone.
       const lasting = matching.filter(({ endsAt }) => endsAt >= time - SLACK_US);
       const suspects = lasting.length > 0 ? lasting : matching;
       const began = suspects.find(({ record }) => record.time >= from);

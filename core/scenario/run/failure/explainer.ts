@@ -40,7 +40,7 @@ const NOISE = new Set<string>([
   EVENT_KIND.answered,
   EVENT_KIND.lineEnded,
   EVENT_KIND.fired,
-  // Already described by its step.
+  // The event of the fault's step already describes the fault.
   'timeline/fault',
   'timeline/resolved',
   'timeline/passed',
@@ -224,7 +224,7 @@ export class Explainer {
   private link(record: TraceRecord, sentence = this.sentence(record)): CauseLink {
     const { time, lane, kind, data } = record;
     const at = kind === 'timeline/step' ? this.sources.stepAt(String(data.path))?.at : undefined;
-    // Entries with a space are notes for reports, not peers.
+    // `awaits` holds both peer names and notes for reports. Only notes contain a space.
     const awaits = record.awaits.filter((candidate) => !candidate.includes(' '));
     // The steps of a stage have no location in a file.
     const place = at?.file.startsWith('(') ? undefined : at;

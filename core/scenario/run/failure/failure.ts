@@ -14,7 +14,7 @@ import type { Coordinator, RunOutcome } from '../../../kernel/coordinator.ts';
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { LinkRule } from '../../../machine/network/links.ts';
-import { unique } from '../../../plugin/collections.ts';
+import { unique } from '../../../plugin/lists.ts';
 import type { Span } from '../../../plugin/source.ts';
 import { hintForNotFound } from '../../misspelt-command.ts';
 import type { CauseLink, Failure } from '../../result.ts';
@@ -96,7 +96,7 @@ export async function explainFailure(
     exit: draft.exit,
     cure:
       singlePointAdvice(runner, draft) ??
-      draft.cure ??
+      draft.hint ??
       hintForNotFound(english(draft.actual ?? ''), runner.registry),
     detail: draft.detail ?? (draft.about && outcome.details.get(draft.about.lane)),
   });
@@ -133,7 +133,7 @@ function diagnoseFailure(
   const plain = (record: TraceRecord | undefined) =>
     record && { parts: [{ events: origins.reactions(record) }], concerned: [] };
   const about = origins.find(draft.about);
-  // No event explains why something never happened.
+  // A failed `sometimes` has no event to start from.
   if (draft.kind === 'sometimes') return undefined;
   if (draft.kind === 'fault') return plain(disturbances.lastFault ?? [...changes].at(-1));
   if (draft.exit === 3 && about)
@@ -158,7 +158,7 @@ function diagnoseFailure(
   return analyzer.diagnoseCluster() ?? (isBroken(last) ? analyzer.diagnose(last) : undefined);
 }
 
-/** The logs of workloads that exited early or did not stop. They are the most informative. */
+/** Selects the logs of workloads that exited early or did not stop. Reports prefer them to daemon logs. */
 function workloadLogs({ timeline, workloads }: TimelineRunner, draft: FailureDraft): LogSource[] {
   if (draft.exit !== 1 || draft.kind !== 'expectation') return [];
   return workloads.failedProcesses.map(({ host, program }) => ({

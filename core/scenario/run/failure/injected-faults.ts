@@ -66,10 +66,6 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
   });
 }
 
-export function isStillActive({ to }: InjectedFault): boolean {
-  return to === Number.POSITIVE_INFINITY;
-}
-
 /** Returns the hosts that a fault hit. For a link fault, returns the side with fewer servers. */
 function affectedHosts(
   id: string,

@@ -50,7 +50,7 @@ export class Origins {
       const cause = this.nodeOf(record.cause);
       const obstacle = this.nodeOf(this.findObstacle(record));
       const isPrompt = cause !== undefined && isPromptReaction(record, cause.record);
-      // Prefers the obstacle if the cause is stale or older, or if only the obstacle stems from a disturbance.
+      // Follow the obstacle if the cause is stale or precedes it, or if only the obstacle stems from a disturbance.
       const usesObstacle =
         obstacle !== undefined &&
         (!isPrompt ||

@@ -5,7 +5,7 @@ import { EVENT_KIND } from '../../../machine/kinds.ts';
 import { leadingStates } from '../../../plugin/service.ts';
 import { sortByDependencies } from '../../check/start-roles.ts';
 import { masterRolesOf } from '../../single-points.ts';
-import { type InjectedFault, isStillActive } from './injected-faults.ts';
+import type { InjectedFault } from './injected-faults.ts';
 import type { HostProgram, TraceIndex } from './trace-index.ts';
 
 /** The state, at the end of the run, of a daemon that was started at least once. */
@@ -47,7 +47,7 @@ export class RoleHealth {
       state: lastReport?.data.state as string | undefined,
       isDown: change.kind === EVENT_KIND.exited || change.kind === EVENT_KIND.stopped,
       activeFault: this.faults.findLast(
-        (fault) => fault.isHealable && isStillActive(fault) && fault.hits(actor),
+        (fault) => fault.isHealable && fault.to === Number.POSITIVE_INFINITY && fault.hits(actor),
       ),
     };
   }

@@ -17,7 +17,7 @@ interface Wait extends Period, Omit<TimeSpent, 'ms'> {
   readonly rank: (typeof RANK)[keyof typeof RANK];
 }
 
-/** Priorities of time-outs. Client time-outs rank below the ones that led to recovery: they only mark retries. */
+/** Priorities for overlapping time-outs. A time-out that led to recovery explains more than a client's retry. */
 const RANK = { beforeRecovery: 3, ofClient: 2, ofService: 1 } as const;
 /** Microseconds. Shorter waits are not listed. */
 const MIN_WAIT_US = 1_000_000;
@@ -71,7 +71,7 @@ function waitsIn(
   );
   const isLead = (record: TraceRecord | undefined) =>
     record && roleOf(record)?.definition.standing?.[String(record.data.state)] === 'leads';
-  // A client that gets error responses is waiting for a leader, not for a standby or worker.
+  // If the client gets error responses, only events of a leader count as progress.
   const isProgress = (record: TraceRecord) => {
     if (isStuck || record.kind === EVENT_KIND.timeout || history.importanceOf(record) !== 'high')
       return false;
@@ -104,7 +104,7 @@ function waitsIn(
     if (causes.has(record) && !isClient && record.data.ms !== 0) return RANK.beforeRecovery;
     if (isClient || causes.has(record) || ofOperations.has(record)) return RANK.ofClient;
     if (roleOf(record)?.plugin !== plugin) return undefined;
-    // A worker that is blocked on another service is why its clients are rejected, so rank it with the client.
+    // A worker that hangs on another service causes the client's errors, so its wait ranks like the client's.
     const awaited = registry.roles.get(history.disturbances.awaitedRole(record) ?? '');
     const hangsBelow =
       isRefused && isWorker(record) && record.data.ms === 0 && awaited && awaited.plugin !== plugin;
@@ -120,7 +120,7 @@ function waitsIn(
   });
 }
 
-/** Names a time-out and its key. A session expires at the server, but uses the key of the session's holder. */
+/** Names a time-out and its key. For an expired session, these are the program and key of the session's owner. */
 function describeTimeout(record: TraceRecord, history: TraceIndex, { roles, plugins }: Registry) {
   const held = history.disturbances.holderOf(record.awaits[0] ?? '');
   const holder = held && history.programOf(held);

@@ -161,7 +161,7 @@ export class InteractiveSession {
     }
   }
 
-  /** Checks the `eventually` goals. The learner's actions replace `step`, so its handle ends at the pause. */
+  /** Checks the `eventually` goals. `step` never runs in an exercise, so it counts as ended when the pause began. */
   private async checkGoals(step: Step | undefined, arrivedAt: number): Promise<void> {
     if (step?.as !== undefined) this.context.names.setHandle(step.as, { endedAt: arrivedAt });
     for (const goal of this.context.scenario.eventually) {
@@ -207,7 +207,7 @@ export class InteractiveSession {
     return answer instanceof Promise ? this.context.timeline.lane.hold(answer) : (answer ?? null);
   }
 
-  /** Returns the output's tail and the logs of failed programs, since start scripts do not say why they fail. */
+  /** Returns the end of the output, plus the logs of failed programs, since start scripts do not print the reason. */
   private async errorsOf({ output, startMs }: CommandResult): Promise<string> {
     const printed = output.flatMap((part) => (part.stream === 'typed' ? [] : part.text)).join('');
     const texts = [printed.slice(-MAX_ERROR_CHARS)];

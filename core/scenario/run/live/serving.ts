@@ -37,7 +37,7 @@ export interface LiveConnection {
   onAnswer(asked: number, answer: StepAnswer): void;
 }
 
-/** Queries about a served run, which are allowed between any two windows. */
+/** Read-only access to a served run. It may be used between any two windows. */
 export interface ServedRunApi {
   readonly inspector: RunInspector;
   readonly ports: readonly { readonly host: string; readonly port: number }[];

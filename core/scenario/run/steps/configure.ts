@@ -54,7 +54,7 @@ async function editFile(
     throw new StepFailure(msg`[invalid-xml] ${path} on ${host} is not valid XML: ${why}`);
   }
   const after = changes.reduce((text, change) => applyChange(file, text, change), before);
-  // Save the main file even if unchanged: a host without power reads as a missing file, and only saving fails.
+  // Save the main file even if unchanged. On a host without power, reading returns nothing and only saving fails.
   if (after !== before || path === file.path) await saveFile(context, host, path, after, false);
 }
 

@@ -1,4 +1,4 @@
-/** `expect`: checks the world now, or with `within` or `for`. */
+/** `expect`: evaluates checks once, until they hold (`within`), or throughout a period (`for`). */
 
 import { messageAt, msg, type Text } from '../../../errors/message.ts';
 import { formatSeconds } from '../../../kernel/time.ts';
@@ -10,7 +10,7 @@ import { timeLimitStart } from './within.ts';
 
 export async function runExpect(running: RunningStep<'expect'>): Promise<void> {
   const { context, step, scope } = running;
-  // Ignores events from the stage's setup, which includes elections and sessions too.
+  // Ignore events before the timeline, so that an election during the setup cannot satisfy a check.
   const world = context.world(scope, scope.path, context.startedAt);
   world.isWatching = step.throughout !== undefined;
   const run = new CheckRun(context, step.checks, world);

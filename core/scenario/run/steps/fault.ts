@@ -54,7 +54,7 @@ async function inject(running: RunningStep<'fault'>): Promise<readonly string[]>
       timeline.pollWaiters();
     };
   }
-  // The handle is stored only after the targets are resolved: until then there is nothing to heal.
+  // Store the handle only after the targets are resolved, so that a failed injection cannot be healed.
   const keepHandle = () => {
     if (step.as !== undefined) scope.names.setHandle(step.as, handle);
     else if (lasts) scope.names.setHandle(`\0${id}`, handle);
@@ -75,7 +75,7 @@ async function inject(running: RunningStep<'fault'>): Promise<readonly string[]>
   return injector.targetHosts();
 }
 
-/** Waits two look-aheads, until the timeline sees the effect of its last action. */
+/** Waits for a round trip to the hosts, so that the timeline sees the effect of its last action. */
 export function untilEffectVisible({ timeline }: StepContext): Promise<void> {
   return timeline.sleepUntil(timeline.now + 2 * timeline.lane.lookahead + 1);
 }

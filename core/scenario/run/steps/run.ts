@@ -1,8 +1,8 @@
 /** `run`: types a command into a host's terminal. With `within`, repeats it until it matches. */
 
 import { english, msg } from '../../../errors/message.ts';
-import { mapValues } from '../../../plugin/collections.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
+import { mapValues } from '../../../plugin/records.ts';
 import type { CommandResult } from '../../result.ts';
 import {
   commandResult,
@@ -100,6 +100,6 @@ function inputWaitFailure(command: TypedCommand): StepFailure {
     kind: 'terminal',
     actual: visibleOutput(command).trimEnd(),
     about: command.ended,
-    cure: msg`[give-stdin-open] Give it \`stdin:\`, or open it in a \`terminal:\` and \`type:\` there: a text, or \`^C\` to end it.`,
+    hint: msg`[give-stdin-open] Give it \`stdin:\`, or open it in a \`terminal:\` and \`type:\` there: a text, or \`^C\` to end it.`,
   });
 }

@@ -28,7 +28,7 @@ export async function runInTerminal(running: RunningStep<'run'>): Promise<StepOu
     const message = msg`[waits-keyboard-terminal] \`${waiting}\` waits for the keyboard in the terminal \`${terminal.name}\``;
     throw new StepFailure(msg`[so-command-would] ${message}, so the command would go to it`, {
       kind: 'terminal',
-      cure: msg`[write-type-type] Write \`type:\` to type a line to \`${waiting}\`, or end it first.`,
+      hint: msg`[write-type-type] Write \`type:\` to type a line to \`${waiting}\`, or end it first.`,
     });
   }
   const { text, options } = fillCommand(running);

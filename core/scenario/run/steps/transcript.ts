@@ -100,7 +100,7 @@ function compare(
     actual: seen.trimEnd(),
     comparable: true,
     about: command.ended,
-    cure: step.rewritable
+    hint: step.rewritable
       ? msg`[change-block-quorate] Change the block; \`quorate run -u\` writes what the screen shows.`
       : msg`[change-text-below] Change the text; below \`|\`, \`quorate run -u\` writes what the screen shows.`,
   });
@@ -114,8 +114,8 @@ function checkStepDirectory(pasted: PastedCommand, { output, host }: TypedComman
   const { directory } = pasted;
   if (real === undefined || directory === '' || isSameDirectory(directory, real)) return;
   const message = msg`[prompt-stands-but] the prompt shows ${directory}, but the shell of ${host} is in ${real}`;
-  const cure = msg`[go-first-cd] Go there first, with \`cd ${directory}\`.`;
-  throw new StepFailure(message, { at: pasted.at, expected: directory, actual: real, cure });
+  const hint = msg`[go-first-cd] Go there first, with \`cd ${directory}\`.`;
+  throw new StepFailure(message, { at: pasted.at, expected: directory, actual: real, hint });
 }
 
 /** Compares the directory of a prompt, which is `~`, a path, or only the last part of a path. */
@@ -139,6 +139,6 @@ function inputWaitFailure(
     at,
     actual: visibleOutput(command).trimEnd(),
     about: command.ended,
-    cure: msg`[paste-what-typed] Paste what was typed to it as well, up to its end.`,
+    hint: msg`[paste-what-typed] Paste what was typed to it as well, up to its end.`,
   });
 }

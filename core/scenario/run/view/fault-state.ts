@@ -25,7 +25,7 @@ export class FaultState {
   readonly touchedBy = new Map<string, ReadonlySet<string>>();
   readonly addresses = new Addresses();
   /** Keyed by host, plus the directory if the fault names one. */
-  private readonly disks = new Map<string, DiskFault>();
+  private readonly disks = new Map<string, DiskFault | undefined>();
   private readonly clocks = new Map<string, { offsetMs: number; ratePpm: number }>();
 
   addRule(rule: LinkRule, fault: string): void {
@@ -42,8 +42,7 @@ export class FaultState {
   }
 
   setDisk(host: string, fault: DiskFault | undefined, directory = ''): void {
-    if (fault) this.disks.set(host + directory, fault);
-    else this.disks.delete(host + directory);
+    this.disks.set(host + directory, fault);
   }
 
   clockOf(host: string): { offsetMs: number; ratePpm: number } {

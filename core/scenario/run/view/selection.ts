@@ -1,9 +1,10 @@
 /** Resolves selectors among running processes, ordered by the rank that their role reports. */
 
 import { concat, msg, type Text, TranslatableError } from '../../../errors/message.ts';
-import { unique } from '../../../plugin/collections.ts';
 import type { ProcessView } from '../../../plugin/define.ts';
+import { unique } from '../../../plugin/lists.ts';
 import { describeSelector, type Quantifier, type Selector } from '../../../plugin/selector.ts';
+import type { BoundNames } from './names.ts';
 
 export class SelectionError extends TranslatableError {
   override readonly name = 'SelectionError';
@@ -14,7 +15,7 @@ type RoleSelector = Extract<Selector, { kind: 'role' }>;
 export interface Selectable {
   readonly hostNames: readonly string[];
   processes(): readonly ProcessView[];
-  boundHosts(name: string): readonly string[] | undefined;
+  readonly names: BoundNames;
   /** Shuffles the items with the random stream of this selector. */
   shuffle<T>(selector: Selector, items: readonly T[]): readonly T[];
 }
@@ -33,7 +34,7 @@ export function resolveHosts(
     case 'rest':
       return world.hostNames.filter((name) => !others.includes(name));
     case 'bound': {
-      const hosts = world.boundHosts(selector.name);
+      const hosts = world.names.hostsOf(selector.name);
       if (!hosts)
         throw new SelectionError(msg`[not-bound-yet] \`${selector.name}\` is not bound yet`);
       return hosts;

@@ -1,11 +1,10 @@
-/** The world that checks and faults see. Selectors are resolved once per step, except for `count`. */
+/** Implements `CheckWorld` for one step. Selectors are resolved once per step, except in `count`. */
 
 import { concat, english, msg, render, type Text } from '../../../errors/message.ts';
 import { RandomStream } from '../../../kernel/random.ts';
 import type { DiskFault } from '../../../machine/disk/device.ts';
 import type { LinkRule } from '../../../machine/network/links.ts';
 import type { TraceValue } from '../../../machine/system.ts';
-import { unique } from '../../../plugin/collections.ts';
 import type {
   CheckWorld,
   ClusterPlan,
@@ -15,6 +14,7 @@ import type {
   TraceEvent,
   Verdict,
 } from '../../../plugin/define.ts';
+import { unique } from '../../../plugin/lists.ts';
 import { matchValue } from '../../../plugin/match.ts';
 import type { Matcher } from '../../../plugin/matcher.ts';
 import type { Measurement } from '../../../plugin/measurement.ts';
@@ -38,7 +38,7 @@ export interface MeasureWindow {
   readonly during?: string | undefined;
   readonly outside?: string | undefined;
   readonly since?: string | undefined;
-  /** Accept the value so far, because the check will be repeated. */
+  /** Treats an unfinished measurement as final, because the check will be repeated. */
   readonly soFar?: boolean;
 }
 
@@ -245,10 +245,6 @@ export class StepWorld implements CheckWorld, Selectable {
 
   endOf(name: string): number {
     return this.names.timeOf(name) ?? 0;
-  }
-
-  boundHosts(name: string): readonly string[] | undefined {
-    return this.names.hostsOf(name);
   }
 
   shuffle<T>(selector: Selector, items: readonly T[]): readonly T[] {

@@ -1,4 +1,4 @@
-/** The world as the timeline sees it. Derived only from events, one look-ahead late. */
+/** The processes and hosts as the timeline sees them. Built from events, so it lags by one look-ahead. */
 
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
@@ -103,7 +103,7 @@ export class WorldView {
     return this.history.get(kind) ?? [];
   }
 
-  /** Converts a record to the form for plugins. Consecutive readers get the same object. */
+  /** Converts a trace record to the event type of the plugin API. Caches the last result for further listeners. */
   event(record: TraceRecord): TraceEvent {
     if (this.lastConverted?.record !== record)
       this.lastConverted = { record, event: this.toEvent(record) };

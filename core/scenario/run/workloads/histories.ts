@@ -113,7 +113,7 @@ export class Histories {
     progress: ProgressListener | undefined,
   ): FailureDraft | undefined {
     const noVerdict = ({ code, message, hint, detail }: QuorateError): FailureDraft => {
-      return { kind: code, message, cure: hint, detail, at, exit: 3, time: endTime };
+      return { kind: code, message, hint, detail, at, exit: 3, time: endTime };
     };
     this.results.set(name, { operations: operations.size, linearizable: undefined });
     try {

@@ -3,8 +3,8 @@
 import { type Message, msg, type Text } from '../../../errors/message.ts';
 import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
 import { getOrCreate } from '../../../machine/threads.ts';
-import { maxBy } from '../../../plugin/collections.ts';
 import { groupBy } from '../../../plugin/group-by.ts';
+import { maxBy } from '../../../plugin/lists.ts';
 import type { MeasureValue } from '../../../plugin/measurement.ts';
 import type { Period } from '../../../plugin/workload.ts';
 import { STANDARD_MEASURES } from '../../../plugin/workload.ts';
@@ -24,7 +24,7 @@ export class OperationLog {
   private readonly reported = new Map<string, TraceRecord>();
   private readonly operations = new Map<string, LoggedOperation>();
   private readonly subjects = new Map<string, OperationSubject>();
-  /** Process -> when its first operation was due, until it begins that operation. */
+  /** Process -> when its first operation was due. The entry is removed when that operation begins. */
   private readonly dueAt = new Map<string, number>();
   private readonly starts = new Map<string, EventRef>();
 

@@ -14,7 +14,7 @@ export interface LoggedOperation {
   answer?: { readonly why: string; readonly event: EventRef };
 }
 
-/** The period from the start of an operation until it, or a later operation on the same subject, succeeded. */
+/** The period from the start of an operation until the next success on the same subject. */
 export interface Outage extends Period {
   readonly subject: OperationSubject;
   /** The successful operation that ended the outage. If undefined, the outage's length is a lower bound. */

@@ -10,7 +10,6 @@ import {
 } from '../../../errors/message.ts';
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
-import { mapValues } from '../../../plugin/collections.ts';
 import type { ProcessView } from '../../../plugin/define.ts';
 import {
   formatValueOrLowerBound,
@@ -19,7 +18,7 @@ import {
 } from '../../../plugin/measurement.ts';
 import type { NameResolver } from '../../../plugin/pattern.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
-import { isRecord } from '../../../plugin/shape.ts';
+import { isRecord, mapValues } from '../../../plugin/records.ts';
 import { type MeasureSpec, type Period, STANDARD_MEASURES } from '../../../plugin/workload.ts';
 import type { OutageBar } from '../../chart.ts';
 import type { WorkloadModel } from '../../model.ts';
@@ -333,7 +332,7 @@ export class Workloads {
   }
 }
 
-/** The periods that count, and how to treat operations at their edges. */
+/** Limits a measure to some periods. `counted` says whether operations that cross their edges count. */
 export interface PeriodFilter {
   readonly counted: MeasureExtent['counted'];
   periods(whole: Period): readonly Period[];
@@ -365,7 +364,7 @@ function stillWaits({ name, at }: WorkloadModel, endless: TraceRecord): StepFail
     at,
     about: endless,
     violations: [{ kind: 'stuck-workload', workload: name }],
-    cure: msg`[set-without-client] Set \`${key}\`. Without it, the client waits until the server answers, or until TCP gives up on a silent host after about 15 minutes.`,
+    hint: msg`[set-without-client] Set \`${key}\`. Without it, the client waits until the server answers, or until TCP gives up on a silent host after about 15 minutes.`,
   });
 }
 
