@@ -44,8 +44,10 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
   const trimmed = text.trim();
   const sign = signed && /^[+-]/.test(trimmed) ? trimmed[0] : undefined;
   const body = sign === undefined ? trimmed : trimmed.slice(1);
-  if (/^\d+(\.\d+)?$/.test(body))
-    return { wrong: msg`[no-unit] has no unit`, hint: guessUnit(trimmed) };
+  if (/^\d+(\.\d+)?$/.test(body)) {
+    const hint = msg`[add-unit-ms] add a unit: \`${trimmed}s\`, \`${trimmed}ms\` or \`${trimmed}m\``;
+    return { wrong: msg`[no-unit] has no unit`, hint };
+  }
   const [, number, word] = /^(\d+(?:\.\d+)?)\s+([a-zµ]+)$/.exec(body) ?? [];
   if (number !== undefined && word !== undefined) {
     const unit = UNITS.has(word) ? word : UNIT_MISSPELLINGS.get(word);
@@ -73,10 +75,6 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
     return { wrong: msg`[more-precise-than] is more precise than a microsecond`, hint: EXAMPLES };
   }
   return { value: sign === '-' ? -rounded : rounded };
-}
-
-function guessUnit(text: string): Text {
-  return msg`[add-unit-ms] add a unit: \`${text}s\`, \`${text}ms\` or \`${text}m\``;
 }
 
 function unitHint(unit: string): Text {

@@ -3,6 +3,7 @@
 import { english, joinTexts, msg, type Text, TranslatableError } from '../errors/message.ts';
 import type { TraceValue } from '../machine/system.ts';
 import { fillQuantity } from './bound-options.ts';
+import { compact } from './lists.ts';
 import type { Matcher } from './matcher.ts';
 import { type Captures, contentLines, matchLine, matchText, type NameResolver } from './pattern.ts';
 import { expandPlaceholders } from './placeholders.ts';
@@ -80,9 +81,8 @@ function matchSet(
 ): Captures | undefined {
   const wanted = [...(matcher.all ?? []), ...matcher.some];
   if (matcher.all && matcher.all.length !== lines.length) return undefined;
-  for (const line of lines) {
-    if (matcher.none.some((forbidden) => matchLine(forbidden, line, value))) return undefined;
-  }
+  const isForbidden = (line: string) => matcher.none.some((none) => matchLine(none, line, value));
+  if (lines.some(isForbidden)) return undefined;
   const owner = assign(wanted, lines, value);
   if (!owner) return undefined;
   return Object.assign(
@@ -150,10 +150,7 @@ export function matcherText(matcher: Matcher): Text {
         matcher.some.length > 0 && msg`[line-each] a line each of ${quoted(matcher.some)}`,
         matcher.none.length > 0 && msg`[no-line] no line ${quoted(matcher.none)}`,
       ];
-      return joinTexts(
-        parts.flatMap((part) => part || []),
-        and,
-      );
+      return joinTexts(compact(parts), and);
     }
     case 'not':
       return msg`[not] not ${matcherText(matcher.matcher)}`;

@@ -133,18 +133,12 @@ export function comparisonBounds(
   first: number,
   second: number,
 ): { min: number; max: number } {
-  switch (word) {
-    case 'exactly':
-      return { min: first, max: first };
-    case 'at least':
-      return { min: first, max: MAX_BOUND };
-    case 'at most':
-      return { min: -MAX_BOUND, max: first };
-    case 'more than':
-      return { min: first + 1, max: MAX_BOUND };
-    case 'less than':
-      return { min: -MAX_BOUND, max: first - 1 };
-    case 'range':
-      return { min: first, max: second };
-  }
+  return {
+    exactly: { min: first, max: first },
+    'at least': { min: first, max: MAX_BOUND },
+    'at most': { min: -MAX_BOUND, max: first },
+    'more than': { min: first + 1, max: MAX_BOUND },
+    'less than': { min: -MAX_BOUND, max: first - 1 },
+    range: { min: first, max: second },
+  }[word];
 }

@@ -84,12 +84,9 @@ export async function loadFiles(
   const given = new Map(Object.entries(options.params ?? {}));
   const use = createStepsLoader(sources);
   const context: LoadContext = { sources, plugins, use, known, software, params: given };
-  const scenarios: ScenarioModel[] = [];
-  const clusters: ClusterModel[] = [];
   const params: DeclaredParam[] = [];
   const stepsFiles: string[] = [];
   const details: (LoadedScenario | LoadedCluster)[] = [];
-  const registries = new Map<ClusterModel, Registry>();
   const unread: string[] = [];
   for (const file of files) {
     if (options.stopped && (await options.stopped())) {
@@ -103,16 +100,11 @@ export async function loadFiles(
     for (const { name, type, about, choices } of loaded.params) {
       params.push({ file: file.name, name, type, about, choices });
     }
-    for (const { model, cluster } of loaded.scenarios) {
-      scenarios.push(model);
-      registries.set(model.cluster, cluster.registry);
-    }
-    if (loaded.cluster) {
-      clusters.push(loaded.cluster.model);
-      registries.set(loaded.cluster.model, loaded.cluster.registry);
-    }
   }
-  const found = scenarios.length + clusters.length + stepsFiles.length + problems.length;
+  const scenarios = details.flatMap((loaded) => ('cluster' in loaded ? loaded.model : []));
+  const clusters = details.flatMap((loaded) => ('cluster' in loaded ? [] : loaded.model));
+  const used = details.map((loaded) => ('cluster' in loaded ? loaded.cluster : loaded));
+  const found = details.length + stepsFiles.length + problems.length;
   if (found + unread.length === 0) {
     const where =
       paths.length === 0
@@ -135,7 +127,7 @@ export async function loadFiles(
     problems: sortProblems(problems),
     warnings: sortProblems(details.flatMap(warningsOf)),
     sources: sources.texts,
-    registries,
+    registries: new Map(used.map(({ model, registry }) => [model, registry])),
   };
 }
 

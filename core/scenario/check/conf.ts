@@ -5,9 +5,9 @@ import { lastOfEach, propertyLine, readProperties } from '../../formats/properti
 import { typeOfKey } from '../../plugin/configuration-keys.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/define.ts';
 import { didYouMean, nearSpelling, suggest } from '../../plugin/names.ts';
-import { formatList, problem, report, warning } from '../../plugin/problem.ts';
+import { formatList, report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
-import type { Problem, ScalarNode, Span } from '../../plugin/source.ts';
+import type { ScalarNode, Span } from '../../plugin/source.ts';
 import { plainContext } from '../../plugin/type.ts';
 import { planDocument } from './conf-document.ts';
 import { type ConfContext, type ConfReporter, flattenLayers, type Layer } from './conf-layers.ts';
@@ -120,14 +120,12 @@ function checkProperty(
 ): void {
   const type = typeOfKey(file, key);
   if (value) type?.read(value, plainContext(reporter));
-  if (!type && file.closed) reporter.problem(unknownKey(name, file, key, keyAt));
+  if (!type && file.closed) {
+    const keys = Object.keys(file.keys);
+    const hint = didYouMean(key, keys) ?? msg`[keys] its keys are ${formatList(keys)}`;
+    report(reporter, 'language/unknown-key', { key, where: `\`${name}\`` }, keyAt, hint);
+  }
   if (type ? type.inert : file.bearsOnRecovery?.(key)) {
     reporter.warning(notModelledWarning(file, key, keyAt));
   }
-}
-
-function unknownKey(name: string, file: ConfigurationFile, key: string, at: Span): Problem {
-  const keys = Object.keys(file.keys);
-  const hint = didYouMean(key, keys) ?? msg`[keys] its keys are ${formatList(keys)}`;
-  return problem('language/unknown-key', { key, where: `\`${name}\`` }, at, hint);
 }

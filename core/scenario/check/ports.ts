@@ -6,8 +6,8 @@ import type { Registry } from '../../plugin/registry.ts';
 
 export interface PortConflict {
   readonly port: number;
-  /** The two roles in conflict. They are equal if one daemon binds the port twice. */
-  readonly roles: readonly [string, string];
+  /** Describes the two listeners, for the warning. */
+  readonly who: string;
   readonly at: Advice['at'];
 }
 
@@ -23,9 +23,8 @@ export function findPortConflicts(host: HostPlan, { roles }: Registry): PortConf
       if (!port) return [];
       const owner = owners.get(port);
       owners.set(port, role);
-      return owner
-        ? [{ port, roles: [owner, role] as const, at: findKeyWithPort(port, host) }]
-        : [];
+      const who = owner === role ? `two listeners of ${role}` : `${owner} and ${role}`;
+      return owner ? { port, who, at: findKeyWithPort(port, host) } : [];
     });
   });
 }

@@ -63,16 +63,11 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
     return scope.report('language/two-verbs', { verbs: formatList(written) }, second.keyAt, hint);
   }
   if (!verb) {
-    if (!checkKeys(map, [...VERB_NAMES, ...Object.keys(MODIFIERS)], undefined, scope)) {
-      const at = map.entries[0]?.keyAt ?? map.at;
-      scope.report('language/no-verb', { verbs: formatList(VERB_NAMES, 'or', 20) }, at);
-    }
-    return undefined;
+    return reportMissingVerb(map, scope);
   }
   const name = verb.key as Verb;
   const definition = definitionOf(name);
-  const allowed = [name, ...Object.keys(modifiersOf(name)), ...faultOptions(verb, scope)];
-  const hasUnknownKeys = checkKeys(map, allowed, name, scope);
+  const hasUnknownKeys = checkKeys(map, verb, scope);
   checkCombinations(verb, map, definition, scope);
   const base = readBase(verb, map, scope);
   const read = isLoop(map)
@@ -92,7 +87,7 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
 function readVerb({ verb, map, base }: WrittenStep, scope: Scope): Step | undefined {
   const name = verb.key as Verb;
   const { takes, beside, read } = definitionOf(name);
-  const options = faultOptions(verb, scope);
+  const options = faultOptions(verb, scope) ?? [];
   const source: StepSource = {
     beside: readKeywords(beside, map, scope),
     value: typeof takes === 'object' ? takes.read(verb.value, scope, `\`${name}\``) : undefined,
@@ -121,57 +116,55 @@ function twoVerbsHint(verbs: readonly string[]): Text | undefined {
   return undefined;
 }
 
-function faultOptions({ key, value }: MapEntry, scope: Scope): readonly string[] {
-  if (key !== 'fault' || value.kind !== 'scalar') return [];
-  return Object.keys(scope.registry.faults.get(value.text)?.definition.options ?? {});
+/** Returns the option names of the step's fault. Undefined for another verb, or an unknown fault. */
+function faultOptions({ key, value }: MapEntry, scope: Scope): readonly string[] | undefined {
+  if (key !== 'fault' || value.kind !== 'scalar') return undefined;
+  const fault = scope.registry.faults.get(value.text);
+  return fault && Object.keys(fault.definition.options);
 }
 
-/** Reports keys that are not allowed. Returns true if there were any. */
-function checkKeys(
-  map: MapNode,
-  allowed: readonly string[],
-  verb: Verb | undefined,
-  scope: Scope,
-): boolean {
-  const unknown = map.entries.filter(({ key }) => !allowed.includes(key));
+/** Reports the unknown keys of a step without a verb or, if there are none, the missing verb. */
+function reportMissingVerb(map: MapNode, scope: Scope): undefined {
+  const unknown = map.entries.filter(({ key }) => !isStepKey(key));
+  for (const { key, keyAt } of unknown) {
+    const hint = scope.registry.faults.has(key)
+      ? msg`[write-fault-options] write \`fault: ${key}\`, with its options beside it`
+      : wrongKeyHint(key, [...VERB_NAMES, ...Object.keys(MODIFIERS)]);
+    scope.report('language/unknown-key', { key, where: msg`[step] a step` }, keyAt, hint);
+  }
+  if (unknown.length > 0) return;
+  const at = map.entries[0]?.keyAt ?? map.at;
+  scope.report('language/no-verb', { verbs: formatList(VERB_NAMES, 'or', 20) }, at);
+}
+
+/** Reports keys that the verb does not allow. Returns true if there were any. */
+function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
+  const verb = entry.key as Verb;
+  const options = faultOptions(entry, scope);
+  const beside = [...Object.keys(modifiersOf(verb)), ...(options ?? [])];
   // For a fault, report only step keywords. The fault validates the remaining keys as its options.
-  const reported =
-    verb === 'fault'
-      ? unknown.filter(({ key }) => isStepKey(key) && faultIsKnown(map, scope))
-      : unknown;
+  const reported = map.entries
+    .filter(({ key }) => key !== verb && !beside.includes(key))
+    .filter(({ key }) => verb !== 'fault' || (options && isStepKey(key)));
   for (const { key, keyAt } of reported) {
-    if (verb !== undefined && Object.hasOwn(MODIFIERS, key)) {
+    if (Object.hasOwn(MODIFIERS, key)) {
       const owners = formatList(VERB_NAMES.filter((name) => Object.hasOwn(modifiersOf(name), key)));
-      const hint =
-        verb === 'fault' ? faultOptionsHint(map, scope) : definitionOf(verb).instead?.[key];
+      const hint = options?.length
+        ? msg`[fault-takes] this fault takes ${formatList(options)}`
+        : definitionOf(verb).instead?.[key];
       scope.report('language/misplaced', { key, verb: `\`${verb}\``, owners }, keyAt, hint);
       continue;
     }
-    const where = verb === undefined ? msg`[step] a step` : `\`${verb}\``;
-    const candidates = verb === undefined ? allowed : [...allowed, ...VERB_NAMES];
-    const knownMistake = Object.hasOwn(WRONG_KEY_HINTS, key) ? WRONG_KEY_HINTS[key] : undefined;
-    const beside =
-      verb && msg`[takes] \`${verb}\` takes ${formatList(allowed.slice(1), 'and', 20)}`;
-    const fault = verb === undefined && scope.registry.faults.has(key);
-    const asFault = fault
-      ? msg`[write-fault-options] write \`fault: ${key}\`, with its options beside it`
-      : undefined;
-    const hint = asFault ?? knownMistake ?? didYouMean(key, candidates) ?? beside;
-    scope.report('language/unknown-key', { key, where }, keyAt, hint);
+    const hint =
+      wrongKeyHint(key, [verb, ...beside, ...VERB_NAMES]) ??
+      msg`[takes] \`${verb}\` takes ${formatList(beside, 'and', 20)}`;
+    scope.report('language/unknown-key', { key, where: `\`${verb}\`` }, keyAt, hint);
   }
   return reported.length > 0;
 }
 
-/** A hint that lists the options of the step's fault. */
-function faultOptionsHint(map: MapNode, scope: Scope): Text | undefined {
-  const verb = entryOf(map, 'fault');
-  const names = verb ? faultOptions(verb, scope) : [];
-  return names.length === 0 ? undefined : msg`[fault-takes] this fault takes ${formatList(names)}`;
-}
-
-function faultIsKnown(map: MapNode, scope: Scope): boolean {
-  const value = entryOf(map, 'fault')?.value;
-  return value?.kind === 'scalar' && scope.registry.faults.has(value.text);
+function wrongKeyHint(key: string, candidates: readonly string[]): Text | undefined {
+  return Object.hasOwn(WRONG_KEY_HINTS, key) ? WRONG_KEY_HINTS[key] : didYouMean(key, candidates);
 }
 
 function checkCombinations(

@@ -44,9 +44,7 @@ export class Warnings implements ConfReporter {
   advise(cluster: ClusterPlan, origins: ConfOrigins): void {
     for (const host of cluster.hosts) {
       const shared = withValueTracking([host], ([plan]) => findPortConflicts(plan!, this.registry));
-      for (const { port, roles, at } of shared) {
-        const [first, second] = roles;
-        const who = first === second ? `two listeners of ${first}` : `${first} and ${second}`;
+      for (const { port, who, at } of shared) {
         this.warning(warning('cluster/port-twice', { port, who }, this.placeOf(at, origins)));
       }
     }

@@ -7,7 +7,8 @@ import { type DecodeResult, decodeText } from './decode.ts';
 import type { Files } from './files.ts';
 
 export class Sources {
-  readonly #texts: Map<string, string>;
+  /** Display name -> text, for all files read so far. */
+  readonly texts: Map<string, string>;
 
   /** `given`: texts used instead of files, by name. */
   constructor(
@@ -15,12 +16,7 @@ export class Sources {
     readonly cwd: string,
     given: ReadonlyMap<string, string> = new Map(),
   ) {
-    this.#texts = new Map([...given].map(([name, text]) => [this.nameOf(name), text]));
-  }
-
-  /** Display name -> text, for all files read so far. */
-  get texts(): ReadonlyMap<string, string> {
-    return this.#texts;
+    this.texts = new Map([...given].map(([name, text]) => [this.nameOf(name), text]));
   }
 
   /** Returns the display name: relative to the current folder, with `/`; absolute if outside it. */
@@ -39,7 +35,7 @@ export class Sources {
 
   /** Returns the text, or why it cannot be read; `undefined` if there is no such file. */
   read(name: string): DecodeResult | undefined {
-    const known = this.#texts.get(name);
+    const known = this.texts.get(name);
     if (known !== undefined) return { text: known };
     const path = resolve(this.cwd, name);
     const kind = this.files.kindOf(path);
@@ -47,7 +43,7 @@ export class Sources {
     if (kind === 'folder') return { why: msg`[it-is-a-folder] it is a folder` };
     try {
       const decoded = decodeText(name, this.files.read(path));
-      if ('text' in decoded) this.#texts.set(name, decoded.text);
+      if ('text' in decoded) this.texts.set(name, decoded.text);
       return decoded;
     } catch (error) {
       const { code, message } = error as { code?: string; message: string };

@@ -4,10 +4,25 @@ import { msg } from '../../errors/message.ts';
 import { MatcherReader } from '../../plugin/matcher.ts';
 import { findHostByName } from '../../plugin/names.ts';
 import { formatList, substringSpan } from '../../plugin/problem.ts';
-import type { ScalarNode } from '../../plugin/source.ts';
+import type { ScalarNode, Span } from '../../plugin/source.ts';
 import type { Scope } from '../check/scope.ts';
-import type { PastedCommand, PastedLine } from '../pasted.ts';
 import { defineVerb } from './define-verb.ts';
+
+export interface PastedCommand {
+  readonly host: string;
+  /** The directory in the prompt: `~`, `/tmp`, or empty. */
+  readonly directory: string;
+  /** Empty if nothing was typed at the prompt. */
+  readonly text: string;
+  readonly at: Span;
+  readonly typedUntil: Span;
+  readonly output: readonly PastedLine[];
+}
+
+export interface PastedLine {
+  readonly text: string;
+  readonly at: Span;
+}
 
 /** `root@m1:/tmp# ls`, `root@m1 ~$ ls`, `[root@m1 tmp]# ls`. */
 const PROMPTS: readonly RegExp[] = [
@@ -103,7 +118,7 @@ function readCommand(lines: readonly PastedLine[], scope: Scope): PastedCommand 
   return { host, directory, text, at: line.at, typedUntil, output: lines.slice(typed) };
 }
 
-function partOf({ text, at }: PastedLine, part: string): PastedLine['at'] {
+function partOf({ text, at }: PastedLine, part: string): Span {
   const offset = text.indexOf(part);
   return { ...at, column: at.column + Math.max(0, offset), length: part.length };
 }

@@ -30,17 +30,9 @@ export class NamedTerminal {
 }
 
 export class Terminals {
-  private readonly open = new Map<string, NamedTerminal>();
+  readonly open = new Map<string, NamedTerminal>();
 
   constructor(private readonly commands: Commands) {}
-
-  all(): NamedTerminal[] {
-    return [...this.open.values()];
-  }
-
-  get(name: string): NamedTerminal | undefined {
-    return this.open.get(name);
-  }
 
   /** Returns the terminal; a new one is opened on one of `hosts`. @throws StepFailure */
   at(name: string, hosts: () => readonly string[]): NamedTerminal {

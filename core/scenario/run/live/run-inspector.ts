@@ -50,10 +50,12 @@ export class RunInspector {
       lasting: names.lasting(),
       prompts: this.prompts,
       dark: this.hosts().flatMap(({ host, powered }) => (powered ? [] : [host])),
-      terminals: this.context.terminals.all().map(({ name, host, waiting, prompt }) => {
-        const shell = this.prompts[terminalKey(host, name)] ?? '';
-        return { name, host, program: waiting, prompt: waiting === undefined ? shell : prompt };
-      }),
+      terminals: [...this.context.terminals.open.values()].map(
+        ({ name, host, waiting, prompt }) => {
+          const shell = this.prompts[terminalKey(host, name)] ?? '';
+          return { name, host, program: waiting, prompt: waiting === undefined ? shell : prompt };
+        },
+      ),
     };
   }
 

@@ -57,7 +57,7 @@ export async function runType(running: RunningStep<'type'>): Promise<StepOutcome
 export async function runExpectScreen(running: RunningStep<'expect'>): Promise<StepOutcome> {
   const { context, step, scope } = running;
   const { terminal: name, result } = step.screen!;
-  const terminal = context.terminals.get(name);
+  const terminal = context.terminals.open.get(name);
   const command = terminal?.since;
   if (!command)
     throw new StepFailure(

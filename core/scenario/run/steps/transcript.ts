@@ -7,8 +7,8 @@ import { msg } from '../../../errors/message.ts';
 import { contentLines, matchText } from '../../../plugin/pattern.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
 import { firstDifference, rewriteScreen } from '../../../plugin/screen-text.ts';
-import type { PastedCommand, PastedLine } from '../../pasted.ts';
 import type { CommandResult } from '../../result.ts';
+import type { PastedCommand, PastedLine } from '../../verbs/transcript.ts';
 import {
   commandResult,
   MAIN_TERMINAL,
