@@ -15,7 +15,7 @@ export interface Placeholder {
 }
 
 /** The fields that a placeholder can read, by the kind of bound name. Bound text has no fields. */
-export const PLACEHOLDER_FIELDS: Readonly<Record<BoundKind, readonly string[]>> = {
+const PLACEHOLDER_FIELDS: Readonly<Record<BoundKind, readonly string[]>> = {
   selector: ['host', 'id'],
   text: [],
   run: ['stdout', 'stderr', 'output', 'exit'],

@@ -3,17 +3,13 @@
 import type { ClusterPlan } from '../plugin/define.ts';
 import type { ProgramPlan } from '../plugin/programs.ts';
 import type { Versions } from '../plugin/releases.ts';
+import type { Values } from '../plugin/type.ts';
+import type { SYSTEMD_OPTIONS } from './check/sections.ts';
 
 /** Microseconds of virtual time. */
 export type Micros = number;
 
-export interface Systemd {
-  readonly enabled: boolean;
-  readonly restart: 'no' | 'on-failure' | 'always';
-  readonly after: Micros;
-  readonly hosts: readonly string[] | undefined;
-  readonly roles: readonly string[] | undefined;
-}
+export type Systemd = Values<typeof SYSTEMD_OPTIONS>;
 
 export interface ClusterModel extends ClusterPlan {
   readonly file: string;

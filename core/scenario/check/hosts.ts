@@ -35,6 +35,7 @@ export function readHosts(
   const wanted = msg`[map-names-list] a map of names, as \`{ m1: {}, m2: {} }\`, or a list of names`;
   const map = entry && expectMap(toHostMap(entry.value), '`hosts`', reporter, wanted);
   if (!map || map.entries.length === 0) {
+    // If `hosts` is not a map, that has been reported already.
     if (!entry || map)
       report(reporter, 'cluster/no-hosts', {}, (entry ?? cluster.entries[0])?.keyAt ?? cluster.at);
     return [];

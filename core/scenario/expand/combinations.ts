@@ -14,7 +14,7 @@ export interface AxisValue extends MapEntry {
   readonly text: string;
 }
 
-/** The last axis varies fastest. Reports more than `max` combinations, in the words `what` and `things`. */
+/** The last axis varies fastest. Reports an error above `max` combinations; `what` and `things` fill in its message. */
 export function combinations(
   axes: readonly Axis[],
   { what, things, max }: { readonly what: string; readonly things: string; readonly max: number },
