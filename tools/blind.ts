@@ -23,7 +23,7 @@ import { StormGenerator } from '../core/explore/storm/storm-generator.ts';
 import type { TestSubject } from '../core/explore/subject.ts';
 import { type Trial, Trials } from '../core/explore/trial.ts';
 import { RandomStream } from '../core/kernel/random.ts';
-import { openPool } from '../core/pool/open-pool.ts';
+import { RunPool } from '../core/pool/run-pool.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../core/scenario/scenario-loader.ts';
 import { RECOVERY_DURING_FAULT_STEP } from '../core/trials/facts.ts';
@@ -73,7 +73,7 @@ if (unknown) throw new Error(`${system} has no error ${unknown}`);
 if (flags.with && !flags.unguided) throw new Error('--with needs --unguided');
 
 mkdirSync(FOLDER, { recursive: true });
-const pool = openPool(1, 'inline');
+const pool = new RunPool(1, 'inline');
 const runner = new TrialRunner(pool, FOLDER);
 const { loaded } = await loadScenarios([`clusters/explored/${system}.yaml`]);
 const own = await openSubject(loaded[0] as LoadedScenario, 0, runner, true);

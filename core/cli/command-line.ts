@@ -34,13 +34,10 @@ export async function main(argv: readonly string[]): Promise<number> {
   }
 }
 
-async function reportProblems(
-  { problems, sources }: ConfigProblems,
-  colour: false | undefined,
-): Promise<number> {
+async function reportProblems(error: ConfigProblems, colour: false | undefined): Promise<number> {
   const { CommandOutput } = await import('./output/command-output.ts');
-  await new CommandOutput(colour).problems(problems, (file) => sources.get(file));
-  return USAGE_EXIT;
+  const readFile = (file: string) => error.sources.get(file);
+  return new CommandOutput(colour).rejectFiles(error, { readFile });
 }
 
 function report(error: QuorateError, colour: false | undefined): number {

@@ -1,17 +1,25 @@
 /** Implements `quorate init`: writes the first files of a project or plugin. */
 
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { ANY_HOST, anyHostScenario } from '../assess/any-host.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { CLUSTER_FILE, hostTable, importCluster } from '../import/index.ts';
 import { formatList } from '../plugin/problem.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/registry.ts';
 import { secretNamesIn } from '../reduce/secrets.ts';
+import { capitalized } from '../report/document/wording.ts';
+import { packageVersion } from '../scenario/version.ts';
 import type { SharedFlags } from './commands/command.ts';
 import { installSpecifier } from './install-specifier.ts';
 import { CommandOutput } from './output/command-output.ts';
-import { relativeToCwd, type Scaffold, scaffoldFiles, writeScaffold } from './scaffold.ts';
+import {
+  packageRoot,
+  type Replacement,
+  relativeToCwd,
+  templateFiles,
+  writeScaffold,
+} from './scaffold.ts';
 
 export interface InitFlags extends SharedFlags {
   readonly plugin?: string;
@@ -22,19 +30,17 @@ const PREFIX = 'quorate-plugin-';
 const MAX_NAME_LENGTH = 100;
 
 /** Returns the exit code. @throws QuorateError command-line/bad-plugin-name, …/would-overwrite */
-export async function initCommand(
-  folder: string | undefined,
-  flags: InitFlags,
-  version: string,
-): Promise<number> {
+export async function initCommand(folder: string | undefined, flags: InitFlags): Promise<number> {
   const plugin = flags.plugin === undefined ? undefined : pluginName(flags.plugin);
   const into = folder ?? (plugin === undefined ? '.' : PREFIX + plugin);
   const source = installSpecifier(resolve(into));
-  const files = scaffoldFiles(
-    plugin === undefined
-      ? project(version, source, flags.conf === undefined ? [] : [[/\bfirst\.yaml\b/g, ANY_HOST]])
-      : pluginPackage(plugin, version, source),
-  );
+  // The templates have placeholders for this version, and for where it was installed from.
+  const words: Replacement[] = [
+    [/\b0\.0\.0-own\b/g, packageVersion()],
+    [/\bown-source\b/g, source],
+  ];
+  if (flags.conf !== undefined) words.push([/\bfirst\.yaml\b/g, ANY_HOST]);
+  const files = plugin === undefined ? projectFiles(words) : pluginFiles(plugin, words);
   const page = new CommandOutput(flags.color);
   const imported = flags.conf === undefined ? undefined : await importCluster(flags.conf, { into });
   if (imported && 'problems' in imported) {
@@ -56,16 +62,12 @@ export async function initCommand(
   const isInstalled = plugin === undefined && !files.has('package.json');
   const run = plugin === undefined ? 'npx quorate run' : 'npm test';
   const next = isInstalled ? [run] : ['npm install', run];
-  if (imported)
-    lines.push(
-      '',
-      `  read  ${imported.source}`,
-      '',
-      ...hostTable(imported).map((line) => `        ${line}`),
-      '',
-    );
-  for (const note of imported ? [...imported.assumptions, ...secretNotes(imported.files)] : [])
-    lines.push(`${page.style.yellow(' note ')}  ${note}`);
+  if (imported) {
+    const table = hostTable(imported).map((line) => `        ${line}`);
+    lines.push('', `  read  ${imported.source}`, '', ...table, '');
+    for (const note of [...imported.assumptions, ...secretNotes(imported.files)])
+      lines.push(`${page.style.yellow(' note ')}  ${note}`);
+  }
   lines.push('', `  next  ${[...go, ...next].join(' && ')}`);
   if (source.startsWith('file:')) {
     lines.push(
@@ -90,42 +92,22 @@ function secretNotes(files: ReadonlyMap<string, string>): string[] {
   ];
 }
 
-function project(version: string, source: string, more: Scaffold['words']): Scaffold {
-  return {
-    template: 'project',
-    copies: {
-      'schemas/cluster.json': 'schemas/cluster.json',
-      'schemas/scenario.json': 'schemas/scenario.json',
-      'schemas/steps.json': 'schemas/steps.json',
-    },
-    words: [...versionPlaceholders(version, source), ...more],
-  };
+function projectFiles(words: readonly Replacement[]): Map<string, string> {
+  const files = templateFiles('project', words);
+  for (const path of ['schemas/cluster.json', 'schemas/scenario.json', 'schemas/steps.json'])
+    files.set(path, readFileSync(join(packageRoot(), path), 'utf8'));
+  return files;
 }
 
 /** The template is the plugin `beacon` with a role `Beacon`. */
-function pluginPackage(name: string, version: string, source: string): Scaffold {
-  const role = name
-    .split('-')
-    .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
-    .join('');
-  return {
-    template: 'plugin',
-    words: [
-      ...versionPlaceholders(version, source),
-      [/\bBeacon\b/g, role],
-      // An object key with a dash needs quotes.
-      [/^( +)beacon(?=: \{$)/gm, `$1${name.includes('-') ? `'${name}'` : name}`],
-      [/\bbeacon\b/g, name],
-    ],
-  };
-}
-
-/** Placeholders in the templates: this version, and where it was installed from. */
-function versionPlaceholders(version: string, source: string): Scaffold['words'] {
-  return [
-    [/\b0\.0\.0-own\b/g, version],
-    [/\bown-source\b/g, source],
-  ];
+function pluginFiles(name: string, words: readonly Replacement[]): Map<string, string> {
+  return templateFiles('plugin', [
+    ...words,
+    [/\bBeacon\b/g, name.split('-').map(capitalized).join('')],
+    // An object key with a dash needs quotes.
+    [/^( +)beacon(?=: \{$)/gm, `$1${name.includes('-') ? `'${name}'` : name}`],
+    [/\bbeacon\b/g, name],
+  ]);
 }
 
 /** Returns `scheduler` for `scheduler` or `quorate-plugin-scheduler`. */

@@ -1,7 +1,7 @@
 /** Builds the program with all subcommands, for the command line and for the documentation. */
 
 import { Command } from 'commander';
-import { addSharedFlags, type CommandContext } from './commands/command.ts';
+import { type AppliedConfig, addSharedFlags, type LazyAction } from './commands/command.ts';
 import { addCompletion } from './commands/completion/command.ts';
 import { COMMANDS } from './commands/index.ts';
 import { hasConfig } from './settings/find.ts';
@@ -17,7 +17,7 @@ A run depends only on its files and its seed (default: 1). The same seed gives t
 `;
 
 /** `end`: called once with the exit code, when a subcommand has finished. */
-export function makeProgram(version: string, end: CommandContext['end']): Command {
+export function makeProgram(version: string, end: (exitCode: number) => void): Command {
   const program = new Command('quorate');
   program
     .description('Runs cluster scenarios written in YAML on a deterministic simulated data centre.')
@@ -25,9 +25,15 @@ export function makeProgram(version: string, end: CommandContext['end']): Comman
     .addHelpText('after', INTRODUCTION)
     .exitOverride()
     .configureOutput({ outputError: () => {} });
-  const context: CommandContext = { version, end, config: undefined };
-  for (const add of COMMANDS) addSharedFlags(add(program, context));
-  addCompletion(program, context);
+  let applied: AppliedConfig | undefined;
+  const lazy: LazyAction = (load) => {
+    return async (...parameters: unknown[]) => {
+      const action = await load();
+      end(await action(...([...parameters, applied] as never[])));
+    };
+  };
+  for (const add of COMMANDS) addSharedFlags(add(program, lazy));
+  addCompletion(program);
   for (const command of program.commands) command.exitOverride().copyInheritedSettings(program);
   program.hook('preAction', async (_, command) => {
     const { config } = command.opts<{ config?: string | boolean }>();
@@ -39,7 +45,7 @@ export function makeProgram(version: string, end: CommandContext['end']): Comman
       import('./settings/apply.ts'),
     ]);
     const loaded = await loadConfig(named);
-    if (loaded) context.config = { file: loaded.file, places: applyConfig(command, loaded) };
+    if (loaded) applied = { file: loaded.file, places: applyConfig(command, loaded) };
   });
   return program;
 }

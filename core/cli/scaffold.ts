@@ -13,28 +13,17 @@ import { replaceFile, unwritableError } from '../output/write-file.ts';
 import { displayPath } from '../plugin/paths.ts';
 import { formatList } from '../plugin/problem.ts';
 
-export interface Scaffold {
-  /** A folder in `templates/` of the package. */
-  readonly template: string;
-  /** More files of the package, keyed by their target path. */
-  readonly copies?: Readonly<Record<string, string>>;
-  /** Text in the template -> replacement. Also applies to paths. */
-  readonly words: readonly (readonly [RegExp, string])[];
-}
+export type Replacement = readonly [pattern: RegExp, text: string];
 
-export function scaffoldFiles({ template, copies = {}, words }: Scaffold): Map<string, string> {
-  const root = packageRoot();
-  const from = join(root, 'templates', template);
-  const templateFiles = globSync('**/*', { cwd: from, dot: true, onlyFiles: true }).sort();
+/** Reads a folder in `templates/` of the package, and replaces words in its texts and paths. */
+export function templateFiles(folder: string, words: readonly Replacement[]): Map<string, string> {
+  const from = join(packageRoot(), 'templates', folder);
   const fill = (text: string) =>
     words.reduce((filled, [word, by]) => filled.replace(word, by), text);
   const files = new Map<string, string>();
-  for (const path of templateFiles) {
+  for (const path of globSync('**/*', { cwd: from, dot: true, onlyFiles: true }).sort()) {
     const name = fill(path).replace(/(^|\/)dot-/g, '$1.');
     files.set(name, fill(readFileSync(join(from, path), 'utf8')));
-  }
-  for (const [path, source] of Object.entries(copies)) {
-    files.set(path, readFileSync(join(root, source), 'utf8'));
   }
   return files;
 }

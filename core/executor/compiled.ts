@@ -2,11 +2,8 @@
 
 /** The URL of a compiled module (`core/cli/main.js`), however the caller is bundled. */
 export function compiledModule(path: string): string {
-  return new URL(`../../${path}`, compiledUrl(import.meta.url)).href;
-}
-
-function compiledUrl(url: string): string {
-  return url.replace(/\/(core\/executor\/compiled)\.ts$/, '/dist/$1.js');
+  const own = import.meta.url.replace(/\/(core\/executor\/compiled)\.ts$/, '/dist/$1.js');
+  return new URL(`../../${path}`, own).href;
 }
 
 /** A global symbol, because the script loader is bundled apart from the code that it loads. */

@@ -4,19 +4,17 @@ import { PROCESS_ENDED } from '../machine/process.ts';
 import { forbidCalls } from './forbidden-calls.ts';
 import type { InlineExecutor } from './inline.ts';
 
-const state: { executor: InlineExecutor | undefined; installed: boolean } = {
-  executor: undefined,
-  installed: false,
-};
+let current: InlineExecutor | undefined;
+let isInstalled = false;
 
 /** Sets the executor whose hosts receive this thread's errors. Installs the traps on the first call. */
 export function setCurrentExecutor(executor: InlineExecutor | undefined): void {
-  state.executor = executor;
-  if (state.installed) return;
-  state.installed = true;
-  forbidCalls(() => state.executor?.active);
+  current = executor;
+  if (isInstalled) return;
+  isInstalled = true;
+  forbidCalls(() => current?.active);
   process.on('unhandledRejection', (reason) => {
-    const machine = state.executor?.active ?? state.executor?.machines[0];
+    const machine = current?.active ?? current?.machines[0];
     if (machine) machine.handleError(machine.currentProcess, reason);
   });
 }

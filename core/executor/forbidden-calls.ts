@@ -120,12 +120,8 @@ function trapTime(): void {
 
 function trapRandomness(): void {
   const keys = functionsOf(nodeCrypto, /^(generate|create(DiffieHellman|ECDH)|getDiffie)/);
-  trap(
-    nodeCrypto,
-    [...keys, 'pseudoRandomBytes', 'prng', 'rng', 'publicEncrypt'],
-    'crypto.',
-    RANDOM,
-  );
+  const others = ['pseudoRandomBytes', 'prng', 'rng', 'publicEncrypt'];
+  trap(nodeCrypto, [...keys, ...others], 'crypto.', RANDOM);
   trap(globalThis.crypto, ['randomUUID', 'getRandomValues'], 'crypto.', RANDOM);
   trap(WeakRef.prototype, ['deref'], 'WeakRef.', COLLECTOR);
   trap(FinalizationRegistry.prototype, ['register'], 'FinalizationRegistry.', COLLECTOR);

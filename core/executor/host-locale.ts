@@ -19,11 +19,7 @@ export function useHostLocale(): void {
       if (name.startsWith('toLocale')) change(prototype, name, (all) => localized(all));
     }
   }
-  change(String.prototype, 'localeCompare', ([other, locale = LOCALE, options]) => [
-    other,
-    locale,
-    options,
-  ]);
+  change(String.prototype, 'localeCompare', ([to, locale = LOCALE, how]) => [to, locale, how]);
 }
 
 function localized([locale = LOCALE, options]: unknown[]): unknown[] {

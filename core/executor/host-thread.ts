@@ -7,7 +7,7 @@ import { InlineExecutor } from './inline.ts';
 import { HostsMailbox, type MailboxParts } from './mailbox.ts';
 import { TransportDecoder, TransportEncoder } from './transport.ts';
 import { ProgressBoard } from './watch.ts';
-import { loadMachineFactory } from './world.ts';
+import type { MachineFactory } from './world.ts';
 
 export interface HostThreadTask {
   readonly mailbox: MailboxParts;
@@ -20,7 +20,7 @@ export interface HostThreadTask {
 export default async function hostThread(task: HostThreadTask): Promise<void> {
   // Install the traps before any plugin loads, since a module may keep references to the original functions.
   setCurrentExecutor(undefined);
-  const world = await loadMachineFactory(task.worldUrl);
+  const { world } = (await import(task.worldUrl)) as { readonly world: MachineFactory };
   const machines = await world.build(task.specification, task.lanes);
   const watch = new ProgressBoard(task.watch);
   for (const machine of machines) machine.progress = watch;

@@ -3,7 +3,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 
 /** A weak reference, so that the buffer can be collected once the thread has started. */
-let room: WeakRef<Buffer> | undefined;
+let reusedBuffer: WeakRef<Buffer> | undefined;
 
 /**
  * Returns a file's bytes with an ASCII prefix and suffix, or undefined if it cannot be read. The buffer
@@ -19,10 +19,10 @@ export function readWrapped(file: string, head = '', tail = ''): Buffer | undefi
   try {
     const { size } = fstatSync(descriptor);
     const length = head.length + size + tail.length;
-    let bytes = room?.deref();
+    let bytes = reusedBuffer?.deref();
     if (!bytes || bytes.length < length) {
       bytes = Buffer.allocUnsafeSlow(Math.max(MIN_BYTES, length));
-      room = new WeakRef(bytes);
+      reusedBuffer = new WeakRef(bytes);
     }
     bytes.write(head, 'latin1');
     const read = readSync(descriptor, bytes, head.length, size, 0);

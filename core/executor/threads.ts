@@ -28,22 +28,22 @@ export interface ThreadsOptions {
 let idle: Piscina | undefined;
 
 function takeThreads(count: number, stateless: boolean): Piscina {
-  const pool = stateless && idle && idle.maxThreads >= count ? idle : undefined;
-  if (pool) idle = undefined;
-  return (
-    pool ??
-    new Piscina({
-      filename: compiledModule('core/executor/host-thread.cjs'),
-      minThreads: 0,
-      maxThreads: count,
-      idleTimeout: Number.POSITIVE_INFINITY,
-      concurrentTasksPerWorker: 1,
-      atomics: 'disabled',
-      execArgv: [],
-      // Host threads inherit the limits of this thread. The main thread has none.
-      resourceLimits,
-    })
-  );
+  if (stateless && idle && idle.maxThreads >= count) {
+    const pool = idle;
+    idle = undefined;
+    return pool;
+  }
+  return new Piscina({
+    filename: compiledModule('core/executor/host-thread.cjs'),
+    minThreads: 0,
+    maxThreads: count,
+    idleTimeout: Number.POSITIVE_INFINITY,
+    concurrentTasksPerWorker: 1,
+    atomics: 'disabled',
+    execArgv: [],
+    // Host threads inherit the limits of this thread. The main thread has none.
+    resourceLimits,
+  });
 }
 
 /** Keeps the larger pool for the next run and destroys the other. */
@@ -98,7 +98,7 @@ export class ThreadsExecutor implements Executor {
   }
 
   async stop(): Promise<void> {
-    for (const thread of this.threads) thread.close();
+    for (const { mailbox } of this.threads) mailbox.close();
     const ends = await Promise.all(this.threads.map((thread) => thread.ended));
     if (this.options.stateless && ends.every(Boolean)) await giveBack(this.pool);
     else await this.pool.destroy();
@@ -108,7 +108,7 @@ export class ThreadsExecutor implements Executor {
 class HostThread {
   /** Resolves to true if the thread ended normally. */
   ended: Promise<boolean> = Promise.resolve(true);
-  private readonly mailbox: RunMailbox;
+  readonly mailbox: RunMailbox;
   private readonly task: Pick<HostThreadTask, 'mailbox' | 'lanes'>;
   private readonly encoder = new TransportEncoder();
   private readonly decoder = new TransportDecoder();
@@ -133,7 +133,7 @@ class HostThread {
     this.ended = running.then(
       () => true,
       (error: unknown) => {
-        this.failed(this.deathBy(error));
+        this.failed(this.toDiedError(error));
         return false;
       },
     );
@@ -146,10 +146,6 @@ class HostThread {
 
   async look({ lane, question }: HostQuery): Promise<PlainValue> {
     return this.decoder.plain(await this.ask(this.encoder.plain({ lane, question })));
-  }
-
-  close(): void {
-    this.mailbox.close();
   }
 
   private ask(message: Uint8Array): Promise<Uint8Array> {
@@ -175,7 +171,7 @@ class HostThread {
     });
   }
 
-  private deathBy(error: unknown): QuorateError {
+  private toDiedError(error: unknown): QuorateError {
     if (error instanceof QuorateError) return error;
     const host = this.lanes.map((lane) => this.nameOf(lane)).join(', ');
     const why = error instanceof Error ? error.message : String(error);

@@ -50,15 +50,7 @@ export class TransportEncoder {
   }
 
   results(results: readonly WindowResult[]): Uint8Array {
-    return this.plain(
-      results.map(({ lane, next, outbox, trace, detail }) => [
-        lane,
-        next,
-        outbox.map(pack),
-        trace,
-        detail,
-      ]),
-    );
+    return this.plain(results.map(packResult));
   }
 }
 
@@ -69,20 +61,14 @@ export class TransportDecoder {
     const request = this.plain(bytes);
     if (!Array.isArray(request)) return request as unknown as HostQuery;
     return request.map((item) => {
-      const [lane, end, inbox] = item as [number, number, PlainValue[]];
+      const [lane, end, inbox] = item as [number, number, PackedMessage[]];
       return { lane, end, inbox: inbox.map(unpack) };
     });
   }
 
   results(bytes: Uint8Array): WindowResult[] {
-    return (this.plain(bytes) as PlainValue[]).map((item) => {
-      const [lane, next, outbox, trace, detail] = item as [
-        number,
-        number,
-        PlainValue[],
-        Uint8Array,
-        string,
-      ];
+    const packed = this.plain(bytes) as ReturnType<typeof packResult>[];
+    return packed.map(([lane, next, outbox, trace, detail]) => {
       return { lane, next, outbox: outbox.map(unpack), trace, detail };
     });
   }
@@ -93,24 +79,19 @@ export class TransportDecoder {
   }
 }
 
-function pack(message: Message): PlainValue {
-  const { to, time, source, sequence, cause, body } = message;
-  const { reason } = cause ?? {};
-  const why = reason ? [reason.lane, reason.sequence] : null;
-  return [to, time, source, sequence, cause?.lane ?? -1, cause?.sequence ?? 0, body, why];
+function packResult({ lane, next, outbox, trace, detail }: WindowResult) {
+  return [lane, next, outbox.map(pack), trace, detail] as const;
 }
 
-function unpack(value: PlainValue): Message {
-  const [to, time, source, sequence, lane, at, body, why] = value as [
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-    PlainValue,
-    [number, number] | null,
-  ];
+type PackedMessage = ReturnType<typeof pack>;
+
+function pack({ to, time, source, sequence, cause, body }: Message) {
+  const { reason } = cause ?? {};
+  const why = reason ? ([reason.lane, reason.sequence] as const) : null;
+  return [to, time, source, sequence, cause?.lane ?? -1, cause?.sequence ?? 0, body, why] as const;
+}
+
+function unpack([to, time, source, sequence, lane, at, body, why]: PackedMessage): Message {
   const own = lane < 0 ? undefined : { lane, sequence: at };
   const cause = why ? withReason(own, { lane: why[0], sequence: why[1] }) : own;
   return { to, time, source, sequence, cause, body };

@@ -3,46 +3,38 @@
 import { isDeepStrictEqual } from 'node:util';
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { Registry } from '../plugin/registry.ts';
-import type { Problem } from '../plugin/source.ts';
 import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
 import type { ClusterModel, ScenarioModel } from '../scenario/model.ts';
+import type { BaseOverrides } from './shell/base.ts';
 import { loadBase } from './shell/load-base.ts';
 
+/** A file name, and the text if it should not be read from that file. */
 export interface NamedFile {
   readonly name: string;
-  readonly text: string | undefined;
+  readonly text?: string | undefined;
 }
 
-export interface LoadServedOptions {
+export interface LoadServedOptions extends BaseOverrides {
   readonly timeline: NamedFile | undefined;
-  readonly start: string | undefined;
-  readonly seed: number | undefined;
   readonly params: Readonly<Record<string, string>>;
   readonly cwd: string;
 }
 
-export interface ServedScenario {
+export interface ServedScenario extends Pick<LoadedFiles, 'sources' | 'warnings'> {
   readonly scenario: ScenarioModel;
   readonly registry: Registry;
   readonly seed: number;
-  readonly sources: ReadonlyMap<string, string>;
-  readonly warnings: readonly Problem[];
-}
-
-export interface InvalidFiles {
-  readonly problems: readonly Problem[];
-  readonly sources: ReadonlyMap<string, string>;
 }
 
 /**
- * @throws QuorateError shell/one-scenario, serve/no-timeline, serve/other-cluster,
- * command-line/together
+ * Returns the loaded files if they have problems.
+ * @throws QuorateError shell/one-scenario, serve/no-timeline, serve/other-cluster, command-line/together
  */
 export async function loadServed(
   file: NamedFile,
-  serveOptions: LoadServedOptions,
-): Promise<ServedScenario | InvalidFiles> {
-  const { timeline, start, seed, params, cwd } = serveOptions;
+  options: LoadServedOptions,
+): Promise<ServedScenario | LoadedFiles> {
+  const { timeline, start, seed, params, cwd } = options;
   if (timeline && start !== undefined) {
     throw new QuorateError('command-line/together', {
       first: '`--timeline`',
@@ -53,15 +45,8 @@ export async function loadServed(
   }
   // Parameters of the timeline do not apply to the cluster.
   const clusterParams = timeline && timeline.name !== file.name ? {} : params;
-  const options = {
-    flag: '`quorate serve`',
-    params: clusterParams,
-    cwd,
-    text: file.text,
-    start,
-    seed,
-  };
-  const base = await loadBase(file.name, options);
+  const baseOptions = { ...options, flag: '`quorate serve`', params: clusterParams };
+  const base = await loadBase(file.name, { ...baseOptions, text: file.text });
   if (!base.scenario) return base.files;
   if (!timeline) {
     const name = base.scenario.cluster.name;
@@ -76,15 +61,9 @@ export async function loadServed(
     const count = files.scenarios.length;
     throw new QuorateError('shell/one-scenario', { flag: '`--timeline`', count });
   }
-  if (
-    !isDeepStrictEqual(
-      withoutNameAndFile(scenario.cluster),
-      withoutNameAndFile(base.scenario.cluster),
-    )
-  ) {
-    const names = { timeline: timeline.name, file: base.file };
-    throw new QuorateError('serve/other-cluster', names);
-  }
+  const [own, expected] = [scenario.cluster, base.scenario.cluster].map(withoutNameAndFile);
+  if (!isDeepStrictEqual(own, expected))
+    throw new QuorateError('serve/other-cluster', { timeline: timeline.name, file: base.file });
   return toServedScenario(scenario, files, seed);
 }
 

@@ -12,7 +12,7 @@ const MANIFEST = '.quorate-output';
 const MANIFEST_HEADER =
   '# Written by `quorate assess` or `rehearse`. The next run replaces or removes these files.';
 
-/** Whether Quorate wrote this folder (saved rows, or copies from `quorate init --conf`), so imports skip it. */
+/** Whether Quorate wrote this folder (saved rows, or copies from `quorate init --conf`). Imports skip such folders. */
 export function isGeneratedFolder(folder: string): boolean {
   const isImported = basename(folder) === 'imported';
   const cluster = isImported ? readFileHead(join(dirname(folder), 'cluster.yaml')) : '';

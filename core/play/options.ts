@@ -34,8 +34,6 @@ export function checkOptions(options: SharedOptions, known: Readonly<Record<stri
 }
 
 /** Converts parameter values to strings, as on the command line. */
-export function stringifyParams(
-  params: Readonly<Record<string, string | number | boolean>>,
-): Record<string, string> {
+export function stringifyParams(params: SharedOptions['params'] = {}): Record<string, string> {
   return Object.fromEntries(Object.entries(params).map(([key, value]) => [key, String(value)]));
 }

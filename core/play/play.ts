@@ -5,19 +5,17 @@
  */
 
 import { setMaxListeners } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { ProgressBoard } from '../executor/watch.ts';
 import type { TraceRecord } from '../kernel/trace.ts';
 import type { PluginDefinition, TraceEvent } from '../plugin/define.ts';
 import { IMPORT_SOURCE, type PluginSource } from '../plugin/loader.ts';
 import { formatList } from '../plugin/problem.ts';
-import type { Registry } from '../plugin/registry.ts';
 import { Deadline } from '../pool/deadline.ts';
 import { prepareWidths } from '../report/width.ts';
 import { abortedResult } from '../scenario/aborted-run.ts';
 import { skippedResult } from '../scenario/blank.ts';
+import type { LoadedFiles } from '../scenario/load-files.ts';
 import { loadScenarios } from '../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { StepResult } from '../scenario/result.ts';
@@ -85,10 +83,7 @@ export async function playAll<const P extends readonly PluginDefinition[] = read
   return runs;
 }
 
-interface Loaded {
-  readonly scenarios: readonly ScenarioModel[];
-  readonly sources: ReadonlyMap<string, string>;
-  readonly registries: ReadonlyMap<unknown, Registry>;
+interface Loaded extends Pick<LoadedFiles, 'scenarios' | 'sources' | 'registries'> {
   readonly plugins: PluginSource;
 }
 
@@ -96,14 +91,8 @@ async function load(
   source: ScenarioSource,
   options: PlayOptions<readonly PluginDefinition[]>,
 ): Promise<Loaded> {
-  const {
-    plugins: pluginObjects = [],
-    executor = 'inline',
-    folder = process.cwd(),
-    cluster,
-  } = options;
   checkOptions(options, OPTIONS);
-  const { timeoutMs = 1 } = options;
+  const { plugins: pluginObjects = [], executor, folder = process.cwd(), timeoutMs = 1 } = options;
   if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) {
     throw new RangeError(`\`${timeoutMs}\` is not a valid timeoutMs; use a number above 0`);
   }
@@ -113,8 +102,7 @@ async function load(
       `${why}; add the plugins to the cluster file, or use the executor \`inline\``,
     );
   }
-  const read = (path: string) => readFileSync(resolve(folder, path), 'utf8');
-  const { name, text } = await readSource(source, cluster, read);
+  const { name, text } = await readSource(source, options.cluster, folder);
   const plugins = pluginObjects.length > 0 ? pluginSourceFor(pluginObjects) : IMPORT_SOURCE;
   const texts = text === undefined ? undefined : new Map([[name, text]]);
   const { scenarios, problems, sources, registries, clusters } = await loadScenarios([name], {
@@ -165,9 +153,9 @@ async function runOne<P extends readonly PluginDefinition[]>(
   const { result, trace } = await running;
   await prepareWidths(JSON.stringify(result), ...sources.values());
   const events = registries.get(scenario.cluster)?.events.keys() ?? [];
-  const { failure } = result;
+  const failure = result.failure && { ...result.failure, replay: `play(…, { seed: ${seed} })` };
   return new PlayedRun<P>({
-    result: failure ? { ...result, failure: { ...failure, replay: replayCall(seed) } } : result,
+    result: { ...result, failure },
     trace: toTraceEvents(trace, scenario),
     kinds: [...events],
     readFile: (file) => sources.get(file),
@@ -184,10 +172,7 @@ async function runWithTimeout(
   const abort = new AbortController();
   // Every host thread adds a listener to the signal.
   setMaxListeners(0, abort.signal);
-  const deadline = new Deadline(timeoutMs, {
-    requestStop: () => {},
-    terminate: () => abort.abort(),
-  });
+  const deadline = new Deadline(timeoutMs, () => abort.abort());
   try {
     const { result, trace } = await runScenario(scenario, {
       ...options,
@@ -207,10 +192,6 @@ async function runWithTimeout(
   } finally {
     deadline.stop();
   }
-}
-
-function replayCall(seed: number): string {
-  return `play(…, { seed: ${seed} })`;
 }
 
 /** Converts trace records to events with the names of hosts and programs. */

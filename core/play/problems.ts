@@ -2,7 +2,7 @@
 
 import type { Problem } from '../plugin/source.ts';
 import { formatProblems } from '../report/problems.ts';
-import { styleFor } from '../report/style.ts';
+import { plainFormat } from '../report/style.ts';
 import { prepareWidths } from '../report/width.ts';
 
 /** The scenario, its cluster or a plugin is invalid. Nothing was run. */
@@ -22,11 +22,10 @@ export async function invalidScenarioError(
   sources: ReadonlyMap<string, string>,
 ): Promise<WrongScenario> {
   await prepareWidths(...sources.values());
-  const lines = formatProblems(problems, {
-    style: styleFor(false),
-    columns: undefined,
-    readFile: (file) => sources.get(file),
-  });
+  const lines = formatProblems(
+    problems,
+    plainFormat((file) => sources.get(file)),
+  );
   const message = `the scenario is not valid\n\n${lines.join('\n').trimEnd()}\n`;
   return new WrongScenario(message, problems);
 }

@@ -90,8 +90,8 @@ export class PlayedRun<P extends readonly PluginDefinition[] = readonly []> {
   events<K extends keyof EventsOf<P> & string>(kind: K): readonly PlayedEvent<EventsOf<P>[K]>[];
   events(kind: `${string}/${string}`): readonly PlayedEvent[];
   events(kind: string): readonly PlayedEvent[] {
-    const kinds = this.#kindsOf(kind);
-    return this.trace.filter((event) => kinds.includes(event.kind));
+    const fullName = this.#fullName(kind);
+    return this.trace.filter((event) => event.kind === fullName);
   }
 
   /** The report as users see it: session, failure, notes and facts. */
@@ -154,10 +154,11 @@ export class PlayedRun<P extends readonly PluginDefinition[] = readonly []> {
     return error;
   }
 
-  #kindsOf(kind: string): string[] {
+  #fullName(kind: string): string {
     const { kinds } = this.#data;
-    const found = kinds.filter((candidate) => candidate === kind || candidate.endsWith(`/${kind}`));
-    if (found.length === 1 || found.includes(kind)) return found.includes(kind) ? [kind] : found;
+    if (kinds.includes(kind)) return kind;
+    const found = kinds.filter((candidate) => candidate.endsWith(`/${kind}`));
+    if (found.length === 1) return found[0]!;
     if (found.length > 1)
       throw new RangeError(`the event \`${kind}\` is ambiguous; use ${formatList(found, 'or')}`);
     const bare = kinds.map((full) => full.slice(full.indexOf('/') + 1));

@@ -8,13 +8,12 @@
  * ```
  */
 
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { loadServed } from '../interactive/load-served.ts';
 import type { ForwardingOptions } from '../serve/forwarding.ts';
-import { openServedRun, waitUntilReady } from '../serve/open-served-run.ts';
-import { type PortOptions, planPorts } from '../serve/ports.ts';
+import { planPorts } from '../serve/ports.ts';
+import { ServedRun } from '../serve/served-run.ts';
 import type { UserStores } from '../serve/tls/served-tls.ts';
 import { checkOptions, type SharedOptions, stringifyParams } from './options.ts';
 import { invalidScenarioError, WrongScenario } from './problems.ts';
@@ -64,32 +63,29 @@ export async function serve(
   options: ServeOptions = {},
 ): Promise<ServedCluster> {
   checkOptions(options, OPTIONS);
-  const { folder = process.cwd(), timeline, start, seed, params = {}, record } = options;
-  const read = (from: ScenarioSource) =>
-    readSource(from, undefined, (path) => readFileSync(resolve(folder, path), 'utf8'));
-  const timelineFile = timeline === undefined ? undefined : await read(timeline);
-  const file = await read(source);
-  if (timelineFile?.name === INLINE_NAME && file.name === INLINE_NAME) {
+  const { folder = process.cwd(), start, seed, record } = options;
+  const timeline =
+    options.timeline === undefined
+      ? undefined
+      : await readSource(options.timeline, undefined, folder);
+  const file = await readSource(source, undefined, folder);
+  if (timeline?.name === INLINE_NAME && file.name === INLINE_NAME) {
     throw new WrongScenario(
       'cluster and timeline cannot both be strings; use a file for one of them',
     );
   }
-  const choices = {
-    timeline: timelineFile,
-    start,
-    seed,
-    params: stringifyParams(params),
-    cwd: folder,
-  };
-  const loaded = await loadServed(file, choices);
+  const params = stringifyParams(options.params);
+  const loaded = await loadServed(file, { timeline, start, seed, params, cwd: folder });
   if ('problems' in loaded) throw await invalidScenarioError(loaded.problems, loaded.sources);
   const { scenario, registry, sources } = loaded;
   const { cluster } = scenario;
   const inFolder = (path: string | undefined) => path && resolve(folder, path);
   const [keyStore, trustStore] = [options.keyStore, options.trustStore].map(inFolder);
-  const portOptions = { ...options, ...toPortOptions(options.ports), keyStore, trustStore };
+  const chosen =
+    typeof options.ports === 'number' ? { first: options.ports } : { byHost: options.ports };
+  const portOptions = { ...options, ...chosen, keyStore, trustStore };
   const ports = planPorts(cluster, registry, portOptions);
-  const served = openServedRun({
+  const served = new ServedRun({
     scenario,
     seed: loaded.seed,
     executor: options.executor ?? 'inline',
@@ -98,13 +94,8 @@ export async function serve(
     onStep: () => {},
   });
   const parts = { served, cluster, registry, sources, seed: loaded.seed };
-  const endpoints = await waitUntilReady(served);
+  const endpoints = await served.waitUntilReady();
   if (endpoints) return new ServedCluster({ ...parts, endpoints });
   await new ServedCluster({ ...parts, endpoints: { clients: [], secure: [], doors: [] } }).close();
   throw new QuorateError('serve/ended', { why: 'it ended before clients could connect' });
-}
-
-function toPortOptions(ports: ServeOptions['ports']): PortOptions {
-  if (typeof ports === 'number') return { first: ports, byHost: {} };
-  return { first: undefined, byHost: ports ?? {} };
 }

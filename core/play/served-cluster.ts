@@ -1,28 +1,32 @@
 /** A cluster that is served to a test: its addresses, and operations on it. */
 
 import { QuorateError } from '../errors/quorate-error.ts';
-import type { Registry } from '../plugin/registry.ts';
 import type { RoleServing } from '../plugin/role.ts';
 import { drawFailure } from '../report/failure.ts';
-import { styleFor } from '../report/style.ts';
+import { plainFormat } from '../report/style.ts';
 import type { TraceLine } from '../report/trace-lines.ts';
 import { prepareWidths } from '../report/width.ts';
 import { readStandaloneStep } from '../scenario/check/standalone-step.ts';
 import { syntheticSpan, toSourceNode } from '../scenario/load/plain.ts';
-import type { ClusterModel } from '../scenario/model.ts';
 import type { CommandResult } from '../scenario/result.ts';
 import type { HostState } from '../scenario/run/live/interactive-client.ts';
+import type { StepAnswer } from '../scenario/run/live/serving.ts';
 import {
   messageWithHint,
   readSentStep,
   SENT_FILE_NAME,
   WrongStep,
 } from '../serve/control/step-request.ts';
-import { type Endpoints, urlsByDaemon, type WebUrls } from '../serve/endpoints.ts';
+import {
+  addressesByHost,
+  connectString,
+  type Endpoints,
+  urlsByDaemon,
+  type WebUrls,
+} from '../serve/endpoints.ts';
 import { addressesByHostPort } from '../serve/forwarding.ts';
 import { servingDeclaration } from '../serve/ports.ts';
-import type { ServedRun, StepAnswer } from '../serve/served-run.ts';
-import { StepQueue } from '../serve/step-queue.ts';
+import { StepQueue, type StepTarget } from '../serve/step-queue.ts';
 import { UnexpectedResult } from './run.ts';
 import { formatSessionId } from './session-id.ts';
 
@@ -32,11 +36,8 @@ export type PlainStep = Readonly<Record<string, unknown>>;
 /** Hosts as in a scenario: `m1`, `leader of zookeeper`, `rest`, or several. */
 export type Hosts = string | readonly string[];
 
-export interface ServedClusterOptions {
-  readonly served: ServedRun;
+export interface ServedClusterOptions extends StepTarget {
   readonly endpoints: Endpoints;
-  readonly cluster: ClusterModel;
-  readonly registry: Registry;
   readonly sources: ReadonlyMap<string, string>;
   readonly seed: number;
 }
@@ -89,23 +90,22 @@ export class ServedCluster implements AsyncDisposable {
   readonly seed: number;
   readonly #parts: ServedClusterOptions;
   readonly #intake: StepQueue;
-  /** Names of active faults, by the call that started them. */
-  readonly #activeFaults = new Map<string, readonly string[]>();
+  /** The name of an active fault -> the call that started it, such as `pause m1`. */
+  readonly #activeFaults = new Map<string, string>();
   #faultCount = 0;
   #closed: Promise<void> | undefined;
 
   constructor(parts: ServedClusterOptions) {
-    const { seed } = parts;
     const { clients, doors, secure } = parts.endpoints;
     this.#parts = parts;
     this.#intake = new StepQueue(parts);
-    this.seed = seed;
-    this.connectString = clients.map(({ address }) => address).join(',');
-    this.secureConnectString = secure.map(({ address }) => address).join(',');
+    this.seed = parts.seed;
+    this.connectString = connectString(clients);
+    this.secureConnectString = connectString(secure);
     this.certificates = parts.served.certificates ?? {};
     this.forwarded = addressesByHostPort(doors);
     this.doors = this.forwarded;
-    this.hosts = Object.fromEntries(clients.map(({ host, address }) => [host, address]));
+    this.hosts = addressesByHost(clients);
   }
 
   /**
@@ -118,16 +118,16 @@ export class ServedCluster implements AsyncDisposable {
 
   /** Starts the served role on these hosts, as with `zkServer.sh start`. @throws StepFailed */
   async start(hosts: Hosts): Promise<readonly string[]> {
-    return (await this.#runOnHosts(hosts, this.#serving.start)).map(({ host }) => host);
+    return this.#runOnHosts(hosts, this.#serving.start);
   }
 
   /** Stops the served role on these hosts, as with `zkServer.sh stop`. @throws StepFailed */
   async stop(hosts: Hosts): Promise<readonly string[]> {
-    return (await this.#runOnHosts(hosts, this.#serving.stop)).map(({ host }) => host);
+    return this.#runOnHosts(hosts, this.#serving.stop);
   }
 
   /** Suspends processes (SIGSTOP). For `what`, see {@link kill}. @throws StepFailed */
-  pause(what: string): Promise<LastingFault> {
+  async pause(what: string): Promise<LastingFault> {
     return this.#inject(`pause ${what}`, { fault: 'pause', ...this.#process(what) });
   }
 
@@ -151,10 +151,7 @@ export class ServedCluster implements AsyncDisposable {
 
   /** Cuts the network between two groups: `partition('leader of zookeeper', 'rest')`. */
   partition(a: Hosts, b: Hosts): Promise<LastingFault> {
-    return this.#inject(`partition ${a} from ${b}`, {
-      fault: 'partition',
-      between: [a, b],
-    });
+    return this.#inject(`partition ${a} from ${b}`, { fault: 'partition', between: [a, b] });
   }
 
   /**
@@ -200,13 +197,13 @@ export class ServedCluster implements AsyncDisposable {
   /** Returns the processes of each host and their states. */
   async state(): Promise<readonly HostState[]> {
     this.#checkOpen();
-    return this.#parts.served.hosts();
+    return this.#parts.served.query('hosts');
   }
 
   /** Returns the events from index `from` on, in the format of `--trace`. */
   async trace(from = 0): Promise<readonly TraceLine[]> {
     this.#checkOpen();
-    const { lines } = await this.#parts.served.trace(from);
+    const { lines } = await this.#parts.served.query('trace', from);
     return lines.map((line) => JSON.parse(line));
   }
 
@@ -227,12 +224,12 @@ export class ServedCluster implements AsyncDisposable {
     const { served, sources } = this.#parts;
     await served.stop();
     const result = await served.ended;
-    const { failure } = result;
-    if (!failure) return;
+    if (!result.failure) return;
     await prepareWidths(JSON.stringify(result), ...sources.values());
-    const options = { style: styleFor(false), columns: undefined };
-    const readFile = (file: string) => sources.get(file);
-    const lines = drawFailure(result, { ...options, readFile });
+    const lines = drawFailure(
+      result,
+      plainFormat((file) => sources.get(file)),
+    );
     throw new UnexpectedResult(`\n${lines.join('\n')}\n`, result);
   }
 
@@ -245,41 +242,33 @@ export class ServedCluster implements AsyncDisposable {
 
   /** A host name selects the served process of that host. */
   #process(what: string): PlainStep {
-    return this.#isHost(what) ? { process: this.#serving.process, host: what } : { process: what };
+    const isHost = this.#parts.cluster.hosts.some(({ name }) => name === what);
+    return isHost ? { process: this.#serving.process, host: what } : { process: what };
   }
 
-  #isHost(name: string): boolean {
-    return this.#parts.cluster.hosts.some((host) => host.name === name);
-  }
-
-  async #runOnHosts(hosts: Hosts, command: string): Promise<readonly CommandEnd[]> {
+  /** Returns the hosts that the command ran on. */
+  async #runOnHosts(hosts: Hosts, command: string): Promise<readonly string[]> {
     const { step } = await this.step({ host: hosts, run: command });
-    return step!.commands.map(toCommandEnd);
+    return step!.commands.map(({ host }) => host);
   }
 
-  /** Starts a lasting fault, and registers it under the key `asked` for `#heal`. */
-  async #inject(asked: string, step: PlainStep): Promise<LastingFault> {
+  async #inject(call: string, step: PlainStep): Promise<LastingFault> {
     const name = `served-${++this.#faultCount}`;
     const { hosts } = await this.step({ ...step, as: name });
-    this.#activeFaults.set(asked, [...this.#namesOf(asked), name]);
-    return { hosts, heal: () => this.#end(asked, name) };
+    this.#activeFaults.set(name, call);
+    return { hosts, heal: () => this.#end(name) };
   }
 
-  async #end(asked: string, name: string): Promise<void> {
-    const others = this.#namesOf(asked).filter((candidate) => candidate !== name);
-    this.#activeFaults.set(asked, others);
+  async #end(name: string): Promise<void> {
+    this.#activeFaults.delete(name);
     await this.step({ heal: name });
   }
 
-  /** Ends all faults with this key. There may be several, e.g. after pausing two successive leaders. */
-  async #heal(asked: string): Promise<void> {
-    const names = this.#namesOf(asked);
-    if (names.length === 0) throw new QuorateError('serve/not-lasting', { asked });
-    for (const name of names) await this.#end(asked, name);
-  }
-
-  #namesOf(asked: string): readonly string[] {
-    return this.#activeFaults.get(asked) ?? [];
+  /** Ends all faults that this call started. There may be several, e.g. after pausing two successive leaders. */
+  async #heal(call: string): Promise<void> {
+    const faults = [...this.#activeFaults].filter(([, startedBy]) => startedBy === call);
+    if (faults.length === 0) throw new QuorateError('serve/not-lasting', { asked: call });
+    for (const [name] of faults) await this.#end(name);
   }
 
   #checkOpen(): void {

@@ -1,53 +1,42 @@
 /** The source of a scenario in a test: a file, YAML text, or a JavaScript object. */
 
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { NamedFile } from '../interactive/load-served.ts';
 import { WrongScenario } from './problems.ts';
 
 /** A path, a URL, YAML text of several lines, or its content as an object. */
 export type ScenarioSource = string | URL | Readonly<Record<string, unknown>>;
 
-/** Input for the loader: a file name, and the text if it should not be read from that file. */
-export interface NamedText {
-  readonly name: string;
-  readonly text: string | undefined;
-}
-
 /** The file name in reports for a scenario without a file. */
 export const INLINE_NAME = 'inline.yaml';
 
-/** Reads a scenario source. If `cluster` is given, it overrides the scenario's `cluster:` key. */
+/** Reads a scenario source. `cluster`, if given, overrides its `cluster:` key. Paths are relative to `folder`. */
 export async function readSource(
   source: ScenarioSource,
   cluster: unknown,
-  readFile: (path: string) => string,
-): Promise<NamedText> {
-  if (source instanceof URL)
-    return withCluster(fileURLToPath(source), undefined, cluster, readFile);
+  folder: string,
+): Promise<NamedFile> {
+  if (source instanceof URL) return withCluster({ name: fileURLToPath(source) }, cluster, folder);
   if (typeof source === 'string') {
-    const isText = source.includes('\n');
-    return isText
-      ? withCluster(INLINE_NAME, dedented(source), cluster, readFile)
-      : withCluster(source, undefined, cluster, readFile);
+    const file = source.includes('\n')
+      ? { name: INLINE_NAME, text: dedented(source) }
+      : { name: source };
+    return withCluster(file, cluster, folder);
   }
   const { stringify } = await import('yaml');
   const whole = cluster === undefined ? source : { ...source, cluster };
   rejectUnsafeIntegers(whole, '');
-  return {
-    name: INLINE_NAME,
-    text: stringify(whole, { lineWidth: 0, aliasDuplicateObjects: false }),
-  };
+  const text = stringify(whole, { lineWidth: 0, aliasDuplicateObjects: false });
+  return { name: INLINE_NAME, text };
 }
 
 /** Appends the cluster after the scenario, so that line numbers do not change. */
-function withCluster(
-  name: string,
-  text: string | undefined,
-  cluster: unknown,
-  readFile: (path: string) => string,
-): NamedText {
+function withCluster({ name, text }: NamedFile, cluster: unknown, folder: string): NamedFile {
   if (cluster === undefined) return { name, text };
   rejectUnsafeIntegers(cluster, 'cluster');
-  const own = (text ?? readFile(name)).replace(/\n*$/, '\n');
+  const own = (text ?? readFileSync(resolve(folder, name), 'utf8')).replace(/\n*$/, '\n');
   return { name, text: `${own}cluster: ${JSON.stringify(cluster)}\n` };
 }
 

@@ -11,20 +11,13 @@ const GRACE_MS = 1_000;
 /** About 24 days. Node fires any longer timer immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
-export interface DeadlineHandlers {
-  /** Asks the run to stop. */
-  readonly requestStop: () => void;
-  /** Terminates the thread of the run. */
-  readonly terminate: () => void;
-}
-
 export class Deadline {
   /** Set when the timeout has expired. */
   error: QuorateError | undefined;
   private readonly timers: NodeJS.Timeout[] = [];
 
   /** `timeoutMs`: `undefined` means no limit. */
-  constructor(timeoutMs: number | undefined, { requestStop, terminate }: DeadlineHandlers) {
+  constructor(timeoutMs: number | undefined, terminate: () => void, requestStop = () => {}) {
     if (timeoutMs === undefined || timeoutMs + GRACE_MS > MAX_TIMER_MS) return;
     const onTimeout = () => {
       this.error = new QuorateError('executor/timed-out', { limit: humanDuration(timeoutMs) });

@@ -11,7 +11,7 @@ export interface TaskHooks {
 export class RunningTask<T> {
   readonly report: Promise<T>;
   private readonly bufferedSteps: StepResult[] = [];
-  private readonly controller = new AbortController();
+  readonly controller = new AbortController();
   private listener: ((step: StepResult) => void) | undefined;
 
   constructor(begin: (hooks: TaskHooks) => Promise<T>) {
@@ -26,10 +26,6 @@ export class RunningTask<T> {
   follow(listener: (step: StepResult) => void): void {
     for (const step of this.bufferedSteps.splice(0)) listener(step);
     this.listener = listener;
-  }
-
-  stop(): void {
-    this.controller.abort();
   }
 }
 
@@ -92,6 +88,6 @@ export class OrderedScheduler<T> {
 
   private endAfter(index: number): void {
     this.end = Math.min(this.end, index + 1);
-    for (const [at, task] of this.tasks) if (at >= this.end) task.stop();
+    for (const [at, task] of this.tasks) if (at >= this.end) task.controller.abort();
   }
 }

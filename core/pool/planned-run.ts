@@ -40,10 +40,7 @@ export function scenarioRef({ scenario, seed, index = 0 }: PlannedRun): Scenario
 export function replayArguments(run: PlannedRun, line = run.cut?.line): string[] {
   const { scenario, seed, nameFlag, flags, recording } = run;
   if (recording) return ['run', '--replay', recording.file];
-  const params = Object.entries(scenario.params).flatMap(([key, value]) => [
-    '--param',
-    `${key}=${value}`,
-  ]);
+  const params = Object.entries(scenario.params).flatMap((pair) => ['--param', pair.join('=')]);
   const target = line === undefined ? scenario.file : `${scenario.file}:${line}`;
   const name = nameFlag === undefined ? [] : ['-t', nameFlag];
   return ['run', target, '--seed', String(seed), ...name, ...params, ...flags];
@@ -51,12 +48,10 @@ export function replayArguments(run: PlannedRun, line = run.cut?.line): string[]
 
 /** Returns the command that reproduces a failure. If a timeline step failed, the command stops at that line. */
 export function replayCommand(run: PlannedRun, failedAt: { file: string; line: number }): string {
-  const { file, timelineLines } = run.scenario;
-  const inside =
-    failedAt.file === file &&
-    failedAt.line >= timelineLines.first &&
-    failedAt.line <= timelineLines.last;
-  const words = inside ? replayArguments(run, failedAt.line) : replayArguments(run);
+  const { first, last } = run.scenario.timelineLines;
+  const { file, line } = failedAt;
+  const inside = file === run.scenario.file && line >= first && line <= last;
+  const words = inside ? replayArguments(run, line) : replayArguments(run);
   return ['npx', 'quorate', ...words].map(quoted).join(' ');
 }
 

@@ -5,29 +5,22 @@ import { Piscina } from 'piscina';
 import { fromPlainError } from '../errors/plain-error.ts';
 import type { QuorateError } from '../errors/quorate-error.ts';
 import { compiledModule } from '../executor/compiled.ts';
-import { ProgressBoard } from '../executor/watch.ts';
-import { Watchdog } from '../executor/watchdog.ts';
 import { appendTarget, failOutput } from '../output/outputs.ts';
 import { IMPORT_SOURCE, type PluginSource } from '../plugin/loader.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/reserved.ts';
-import { abortedResult, didNotReturnError, threadDiedError } from '../scenario/aborted-run.ts';
+import { abortedResult, threadDiedError } from '../scenario/aborted-run.ts';
 import type { RunChart } from '../scenario/chart.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
 import type { RunCoverage } from '../scenario/run/coverage.ts';
-import type { InteractiveClient, PauseState } from '../scenario/run/live/interactive-client.ts';
+import type { InteractiveClient } from '../scenario/run/live/interactive-client.ts';
 import { Deadline } from './deadline.ts';
 import type { PlainRunOptions, RunMessage, RunTask, WarmUp, WorkerResult } from './run-worker.ts';
+import { Watchdog } from './watchdog.ts';
 
-export interface RunPoolOptions {
-  /** Maximum real time of one wake-up of a process, in seconds. */
-  readonly watchdogSeconds: number;
-  /** Heap limit of a thread. */
-  readonly memoryMb: number;
-  readonly threads: number;
-  /** The executor of most runs. It selects the bytecode cache that the threads load. */
-  readonly executor?: 'threads' | 'inline' | 'real' | undefined;
-}
+const DEFAULT_WATCHDOG_SECONDS = 10;
+/** From 2,048 MB on, V8 places its built-ins near the compiled code, which makes calls cheaper. */
+const DEFAULT_MEMORY_MB = 2_048;
 
 export interface RunRequest {
   readonly scenario: ScenarioModel;
@@ -59,27 +52,34 @@ export class RunPool {
   private readonly stopFlags = new Set<Int32Array>();
   private stopped = false;
 
-  constructor(private readonly options: RunPoolOptions) {
+  /**
+   * The threads start at once, and load their code while the caller reads files.
+   * @param threads the number of concurrent runs
+   * @param executor the executor of most runs. It selects the bytecode cache that the threads load
+   */
+  constructor(
+    private readonly threads: number,
+    executor?: 'threads' | 'inline' | 'real',
+  ) {
+    const memoryMb = numberFromEnv('QUORATE_MEMORY_MB', DEFAULT_MEMORY_MB);
     this.pool = new Piscina({
       filename: compiledModule('core/pool/run-worker.cjs'),
       minThreads: 0,
-      maxThreads: options.threads,
+      maxThreads: threads,
       idleTimeout: Number.POSITIVE_INFINITY,
       concurrentTasksPerWorker: 1,
       atomics: 'disabled',
       execArgv: [],
-      argv: options.executor === undefined ? [] : [options.executor],
-      resourceLimits: { maxOldGenerationSizeMb: options.memoryMb },
+      argv: executor === undefined ? [] : [executor],
+      resourceLimits: { maxOldGenerationSizeMb: memoryMb },
     });
     // Ignore pool errors: each run reports the failure of its own thread.
     this.pool.on('error', () => {});
+    this.warmUp([]);
   }
 
-  /** Starts the threads and loads their code while the caller reads files. */
-  warmUp(plugins: readonly string[] = []): void {
-    for (let thread = 0; thread < this.options.threads; thread++) {
-      this.pool.run({ plugins }).catch(() => {});
-    }
+  private warmUp(plugins: readonly string[]): void {
+    for (let at = 0; at < this.threads; at++) this.pool.run({ plugins }).catch(() => {});
   }
 
   /** A plugin source that also preloads each built-in plugin in the worker threads. */
@@ -103,24 +103,37 @@ export class RunPool {
   /** Runs a scenario. A bug in Quorate or a plugin yields a failed result instead of an exception. */
   async run(request: RunRequest): Promise<RunOutput> {
     const startedAt = performance.now();
-    const { scenario } = request;
-    const board = ProgressBoard.forLanes(scenario.cluster.hosts.length + 1);
-    const abort = new AbortController();
-    const progress: Progress = { steps: [], reached: new SharedArrayBuffer(8) };
-    let stuck: QuorateError | undefined;
-    const watchdog = new Watchdog(board, this.options.watchdogSeconds, (position) => {
-      stuck = didNotReturnError(scenario, position, this.options.watchdogSeconds);
-      abort.abort();
-    });
+    const { scenario, options, visitor } = request;
+    const steps: StepResult[] = [];
+    const reached = new SharedArrayBuffer(8);
+    const watchdog = new Watchdog(
+      scenario,
+      numberFromEnv('QUORATE_WATCHDOG_SECONDS', DEFAULT_WATCHDOG_SECONDS),
+    );
+    const { board, abort } = watchdog;
     const flag = this.createStopFlag(request);
-    const deadline = new Deadline(request.timeoutMs, {
-      requestStop: () => Atomics.store(flag, 0, 1),
-      terminate: () => abort.abort(),
+    const deadline = new Deadline(
+      request.timeoutMs,
+      () => abort.abort(),
+      () => Atomics.store(flag, 0, 1),
+    );
+    const { port1, port2 } = new MessageChannel();
+    port1.on('message', (message: RunMessage) => {
+      if (message.kind === 'step') steps.push(message.step);
+      forward(message, request, port1);
     });
-    watchdog.start();
     let error: QuorateError;
     try {
-      const answer = await this.start(request, board, { abort: abort.signal, flag }, progress);
+      const task: RunTask = {
+        scenario,
+        options: { ...options, watch: board.shared },
+        port: port2,
+        interrupt: flag.buffer as SharedArrayBuffer,
+        reached,
+        traceFile: request.traceFile && appendTarget(request.traceFile),
+        stops: visitor?.stops,
+      };
+      const answer = (await this.pool.run(task, { transferList: [port2], signal: abort.signal }))!;
       if ('result' in answer) {
         const { result, lines, chart, reach, traceLost } = answer;
         if (traceLost !== undefined) failOutput(request.traceFile!, traceLost);
@@ -128,55 +141,22 @@ export class RunPool {
       }
       error = fromPlainError(answer.error);
     } catch (reason) {
-      error = stuck ?? deadline.error ?? threadDiedError(scenario, board, reason);
+      error = watchdog.error ?? deadline.error ?? threadDiedError(scenario, board, reason);
     } finally {
+      port1.close();
       watchdog.stop();
       deadline.stop();
       this.stopFlags.delete(flag);
     }
     const wallTimeMs = performance.now() - startedAt;
-    const { steps, reached } = progress;
-    const timeMs = steps.reduce(
-      (ms, { endMs }) => Math.max(ms, endMs),
-      new Float64Array(reached)[0]!,
-    );
-    const options = request.options;
-    return {
-      result: abortedResult({ scenario, options, error, steps, timeMs, wallTimeMs }),
-      lines: [],
-    };
+    const reachedMs = new Float64Array(reached)[0]!;
+    const timeMs = steps.reduce((ms, { endMs }) => Math.max(ms, endMs), reachedMs);
+    const result = abortedResult({ scenario, options, error, steps, timeMs, wallTimeMs });
+    return { result, lines: [] };
   }
 
   async close(): Promise<void> {
     await this.pool.destroy();
-  }
-
-  private async start(
-    request: RunRequest,
-    board: ProgressBoard,
-    { abort, flag }: { readonly abort: AbortSignal; readonly flag: Int32Array },
-    progress: Progress,
-  ): Promise<WorkerResult> {
-    const { port1, port2 } = new MessageChannel();
-    port1.on('message', (message: RunMessage) => {
-      if (message.kind === 'news') request.visitor?.notify(message.news);
-      else if (message.kind === 'ask') forwardToVisitor(port1, request.visitor!, message.place);
-      else recordProgress(message, request, progress);
-    });
-    const task: RunTask = {
-      scenario: request.scenario,
-      options: { ...request.options, watch: board.shared },
-      port: port2,
-      interrupt: flag.buffer as SharedArrayBuffer,
-      reached: progress.reached,
-      traceFile: request.traceFile && appendTarget(request.traceFile),
-      stops: request.visitor?.stops,
-    };
-    try {
-      return (await this.pool.run(task, { transferList: [port2], signal: abort }))!;
-    } finally {
-      port1.close();
-    }
   }
 
   private createStopFlag({ signal }: RunRequest): Int32Array {
@@ -189,23 +169,16 @@ export class RunPool {
   }
 }
 
-interface Progress {
-  readonly steps: StepResult[];
-  readonly reached: SharedArrayBuffer;
+/** Passes a message to its listener. A paused run waits for the reply to `ask`, and virtual time stops meanwhile. */
+function forward(message: RunMessage, request: RunRequest, port: MessagePort): void {
+  if (message.kind === 'step') request.onStep?.(message.step);
+  else if (message.kind === 'progress') request.onProgress?.(message.timeMs, message.title);
+  else if (message.kind === 'event') request.visitor?.notify(message.event);
+  else void request.visitor!.ask(message.place).then((reply) => port.postMessage(reply));
 }
 
-/** Passes a paused run's state to the interactive client and posts its reply. Virtual time stops meanwhile. */
-function forwardToVisitor(port: MessagePort, visitor: InteractiveClient, place: PauseState): void {
-  void visitor.ask(place).then((reply) => port.postMessage(reply));
-}
-
-function recordProgress(
-  message: Extract<RunMessage, { kind: 'step' | 'progress' }>,
-  request: RunRequest,
-  progress: Progress,
-): void {
-  if (message.kind === 'step') {
-    progress.steps.push(message.step);
-    request.onStep?.(message.step);
-  } else request.onProgress?.(message.timeMs, message.title);
+/** Reads a number from the environment; for tests and unusual machines. */
+function numberFromEnv(name: string, fallback: number): number {
+  const value = Number(process.env[name]);
+  return Number.isFinite(value) && value > 0 ? value : fallback;
 }

@@ -46,7 +46,7 @@ export type RunMessage =
   | { readonly kind: 'step'; readonly step: StepResult }
   | { readonly kind: 'progress'; readonly timeMs: number; readonly title: string }
   | { readonly kind: 'ask'; readonly place: PauseState }
-  | { readonly kind: 'news'; readonly news: InteractiveEvent };
+  | { readonly kind: 'event'; readonly event: InteractiveEvent };
 
 /** The end of a run. Errors are plain data, since they cross a thread boundary. */
 export type WorkerResult =
@@ -80,7 +80,7 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<WorkerR
   try {
     const { result, trace, chart, reach } = await (await loadRunner(task.options))(scenario, {
       ...task.options,
-      visitor: task.stops && remoteVisitor(port, task.stops),
+      visitor: task.stops && remoteClient(port, task.stops),
       fenced: true,
       interrupted: () => Atomics.load(flag, 0) !== 0,
       onStep: (step) => post({ kind: 'step', step }),
@@ -123,7 +123,7 @@ async function loadRunner({ real }: PlainRunOptions): Promise<typeof runScenario
   return (scenario, options) => runReal(scenario, options, real);
 }
 
-function remoteVisitor(port: MessagePort, stops: Breakpoints): InteractiveClient {
+function remoteClient(port: MessagePort, stops: Breakpoints): InteractiveClient {
   const post = (message: RunMessage) => port.postMessage(message);
   return {
     stops,
@@ -132,7 +132,7 @@ function remoteVisitor(port: MessagePort, stops: Breakpoints): InteractiveClient
         port.once('message', (request: InteractiveRequest) => resolve(request));
         post({ kind: 'ask', place });
       }),
-    notify: (news) => post({ kind: 'news', news }),
+    notify: (event) => post({ kind: 'event', event }),
   };
 }
 

@@ -11,7 +11,7 @@ import type { Failure } from '../scenario/result.ts';
 
 export class SweepChecker {
   /** The runs of the current scenario so far. */
-  private runs: ScenarioReport[] = [];
+  private readonly runs: ScenarioReport[] = [];
 
   /** `seeds` is empty if the runs are independent instead of a sweep. */
   constructor(private readonly seeds: readonly number[]) {}
@@ -21,11 +21,10 @@ export class SweepChecker {
     if (this.seeds.length < 2) return report;
     this.runs.push(report);
     if (!isLastSeed) return report;
-    const { runs: plays } = this;
-    this.runs = [];
+    const runs = this.runs.splice(0);
     if (!report.passed || report.skipped !== undefined) return report;
-    const failure = this.neverSeen(plays, report) ?? violatedLimit(plays, report);
-    return failure ? { ...report, passed: false, failure, failureOfSeeds: plays.length } : report;
+    const failure = this.neverSeen(runs, report) ?? violatedLimit(runs, report);
+    return failure ? { ...report, passed: false, failure, failureOfSeeds: runs.length } : report;
   }
 
   private neverSeen(runs: readonly ScenarioReport[], last: ScenarioReport): Failure | undefined {

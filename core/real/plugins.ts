@@ -33,13 +33,8 @@ export async function loadRealPlugins(
     const side = ((await import(/* @vite-ignore */ url)) as { default: RealDefinition }).default;
     const namesIn = (name: string) =>
       existsSync(join(folder, name)) ? readdirSync(join(folder, name)) : [];
-    sides.push({
-      ...side,
-      plugin,
-      folder,
-      launchers: namesIn('bin'),
-      workloads: namesIn('workloads'),
-    });
+    const [launchers, workloads] = [namesIn('bin'), namesIn('workloads')];
+    sides.push({ ...side, plugin, folder, launchers, workloads });
   }
   return sides;
 }

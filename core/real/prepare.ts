@@ -1,5 +1,6 @@
 /** Prepares real runs: finds unsupported steps, and installs the software. */
 
+import { groupBy } from '../plugin/group-by.ts';
 import { IMPORT_SOURCE } from '../plugin/loader.ts';
 import type { Versions } from '../plugin/releases.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
@@ -15,7 +16,7 @@ export interface PrepareOptions {
   readonly slackMs: number | undefined;
   /** From `--software`, which can also name products that only real runs have. */
   readonly software: Versions;
-  readonly tell: (text: string) => void;
+  readonly onProgress: (text: string) => void;
 }
 
 export async function findUnsupported(scenario: ScenarioModel): Promise<UnsupportedFeature[]> {
@@ -29,16 +30,14 @@ export async function prepareRealRuns(
   options: PrepareOptions,
 ): Promise<RealOptions> {
   const installations: Record<string, Installation> = {};
-  for (const key of new Set(scenarios.map(installationKey))) {
-    const group = scenarios.filter((scenario) => installationKey(scenario) === key);
-    installations[key] = await installFor(group, options);
-  }
+  for (const group of groupBy(scenarios, installationKey))
+    installations[installationKey(group[0]!)] = await installFor(group, options);
   return { installations, slackMs: options.slackMs ?? DEFAULT_SLACK_MS };
 }
 
 async function installFor(
   scenarios: readonly ScenarioModel[],
-  { software, tell: onProgress }: PrepareOptions,
+  { software, onProgress }: PrepareOptions,
 ): Promise<Installation> {
   const versions = { ...software, ...scenarios[0]?.cluster.software };
   const registries = await Promise.all(
@@ -48,5 +47,5 @@ async function installFor(
   const packages = Object.assign({}, ...sides.map((side) => side.packages));
   const commands = scenarios.flatMap(commandsOf).filter((name) => Object.hasOwn(packages, name));
   const programs = Object.fromEntries(commands.map((name) => [name, packages[name]]));
-  return install({ sides, versions, programs, tell: onProgress });
+  return install({ sides, versions, programs, onProgress });
 }

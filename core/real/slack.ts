@@ -8,8 +8,8 @@ import type { Matcher } from '../plugin/matcher.ts';
 import type { Registry } from '../plugin/registry.ts';
 import { type MeasureSpec, STANDARD_MEASURES } from '../plugin/workload.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
+import { allSteps } from '../scenario/model.ts';
 import type { Check, TimeLimit } from '../scenario/step-parts.ts';
-import { flattenSteps } from './unsupported.ts';
 
 /** A stage starts many JVMs at once. */
 const STAGE_SLACK_FACTOR = 4;
@@ -23,7 +23,7 @@ export function withSlack(
 ): ScenarioModel {
   const isDuration = (measure: string) =>
     measureSpecOf(measure, scenario, registry)?.unit === 'duration';
-  const faults = flattenSteps(scenario.timeline).flatMap((step) =>
+  const faults = allSteps(scenario.timeline).flatMap((step) =>
     step.verb === 'fault' ? [step.as] : [],
   );
   const slack = new Slack(slackMs * 1_000, new Set(faults), isDuration);

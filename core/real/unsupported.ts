@@ -5,11 +5,13 @@ import { pastLimit } from '../errors/limits.ts';
 import { commandWords } from '../formats/shell-commands.ts';
 import { EVENT_KIND } from '../machine/kinds.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
+import { uniqueBy } from '../plugin/lists.ts';
 import type { Registry } from '../plugin/registry.ts';
 import { areBuiltIn } from '../plugin/reserved.ts';
 import type { Span } from '../plugin/source.ts';
 import type { Values } from '../plugin/types.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
+import { allSteps } from '../scenario/model.ts';
 import { collectChecks } from '../scenario/run/checks/check-run.ts';
 import { WORKLOAD_KIND } from '../scenario/run/workloads/operations.ts';
 import type { Check } from '../scenario/step-parts.ts';
@@ -59,7 +61,7 @@ export function unsupportedFeaturesOf(
     ...scenario.workloads.flatMap((workload) =>
       checker.ofWorkload(workload.workload).map(at(workload.at)),
     ),
-    ...flattenSteps([...scenario.setup, ...scenario.timeline]).flatMap((step) =>
+    ...allSteps([...scenario.setup, ...scenario.timeline]).flatMap((step) =>
       checker.ofStep(step).map(at(step.at)),
     ),
     ...collectChecks(scenario)
@@ -70,20 +72,14 @@ export function unsupportedFeaturesOf(
   if (by !== undefined && registry.invariants.has(by)) {
     found.push(at(scenario.at)(`the invariant \`${by}\``));
   }
-  return found.filter(
-    ({ what }, place) => found.findIndex((other) => other.what === what) === place,
-  );
+  return uniqueBy(found, ({ what }) => what);
 }
 
 /** The programs that the steps of a scenario seem to run. */
 export function commandsOf({ setup, timeline }: ScenarioModel): string[] {
-  return flattenSteps([...setup, ...timeline]).flatMap((step) =>
+  return allSteps([...setup, ...timeline]).flatMap((step) =>
     step.verb === 'run' ? commandsIn(step.text) : [],
   );
-}
-
-export function flattenSteps(steps: readonly Step[]): Step[] {
-  return steps.flatMap((step) => ('steps' in step ? [step, ...flattenSteps(step.steps)] : step));
 }
 
 class SupportChecker {
@@ -98,10 +94,8 @@ class SupportChecker {
     for (const sign of roles.flatMap((role) => role.events ?? [])) {
       const fields = eventFieldsOf(sign);
       const others = this.events.get(sign.kind) ?? fields;
-      this.events.set(
-        sign.kind,
-        fields.filter((field) => others.includes(field)),
-      );
+      const common = fields.filter((field) => others.includes(field));
+      this.events.set(sign.kind, common);
     }
   }
 

@@ -1,6 +1,6 @@
 /** Converts steps, faults and role states to the labelled bars of a run's chart. */
 
-import type { Band, FaultBar, Period, StateSpan } from '../scenario/chart.ts';
+import type { Band, FaultBar, Period } from '../scenario/chart.ts';
 import type { StepResult } from '../scenario/result.ts';
 import type { ColourName } from './chart-colours.ts';
 import { humanDuration } from './units.ts';
@@ -39,15 +39,7 @@ export function stateBars({ spans }: Band, { toMs }: Period): Bar[] {
     const text = span.state || 'running';
     const until = Math.min(span.toMs, toMs);
     const tooltip = `${text}, ${humanDuration(until - span.fromMs)}`;
-    return {
-      ...span,
-      text: span.paused ? `${text} (paused)` : text,
-      colour: colourOf(span),
-      tooltip,
-    };
+    const label = span.paused ? `${text} (paused)` : text;
+    return { ...span, text: label, colour: span.paused ? 'paused' : span.standing, tooltip };
   });
-}
-
-function colourOf({ standing, paused }: StateSpan): ColourName {
-  return paused ? 'paused' : standing;
 }

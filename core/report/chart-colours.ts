@@ -11,28 +11,9 @@ export interface Colour {
   readonly text?: ColourName;
 }
 
-export type ColourName =
-  | 'paper'
-  | 'ink'
-  | 'host'
-  | 'dim'
-  | 'part'
-  | 'step'
-  | 'failed'
-  | 'leads'
-  | 'follows'
-  | 'seeks'
-  | 'paused'
-  | 'fault'
-  | 'shade'
-  | 'fold'
-  | 'dark'
-  | 'onLeads'
-  | 'onSeeks'
-  | 'onFault'
-  | 'onDark';
+export type ColourName = keyof typeof PALETTE;
 
-export const COLOURS: Readonly<Record<ColourName, Colour>> = {
+const PALETTE = {
   paper: { light: '#ffffff', dark: '#12171f' },
   ink: { light: '#22303c', dark: '#dbe4ec' },
   host: { light: '#111a22', dark: '#f2f6f9' },
@@ -52,7 +33,9 @@ export const COLOURS: Readonly<Record<ColourName, Colour>> = {
   onSeeks: { light: '#2e2100', dark: '#1d1500' },
   onFault: { light: '#ffffff', dark: '#2b0906' },
   onDark: { light: '#ffffff', dark: '#dbe4ec' },
-};
+} as const;
+
+export const COLOURS: Readonly<Record<ColourName, Colour>> = PALETTE;
 
 /** The selectors are scoped to the chart, since it may be embedded in a page. */
 export const DARK_MODE_CSS = `@media (prefers-color-scheme: dark) { ${Object.entries(COLOURS)

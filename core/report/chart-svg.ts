@@ -139,10 +139,8 @@ class ChartBuilder {
 
   /** Returns the right edge of a fault's bar or label, whichever is further. */
   private endOf({ title, fromMs, toMs }: FaultBar): number {
-    return Math.max(
-      this.scale.at(toMs),
-      this.scale.at(fromMs) + displayWidth(title) * CHAR_WIDTH + 12,
-    );
+    const labelEnd = this.scale.at(fromMs) + displayWidth(title) * CHAR_WIDTH + 12;
+    return Math.max(this.scale.at(toMs), labelEnd);
   }
 
   /** Draws the hosts, and returns the top and bottom y of each. */

@@ -26,25 +26,22 @@ export const REPORTER_METHODS = [
 /** @throws QuorateError reporter/unknown, reporter/no-reporter, reporter/threw */
 export async function importReporter(
   name: string,
-  folder: string,
   known: readonly string[],
-): Promise<(options: ReporterOptions) => Promise<Reporter>> {
-  const url = await resolveModule(name, folder, known);
-  const module = await importModule(name, url);
+  options: ReporterOptions,
+): Promise<Reporter> {
+  const module = await importModule(name, await resolveModule(name, known));
   const why = whyNoFactory(module.default);
   if (why !== undefined) throw noReporter(name, why);
   const make = module.default as ReporterFactory;
-  return async (options) => {
-    let reporter: unknown;
-    try {
-      reporter = await make(options);
-    } catch (error) {
-      throw reporterError(name, 'its factory', error);
-    }
-    const invalid = whyNoReporter(reporter);
-    if (invalid !== undefined) throw noReporter(name, invalid);
-    return reporter as Reporter;
-  };
+  let reporter: unknown;
+  try {
+    reporter = await make(options);
+  } catch (error) {
+    throw reporterError(name, 'its factory', error);
+  }
+  const invalid = whyNoReporter(reporter);
+  if (invalid !== undefined) throw noReporter(name, invalid);
+  return reporter as Reporter;
 }
 
 export function reporterError(name: string, where: string, error: unknown): QuorateError {
@@ -53,11 +50,8 @@ export function reporterError(name: string, where: string, error: unknown): Quor
   return new QuorateError('reporter/threw', { name, where, why }, thrown.stack);
 }
 
-async function resolveModule(
-  name: string,
-  folder: string,
-  known: readonly string[],
-): Promise<string> {
+async function resolveModule(name: string, known: readonly string[]): Promise<string> {
+  const folder = process.cwd();
   if (isPath(name)) {
     const path = resolve(folder, name);
     if (existsSync(path)) return pathToFileURL(path).href;
@@ -66,21 +60,13 @@ async function resolveModule(
   const { createJiti } = await import('jiti');
   const found = createJiti(join(folder, 'quorate.js')).esmResolve(name, { try: true });
   if (found !== undefined && /^(file:|\/)/.test(found)) return found;
-  const suggestion = didYouMean(name, known);
-  throw unknown(
-    name,
-    known,
-    existsSync(resolve(folder, name)) ? `write \`./${name}\`` : suggestion,
-  );
+  const isFile = existsSync(resolve(folder, name));
+  throw unknown(name, known, isFile ? `write \`./${name}\`` : didYouMean(name, known));
 }
 
-function unknown(name: string, known: readonly string[], hint: Text | undefined): QuorateError {
-  const parameters = {
-    name,
-    known: formatList(known),
-    hint: hint === undefined ? '' : `; ${hint}`,
-  };
-  return new QuorateError('reporter/unknown', parameters);
+function unknown(name: string, known: readonly string[], remark: Text | undefined): QuorateError {
+  const hint = remark === undefined ? '' : `; ${remark}`;
+  return new QuorateError('reporter/unknown', { name, known: formatList(known), hint });
 }
 
 async function importModule(name: string, url: string): Promise<{ readonly default?: unknown }> {

@@ -3,11 +3,12 @@
  * interrupted, `-` skipped. Failures and notes follow at the end.
  */
 
-import { drawFailure } from './failure.ts';
+import { uniqueBy } from '../plugin/lists.ts';
+import { drawFailure, prepareReportWidths } from './failure.ts';
 import { caseName, caveatText, type Outcome, outcomeOf } from './outcome.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from './reporter.ts';
+import { formatNote } from './style.ts';
 import { TextReporter } from './text-reporter.ts';
-import { prepareWidths } from './width.ts';
 
 const SIGNS: Readonly<Record<Outcome, string>> = {
   passed: '·',
@@ -27,12 +28,10 @@ class DotReporter extends TextReporter {
   private written = 0;
 
   onScenarioEnd(scenario: ScenarioReport): void {
-    const { style } = this;
     const outcome = outcomeOf(scenario);
-    const { green, red, yellow, dim } = style;
-    const colour = { passed: green, failed: red, broken: red, interrupted: yellow, skipped: dim };
-    const paint = colour[outcome];
-    this.options.write(paint(SIGNS[outcome]));
+    const { green, red, yellow, dim } = this.style;
+    const paint = { passed: green, failed: red, broken: red, interrupted: yellow, skipped: dim };
+    this.options.write(paint[outcome](SIGNS[outcome]));
     this.written++;
     const columns = this.options.columns ?? DEFAULT_COLUMNS;
     if (this.written % columns === 0) this.options.write('\n');
@@ -41,11 +40,8 @@ class DotReporter extends TextReporter {
   async onRunEnd(summary: RunSummary): Promise<void> {
     const { style, options } = this;
     if (this.written % (options.columns ?? DEFAULT_COLUMNS) !== 0) options.write('\n');
-    for (const scenario of summary.scenarios) {
-      const { failure } = scenario;
-      if (!failure) continue;
-      const text = options.readFile(failure.at.file);
-      await prepareWidths(JSON.stringify(scenario), text ?? '');
+    for (const scenario of summary.scenarios.filter(({ failure }) => failure)) {
+      await prepareReportWidths(scenario, options.readFile);
       this.print(['', ...drawFailure(scenario, { ...options, style })]);
     }
     this.printCaveats(summary.scenarios);
@@ -54,13 +50,10 @@ class DotReporter extends TextReporter {
 
   /** Prints each caveat once, with the first scenario that has it. */
   private printCaveats(scenarios: readonly ScenarioReport[]): void {
-    const printed = new Set<string>();
-    for (const scenario of scenarios) {
-      for (const caveat of scenario.caveats ?? []) {
-        if (printed.has(caveat.name)) continue;
-        printed.add(caveat.name);
-        this.print([`${this.style.yellow(' note ')} ${caseName(scenario)}: ${caveatText(caveat)}`]);
-      }
-    }
+    const all = scenarios.flatMap((scenario) =>
+      (scenario.caveats ?? []).map((caveat) => ({ scenario, caveat })),
+    );
+    for (const { scenario, caveat } of uniqueBy(all, (entry) => entry.caveat.name))
+      this.print([formatNote(`${caseName(scenario)}: ${caveatText(caveat)}`, this.style)]);
   }
 }

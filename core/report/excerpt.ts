@@ -10,7 +10,7 @@ export interface ExcerptOptions {
   readonly style: Style;
   readonly columns: number | undefined;
   /** Text after the marker. */
-  readonly remark?: string;
+  readonly remark?: string | undefined;
 }
 
 /** Returns unindented lines, or none if the location is not in the text. */

@@ -1,5 +1,6 @@
 /** Formats an explanation of a scenario or cluster as text, designed for 80 columns. */
 
+import { groupBy } from '../plugin/group-by.ts';
 import type {
   ExplainedFile,
   ExplainedHost,
@@ -9,6 +10,7 @@ import type {
   Explanation,
 } from '../scenario/explain/explanation.ts';
 import type { Style } from './style.ts';
+import { formatVersions } from './units.ts';
 import { displayWidth, padEnd, wrap } from './width.ts';
 
 export interface ExplanationOptions {
@@ -23,36 +25,25 @@ export function formatExplanation(explanation: Explanation, options: Explanation
   page.title(explanation.name, `${explanation.file}:${explanation.line}`);
   for (const line of explanation.note?.trimEnd().split('\n') ?? []) page.text(line);
   page.plain('');
-  page.facts(factsOf(explanation));
+  page.rows(factsOf(explanation).map(([name, value]) => [options.style.dim(name), value]));
   page.stages(explanation.stages);
   page.section('TIMELINE');
   page.steps(explanation.timeline);
-  page.table(
-    'WORKLOADS, beside the timeline',
-    explanation.workloads.map(({ name, workload, hosts, summary }) => [
+  const { workloads, selectors, faults, checks, invariants } = explanation;
+  const tables = {
+    'WORKLOADS, beside the timeline': workloads.map(({ name, workload, hosts, summary }) => [
       name,
       `${workload} on ${hosts}: ${summary}`,
     ]),
-  );
-  page.table(
-    'SELECTORS',
-    explanation.selectors.map(({ text, meaning }) => [text, meaning]),
-  );
-  page.table(
-    'FAULTS',
-    explanation.faults.map(({ name, summary }) => [name, summary]),
-  );
-  page.table(
-    'CHECKS',
-    explanation.checks.map(({ when, check }) => [when, check]),
-  );
-  page.table(
-    'INVARIANTS, at every event',
-    explanation.invariants.map(({ name, summary, on, because }) => [
+    SELECTORS: selectors.map(({ text, meaning }) => [text, meaning]),
+    FAULTS: faults.map(({ name, summary }) => [name, summary]),
+    CHECKS: checks.map(({ when, check }) => [when, check]),
+    'INVARIANTS, at every event': invariants.map(({ name, summary, on, because }) => [
       name,
       on ? summary : `switched off: ${because}`,
     ]),
-  );
+  };
+  for (const [heading, rows] of Object.entries(tables)) page.table(heading, rows);
   drawHosts(explanation.hosts, page, true);
   return page.lines;
 }
@@ -65,27 +56,27 @@ export function formatHostsOnly(explanation: Explanation, options: ExplanationOp
   return page.lines;
 }
 
+type Fact = [name: string, value: string | undefined];
+
 function factsOf(explanation: Explanation): [string, string][] {
   const cell = Object.entries(explanation.cell).map(([name, value]) => `${name}: ${value}`);
-  const software = Object.entries(explanation.software ?? {}).map((pair) => pair.join(' '));
-  const facts: [string, string | undefined][] = [
+  const facts: Fact[] = [
     ['skipped', explanation.skip],
     ['cluster', `${explanation.cluster.name}   ${explanation.cluster.file}`],
     ['plugins', explanation.plugins.map(({ name }) => name).join(', ')],
-    ['software', software.join(', ') || undefined],
+    ['software', formatVersions(explanation.software) || undefined],
     ['network', explanation.network],
     ['tags', explanation.tags.join(', ') || undefined],
     ['seed', explanation.seed?.toString()],
     ['must fail', explanation.fails],
     ['matrix', cell.join(', ') || undefined],
-    ...explanation.params.map(({ name, value, from, type, about }): [string, string] => [
-      'parameter',
-      `${name} = ${value}   (${type}, ${from})${about === undefined ? '' : `   ${about}`}`,
-    ]),
-    ...explanation.bindings.map(({ name, value }): [string, string] => [
-      'let',
-      `${name}: ${value}`,
-    ]),
+    ...explanation.params.map(
+      ({ name, value, from, type, about }): Fact => [
+        'parameter',
+        `${name} = ${value}   (${type}, ${from})${about === undefined ? '' : `   ${about}`}`,
+      ],
+    ),
+    ...explanation.bindings.map(({ name, value }): Fact => ['let', `${name}: ${value}`]),
   ];
   return facts.flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]));
 }
@@ -100,16 +91,11 @@ function drawHosts(hosts: readonly ExplainedHost[], page: TextBuilder, isShort: 
     ]);
   });
   page.table('HOSTS', rows);
-  const files = new Map<string, { file: ExplainedFile; hosts: string[] }>();
-  for (const { name, files: own } of hosts) {
-    for (const file of own) {
-      const key = JSON.stringify(file);
-      const found = files.get(key) ?? { file, hosts: [] };
-      found.hosts.push(name);
-      files.set(key, found);
-    }
+  const copies = hosts.flatMap(({ name, files }) => files.map((file) => ({ name, file })));
+  for (const same of groupBy(copies, ({ file }) => JSON.stringify(file))) {
+    const names = same.map(({ name }) => name);
+    page.file(same[0]!.file, names, isShort);
   }
-  for (const file of files.values()) page.file(file.file, file.hosts, isShort);
 }
 
 class TextBuilder {
@@ -153,17 +139,13 @@ class TextBuilder {
     for (const line of more) this.plain(' '.repeat(indent) + line);
   }
 
-  facts(rows: readonly (readonly [string, string])[]): void {
-    this.rows(rows.map(([name, value]) => [this.style.dim(name), value]));
-  }
-
   table(heading: string, rows: readonly (readonly string[])[]): void {
     this.section(heading);
     this.rows(rows);
     this.heading = undefined;
   }
 
-  private rows(rows: readonly (readonly string[])[]): void {
+  rows(rows: readonly (readonly string[])[]): void {
     const widths = (rows[0] ?? []).map((_, at) =>
       Math.max(...rows.map((row) => displayWidth(row[at] ?? ''))),
     );
@@ -201,8 +183,7 @@ class TextBuilder {
       const row = (label: string, line: string) =>
         this.plain(`${margin(label)}  ${' '.repeat(indent)}${line}`.trimEnd());
       const room = Math.max(this.columns - MARGIN - width - indent - 4, MIN_ROOM);
-      for (const [at, line] of wrapWords(heading ?? '', room).entries()) {
-        if (heading === undefined) break;
+      for (const [at, line] of (heading === undefined ? [] : wrapWords(heading, room)).entries()) {
         row(at === 0 ? path : '', this.style.dim(at === 0 ? `# ${line}` : `#   ${line}`));
       }
       const isItem = yaml[0]?.startsWith('- ');

@@ -11,7 +11,7 @@ import { formatOutage } from './outage.ts';
 import type { ReporterOptions, ScenarioReport } from './reporter.ts';
 import { type Style, styleFor } from './style.ts';
 import { formatTimestamp } from './units.ts';
-import { packLines, padEnd } from './width.ts';
+import { packLines, padEnd, prepareWidths } from './width.ts';
 
 const INDENT = '   ';
 const LABEL_WIDTH = 10;
@@ -20,66 +20,63 @@ export type FailureOptions = Pick<ReporterOptions, 'columns' | 'readFile'> & {
   readonly style: Style;
 };
 
+/** A label, and the lines beside it. Without lines, the label is not shown either. */
+type Row = readonly [label: string, lines: readonly string[]];
+
+/** Must be awaited before the scenario or its failure is formatted. See `prepareWidths`. */
+export function prepareReportWidths(
+  scenario: ScenarioReport,
+  readFile: FailureOptions['readFile'],
+): Promise<void> {
+  const source = scenario.failure && readFile(scenario.failure.at.file);
+  return prepareWidths(JSON.stringify(scenario), source ?? '');
+}
+
 export function drawFailure(scenario: ScenarioReport, options: FailureOptions): string[] {
   const { failure } = scenario;
   if (!failure) return [];
+  const { style, columns = 100 } = options;
+  const rows: Row[] = [
+    ...reasonRows(failure, style),
+    ['before', eventLines(lastEvents(failure), style)],
+    ['state', packLines(failure.state, '     ', columns - INDENT.length - LABEL_WIDTH)],
+    ['fix', failure.cure === undefined ? [] : [failure.cure]],
+  ];
   return [
-    title(scenario, failure, options),
+    title(scenario, failure, style),
     '',
     ...sourceExcerpt(failure, options),
-    ...drawReasons(failure, options),
-    ...lastEvents(failure, options),
-    ...labelled('state', packItems(failure.state, options), options),
-    ...labelled('fix', failure.cure === undefined ? [] : [failure.cure], options),
-    ...detail(failure, options.style),
-    ...labelled('replay', replayOf(scenario, failure, options), options),
+    ...labelled(rows, style),
+    ...detail(failure, style),
+    ...labelled([['replay', replayLines(scenario, failure, style)]], style),
   ];
 }
 
 /** Formats what failed and why, without colours or indentation. */
 export function failureReasons(failure: Failure): string[] {
-  const options = { style: styleFor(false), columns: undefined, readFile: () => undefined };
-  const lines = [...drawReasons(failure, options), ...detail(failure, options.style)];
+  const style = styleFor(false);
+  const lines = [...labelled(reasonRows(failure, style), style), ...detail(failure, style)];
   return lines.filter((line) => line !== '').map((line) => line.slice(INDENT.length));
 }
 
-function drawReasons(failure: Failure, options: FailureOptions): string[] {
+function reasonRows(failure: Failure, style: Style): Row[] {
+  const { message, history, evidence = [], faults = [] } = failure;
+  const causes = formatCauses(failure.causes, 'chain', style).map(english);
   return [
-    ...labelled('', [options.style.bold(failure.message)], options),
-    ...comparison(failure, options),
-    ...labelled(
-      'history',
-      failure.history ? formatHistory(failure.history, options.style) : [],
-      options,
-    ),
-    ...evidenceLines(failure, options),
-    ...labelled('outage', longOutages(failure).flatMap(formatOutage), options),
-    ...labelled(
-      'errors',
-      formatCauses(otherOperationErrors(failure), 'side by side', options.style).map(english),
-      options,
-    ),
-    ...labelled(
-      'why',
-      [
-        ...unchanged(failure, options),
-        ...formatCauses(failure.causes, 'chain', options.style).map(english),
-      ],
-      options,
-    ),
-    ...(isUnexplained(failure)
-      ? labelled('why', ['no event is known to be the cause'], options)
-      : []),
-    ...labelled(
-      'also',
-      formatCauses(failure.faults ?? [], 'side by side', options.style).map(english),
-      options,
-    ),
-    ...logOf(failure, options),
+    ['', [style.bold(message)]],
+    ...comparison(failure, style),
+    ['history', history ? formatHistory(history, style) : []],
+    ['evidence', eventLines(evidence, style)],
+    ['outage', longOutages(failure).flatMap(formatOutage)],
+    ['errors', eventLines(otherOperationErrors(failure), style)],
+    ['why', [...unchanged(failure, style), ...causes]],
+    ['why', isUnexplained(failure) ? ['no event is known to be the cause'] : []],
+    ['also', eventLines(faults, style)],
+    ['log', logLines(failure, style)],
   ];
 }
 
-function title(scenario: ScenarioReport, failure: Failure, { style }: FailureOptions): string {
+function title(scenario: ScenarioReport, failure: Failure, style: Style): string {
   const step = scenario.steps.find(({ path, passed }) => path === failure.step && !passed);
   const where = `${failure.at.file}:${failure.at.line}:${failure.at.column}`;
   const chain = [scenario.name, ...headings(scenario.steps, failure.step), step?.title].filter(
@@ -105,18 +102,12 @@ function sourceExcerpt(failure: Failure, { readFile, style, columns }: FailureOp
   const text = readFile(failure.at.file);
   if (text === undefined) return [];
   const room = columns === undefined ? undefined : columns - INDENT.length;
-  const { remark } = failure;
-  const lines = formatExcerpt(text, failure.at, {
-    style,
-    columns: room,
-    ...(remark !== undefined && { remark }),
-  });
+  const lines = formatExcerpt(text, failure.at, { style, columns: room, remark: failure.remark });
   return [...lines.map((line) => INDENT + line), ''];
 }
 
-function comparison(failure: Failure, options: FailureOptions): string[] {
+function comparison(failure: Failure, style: Style): Row[] {
   const { expected, actual, comparable } = failure;
-  const { style } = options;
   const often = attemptSummary(failure);
   if (comparable && expected?.includes('\n') && actual?.includes('\n')) {
     const marks = { both: '  ', expected: '- ', actual: '+ ' };
@@ -125,13 +116,13 @@ function comparison(failure: Failure, options: FailureOptions): string[] {
       colours[side](marks[side] + sanitizeLine(text)),
     );
     const legend = `${style.green('- expected')}  ${style.red('+ last saw')}`;
-    return labelled('differs', [legend, ...often, ...lines], options);
+    return [['differs', [legend, ...often, ...lines]]];
   }
   // A defect in code has no expected and actual values.
   if (failure.exit === 3 && expected === undefined) return [];
   return [
-    ...labelled('expected', paint(expected, style.green), options),
-    ...labelled('last saw', [...paint(actual, style.red), ...often.map(style.dim)], options),
+    ['expected', paint(expected, style.green)],
+    ['last saw', [...paint(actual, style.red), ...often.map(style.dim)]],
   ];
 }
 
@@ -149,7 +140,7 @@ function attemptSummary({ attempts, atMs, looks }: Failure): string[] {
 }
 
 /** Returns a note that nothing changed while the check was retried, if all causes predate the first try. */
-function unchanged({ causes, looks }: Failure, { style }: FailureOptions): string[] {
+function unchanged({ causes, looks }: Failure, style: Style): string[] {
   const [last] = causes;
   if (!looks || !last || looks.times < 2 || last.timeMs >= looks.firstMs) return [];
   const first = looks.how === 'typed' ? 'attempt' : 'check';
@@ -163,20 +154,12 @@ function longOutages({ outages = [], history }: Failure): readonly OutageResult[
   return outages.filter((outage) => length(outage) * 10 >= length(outages[0]!));
 }
 
-function evidenceLines(failure: Failure, options: FailureOptions): string[] {
-  const { evidence = [] } = failure;
-  return labelled(
-    'evidence',
-    formatCauses(evidence, 'side by side', options.style).map(english),
-    options,
-  );
+function eventLines(events: readonly CauseLink[], style: Style): string[] {
+  return formatCauses(events, 'side by side', style).map(english);
 }
 
-function replayOf(
-  { file }: ScenarioReport,
-  { replay, at, step }: Failure,
-  { style }: FailureOptions,
-): string[] {
+function replayLines({ file }: ScenarioReport, failure: Failure, style: Style): string[] {
+  const { replay, at, step } = failure;
   if (replay === undefined) return [];
   const isStep = step !== undefined && step !== 'end' && at.file === file;
   // `--break` does not work for recordings or real runs.
@@ -197,38 +180,24 @@ function isUnexplained({ kind, causes, comparable, outages }: Failure): boolean 
   );
 }
 
-function logOf({ log }: Failure, options: FailureOptions): string[] {
+function logLines({ log }: Failure, style: Style): string[] {
   if (!log) return [];
-  const { host, process, lines } = log;
-  const head = options.style.dim(`${host} ${process} warned last:`);
-  return labelled('log', [head, ...lines.map(sanitizeLine)], options);
+  return [style.dim(`${log.host} ${log.process} warned last:`), ...log.lines.map(sanitizeLine)];
 }
 
-function lastEvents(failure: Failure, options: FailureOptions): string[] {
+function lastEvents(failure: Failure): CauseLink[] {
   if (failure.causes.some(({ place }) => place) || failure.causes.length > 1) return [];
   const known = new Set(failure.causes.map(keyOf));
-  const events = failure.lastEvents.filter((link) => !known.has(keyOf(link)));
-  return labelled(
-    'before',
-    formatCauses(events, 'side by side', options.style).map(english),
-    options,
-  );
+  return failure.lastEvents.filter((link) => !known.has(keyOf(link)));
 }
 
 /** Returns the errors of failed operations, except the one that starts the chain of causes. */
-export function otherOperationErrors({
-  said = [],
-  causes: [first],
-}: Failure): readonly CauseLink[] {
-  return said.filter((link) => !first || keyOf(link) !== keyOf(first));
+export function otherOperationErrors({ said = [], causes }: Failure): readonly CauseLink[] {
+  return said.filter((link) => !causes[0] || keyOf(link) !== keyOf(causes[0]));
 }
 
 function keyOf({ timeMs, host, sentence }: CauseLink): string {
   return `${timeMs} ${host} ${sentence}`;
-}
-
-function packItems(items: readonly string[], { columns }: FailureOptions): string[] {
-  return packLines(items, '     ', (columns ?? 100) - INDENT.length - LABEL_WIDTH);
 }
 
 function detail(failure: Failure, style: Style): string[] {
@@ -237,9 +206,11 @@ function detail(failure: Failure, style: Style): string[] {
   return ['', ...lines, ''];
 }
 
-function labelled(label: string, lines: readonly string[], { style }: FailureOptions): string[] {
-  return lines.map((line, at) => {
-    const head = style.dim(padEnd(at === 0 ? label : '', LABEL_WIDTH));
-    return `${INDENT}${label === '' ? '' : head}${line}`.trimEnd();
-  });
+function labelled(rows: readonly Row[], style: Style): string[] {
+  return rows.flatMap(([label, lines]) =>
+    lines.map((line, at) => {
+      const head = style.dim(padEnd(at === 0 ? label : '', LABEL_WIDTH));
+      return `${INDENT}${label === '' ? '' : head}${line}`.trimEnd();
+    }),
+  );
 }

@@ -14,15 +14,12 @@ const MIN_BEGINNING = 6;
 export function fitLines(lines: readonly string[], columns: number | undefined): string[] {
   if (columns === undefined) return [...lines];
   return lines.flatMap((line) => {
-    if (displayWidth(line) <= columns || isReplayCommand(line)) return [line];
+    if (displayWidth(line) <= columns || REPLAY_COMMAND.test(line)) return [line];
     return new LineWrapper(columns, indentOf(line, columns)).fold(line);
   });
 }
 
-function isReplayCommand(line: string): boolean {
-  return /\bnpx quorate /.test(line);
-}
-
+const REPLAY_COMMAND = /\bnpx quorate /;
 /** A margin (`│ `), or a label column (`   expected  `). */
 const MARGIN = /^[^│]{0,30}│ /;
 const LABEL = /^ {3}[a-z][a-z ]{8} (?=\S)/;

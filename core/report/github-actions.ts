@@ -5,11 +5,12 @@
 
 import { appendFileSync } from 'node:fs';
 import { isAbsolute, relative, resolve } from 'node:path';
+import { fileReason } from '../errors/file-reason.ts';
+import { compact } from '../plugin/lists.ts';
 import type { Problem, Span } from '../plugin/source.ts';
 import { formatError } from './error.ts';
 import { drawFailure } from './failure.ts';
 import { summaryMarkdown } from './github-summary.ts';
-import { writeUntilError } from './lost-output.ts';
 import { outcomeOf, runFacts, runNotes, summarizeFailure } from './outcome.ts';
 import { groupWarnings } from './problems.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from './reporter.ts';
@@ -18,26 +19,28 @@ import { formatTotals, formatValidationSummary } from './totals.ts';
 import { transcript } from './transcript.ts';
 import { prepareWidths } from './width.ts';
 
-export interface GitHubOptions extends ReporterOptions {
-  readonly environment: Readonly<Record<string, string | undefined>>;
-  /** True if another reporter prints the run, so only annotations and the summary are needed. */
-  readonly isSecondary: boolean;
-}
+type Environment = Readonly<Record<string, string | undefined>>;
 
 export function githubActionsReporter(options: ReporterOptions): Reporter {
-  return new GitHubActionsReporter({ ...options, environment: process.env, isSecondary: false });
+  return new GitHubActionsReporter(options, process.env, false);
 }
 
-export function githubAnnotations(
-  options: ReporterOptions,
-  environment: GitHubOptions['environment'],
-): Reporter {
-  return new GitHubActionsReporter({ ...options, environment, isSecondary: true });
+export function githubAnnotations(options: ReporterOptions, environment: Environment): Reporter {
+  return new GitHubActionsReporter(options, environment, true);
 }
 
 type Level = 'error' | 'warning' | 'notice';
 
-class GitHubActionsReporter extends TextReporter<GitHubOptions> {
+class GitHubActionsReporter extends TextReporter {
+  /** @param isSecondary true if another reporter prints the run, so only annotations and the summary are needed */
+  constructor(
+    options: ReporterOptions,
+    private readonly environment: Environment,
+    private readonly isSecondary: boolean,
+  ) {
+    super(options);
+  }
+
   override async onProblems(problems: readonly Problem[]): Promise<void> {
     await super.onProblems(problems);
     for (const { at, code, message, hint } of problems) {
@@ -49,15 +52,12 @@ class GitHubActionsReporter extends TextReporter<GitHubOptions> {
     const { options, style } = this;
     const { failure, name } = scenario;
     await prepareWidths(JSON.stringify(scenario));
-    if (!options.isSecondary) this.session(scenario);
+    if (!this.isSecondary) this.session(scenario);
     if (failure) {
       const title = `${name} (seed ${scenario.seed})`;
-      const message = [
-        summarizeFailure(failure),
-        failure.cure,
-        failure.replay && `replay: ${failure.replay}`,
-      ];
-      this.annotate('error', failure.at, title, message.filter(Boolean).join('\n'));
+      const replay = failure.replay && `replay: ${failure.replay}`;
+      const message = compact([summarizeFailure(failure), failure.cure, replay]).join('\n');
+      this.annotate('error', failure.at, title, message);
       this.print(['', ...drawFailure(scenario, { ...options, style }), '']);
     }
     for (const { text } of scenario.caveats ?? [])
@@ -81,15 +81,16 @@ class GitHubActionsReporter extends TextReporter<GitHubOptions> {
       this.annotate('warning', at, code, texts.join('\n'));
     }
     if (!info) return;
-    const isRun = info.mode === 'run';
-    this.print(
-      isRun ? formatTotals(summary, info, style) : formatValidationSummary(summary, info, style),
-    );
-    const page = options.environment.GITHUB_STEP_SUMMARY;
+    const format = info.mode === 'run' ? formatTotals : formatValidationSummary;
+    this.print(format(summary, info, style));
+    const page = this.environment.GITHUB_STEP_SUMMARY;
     if (!page) return;
-    writeUntilError(page, (text) => appendFileSync(page, text))(
-      summaryMarkdown(summary, info, options),
-    );
+    const markdown = summaryMarkdown(summary, info, options);
+    try {
+      appendFileSync(page, markdown);
+    } catch (error) {
+      process.stderr.write(`warning: ${page} cannot be written: ${fileReason(error)}\n`);
+    }
   }
 
   private session(scenario: ScenarioReport): void {
@@ -115,12 +116,10 @@ class GitHubActionsReporter extends TextReporter<GitHubOptions> {
 
   /** Annotations need paths relative to the repository root. */
   private inWorkspace(file: string): string {
-    const { GITHUB_WORKSPACE } = this.options.environment;
+    const { GITHUB_WORKSPACE } = this.environment;
     if (!GITHUB_WORKSPACE) return file;
-    const relativePath = relative(GITHUB_WORKSPACE, resolve(file));
-    return relativePath.startsWith('..') || isAbsolute(relativePath)
-      ? file
-      : relativePath.replaceAll('\\', '/');
+    const path = relative(GITHUB_WORKSPACE, resolve(file));
+    return path.startsWith('..') || isAbsolute(path) ? file : path.replaceAll('\\', '/');
   }
 
   private command(
@@ -137,7 +136,7 @@ class GitHubActionsReporter extends TextReporter<GitHubOptions> {
 
   /** Prints lines, escaping any that the runner would parse as workflow commands. No-op if `isSecondary`. */
   protected override print(lines: readonly string[]): void {
-    if (lines.length === 0 || this.options.isSecondary) return;
+    if (lines.length === 0 || this.isSecondary) return;
     const escaped = lines.map((line) =>
       line.replace(/^(\s*)::/, '$1:\u200b:').replaceAll('##[', '#\u200b#['),
     );

@@ -4,7 +4,7 @@ import { withoutControls } from './clean.ts';
 import { drawFailure } from './failure.ts';
 import { outcomeOf, summarizeFailure } from './outcome.ts';
 import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from './reporter.ts';
-import { styleFor } from './style.ts';
+import { plainFormat, styleFor } from './style.ts';
 import { formatOutcomeCounts } from './totals.ts';
 import { humanDuration } from './units.ts';
 
@@ -13,18 +13,17 @@ const MAX_CHARACTERS = 200_000;
 /** Maximum number of rows for passed scenarios. Scenarios that did not pass are always shown. */
 const MAX_PASSED_ROWS = 100;
 
-const PLAIN = styleFor(false);
-
 export function summaryMarkdown(
   summary: RunSummary,
   info: RunInfo,
-  options: Pick<ReporterOptions, 'readFile'>,
+  { readFile }: Pick<ReporterOptions, 'readFile'>,
 ): string {
   const { scenarios, problems, errors } = summary;
-  const head = `### Quorate: ${formatOutcomeCounts(summary, PLAIN).join(', ') || verdict(summary, info)}`;
+  const counts = formatOutcomeCounts(summary, styleFor(false)).join(', ');
+  const head = `### Quorate: ${counts || verdict(summary, info)}`;
   const parts = [head, ''];
   if (scenarios.length > 0) parts.push(...table(scenarios), '');
-  for (const scenario of scenarios) if (scenario.failure) parts.push(...details(scenario, options));
+  for (const scenario of scenarios) if (scenario.failure) parts.push(details(scenario, readFile));
   for (const { at, message, code } of problems) {
     parts.push(`- \`${at.file}:${at.line}:${at.column}\` ${inline(message)} (\`${code}\`)`);
   }
@@ -62,32 +61,17 @@ function table(scenarios: readonly ScenarioReport[]): string[] {
     return `| ${cells.join(' | ')} |`;
   });
   const more = hidden.size > 0 ? ['', `And ${hidden.size} more that passed.`] : [];
-  return [
-    '| | scenario | file | seed | virtual | real |',
-    '|---|---|---|--:|--:|--:|',
-    ...rows,
-    ...more,
-  ];
+  const head = ['| | scenario | file | seed | virtual | real |', '|---|---|---|--:|--:|--:|'];
+  return [...head, ...rows, ...more];
 }
 
 const MARKS = { passed: '✅', failed: '❌', broken: '💥', interrupted: '⏸', skipped: '⏭' } as const;
 
-function details(
-  scenario: ScenarioReport,
-  { readFile }: Pick<ReporterOptions, 'readFile'>,
-): string[] {
-  const drawn = drawFailure(scenario, { style: PLAIN, columns: undefined, readFile });
+function details(scenario: ScenarioReport, readFile: ReporterOptions['readFile']): string {
+  const drawn = drawFailure(scenario, plainFormat(readFile));
   const text = withoutControls(drawn.join('\n')).replaceAll('````', "'''''");
-  return [
-    `<details><summary>${inline(scenario.name)}</summary>`,
-    '',
-    '````',
-    text.trimEnd(),
-    '````',
-    '',
-    '</details>',
-    '',
-  ];
+  const block = ['````', text.trimEnd(), '````'].join('\n');
+  return `<details><summary>${inline(scenario.name)}</summary>\n\n${block}\n\n</details>\n`;
 }
 
 function inline(text: string): string {

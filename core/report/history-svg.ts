@@ -34,23 +34,18 @@ const CHARACTER_WIDTH = 7.3;
 const COLOURS = { ordered: '#3b82c4', impossible: '#e5484d' };
 
 export function drawHistorySvg(operations: readonly ShownOperation[], words = ENGLISH): XmlElement {
-  const times = [
-    ...new Set(operations.flatMap(({ startMs, endMs }) => [startMs, endMs ?? startMs])),
-  ];
-  times.sort((a, b) => a - b);
+  const all = operations.flatMap(({ startMs, endMs }) => [startMs, endMs ?? startMs]);
+  const times = [...new Set(all)].sort((a, b) => a - b);
   const xOf = (timeMs: number | undefined) =>
     LEFT + TICK_DISTANCE * (timeMs === undefined ? times.length : times.indexOf(timeMs));
   const bottom = ROW_HEIGHT * operations.length + MARGIN;
   const ticks = times.flatMap((timeMs, index) => {
     const x = xOf(timeMs);
     const y = bottom + (index % 2 === 0 ? 14 : 28);
+    const label = { x, y, 'text-anchor': 'middle', 'font-size': 11, opacity: 0.75 };
     return [
       element('path', { d: `M${x} 0V${y - 12}`, stroke: 'currentColor', opacity: 0.15 }),
-      element(
-        'text',
-        { x, y, 'text-anchor': 'middle', 'font-size': 11, opacity: 0.75 },
-        formatPreciseSeconds(timeMs),
-      ),
+      element('text', label, formatPreciseSeconds(timeMs)),
     ];
   });
   let width = xOf(undefined);
@@ -75,22 +70,17 @@ export function drawHistorySvg(operations: readonly ShownOperation[], words = EN
     ];
   });
   const size = { width: Math.ceil(width + MARGIN), height: bottom + 36 };
-  return element(
-    'svg',
-    {
-      xmlns: 'http://www.w3.org/2000/svg',
-      ...size,
-      viewBox: `0 0 ${size.width} ${size.height}`,
-      role: 'img',
-      style: 'max-width: 100%; height: auto',
-      fill: 'currentColor',
-      'font-family': 'ui-monospace, monospace',
-      'font-size': 12,
-    },
-    element('title', {}, words.title),
-    ...ticks,
-    ...rows,
-  );
+  const attributes = {
+    xmlns: 'http://www.w3.org/2000/svg',
+    ...size,
+    viewBox: `0 0 ${size.width} ${size.height}`,
+    role: 'img',
+    style: 'max-width: 100%; height: auto',
+    fill: 'currentColor',
+    'font-family': 'ui-monospace, monospace',
+    'font-size': 12,
+  };
+  return element('svg', attributes, element('title', {}, words.title), ...ticks, ...rows);
 }
 
 /** Chinese characters are twice as wide. */

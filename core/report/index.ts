@@ -1,6 +1,6 @@
 /** `quorate/reporter`: the public API for custom reporters, declared with `defineReporter`. */
 
-import { drawFailure } from './failure.ts';
+import { drawFailure, prepareReportWidths } from './failure.ts';
 import { fitLines } from './fit.ts';
 import type { ReporterFactory, ReporterOptions, ScenarioReport } from './reporter.ts';
 import { styleFor } from './style.ts';
@@ -21,9 +21,8 @@ type TextOptions = Pick<ReporterOptions, 'colour' | 'columns' | 'readFile'>;
 
 /** Returns the failure as `pretty` prints it; empty if the scenario passed. */
 export async function failureText(scenario: ScenarioReport, options: TextOptions): Promise<string> {
-  const { failure } = scenario;
-  if (!failure) return '';
-  await prepareWidths(JSON.stringify(scenario), options.readFile(failure.at.file) ?? '');
+  if (!scenario.failure) return '';
+  await prepareReportWidths(scenario, options.readFile);
   const lines = drawFailure(scenario, { ...options, style: styleFor(options.colour) });
   return fitLines(lines, options.columns).join('\n');
 }

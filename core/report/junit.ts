@@ -3,8 +3,9 @@
  * the session unless the scenario passed.
  */
 
+import { groupBy } from '../plugin/group-by.ts';
 import type { Problem } from '../plugin/source.ts';
-import { drawFailure } from './failure.ts';
+import { drawFailure, type FailureOptions } from './failure.ts';
 import { caseName, outcomeOf, runFacts, runNotes, toTestCases } from './outcome.ts';
 import { formatProblems } from './problems.ts';
 import type {
@@ -15,19 +16,18 @@ import type {
   RunSummary,
   ScenarioReport,
 } from './reporter.ts';
-import { styleFor } from './style.ts';
+import { plainFormat } from './style.ts';
 import { transcript } from './transcript.ts';
 import { pluralize } from './units.ts';
 import { prepareWidths } from './width.ts';
 import { element, type XmlElement, xmlDocument } from './xml.ts';
 
 interface Case {
+  readonly file: string;
   readonly kind: 'passed' | 'failure' | 'error' | 'skipped';
   readonly seconds: number;
   readonly element: XmlElement;
 }
-
-const PLAIN = styleFor(false);
 
 export function junitReporter(options: ReporterOptions): Reporter {
   let info: RunInfo | undefined;
@@ -37,7 +37,7 @@ export function junitReporter(options: ReporterOptions): Reporter {
     },
     async onRunEnd(summary) {
       await prepareWidths(JSON.stringify(summary.scenarios));
-      options.write(xmlDocument(document(summary, info, options)));
+      options.write(xmlDocument(document(summary, info, plainFormat(options.readFile))));
     },
   };
 }
@@ -45,38 +45,26 @@ export function junitReporter(options: ReporterOptions): Reporter {
 function document(
   summary: RunSummary,
   info: RunInfo | undefined,
-  options: ReporterOptions,
+  format: FailureOptions,
 ): XmlElement {
-  const suites = new Map<string, Case[]>();
-  const add = (file: string, item: Case) => suites.set(file, [...(suites.get(file) ?? []), item]);
-  for (const file of new Set(summary.problems.map(({ at }) => at.file))) {
-    const fileProblems = summary.problems.filter(({ at }) => at.file === file);
-    add(file, problemCase(file, fileProblems, options));
-  }
   const checkedOnly = info?.mode === 'validate' ? info.scenarios : [];
-  for (const { name, file } of checkedOnly) add(file, testCase(file, name, 'passed', 0));
-  for (const scenario of summary.scenarios.flatMap(toTestCases))
-    add(scenario.file, scenarioCase(scenario, options));
-  for (const { name, file } of summary.notRun) {
-    const message = summary.interrupted ? `not run: ${summary.interrupted}` : 'not run';
-    add(file, testCase(file, name, 'skipped', 0, element('skipped', { message })));
-  }
-  for (const error of summary.errors) add('quorate', errorCase(error));
-  const all = [...suites.values()].flat();
-  return element(
-    'testsuites',
-    { name: 'quorate', ...sums(all), time: seconds(summary.wallTimeMs / 1_000) },
-    ...[...suites].map(([file, cases]) => suite(file, cases)),
-  );
+  const message = summary.interrupted ? `not run: ${summary.interrupted}` : 'not run';
+  const notRun = element('skipped', { message });
+  const cases = [
+    ...groupBy(summary.problems, ({ at }) => at.file).map((group) => problemCase(group, format)),
+    ...checkedOnly.map(({ name, file }) => testCase(file, name, 'passed', 0)),
+    ...summary.scenarios.flatMap(toTestCases).map((scenario) => scenarioCase(scenario, format)),
+    ...summary.notRun.map(({ name, file }) => testCase(file, name, 'skipped', 0, notRun)),
+    ...summary.errors.map(errorCase),
+  ];
+  const attributes = { name: 'quorate', ...sums(cases), time: seconds(summary.wallTimeMs / 1_000) };
+  return element('testsuites', attributes, ...groupBy(cases, ({ file }) => file).map(suite));
 }
 
-function suite(file: string, cases: readonly Case[]): XmlElement {
+function suite(cases: readonly Case[]): XmlElement {
   const time = cases.reduce((sum, item) => sum + item.seconds, 0);
-  return element(
-    'testsuite',
-    { name: file, ...sums(cases), time: seconds(time) },
-    ...cases.map((item) => item.element),
-  );
+  const attributes = { name: cases[0]!.file, ...sums(cases), time: seconds(time) };
+  return element('testsuite', attributes, ...cases.map((item) => item.element));
 }
 
 function sums(cases: readonly Case[]) {
@@ -100,10 +88,10 @@ function testCase(
   // CI servers display dots in the class name as folders.
   const classname = file.replace(/\.ya?ml$/, '').replaceAll('/', '.');
   const attributes = { name, classname, file, time: seconds(time) };
-  return { kind, seconds: time, element: element('testcase', attributes, ...inside) };
+  return { file, kind, seconds: time, element: element('testcase', attributes, ...inside) };
 }
 
-function scenarioCase(scenario: ScenarioReport, options: ReporterOptions): Case {
+function scenarioCase(scenario: ScenarioReport, format: FailureOptions): Case {
   const { file, failure, wallTimeMs } = scenario;
   const outcome = outcomeOf(scenario);
   const name = caseName(scenario);
@@ -115,7 +103,7 @@ function scenarioCase(scenario: ScenarioReport, options: ReporterOptions): Case 
   if (outcome === 'passed') {
     return testCase(file, name, 'passed', time, element('system-out', {}, lines.join('\n')));
   }
-  lines.push('', ...transcript(scenario, { style: PLAIN, columns: undefined }));
+  lines.push('', ...transcript(scenario, format));
   // For a failure of the whole sweep, the transcript of the last seed is irrelevant.
   const out = element('system-out', {}, scenario.failureOfSeeds ? '' : lines.join('\n'));
   if (!failure) {
@@ -123,22 +111,17 @@ function scenarioCase(scenario: ScenarioReport, options: ReporterOptions): Case 
     return testCase(file, name, 'error', time, stopped, out);
   }
   const kind = outcome === 'failed' ? 'failure' : 'error';
-  const formatted = drawFailure(scenario, {
-    style: PLAIN,
-    columns: undefined,
-    readFile: options.readFile,
-  });
+  const formatted = drawFailure(scenario, format);
   const attributes = { message: failure.message, type: failure.kind };
   return testCase(file, name, kind, time, element(kind, attributes, formatted.join('\n')), out);
 }
 
-function problemCase(file: string, problems: readonly Problem[], options: ReporterOptions): Case {
-  const { readFile } = options;
-  const formatted = formatProblems(problems, { style: PLAIN, columns: undefined, readFile });
-  const [first] = problems;
-  const message = problems.length === 1 ? first!.message : pluralize(problems.length, 'problem');
-  const error = element('error', { message, type: first!.code }, formatted.join('\n').trimEnd());
-  return testCase(file, 'the file is valid', 'error', 0, error);
+function problemCase(problems: readonly Problem[], format: FailureOptions): Case {
+  const { at, code, message: first } = problems[0]!;
+  const message = problems.length === 1 ? first : pluralize(problems.length, 'problem');
+  const text = formatProblems(problems, format).join('\n').trimEnd();
+  const error = element('error', { message, type: code }, text);
+  return testCase(at.file, 'the file is valid', 'error', 0, error);
 }
 
 function errorCase({ code, message, cure, detail }: ReportedError): Case {

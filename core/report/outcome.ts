@@ -1,9 +1,10 @@
-/** The outcome and unique name of a scenario, shared by machine-readable reporters. */
+/** The outcome, unique name, facts and notes of a run, which all reporters share. */
 
 import type { Span } from '../plugin/source.ts';
 import type { CaveatResult, Failure } from '../scenario/result.ts';
 import type { ScenarioReport } from './reporter.ts';
-import { formatTimestamp, humanDuration, pluralize } from './units.ts';
+import type { Style } from './style.ts';
+import { formatTimestamp, formatVersions, humanDuration, pluralize } from './units.ts';
 
 /** `broken`: a defect in code or an exceeded limit, so there is no result for the scenario. */
 export type Outcome = 'passed' | 'failed' | 'broken' | 'interrupted' | 'skipped';
@@ -13,6 +14,17 @@ export function outcomeOf({ passed, interrupted, skipped, failure }: ScenarioRep
   if (passed) return 'passed';
   if (interrupted) return 'interrupted';
   return failure && failure.exit > 1 ? 'broken' : 'failed';
+}
+
+export function outcomeBadge(outcome: Outcome, style: Style): string {
+  const badges = {
+    passed: style.green(' PASS '),
+    failed: style.red(' FAIL '),
+    broken: style.red(' FAIL '),
+    interrupted: style.yellow(' STOP '),
+    skipped: ' SKIP ',
+  };
+  return style.inverse(badges[outcome]);
 }
 
 /** The name, with the seed if it is not the default: unique in a sweep. */
@@ -35,8 +47,8 @@ export function toTestCases(report: ScenarioReport): readonly ScenarioReport[] {
 export function runFacts(scenario: ScenarioReport): string[] {
   const { virtualTimeMs, wallTimeMs, seed, traceHash, determinism } = scenario;
   if (scenario.real) {
-    const versions = Object.entries(scenario.real.versions).map((pair) => pair.join(' '));
-    return [`${humanDuration(wallTimeMs)} on the real software`, versions.join(', ')];
+    const versions = formatVersions(scenario.real.versions);
+    return [`${humanDuration(wallTimeMs)} on the real software`, versions];
   }
   const facts = [
     `${humanDuration(virtualTimeMs)} of virtual time in ${humanDuration(wallTimeMs)}`,

@@ -3,10 +3,10 @@
  * sessions that failed. Long sessions show only the last part in full, unless `--verbose` is set.
  */
 
-import { drawFailure } from './failure.ts';
+import { drawFailure, prepareReportWidths } from './failure.ts';
 import { measureTable } from './measures.ts';
 import { formatNextSteps, takeoverLines } from './next-steps.ts';
-import { outcomeOf, runFacts, runNotes } from './outcome.ts';
+import { outcomeBadge, outcomeOf, runFacts, runNotes } from './outcome.ts';
 import type {
   Reporter,
   ReporterOptions,
@@ -16,10 +16,10 @@ import type {
   ScenarioReport,
 } from './reporter.ts';
 import { seedTable } from './seed-table.ts';
+import { formatNote } from './style.ts';
 import { formatSeedFailure, SweepSummary } from './sweep.ts';
 import { TextReporter } from './text-reporter.ts';
 import { transcript } from './transcript.ts';
-import { prepareWidths } from './width.ts';
 
 export function prettyReporter(options: ReporterOptions): Reporter {
   return new PrettyReporter(options);
@@ -33,14 +33,13 @@ class PrettyReporter extends TextReporter {
 
   override onRunStart(info: RunInfo): void {
     super.onRunStart(info);
-    this.print((info.notes ?? []).map((note) => `${this.style.yellow(' note ')} ${note}`));
+    this.print((info.notes ?? []).map((note) => formatNote(note, this.style)));
   }
 
   async onScenarioEnd(scenario: ScenarioReport): Promise<void> {
     const { options, style } = this;
     const { failure } = scenario;
-    const text = failure && options.readFile(failure.at.file);
-    await prepareWidths(JSON.stringify(scenario), text ?? '');
+    await prepareReportWidths(scenario, options.readFile);
     if (this.info?.seeds) return this.print(this.sweepLines(scenario, this.seedsOf(scenario)));
     const alone = this.info?.scenarios.length === 1;
     const lines: string[] = [];
@@ -54,7 +53,7 @@ class PrettyReporter extends TextReporter {
     if (failure) lines.push(...drawFailure(scenario, { ...options, style }), '');
     for (const { text, at } of runNotes(scenario, options.verbose)) {
       const place = at ? `   ${style.dim(`${at.file}:${at.line}`)}` : '';
-      lines.push(`${style.yellow(' note ')} ${text}${place}`);
+      lines.push(formatNote(text + place, style));
     }
     lines.push(this.verdict(scenario));
     if (alone && scenario.passed && isBrief) lines.push(...formatNextSteps(scenario, style));
@@ -70,7 +69,8 @@ class PrettyReporter extends TextReporter {
     const isBrief = shown.length < whole.length;
     const after = scenario.passed ? takeoverLines(scenario) : [];
     if (after.length > 0) after.unshift('');
-    return { lines: ['', ...this.opening(scenario), ...shown, ...after, ''], isBrief };
+    const heading = `   ${style.bold(scenario.name)}   ${style.dim(scenario.file)}`;
+    return { lines: ['', heading, ...shown, ...after, ''], isBrief };
   }
 
   /** Reports one run of a sweep: the first failure in full, others briefly, then the total. */
@@ -106,23 +106,10 @@ class PrettyReporter extends TextReporter {
     this.printEnd(summary, isOne && !interrupted && problems.length === 0);
   }
 
-  private opening({ name, file }: ScenarioRef): string[] {
-    return [`   ${this.style.bold(name)}   ${this.style.dim(file)}`];
-  }
-
   /** `PASS name  3.2 s of virtual time in 0.21 s  seed 1  trace 7f3a…`. */
   private verdict(scenario: ScenarioReport): string {
     const { style } = this;
-    const badges = {
-      passed: style.green(' PASS '),
-      failed: style.red(' FAIL '),
-      broken: style.red(' FAIL '),
-      interrupted: style.yellow(' STOP '),
-      skipped: ' SKIP ',
-    };
-    const badge = style.inverse(badges[outcomeOf(scenario)]);
-    const { skipped } = scenario;
-    const facts = style.dim(skipped ?? runFacts(scenario).join('   '));
-    return `${badge} ${style.bold(scenario.name)}   ${facts}`;
+    const facts = style.dim(scenario.skipped ?? runFacts(scenario).join('   '));
+    return `${outcomeBadge(outcomeOf(scenario), style)} ${style.bold(scenario.name)}   ${facts}`;
   }
 }

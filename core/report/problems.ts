@@ -1,5 +1,6 @@
 /** Formats problems in files: location, message, marked excerpt and suggestion. */
 
+import { groupBy } from '../plugin/group-by.ts';
 import type { Problem } from '../plugin/source.ts';
 import { formatExcerpt } from './excerpt.ts';
 import { maskValues } from './mask-values.ts';
@@ -23,10 +24,11 @@ const CONFIGURATION_FILE = /\.(xml|cfg|conf|properties|env|sh)$/;
 const DEFAULT_COLUMNS = 100;
 
 export function formatProblems(problems: readonly Problem[], options: ProblemOptions): string[] {
-  const groups = options.areWarnings
-    ? groupWarnings(problems)
-    : sorted(problems).map((problem) => [problem]);
-  return groups.flatMap((group) =>
+  if (!options.areWarnings)
+    return byFile(problems)
+      .flat()
+      .flatMap((problem) => drawProblem(problem, options));
+  return groupWarnings(problems).flatMap((group) =>
     group.length === 1 ? drawProblem(group[0]!, options) : drawList(group, options),
   );
 }
@@ -39,29 +41,19 @@ export function groupWarnings(warnings: readonly Problem[]): readonly (readonly 
 }
 
 function grouped(warnings: readonly Problem[]): readonly (readonly Problem[])[] {
-  const kinds = new Map<string, Problem[]>();
-  for (const problem of sorted(warnings)) {
-    const kind = `${problem.at.file} ${problem.code} ${problem.hint}`;
-    kinds.set(kind, [...(kinds.get(kind) ?? []), problem]);
-  }
-  const many = [...kinds.values()].filter(({ length }) => length >= MIN_GROUP_SIZE);
-  const listed = new Set(many.flat());
-  const files = [...new Set(warnings.map(({ at }) => at.file))];
-  return files.flatMap((file) => [
-    ...sorted(warnings)
-      .filter((problem) => problem.at.file === file && !listed.has(problem))
-      .map((problem) => [problem]),
-    ...many.filter(([first]) => first!.at.file === file),
-  ]);
+  return byFile(warnings).flatMap((inFile) => {
+    const kinds = groupBy(inFile, ({ code, hint }) => `${code} ${hint}`);
+    const many = kinds.filter(({ length }) => length >= MIN_GROUP_SIZE);
+    const listed = new Set(many.flat());
+    const single = inFile.filter((problem) => !listed.has(problem));
+    return [...single.map((problem) => [problem]), ...many];
+  });
 }
 
-/** Sorts by file, in order of first appearance, then by position. */
-function sorted(problems: readonly Problem[]): readonly Problem[] {
-  const files = [...new Set(problems.map(({ at }) => at.file))];
-  return files.flatMap((file) =>
-    problems
-      .filter(({ at }) => at.file === file)
-      .sort((a, b) => a.at.line - b.at.line || a.at.column - b.at.column),
+/** Groups by file, in order of first appearance, and sorts each group by position. */
+function byFile(problems: readonly Problem[]): Problem[][] {
+  return groupBy(problems, ({ at }) => at.file).map((inFile) =>
+    inFile.sort((a, b) => a.at.line - b.at.line || a.at.column - b.at.column),
   );
 }
 
@@ -110,9 +102,8 @@ function drawProblem(problem: Problem, options: ProblemOptions): string[] {
     const room = columns === undefined ? undefined : columns - 2;
     const isPrivate = options.hidesValues || CONFIGURATION_FILE.test(at.file);
     const shown = isPrivate ? maskValues(text, problem) : { text, at };
-    lines.push(
-      ...formatExcerpt(shown.text, shown.at, { style, columns: room }).map((line) => `  ${line}`),
-    );
+    const excerpt = formatExcerpt(shown.text, shown.at, { style, columns: room });
+    lines.push(...excerpt.map((line) => `  ${line}`));
   }
   if (at.via !== undefined) lines.push(`    where ${at.via}`);
   if (hint !== undefined) lines.push(`    ${hint}`);

@@ -6,9 +6,7 @@
 import { importReporter } from './custom.ts';
 import type { Reporter, ReporterFactory, ReporterOptions } from './reporter.ts';
 
-type Load = () => Promise<ReporterFactory>;
-
-const REPORTERS: Readonly<Record<string, Load>> = {
+const REPORTERS: Readonly<Record<string, () => Promise<ReporterFactory>>> = {
   pretty: async () => (await import('./pretty.ts')).prettyReporter,
   dot: async () => (await import('./dot.ts')).dotReporter,
   json: async () => (await import('./json.ts')).jsonReporter,
@@ -21,15 +19,11 @@ const REPORTERS: Readonly<Record<string, Load>> = {
 export const REPORTER_NAMES: readonly string[] = Object.keys(REPORTERS);
 
 /**
- * Creates a built-in reporter, or imports a user's reporter module relative to `folder`.
+ * Creates a built-in reporter, or imports a user's reporter module relative to the current folder.
  * @throws QuorateError reporter/unknown, reporter/no-reporter, reporter/threw
  */
-export async function makeReporter(
-  name: string,
-  options: ReporterOptions,
-  folder: string,
-): Promise<Reporter> {
-  const builtIn = Object.hasOwn(REPORTERS, name) ? REPORTERS[name] : undefined;
-  const make = await (builtIn ? builtIn() : importReporter(name, folder, REPORTER_NAMES));
+export async function makeReporter(name: string, options: ReporterOptions): Promise<Reporter> {
+  if (!REPORTER_NAMES.includes(name)) return importReporter(name, REPORTER_NAMES, options);
+  const make = await REPORTERS[name]!();
   return make(options);
 }

@@ -1,5 +1,6 @@
 /** The table at the end of a sweep: how each measure is distributed over the seeds. */
 
+import { groupBy } from '../plugin/group-by.ts';
 import { type Distribution, distributions, STATISTICS } from '../scenario/over-seeds.ts';
 import type { ScenarioReport } from './reporter.ts';
 import type { Style } from './style.ts';
@@ -14,15 +15,10 @@ const HEADS: Readonly<Record<keyof typeof STATISTICS, string>> = {
 const INDENT = '     ';
 
 /** Scenario and measure -> distribution. Measures that are always 0 are omitted. */
-export function distributionsByScenario(
+function distributionsByScenario(
   reports: readonly ScenarioReport[],
 ): readonly (readonly [ScenarioReport, ReadonlyMap<string, Distribution>])[] {
-  const byScenario = new Map<string, ScenarioReport[]>();
-  for (const report of reports) {
-    const key = `${report.file} ${report.name}`;
-    byScenario.set(key, [...(byScenario.get(key) ?? []), report]);
-  }
-  return [...byScenario.values()].flatMap((runs) => {
+  return groupBy(reports, ({ file, name }) => `${file} ${name}`).flatMap((runs) => {
     const found = [...distributions(runs)].filter(([, { most }]) => most.value !== 0);
     return runs.length > 1 && found.length > 0 ? [[runs[0]!, new Map(found)] as const] : [];
   });
@@ -39,10 +35,8 @@ export function seedTable(reports: readonly ScenarioReport[], style: Style): str
       `seed ${found.most.seed}`,
     ]),
   );
-  const [head = '', ...lines] = formatTable(
-    [['', ...statistics.map((statistic) => HEADS[statistic]), 'of'], ...rows],
-    true,
-  );
+  const titles = ['', ...statistics.map((statistic) => HEADS[statistic]), 'of'];
+  const [head = '', ...lines] = formatTable([titles, ...rows], true);
   const parts = measured.flatMap(([{ name }, { size }]) => {
     const scenarioLines = lines.splice(0, size).map((line) => INDENT + line);
     return measured.length === 1 ? scenarioLines : [`   ${style.bold(name)}`, ...scenarioLines];

@@ -11,8 +11,17 @@ export function styled(paint: (text: string) => string, text: Text): Text {
   return concat`${open}${text}${close}`;
 }
 
+export function formatNote(text: string, { yellow }: Style): string {
+  return `${yellow(' note ')} ${text}`;
+}
+
 export function styleFor(colour: boolean): Style {
   return picocolors.createColors(colour);
+}
+
+/** Returns the options for text without colours and without a maximum width. */
+export function plainFormat(readFile: (file: string) => string | undefined = () => undefined) {
+  return { style: styleFor(false), columns: undefined, readFile };
 }
 
 /** Returns the style for stdout or stderr, given the `--color` flag. */

@@ -1,8 +1,10 @@
 /** Reports many seeds of one scenario: the first failure in full, others on one line. */
 
-import { caveatText } from './outcome.ts';
+import { uniqueBy } from '../plugin/lists.ts';
+import { caveatText, outcomeBadge } from './outcome.ts';
 import type { ScenarioReport } from './reporter.ts';
 import type { Style } from './style.ts';
+import { formatNote } from './style.ts';
 import { humanDuration, pluralize } from './units.ts';
 
 /** Maximum number of seeds listed on a line. */
@@ -49,12 +51,8 @@ export class SweepSummary {
       ({ failure }) => failure && SWEEP_FAILURE_KINDS.includes(failure.kind),
     );
     const single = failing.filter((report) => report !== whole);
-    const badge =
-      failing.length > 0
-        ? style.inverse(style.red(' FAIL '))
-        : stopped > 0
-          ? style.inverse(style.yellow(' STOP '))
-          : style.inverse(style.green(' PASS '));
+    const withoutFailure = stopped > 0 ? 'interrupted' : 'passed';
+    const badge = outcomeBadge(failing.length > 0 ? 'failed' : withoutFailure, style);
     const seedCount = pluralize(reports.length - stopped, 'seed');
     const outcome =
       single.length > 0
@@ -75,12 +73,12 @@ export class SweepSummary {
   /** Lists each caveat once, with the text of its first occurrence and all seeds that hit it. */
   private caveats(style: Style): string[] {
     const all = this.reports.flatMap(({ caveats = [] }) => caveats);
-    const firsts = all.filter((result) => all.find(({ name }) => name === result.name) === result);
-    return firsts.map((first) => {
+    return uniqueBy(all, ({ name }) => name).map((first) => {
       const affected = this.reports.filter(({ caveats }) =>
         caveats?.some(({ name }) => name === first.name),
       );
-      return `${style.yellow(' note ')} ${caveatText(first)}, with ${affected.length > 1 ? 'seeds' : 'seed'} ${listSeeds(affected)}`;
+      const seeds = `${affected.length > 1 ? 'seeds' : 'seed'} ${listSeeds(affected)}`;
+      return formatNote(`${caveatText(first)}, with ${seeds}`, style);
     });
   }
 }

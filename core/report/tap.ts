@@ -1,11 +1,12 @@
 /** Test Anything Protocol, version 14: a test point per scenario and seed. */
 
+import { groupBy } from '../plugin/group-by.ts';
 import type { Problem } from '../plugin/source.ts';
 import type { CauseLink } from '../scenario/result.ts';
 import { withoutControls } from './clean.ts';
 import { otherOperationErrors } from './failure.ts';
 import { caseName, runFacts, runNotes, toTestCases } from './outcome.ts';
-import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from './reporter.ts';
+import type { Reporter, ReporterOptions, RunInfo, RunSummary, ScenarioReport } from './reporter.ts';
 
 export function tapReporter({ write }: ReporterOptions): Reporter {
   return new TapReporter(write);
@@ -14,14 +15,13 @@ export function tapReporter({ write }: ReporterOptions): Reporter {
 class TapReporter implements Reporter {
   private number = 0;
   private hasHeader = false;
-  private checkedOnly: readonly { readonly name: string; readonly file: string }[] = [];
+  private checkedOnly: RunInfo['scenarios'] = [];
 
   constructor(private readonly write: ReporterOptions['write']) {}
 
   async onProblems(problems: readonly Problem[]): Promise<void> {
-    for (const file of new Set(problems.map(({ at }) => at.file))) {
-      const fileProblems = problems.filter(({ at }) => at.file === file);
-      await this.point(false, `${file} is valid`, '', {
+    for (const fileProblems of groupBy(problems, ({ at }) => at.file)) {
+      await this.point(false, `${fileProblems[0]!.at.file} is valid`, '', {
         severity: 'error',
         problems: fileProblems.map(({ message, code, hint, at }) => ({
           message,
@@ -33,7 +33,7 @@ class TapReporter implements Reporter {
     }
   }
 
-  onRunStart({ mode, scenarios }: Parameters<NonNullable<Reporter['onRunStart']>>[0]): void {
+  onRunStart({ mode, scenarios }: RunInfo): void {
     if (mode === 'validate') this.checkedOnly = scenarios;
   }
 

@@ -9,13 +9,11 @@ import { type Style, styleFor } from './style.ts';
 import { formatTotals, formatValidationSummary } from './totals.ts';
 import { prepareWidths } from './width.ts';
 
-export abstract class TextReporter<O extends ReporterOptions = ReporterOptions>
-  implements Reporter
-{
+export abstract class TextReporter implements Reporter {
   protected readonly style: Style;
   protected info: RunInfo | undefined;
 
-  constructor(protected readonly options: O) {
+  constructor(protected readonly options: ReporterOptions) {
     this.style = styleFor(options.colour);
   }
 

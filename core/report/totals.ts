@@ -10,19 +10,13 @@ export function formatTotals(summary: RunSummary, info: RunInfo, style: Style): 
   const what = info.seeds ? '      runs' : ' scenarios';
   const lines = parts.length > 0 ? [`${what}  ${parts.join(', ')}`] : [];
   if (scenarios.length === 0) return lines;
-  const steps = scenarios.reduce((sum, { steps }) => sum + steps.length, 0);
+  const steps = scenarios.flatMap((result) => result.steps);
+  const skipped = steps.filter((step) => step.skipped !== undefined).length;
   const virtual = scenarios.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
-  lines.unshift('');
-  const left = scenarios
-    .flatMap((result) => result.steps)
-    .filter((result) => result.skipped !== undefined);
-  const remark = left.length > 0 ? `, ${left.length} skipped` : '';
-  lines.push(`     steps  ${steps}${remark}`);
+  lines.push(`     steps  ${steps.length}${skipped > 0 ? `, ${skipped} skipped` : ''}`);
   if (interrupted) lines.push(`   stopped  by ${interrupted}; the results above are partial`);
-  lines.push(
-    `      time  ${humanDuration(virtual)} of virtual time in ${humanDuration(summary.wallTimeMs)}`,
-  );
-  return lines;
+  const time = `${humanDuration(virtual)} of virtual time in ${humanDuration(summary.wallTimeMs)}`;
+  return ['', ...lines, `      time  ${time}`];
 }
 
 /** `2 failed`, `5 passed`, `1 not run`; zero counts are omitted. */

@@ -1,4 +1,4 @@
-/** Formats numbers for reports: durations in a suitable unit, counts with a noun. */
+/** Formats values for reports: durations in a suitable unit, counts with a noun, and versions. */
 
 /** `0.21 s`, `3.2 s`, `2 min 5 s`, `1 h 3 min`. */
 export function humanDuration(ms: number): string {
@@ -18,6 +18,12 @@ function join(large: number, unit: string, small: number, smallUnit: string): st
 /** A time within the run, in seconds with milliseconds: `81.204`. */
 export function formatTimestamp(ms: number): string {
   return (ms / 1_000).toFixed(3);
+}
+
+/** `hadoop 3.3.6, java 17`. */
+export function formatVersions(versions: object = {}, separator = ' '): string {
+  const pairs = Object.entries(versions).map((pair) => pair.join(separator));
+  return pairs.join(', ');
 }
 
 /** `1 step`, `2 steps`. */

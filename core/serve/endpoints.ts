@@ -43,6 +43,15 @@ export interface Endpoints {
   readonly doors: readonly Endpoint[];
 }
 
+/** `127.0.0.1:2181,127.0.0.1:2182`: the connect string for clients. */
+export function connectString(endpoints: readonly Endpoint[]): string {
+  return endpoints.map(({ address }) => address).join(',');
+}
+
+export function addressesByHost(endpoints: readonly Endpoint[]): Readonly<Record<string, string>> {
+  return Object.fromEntries(endpoints.map(({ host, address }) => [host, address]));
+}
+
 /** Daemon -> host -> URL: `{ NameNode: { m1: 'http://127.0.0.1:40123' } }`. */
 export type WebUrls = Readonly<Record<string, Readonly<Record<string, string>>>>;
 

@@ -7,9 +7,9 @@ import { QuorateError } from '../errors/quorate-error.ts';
 import { formatList } from '../plugin/problem.ts';
 import type { ClusterModel } from '../scenario/model.ts';
 import { isLoopback } from '../scenario/run/specification.ts';
-import type { Endpoint, Neighbour, NeighbourRoute, PortForward } from './endpoints.ts';
+import type { Endpoint, Neighbour, PortForward } from './endpoints.ts';
 import { MAX_PORT } from './endpoints.ts';
-import { LOOPBACK } from './port-listener.ts';
+import { LOOPBACK } from './listen.ts';
 
 /** Port of a host -> port of this machine, or 0 for a free one. */
 export type PortMap = Readonly<Record<number, number>>;
@@ -36,10 +36,9 @@ export function parseForwarding(
   const { neighbours = {} } = options;
   const doors = { ...options.doors, ...options.forward };
   const names = hosts.map(({ name }) => name);
-  for (const host of Object.keys(doors)) {
-    if (names.includes(host)) continue;
-    throw new QuorateError('serve/no-such-door', { host, hosts: formatList(names) });
-  }
+  const unknown = Object.keys(doors).find((host) => !names.includes(host));
+  if (unknown !== undefined)
+    throw new QuorateError('serve/no-such-door', { host: unknown, hosts: formatList(names) });
   for (const name of Object.keys(neighbours)) {
     const isReserved = name === LOOPBACK || names.includes(name);
     if (isReserved || !/^[\w.-]+$/.test(name))
@@ -49,22 +48,22 @@ export function parseForwarding(
     doors: Object.entries(doors).flatMap(([host, ports]) =>
       portPairs(ports, 0).map(([port, at]) => ({ host, port, at })),
     ),
-    neighbours: Object.entries(neighbours).map(([name, ports]) => ({
-      name,
-      routes: portPairs(ports, 1).map(([port, at]): NeighbourRoute => {
-        return { port, at, address: isLoopback(name) ? name : LOOPBACK };
-      }),
-    })),
+    neighbours: Object.entries(neighbours).map(([name, ports]) => {
+      const address = isLoopback(name) ? name : LOOPBACK;
+      return { name, routes: portPairs(ports, 1).map(([port, at]) => ({ port, at, address })) };
+    }),
   };
 }
 
 function portPairs(ports: PortMap, minLocalPort: number): [number, number][] {
-  return Object.entries(ports).map(([text, at]) => {
-    const port = Number(text);
-    for (const [value, from] of [[port, 1] as const, [at, minLocalPort] as const]) {
-      if (Number.isInteger(value) && value >= from && value <= MAX_PORT) continue;
-      throw new QuorateError('serve/bad-port', { text: String(value) });
-    }
-    return [port, at];
-  });
+  return Object.entries(ports).map(([port, at]) => [
+    checkPort(Number(port), 1),
+    checkPort(at, minLocalPort),
+  ]);
+}
+
+/** Returns the port. @throws QuorateError serve/bad-port */
+export function checkPort(port: number, min: number): number {
+  if (Number.isInteger(port) && port >= min && port <= MAX_PORT) return port;
+  throw new QuorateError('serve/bad-port', { text: String(port) });
 }

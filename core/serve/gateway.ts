@@ -23,53 +23,33 @@ import { TlsTerminator } from './tls/tls-terminator.ts';
 import { FORBIDDEN_RESPONSE, WebGuard } from './web-guard.ts';
 import { LinkRewriter, localAuthority } from './web-links.ts';
 
-export type InputSink = (lane: number, input: OutsideInput) => void;
-
 export class Gateway {
-  private readonly lanes = new Map<number, LaneGateway>();
+  readonly lanes = new Map<number, LaneGateway>();
 
   /** Called when a host has opened or closed ports. */
   onListening: () => void = () => {};
 
   constructor(
-    private readonly push: InputSink,
-    private readonly hosts: readonly HostPlan[] = [],
-    private readonly tls: readonly TlsPort[] = [],
-    private readonly serving?: RoleServing,
+    private readonly push: (lane: number, input: OutsideInput) => void,
+    readonly hosts: readonly HostPlan[] = [],
+    readonly tls: readonly TlsPort[] = [],
+    readonly serving?: RoleServing,
   ) {}
 
   /** Creates the real-socket end of an outside lane, with the routes to its real programs. */
-  createGate(lane: number, ways: readonly NeighbourRoute[]): OutsideGate {
-    const { hosts, tls, serving } = this;
-    const onListening = () => this.onListening();
-    const side = new LaneGateway((input) => this.push(lane, input), {
-      ways,
-      hosts,
-      tls,
-      serving,
-      onListening,
-    });
-    this.lanes.set(lane, side);
-    return side;
-  }
-
-  /** Opens the listeners of a lane. @throws QuorateError serve/port-in-use, serve/port-refused */
-  listen(lane: number, plans: readonly PortForward[]): Promise<Endpoint[]> {
-    return this.lanes.get(lane)!.listen(plans);
-  }
-
-  /** Opens the web ports that have no listener yet, and rewrites the links in their responses. */
-  listenWeb(lane: number, pages: readonly WebPort[]): Promise<WebEndpoint[]> {
-    return this.lanes.get(lane)!.listenWeb(pages);
+  createGate(lane: number, routes: readonly NeighbourRoute[]): LaneGateway {
+    const gate = new LaneGateway(this, routes, (input) => this.push(lane, input));
+    this.lanes.set(lane, gate);
+    return gate;
   }
 
   /** Sends buffered data, with one write per connection, and updates the listeners. */
   flush(): void {
-    for (const side of this.lanes.values()) side.flush();
+    for (const gate of this.lanes.values()) gate.flush();
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.lanes.values()].map((side) => side.close()));
+    await Promise.all([...this.lanes.values()].map((gate) => gate.close()));
   }
 }
 
@@ -92,16 +72,12 @@ class LaneGateway implements OutsideGate {
   private opened = 0;
 
   constructor(
+    private readonly gateway: Gateway,
+    private readonly routes: readonly NeighbourRoute[],
     private readonly push: (input: OutsideInput) => void,
-    private readonly options: {
-      readonly ways: readonly NeighbourRoute[];
-      readonly hosts: readonly HostPlan[];
-      readonly tls: readonly TlsPort[];
-      readonly serving: RoleServing | undefined;
-      readonly onListening: () => void;
-    },
   ) {}
 
+  /** Opens the listeners. @throws QuorateError serve/port-in-use, serve/port-refused */
   async listen(plans: readonly PortForward[]): Promise<Endpoint[]> {
     const opening = plans.map(async (plan) => {
       const listener = new PortListener(plan, this.connectionHandler(plan));
@@ -114,12 +90,11 @@ class LaneGateway implements OutsideGate {
     return endpoints;
   }
 
+  /** Opens the web ports that have no listener yet, and rewrites the links in their responses. */
   listenWeb(pages: readonly WebPort[]): Promise<WebEndpoint[]> {
     const opening = pages.map(async ({ host, port, daemon }) => {
       this.web.add(`${host}:${port}`);
-      const open = this.endpoints.find(
-        (candidate) => candidate.host === host && candidate.port === port,
-      );
+      const open = this.endpoints.find((endpoint) => isSamePort(endpoint, { host, port }));
       const [endpoint] = open ? [open] : await this.listen([{ host, port, at: 0 }]);
       return { ...endpoint!, daemon };
     });
@@ -131,7 +106,7 @@ class LaneGateway implements OutsideGate {
     for (const listener of this.listeners) {
       if (listener.plan.host === host) this.updateListener(listener);
     }
-    this.options.onListening();
+    this.gateway.onListening();
   }
 
   private updateListener(listener: PortListener): void {
@@ -153,7 +128,7 @@ class LaneGateway implements OutsideGate {
     const accept = (socket: Socket, first?: Uint8Array) => {
       this.register(open(socket.remotePort, first), socket, this.linksOf(host, port));
     };
-    const secured = this.options.tls.find((tlsPort) => isSamePort(tlsPort, { host, port }));
+    const secured = this.gateway.tls.find((tlsPort) => isSamePort(tlsPort, { host, port }));
     if (!secured) return accept;
     const fail = (from: number, why: Uint8Array) => {
       this.failedHandshakes.add(open(from, why));
@@ -168,11 +143,11 @@ class LaneGateway implements OutsideGate {
 
   private linksOf(host: string, port: number): LinkRewriter | undefined {
     if (!this.web.has(`${host}:${port}`)) return undefined;
-    return new LinkRewriter(localAuthority(host, this.endpoints, this.options.hosts));
+    return new LinkRewriter(localAuthority(host, this.endpoints, this.gateway.hosts));
   }
 
   dial(connection: number, port: number): void {
-    const { at, address } = this.options.ways.find((way) => way.port === port)!;
+    const { at, address } = this.routes.find((route) => route.port === port)!;
     const socket = connect({ host: address, port: at, allowHalfOpen: true, noDelay: true });
     this.pending.add(socket);
     const refused = () => {
@@ -195,7 +170,7 @@ class LaneGateway implements OutsideGate {
     real.put(
       real.links
         ? real.links.rewriteResponse(bytes)
-        : (this.options.serving?.rewriteReplies(bytes, this.endpoints) ?? bytes),
+        : (this.gateway.serving?.rewriteReplies(bytes, this.endpoints) ?? bytes),
     );
     this.dirty.add(real);
   }
@@ -237,15 +212,10 @@ class LaneGateway implements OutsideGate {
   }
 
   private register(connection: number, socket: Socket, links?: LinkRewriter): void {
-    const { hosts } = this.options;
+    const { hosts } = this.gateway;
     const guard = links && new WebGuard((name) => hosts.some((host) => isNamed(host, name)));
-    const real = new RealConnection(
-      socket,
-      (kind) => this.push({ kind, connection }),
-      links,
-      guard,
-    );
-    this.connections.set(connection, real);
+    const notify = (kind: 'full' | 'ready') => this.push({ kind, connection });
+    this.connections.set(connection, new RealConnection(socket, notify, links, guard));
     socket.on('data', (received: Buffer) => {
       const bytes = guard ? guard.filterRequest(received) : received;
       if (!bytes) {

@@ -2,9 +2,8 @@
 
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Endpoint, PortForward } from './endpoints.ts';
-import { listenError } from './listen-error.ts';
+import { LOOPBACK, listenOnLoopback } from './listen.ts';
 
-export const LOOPBACK = '127.0.0.1';
 /** Delay before the next attempt, if another program took the port while it was closed. */
 const RETRY_MS = 50;
 // Saved before the simulation replaces the global timers.
@@ -27,18 +26,17 @@ export class PortListener {
   }
 
   /** Opens the port. @throws QuorateError serve/port-in-use, serve/port-refused */
-  reserve(): Promise<Endpoint> {
-    const { server, plan } = this;
-    const { host, port, at } = plan;
-    return new Promise((resolve, reject) => {
-      server.once('error', (error) => reject(listenError(error, at, host)));
-      server.listen(at, LOOPBACK, () => {
-        this.localPort = (server.address() as { readonly port: number }).port;
-        server.removeAllListeners('error').on('error', () => this.scheduleRetry());
-        server.on('listening', () => this.onOpenFinished());
-        resolve({ host, port, address: `${LOOPBACK}:${this.localPort}` });
-      });
+  async reserve(): Promise<Endpoint> {
+    const { host, port, at } = this.plan;
+    this.localPort = await listenOnLoopback(this.server, at, host);
+    const onOpenFinished = () => {
+      this.opening = false;
+    };
+    this.server.on('listening', onOpenFinished);
+    this.server.removeAllListeners('error').on('error', () => {
+      this.retry = realSetTimeout(onOpenFinished, RETRY_MS);
     });
+    return { host, port, address: `${LOOPBACK}:${this.localPort}` };
   }
 
   /** Opens or closes the port; existing connections stay. Returns true once the change is complete. */
@@ -61,16 +59,6 @@ export class PortListener {
   close(): Promise<void> {
     clearTimeout(this.retry);
     this.open = false;
-    return new Promise((resolve) => {
-      this.server.close(() => resolve());
-    });
-  }
-
-  private scheduleRetry(): void {
-    this.retry = realSetTimeout(() => this.onOpenFinished(), RETRY_MS);
-  }
-
-  private onOpenFinished(): void {
-    this.opening = false;
+    return new Promise((resolve) => this.server.close(() => resolve()));
   }
 }

@@ -6,18 +6,28 @@ import type { Registry } from '../plugin/registry.ts';
 import type { RoleServing } from '../plugin/role.ts';
 import type { ClusterModel } from '../scenario/model.ts';
 import { servedRole } from '../scenario/run/live/serving.ts';
-import { MAX_PORT } from './endpoints.ts';
-import { type ForwardingOptions, parseForwarding } from './forwarding.ts';
-import type { ServeRequest } from './served-run.ts';
-import { servedTls, type UserStores } from './tls/served-tls.ts';
+import type { Neighbour, PortForward } from './endpoints.ts';
+import { checkPort, type ForwardingOptions, parseForwarding } from './forwarding.ts';
+import { type ServedTls, servedTls, type UserStores } from './tls/served-tls.ts';
 
-export type PortPlan = Pick<ServeRequest, 'ports' | 'doors' | 'web' | 'tls' | 'neighbours'>;
+export interface PortPlan {
+  /** Ports of this machine for the hosts' client ports. 0 or a missing host: a free port. */
+  readonly ports: Readonly<Record<string, number>>;
+  /** Further host ports for real programs, such as peer ports. */
+  readonly doors?: readonly PortForward[];
+  /** The ports with TLS, and their certificates. */
+  readonly tls?: ServedTls;
+  /** Opens the web ports of all daemons. */
+  readonly web?: boolean;
+  /** Real programs that hosts reach by name, such as peers of a server. */
+  readonly neighbours?: readonly Neighbour[];
+}
 
 export interface PortOptions {
   /** The first host's port; the other hosts get consecutive ports. Undefined: any free ports. */
-  readonly first: number | undefined;
+  readonly first?: number;
   /** 0: a free port. */
-  readonly byHost: Readonly<Record<string, number>>;
+  readonly byHost?: Readonly<Record<string, number>>;
   /** Web ports are served too, so a cluster without client ports is allowed. */
   readonly web?: boolean | undefined;
 }
@@ -31,13 +41,11 @@ export function planPorts(
   registry: Registry,
   options: PortOptions & ForwardingOptions & UserStores,
 ): PortPlan {
-  const { web } = options;
   const ports = assignClientPorts(cluster, registry, options);
   const forwarding = parseForwarding(cluster, options);
   const servers = cluster.hosts.filter(({ name }) => name in ports);
   const role = registry.roles.get(servedRole(registry) ?? '')?.definition;
-  const tls = servedTls(servers, role, options);
-  return { ports, ...forwarding, ...(web && { web }), ...(tls && { tls }) };
+  return { ports, ...forwarding, web: options.web, tls: servedTls(servers, role, options) };
 }
 
 /** Returns what the plugin of the served role declares about serving it. */
@@ -49,7 +57,7 @@ export function servingDeclaration({ roles }: Registry): RoleServing | undefined
 function assignClientPorts(
   { file, hosts }: ClusterModel,
   registry: Registry,
-  { first, byHost, web }: PortOptions,
+  { first, byHost = {}, web }: PortOptions,
 ): Readonly<Record<string, number>> {
   const server = servedRole(registry);
   const names = hosts.flatMap(({ name, roles }) =>
@@ -57,18 +65,10 @@ function assignClientPorts(
   );
   const hasWeb = web && [...registry.roles.values()].some(({ definition }) => definition.webPort);
   if (names.length === 0 && !hasWeb) throw new QuorateError('serve/no-client-port', { file });
-  for (const host of Object.keys(byHost)) {
-    if (!names.includes(host)) {
-      throw new QuorateError('serve/no-such-host', { host, hosts: formatList(names) });
-    }
-  }
-  const ports = names.map((name, at) => {
-    return [name, byHost[name] ?? (first ? first + at : 0)] as const;
-  });
-  for (const [, port] of ports) {
-    if (!(Number.isInteger(port) && port >= 0 && port <= MAX_PORT)) {
-      throw new QuorateError('serve/bad-port', { text: String(port) });
-    }
-  }
-  return Object.fromEntries(ports);
+  const host = Object.keys(byHost).find((name) => !names.includes(name));
+  if (host !== undefined)
+    throw new QuorateError('serve/no-such-host', { host, hosts: formatList(names) });
+  return Object.fromEntries(
+    names.map((name, at) => [name, checkPort(byHost[name] ?? (first ? first + at : 0), 0)]),
+  );
 }

@@ -18,10 +18,7 @@ import {
 } from './recording.ts';
 import { parseTagged } from './tagged-json.ts';
 
-export interface Recording {
-  readonly scenario: ScenarioModel;
-  readonly seed: number;
-  readonly neighbours: readonly NeighbourPlan[];
+export interface Recording extends Pick<RecordingHeader, 'scenario' | 'seed' | 'neighbours'> {
   /** All inputs. The last one ends the run. */
   readonly inputs: readonly Message[];
   /** Whether this build made the recording. If not, the replayed trace may differ. */
@@ -70,18 +67,15 @@ function readLines(path: string): Line[] {
   } catch (error) {
     throw noRecording(path, fileReason(error));
   }
-  // The last line may be incomplete if the process was killed.
-  const whole = text.slice(0, text.lastIndexOf('\n') + 1);
-  return whole
-    .split('\n')
-    .slice(0, -1)
-    .map((line, at) => {
-      try {
-        const value = parseTagged(line);
-        if (typeof value === 'object' && value !== null) return value as Line;
-      } catch {}
-      throw noRecording(path, `line ${at + 1} is damaged`);
-    });
+  // Drop the text after the last line end: it is an incomplete line if the process was killed.
+  const lines = text.split('\n').slice(0, -1);
+  return lines.map((line, at) => {
+    try {
+      const value = parseTagged(line);
+      if (typeof value === 'object' && value !== null) return value as Line;
+    } catch {}
+    throw noRecording(path, `line ${at + 1} is damaged`);
+  });
 }
 
 function parseHeader(line: Line | undefined, path: string): RecordingHeader {
@@ -91,14 +85,13 @@ function parseHeader(line: Line | undefined, path: string): RecordingHeader {
   const { seed, neighbours, scenario } = header;
   const lists = [neighbours, scenario?.cluster?.hosts, scenario?.cluster?.plugins];
   if (!Number.isSafeInteger(seed) || !lists.every(Array.isArray)) throw notAHeader();
+  // Older recordings lack `seedLimits`.
+  const { seedLimits = [] } = scenario!;
   return {
     ...(header as RecordingHeader),
-    scenario: { ...MISSING_FIELDS, ...withResolvedPlugins(path, scenario!) },
+    scenario: { ...withResolvedPlugins(path, scenario!), seedLimits },
   };
 }
-
-/** Defaults for scenario fields that older recordings lack. */
-const MISSING_FIELDS: Pick<ScenarioModel, 'seedLimits'> = { seedLimits: [] };
 
 /** Inputs must be for the timeline or an outside lane, in ascending time. */
 function inputValidator(

@@ -17,7 +17,7 @@ const POLLED_MICROS = 2_000;
 const TIMER_SLACK_MICROS = 1_000;
 /** Interval for checking real sockets while there is work. */
 const YIELD_INTERVAL_MS = 0.5;
-/** If virtual time lags the wall clock by more than this, the clock is set back. */
+/** If virtual time lags the wall clock by more than this, the excess lag is not caught up. */
 const MAX_LAG_MICROS = 100_000;
 const MAX_WAIT_MS = 60_000;
 /** How far hosts may run ahead before real time begins. Inputs must wait for the furthest host. */

@@ -16,10 +16,7 @@ export function withResolvedPlugins(recording: string, scenario: ScenarioModel):
   const folder = dirname(resolve(recording));
   return withPlugins(scenario, (plugin) => {
     // Also try suffixes of the path: only one file may have moved, and old recordings store absolute paths.
-    const moved = pathSuffixes(plugin).flatMap((suffix) => [
-      resolve(folder, suffix),
-      resolve(suffix),
-    ]);
+    const moved = pathSuffixes(plugin).flatMap((path) => [resolve(folder, path), resolve(path)]);
     const found = [resolve(folder, plugin), ...moved].find((path) => existsSync(path));
     if (found === undefined) throw new QuorateError('serve/plugin-moved', { recording, plugin });
     return found;
@@ -29,11 +26,10 @@ export function withResolvedPlugins(recording: string, scenario: ScenarioModel):
 /** Returns the suffixes of a path, longest first, except ambiguous ones such as `index.ts`. */
 function pathSuffixes(path: string): string[] {
   const parts = path.split(/[/\\]/).filter((part) => !/^(\.{0,2}|\w:)$/.test(part));
-  return parts
-    .map((_, at) => parts.slice(at).join('/'))
-    .filter(
-      (suffix) => !/^((src|dist|lib)\/)?index\.\w+$/.test(suffix) || suffix === parts.join('/'),
-    );
+  const suffixes = parts.map((_, at) => parts.slice(at).join('/'));
+  return suffixes.filter(
+    (suffix, at) => at === 0 || !/^((src|dist|lib)\/)?index\.\w+$/.test(suffix),
+  );
 }
 
 function withPlugins(scenario: ScenarioModel, change: (path: string) => string): ScenarioModel {

@@ -9,22 +9,17 @@ import type { OutsideInput } from '../machine/outside.ts';
 import { IMPORT_SOURCE } from '../plugin/loader.ts';
 import type { RoleServing } from '../plugin/role.ts';
 import { traceLines } from '../report/trace-lines.ts';
-import type { Step } from '../scenario/model.ts';
+import type { ScenarioModel, Step } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
 import type { PauseState } from '../scenario/run/live/interactive-client.ts';
-import type {
-  LiveConnection,
-  ServedRunApi,
-  StepAnswer,
-  WebPort,
-} from '../scenario/run/live/serving.ts';
+import type { LiveConnection, ServedRunApi, WebPort } from '../scenario/run/live/serving.ts';
 import { registryOf } from '../scenario/run/machines.ts';
 import { runScenario } from '../scenario/run/run.ts';
 import type { NeighbourPlan } from '../scenario/run/specification.ts';
 import { buildFingerprint, packageVersion } from '../scenario/version.ts';
-import { type Endpoints, isSamePort, type PortForward, type WebEndpoint } from './endpoints.ts';
+import { type Endpoints, isSamePort, type WebEndpoint } from './endpoints.ts';
 import { Gateway } from './gateway.ts';
-import { servingDeclaration } from './ports.ts';
+import { type PortPlan, servingDeclaration } from './ports.ts';
 import { inputSourceId } from './read-recording.ts';
 import { RealTimeClock } from './real-time.ts';
 import {
@@ -33,10 +28,15 @@ import {
   type RecordingEnd,
   type RecordingHeader,
 } from './recording.ts';
-import type { ServeRequest } from './served-run.ts';
 import type { TlsPort } from './tls/served-tls.ts';
 
-export interface ServeTask extends Omit<ServeRequest, 'onStep' | 'onWeb'> {
+export interface ServeTask extends PortPlan {
+  /** The cluster, and a timeline that runs in real time. An empty timeline waits for steps. */
+  readonly scenario: ScenarioModel;
+  readonly seed: number;
+  readonly executor: 'threads' | 'inline';
+  /** A file that records all inputs as they arrive. */
+  readonly recording: string | undefined;
   readonly port: MessagePort;
   readonly watch: SharedArrayBuffer;
 }
@@ -44,15 +44,12 @@ export interface ServeTask extends Omit<ServeRequest, 'onStep' | 'onWeb'> {
 /** A task that only preloads this module. */
 export type PreloadTask = 'only load';
 
-/** A request from the main thread. The response has the same `id`. */
-export type ServeCall = { readonly id: number } & (
+/** The queries that the main thread can send. */
+export type Queries = ReturnType<typeof createQueries>;
+
+export type ServeCall =
   | { readonly ask: 'step'; readonly step: Step }
-  | { readonly ask: 'place' }
-  | { readonly ask: 'hosts' }
-  | { readonly ask: 'why'; readonly host: string | undefined }
-  | { readonly ask: 'events'; readonly host: string | undefined; readonly count: number }
-  | { readonly ask: 'trace'; readonly from: number }
-);
+  | { readonly ask: 'query'; readonly name: keyof Queries; readonly args: readonly unknown[] };
 
 export type ServeMessage =
   | { readonly kind: 'step'; readonly step: StepResult }
@@ -61,7 +58,8 @@ export type ServeMessage =
   | { readonly kind: 'ready'; readonly endpoints: Endpoints }
   | { readonly kind: 'answer'; readonly id: number; readonly answer: unknown };
 
-export type MainMessage = ServeCall | { readonly ask: 'stop' };
+/** A message from the main thread. The response to a call has the same `id`. */
+export type MainMessage = (ServeCall & { readonly id: number }) | { readonly ask: 'stop' };
 
 export type ServeResult = { readonly result: ScenarioResult } | { readonly error: PlainError };
 
@@ -99,7 +97,7 @@ class ServedWorker {
   private readonly queued: MainMessage[] = [];
   /** Callbacks deferred until no simulated code is running, since Node's APIs are blocked in such code. */
   private readonly deferred: (() => void)[] = [];
-  private queries: ServedRunApi | undefined;
+  private api: ServedRunApi | undefined;
   /** The error that prevents connections. */
   private listenError: unknown;
 
@@ -168,8 +166,8 @@ class ServedWorker {
         const neighbour = this.task.neighbours?.[lane - this.clients - 1];
         return this.gateway.createGate(lane, neighbour?.routes ?? []);
       },
-      onStart: (queries) => {
-        this.queries = queries;
+      onStart: (api) => {
+        this.api = api;
         for (const message of this.queued.splice(0)) this.onMessage(message);
       },
       onReady: (at) => {
@@ -182,17 +180,16 @@ class ServedWorker {
 
   private async openListeners(): Promise<void> {
     const { ports, doors = [], web, tls } = this.task;
-    const clientPorts = this.queries!.ports.filter(
-      ({ host }) => !tls?.tlsOnlyHosts.includes(host),
-    ).map(({ host, port }) => ({ host, port, at: ports[host] ?? 0 }));
-    const listen = (forwards: readonly PortForward[]) =>
-      this.gateway.listen(this.clients, forwards);
+    const clientPorts = this.api!.ports.filter(({ host }) => !tls?.tlsOnlyHosts.includes(host)).map(
+      ({ host, port }) => ({ host, port, at: ports[host] ?? 0 }),
+    );
+    const gate = this.gateway.lanes.get(this.clients)!;
     const isChosen = (port: TlsPort) => doors.some((door) => isSamePort(door, port));
     const secured = (tls?.ports ?? []).filter((port) => !(port.isShared || isChosen(port)));
     const [clients, secure, forwarded] = await Promise.all([
-      listen(clientPorts),
-      listen(secured.map(({ host, port }) => ({ host, port, at: 0 }))),
-      listen(doors),
+      gate.listen(clientPorts),
+      gate.listen(secured.map(({ host, port }) => ({ host, port, at: 0 }))),
+      gate.listen(doors),
     ]);
     if (web) {
       this.gateway.onListening = () => void this.openWeb().catch(this.fail);
@@ -210,10 +207,11 @@ class ServedWorker {
 
   private async openNewWeb(): Promise<void> {
     const nameOf = ({ daemon, host }: WebPort) => `${daemon} ${host}`;
-    const pages = this.queries!.webPorts().filter((page) => !this.web.has(nameOf(page)));
+    const pages = this.api!.webPorts().filter((page) => !this.web.has(nameOf(page)));
     if (pages.length === 0) return;
     for (const page of pages) this.web.add(nameOf(page));
-    this.post({ kind: 'web', endpoints: await this.gateway.listenWeb(this.clients, pages) });
+    const endpoints = await this.gateway.lanes.get(this.clients)!.listenWeb(pages);
+    this.post({ kind: 'web', endpoints });
   }
 
   private readonly fail = (error: unknown): void => {
@@ -222,19 +220,15 @@ class ServedWorker {
   };
 
   private onMessage(message: MainMessage): void {
-    const queries = this.queries;
     if (message.ask === 'stop') return this.stop();
     if (message.ask === 'step') {
       this.stepRequestIds.push(message.id);
       const body = ['step', message.step as unknown as PlainValue];
       return this.time.push({ to: TIMELINE, body });
     }
-    if (!queries) this.queued.push(message);
-    else if (message.ask === 'trace') this.answer(message.id, this.trace(queries, message.from));
-    else if (message.ask === 'place') this.answer(message.id, this.place(queries));
-    else if (message.ask === 'hosts') this.answer(message.id, queries.inspector.hosts());
-    else if (message.ask === 'why') this.answer(message.id, queries.inspector.why(message.host));
-    else this.answer(message.id, queries.inspector.lastEvents(message.host, message.count));
+    if (!this.api) return void this.queued.push(message);
+    const query = createQueries(this.api, this.task.scenario, this.time)[message.name];
+    this.answer(message.id, Reflect.apply(query, undefined, message.args));
   }
 
   private stop(): void {
@@ -248,24 +242,34 @@ class ServedWorker {
     this.time.push({ to, body: ['input', input as unknown as PlainValue] });
   }
 
-  /** Returns the run's state. The timeline's time stops at its last event, so the wall clock is used if later. */
-  private place(queries: ServedRunApi): PauseState {
-    const place = queries.place();
-    return { ...place, timeMs: Math.max(place.timeMs, this.time.wall() / 1_000) };
-  }
-
-  private trace(queries: ServedRunApi, from: number): { lines: readonly string[]; next: number } {
-    const { before, records } = queries.tail();
-    const wanted = records.slice(Math.max(0, from - before));
-    const lines = traceLines(this.task.scenario, wanted, new Map(queries.programs));
-    return { lines, next: before + records.length };
-  }
-
-  private answer(id: number, answer: StepAnswer | unknown): void {
+  private answer(id: number, answer: unknown): void {
     this.post({ kind: 'answer', id, answer });
   }
 
   private post(message: ServeMessage): void {
     this.task.port.postMessage(message);
   }
+}
+
+function createQueries(api: ServedRunApi, scenario: ScenarioModel, clock: RealTimeClock) {
+  const { inspector } = api;
+  return {
+    hosts: () => inspector.hosts(),
+    /** The chain of causes from the last change of a host (default: any) back to a step. */
+    why: (host: string | undefined) => inspector.why(host),
+    lastEvents: (host: string | undefined, count: number) => inspector.lastEvents(host, count),
+    /** The state needed to validate a step, and the prompts of the terminals. */
+    place(): PauseState {
+      const place = api.place();
+      // The timeline's time stops at its last event, so use the wall clock if it is later.
+      return { ...place, timeMs: Math.max(place.timeMs, clock.wall() / 1_000) };
+    },
+    /** Trace lines in the format of `--trace`, starting with event number `from`. */
+    trace(from: number): { lines: readonly string[]; next: number } {
+      const { before, records } = api.tail();
+      const wanted = records.slice(Math.max(0, from - before));
+      const lines = traceLines(scenario, wanted, new Map(api.programs));
+      return { lines, next: before + records.length };
+    },
+  };
 }

@@ -1,6 +1,5 @@
 /** The thread of a served run. It loads its code while the caller is still reading files. */
 
-import type { MessagePort } from 'node:worker_threads';
 import { Piscina } from 'piscina';
 import { compiledModule } from '../executor/compiled.ts';
 import type { PreloadTask, ServeResult, ServeTask } from './serve-worker.ts';
@@ -31,9 +30,8 @@ export class ServingThread {
     this.pool.run('only load').catch(() => {});
   }
 
-  /** Executes the run. Transfers `port` to the thread. */
-  async run(task: ServeTask, port: MessagePort, signal: AbortSignal): Promise<ServeResult> {
-    return (await this.pool.run(task, { transferList: [port], signal })) as ServeResult;
+  async run(task: ServeTask, signal: AbortSignal): Promise<ServeResult> {
+    return (await this.pool.run(task, { transferList: [task.port], signal }))!;
   }
 
   close(): Promise<void> {

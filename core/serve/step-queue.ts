@@ -1,9 +1,10 @@
-/** Checks steps against the current state and starts them in the order of arrival. */
+/** Checks steps against the current state, and starts them in the order of arrival. */
 
 import type { Registry } from '../plugin/registry.ts';
 import type { StandaloneStepContext } from '../scenario/check/standalone-step.ts';
 import type { ClusterModel, Step } from '../scenario/model.ts';
-import type { ServedRun, StepAnswer } from './served-run.ts';
+import type { StepAnswer } from '../scenario/run/live/serving.ts';
+import type { ServedRun } from './served-run.ts';
 
 export interface StepTarget {
   readonly served: ServedRun;
@@ -28,7 +29,7 @@ export class StepQueue {
     let result: Promise<StepAnswer>;
     try {
       await before;
-      const place = await served.place();
+      const place = await served.query('place');
       // Awaited, not chained, so that the stack trace of an error includes the caller.
       result = served.step(await read({ cluster, registry, place }));
     } finally {

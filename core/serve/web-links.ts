@@ -111,9 +111,7 @@ export function localAuthority(
     // If the daemon echoed the `Host` header, the link already points to a local port.
     if (isSelf && endpoints.some(({ address }) => address.endsWith(`:${digits}`))) return undefined;
     const target = isSelf ? host : hosts.find((plan) => isNamed(plan, name))?.name;
-    return endpoints.find(
-      (endpoint) => endpoint.host === target && endpoint.port === Number(digits),
-    )?.address;
+    return endpoints.find(({ host, port }) => host === target && port === Number(digits))?.address;
   };
 }
 

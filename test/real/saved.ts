@@ -1,7 +1,8 @@
 /** Holds a simulated run to the outcome that the real software had in the same scenario. */
 
 import { expect } from 'vitest';
-import { type Difference, differencesOf } from '../../core/real/compare/compare.ts';
+import { differencesOf } from '../../core/real/compare/compare.ts';
+import type { Difference } from '../../core/real/compare/outcome.ts';
 import { outcomeOf } from '../../core/real/compare/outcome.ts';
 import {
   findSavedOutcome,

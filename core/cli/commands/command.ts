@@ -6,31 +6,23 @@
 
 import { type Command, Option } from 'commander';
 
-export interface CommandContext {
-  readonly version: string;
-  /** Called once with the exit code, when the subcommand has finished. */
-  readonly end: (exitCode: number) => void;
-  /** The configuration file in effect and the values it sets. Available once the command runs. */
-  config: { readonly file: string; readonly places: ReadonlyMap<string, string> } | undefined;
+/** The configuration file in effect. */
+export interface AppliedConfig {
+  readonly file: string;
+  /** Option (or `paths`) -> location of its value, as `quorate.config.yaml:3`. */
+  readonly places: ReadonlyMap<string, string>;
 }
 
-/** The source of a flag's value, highest precedence first; undefined if it has no value. */
-export type FlagSource = 'cli' | 'env' | 'config' | undefined;
+/** Takes the arguments, the flags, the command and any {@link AppliedConfig}. Returns the exit code. */
+type Action = (...parameters: never[]) => Promise<number>;
 
-export type FlagSourceLookup<F extends object> = (flag: keyof F) => FlagSource;
+/** Creates an action handler for Commander, which imports the action only when it runs. */
+export type LazyAction = (load: () => Promise<Action>) => () => Promise<void>;
 
-export type AddCommand = (program: Command, context: CommandContext) => Command;
+export type AddCommand = (program: Command, lazy: LazyAction) => Command;
 
 export interface SharedFlags {
   readonly color?: boolean;
-}
-
-export function flagSourceLookup<F extends object>(command: Command): FlagSourceLookup<F> {
-  return (flag) => {
-    const source = command.getOptionValueSource(String(flag));
-    const known = ['cli', 'env', 'config'] as const;
-    return known.find((origin) => origin === source);
-  };
 }
 
 export function addSharedFlags(command: Command): Command {

@@ -1,7 +1,6 @@
 /** `quorate init`: creates the first files of a project or plugin. */
 
 import { Option } from 'commander';
-import type { InitFlags } from '../init-command.ts';
 import type { AddCommand } from './command.ts';
 
 const EXAMPLES = `
@@ -16,8 +15,8 @@ Examples:
                                         role, a command, a fault, checks, scenarios and tests
 `;
 
-export const addInit: AddCommand = (program, context) => {
-  return program
+export const addInit: AddCommand = (program, lazy) =>
+  program
     .command('init')
     .description('create a new project or plugin')
     .argument(
@@ -29,8 +28,4 @@ export const addInit: AddCommand = (program, context) => {
       new Option('--plugin <name>', 'create a plugin package with this name').conflicts('conf'),
     )
     .addHelpText('after', EXAMPLES)
-    .action(async (folder: string | undefined, flags: InitFlags) => {
-      const { initCommand } = await import('../init-command.ts');
-      context.end(await initCommand(folder, flags, context.version));
-    });
-};
+    .action(lazy(async () => (await import('../init-command.ts')).initCommand));

@@ -15,10 +15,8 @@ export function findExerciseFile(name: string): string {
   if (existsSync(join(name, 'course.yaml'))) return join(name, 'course.yaml');
   const folder = join(packageRoot(), 'clusters');
   const path = name.replace(/\.ya?ml$/, '');
-  const files = [`${path}.yaml`, `troubles/${path}.yaml`].map((candidate) =>
-    join(folder, candidate),
-  );
-  const found = files.find((file) => existsSync(file));
+  const files = [join(folder, `${path}.yaml`), join(folder, `troubles/${path}.yaml`)];
+  const found = files.find(existsSync);
   if (found !== undefined) return relativeToCwd(found);
   const names = builtInTroubles().map((trouble) => basename(trouble.name));
   const query = basename(path).toLowerCase();
@@ -37,17 +35,15 @@ export function builtInTroubles(): readonly Trouble[] {
     if (exercise?.message === undefined) return [];
     const { message, pattern, context, when, mode, reason = '', cure = '', zh } = exercise;
     const texts = { message: message.trim(), reason: reason.trim(), cure: cure.trim() };
-    return [
-      {
-        name: path.replace(/\.yaml$/, ''),
-        file: relativeToCwd(file),
-        title: name,
-        ...texts,
-        ...(pattern && { pattern }),
-        ...(context && { context, when }),
-        ...(mode && { mode }),
-        zh: { reason: (zh?.reason ?? reason).trim(), cure: (zh?.cure ?? cure).trim() },
-      },
-    ];
+    return {
+      name: path.replace(/\.yaml$/, ''),
+      file: relativeToCwd(file),
+      title: name,
+      ...texts,
+      ...(pattern && { pattern }),
+      ...(context && { context, when }),
+      ...(mode && { mode }),
+      zh: { reason: (zh?.reason ?? reason).trim(), cure: (zh?.cure ?? cure).trim() },
+    };
   });
 }

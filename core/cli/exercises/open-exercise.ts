@@ -9,7 +9,6 @@ import type { Course } from '../../report/web/embedded.ts';
 import type { LoadedFiles } from '../../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { CommandOutput } from '../output/command-output.ts';
-import { fileReader } from '../output/outputs.ts';
 
 export interface LoadedExercise extends ExerciseModel {
   readonly loaded: LoadedFiles;
@@ -28,7 +27,7 @@ export async function openExercises(
 ): Promise<ExerciseSet | undefined> {
   const { loaded, course } = await loadCourse([file], {});
   if (loaded.problems.length > 0) {
-    await page.problems(loaded.problems, fileReader(loaded.sources));
+    await page.problems(loaded);
     return undefined;
   }
   const lessons = course?.chapters.flatMap(({ lessons }) => lessons.map(({ file }) => file));
@@ -36,9 +35,7 @@ export async function openExercises(
     const scenario = loaded.scenarios.find(
       ({ exercise, file }) => exercise !== undefined && file === (lesson ?? file),
     );
-    return scenario
-      ? [{ scenario, registry: loaded.registries.get(scenario.cluster)!, loaded }]
-      : [];
+    return scenario ? { scenario, registry: loaded.registries.get(scenario.cluster)!, loaded } : [];
   });
   if (!first)
     throw new QuorateError(course ? 'exercise/none-in-course' : 'exercise/none', { file });

@@ -13,19 +13,13 @@ export interface RealFlags {
 }
 
 export function addRealFlags(command: Command): void {
-  command
-    .addOption(
-      optionWithEnv(
-        '--slack <duration>',
-        'how much later than its time limit a step of a real run may end (default: 30s)',
-        readDuration,
-      ),
-    )
-    .addOption(softwareOption());
+  const about = 'how much later than its time limit a step of a real run may end (default: 30s)';
+  command.addOption(optionWithEnv('--slack <duration>', about, readDuration));
+  command.addOption(softwareOption());
 }
 
 /** Progress goes to stderr, since stdout may carry a machine-readable report. */
 export function realOptionsFromFlags({ slack, software = {} }: RealFlags): PrepareOptions {
-  const tell = (text: string) => void process.stderr.write(`${text}\n`);
-  return { slackMs: slack === undefined ? undefined : slack / 1_000, software, tell };
+  const onProgress = (text: string) => void process.stderr.write(`${text}\n`);
+  return { slackMs: slack === undefined ? undefined : slack / 1_000, software, onProgress };
 }

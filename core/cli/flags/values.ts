@@ -45,12 +45,7 @@ export function readReporter(
 ): readonly ReporterChoice[] {
   const [name = '', ...rest] = text.split('=');
   const file = rest.length > 0 ? rest.join('=') : undefined;
-  if (name === '' || file === '')
-    throwInvalidValue('command-line/bad-choice', {
-      text,
-      what: 'reporter',
-      choices: '`json=file`',
-    });
+  if (name === '' || file === '') throwBadChoice(text, 'reporter', '`json=file`');
   const choices = [...(before ?? []), { name, file }];
   const onStdout = choices.filter((choice) => choice.file === undefined);
   if (onStdout.length > 1) {
@@ -119,8 +114,7 @@ export function readShard(text: string): Shard {
 
 export function readRuns(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  const choices = 'a whole number of at least 1';
-  return throwInvalidValue('command-line/bad-choice', { text, what: 'number of storms', choices });
+  throwBadChoice(text, 'number of storms', 'a whole number of at least 1');
 }
 
 export function readJobs(text: string): number {
@@ -144,29 +138,23 @@ export function readStartTimes(texts: string, before: Readonly<Record<string, nu
   const pairs = texts.split(',').map((text) => {
     const [, role, time] = /^\s*([^=\s]+)\s*=\s*(\S+)\s*$/.exec(text) ?? [];
     if (role !== undefined && time !== undefined) return [role, readDuration(time) / 1_000];
-    const choices = 'a role and a duration, such as NameNode=10m';
-    return throwInvalidValue('command-line/bad-choice', { text, what: 'start-up time', choices });
+    return throwBadChoice(text, 'start-up time', 'a role and a duration, such as NameNode=10m');
   });
   return { ...before, ...Object.fromEntries(pairs) };
 }
 
 /** Parses a port; 0 selects a free one. */
 export function readPort(text: string): number {
-  const port = Number(text);
-  if (!/^\d{1,5}$/.test(text) || port > MAX_PORT) {
-    const choices = `a number from 0 to ${MAX_PORT}, 0 for a free port`;
-    throwInvalidValue('command-line/bad-choice', { text, what: 'port', choices });
-  }
-  return port;
+  if (/^\d{1,5}$/.test(text) && Number(text) <= MAX_PORT) return Number(text);
+  throwBadChoice(text, 'port', `a number from 0 to ${MAX_PORT}, 0 for a free port`);
 }
 
 /** `m1=2181`, `2181`. Repeatable. */
-export function readPorts(text: string, before: PortOptions | undefined): PortOptions {
-  const { first, byHost } = before ?? { first: undefined, byHost: {} };
+export function readPorts(text: string, before: PortOptions = {}): PortOptions {
   const [, host, port = ''] = /^(?:([^=\s]+)=)?(\d{1,5})$/.exec(text) ?? [];
   if (port === '' || Number(port) > MAX_PORT) throwInvalidValue('serve/bad-port', { text });
-  if (host === undefined) return { first: Number(port), byHost };
-  return { first, byHost: { ...byHost, [host]: Number(port) } };
+  if (host === undefined) return { ...before, first: Number(port) };
+  return { ...before, byHost: { ...before.byHost, [host]: Number(port) } };
 }
 
 /** Accepts valid HTTP header characters. An empty token would allow any access. */
@@ -183,7 +171,7 @@ export function readPortMap(
   const [, name = '', port, at = port] = /^([^:=\s]+):(\d{1,5})(?:=(\d{1,5}))?$/.exec(text) ?? [];
   if (port === undefined) {
     const choices = 'a name and a port, optionally with a local port: `m1:3888`, `m1:3888=23888`';
-    throwInvalidValue('command-line/bad-choice', { text, what: 'port of a host', choices });
+    throwBadChoice(text, 'port of a host', choices);
   }
   return { ...before, [name]: { ...before[name], [Number(port)]: Number(at) } };
 }
@@ -191,21 +179,18 @@ export function readPortMap(
 /** The line of a step, or `failure`. */
 export function readBreakpoint(text: string): number | 'failure' {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  const choices = 'the line of a step, or `failure`';
-  return text === 'failure'
-    ? text
-    : throwInvalidValue('command-line/bad-choice', { text, what: 'breakpoint', choices });
+  if (text === 'failure') return text;
+  throwBadChoice(text, 'breakpoint', 'the line of a step, or `failure`');
 }
 
 function oneOf<T extends string>(text: string, choices: readonly T[], what: string): T {
   const found = choices.find((choice) => choice === text);
-  if (found !== undefined) return found;
   const names = choices.map((choice) => `\`${choice}\``).join(' or ');
-  return throwInvalidValue(
-    'command-line/bad-choice',
-    { text, what, choices: names },
-    didYouMean(text, choices),
-  );
+  return found ?? throwBadChoice(text, what, names, didYouMean(text, choices));
+}
+
+function throwBadChoice(text: string, what: string, choices: string, hint?: Text): never {
+  throwInvalidValue('command-line/bad-choice', { text, what, choices }, hint);
 }
 
 /** Throws the error for an invalid value. Commander adds the name of the flag. */

@@ -1,6 +1,5 @@
 /** Output of subcommands without a reporter: data on stdout, problems and errors on stderr. */
 
-import type { Problem } from '../../plugin/source.ts';
 import { formatError } from '../../report/error.ts';
 import { USAGE_EXIT } from '../../report/exit-code.ts';
 import { formatProblems, type ProblemOptions } from '../../report/problems.ts';
@@ -9,6 +8,8 @@ import { type Style, styleForStream } from '../../report/style.ts';
 import { prepareWidths } from '../../report/width.ts';
 import type { LoadedFiles } from '../../scenario/load-scenarios.ts';
 import { fileReader } from './outputs.ts';
+
+type CheckedFiles = Pick<LoadedFiles, 'problems' | 'sources'>;
 
 export class CommandOutput {
   readonly style: Style;
@@ -27,11 +28,9 @@ export class CommandOutput {
     process.stdout.write(`${JSON.stringify(value, undefined, 2)}\n`);
   }
 
-  async problems(
-    problems: readonly Problem[],
-    readFile: (file: string) => string | undefined,
-    options: Pick<ProblemOptions, 'hidesValues'> = {},
-  ): Promise<void> {
+  async problems(files: CheckedFiles, options: Partial<ProblemOptions> = {}): Promise<void> {
+    const { problems, sources } = files;
+    const { readFile = fileReader(sources) } = options;
     await prepareWidths(...problems.map(({ at }) => readFile(at.file) ?? ''));
     const columns = process.stderr.columns || undefined;
     this.printToStderr(
@@ -40,11 +39,8 @@ export class CommandOutput {
   }
 
   /** Prints the problems of invalid files, and returns the exit code for them. */
-  async rejectFiles(
-    files: Pick<LoadedFiles, 'problems' | 'sources'>,
-    options: Pick<ProblemOptions, 'hidesValues'> = {},
-  ): Promise<number> {
-    await this.problems(files.problems, fileReader(files.sources), options);
+  async rejectFiles(files: CheckedFiles, options?: Partial<ProblemOptions>): Promise<number> {
+    await this.problems(files, options);
     return USAGE_EXIT;
   }
 

@@ -1,30 +1,34 @@
 /** Opens the `--reporter`s of a command whose report is one document. */
 
+import { QuorateError } from '../../errors/quorate-error.ts';
+import { didYouMean } from '../../plugin/names.ts';
+import { formatList } from '../../plugin/problem.ts';
 import type { ReportDocument } from '../../report/document/document.ts';
-import { RENDERERS } from '../../report/document/renderers.ts';
-import { wantsColour } from '../../report/style.ts';
-import type { ReporterChoice } from '../flags/values.ts';
-import { openWriter, resolveReporters } from './outputs.ts';
+import { RENDERERS, type Renderer } from '../../report/document/renderers.ts';
+import { packageVersion } from '../../scenario/version.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { DEFAULT_REPORTERS, displayOptions, openWriter } from './outputs.ts';
 
-export interface DocumentFlags {
-  readonly reporter?: readonly ReporterChoice[] | undefined;
-  readonly verbose?: boolean | undefined;
-  readonly color?: boolean | undefined;
-}
+export type DocumentFlags = Pick<RunFlags, 'reporter' | 'verbose' | 'color'>;
 
 /** Opens the files immediately, so that an invalid path is reported before the work starts. */
-export function openDocument(
-  flags: DocumentFlags,
-  version: string,
-): (document: ReportDocument) => Promise<void> {
-  const outputs = resolveReporters(flags.reporter, RENDERERS).map(({ make: render, file }) => {
-    const isTerminal = file === undefined && Boolean(process.stdout.isTTY);
-    const columns = (isTerminal && process.stdout.columns) || undefined;
-    const colour = wantsColour(flags.color, process.env, isTerminal);
-    const options = { colour, columns, verbose: flags.verbose ?? false, version };
-    return { render, options, write: openWriter(file) };
+export function openDocument(flags: DocumentFlags): (document: ReportDocument) => Promise<void> {
+  const choices = flags.reporter ?? DEFAULT_REPORTERS;
+  const renderers = choices.map(({ name }) => findRenderer(name));
+  const outputs = choices.map(({ file }, at) => {
+    const options = { ...displayOptions(file, flags), version: packageVersion() };
+    return { render: renderers[at]!, options, write: openWriter(file) };
   });
   return async (document) => {
     for (const { render, options, write } of outputs) write(await render(document, options));
   };
+}
+
+/** @throws QuorateError command-line/bad-choice */
+function findRenderer(name: string): Renderer {
+  const renderer = RENDERERS.get(name);
+  if (renderer) return renderer;
+  const names = [...RENDERERS.keys()];
+  const parameters = { text: name, what: 'reporter', choices: formatList(names, 'or') };
+  throw new QuorateError('command-line/bad-choice', parameters, didYouMean(name, names));
 }

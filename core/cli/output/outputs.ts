@@ -1,24 +1,18 @@
 /** Opens report destinations: stdout, or a file. */
 
 import { readFileSync } from 'node:fs';
-import { QuorateError } from '../../errors/quorate-error.ts';
 import { type OutputOptions, openOutput } from '../../output/outputs.ts';
-import { didYouMean } from '../../plugin/names.ts';
-import { formatList } from '../../plugin/problem.ts';
+import { wantsColour } from '../../report/style.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
 import type { ReporterChoice } from '../flags/values.ts';
 
-/** Looks up each `--reporter` among the `known` ones. @throws QuorateError command-line/bad-choice */
-export function resolveReporters<T>(
-  choices: readonly ReporterChoice[] | undefined,
-  known: ReadonlyMap<string, T>,
-): { readonly make: T; readonly file: string | undefined }[] {
-  return (choices ?? [{ name: 'pretty', file: undefined }]).map(({ name, file }) => {
-    const make = known.get(name);
-    if (make) return { make, file };
-    const names = [...known.keys()];
-    const parameters = { text: name, what: 'reporter', choices: formatList(names, 'or') };
-    throw new QuorateError('command-line/bad-choice', parameters, didYouMean(name, names));
-  });
+export const DEFAULT_REPORTERS: readonly ReporterChoice[] = [{ name: 'pretty', file: undefined }];
+
+/** Returns how to format a report for a file, or for stdout if `file` is undefined. */
+export function displayOptions(file: string | undefined, { color, verbose = false }: RunFlags) {
+  const isTerminal = file === undefined && Boolean(process.stdout.isTTY);
+  const columns = (isTerminal && process.stdout.columns) || undefined;
+  return { colour: wantsColour(color, process.env, isTerminal), columns, verbose };
 }
 
 /** A file is only moved into place when the command ends. @throws QuorateError as {@link openOutput} */

@@ -3,7 +3,9 @@
  * reporter that throws is disabled. Errors that no reporter prints go to stderr.
  */
 
+import type { Problem } from '../../plugin/source.ts';
 import { reporterError } from '../../report/custom.ts';
+import { exitCodeOf } from '../../report/exit-code.ts';
 import { makeReporter, REPORTER_NAMES } from '../../report/registry.ts';
 import type {
   ReportedError,
@@ -11,63 +13,43 @@ import type {
   ReporterOptions,
   RunSummary,
 } from '../../report/reporter.ts';
-import { wantsColour } from '../../report/style.ts';
-import type { ReporterChoice } from '../flags/values.ts';
 import { CommandOutput } from './command-output.ts';
 import type { DocumentFlags } from './documents.ts';
 import { toReportedError } from './errors.ts';
-import { fileReader, openWriter } from './outputs.ts';
+import { DEFAULT_REPORTERS, displayOptions, fileReader, openWriter } from './outputs.ts';
 
-const DEFAULT: readonly ReporterChoice[] = [{ name: 'pretty', file: undefined }];
 const GITHUB = 'github-actions';
+/** A reporter that throws is a defect in user code, as with plugins. */
+const REPORTER_EXIT = 3;
 
 /** @throws QuorateError command-line/unwritable, reporter/unknown, reporter/no-reporter, …/threw */
 export async function openReporters(
-  { reporter: choices = DEFAULT, color: colour, verbose = false }: DocumentFlags,
+  flags: DocumentFlags,
   sources: ReadonlyMap<string, string> = new Map(),
   { watched = false, reduceSources }: Pick<ReporterOptions, 'watched' | 'reduceSources'> = {},
 ): Promise<ReporterGroup> {
+  const { reporter: choices = DEFAULT_REPORTERS, verbose = false } = flags;
   const readFile = fileReader(sources);
   const members: Member[] = [];
-  const { GITHUB_ACTIONS } = process.env;
   for (const { name, file } of choices) {
-    const isTerminal = file === undefined && Boolean(process.stdout.isTTY);
     const reporterOptions = {
       write: openWriter(file, { isCustom: !REPORTER_NAMES.includes(name) }),
-      colour: wantsColour(colour, process.env, isTerminal),
-      columns: isTerminal ? process.stdout.columns || undefined : undefined,
-      verbose,
-      watched: watched && isTerminal,
+      ...displayOptions(file, flags),
+      watched: watched && file === undefined && Boolean(process.stdout.isTTY),
       readFile,
       reduceSources,
     };
-    members.push({ name, reporter: await makeReporter(name, reporterOptions, process.cwd()) });
+    members.push({ name, reporter: await makeReporter(name, reporterOptions) });
   }
-  if (GITHUB_ACTIONS === 'true' && !choices.some(({ name }) => name === GITHUB)) {
+  if (process.env.GITHUB_ACTIONS === 'true' && !choices.some(({ name }) => name === GITHUB)) {
     const { githubAnnotations } = await import('../../report/github-actions.ts');
     // The runner reads both streams, and stdout may belong to a machine-readable reporter.
     const write = (text: string) => process.stderr.write(text);
     const secondary = { write, colour: false, columns: undefined, verbose, readFile };
     members.push({ name: GITHUB, reporter: githubAnnotations(secondary, process.env) });
   }
-  return new ReporterGroup(members, new CommandOutput(colour), readFile);
+  return new ReporterGroup(members, new CommandOutput(flags.color), sources);
 }
-
-/** Ends all reporters and returns the exit code. Errors thrown here go to stderr. */
-export async function finishReporters(
-  reporters: ReporterGroup,
-  summary: RunSummary,
-): Promise<number> {
-  const reportedCount = reporters.errors.length;
-  await reporters.onRunEnd(summary);
-  const late = reporters.errors.slice(reportedCount);
-  if (late.length === 0) return summary.exitCode;
-  reporters.page.errors(late);
-  return summary.interrupted ? summary.exitCode : REPORTER_EXIT;
-}
-
-/** A reporter that throws is a defect in user code, as with plugins. */
-const REPORTER_EXIT = 3;
 
 interface Member {
   readonly name: string;
@@ -77,49 +59,51 @@ interface Member {
 type Method = Exclude<keyof Reporter, 'wantsCharts'>;
 type Args<M extends Method> = Parameters<NonNullable<Reporter[M]>>;
 
-export class ReporterGroup implements Required<Reporter> {
-  readonly errors: ReportedError[] = [];
-  readonly onRunStart = (...args: Args<'onRunStart'>) => this.callAll('onRunStart', args);
-  readonly onScenarioEnd = (...args: Args<'onScenarioEnd'>) => this.callAll('onScenarioEnd', args);
-  readonly onScenarioStart = (...args: Args<'onScenarioStart'>) =>
-    this.callAll('onScenarioStart', args);
+export class ReporterGroup {
+  private readonly errors: ReportedError[] = [];
 
   constructor(
     private members: readonly Member[],
-    readonly page: CommandOutput,
-    private readonly readFile: ReporterOptions['readFile'],
+    private readonly page: CommandOutput,
+    private readonly sources: ReadonlyMap<string, string>,
   ) {}
 
   get wantsCharts(): boolean {
     return this.members.some(({ reporter }) => reporter.wantsCharts === true);
   }
 
-  async onProblems(...args: Args<'onProblems'>): Promise<void> {
-    await this.callAll('onProblems', args);
+  /** Calls a method of each reporter, and waits for each call to end. */
+  async emit<M extends Method>(method: M, ...args: Args<M>): Promise<void> {
+    for (const member of this.members) await this.call(member, method, args);
+  }
+
+  /** Calls a method of each reporter without waiting. */
+  notify<M extends 'onStep' | 'onProgress'>(method: M, ...args: Args<M>): void {
+    for (const member of this.members) this.call(member, method, args);
+  }
+
+  async reportProblems(problems: readonly Problem[]): Promise<void> {
+    if (problems.length === 0) return;
+    await this.emit('onProblems', problems);
     const printed = this.hasBuiltIn() || this.members.some(({ reporter }) => reporter.onProblems);
-    if (!printed) await this.page.problems(args[0], this.readFile);
+    if (!printed) await this.page.problems({ problems, sources: this.sources });
   }
 
-  onStep(...args: Args<'onStep'>): void {
-    for (const member of this.members) this.call(member, 'onStep', args);
-  }
-
-  onProgress(...args: Args<'onProgress'>): void {
-    for (const member of this.members) this.call(member, 'onProgress', args);
-  }
-
-  async onRunEnd(...args: Args<'onRunEnd'>): Promise<void> {
-    await this.callAll('onRunEnd', args);
-    if (!this.hasBuiltIn()) this.page.errors(args[0].errors);
+  /** Ends all reporters and returns the exit code. Errors that they throw while ending go to stderr. */
+  async finish(results: Partial<RunSummary> & Pick<RunSummary, 'wallTimeMs'>): Promise<number> {
+    const { scenarios = [], notRun = [], problems = [], warnings = [], interrupted } = results;
+    const errors = [...(results.errors ?? []), ...this.errors.splice(0)];
+    const exitCode = exitCodeOf(scenarios, [...problems, ...errors], interrupted);
+    const parts = { scenarios, notRun, interrupted, ...results, problems, warnings, errors };
+    await this.emit('onRunEnd', { passed: exitCode === 0, exitCode, ...parts });
+    if (!this.hasBuiltIn()) this.page.errors(errors);
+    this.page.errors(this.errors);
+    return this.errors.length === 0 || interrupted ? exitCode : REPORTER_EXIT;
   }
 
   /** All built-in reporters print problems and errors. */
   private hasBuiltIn(): boolean {
     return this.members.some(({ name }) => REPORTER_NAMES.includes(name));
-  }
-
-  private async callAll<M extends Method>(method: M, args: Args<M>): Promise<void> {
-    for (const member of this.members) await this.call(member, method, args);
   }
 
   private call<M extends Method>(member: Member, method: M, args: Args<M>): unknown {

@@ -1,5 +1,6 @@
 /** Condenses warnings to one note per file. Ignored keys that affect recovery are always listed. */
 
+import { groupBy } from '../../plugin/group-by.ts';
 import type { Problem } from '../../plugin/source.ts';
 import { groupWarnings } from '../../report/problems.ts';
 
@@ -13,11 +14,9 @@ export function warningNotes(warnings: readonly Problem[]): readonly string[] {
 }
 
 function byFile(warnings: readonly Problem[]): readonly string[] {
-  const files = [...new Set(warnings.map(({ at }) => at.file))];
-  return files.map((file) => {
-    const inFile = warnings.filter(({ at }) => at.file === file);
-    const first = groupWarnings(inFile)[0]?.[0];
+  return groupBy(warnings, ({ at }) => at.file).map((inFile) => {
+    const { at, message } = groupWarnings(inFile)[0]![0]!;
     const more = inFile.length > 1 ? `, and ${inFile.length - 1} more` : '';
-    return `${file}: ${first?.message}${more} (see \`quorate validate\`)`;
+    return `${at.file}: ${message}${more} (see \`quorate validate\`)`;
   });
 }

@@ -15,10 +15,8 @@ export function readName(text: string): NameFilter {
     const pattern = new RegExp(expression[1]!, expression[2]!.replace(/[gy]/g, ''));
     return { text, test: (name) => pattern.test(name) };
   } catch (error) {
-    return throwInvalidValue('command-line/bad-name-pattern', {
-      text,
-      why: (error as Error).message,
-    });
+    const why = (error as Error).message;
+    return throwInvalidValue('command-line/bad-name-pattern', { text, why });
   }
 }
 

@@ -10,17 +10,14 @@ import { type PlannedRun, uniqueNameFilter } from '../../pool/planned-run.ts';
 import type { ReportedError } from '../../report/reporter.ts';
 import type { LoadedFiles } from '../../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
 import { toReportedError } from '../output/errors.ts';
-import type { NameFilter, TagFilter } from './filters.ts';
+import type { TagFilter } from './filters.ts';
 import type { RunTargets } from './targets.ts';
 import { truncateAtLine } from './up-to-line.ts';
 
-type Candidates = Pick<LoadedFiles, 'scenarios' | 'problems'>;
-
-export interface SelectionCriteria {
+interface SelectionCriteria extends Pick<RunFlags, 'name' | 'tag'> {
   readonly targets: RunTargets;
-  readonly name?: NameFilter | undefined;
-  readonly tag?: readonly TagFilter[] | undefined;
   /** Each scenario runs once per seed. Default: its own seed. */
   readonly seeds?: readonly number[] | undefined;
   /** Microseconds of virtual time; overrides the limit of the cluster. */
@@ -38,25 +35,23 @@ export interface Selection {
 }
 
 /** Returns errors in the result instead of throwing them. */
-export function selectRuns(found: Candidates, criteria: SelectionCriteria): Selection {
+export function selectRuns(found: LoadedFiles, criteria: SelectionCriteria): Selection {
   const { scenarios, problems } = found;
   const { targets } = criteria;
   if (scenarios.length === 0) {
     if (problems.length > 0) return { runs: [], problems, errors: [], notes: [] };
     return { runs: [], problems: [nothingMatched(targets.paths)], errors: [], notes: [] };
   }
-  const { selected, error } = filter(scenarios, criteria);
-  if (error) return { runs: [], problems, errors: [toReportedError(error)], notes: [] };
+  const selected = filter(scenarios, criteria);
+  if (selected instanceof QuorateError)
+    return { runs: [], problems, errors: [toReportedError(selected)], notes: [] };
   const runs: PlannedRun[] = [];
   const errors: ReportedError[] = [];
   for (const scenario of selected) {
     const siblings = scenarios.filter((model) => model.file === scenario.file);
     const index = siblings.indexOf(scenario);
-    const others = siblings.filter((sibling) => sibling !== scenario);
-    const nameFlag = uniqueNameFilter(
-      scenario.name,
-      others.map(({ name }) => name),
-    );
+    const others = siblings.filter((sibling) => sibling !== scenario).map(({ name }) => name);
+    const nameFlag = uniqueNameFilter(scenario.name, others);
     for (const line of targets.lines.get(scenario.file) ?? [undefined]) {
       try {
         const part =
@@ -103,41 +98,34 @@ function withTimeLimit(scenario: ScenarioModel, time: number): ScenarioModel {
   return { ...scenario, cluster: { ...cluster, limits: { ...cluster.limits, time } } };
 }
 
-interface Filtered {
-  readonly selected: readonly ScenarioModel[];
-  readonly error?: QuorateError;
-}
-
+/** Returns the matching scenarios, or an error if there are none. */
 function filter(
   scenarios: readonly ScenarioModel[],
   { name, tag: tags = [] }: SelectionCriteria,
-): Filtered {
+): readonly ScenarioModel[] | QuorateError {
   const named = name ? scenarios.filter((scenario) => name.test(scenario.name)) : scenarios;
   if (name && named.length === 0) {
     const names = scenarios.map((scenario) => scenario.name);
     const parameters = { name: `\`${name.text}\``, names: formatList(names) };
-    return none('command-line/no-such-name', parameters, didYouMean(name.text, names));
+    return selectionError('command-line/no-such-name', parameters, didYouMean(name.text, names));
   }
   const known = [...new Set(scenarios.flatMap((scenario) => scenario.tags))].sort();
   const unknown = tags.find(({ word, excluded }) => !excluded && !known.includes(word));
   if (unknown) {
     const parameters = { tag: `\`${unknown.word}\``, tags: formatList(known) };
-    return none('command-line/no-such-tag', parameters, didYouMean(unknown.word, known));
+    return selectionError('command-line/no-such-tag', parameters, didYouMean(unknown.word, known));
   }
   const selected = named.filter((model) => hasTags(model, tags));
-  if (selected.length > 0) return { selected };
+  if (selected.length > 0) return selected;
   const asked = [
     ...(name ? [`-t ${name.text}`] : []),
     ...tags.map(({ word, excluded }) => `--tag ${excluded ? '!' : ''}${word}`),
   ];
-  return none('command-line/nothing-selected', { asked: formatList(asked) });
+  return selectionError('command-line/nothing-selected', { asked: formatList(asked) });
 }
 
-function none(code: ErrorCode, parameters: Facts, hint?: Text): Filtered {
-  return {
-    selected: [],
-    error: new QuorateError(code, parameters, hint?.toString().replace(/^d/, 'D')),
-  };
+function selectionError(code: ErrorCode, parameters: Facts, hint?: Text): QuorateError {
+  return new QuorateError(code, parameters, hint?.toString().replace(/^d/, 'D'));
 }
 
 /** Whether a scenario has one of the wanted tags, if any, and no excluded one. */

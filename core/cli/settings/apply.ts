@@ -3,22 +3,16 @@
 import { dirname, relative, resolve } from 'node:path';
 import type { Command, Option } from 'commander';
 import { InvalidArgumentError } from 'commander';
-import type { Text } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
 import { describeNodeKind, formatList, problem } from '../../plugin/problem.ts';
-import type { MapEntry, Problem, SourceNode } from '../../plugin/source.ts';
+import type { MapEntry, Problem } from '../../plugin/source.ts';
+import type { AppliedConfig } from '../commands/command.ts';
 import { CONFIG_KEYS, type ConfigKey, type ConfigShape } from './keys.ts';
 import type { LoadedConfig } from './load.ts';
 import { ConfigProblems } from './problems.ts';
 
-/** The value source that commander reports for configuration values. */
-export const FROM_CONFIG = 'config';
-
-/** Option (or `paths`) -> location of its value, as `quorate.config.yaml:3`. */
-export type ConfigLocations = ReadonlyMap<string, string>;
-
 /** @throws ConfigProblems with all errors, also for keys that this command does not use */
-export function applyConfig(command: Command, config: LoadedConfig): ConfigLocations {
+export function applyConfig(command: Command, config: LoadedConfig): AppliedConfig['places'] {
   const problems: Problem[] = [];
   const places = new Map<string, string>();
   for (const entry of config.root.entries) {
@@ -31,11 +25,11 @@ export function applyConfig(command: Command, config: LoadedConfig): ConfigLocat
       if (applyPaths(command, texts, config.file)) places.set('paths', place);
       continue;
     }
-    const option = optionOf(command, key.option) ?? optionOfAny(command, key.option);
+    const own = optionOf([command], key.option);
+    const option = own ?? optionOf(command.parent?.commands ?? [], key.option);
     const value = option && readValue(option, key.shape, texts, entry, problems);
-    if (value === undefined || !optionOf(command, key.option)) continue;
-    if (isSet(command, key.option)) continue;
-    command.setOptionValueWithSource(key.option, value, FROM_CONFIG);
+    if (value === undefined || !own || isSet(command, key.option)) continue;
+    command.setOptionValueWithSource(key.option, value, 'config');
     places.set(key.option, place);
   }
   if (problems.length > 0) throw new ConfigProblems(problems, config.sources);
@@ -68,18 +62,10 @@ function readStrings(
   const isFlag = texts[0] === 'true' || texts[0] === 'false';
   if (texts.length === nodes.length && (shape !== 'flag' || isFlag)) return texts;
   const wrong = nodes.find((node) => node.kind !== 'scalar') ?? value;
-  const parameters = {
-    key,
-    file: value.at.file,
-    wanted: SHAPE_DESCRIPTIONS[shape],
-    got: shown(wrong),
-  };
+  const got = wrong.kind === 'scalar' ? `\`${wrong.text}\`` : describeNodeKind(wrong);
+  const parameters = { key, file: value.at.file, wanted: SHAPE_DESCRIPTIONS[shape], got };
   problems.push(problem('config/wrong-type', parameters, value.at));
   return undefined;
-}
-
-function shown(node: SourceNode): Text {
-  return node.kind === 'scalar' ? `\`${node.text}\`` : describeNodeKind(node);
 }
 
 function readValue(
@@ -116,15 +102,7 @@ function isSet(command: Command, name: string): boolean {
   return source !== undefined && source !== 'default';
 }
 
-function optionOf({ options }: Command, name: string): Option | undefined {
-  return options.find((option) => option.attributeName() === name);
-}
-
-/** Finds an option of another command, so that its value is validated too. */
-function optionOfAny(command: Command, name: string): Option | undefined {
-  for (const other of command.parent?.commands ?? []) {
-    const option = optionOf(other, name);
-    if (option) return option;
-  }
-  return undefined;
+function optionOf(commands: readonly Command[], name: string): Option | undefined {
+  const all = commands.flatMap(({ options }) => options);
+  return all.find((option) => option.attributeName() === name);
 }

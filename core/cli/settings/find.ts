@@ -1,6 +1,6 @@
-/** Quickly checks for a configuration file, so that cosmiconfig is loaded only if needed. */
+/** Finds the files of a project. A quick check for a configuration file avoids loading cosmiconfig. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const CODE = ['ts', 'mts', 'js', 'mjs', 'cjs'];
@@ -17,15 +17,16 @@ export const SEARCH_PLACES: readonly string[] = [
 /** Searches from a folder up to the project folder, which has a `package.json`. */
 export function hasConfig(folder: string): boolean {
   const names = new Set(listFolder(folder));
-  if (
-    SEARCH_PLACES.some(
-      (name) => names.has(name) && (name !== 'package.json' || hasPackageKey(folder)),
-    )
-  ) {
-    return true;
-  }
+  const isConfig = (name: string) => name !== 'package.json' || hasPackageKey(folder);
+  if (SEARCH_PLACES.some((name) => names.has(name) && isConfig(name))) return true;
   const above = dirname(folder);
-  return names.has('package.json') || above === folder ? false : hasConfig(above);
+  return !names.has('package.json') && above !== folder && hasConfig(above);
+}
+
+/** Returns the first of these files in the folder, or else in the nearest parent folder. */
+export function findUpwards(names: readonly string[], folder = process.cwd()): string | undefined {
+  const found = names.map((name) => join(folder, name)).find(existsSync);
+  return found ?? (dirname(folder) === folder ? undefined : findUpwards(names, dirname(folder)));
 }
 
 /** Returns no names if the folder cannot be read. */

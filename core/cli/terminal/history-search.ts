@@ -43,7 +43,7 @@ export class HistorySearch {
     else if (BACKSPACE.includes(key)) this.search(this.text!.slice(0, -1));
     else if (key >= ' ') this.search(this.text! + key);
     else {
-      this.end(this.history.all[this.matchIndex] ?? '');
+      this.end(this.history.lines[this.matchIndex] ?? '');
       return false;
     }
     return true;
@@ -69,8 +69,7 @@ export class HistorySearch {
   }
 
   private draw(): void {
-    this.editor.show(
-      `(reverse-i-search)\`${this.text}': ${this.history.all[this.matchIndex] ?? ''}`,
-    );
+    const match = this.history.lines[this.matchIndex] ?? '';
+    this.editor.show(`(reverse-i-search)\`${this.text}': ${match}`);
   }
 }

@@ -11,17 +11,13 @@ import { tryRead } from '../output/outputs.ts';
 export const MAX_HISTORY_LINES = 1_000;
 
 export class History {
-  private readonly lines: string[];
+  /** Oldest first. */
+  readonly lines: string[];
 
   constructor(
     private readonly file = process.env.QUORATE_HISTORY ?? join(homedir(), '.quorate_history'),
   ) {
     this.lines = (tryRead(file) ?? '').split('\n').filter(Boolean);
-  }
-
-  /** Oldest first. */
-  get all(): readonly string[] {
-    return this.lines;
   }
 
   add(line: string): void {
@@ -42,7 +38,6 @@ export class History {
 
   /** Returns the index of the newest line before `from` that contains `text`, or -1. */
   find(text: string, from = this.lines.length): number {
-    for (let at = from - 1; at >= 0; at--) if (this.lines[at]!.includes(text)) return at;
-    return -1;
+    return this.lines.findLastIndex((line, at) => at < from && line.includes(text));
   }
 }

@@ -27,6 +27,7 @@ export class TerminalIO extends ShellIO {
   readonly isTerminal = true;
   private readonly keyboard: Keyboard;
   private readonly savedHistory = new History();
+  readonly history: readonly string[] = this.savedHistory.lines;
   private editor: Interface | undefined;
 
   /** `session` is a getter, because the session is created after its I/O. */
@@ -46,10 +47,6 @@ export class TerminalIO extends ShellIO {
     );
   }
 
-  get history(): readonly string[] {
-    return this.savedHistory.all;
-  }
-
   read(prompt: string): Promise<ShellInput> {
     const editor = createInterface({
       input: this.keyboard.input,
@@ -59,7 +56,7 @@ export class TerminalIO extends ShellIO {
       completer: (line: string, done: (error: null, matches: [string[], string]) => void) => {
         void this.complete(line).then((matches) => done(null, matches));
       },
-      history: this.savedHistory.all.toReversed(),
+      history: this.history.toReversed(),
       historySize: MAX_HISTORY_LINES,
       removeHistoryDuplicates: true,
       escapeCodeTimeout: ESCAPE_MS,
@@ -113,9 +110,8 @@ export class TerminalIO extends ShellIO {
   }
 
   private async complete(line: string): Promise<[string[], string]> {
-    const word = /[^\s=:'"]*$/.exec(line)?.[0] ?? '';
-    const isColon = line.startsWith(':');
-    const start = isColon ? (/\S*$/.exec(line)?.[0] ?? '') : word;
+    const lastWord = line.startsWith(':') ? /\S*$/ : /[^\s=:'"]*$/;
+    const start = lastWord.exec(line)?.[0] ?? '';
     const matches = await this.session().complete(line);
     return [matches.filter((candidate) => candidate.startsWith(start)), start];
   }

@@ -120,13 +120,8 @@ function buildLesson(
   const known = allSteps(timeline).flatMap(({ name }) => name ?? []);
   for (const { key, keyAt } of written.steps) {
     if (known.includes(key)) continue;
-    report(
-      reporter,
-      'course/no-such-step',
-      { name: key, file: model.file },
-      keyAt,
-      didYouMean(key, known),
-    );
+    const parameters = { name: key, file: model.file };
+    report(reporter, 'course/no-such-step', parameters, keyAt, didYouMean(key, known));
   }
   const sections = sectionsOf(timeline);
   return {

@@ -25,41 +25,35 @@ export interface ParsedCourse extends ParsedTexts {
 const TEXT_KEYS = ['title', 'about'];
 
 export function readCourse(root: SourceNode, reporter: ProblemSink): ParsedCourse | undefined {
-  const map = expectMap(
-    root,
-    msg`[course] a course`,
-    reporter,
-    msg`[map-title-chapters] a map with \`title\` and \`chapters\``,
-  );
+  const what = msg`[course] a course`;
+  const wanted = msg`[map-title-chapters] a map with \`title\` and \`chapters\``;
+  const map = expectMap(root, what, reporter, wanted);
   if (!map) return undefined;
-  checkKeys(map, [...TEXT_KEYS, 'zh', 'chapters'], msg`[course] a course`, reporter);
-  requireKey(map, 'title', msg`[course] a course`, 'Distributed systems', reporter);
-  const listed = requireKey(
-    map,
-    'chapters',
-    msg`[course] a course`,
-    '[{ title: HDFS, lessons: [lab.yaml] }]',
-    reporter,
+  checkKeys(map, [...TEXT_KEYS, 'zh', 'chapters'], what, reporter);
+  requireKey(map, 'title', what, 'Distributed systems', reporter);
+  const example = '[{ title: HDFS, lessons: [lab.yaml] }]';
+  const listed = requireKey(map, 'chapters', what, example, reporter);
+  const chapters = (listed ? asList(listed) : []).flatMap(
+    (node) => readChapter(node, reporter) ?? [],
   );
-  const chapters = (listed ? asList(listed) : []).flatMap((node) => {
-    const chapter = expectMap(
-      node,
-      msg`[chapter] a chapter`,
-      reporter,
-      msg`[map-title-lessons] a map with \`title\` and \`lessons\``,
-    );
-    if (!chapter) return [];
-    checkKeys(chapter, [...TEXT_KEYS, 'zh', ...LESSON_LEVELS], msg`[chapter] a chapter`, reporter);
-    requireKey(chapter, 'title', msg`[chapter] a chapter`, 'HDFS', reporter);
-    const lessons = LESSON_LEVELS.flatMap((level) => {
-      const list = entryOf(chapter, level)?.value;
-      return (list ? asList(list) : []).flatMap(
-        (sourceNode) => readLesson(sourceNode, level, reporter) ?? [],
-      );
-    });
-    return [{ ...readTexts(chapter, [], reporter), lessons }];
-  });
   return { ...readTexts(map, [], reporter), chapters };
+}
+
+function readChapter(
+  node: SourceNode,
+  reporter: ProblemSink,
+): ParsedCourse['chapters'][number] | undefined {
+  const what = msg`[chapter] a chapter`;
+  const wanted = msg`[map-title-lessons] a map with \`title\` and \`lessons\``;
+  const map = expectMap(node, what, reporter, wanted);
+  if (!map) return undefined;
+  checkKeys(map, [...TEXT_KEYS, 'zh', ...LESSON_LEVELS], what, reporter);
+  requireKey(map, 'title', what, 'HDFS', reporter);
+  const lessons = LESSON_LEVELS.flatMap((level) => {
+    const list = entryOf(map, level)?.value;
+    return (list ? asList(list) : []).flatMap((item) => readLesson(item, level, reporter) ?? []);
+  });
+  return { ...readTexts(map, [], reporter), lessons };
 }
 
 function readLesson(
@@ -68,19 +62,11 @@ function readLesson(
   reporter: ProblemSink,
 ): ParsedLesson | undefined {
   if (node.kind === 'scalar') return { file: node, level, en: {}, zh: {}, steps: [] };
-  const map = expectMap(
-    node,
-    msg`[lesson] a lesson`,
-    reporter,
-    msg`[path-map-file] a path, or a map with \`file\``,
-  );
+  const what = msg`[lesson] a lesson`;
+  const map = expectMap(node, what, reporter, msg`[path-map-file] a path, or a map with \`file\``);
   if (!map) return undefined;
-  checkKeys(map, ['file', ...TEXT_KEYS, 'zh'], msg`[lesson] a lesson`, reporter);
-  const file = requireScalar(
-    requireKey(map, 'file', msg`[lesson] a lesson`, 'lab.yaml', reporter),
-    'file',
-    reporter,
-  );
+  checkKeys(map, ['file', ...TEXT_KEYS, 'zh'], what, reporter);
+  const file = requireScalar(requireKey(map, 'file', what, 'lab.yaml', reporter), 'file', reporter);
   const texts = readTexts(map, ['steps'], reporter);
   const zh = entryOf(map, 'zh')?.value;
   const named = zh?.kind === 'map' ? entryOf(zh, 'steps')?.value : undefined;

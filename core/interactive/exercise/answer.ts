@@ -34,13 +34,9 @@ export function formatAnswer({ exercise, seed, steps }: Answer): string {
 /** Returns undefined if the text is not an answer file. @throws QuorateError exercise/bad-answer, InputError */
 export function readAnswer(text: string): Answer | undefined {
   if (!new RegExp(`^${VERSION_KEY}:`, 'm').test(text)) return undefined;
-  const all = parsePlainYaml(text);
-  const {
-    [VERSION_KEY]: version,
-    exercise = '',
-    seed,
-    steps,
-  } = isMap(all) ? all : ({} as PlainMap);
+  const parsed = parsePlainYaml(text);
+  const fields: PlainMap = isMap(parsed) ? parsed : {};
+  const { [VERSION_KEY]: version, exercise = '', seed, steps } = fields;
   if (version !== VERSION)
     throwBadAnswer(
       msg`[version-not-newer] its version is not ${VERSION}; a newer Quorate may read it`,

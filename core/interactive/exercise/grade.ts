@@ -38,21 +38,9 @@ export async function gradeSteps(
   steps: readonly PlainStep[],
   run: InteractiveRunner,
 ): Promise<ExerciseVerdict> {
-  const examiner = new GoalChecker(exercise, steps);
-  const { result } = await run(examiner, examiner.over.signal);
-  return examiner.verdict(result);
-}
-
-/** Builds the verdict. If grading stopped early, no goal counts as met. */
-function verdictOf(
-  { eventually: goals }: ScenarioModel,
-  results: readonly boolean[],
-  problem: Text | undefined,
-): ExerciseVerdict {
-  const hold = goals.map((_, at) => problem === undefined && results[at] === true);
-  const keptRequiredGoals = goals.every(({ points }, at) => points > 0 || hold[at]);
-  const points = goals.map((goal, at) => (keptRequiredGoals && hold[at] ? goal.points : 0));
-  return render({ solved: hold.every(Boolean), hold, points, problem });
+  const checker = new GoalChecker(exercise, steps);
+  const { result } = await run(checker, checker.over.signal);
+  return checker.verdict(result);
 }
 
 /** Drives the grading run: submits the steps, lets the cluster settle, and checks the goals. */
@@ -89,16 +77,21 @@ export class GoalChecker implements InteractiveClient {
     }
   }
 
-  notify(news: InteractiveEvent): void {
-    if (news.kind === 'goal') this.hold.push(news.holds);
+  notify(event: InteractiveEvent): void {
+    if (event.kind === 'goal') this.hold.push(event.holds);
   }
 
+  /** If grading stopped early, no goal counts as met. */
   verdict({ failure }: ScenarioResult): ExerciseVerdict {
-    const { scenario } = this.exercise;
-    const checkedAllGoals = this.hold.length === scenario.eventually.length;
-    const problem =
+    const goals = this.exercise.scenario.eventually;
+    const isComplete = this.hold.length === goals.length;
+    const why =
       this.problem ?? (failure && messageAt(failure, 'message')) ?? msg`[stopped] it was stopped`;
-    return verdictOf(scenario, this.hold, checkedAllGoals ? undefined : problem);
+    const problem = isComplete ? undefined : why;
+    const hold = goals.map((_, at) => isComplete && this.hold[at] === true);
+    const keptRequiredGoals = goals.every(({ points }, at) => points > 0 || hold[at]);
+    const points = goals.map((goal, at) => (keptRequiredGoals && hold[at] ? goal.points : 0));
+    return render({ solved: hold.every(Boolean), hold, points, problem });
   }
 
   leave(): InteractiveRequest {

@@ -58,10 +58,10 @@ export function assertStepAllowed(step: PlainStep, scenario: ScenarioModel): voi
 }
 
 /** Removes the teacher's steps from `:why` and `:trace`, where they would reveal the answer. */
-export function hideTeacherSteps<N extends InteractiveEvent>(news: N): N {
-  if (news.kind !== 'why' && news.kind !== 'trace') return news;
-  const links = news.links.filter(
+export function hideTeacherSteps<N extends InteractiveEvent>(event: N): N {
+  if (event.kind !== 'why' && event.kind !== 'trace') return event;
+  const links = event.links.filter(
     ({ place }) => place === undefined || place.file === TYPED_FILE_NAME,
   );
-  return { ...news, links };
+  return { ...event, links };
 }

@@ -1,46 +1,33 @@
 /** The messages of an exercise, in English and Chinese. */
 
-export interface ExerciseMessages {
-  readonly instructions: string;
-  readonly symptom: string;
-  readonly noMoreHints: string;
-  readonly notSolved: string;
-  readonly commandNeverEnds: string;
-  readonly howToSubmit: string;
-  readonly reason: string;
-  readonly cure: string;
-  readonly ownRepair: string;
-  readonly intendedRepair: string;
-  task(task: string): string;
-  goal(number: number): string;
-  goalBroken(goal: string): string;
-  solved(took: string, steps: number, hints: number): string;
-  points(reached: number, all: number): string;
-  saved(path: string, steps: number): string;
-}
-
 export type Language = 'en' | 'zh';
 
+const ENGLISH = {
+  instructions:
+    'Type commands as on a real host. :check shows what is missing, :hint helps, :wait 10s lets time pass,\n:host NAME changes the host.',
+  symptom: 'This is what you see:',
+  noMoreHints: 'There are no more hints.',
+  notSolved: 'Not solved.',
+  commandNeverEnds: 'The last command does not end.',
+  howToSubmit: ':save answer.yaml writes your answer, :quit ends.',
+  reason: 'What was wrong',
+  cure: 'What repairs it',
+  ownRepair: 'Your repair',
+  intendedRepair: 'The intended repair',
+  task: (task: string) => `Your task: ${task}`,
+  goal: (number: number) => `Goal ${number}`,
+  goalBroken: (goal: string) =>
+    `${goal}: no longer true, so there are no points. :undo reverts a step.`,
+  solved: (took: string, steps: number, hints: number) =>
+    `Solved in ${took}. Commands: ${steps}. Hints: ${hints}.`,
+  points: (reached: number, all: number) => `Points: ${reached} of ${all}.`,
+  saved: (path: string, steps: number) => `Your answer is in ${path}. Commands: ${steps}.`,
+};
+
+export type ExerciseMessages = Readonly<typeof ENGLISH>;
+
 export const EXERCISE_MESSAGES: Readonly<Record<Language, ExerciseMessages>> = {
-  en: {
-    instructions:
-      'Type commands as on a real host. :check shows what is missing, :hint helps, :wait 10s lets time pass,\n:host NAME changes the host.',
-    symptom: 'This is what you see:',
-    noMoreHints: 'There are no more hints.',
-    notSolved: 'Not solved.',
-    commandNeverEnds: 'The last command does not end.',
-    howToSubmit: ':save answer.yaml writes your answer, :quit ends.',
-    reason: 'What was wrong',
-    cure: 'What repairs it',
-    ownRepair: 'Your repair',
-    intendedRepair: 'The intended repair',
-    task: (task) => `Your task: ${task}`,
-    goal: (number) => `Goal ${number}`,
-    goalBroken: (goal) => `${goal}: no longer true, so there are no points. :undo reverts a step.`,
-    solved: (took, steps, hints) => `Solved in ${took}. Commands: ${steps}. Hints: ${hints}.`,
-    points: (reached, all) => `Points: ${reached} of ${all}.`,
-    saved: (path, steps) => `Your answer is in ${path}. Commands: ${steps}.`,
-  },
+  en: ENGLISH,
   zh: {
     instructions:
       '像在真实主机上一样输入命令。:check 显示还缺什么，:hint 给出提示，:wait 10s 让时间前进，\n:host 主机名 切换主机。',

@@ -29,9 +29,7 @@ export class Tutor {
   hintsUsed = 0;
   private readonly lesson: ExerciseTexts;
   private symptom: readonly CommandResult[] = [];
-  private cached:
-    | { readonly answer: string; readonly verdict: Promise<ExerciseVerdict> }
-    | undefined;
+  private cached?: { readonly answer: string; readonly verdict: Promise<ExerciseVerdict> };
 
   constructor(private readonly options: TutorOptions) {
     const { scenario, language } = options;

@@ -59,11 +59,8 @@ export function plainStepToLine(step: PlainStep): ShellLine {
   const host = typeof step.host === 'string' ? step.host : undefined;
   if (run !== undefined || type !== undefined) return { host, text: String(run ?? type) };
   if (write !== undefined) {
-    const edit = {
-      path: String(write),
-      text: String(content ?? append),
-      isAppended: append !== undefined,
-    };
+    const text = String(content ?? append);
+    const edit = { path: String(write), text, isAppended: append !== undefined };
     return { host, text: `vi ${write}`, edit };
   }
   const colon = (text: string) => ({ host: undefined, text: `:${text}` });
@@ -75,9 +72,8 @@ export function plainStepToLine(step: PlainStep): ShellLine {
   if (heal !== undefined) return colon(`heal ${toFlowYaml(heal)}`);
   const limit = within === undefined ? '' : ` within ${within}`;
   if (wait !== undefined) return colon(`wait ${toFlowYaml(wait)}${limit}`);
-  return colon(
-    expect === undefined ? `step ${toFlowYaml(step)}` : `expect ${toFlowYaml(expect)}${limit}`,
-  );
+  if (expect !== undefined) return colon(`expect ${toFlowYaml(expect)}${limit}`);
+  return colon(`step ${toFlowYaml(step)}`);
 }
 
 function formatFaultOptions({ fault, ...options }: PlainStep): string {

@@ -1,8 +1,9 @@
 /** Handles the end of a failed interactive run, whose last step can still be undone. */
 
-import { QuorateError } from '../../errors/quorate-error.ts';
+import type { QuorateError } from '../../errors/quorate-error.ts';
 import { nearest } from '../../plugin/names.ts';
 import type { Style } from '../../report/style.ts';
+import { notNow } from './colon-command.ts';
 import { parseColonCommand } from './colon-commands.ts';
 import type { LiveSession } from './live-session.ts';
 
@@ -14,7 +15,7 @@ export async function promptAfterFailure(
 ): Promise<'undo' | 'leave'> {
   const help =
     'The run has ended. :undo reverts the last step, :save saves all steps, :quit exits.';
-  live.say(style.dim(help));
+  live.io.print(style.dim(help));
   for (;;) {
     const typed = await live.readLine('(ended) ');
     if ('key' in typed) {
@@ -41,5 +42,5 @@ export async function promptAfterFailure(
 function unavailableError(line: string): QuorateError {
   const suggestion = nearest(line, COMMANDS);
   const why = `the run has ended${suggestion === undefined ? '' : `; did you mean \`${suggestion}\`?`}`;
-  return new QuorateError('shell/not-now', { word: line.replace(/^:/, '').split(' ')[0]!, why });
+  return notNow(line.replace(/^:/, '').split(' ')[0]!, why);
 }

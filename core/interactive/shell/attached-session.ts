@@ -4,20 +4,16 @@ import type { Text } from '../../errors/message.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Style } from '../../report/style.ts';
 import { formatTimestamp } from '../../report/units.ts';
-import type { PauseState } from '../../scenario/run/live/interactive-client.ts';
-import type { ShellState } from '../../serve/control/shell-state.ts';
-import type { StepAnswer } from '../../serve/served-run.ts';
+import type { InteractiveRequest, PauseState } from '../../scenario/run/live/interactive-client.ts';
+import type { StepAnswer } from '../../scenario/run/live/serving.ts';
+import type { ShellState } from '../../serve/control/routes.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
+import { notNow } from './colon-command.ts';
 import { parseInput } from './colon-commands.ts';
 import { colonCandidates } from './completion.ts';
 import { readCommand } from './continuation.ts';
 import type { ControlClient } from './control-client.ts';
-import {
-  formatInputError,
-  formatRealTimeHelp,
-  formatRunEvent,
-  formatStepFailure,
-} from './format.ts';
+import { formatHelp, formatInputError, formatRunEvent, formatStepFailure } from './format.ts';
 import {
   isAtProgram,
   locationInTerminal,
@@ -27,7 +23,7 @@ import {
 } from './location.ts';
 import { InputError, type PlainStep } from './plain-step.ts';
 import type { ShellIO } from './shell-io.ts';
-import { hasExpectedOutcome } from './typed-step.ts';
+import { acceptingAnyExit } from './typed-step.ts';
 
 export interface AttachedOptions {
   readonly io: ShellIO;
@@ -94,11 +90,9 @@ export class AttachedSession {
       case 'step':
         return this.runStep(action.step);
       case 'request':
-        io.print(...(await this.query(action.request)));
-        return;
+        return io.print(...(await this.query(action.request)));
       case 'clear':
-        io.clear();
-        return;
+        return io.clear();
       case 'login':
         this.origins.push(this.seat);
         this.seat = this.seatAt(action.host);
@@ -116,24 +110,20 @@ export class AttachedSession {
         this.seat = locationInTerminal(action.name, this.seat, this.place);
         return;
       case 'help':
-        io.print(...formatRealTimeHelp(style));
-        return;
+        return io.print(...formatHelp(false, style, ['undo', 'save', 'save!']));
       case 'time':
-        io.print(
+        return io.print(
           `${formatTimestamp(this.place.timeMs)} s have passed since the cluster was started`,
         );
-        return;
       case 'quit':
         this.hasQuit = true;
         return;
       default:
-        throw new QuorateError('shell/not-now', { word: action.kind, why: REAL_TIME_REASON });
+        throw notNow(action.kind, REAL_TIME_REASON);
     }
   }
 
-  private async query(
-    request: Extract<ShellAction, { kind: 'request' }>['request'],
-  ): Promise<Text[]> {
+  private async query(request: InteractiveRequest): Promise<Text[]> {
     const { control, style } = this.options;
     switch (request.kind) {
       case 'roles':
@@ -145,15 +135,14 @@ export class AttachedSession {
         return formatRunEvent({ kind: 'trace', links }, style);
       }
       default:
-        throw new QuorateError('shell/not-now', { word: request.kind, why: REAL_TIME_REASON });
+        throw notNow(request.kind, REAL_TIME_REASON);
     }
   }
 
   private async runStep(plain: PlainStep): Promise<void> {
-    // The exit code is displayed, not checked.
-    const step = hasExpectedOutcome(plain) ? plain : { ...plain, exit: 'any' };
+    const { io, style, control } = this.options;
     this.steps.push(plain);
-    const pending = this.options.control.step(step);
+    const pending = control.step(acceptingAnyExit(plain));
     const interrupted = new Promise<undefined>((resolve) => {
       this.stopWaiting = () => resolve(undefined);
     });
@@ -161,9 +150,7 @@ export class AttachedSession {
     this.stopWaiting = () => {};
     if (answer) return this.show(answer);
     pending.catch(() => {});
-    this.options.io.print(
-      this.options.style.dim('the command keeps running; this is a new terminal'),
-    );
+    io.print(style.dim('the command keeps running; this is a new terminal'));
     this.terminalByHost.delete(this.seat.host);
     this.seat = this.seatAt(this.seat.host);
   }

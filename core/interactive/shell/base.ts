@@ -14,9 +14,8 @@ import {
 } from 'yaml';
 import { isPath, relativeReference } from '../../plugin/paths.ts';
 
-/** Keys of a scenario that describe the setup; the others describe the timeline. */
-const HEADER_KEYS = ['params', 'cluster', 'start', 'let', 'seed', 'without'];
-const KEY_ORDER = ['params', 'cluster', 'start', 'seed', 'without'];
+/** The keys of a scenario that describe the setup, in the order in which they are written. */
+const HEADER_KEYS = ['params', 'cluster', 'start', 'seed', 'without', 'let'];
 
 export interface BaseOverrides {
   readonly start: string | undefined;
@@ -45,10 +44,7 @@ function buildHeader(file: string, source: string, { start, seed }: BaseOverride
   const isScenario = map.has('timeline') || map.has('cluster');
   const head = new Document({}).contents as unknown as YAMLMap;
   const pairs = isScenario ? (map.items as Pair<Scalar, Node>[]) : [];
-  for (const key of HEADER_KEYS) {
-    const pair = pairs.find((candidate) => String(candidate.key.value) === key);
-    if (pair) head.items.push(pair);
-  }
+  head.items = pairs.filter((pair) => rank(pair) >= 0);
   if (!isScenario) head.set('cluster', new Scalar(`./${basename(file)}`));
   if (start !== undefined) head.set('start', start);
   if (seed !== undefined) {
@@ -60,8 +56,7 @@ function buildHeader(file: string, source: string, { start, seed }: BaseOverride
 }
 
 function rank({ key }: { readonly key: unknown }): number {
-  const at = KEY_ORDER.indexOf(String((key as Scalar).value ?? key));
-  return at < 0 ? KEY_ORDER.length : at;
+  return HEADER_KEYS.indexOf(String((key as Scalar).value ?? key));
 }
 
 function formatHeader(head: YAMLMap, name?: string): string {

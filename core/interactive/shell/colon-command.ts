@@ -1,10 +1,14 @@
 /** A colon command: its name, usage and parser. */
 
-import { msg, type Text } from '../../errors/message.ts';
+import type { Facts, Text } from '../../errors/message.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
+import type { ErrorCode } from '../../errors/table.ts';
 import type { PluginNames } from '../../plugin/plugin-names.ts';
+import { problem } from '../../plugin/problem.ts';
+import { syntheticSpan } from '../../scenario/load/plain.ts';
 import type { InteractiveRequest, PauseState } from '../../scenario/run/live/interactive-client.ts';
 import type { PlainStep } from './plain-step.ts';
+import { InputError, TYPED_FILE_NAME } from './plain-step.ts';
 
 export interface ColonContext {
   readonly hosts: readonly string[];
@@ -36,28 +40,22 @@ export interface ColonCommand {
   readonly about: Text;
   /** Only available while a scenario file is running. */
   readonly inFile?: boolean;
+  /** The error if there are no arguments. */
+  readonly needs?: Text;
   /** @throws QuorateError, InputError */
   read(rest: string, context: ColonContext): ShellAction;
 }
 
-export function throwUsage(
-  { name, usage }: Pick<ColonCommand, 'name' | 'usage'>,
-  why: Text,
-): never {
+export function throwUsage({ name, usage }: ColonCommand, why: Text): never {
   throw new QuorateError('shell/usage', { word: name, why, usage });
 }
 
-/** Defines a command without arguments. */
-export function simpleCommand(
-  command: Omit<ColonCommand, 'read'>,
-  action: ShellAction,
-): ColonCommand {
-  return {
-    ...command,
-    read(rest) {
-      if (rest !== '')
-        throwUsage(command, msg`[takes-no-arguments] takes no arguments, but got \`${rest}\``);
-      return action;
-    },
-  };
+/** The error for a command that is not available in the current state. */
+export function notNow(word: string, why: Text): QuorateError {
+  return new QuorateError('shell/not-now', { word, why });
+}
+
+/** The error for an unknown word in a typed line. */
+export function unknownWord(code: ErrorCode, facts: Facts, hint: Text | undefined): InputError {
+  return new InputError([problem(code, facts, syntheticSpan(TYPED_FILE_NAME), hint)]);
 }

@@ -1,20 +1,18 @@
 /** The client of a control endpoint, for a shell on a served cluster. */
 
+import { type IncomingMessage, request } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { QuorateError } from '../../errors/quorate-error.ts';
+import type { Problem } from '../../plugin/source.ts';
 import type { CauseLink } from '../../scenario/result.ts';
 import type { HostState } from '../../scenario/run/live/interactive-client.ts';
-import type { ShellState } from '../../serve/control/shell-state.ts';
-import type { StepAnswer } from '../../serve/served-run.ts';
-import { httpRequest } from './http-request.ts';
+import type { StepAnswer } from '../../scenario/run/live/serving.ts';
+import type { ShellState } from '../../serve/control/routes.ts';
 import { InputError, type PlainStep, TYPED_FILE_NAME } from './plain-step.ts';
 
 interface ErrorResponse {
   readonly error: { readonly message: string; readonly cure: string };
-  readonly problems?: readonly {
-    readonly code: string;
-    readonly message: string;
-    readonly hint?: string;
-  }[];
+  readonly problems?: readonly Omit<Problem, 'at'>[];
 }
 
 const STATUS_PASSED = 200;
@@ -56,16 +54,11 @@ export class ControlClient {
 
   /** Runs a step; resolves when it has ended. @throws InputError */
   step(step: PlainStep): Promise<StepAnswer> {
-    const body = JSON.stringify(step);
-    return this.#call('/step', body);
+    return this.#call('/step', JSON.stringify(step));
   }
 
   async #call<T>(path: string, body?: string): Promise<T> {
-    const type = body === undefined ? {} : { 'content-type': 'application/json' };
-    const { status, answer } = await this.#fetchJson<T>(path, {
-      headers: { ...this.#headers, ...type },
-      body,
-    });
+    const { status, answer } = await this.#fetchJson(path, body);
     if (status === STATUS_PASSED || status === STATUS_STEP_FAILED) return answer as T;
     const { error, problems } = answer as ErrorResponse;
     if (problems)
@@ -73,14 +66,20 @@ export class ControlClient {
     throw new QuorateError('serve/refused', { why: error.message, cure: error.cure });
   }
 
-  /** @throws QuorateError serve/not-reached, also if the response is not JSON */
-  async #fetchJson<T>(
-    path: string,
-    options: Parameters<typeof httpRequest>[1],
-  ): Promise<{ readonly status: number; readonly answer: T | ErrorResponse }> {
+  /**
+   * Does not use `fetch`, which times out after five minutes and blocks some ports.
+   * @throws QuorateError serve/not-reached, also if the response is not JSON
+   */
+  async #fetchJson(path: string, body?: string): Promise<{ status?: number; answer: unknown }> {
+    const method = body === undefined ? 'GET' : 'POST';
+    const headers = { ...this.#headers, ...(body && { 'content-type': 'application/json' }) };
     try {
-      const { status, text } = await httpRequest(this.url + path, options);
-      return { status, answer: JSON.parse(text) };
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        request(this.url + path, { method, headers, agent: false }, resolve)
+          .on('error', reject)
+          .end(body);
+      });
+      return { status: response.statusCode, answer: JSON.parse(await text(response)) };
     } catch (error) {
       throw new QuorateError('serve/not-reached', { url: this.url, why: describeError(error) });
     }

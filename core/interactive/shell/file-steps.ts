@@ -74,11 +74,10 @@ export class FileSteps {
   textWith(typed: readonly TypedStep[]): string {
     const lines = [...this.lines];
     // From last to first, so that earlier line numbers stay valid.
-    for (const { step, before } of [...typed].reverse().sort(byLine)) {
+    const lastFirst = typed.toReversed().sort((a, b) => (b.before ?? 0) - (a.before ?? 0));
+    for (const { step, before } of lastFirst) {
       const isLast = before === AFTER_LAST_STEP;
-      const known = isLast
-        ? this.steps[0]
-        : this.steps.find((fileStep) => lineOf(fileStep) === before);
+      const known = this.steps.find(({ verb }) => isLast || verb.keyAt.line === before);
       const first = (known?.from ?? 0) - 1;
       const [, indent] = /^(\s*)- /.exec(lines[first] ?? '') ?? [];
       const at = isLast ? Math.max(...this.steps.map(({ to }) => to)) : first;
@@ -97,14 +96,6 @@ export class FileSteps {
     while (last > from && /^\s*(#.*)?$/.test(this.lines[last - 1] ?? '')) last--;
     return last;
   }
-}
-
-function lineOf({ verb }: FileStep): number {
-  return verb.keyAt.line;
-}
-
-function byLine(a: TypedStep, b: TypedStep): number {
-  return (b.before ?? 0) - (a.before ?? 0);
 }
 
 /** All steps in file order; groups precede their steps. */

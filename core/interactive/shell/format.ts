@@ -10,11 +10,10 @@ import {
   term,
 } from '../../errors/message.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
+import { compact } from '../../plugin/lists.ts';
 import { formatCauses } from '../../report/causes.ts';
 import { type Style, styled } from '../../report/style.ts';
-import { formatTimestamp } from '../../report/units.ts';
 import { displayWidth, padEnd } from '../../report/width.ts';
-import type { CauseLink } from '../../scenario/result.ts';
 import type {
   HostState,
   InteractiveEvent,
@@ -24,41 +23,43 @@ import { COLON_COMMANDS } from './colon-commands.ts';
 import type { InputError } from './plain-step.ts';
 
 export function formatRunEvent(
-  news: Exclude<InteractiveEvent, { kind: 'output' }>,
+  event: Exclude<InteractiveEvent, { kind: 'output' }>,
   style: Style,
 ): Text[] {
-  switch (news.kind) {
+  switch (event.kind) {
     case 'begins': {
-      const { name, note } = news.step;
+      const { name, note } = event.step;
       const heading = name === undefined ? [] : ['', style.bold(name)];
       return note === undefined ? heading : [...heading, style.dim(note)];
     }
     case 'done':
-      return news.exit === undefined || news.exit === 0
+      return event.exit === undefined || event.exit === 0
         ? []
-        : [styled(style.dim, msg`[exit] exit ${news.exit}`)];
+        : [styled(style.dim, msg`[exit] exit ${event.exit}`)];
     case 'failed':
-      return formatStepFailure(news, style);
+      return formatStepFailure(event, style);
     case 'seen':
     case 'goal':
     case 'tasks':
       return [];
     case 'roles':
-      return formatRoles(news.hosts, style);
+      return formatRoles(event.hosts, style);
     case 'why':
     case 'trace':
-      return formatLinks(news.links, news.kind, style);
+      if (event.links.length === 0)
+        return [styled(style.dim, msg`[nothing-happened] nothing has happened there`)];
+      return formatCauses(event.links, event.kind === 'why' ? 'chain' : 'side by side', style);
   }
 }
 
-export function formatStepFailure(mishap: StepError, style: Style): Text[] {
+export function formatStepFailure(failure: StepError, style: Style): Text[] {
   const indent = (text: string) => text.replaceAll('\n', `\n${' '.repeat(12)}`);
   const row = (label: Text, text: Text | undefined) =>
     text === undefined ? [] : [concat`  ${label}${mapText(text, indent)}`];
   return [
-    styled(style.red, messageAt(mishap, 'message')),
-    ...row(msg`[shell-expected] expected  `, messageAt(mishap, 'expected')),
-    ...row(msg`[seen] seen      `, messageAt(mishap, 'actual')),
+    styled(style.red, messageAt(failure, 'message')),
+    ...row(msg`[shell-expected] expected  `, messageAt(failure, 'expected')),
+    ...row(msg`[seen] seen      `, messageAt(failure, 'actual')),
   ];
 }
 
@@ -72,24 +73,10 @@ function formatRoles(hosts: readonly HostState[], style: Style): Text[] {
     const parts = roles.map(({ role, pid, state, paused }) => {
       const status = paused ? styled(style.yellow, term('paused')) : state && term(state);
       const words = [role, status, styled(style.dim, msg`[pid] pid ${pid}`)];
-      return joinTexts(
-        words.flatMap((word) => word || []),
-        ' ',
-      );
+      return joinTexts(compact(words), ' ');
     });
     return concat`${name}  ${joinTexts(parts, '   ')}`;
   });
-}
-
-/** Formats the causes for `:why` (nearest first) or the events for `:trace` (oldest first). */
-function formatLinks(links: readonly CauseLink[], kind: 'why' | 'trace', style: Style): Text[] {
-  if (links.length === 0)
-    return [styled(style.dim, msg`[nothing-happened] nothing has happened there`)];
-  return formatCauses(links, kind === 'why' ? 'chain' : 'side by side', style);
-}
-
-export function formatVirtualTime(timeMs: number): Text {
-  return msg`[virtual-time-time] ${formatTimestamp(timeMs)} s of virtual time; time stops while you type`;
 }
 
 export function formatHelp(inFile: boolean, style: Style, without: readonly string[] = []): Text[] {
@@ -103,12 +90,6 @@ export function formatHelp(inFile: boolean, style: Style, without: readonly stri
       ({ usage, about }) => concat`  ${padEnd(usage, width)}  ${styled(style.dim, about)}`,
     ),
   ];
-}
-
-const NOT_IN_REAL_TIME: readonly string[] = ['undo', 'save', 'save!'];
-
-export function formatRealTimeHelp(style: Style): Text[] {
-  return formatHelp(false, style, NOT_IN_REAL_TIME);
 }
 
 export function formatInputError(error: InputError | QuorateError, style: Style): Text[] {

@@ -2,6 +2,7 @@
 
 import { messageAt, msg, type Text } from '../../errors/message.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
+import { collectPluginNames } from '../../plugin/plugin-names.ts';
 import type { RunOutput } from '../../pool/run-pool.ts';
 import { styled } from '../../report/style.ts';
 import type {
@@ -14,11 +15,12 @@ import type {
 import { assertStepAllowed, hideTeacherSteps } from '../exercise/rules.ts';
 import { willPrompt } from '../exercise/will-prompt.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
+import { notNow } from './colon-command.ts';
 import { parseInput } from './colon-commands.ts';
 import { readCommand } from './continuation.ts';
 import { formatInputError, formatRunEvent } from './format.ts';
 import { Journal } from './journal.ts';
-import { buildColonContext, type InteractiveRunner, type LiveOptions } from './live-options.ts';
+import type { InteractiveRunner, LiveOptions } from './live-options.ts';
 import { runLocalCommand } from './local-commands.ts';
 import {
   currentLocation,
@@ -37,13 +39,12 @@ import { hasExpectedOutcome, parseTypedStep } from './typed-step.ts';
 import { confirmExit } from './unsaved.ts';
 
 const LEAVE: InteractiveRequest = { kind: 'leave' };
-const LAST_SHELL = { word: 'exit', why: msg`[outermost-shell] this is the outermost shell` };
 
 export class LiveSession implements InteractiveClient {
   readonly stops: Breakpoints;
   /** 2: invalid input in a non-interactive session; 1: a check failed. */
   exitCode = 0;
-  private readonly io: ShellIO;
+  readonly io: ShellIO;
   private readonly journal = new Journal();
   private isContinuing = false;
   /** The position of the terminal that received the last line. */
@@ -119,12 +120,8 @@ export class LiveSession implements InteractiveClient {
   interrupt(): void {
     if (!this.live) return;
     if (!this.journal.last) return this.journal.stop();
-    this.io.print(
-      styled(
-        this.options.style.dim,
-        msg`[step-undone] undone: the cluster is as it was before that line`,
-      ),
-    );
+    const text = msg`[step-undone] undone: the cluster is as it was before that line`;
+    this.io.print(styled(this.options.style.dim, text));
     this.journal.undo();
   }
 
@@ -144,29 +141,25 @@ export class LiveSession implements InteractiveClient {
     return this.probes.complete(line, this.seat, this.context(), this.options.registry);
   }
 
-  notify(news: InteractiveEvent): void {
-    if (news.kind === 'seen') return this.probes.answer(news.answer);
+  notify(event: InteractiveEvent): void {
+    if (event.kind === 'seen') return this.probes.answer(event.answer);
     if (!this.live) return;
     const { io, style } = this.options;
-    if (news.kind === 'output') {
-      const { part } = news;
-      if (part.stream !== 'typed') io.output(part.text, news.host);
-      else if (!this.echoed) io.output(`${part.prompt}${part.text}\n`, news.host);
+    if (event.kind === 'output') {
+      const { part } = event;
+      if (part.stream !== 'typed') io.output(part.text, event.host);
+      else if (!this.echoed) io.output(`${part.prompt}${part.text}\n`, event.host);
       return;
     }
-    if (news.kind === 'failed' && this.retryInOwnTerminal(news)) return;
-    io.print(...formatRunEvent(this.options.exercise ? hideTeacherSteps(news) : news, style));
-    if (news.kind === 'done') this.onCommandDone(news);
-    else if (news.kind === 'failed') this.onStepFailed();
+    if (event.kind === 'failed' && this.retryInOwnTerminal(event)) return;
+    io.print(...formatRunEvent(this.options.exercise ? hideTeacherSteps(event) : event, style));
+    if (event.kind === 'done') this.onCommandDone(event);
+    else if (event.kind === 'failed') this.onStepFailed();
   }
 
   readLine(prompt = this.place ? promptOf(this.seat, this.place) : ''): Promise<ShellInput> {
     const forProgram = () => this.place !== undefined && isAtProgram(this.seat, this.place);
     return readCommand(this.io, prompt, forProgram);
-  }
-
-  say(...lines: readonly string[]): void {
-    this.io.print(...lines);
   }
 
   /** Prints an input error. Without a terminal it ends the session, except in an exercise. */
@@ -189,15 +182,14 @@ export class LiveSession implements InteractiveClient {
     if (this.journal.needsReplay) return LEAVE;
     // `--pause` stops at every step, so skip each stop once the user has chosen `continue`.
     if (this.isContinuing && this.stops.every) return this.journal.add({ kind: 'continue' });
-    const { describe } = this.options;
     this.live = true;
     if (!this.greeted) this.greet(place);
     await this.offerHint();
     this.seat = currentLocation(this.seat, place);
-    const { isAtNewStep: arrives } = this;
+    const isNew = this.isAtNewStep;
     this.isAtNewStep = false;
-    if (arrives && place.why !== 'end') this.io.print(...describe(place));
-    const paused = this.options.pausing && arrives ? await this.askAtPause(place) : undefined;
+    if (isNew && place.why !== 'end') this.io.print(...(this.options.describe?.(place) ?? []));
+    const paused = this.options.pausing && isNew ? await this.askAtPause(place) : undefined;
     if (paused) return paused;
     for (;;) {
       const request = await this.handleLine(place);
@@ -247,8 +239,17 @@ export class LiveSession implements InteractiveClient {
     }
   }
 
+  /** Collects the hosts, names and steps that colon commands and completion can refer to. */
   context(place = this.place!): ColonContext {
-    return buildColonContext(this.options, place, this.steps);
+    const { scenario, registry, exercise } = this.options;
+    return {
+      hosts: scenario.cluster.hosts.map(({ name }) => name),
+      place,
+      words: collectPluginNames(registry),
+      steps: this.plainSteps,
+      inFile: place.why !== 'end' && !exercise,
+      isExercise: exercise !== undefined,
+    };
   }
 
   private async execute(
@@ -268,7 +269,10 @@ export class LiveSession implements InteractiveClient {
         this.io.print(...(await this.options.exercise!.check(this.plainSteps)));
         return undefined;
       case 'undo':
-        return this.undo();
+        if (this.journal.isEmpty)
+          throw notNow('undo', msg`[nothing-to-undo] there is no step to undo`);
+        this.undoLastStep();
+        return LEAVE;
       case 'quit':
         return this.quit(place);
       case 'exit':
@@ -307,19 +311,8 @@ export class LiveSession implements InteractiveClient {
   /** Handles the commands that do not involve the run. @throws QuorateError */
   answer(action: ShellAction): void {
     if (action.kind === 'clear') this.io.clear();
-    this.io.print(...(runLocalCommand(action, this.place!, this.steps, this.options) ?? []));
+    this.io.print(...runLocalCommand(action, this.place!, this.steps, this.options));
     if (action.kind === 'save') this.savedSteps = this.steps.length;
-  }
-
-  private undo(): InteractiveRequest {
-    if (this.journal.isEmpty) {
-      throw new QuorateError('shell/not-now', {
-        word: 'undo',
-        why: msg`[nothing-to-undo] there is no step to undo`,
-      });
-    }
-    this.undoLastStep();
-    return LEAVE;
   }
 
   /** `exit`: returns from `ssh`, or leaves the shell after asking about unsaved steps. */
@@ -329,7 +322,8 @@ export class LiveSession implements InteractiveClient {
       this.io.print('logout', `Connection to ${host} closed.`);
       return undefined;
     }
-    if (this.options.ignoresExit) throw new QuorateError('shell/not-now', LAST_SHELL);
+    if (this.options.ignoresExit)
+      throw notNow('exit', msg`[outermost-shell] this is the outermost shell`);
     const skipsQuestion = place.why !== 'end' || !this.io.isTerminal;
     const unsaved = skipsQuestion ? 0 : this.steps.length - this.savedSteps;
     return (await confirmExit(unsaved, this)) ? this.quit(place) : undefined;

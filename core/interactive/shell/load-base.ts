@@ -33,10 +33,9 @@ export async function loadBase(file: string, options: BaseOptions): Promise<Base
   const { params, cwd = process.cwd(), text, flag, start, seed } = options;
   const texts = new Map(text === undefined ? [] : [[file, text]]);
   const loaded = await loadScenarios([file], { params, cwd, texts });
-  const invalid = { scenario: undefined, file, source: '' };
-  if (loaded.problems.length > 0) return { ...invalid, files: loaded };
+  if (loaded.problems.length > 0) return { scenario: undefined, files: loaded, file, source: '' };
   const count = loaded.clusters.length + loaded.scenarios.length;
-  if (count !== 1) throw new QuorateError('shell/one-scenario', { flag, count: count });
+  if (count !== 1) throw new QuorateError('shell/one-scenario', { flag, count });
   const model = loaded.scenarios[0] ?? loaded.clusters[0]!;
   const source = loaded.sources.get(model.file)!;
   const name = toPosixPath(join(dirname(model.file), UNSAVED));

@@ -1,12 +1,13 @@
 /** The colon commands that the shell handles without involving the run. */
 
 import { msg, type Text } from '../../errors/message.ts';
-import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Style } from '../../report/style.ts';
+import { formatTimestamp } from '../../report/units.ts';
 import type { PauseState } from '../../scenario/run/live/interactive-client.ts';
 import type { ShellAction } from './colon-command.ts';
+import { notNow } from './colon-command.ts';
 import { FAULT_COMMANDS } from './colon-faults.ts';
-import { formatHelp, formatVirtualTime } from './format.ts';
+import { formatHelp } from './format.ts';
 import type { PlainStep, TypedStep } from './plain-step.ts';
 import type { ShellIO } from './shell-io.ts';
 import type { TroubleHints } from './trouble-hints.ts';
@@ -23,20 +24,21 @@ export interface LocalCommandOptions {
   readonly exercise?: ExerciseHooks | undefined;
   /** Undefined in an exercise, where hints about troubles would reveal the answer. */
   readonly hints?: TroubleHints | undefined;
-  readonly describe: (place: PauseState) => readonly Text[];
+  /** Shows the position in the file. */
+  readonly describe?: (place: PauseState) => readonly Text[];
   /** Writes the steps to a file and returns a confirmation. @throws QuorateError */
   readonly save: (path: string, over: boolean, steps: readonly TypedStep[]) => readonly string[];
 }
 
 const NOT_IN_EXERCISES = ['let', 'step', ...FAULT_COMMANDS.map(({ name }) => name)];
 
-/** Returns the output lines, or undefined if the command needs the run. @throws QuorateError */
+/** Returns the output lines; none for a command that needs the run. @throws QuorateError */
 export function runLocalCommand(
   action: ShellAction,
   place: PauseState,
   steps: readonly TypedStep[],
   { style, describe, save, io, exercise, hints }: LocalCommandOptions,
-): readonly Text[] | undefined {
+): readonly Text[] {
   switch (action.kind) {
     case 'save':
       return save(action.path, action.overwrite, steps);
@@ -45,19 +47,18 @@ export function runLocalCommand(
     case 'check':
       if (exercise) return action.kind === 'check' ? [] : exercise[action.kind]();
       if (hints && action.kind === 'hint') return hints.explain();
-      throw new QuorateError('shell/not-now', {
-        word: action.kind,
-        why: msg`[not-exercise] this is not an exercise`,
-      });
+      throw notNow(action.kind, msg`[not-exercise] this is not an exercise`);
     case 'history':
       return io.history.map((line, at) => `${String(at + 1).padStart(5)}  ${line}`);
     case 'help':
       return formatHelp(place.why !== 'end' && !exercise, style, exercise ? NOT_IN_EXERCISES : []);
     case 'time':
-      return [formatVirtualTime(place.timeMs)];
+      return [
+        msg`[virtual-time-time] ${formatTimestamp(place.timeMs)} s of virtual time; time stops while you type`,
+      ];
     case 'steps':
-      return describe(place);
+      return describe?.(place) ?? [];
     default:
-      return undefined;
+      return [];
   }
 }

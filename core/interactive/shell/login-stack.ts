@@ -10,7 +10,7 @@ import { locationAtHost, locationInTerminal, type ShellLocation } from './locati
 export class LoginStack {
   seat: ShellLocation;
   private origins: ShellLocation[] = [];
-  private tried: string | undefined;
+  private pendingLogin: string | undefined;
 
   constructor(host: string) {
     this.seat = locationAtHost(host);
@@ -34,17 +34,17 @@ export class LoginStack {
 
   /** Called before the command that tests the login, `ssh m2 true`. */
   beginLogin(host: string): void {
-    this.tried = host;
+    this.pendingLogin = host;
   }
 
   cancelLogin(): void {
-    this.tried = undefined;
+    this.pendingLogin = undefined;
   }
 
   /** Called when a command ends. Completes a pending login if the command succeeded. */
   onCommandExit(exit: number): void {
-    const { tried: pendingLogin } = this;
-    this.tried = undefined;
+    const { pendingLogin } = this;
+    this.pendingLogin = undefined;
     if (pendingLogin === undefined || exit !== 0) return;
     this.origins.push(this.seat);
     this.seat = locationAtHost(pendingLogin);

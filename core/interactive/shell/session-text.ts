@@ -36,6 +36,5 @@ function schemaLine({ file, source }: SessionOrigin, path: string): string {
   const scenarioSchema = schema.replace(/[^/]*$/, 'scenario.json');
   const moved = relativeReference(dirname(resolve(path)), resolve(dirname(file), scenarioSchema));
   const isUrl = /^\w+:\/\//.test(schema);
-  const written = isUrl ? scenarioSchema : moved;
-  return `# yaml-language-server: $schema=${written}\n`;
+  return `# yaml-language-server: $schema=${isUrl ? scenarioSchema : moved}\n`;
 }

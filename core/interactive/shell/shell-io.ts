@@ -18,25 +18,21 @@ export interface SessionCallbacks {
  * as on a terminal.
  */
 export class LineBuffer {
-  private open = '';
+  /** The unterminated last line. */
+  rest = '';
 
   /** Appends text, and returns the lines that it completes. */
   add(text: string): string {
-    const whole = this.open + stripControlChars(text);
+    const whole = this.rest + stripControlChars(text);
     const end = whole.lastIndexOf('\n') + 1;
-    this.open = whole.slice(end);
+    this.rest = whole.slice(end);
     return whole.slice(0, end);
   }
 
-  /** The unterminated last line. */
-  get rest(): string {
-    return this.open;
-  }
-
   take(): string {
-    const { open } = this;
-    this.open = '';
-    return open;
+    const { rest } = this;
+    this.rest = '';
+    return rest;
   }
 }
 

@@ -45,7 +45,7 @@ function withSpace(words: readonly string[]): string[] {
 /** Lists the folder part of `word`, which may be relative or start with `~`. */
 async function entries(word: string, seat: ShellLocation, context: ColonContext, probe: ProbeHost) {
   const folder = word.slice(0, word.lastIndexOf('/') + 1);
-  const path = absoluteHostPath(folder, seat, context) || '/';
+  const path = absoluteHostPath(folder, seat, context);
   const names = await probe(seat.host, { kind: 'names', path });
   const isHidden = (name: string) => name.startsWith('.') && !word.endsWith('.');
   return {

@@ -14,15 +14,15 @@ export function parseTypedStep(
   cluster: ClusterModel,
   registry: Registry,
 ): Step {
-  // The exit code is displayed, not checked. The saved file will contain it.
-  const step = hasExpectedOutcome(plain) ? plain : { ...plain, exit: 'any' };
-  const read = readStandaloneStep(toSourceNode(step, syntheticSpan(TYPED_FILE_NAME)), {
-    cluster,
-    registry,
-    place,
-  });
+  const node = toSourceNode(acceptingAnyExit(plain), syntheticSpan(TYPED_FILE_NAME));
+  const read = readStandaloneStep(node, { cluster, registry, place });
   if ('verb' in read) return read;
   throw new InputError(read);
+}
+
+/** The exit code of a typed command is displayed, not checked, unless the step expects an outcome. */
+export function acceptingAnyExit(plain: PlainStep): PlainStep {
+  return hasExpectedOutcome(plain) ? plain : { ...plain, exit: 'any' };
 }
 
 /** True for steps that are not commands, and for commands with an expected exit. */

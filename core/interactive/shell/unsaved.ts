@@ -8,7 +8,7 @@ import type { ShellInput } from './shell-io.ts';
 interface Session {
   readLine(prompt: string): Promise<ShellInput>;
   context(): ColonContext;
-  answer(meaning: ShellAction): void;
+  answer(action: ShellAction): void;
   reportError(error: unknown): void;
 }
 

@@ -96,11 +96,8 @@ export class DaemonWatcher {
     if (state === undefined || state === 'Z') return this.reportExit(daemon, state === 'Z');
     if (daemon.stopped === (state === 'T')) return;
     daemon.stopped = state === 'T';
-    this.sendReport({
-      kind: daemon.stopped ? EVENT_KIND.stopped : EVENT_KIND.continued,
-      data: {},
-      pid,
-    });
+    const kind = daemon.stopped ? EVENT_KIND.stopped : EVENT_KIND.continued;
+    this.sendReport({ kind, data: {}, pid });
   }
 
   private reportExit(daemon: Daemon, isZombie: boolean): void {
@@ -114,11 +111,8 @@ export class DaemonWatcher {
     rmSync(file, { force: true });
     this.living.delete(pid);
     const code = Number(exitText || 0);
-    this.sendReport({
-      kind: EVENT_KIND.exited,
-      data: { program, code, signal: SIGNALS[code] ?? '' },
-      pid,
-    });
+    const data = { program, code, signal: SIGNALS[code] ?? '' };
+    this.sendReport({ kind: EVENT_KIND.exited, data, pid });
   }
 }
 

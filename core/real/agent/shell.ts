@@ -75,11 +75,8 @@ export class Shell {
     if (text === '' || !this.last || this.outputChars > MAX_OUTPUT_CHARS) return;
     this.outputChars += text.length;
     const { terminal, id } = this.last;
-    this.sendReport({
-      kind: EVENT_KIND.output,
-      data: { terminal, id, stream, text, ...more },
-      pid: 0,
-    });
+    const data = { terminal, id, stream, text, ...more };
+    this.sendReport({ kind: EVENT_KIND.output, data, pid: 0 });
   }
 
   private ended(code: number): void {

@@ -16,8 +16,6 @@ import {
 } from './outcome.ts';
 import { SeedSampler, toleranceMs } from './seeds.ts';
 
-export type { Difference };
-
 export interface ComparedRuns {
   readonly simulated: Outcome;
   readonly real: Outcome;

@@ -27,11 +27,8 @@ export class AgentLink {
     readable: Mounts,
     onReport: (report: Exclude<AgentReport, { done: number }>) => void,
   ) {
-    this.child = enclosure.start({
-      name,
-      readable,
-      command: [SANDBOX_PATHS.node, SANDBOX_PATHS.agent],
-    });
+    const command = [SANDBOX_PATHS.node, SANDBOX_PATHS.agent];
+    this.child = enclosure.start({ name, readable, command });
     this.child.stdin!.on('error', () => {});
     this.ended = waitForFailure(this.child).then((why) => why ?? 'its agent ended');
     this.pid = text(this.child.stdio[3] as Readable).then((info) => {

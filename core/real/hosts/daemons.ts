@@ -58,13 +58,10 @@ export class DaemonStates {
   }
 
   powerOff(): HostEvent[] {
-    return [...this.living].flatMap(([pid, { program }]) =>
-      this.handleEvent({
-        kind: EVENT_KIND.exited,
-        data: { program, code: 137, signal: 'POWER' },
-        pid,
-      }),
-    );
+    return [...this.living].flatMap(([pid, { program }]) => {
+      const data = { program, code: 137, signal: 'POWER' };
+      return this.handleEvent({ kind: EVENT_KIND.exited, data, pid });
+    });
   }
 
   private changeState(pid: number, daemon: Daemon, state: string | undefined): HostEvent[] {

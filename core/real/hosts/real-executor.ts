@@ -6,22 +6,16 @@ import { windowResultOf } from '../../executor/outside-executor.ts';
 import type { Executor, WindowRequest, WindowResult } from '../../kernel/executor.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import { imageOf } from '../../scenario/run/machines.ts';
-import type { RunSpecification } from '../../scenario/run/specification.ts';
 import { IsolatedNetwork } from '../machine/isolated-network.ts';
-import type { Mounts } from '../machine/sandbox.ts';
-import type { RealPlugin } from '../plugins.ts';
 import { DaemonStates } from './daemons.ts';
 import { realImage } from './image.ts';
-import { RealHost } from './real-host.ts';
+import { RealHost, type RealRunContext } from './real-host.ts';
 import type { WallClock } from './wall-clock.ts';
 
 const POLL_INTERVAL_MS = 50;
 
-export interface RealHostsOptions {
-  readonly spec: RunSpecification;
+export interface RealHostsOptions extends Pick<RealRunContext, 'spec' | 'sides' | 'mounts'> {
   readonly registry: Registry;
-  readonly sides: readonly RealPlugin[];
-  readonly mounts: Mounts;
   readonly clock: WallClock;
   readonly slackMs: number;
 }
@@ -35,15 +29,13 @@ export class RealExecutor implements Executor {
 
   /** @throws QuorateError real/no-isolation, real/host-lost */
   async start(): Promise<readonly WindowResult[]> {
-    const { spec, registry, sides, mounts, clock } = this.options;
+    const { spec, registry, sides, clock } = this.options;
     const enclosure = await IsolatedNetwork.open();
     this.enclosure = enclosure;
     const roles = new Map(sides.flatMap((side) => Object.entries(side.roles ?? {})));
     let rank = 0;
     const context = {
-      spec,
-      sides,
-      mounts,
+      ...this.options,
       enclosure,
       wake: (lane: number) => clock.wake(lane),
       untilCommandMayRun: (text: string) => this.untilDaemonsUp(text),

@@ -160,20 +160,15 @@ export class RealHost {
   private type(line: Extract<HostCommand, { verb: 'type' }>): undefined {
     this.typed.set(line.id, line.terminal);
     if (!this.agent) return void this.endLines();
-    this.typing = Promise.all([this.typing, this.context.untilCommandMayRun(line.text)]).then(
-      () => {
-        if (this.typed.has(line.id)) this.send(line);
-      },
-    );
+    const ready = Promise.all([this.typing, this.context.untilCommandMayRun(line.text)]);
+    this.typing = ready.then(() => (this.typed.has(line.id) ? this.send(line) : undefined));
   }
 
   private probe(control: Extract<HostCommand, { verb: 'probe' }>): undefined {
     const { id, probe } = control;
     if (probe.kind === 'complaints') {
-      return void this.lane.emit(EVENT_KIND.answered, {
-        id,
-        answer: this.complaints.ofFile(probe.program),
-      });
+      const answer = this.complaints.ofFile(probe.program);
+      return void this.lane.emit(EVENT_KIND.answered, { id, answer });
     }
     this.probes.set(id, control);
     if (!this.agent) this.emit(EVENT_KIND.answered, { id, answer: null });
@@ -256,12 +251,8 @@ export class RealHost {
       this.enqueue(() => {
         // Events of real hosts have no known cause.
         this.lane.cause = undefined;
-        this.lane.emit(
-          kind,
-          data,
-          pid,
-          subject === undefined ? [] : [`${SUBJECT_PREFIX}${subject}`],
-        );
+        const notes = subject === undefined ? [] : [`${SUBJECT_PREFIX}${subject}`];
+        this.lane.emit(kind, data, pid, notes);
       });
     }
   }

@@ -27,7 +27,7 @@ export interface InstallOptions {
   readonly versions: Readonly<Record<string, string>>;
   /** Programs of this machine that the scenarios run -> their packages. */
   readonly programs: Readonly<Record<string, string>>;
-  readonly tell: (text: string) => void;
+  readonly onProgress: (text: string) => void;
 }
 
 /** Creates a class data sharing archive of the JDK's common modules and of the given packages. */
@@ -41,19 +41,11 @@ cat $jdk/lib/classlist /tmp/classes | awk '!seen[$0]++' >/tmp/list
 $jdk/bin/java -Xshare:dump -Xmx2g -XX:SharedClassListFile=/tmp/list -XX:SharedArchiveFile=/quorate/draft/classes.jsa -cp "$0/*" || true`;
 
 /** @throws QuorateError real/missing, real/fetch-failed, real/build-failed */
-export async function install({
-  sides,
-  programs,
-  tell: onProgress,
-  ...options
-}: InstallOptions): Promise<Installation> {
-  const defaults = Object.assign({}, ...sides.map((side) => side.versions));
-  const versions = Object.fromEntries(
-    Object.keys(defaults).map((product) => [
-      product,
-      options.versions[product] ?? defaults[product],
-    ]),
-  );
+export async function install(options: InstallOptions): Promise<Installation> {
+  const { sides, programs, onProgress } = options;
+  const versions: Record<string, string> = {};
+  for (const [product, version] of sides.flatMap((side) => Object.entries(side.versions ?? {})))
+    versions[product] = options.versions[product] ?? version;
   const software = softwareOf(sides, versions);
   const needsMaven = software.some(({ folder }) => !existsSync(folder));
   const onHosts = Object.assign({}, ...sides.map((side) => side.needs), programs);
@@ -93,12 +85,8 @@ export async function install({
       const { plugin } = side;
       // The cache key covers the sources of this plugin and the first plugin, and the software up to this plugin.
       const before = softwareOf(sides.slice(0, sides.indexOf(side) + 1), versions).at(-1)?.folder;
-      const built = cacheFolder(`${plugin}-built`, [
-        sourcesOf(sides[0]!),
-        sourcesOf(side),
-        before,
-        jdk,
-      ]);
+      const inputs = [sourcesOf(sides[0]!), sourcesOf(side), before, jdk];
+      const built = cacheFolder(`${plugin}-built`, inputs);
       await createFolderOnce(built, (draft) => {
         onProgress(`Building the helpers of ${plugin}, once`);
         return build(plugin, draft, ['bash', '-e', `${SANDBOX_PATHS.plugins}/${plugin}/build.sh`]);
@@ -139,12 +127,8 @@ function softwareOf(
       const artifacts = software.artifacts.map((artifact) =>
         artifact.replace(/\{(.*?)\}/, (_, product) => versions[product]!),
       );
-      return {
-        ...software,
-        artifacts,
-        name,
-        folder: cacheFolder(name, [artifacts, software.without]),
-      };
+      const folder = cacheFolder(name, [artifacts, software.without]);
+      return { ...software, artifacts, name, folder };
     }),
   );
 }

@@ -76,7 +76,7 @@ export class IsolatedNetwork {
     return this.enter([`--net=${own}/net`, `--mount=${own}/mnt`, ...bwrap], stdio);
   }
 
-  /** Runs a command in a sandbox to its end. @returns why it failed, if it did */
+  /** Runs a command in a sandbox until it exits. Returns the reason if it failed. */
   run(sandboxed: SandboxCommand): Promise<string | undefined> {
     const child = this.start(sandboxed);
     child.stdout!.resume();

@@ -27,10 +27,7 @@ export function searchPath(): string {
   return [process.env.PATH ?? '', ...SBIN_FOLDERS].join(delimiter);
 }
 
-export function findProgram(
-  name: string,
-  folders = searchPath().split(delimiter),
-): string | undefined {
+function findProgram(name: string, folders = searchPath().split(delimiter)): string | undefined {
   return folders.map((folder) => join(folder, name)).find(isExecutable);
 }
 
@@ -48,7 +45,7 @@ export function findJdk(): Jdk | undefined {
 
 export function missingSandboxTools(): string[] {
   if (process.platform !== 'linux') return ['Linux'];
-  return describeMissing(SANDBOX_PROGRAMS, (name) => findProgram(name));
+  return describeMissing(SANDBOX_PROGRAMS);
 }
 
 /** @param onHosts programs that hosts need -> their packages */
@@ -59,20 +56,14 @@ export function missingSoftware(
   const jdk = `a JDK from ${JAVA.oldest} to ${JAVA.newest} (openjdk-17-jdk-headless)`;
   return [
     ...(findJdk() ? [] : [process.env.JAVA_HOME ? `${jdk} in JAVA_HOME` : jdk]),
-    ...(needsMaven ? describeMissing({ mvn: 'maven' }, (name) => findProgram(name)) : []),
-    ...(process.platform === 'linux'
-      ? describeMissing(onHosts, (name) => findProgram(name, HOST_PATH))
-      : []),
+    ...(needsMaven ? describeMissing({ mvn: 'maven' }) : []),
+    ...(process.platform === 'linux' ? describeMissing(onHosts, HOST_PATH) : []),
   ];
 }
 
-function describeMissing(
-  packages: Readonly<Record<string, string>>,
-  find: (name: string) => string | undefined,
-): string[] {
-  return Object.entries(packages).flatMap(([name, from]) =>
-    find(name) ? [] : `\`${name}\` (${from})`,
-  );
+function describeMissing(packages: Readonly<Record<string, string>>, folders?: string[]): string[] {
+  const missing = Object.entries(packages).filter(([name]) => !findProgram(name, folders));
+  return missing.map(([name, from]) => `\`${name}\` (${from})`);
 }
 
 function isExecutable(path: string): boolean {

@@ -1,7 +1,8 @@
 /** Renders a document as one HTML file with the simulator in it. A field with a scenario opens its replay. */
 
+import { groupBy } from '../../plugin/group-by.ts';
 import { humanDuration } from '../units.ts';
-import { staticPage, webPage } from '../web/page.ts';
+import { htmlPage, webPage } from '../web/page.ts';
 import { element, serializeXml, type XmlElement } from '../xml.ts';
 import {
   type Block,
@@ -40,16 +41,10 @@ export async function renderHtml(
     tag('footer', '', ...inline(origin)),
   ];
   const still = [tag('article', 'report', ...body)];
-  if (!replays) return staticPage(title, still, HTML_ASSETS);
+  if (!replays) return htmlPage(title, { still, assets: HTML_ASSETS });
+  const { isReduced } = replays;
   const files = Object.fromEntries(replays.files);
-  const embedded = {
-    mode: 'site',
-    title,
-    files,
-    isReduced: replays.isReduced,
-    runs: [],
-    hasFrontPage: true,
-  } as const;
+  const embedded = { mode: 'site', title, files, isReduced, runs: [], hasFrontPage: true } as const;
   return webPage({ ...replays, embedded, still, assets: HTML_ASSETS });
 }
 
@@ -152,34 +147,22 @@ function stackedBar({ parts }: TimeBreakdown): XmlElement {
 
 /** Renders one box per file, with a button that copies the changes in that file's format. */
 function editsOf(edits: readonly Edit[]): XmlElement {
-  const boxes = [...new Set(edits.map(({ file }) => file))].map((file) => {
-    const fileEdits = edits.filter((edit) => edit.file === file);
+  const boxes = groupBy(edits, ({ file }) => file).map((fileEdits) => {
     const lines = fileEdits.map(({ key, before, value }) => {
       const old = before ? [tag('del', '', singleLineValue(before)), ' → '] : [];
-      return tag(
-        'p',
-        '',
-        key,
-        ' ',
-        tag('span', '', ...old, tag('ins', '', singleLineValue(value))),
-      );
+      const change = tag('span', '', ...old, tag('ins', '', singleLineValue(value)));
+      return tag('p', '', key, ' ', change);
     });
     const attributes = { type: 'button', hidden: '', 'data-copy': fileEdits.map(snippet).join('') };
-    return tag(
-      'div',
-      'edit',
-      tag('div', 'top', file, element('button', attributes, 'Copy')),
-      ...lines,
-    );
+    const top = tag('div', 'top', fileEdits[0]!.file, element('button', attributes, 'Copy'));
+    return tag('div', 'edit', top, ...lines);
   });
   return tag('div', 'blocks', ...boxes);
 }
 
 function snippet({ file, key, value }: Edit): string {
-  if (file.endsWith('.xml'))
-    return serializeXml(
-      element('property', {}, element('name', {}, key), element('value', {}, value)),
-    );
+  const children = [element('name', {}, key), element('value', {}, value)];
+  if (file.endsWith('.xml')) return serializeXml(element('property', {}, ...children));
   return /\.(ya?ml|json)$/.test(file) ? `${key}: ${value}\n` : `${key}=${value}\n`;
 }
 

@@ -9,11 +9,8 @@ export function renderJunit(document: ReportDocument): string {
   const failures = checks.filter(({ failure }) => failure).length;
   const sums = { tests: checks.length, failures, errors: 0 };
   const panels = sections.map(({ title, blocks }) => ({ heading: title, blocks }));
-  const output = element(
-    'system-out',
-    {},
-    plainText([{ text: verdict }, { text: scope }, ...panels]),
-  );
+  const text = plainText([{ text: verdict }, { text: scope }, ...panels]);
+  const output = element('system-out', {}, text);
   const cases = checks.map((check) => testCase(check, command));
   const suite = element('testsuite', { name: path, ...sums }, ...cases, output);
   return xmlDocument(element('testsuites', { name: `quorate ${command}`, ...sums }, suite));

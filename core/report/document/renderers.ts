@@ -6,7 +6,7 @@ import { renderJunit } from './junit.ts';
 import { renderMarkdown } from './markdown.ts';
 import { renderTerminal } from './terminal.ts';
 
-type Renderer = (document: ReportDocument, options: RenderOptions) => string | Promise<string>;
+export type Renderer = (report: ReportDocument, options: RenderOptions) => string | Promise<string>;
 
 export const RENDERERS: ReadonlyMap<string, Renderer> = new Map(
   Object.entries({

@@ -43,11 +43,8 @@ export async function renderTerminal(
     ...wrapText(scope, room).map(style.dim),
   ]);
   let summary = drawSections(brief.summary, layout);
-  for (
-    let maxItems = MAX_LINES;
-    maxItems > 0 && summary.length + end.length >= MAX_LINES;
-    maxItems--
-  )
+  const isTooLong = () => summary.length + end.length >= MAX_LINES;
+  for (let maxItems = MAX_LINES; maxItems > 0 && isTooLong(); maxItems--)
     summary = drawSections(brief.summary, { ...layout, maxItems });
   return `${[...drawSections(details, layout), ...summary, '', ...end].join('\n')}\n`;
 }
@@ -87,12 +84,10 @@ function drawBlock(block: Block, layout: Layout): string[] {
   }
   if ('pairs' in block) {
     const labelWidth = Math.max(...block.pairs.map(([label]) => displayWidth(label))) + 2;
-    return block.pairs.flatMap(([label, text]) =>
-      hangingIndent(
-        style.dim(padEnd(sanitizeLine(label), labelWidth)),
-        wrapText(text, width - labelWidth),
-      ),
-    );
+    return block.pairs.flatMap(([label, text]) => {
+      const prefix = style.dim(padEnd(sanitizeLine(label), labelWidth));
+      return hangingIndent(prefix, wrapText(text, width - labelWidth));
+    });
   }
   if ('heading' in block) {
     const heading = block.figure ? `${block.heading}: ${block.figure.text}` : block.heading;
@@ -128,10 +123,8 @@ function drawTable({ head, rows }: Table, layout: Layout): string[] {
     return isShown ? hangingIndent('    ', wrapText(notes, width - 4).map(style.dim)) : [];
   };
   const body = rows.map((row) => [...drawRow(row), ...drawNotes(row)]);
-  return [
-    ...(fits ? [style.dim(head.map(aligned).join('  '))] : []),
-    ...truncateItems(body, layout),
-  ];
+  const titles = fits ? [style.dim(head.map(aligned).join('  '))] : [];
+  return [...titles, ...truncateItems(body, layout)];
 }
 
 function painted(text: string, field: Field, style: Style): string {

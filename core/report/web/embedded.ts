@@ -82,7 +82,7 @@ export interface Course extends LocalizedTitle {
 }
 
 export interface Chapter extends LocalizedTitle {
-  /** In the order of `LEVELS`. */
+  /** In the order of `LESSON_LEVELS`. */
   readonly lessons: readonly CourseLesson[];
 }
 

@@ -14,7 +14,6 @@ export interface ReportLimits {
 export const REPORT_LIMITS: ReportLimits = { chars: 16_000_000, runs: 5_000 };
 
 interface Entry {
-  readonly order: number;
   readonly chars: number;
   run: EmbeddedRun;
   isWhole: boolean;
@@ -23,14 +22,13 @@ interface Entry {
 export class EmbeddedRuns {
   private readonly kept: Entry[] = [];
   private chars = 0;
-  private added = 0;
   omitted = 0;
 
   constructor(private readonly room: ReportLimits = REPORT_LIMITS) {}
 
   add(run: EmbeddedRun): void {
     const { length: chars } = JSON.stringify(run);
-    this.kept.push({ order: this.added++, chars, run, isWhole: true });
+    this.kept.push({ chars, run, isWhole: true });
     this.chars += chars;
     while (this.chars > this.room.chars) this.shorten();
     if (this.kept.length > this.room.runs) this.omit();
@@ -38,10 +36,8 @@ export class EmbeddedRuns {
 
   /** The kept runs: failures first, otherwise in their original order. */
   get runs(): readonly EmbeddedRun[] {
-    const failed = (entry: Entry) => Number(!entry.run.result.passed);
-    return this.kept
-      .toSorted((a, b) => failed(b) - failed(a) || a.order - b.order)
-      .map(({ run }) => run);
+    const runs = this.kept.map(({ run }) => run);
+    return runs.sort((a, b) => Number(a.result.passed) - Number(b.result.passed));
   }
 
   /** Drops the steps and chart of one run: the last passed run that has them, or else the last failed one. */
@@ -54,8 +50,9 @@ export class EmbeddedRuns {
   }
 
   private omit(): void {
+    // If no run passed, the index is -1, which removes the last run.
     const passed = this.kept.findLastIndex(({ run }) => run.result.passed);
-    const [entry] = this.kept.splice(passed === -1 ? this.kept.length - 1 : passed, 1);
+    const [entry] = this.kept.splice(passed, 1);
     if (entry?.isWhole) this.chars -= entry.chars;
     this.omitted++;
   }

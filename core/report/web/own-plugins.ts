@@ -14,9 +14,7 @@ export type UserPlugins = ReadonlyMap<string, string>;
 
 /** Returns the user plugins of these clusters, named by their paths relative to `folder`. */
 export function userPluginsOf(clusters: Iterable<ClusterModel>, folder: string): UserPlugins {
-  const paths = [...clusters].flatMap(({ plugins }) =>
-    plugins.filter((plugin) => isAbsolute(plugin)),
-  );
+  const paths = [...clusters].flatMap(({ plugins }) => plugins.filter(isAbsolute));
   return new Map(paths.map((path) => [toPosixPath(relative(folder, path)), path]));
 }
 

@@ -79,21 +79,13 @@ const STATIC_STYLE = `
 #${PAGE_ELEMENT_IDS.still} pre { overflow-x: auto; font-size: 13px; line-height: 1.35 }
 #${PAGE_ELEMENT_IDS.still} figure { overflow-x: auto; margin: 16px 0 }`;
 
-export async function webPage({
-  embedded,
-  still,
-  assets,
-  language = 'en',
-  plugins,
-  ownPlugins,
-  folder,
-}: WebPage): Promise<string> {
+export async function webPage(page: WebPage): Promise<string> {
+  const { embedded, plugins, ownPlugins, folder } = page;
   const [licences, app, css, engine] = await Promise.all([
-    packedOnce('licences', async () =>
-      [await readBuiltFile('third-party.txt'), await readBuiltFile('ui/third-party.txt')].join(
-        '\n\n',
-      ),
-    ),
+    packedOnce('licences', async () => {
+      const texts = await Promise.all(['third-party.txt', 'ui/third-party.txt'].map(readBuiltFile));
+      return texts.join('\n\n');
+    }),
     packedOnce('page', () => readBuiltFile('ui/page.js')),
     packedOnce('look', () => readBuiltFile('ui/page.css')),
     ownPlugins?.size
@@ -103,38 +95,24 @@ export async function webPage({
   // Embed the folder only if a file refers to it: paths can be private.
   const texts = Object.values(embedded.files);
   const named = texts.some((text) => folder && text.includes(folder)) ? folder : undefined;
+  const data = pack(JSON.stringify({ ...embedded, folder: named }));
   const scripts: readonly Packed[] = [
     { id: 'third-party-licences', type: 'text/plain', packed: licences! },
     { id: 'look', type: 'text/css', packed: css! },
-    {
-      id: PAGE_ELEMENT_IDS.data,
-      type: 'application/json',
-      packed: pack(JSON.stringify({ ...embedded, folder: named })),
-    },
+    { id: PAGE_ELEMENT_IDS.data, type: 'application/json', packed: data },
     { id: PAGE_ELEMENT_IDS.engine, type: 'text/plain', packed: engine! },
     // The app comes last, since it needs the other scripts.
     { id: 'page', type: 'text/javascript', packed: app! },
   ];
-  return htmlDocument({ title: embedded.title, still, assets, language, scripts });
+  return htmlPage(embedded.title, page, scripts);
 }
 
-/** Builds a page with only static content, for a report with nothing to replay. */
-export function staticPage(
+/** Without scripts, the page has only static content, as for a report with nothing to replay. */
+export function htmlPage(
   title: string,
-  still: WebPage['still'],
-  assets?: WebPage['assets'],
+  { still, assets, language = 'en' }: Pick<WebPage, 'still' | 'assets' | 'language'>,
+  scripts: readonly Packed[] = [],
 ): string {
-  return htmlDocument({ title, still, assets, language: 'en', scripts: [] });
-}
-
-function htmlDocument(page: {
-  readonly title: string;
-  readonly still: WebPage['still'];
-  readonly assets: WebPage['assets'];
-  readonly language: string;
-  readonly scripts: readonly Packed[];
-}): string {
-  const { title, still, assets, language, scripts } = page;
   const inline = [...(assets ? [assets.script] : []), ...(scripts.length > 0 ? [START] : [])];
   const policy = { 'http-equiv': 'Content-Security-Policy', content: policyFor(inline) };
   return [

@@ -12,7 +12,7 @@ import { prettyReporter } from '../pretty.ts';
 import { formatProblems } from '../problems.ts';
 import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
 import { seedTable } from '../seed-table.ts';
-import { styleFor } from '../style.ts';
+import { plainFormat, styleFor } from '../style.ts';
 import { formatTotals } from '../totals.ts';
 import { formatTable, prepareWidths } from '../width.ts';
 import { element, type XmlElement } from '../xml.ts';
@@ -39,16 +39,13 @@ export async function staticReport(content: StaticReport): Promise<XmlElement[]>
   const parts = [element('h1', {}, english(headline(summary, info.mode)))];
   if (problems.length > 0) {
     await prepareWidths(...problems.map(({ at }) => readFile(at.file) ?? ''));
-    const options = { style: PLAIN, columns: undefined, readFile, hidesValues: true };
-    parts.push(text(formatProblems(problems, options)));
+    parts.push(text(formatProblems(problems, { ...plainFormat(readFile), hidesValues: true })));
   }
   for (const run of shown) parts.push(...(await section(redact(run), info, readFile)));
   const others = scenarios.filter((report) => !shown.some((run) => run.report === report));
   if (others.length > 0) parts.push(element('h2', {}, 'Other runs'), text(listed(others)));
-  const end = [
-    ...(info.seeds ? seedTable(scenarios, PLAIN) : []),
-    ...formatTotals(summary, info, PLAIN),
-  ];
+  const table = info.seeds ? seedTable(scenarios, PLAIN) : [];
+  const end = [...table, ...formatTotals(summary, info, PLAIN)];
   if (scenarios.length + notRun.length !== 1) parts.push(text(end));
   return parts;
 }
@@ -72,7 +69,7 @@ async function section(
   readFile: ReporterOptions['readFile'],
 ): Promise<XmlElement[]> {
   const { name, steps } = report;
-  const printed = await textOf(report, info, readFile);
+  const printed = await prettyText(report, info, readFile);
   const isOnly = info.scenarios.length === 1;
   const parts = isOnly ? [] : [element('h2', {}, caseName(report))];
   const { history } = report.failure ?? report.expectedFailure ?? report.brokeAsTold ?? {};
@@ -85,7 +82,7 @@ async function section(
 }
 
 /** Returns the text that `quorate run` would print for this run alone. */
-async function textOf(
+async function prettyText(
   report: ScenarioReport,
   info: RunInfo,
   readFile: ReporterOptions['readFile'],

@@ -8,14 +8,11 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { QuorateError } from '../../errors/quorate-error.ts';
 
-export interface AccessOptions {
-  readonly port: number;
-  /** Undefined: every local program has access. */
-  readonly token: string | undefined;
-}
-
-/** @throws QuorateError serve/foreign-host, serve/foreign-origin, serve/no-token */
-export function checkAccess(headers: IncomingHttpHeaders, { port, token }: AccessOptions): void {
+/**
+ * Without a token, every local program has access.
+ * @throws QuorateError serve/foreign-host, serve/foreign-origin, serve/no-token
+ */
+export function checkAccess(headers: IncomingHttpHeaders, port: number, token?: string): void {
   const { host = '', origin, authorization } = headers;
   if (!isOwnHost(headers, port)) {
     throw new QuorateError('serve/foreign-host', { host, own: ownHosts(port)[0]! });

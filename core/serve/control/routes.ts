@@ -2,19 +2,26 @@
 
 import type { IncomingMessage } from 'node:http';
 import { QuorateError } from '../../errors/quorate-error.ts';
-import { collectPluginNames } from '../../plugin/plugin-names.ts';
+import { collectPluginNames, type PluginNames } from '../../plugin/plugin-names.ts';
 import { formatList } from '../../plugin/problem.ts';
-import { type Endpoint, urlsByDaemon } from '../endpoints.ts';
+import type { PauseState } from '../../scenario/run/live/interactive-client.ts';
+import { addressesByHost, type Endpoint, urlsByDaemon } from '../endpoints.ts';
 import { StepQueue, type StepTarget } from '../step-queue.ts';
 import { readBody } from './body.ts';
 import { HELP } from './help.ts';
-import type { ShellState } from './shell-state.ts';
 import { readSentStep } from './step-request.ts';
 
 export interface RouteContext extends StepTarget {
   readonly endpoints: readonly Endpoint[];
-  /** The reason why the run has ended, or undefined while it continues. */
-  readonly endReason: () => string | undefined;
+  readonly hasEnded: () => boolean;
+}
+
+/** The state that a shell needs when it connects to a served cluster from another process. */
+export interface ShellState {
+  readonly cluster: string;
+  readonly hosts: readonly string[];
+  readonly words: PluginNames;
+  readonly place: PauseState;
 }
 
 export interface RouteResponse {
@@ -27,25 +34,22 @@ export interface RouteResponse {
 const DEFAULT_EVENTS = 10;
 
 interface Route {
-  readonly method: 'GET' | 'POST';
-  readonly query: readonly string[];
+  /** Default: `GET`, which includes `HEAD`. */
+  readonly method?: 'POST';
+  readonly query?: readonly string[];
   answer(query: URLSearchParams, request: IncomingMessage): Promise<RouteResponse>;
 }
 
 export class Routes {
   readonly #intake: StepQueue;
   readonly #routes: Readonly<Record<string, Route>> = {
-    '/': { method: 'GET', query: [], answer: async () => text(HELP) },
-    '/step': { method: 'POST', query: [], answer: (_, request) => this.#step(request) },
-    '/hosts': { method: 'GET', query: [], answer: () => this.#hosts() },
-    '/trace': { method: 'GET', query: ['from'], answer: (query) => this.#trace(query) },
-    '/why': { method: 'GET', query: ['host'], answer: (query) => this.#why(query) },
-    '/events': {
-      method: 'GET',
-      query: ['host', 'count'],
-      answer: (query) => this.#events(query),
-    },
-    '/shell': { method: 'GET', query: [], answer: () => this.#shell() },
+    '/': { answer: async () => ({ status: 200, type: 'text/plain', body: HELP }) },
+    '/step': { method: 'POST', answer: (_, request) => this.#step(request) },
+    '/hosts': { answer: () => this.#hosts() },
+    '/trace': { query: ['from'], answer: (query) => this.#trace(query) },
+    '/why': { query: ['host'], answer: (query) => this.#why(query) },
+    '/events': { query: ['host', 'count'], answer: (query) => this.#events(query) },
+    '/shell': { answer: () => this.#shell() },
   };
 
   constructor(private readonly context: RouteContext) {
@@ -63,19 +67,17 @@ export class Routes {
       throw new QuorateError('serve/no-such-path', { path, paths });
     }
     // For HEAD, node:http omits the body.
-    const allowed = route.method === 'GET' ? ['GET', 'HEAD'] : [route.method];
+    const allowed = route.method ? [route.method] : ['GET', 'HEAD'];
     if (!allowed.includes(method)) {
       const parameters = { path, allowed: allowed.join(', '), method };
       throw new QuorateError('serve/no-such-method', parameters);
     }
     for (const [name, value] of query) {
-      if (!route.query.includes(name)) {
-        const why = `\`${path}\` has no such parameter`;
-        throw new QuorateError('serve/bad-query', { name, text: value, why });
-      }
+      if (!route.query?.includes(name))
+        throw badQuery(name, value, `\`${path}\` has no such parameter`);
     }
-    const over = this.context.endReason();
-    if (over !== undefined) throw new QuorateError('serve/ended', { why: over });
+    if (this.context.hasEnded())
+      throw new QuorateError('serve/ended', { why: 'the run has ended' });
     return route.answer(query, request);
   }
 
@@ -87,21 +89,22 @@ export class Routes {
 
   async #hosts(): Promise<RouteResponse> {
     const { served, endpoints } = this.context;
-    const addresses = new Map(endpoints.map(({ host, address }) => [host, address]));
-    const hosts = await served.hosts();
+    const addresses = addressesByHost(endpoints);
+    const hosts = await served.query('hosts');
     const urls = urlsByDaemon(served.web);
     return jsonResponse({
       hosts: hosts.map((host) => ({
         ...host,
         roles: host.roles.map((role) => ({ ...role, web: urls[role.role]?.[host.host] })),
-        address: addresses.get(host.host),
+        address: addresses[host.host],
       })),
     });
   }
 
   async #trace(query: URLSearchParams): Promise<RouteResponse> {
-    const { lines, next } = await this.context.served.trace(
-      integerParameter(query, 'from', { fallback: 0, min: 0 }),
+    const { lines, next } = await this.context.served.query(
+      'trace',
+      integerParameter(query, 'from', 0) ?? 0,
     );
     const body = lines.map((line) => `${line}\n`).join('');
     const headers = { 'Quorate-Next': String(next) };
@@ -109,23 +112,20 @@ export class Routes {
   }
 
   async #why(query: URLSearchParams): Promise<RouteResponse> {
-    return jsonResponse({ causes: await this.context.served.why(this.#hostOf(query)) });
+    return jsonResponse({ causes: await this.context.served.query('why', this.#hostOf(query)) });
   }
 
   async #events(query: URLSearchParams): Promise<RouteResponse> {
     const host = this.#hostOf(query);
-    const count = integerParameter(query, 'count', { fallback: DEFAULT_EVENTS, min: 1 });
-    return jsonResponse({ events: await this.context.served.lastEvents(host, count) });
+    const count = integerParameter(query, 'count', 1) ?? DEFAULT_EVENTS;
+    return jsonResponse({ events: await this.context.served.query('lastEvents', host, count) });
   }
 
   #hostOf(query: URLSearchParams): string | undefined {
     const host = query.get('host') ?? undefined;
     const names = this.context.cluster.hosts.map(({ name }) => name);
-    if (host !== undefined && !names.includes(host)) {
-      const why = `the hosts are ${formatList(names)}`;
-      throw new QuorateError('serve/bad-query', { name: 'host', text: host, why });
-    }
-    return host;
+    if (host === undefined || names.includes(host)) return host;
+    throw badQuery('host', host, `the hosts are ${formatList(names)}`);
   }
 
   async #shell(): Promise<RouteResponse> {
@@ -134,28 +134,23 @@ export class Routes {
       cluster: cluster.name,
       hosts: cluster.hosts.map(({ name }) => name),
       words: collectPluginNames(registry),
-      place: await served.place(),
+      place: await served.query('place'),
     };
     return jsonResponse(state);
   }
 }
 
-function integerParameter(
-  query: URLSearchParams,
-  name: string,
-  { fallback, min }: { readonly fallback: number; readonly min: number },
-): number {
+function integerParameter(query: URLSearchParams, name: string, min: number): number | undefined {
   const text = query.get(name);
-  if (text === null) return fallback;
+  if (text === null) return undefined;
   if (/^\d{1,15}$/.test(text) && Number(text) >= min) return Number(text);
-  const why = `use an integer from ${min}`;
-  throw new QuorateError('serve/bad-query', { name, text, why });
+  throw badQuery(name, text, `use an integer from ${min}`);
 }
 
 export function jsonResponse(value: unknown): RouteResponse {
   return { status: 200, type: 'application/json', body: `${JSON.stringify(value)}\n` };
 }
 
-function text(body: string): RouteResponse {
-  return { status: 200, type: 'text/plain', body };
+function badQuery(name: string, text: string, why: string): QuorateError {
+  return new QuorateError('serve/bad-query', { name, text, why });
 }

@@ -1,10 +1,9 @@
 /** The control endpoint of a served cluster: HTTP on loopback, for the steps of a timeline. */
 
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { createServer, type ServerResponse } from 'node:http';
 import { QuorateError } from '../../errors/quorate-error.ts';
 import { ERRORS, type ErrorCode } from '../../errors/table.ts';
-import { listenError } from '../listen-error.ts';
+import { listenOnLoopback } from '../listen.ts';
 import { checkAccess } from './guard.ts';
 import { jsonResponse, type RouteContext, type RouteResponse, Routes } from './routes.ts';
 import { WrongStep } from './step-request.ts';
@@ -38,18 +37,15 @@ const HEADERS = { 'cache-control': 'no-store', 'x-content-type-options': 'nosnif
 /** @throws QuorateError serve/port-in-use, serve/port-refused */
 export async function startControlServer(options: ControlOptions): Promise<ControlServer> {
   const routes = new Routes(options);
-  const { token } = options;
-  const server = createServer((request, response) => {
-    const { port } = server.address() as AddressInfo;
-    void handleRequest(request, routes, { port, token }).then((answer) => send(response, answer));
+  const server = createServer(async (request, response) => {
+    try {
+      checkAccess(request.headers, port, options.token);
+      send(response, await routes.answer(request));
+    } catch (error) {
+      send(response, errorResponse(error));
+    }
   });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', (error) =>
-      reject(listenError(error, options.port, 'the control endpoint')),
-    );
-    server.listen({ host: '127.0.0.1', port: options.port }, resolve);
-  });
-  const { port } = server.address() as AddressInfo;
+  const port = await listenOnLoopback(server, options.port, 'the control endpoint');
   return {
     url: `http://127.0.0.1:${port}`,
     close: () =>
@@ -58,19 +54,6 @@ export async function startControlServer(options: ControlOptions): Promise<Contr
         server.closeAllConnections();
       }),
   };
-}
-
-async function handleRequest(
-  request: IncomingMessage,
-  routes: Routes,
-  access: { readonly port: number; readonly token: string | undefined },
-): Promise<RouteResponse> {
-  try {
-    checkAccess(request.headers, access);
-    return await routes.answer(request);
-  } catch (error) {
-    return errorResponse(error);
-  }
 }
 
 function errorResponse(error: unknown): RouteResponse {

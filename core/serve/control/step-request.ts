@@ -3,7 +3,7 @@
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Problem } from '../../plugin/source.ts';
 import { formatProblems } from '../../report/problems.ts';
-import { styleFor } from '../../report/style.ts';
+import { plainFormat } from '../../report/style.ts';
 import { prepareWidths } from '../../report/width.ts';
 import {
   readStandaloneStep,
@@ -41,8 +41,10 @@ export async function readSentStep(text: string, context: StandaloneStepContext)
   if ('verb' in read) return read;
   const reported = read.slice(0, MAX_PROBLEMS);
   await prepareWidths(text);
-  const style = styleFor(false);
-  const lines = formatProblems(reported, { style, columns: undefined, readFile: () => text });
+  const lines = formatProblems(
+    reported,
+    plainFormat(() => text),
+  );
   if (read.length > reported.length) lines.push(`… and ${read.length - reported.length} more`);
   throw new WrongStep(reported, `${lines.join('\n').trimEnd()}\n`);
 }

@@ -40,7 +40,7 @@ export class SessionCertificates {
       isAuthority: issuer === undefined,
       fromMs: now - DAY_MS,
       untilMs: now + VALID_DAYS * DAY_MS,
-      ...(issuer && { issuer: issuer.certificate }),
+      issuer: issuer?.certificate,
       publicKey: new Uint8Array(pair.publicKey.export({ type: 'spki', format: 'der' })),
       sign: (content) => createSign('sha256').update(content).sign(key),
     });

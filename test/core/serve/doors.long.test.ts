@@ -54,7 +54,7 @@ test('a connection that is reset while its FIN is pending is closed', async () =
   const gateway = new Gateway((_, { kind }) => heard.get(kind)?.());
   const side = gateway.createGate(1, []);
   side.listening('m1', true, [2181]);
-  const [door] = await gateway.listen(1, [{ host: 'm1', port: 2181, at: 0 }]);
+  const [door] = await side.listen([{ host: 'm1', port: 2181, at: 0 }]);
   const opened = whenHeard('open');
   const client = tcp({ port: Number(door!.address.split(':')[1]), allowHalfOpen: true });
   onTestFinished(() => void client.destroy());

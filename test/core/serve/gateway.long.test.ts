@@ -10,9 +10,9 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import type { Endpoint } from '../../../core/serve/endpoints.ts';
-import { openServedRun } from '../../../core/serve/open-served-run.ts';
 import { readRecording } from '../../../core/serve/read-recording.ts';
-import type { ServedRun, ServeRequest } from '../../../core/serve/served-run.ts';
+import type { ServeRequest } from '../../../core/serve/served-run.ts';
+import { ServedRun } from '../../../core/serve/served-run.ts';
 import { quorate } from '../../support/cli.ts';
 import { RawClient } from '../../support/raw-client.ts';
 import { INLINE, play, type Way, waysOf } from '../../support/ways.ts';
@@ -42,7 +42,7 @@ async function serve(
   parts: Partial<ServeRequest> = {},
 ): Promise<{ run: ServedRun; ends: readonly Endpoint[]; doors: readonly Endpoint[] }> {
   const usual = { seed: 1, executor: 'inline', ports: {}, recording: undefined } as const;
-  const run = openServedRun({ scenario, ...usual, onStep: () => {}, ...parts });
+  const run = new ServedRun({ scenario, ...usual, onStep: () => {}, ...parts });
   open.push(run);
   const { clients, doors } = await run.ready;
   return { run, ends: clients, doors };
@@ -122,7 +122,7 @@ describe('a client on loopback', () => {
       await stepOf('{ fault: partition, between: [m1, rest], as: cut, for: 10s }'),
     );
     expect(cut.passed).toBe(true);
-    expect((await run.place()).lasting).toEqual(['cut']);
+    expect((await run.query('place')).lasting).toEqual(['cut']);
     let answered = false;
     const late = lonely!.create(1, '/late', '').finally(() => {
       answered = true;
@@ -161,10 +161,10 @@ describe('a served run', () => {
     const answers = await Promise.all(steps.map((step) => run.step(step)));
     expect(answers.map(({ passed }) => passed)).toEqual([true, false, true]);
     expect(answers[1]!.failure).toMatchObject({ expected: 'two', actual: 'one' });
-    const { lines, next } = await run.trace(0);
+    const { lines, next } = await run.query('trace', 0);
     expect(lines).toHaveLength(next);
     expect(lines.filter((line) => line.includes('"timeline/step"')).length).toBeGreaterThan(3);
-    expect((await run.trace(next)).lines).toEqual([]);
+    expect((await run.query('trace', next)).lines).toEqual([]);
   });
 
   test('leaves nothing open when it is stopped', async () => {

@@ -9,9 +9,9 @@ import { readStandaloneStep } from '../../../core/scenario/check/standalone-step
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
-import { openServedRun } from '../../../core/serve/open-served-run.ts';
 import { readRecording } from '../../../core/serve/read-recording.ts';
 import { RECORDING_FORMAT, Recorder } from '../../../core/serve/recording.ts';
+import { ServedRun } from '../../../core/serve/served-run.ts';
 import { ServingThread } from '../../../core/serve/serving-thread.ts';
 import { quorate } from '../../support/cli.ts';
 
@@ -111,10 +111,10 @@ test('an input that makes a program hang is recorded, and reproduced by the repl
   const thread = new ServingThread(QUICKLY);
   onTestFinished(() => thread.close());
   const usual = { seed: 1, executor: 'inline', ports: {} } as const;
-  const run = openServedRun({ scenario, ...usual, recording, onStep: () => {} }, thread);
+  const run = new ServedRun({ scenario, ...usual, recording, onStep: () => {} }, thread);
   await run.ready;
   const { root } = readYaml('step', '{ host: m1, run: stuck }');
-  const place = await run.place();
+  const place = await run.query('place');
   const step = readStandaloneStep(root!, { cluster: scenario.cluster, registry, place });
   if (!('verb' in step)) throw new Error(JSON.stringify(step));
   await expect(run.step(step)).rejects.toThrow('did not return');

@@ -2,41 +2,35 @@
 
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
+import type { Command } from 'commander';
 import { assess } from '../../../assess/assess.ts';
 import { assessmentDocument } from '../../../assess/report/document.ts';
 import { checkOutputFolder, writeOutputFolder } from '../../../output/folder.ts';
 import { openOutput } from '../../../output/outputs.ts';
-import type { Versions } from '../../../plugin/releases.ts';
-import { openPool } from '../../../pool/open-pool.ts';
+import { RunPool } from '../../../pool/run-pool.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
 import { type StartTimes, startTimesOf } from '../../../trials/start-times.ts';
 import { readTarget } from '../../../trials/target.ts';
-import type { ReporterChoice } from '../../flags/values.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { ignoreConfiguredReporters } from '../../flags/selection-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
-import { openDocument } from '../../output/documents.ts';
+import { type DocumentFlags, openDocument } from '../../output/documents.ts';
 import type { NameFilter } from '../../selection/filters.ts';
 import { SignalHandler } from '../../signal-handler.ts';
-import type { SharedFlags } from '../command.ts';
 import { buildPatchFile } from './patch.ts';
 import { progress } from './progress.ts';
 
-export interface AssessFlags extends SharedFlags {
-  readonly software?: Versions;
-  /** Microseconds. */
+/** Durations are in microseconds. */
+export interface AssessFlags extends DocumentFlags, Pick<RunFlags, 'software' | 'seed' | 'jobs'> {
   readonly limit?: number;
-  /** Microseconds. */
   readonly wait?: number;
   readonly startup?: StartTimes;
   readonly only?: NameFilter;
   readonly allHosts?: boolean;
-  readonly verbose?: boolean;
   readonly allowUnsafe?: boolean;
   readonly margins?: boolean;
   readonly patch?: string;
   readonly out?: string;
-  readonly reporter?: readonly ReporterChoice[] | undefined;
-  readonly seed?: number;
-  readonly jobs?: number;
 }
 
 export const DEFAULT_OUTAGE_LIMIT_MS = 90_000;
@@ -48,7 +42,7 @@ export const MAX_JOBS = 8;
 export async function assessCommand(
   path: string,
   flags: AssessFlags,
-  version: string,
+  command: Command,
 ): Promise<number> {
   const target = await readTarget(path, flags.software);
   if ('problems' in target)
@@ -57,10 +51,10 @@ export async function assessCommand(
   const defaultWaitMs = DEFAULT_WAIT_MS + Math.max(0, ...Object.values(startTimes));
   if (flags.out !== undefined) checkOutputFolder(flags.out);
   const root = resolve(flags.out ?? 'assessment');
-  const report = openDocument(flags, version);
+  const report = openDocument(ignoreConfiguredReporters(command, flags));
   const writePatch = flags.patch === undefined ? undefined : openOutput(flags.patch);
   const jobs = flags.jobs ?? Math.min(MAX_JOBS, availableParallelism());
-  const pool = openPool(jobs, 'inline');
+  const pool = new RunPool(jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
   const limitMs = flags.limit === undefined ? DEFAULT_OUTAGE_LIMIT_MS : flags.limit / 1_000;
   const options = {

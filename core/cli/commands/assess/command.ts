@@ -1,14 +1,9 @@
 /** `quorate assess`: tests a cluster against each single failure, and proposes changes. */
 
-import {
-  documentReporterOption,
-  ignoreConfiguredReporters,
-  softwareOption,
-} from '../../flags/selection-flags.ts';
+import { documentReporterOption, softwareOption } from '../../flags/selection-flags.ts';
 import { readDuration, readJobs, readSeed, readStartTimes } from '../../flags/values.ts';
 import { readName } from '../../selection/filters.ts';
 import type { AddCommand } from '../command.ts';
-import type { AssessFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -22,8 +17,8 @@ Exit codes:
   1  at least one is not              3  an error in code, or a limit was reached
 `;
 
-export const addAssess: AddCommand = (program, context) => {
-  const command = program
+export const addAssess: AddCommand = (program, lazy) =>
+  program
     .command('assess')
     .description(
       'test the configuration of a real cluster against each single failure, and try fixes',
@@ -71,11 +66,5 @@ export const addAssess: AddCommand = (program, context) => {
       'how many failures run at the same time (default: one per processor)',
       readJobs,
     )
-    .addHelpText('after', EXAMPLES);
-  return command.action(async (path: string, flags: AssessFlags) => {
-    const { assessCommand } = await import('./action.ts');
-    context.end(
-      await assessCommand(path, ignoreConfiguredReporters(command, flags), context.version),
-    );
-  });
-};
+    .addHelpText('after', EXAMPLES)
+    .action(lazy(async () => (await import('./action.ts')).assessCommand));

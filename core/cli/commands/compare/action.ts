@@ -1,16 +1,14 @@
 /** Implements `quorate compare`: compares the selected scenarios one at a time, and prints totals. */
 
-import { openPool } from '../../../pool/open-pool.ts';
+import { RunPool } from '../../../pool/run-pool.ts';
 import { findUnsupported, prepareRealRuns } from '../../../real/prepare.ts';
 import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';
 import { prepareWidths } from '../../../report/width.ts';
 import { loadScenarios } from '../../../scenario/load-scenarios.ts';
-import type { ScenarioModel } from '../../../scenario/model.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import { realOptionsFromFlags } from '../../flags/real-flags.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
-import { fileReader } from '../../output/outputs.ts';
 import { selectRuns } from '../../selection/selection.ts';
 import { readTargets } from '../../selection/targets.ts';
 import { SignalHandler } from '../../signal-handler.ts';
@@ -32,8 +30,14 @@ export async function compareCommand(
   if (flags.save && flags.saved)
     throwConflict('--save', '--saved', 'saving needs the real software');
   const page = new CommandOutput(flags.color);
-  const scenarios = await selectScenarios(words, flags, page);
-  if (!scenarios) return USAGE_EXIT;
+  const targets = readTargets(words);
+  const { param: params, software } = flags;
+  const loaded = await loadScenarios(targets.paths, { params, software });
+  const { runs, problems, errors } = selectRuns(loaded, { ...flags, targets });
+  await page.problems({ ...loaded, problems });
+  page.errors(errors);
+  if (problems.length + errors.length > 0) return USAGE_EXIT;
+  const scenarios = runs.map(({ scenario }) => scenario);
   const refusals = await Promise.all(scenarios.map(findUnsupported));
   const runnable = scenarios.filter(
     ({ skip }, at) => skip === undefined && refusals[at]!.length === 0,
@@ -42,16 +46,13 @@ export async function compareCommand(
     flags.saved || runnable.length === 0
       ? undefined
       : await prepareRealRuns(runnable, realOptionsFromFlags(flags));
-  const pool = openPool(1, 'inline');
+  const pool = new RunPool(1, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
   const comparisons: Comparison[] = [];
   try {
+    const context = { pool, real, save: flags.save ?? false };
     for (const [at, scenario] of scenarios.entries()) {
-      const comparison = await compareScenario(scenario, refusals[at]!, {
-        pool,
-        real,
-        save: flags.save ?? false,
-      });
+      const comparison = await compareScenario(scenario, refusals[at]!, context);
       if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
       comparisons.push(comparison);
       if (flags.json) continue;
@@ -65,20 +66,6 @@ export async function compareCommand(
   if (flags.json) page.json(comparisons);
   else page.print(formatComparisonTotals(comparisons));
   return exitCodeOf(comparisons);
-}
-
-/** Returns undefined after printing the errors, if there are any. */
-async function selectScenarios(
-  words: readonly string[],
-  { name, tag, param = {}, software }: CompareFlags,
-  page: CommandOutput,
-): Promise<ScenarioModel[] | undefined> {
-  const targets = readTargets(words);
-  const loaded = await loadScenarios(targets.paths, { params: param, software });
-  const { runs, problems, errors } = selectRuns(loaded, { targets, name, tag });
-  await page.problems(problems, fileReader(loaded.sources));
-  page.errors(errors);
-  return problems.length + errors.length > 0 ? undefined : runs.map(({ scenario }) => scenario);
 }
 
 /** Exits with 2 if no scenario could be compared. */

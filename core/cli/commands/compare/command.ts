@@ -3,7 +3,6 @@
 import { addRealFlags } from '../../flags/real-flags.ts';
 import { nameOption, paramOption, tagOption } from '../../flags/selection-flags.ts';
 import type { AddCommand } from '../command.ts';
-import type { CompareFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -16,7 +15,7 @@ Exit codes:
   1  a scenario differs               3  an error in code, or a limit was reached
 `;
 
-export const addCompare: AddCommand = (program, context) => {
+export const addCompare: AddCommand = (program, lazy) => {
   const command = program
     .command('compare')
     .description('run scenarios in the simulation and on the real software, and compare them')
@@ -31,8 +30,5 @@ export const addCompare: AddCommand = (program, context) => {
     .option('--json', 'print JSON')
     .option('-v, --verbose', 'show the steps of every scenario, with the output of commands')
     .addHelpText('after', EXAMPLES)
-    .action(async (paths: string[], flags: CompareFlags) => {
-      const { compareCommand } = await import('./action.ts');
-      context.end(await compareCommand(paths, flags));
-    });
+    .action(lazy(async () => (await import('./action.ts')).compareCommand));
 };

@@ -3,11 +3,8 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { IMPORT_SOURCE } from '../../../plugin/loader.ts';
 import type { RunPool } from '../../../pool/run-pool.ts';
-import {
-  type Difference,
-  differencesOf,
-  isExplainedBySlowMachine,
-} from '../../../real/compare/compare.ts';
+import { differencesOf, isExplainedBySlowMachine } from '../../../real/compare/compare.ts';
+import type { Difference } from '../../../real/compare/outcome.ts';
 import { type Outcome, outcomeOf, STAGE_PATH } from '../../../real/compare/outcome.ts';
 import {
   findSavedOutcome,
@@ -92,18 +89,14 @@ export async function compareScenario(
     overload: overloadNow(),
     outcome: outcomeOf(second),
   };
-  const compared = {
-    name,
-    file,
-    ...(await compareOutcomes(scenario, first, real, context.pool)),
-    real,
-  };
+  const verdict = await compareOutcomes(scenario, first, real, context.pool);
+  const compared = { name, file, ...verdict, real };
   if (failsToStart(compared.simulated) && failsToStart(real.outcome)) {
     const why = `both sides failed during start-up, so nothing was compared: ${real.outcome.failure?.said[0]}`;
     return { ...compared, ...inconclusive(why) };
   }
   const late = lateOnBusyMachine(compared.differences, real);
-  // An inconclusive outcome from a busy machine must not overwrite one from an idle machine.
+  // An inconclusive outcome from a busy machine must not overwrite the outcome from an idle machine.
   const isSaved = context.save && !(late && hasOutcomeOfIdleMachine(scenario));
   const savedAs = isSaved ? saveOutcome(scenario, real) : undefined;
   return { ...compared, ...(late && inconclusive(late)), savedAs };
@@ -142,13 +135,8 @@ async function compareOutcomes(
     ? scenario
     : withSlack(scenario, slackMs, await registryOf(scenario, IMPORT_SOURCE));
   const simulated = outcomeOf(first.passed ? first : await runOnce(effective, pool, scenario.seed));
-  const again = async (seed: number) => outcomeOf(await runOnce(effective, pool, seed));
-  const differences = await differencesOf(scenario, {
-    simulated,
-    real: outcome,
-    slackMs,
-    rerun: again,
-  });
+  const rerun = async (seed: number) => outcomeOf(await runOnce(effective, pool, seed));
+  const differences = await differencesOf(scenario, { simulated, real: outcome, slackMs, rerun });
   const verdict = differences.length === 0 ? ('same' as const) : ('differs' as const);
   return { verdict, differences, simulated, needsSlack: simulated.passed && !first.passed };
 }

@@ -1,9 +1,9 @@
 /** Formats a comparison: both sides step by step, with each difference below its step. */
 
-import type { Difference } from '../../../real/compare/compare.ts';
+import type { Difference } from '../../../real/compare/outcome.ts';
 import { type Outcome, type StepOutcome, statesAfter } from '../../../real/compare/outcome.ts';
 import type { Style } from '../../../report/style.ts';
-import { humanDuration } from '../../../report/units.ts';
+import { formatVersions, humanDuration } from '../../../report/units.ts';
 import { truncate } from '../../../report/width.ts';
 import type { Comparison } from './comparison.ts';
 
@@ -29,9 +29,7 @@ export function formatComparison(
   const { outcome, simulationMs, versions } = real;
   const facts = [
     `simulated in ${humanDuration(simulationMs)}, real in ${humanDuration(outcome.wallTimeMs)}`,
-    Object.entries(versions)
-      .map((pair) => pair.join(' '))
-      .join(', '),
+    formatVersions(versions),
     ...(outcome.passed || verdict !== 'same' ? [] : ['both fail at the same step']),
     ...(comparison.needsSlack ? ['without the slack, the simulation misses a time limit'] : []),
     ...(savedAs ? [`saved as ${savedAs}`] : []),
@@ -77,9 +75,7 @@ function formatSteps(
       step ? [...(withOutput ? outputOf(step) : []), ...changesIn(side, step)] : [];
     return [
       row(mark, title, formatResult(left), formatResult(right)),
-      ...bothSides(notes(simulated, left), notes(real, right), Number.POSITIVE_INFINITY).map(
-        style.dim,
-      ),
+      ...bothSides(notes(simulated, left), notes(real, right), Infinity).map(style.dim),
       ...stepDifferences.flatMap((difference) => formatDifference(difference, style)),
     ];
   });
@@ -118,10 +114,9 @@ function changesIn(side: Outcome, step: StepOutcome): string[] {
 }
 
 function formatDifference({ what, simulated, real }: Difference, style: Style): string[] {
-  const [left, right] = [simulated, real].map((lines) =>
-    lines.length > 0 ? lines : ['(nothing more)'],
-  );
-  return [style.red(`     different ${what}:`), ...bothSides(left!, right!, MAX_LINES)];
+  const shown = (lines: readonly string[]) => (lines.length > 0 ? lines : ['(nothing more)']);
+  const sides = bothSides(shown(simulated), shown(real), MAX_LINES);
+  return [style.red(`     different ${what}:`), ...sides];
 }
 
 function bothSides(

@@ -3,7 +3,6 @@
 import type { Command } from 'commander';
 import { bashInsertion, splitBashLine } from './bash-words.ts';
 import { completionCandidates } from './candidates.ts';
-import { NameCompleter } from './names.ts';
 
 /**
  * Prints one candidate per line. For bash, the words are the line up to the cursor and the current
@@ -15,14 +14,13 @@ export async function completionLines(
   shell: string,
   words: readonly string[],
 ): Promise<string[]> {
-  const names = (paths: readonly string[]) => new NameCompleter(paths);
   if (shell !== 'bash') {
-    const found = await completionCandidates(program, words, names);
+    const found = await completionCandidates(program, words);
     return found.map(({ value, about }) => (about === '' ? value : `${value}\t${oneLine(about)}`));
   }
   const [text = '', current = ''] = words;
   const line = splitBashLine(text);
-  const found = await completionCandidates(program, line.words.slice(1), names);
+  const found = await completionCandidates(program, line.words.slice(1));
   return found.map(({ value }) => bashInsertion(value, current, line));
 }
 

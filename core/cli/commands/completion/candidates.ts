@@ -1,17 +1,16 @@
 /** Finds completion candidates for any shell. Called by the scripts in `scripts.ts`. */
 
-import type { Argument, Command, Option } from 'commander';
+import type { Command, Option } from 'commander';
 import { REPORTER_NAMES } from '../../../report/registry.ts';
 import { readRunExecutor } from '../../flags/values.ts';
 import type { Candidate } from './candidate.ts';
 import { completeFiles } from './files.ts';
-import type { NameCompleter } from './names.ts';
+import { NameCompleter } from './names.ts';
 
 /** `words`: the words after `quorate`. The last one is being typed and may be empty. */
 export async function completionCandidates(
   program: Command,
   words: readonly string[],
-  names: (paths: readonly string[]) => NameCompleter,
 ): Promise<Candidate[]> {
   const typed = words.slice(0, -1);
   const current = words.at(-1) ?? '';
@@ -21,16 +20,12 @@ export async function completionCandidates(
     return withPrefix(current, [...subcommands(program), ...flagsOf(program)]);
   }
   const line = readLine(command, typed.slice(1));
-  const sources = names(line.values);
+  const sources = new NameCompleter(line.values);
   if (line.open) return withPrefix(current, await valuesOf(line.open, current, sources));
-  const [, flag, rest] = /^(--[\w-]+)=(.*)$/s.exec(current) ?? [];
-  if (flag !== undefined && rest !== undefined) {
+  const [, flag, rest = ''] = /^(--[\w-]+)=(.*)$/s.exec(current) ?? [];
+  if (flag !== undefined) {
     const option = optionOf(command, flag);
-    const values = option ? await valuesOf(option, rest, sources) : [];
-    return withPrefix(
-      current,
-      values.map(({ value, about }) => ({ value: `${flag}=${value}`, about })),
-    );
+    return option ? withPrefix(current, assigned(flag, await valuesOf(option, rest, sources))) : [];
   }
   if (current.startsWith('-')) return withPrefix(current, flagsOf(command, typed));
   return withPrefix(current, await argumentsOf(command, line.values.length, current, sources));
@@ -38,6 +33,11 @@ export async function completionCandidates(
 
 function withPrefix(current: string, all: readonly Candidate[]): Candidate[] {
   return all.filter(({ value }) => value.startsWith(current));
+}
+
+/** Turns each value into `name=value`. */
+function assigned(name: string, values: readonly Candidate[]): Candidate[] {
+  return values.map(({ value, about }) => ({ value: `${name}=${value}`, about }));
 }
 
 function subcommands(program: Command): Candidate[] {
@@ -58,11 +58,8 @@ function flagsOf({ options }: Command, typed: readonly string[] = []): Candidate
     const given = typed.some((word) => word === short || word.split('=')[0] === long);
     return !hidden && (isRepeatable || !given);
   });
-  const help = { value: '--help', about: 'display help for command' };
-  return [
-    ...available.map(({ long, description }) => ({ value: long!, about: description })),
-    help,
-  ];
+  const flags = available.map(({ long, description }) => ({ value: long!, about: description }));
+  return [...flags, { value: '--help', about: 'display help for command' }];
 }
 
 interface TypedLine {
@@ -80,7 +77,7 @@ function readLine(command: Command, typed: readonly string[]): TypedLine {
     else if (!word.startsWith('-')) values.push(word);
     else if (!word.includes('=')) {
       const option = optionOf(command, word);
-      open = option && takesValue(option) ? option : undefined;
+      open = option?.required || option?.optional ? option : undefined;
     }
   }
   return { values, open };
@@ -88,10 +85,6 @@ function readLine(command: Command, typed: readonly string[]): TypedLine {
 
 function optionOf({ options }: Command, word: string): Option | undefined {
   return options.find(({ long, short }) => word === long || word === short);
-}
-
-function takesValue({ required, optional }: Option): boolean {
-  return required || optional;
 }
 
 /** Candidates for the value of a flag. Falls back to the flag's placeholder. */
@@ -124,26 +117,18 @@ async function valuesOf(
 }
 
 function reporters(current: string): Candidate[] {
-  const [, name, file] = /^([\w-]+)=(.*)$/s.exec(current) ?? [];
-  if (name !== undefined && file !== undefined) {
-    return completeFiles(file, /./).map(({ value, about }) => ({
-      value: `${name}=${value}`,
-      about,
-    }));
-  }
-  return REPORTER_NAMES.map(plain);
+  const [, name, file = ''] = /^([\w-]+)=(.*)$/s.exec(current) ?? [];
+  return name === undefined ? REPORTER_NAMES.map(plain) : assigned(name, completeFiles(file, /./));
 }
 
 async function argumentsOf(
-  command: Command,
+  { registeredArguments }: Command,
   count: number,
   current: string,
   names: NameCompleter,
 ): Promise<Candidate[]> {
-  const { registeredArguments } = command;
   const last = registeredArguments.at(-1);
-  const argument: Argument | undefined =
-    registeredArguments[count] ?? (last?.variadic ? last : undefined);
+  const argument = registeredArguments[count] ?? (last?.variadic ? last : undefined);
   if (!argument) return [];
   if (argument.argChoices) return argument.argChoices.map(plain);
   if (argument.name() === 'folder') return completeFiles(current, /(?!)/);

@@ -1,7 +1,6 @@
 /** `quorate completion`: prints the completion script for a shell. */
 
 import { Argument, type Command } from 'commander';
-import type { CommandContext } from '../command.ts';
 import { COMPLETION_SCRIPTS, SHELLS } from './scripts.ts';
 
 const INSTALL = `
@@ -14,16 +13,13 @@ It completes subcommands, flags and their values, files and the lines of their s
 the files that the command line already names, scenarios for -t, tags, and parameters for --param.
 `;
 
-export function addCompletion(program: Command, context: CommandContext): void {
+export function addCompletion(program: Command): void {
   program
     .command('completion')
     .description('print a completion script for a shell')
     .addArgument(new Argument('<shell>', 'the shell').choices(SHELLS))
     .addHelpText('after', INSTALL)
-    .action((shell: string) => {
-      process.stdout.write(COMPLETION_SCRIPTS[shell] ?? '');
-      context.end(0);
-    });
+    .action((shell: string) => void process.stdout.write(COMPLETION_SCRIPTS[shell] ?? ''));
   // Called by the completion scripts, not by users.
   program
     .command('complete', { hidden: true })
@@ -34,6 +30,5 @@ export function addCompletion(program: Command, context: CommandContext): void {
       const { completionLines } = await import('./action.ts');
       const lines = await completionLines(program, shell, words);
       process.stdout.write(lines.map((line) => `${line}\n`).join(''));
-      context.end(0);
     });
 }

@@ -1,5 +1,8 @@
 /** Completes names from the files on a command line, which are read on first use. */
 
+import { groupBy } from '../../../plugin/group-by.ts';
+import { uniqueBy } from '../../../plugin/lists.ts';
+import { pluralize } from '../../../report/units.ts';
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 import { allSteps } from '../../../scenario/model.ts';
 import type { Candidate } from './candidate.ts';
@@ -22,12 +25,10 @@ export class NameCompleter {
     const { scenarios } = await this.loaded();
     const tags = scenarios.flatMap((scenario) => scenario.tags);
     const mark = excluded ? '!' : '';
-    return distinct(
-      tags.map((tag) => {
-        const many = tags.filter((candidate) => candidate === tag).length;
-        return { value: mark + tag, about: many === 1 ? '1 scenario' : `${many} scenarios` };
-      }),
-    );
+    return groupBy(tags, (tag) => tag).map((uses) => ({
+      value: mark + uses[0],
+      about: pluralize(uses.length, 'scenario'),
+    }));
   }
 
   /** `name=`, or its known values once `name=` is typed. */
@@ -85,6 +86,5 @@ export class NameCompleter {
 }
 
 function distinct(all: readonly Candidate[]): Candidate[] {
-  const seen = new Set<string>();
-  return all.filter(({ value }) => !seen.has(value) && seen.add(value));
+  return uniqueBy(all, ({ value }) => value);
 }

@@ -11,18 +11,15 @@ import { CommandOutput } from '../../output/command-output.ts';
 import { relativeToCwd, writeScaffold } from '../../scaffold.ts';
 import type { SharedFlags } from '../command.ts';
 
-export interface ConfFlags extends SharedFlags {
-  readonly force?: boolean;
-}
-
 /**
  * Returns the exit code. Writes all files or none.
  * @throws QuorateError command-line/several-clusters, command-line/no-conf, …/would-overwrite, …
  */
 export async function confExportCommand(
+  _action: 'export',
   path: string,
   folder: string,
-  flags: ConfFlags,
+  flags: SharedFlags & { readonly force?: boolean },
 ): Promise<number> {
   const loaded = await loadScenarios([path]);
   const page = new CommandOutput(flags.color);
@@ -37,13 +34,9 @@ export async function confExportCommand(
   }
   if (files.size === 0) throw new QuorateError('command-line/no-conf', { path });
   const cure = 'Name another folder, or overwrite the files with `--force`.';
-  writeScaffold(resolve(folder), files, { force: flags.force ?? false, cure });
-  const { style } = page;
-  page.print(
-    [...files.keys()].map(
-      (file) => `${style.green(' wrote ')} ${relativeToCwd(join(folder, file))}`,
-    ),
-  );
+  writeScaffold(resolve(folder), files, { force: flags.force, cure });
+  const paths = [...files.keys()].map((file) => relativeToCwd(join(folder, file)));
+  page.print(paths.map((written) => `${page.style.green(' wrote ')} ${written}`));
   return 0;
 }
 

@@ -2,7 +2,6 @@
 
 import { Argument } from 'commander';
 import type { AddCommand } from '../command.ts';
-import type { ConfFlags } from './action.ts';
 
 const EXAMPLES = `
 Writes one folder for each host. Each file is at the same path as on the host. The folder can be
@@ -13,8 +12,8 @@ Examples:
   $ rsync -a out/m1/ root@m1:/
 `;
 
-export const addConf: AddCommand = (program, context) => {
-  return program
+export const addConf: AddCommand = (program, lazy) =>
+  program
     .command('conf')
     .description('write the configuration files of all hosts of a cluster')
     .addArgument(new Argument('<action>', 'export').choices(['export']))
@@ -22,8 +21,4 @@ export const addConf: AddCommand = (program, context) => {
     .argument('<folder>', 'the output folder; created if it does not exist')
     .option('--force', 'overwrite existing files')
     .addHelpText('after', EXAMPLES)
-    .action(async (_action: string, cluster: string, folder: string, flags: ConfFlags) => {
-      const { confExportCommand } = await import('./action.ts');
-      context.end(await confExportCommand(cluster, folder, flags));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).confExportCommand));

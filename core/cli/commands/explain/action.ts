@@ -3,7 +3,6 @@
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { didYouMean, findHostByName } from '../../../plugin/names.ts';
 import { formatList } from '../../../plugin/problem.ts';
-import type { Versions } from '../../../plugin/releases.ts';
 import { formatExplanation, formatHostsOnly } from '../../../report/explanation.ts';
 import { prepareWidths } from '../../../report/width.ts';
 import { explainCluster, explainScenario } from '../../../scenario/explain/explain.ts';
@@ -12,10 +11,8 @@ import { loadScenarios } from '../../../scenario/load-scenarios.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { toReportedError } from '../../output/errors.ts';
-import { fileReader } from '../../output/outputs.ts';
 
-export interface ExplainFlags extends Pick<RunFlags, 'color' | 'name' | 'param'> {
-  readonly software?: Versions;
+interface ExplainFlags extends Pick<RunFlags, 'color' | 'name' | 'param' | 'software'> {
   readonly host?: string;
   readonly json?: boolean;
 }
@@ -27,12 +24,9 @@ export async function explainCommand(
   paths: readonly string[],
   flags: ExplainFlags,
 ): Promise<number> {
-  const loaded = await loadScenarios(paths, {
-    params: flags.param ?? {},
-    software: flags.software,
-  });
+  const loaded = await loadScenarios(paths, { params: flags.param, software: flags.software });
   const page = new CommandOutput(flags.color);
-  await page.problems(loaded.problems, fileReader(loaded.sources));
+  await page.problems(loaded);
   const all = loaded.loaded.map((item) =>
     'cluster' in item ? explainScenario(item) : explainCluster(item),
   );
@@ -55,20 +49,19 @@ function selectionError(
     const names = formatList(all.map((explanation) => explanation.name));
     return new QuorateError('command-line/no-such-name', { name: `\`${name.text}\``, names });
   }
-  const hosts = [
-    ...new Set(selected.flatMap((explanation) => explanation.hosts.map((each) => each.name))),
-  ];
+  const hosts = [...new Set(selected.flatMap(hostNames))];
   if (host === undefined || findHostByName(host, hosts) !== undefined) return undefined;
   const hint = didYouMean(host, hosts);
   return new QuorateError('command-line/no-such-host', { host, hosts: formatList(hosts) }, hint);
 }
 
+function hostNames({ hosts }: Explanation): string[] {
+  return hosts.map(({ name }) => name);
+}
+
 function onlyHost(explanation: Explanation, host: string | undefined): Explanation {
   if (host === undefined) return explanation;
-  const hostName = findHostByName(
-    host,
-    explanation.hosts.map(({ name }) => name),
-  );
+  const hostName = findHostByName(host, hostNames(explanation));
   return { ...explanation, hosts: explanation.hosts.filter(({ name }) => name === hostName) };
 }
 

@@ -2,7 +2,6 @@
 
 import { nameOption, paramOption, softwareOption } from '../../flags/selection-flags.ts';
 import type { AddCommand } from '../command.ts';
-import type { ExplainFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -11,8 +10,8 @@ Examples:
   $ quorate explain lab.yaml --param pause=5s --json
 `;
 
-export const addExplain: AddCommand = (program, context) => {
-  return program
+export const addExplain: AddCommand = (program, lazy) =>
+  program
     .command('explain')
     .description('show the expanded steps and configuration of scenarios and clusters')
     .argument('<paths...>', 'scenario or cluster files')
@@ -25,8 +24,4 @@ export const addExplain: AddCommand = (program, context) => {
     .addOption(softwareOption())
     .option('--json', 'print a JSON array')
     .addHelpText('after', EXAMPLES)
-    .action(async (paths: string[], flags: ExplainFlags) => {
-      const { explainCommand } = await import('./action.ts');
-      context.end(await explainCommand(paths, flags));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).explainCommand));

@@ -3,44 +3,37 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import type { Command } from 'commander';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { pathFrom } from '../../../explore/copy-scenario.ts';
 import type { Finding } from '../../../explore/exploration.ts';
 import { explore, MAX_STORMS_IN_FLIGHT } from '../../../explore/explore.ts';
 import { explorationDocument } from '../../../explore/report/document.ts';
 import { displayPath } from '../../../plugin/paths.ts';
-import type { Versions } from '../../../plugin/releases.ts';
-import { openPool } from '../../../pool/open-pool.ts';
+import { RunPool } from '../../../pool/run-pool.ts';
 import { reduceSources } from '../../../reduce/sources.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
-import type { Shard } from '../../../report/reporter.ts';
 import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../../scenario/scenario-loader.ts';
 import { requireNoProblems, TrialRunner } from '../../../trials/runner.ts';
-import type { ReporterChoice } from '../../flags/values.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { ignoreConfiguredReporters } from '../../flags/selection-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
-import { openDocument } from '../../output/documents.ts';
+import { type DocumentFlags, openDocument } from '../../output/documents.ts';
 import { SignalHandler } from '../../signal-handler.ts';
-import type { SharedFlags } from '../command.ts';
 import { saveFinding } from './output.ts';
 import { Progress } from './progress.ts';
 
-export interface ExploreFlags extends SharedFlags {
-  readonly software?: Versions;
+interface ExploreFlags
+  extends DocumentFlags,
+    Pick<RunFlags, 'software' | 'param' | 'seed' | 'shard' | 'jobs' | 'bail'> {
   readonly runs?: number;
   /** Microseconds. */
   readonly for?: number;
   readonly out?: string;
-  readonly bail?: boolean;
-  readonly verbose?: boolean;
   readonly vary?: boolean;
   readonly unguided?: boolean;
   readonly verifyDeterminism?: boolean;
-  readonly reporter?: readonly ReporterChoice[] | undefined;
-  readonly param?: Readonly<Record<string, string>>;
-  readonly seed?: number;
-  readonly shard?: Shard;
-  readonly jobs?: number;
 }
 
 const DEFAULT_RUNS = 100;
@@ -48,22 +41,22 @@ const DEFAULT_RUNS = 100;
 export async function exploreCommand(
   path: string,
   flags: ExploreFlags,
-  version: string,
+  command: Command,
 ): Promise<number> {
   const begun = performance.now();
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
     throw new QuorateError('explore/not-one-file', { path });
   const load = (texts?: ReadonlyMap<string, string>) =>
-    loadScenarios([path], { params: flags.param ?? {}, software: flags.software, texts });
+    loadScenarios([path], { params: flags.param, software: flags.software, texts });
   const loaded = await load();
   if (loaded.problems.length > 0) return new CommandOutput(flags.color).rejectFiles(loaded);
   const folder = displayPath(process.cwd(), flags.out ?? 'findings');
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new QuorateError('command-line/unwritable', { path: folder, why: 'it is not a folder' });
-  const report = openDocument(flags, version);
+  const report = openDocument(ignoreConfiguredReporters(command, flags));
   const { seed = 1, shard, runs = flags.for === undefined ? DEFAULT_RUNS : Infinity } = flags;
   const jobs = Math.min(MAX_STORMS_IN_FLIGHT, flags.jobs ?? availableParallelism());
-  const pool = openPool(jobs, 'inline');
+  const pool = new RunPool(jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
   const options = {
     runs,
@@ -81,7 +74,7 @@ export async function exploreCommand(
   const progress = new Progress(shard || runs === Infinity ? undefined : runs);
   const runner = new TrialRunner(pool, folder);
   try {
-    // Findings embed a scenario's inline cluster, so run the storms on the reduced cluster that they will contain.
+    // A finding contains the reduced form of an inline cluster, so the storms must run on that form too.
     const inline = reduceSources(loaded, { only: loaded.scenarios.map(({ file }) => file) });
     const subject = inline.isChanged ? requireNoProblems(await load(inline.files)) : loaded;
     const explored = await explore(await scenariosOf(path, subject, runner), runner, options, {
@@ -94,21 +87,14 @@ export async function exploreCommand(
     }).finally(() => progress.wipe());
     const { signal } = interruption;
     const hasFound = explored.findings.some(({ accepted }) => accepted === undefined);
-    const id = explorationId(loaded, [
-      seed,
-      runs,
-      options.isGuided,
-      options.vary,
-      flags.param,
-      flags.software,
-    ]);
+    const settings = [seed, runs, options.isGuided, options.vary, flags.param, flags.software];
     const exploration = {
       path,
       cluster: (loaded.clusters[0] ?? loaded.scenarios[0]?.cluster)?.name,
       folder,
       seed,
       shard,
-      id,
+      id: explorationId(loaded, settings),
       passed: !hasFound && !signal && explored.untested === undefined,
       interrupted: Boolean(signal),
       wallTimeMs: performance.now() - begun,

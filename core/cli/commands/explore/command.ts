@@ -1,10 +1,6 @@
 /** `quorate explore`: searches for failures that take several faults. */
 
-import {
-  documentReporterOption,
-  ignoreConfiguredReporters,
-  softwareOption,
-} from '../../flags/selection-flags.ts';
+import { documentReporterOption, softwareOption } from '../../flags/selection-flags.ts';
 import {
   readDuration,
   readJobs,
@@ -14,7 +10,6 @@ import {
   readShard,
 } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
-import type { ExploreFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -27,8 +22,8 @@ Exit codes:
   1  something was found                            3  an error in code
 `;
 
-export const addExplore: AddCommand = (program, context) => {
-  const command = program
+export const addExplore: AddCommand = (program, lazy) =>
+  program
     .command('explore')
     .description('run storms of overlapping faults, and save each failure as a small scenario')
     .argument('<file>', 'a cluster file, or a scenario, which may have a `nemesis` section')
@@ -57,11 +52,5 @@ export const addExplore: AddCommand = (program, context) => {
       readJobs,
     )
     .option('-v, --verbose', 'print the steps of each storm, and the whole report')
-    .addHelpText('after', EXAMPLES);
-  return command.action(async (path: string, flags: ExploreFlags) => {
-    const { exploreCommand } = await import('./action.ts');
-    context.end(
-      await exploreCommand(path, ignoreConfiguredReporters(command, flags), context.version),
-    );
-  });
-};
+    .addHelpText('after', EXAMPLES)
+    .action(lazy(async () => (await import('./action.ts')).exploreCommand));

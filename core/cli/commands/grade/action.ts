@@ -12,7 +12,8 @@ import { stripControlChars } from '../../../interactive/shell/shell-io.ts';
 import { registerInputFile } from '../../../output/inputs.ts';
 import { hasOutputMark, readFileHead } from '../../../output/marks.ts';
 import { openOutput } from '../../../output/outputs.ts';
-import { openPool } from '../../../pool/open-pool.ts';
+import { OrderedScheduler } from '../../../pool/ordered-scheduler.ts';
+import { RunPool } from '../../../pool/run-pool.ts';
 import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import type { Style } from '../../../report/style.ts';
 import { pluralize } from '../../../report/units.ts';
@@ -21,7 +22,7 @@ import { findExerciseFile } from '../../exercises/find-exercises.ts';
 import { type ExerciseSet, openExercises } from '../../exercises/open-exercise.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import type { SharedFlags } from '../command.ts';
-import { gradeAnswer } from './grade-answer.ts';
+import { type AnswerFile, gradeAnswer } from './grade-answer.ts';
 import { exerciseOfAnswer, gradesCsv, gradesPage, maxPoints, studentTotals } from './grades.ts';
 
 export interface GradeFlags extends SharedFlags {
@@ -54,19 +55,15 @@ export async function gradeCommand(
   const writePage = flags.html === undefined ? undefined : openOutput(flags.html);
   const jobs = Math.min(flags.jobs ?? availableParallelism(), files.length);
   const timeoutMs = flags.timeout === undefined ? ANSWER_LIMIT_MS : flags.timeout / 1_000;
-  const pool = openPool(jobs, 'inline');
+  const pool = new RunPool(jobs, 'inline');
   const graded: GradedAnswer[] = [];
-  const queue = files.entries();
-  let printed = 0;
-  const work = async () => {
-    for (const [at, file] of queue) {
-      graded[at] = await gradeAnswer(file.name, file.path, { exercises, pool, timeoutMs });
-      for (; graded[printed]; printed++)
-        page.print([formatGrade(graded[printed]!, opened, page.style)]);
-    }
-  };
+  const begin = (at: number) => gradeAnswer(files[at]!, { exercises, pool, timeoutMs });
+  const scheduler = new OrderedScheduler({ count: files.length, jobs, begin });
   try {
-    await Promise.all(Array.from({ length: jobs }, work));
+    for (const at of files.keys()) {
+      graded.push(await scheduler.take(at)!.report);
+      page.print([formatGrade(graded[at]!, opened, page.style)]);
+    }
   } finally {
     await pool.close();
   }
@@ -89,12 +86,6 @@ export async function gradeCommand(
 function isResult(path: string): boolean {
   const head = readFileHead(path);
   return /\.(csv|html?)$/i.test(path) || hasOutputMark(head) || head.startsWith('answer,solved,');
-}
-
-interface AnswerFile {
-  readonly name: string;
-  /** As bytes, since a name need not be UTF-8. */
-  readonly path: Buffer;
 }
 
 /** Lists all answers below a folder, except the `excluded` files. @throws QuorateError */

@@ -2,7 +2,6 @@
 
 import { readDuration, readJobs } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
-import type { GradeFlags } from './action.ts';
 
 const EXAMPLES = `
 Each file in the folder is one answer: a file saved with \`:save\` or from the page, or a list of
@@ -14,8 +13,8 @@ Examples:
   $ quorate grade week3.yaml answers --html grades.html   a page that opens each answer
 `;
 
-export const addGrade: AddCommand = (program, context) => {
-  return program
+export const addGrade: AddCommand = (program, lazy) =>
+  program
     .command('grade')
     .description('replay the answers to an exercise, and give points')
     .argument('<exercise>', 'the name of a known trouble, a scenario with `exercise`, or a course')
@@ -25,8 +24,4 @@ export const addGrade: AddCommand = (program, context) => {
     .option('--jobs <n>', 'how many answers are graded at once (default: one per core)', readJobs)
     .option('--timeout <duration>', 'the CPU time limit of an answer (default: 30s)', readDuration)
     .addHelpText('after', EXAMPLES)
-    .action(async (name: string, answers: string, flags: GradeFlags) => {
-      const { gradeCommand } = await import('./action.ts');
-      context.end(await gradeCommand(name, answers, flags));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).gradeCommand));

@@ -49,18 +49,21 @@ interface GradingContext {
   readonly timeoutMs: number;
 }
 
+export interface AnswerFile {
+  readonly name: string;
+  /** As bytes, since a name need not be UTF-8. */
+  readonly path: Buffer;
+}
+
 export async function gradeAnswer(
-  name: string,
-  path: Buffer,
+  { name, path }: AnswerFile,
   grading: GradingContext,
 ): Promise<GradedAnswer> {
   const limit = new CpuLimit(grading.timeoutMs);
   let exercise = matchExercise(name, undefined, grading.exercises);
   try {
-    const submission = parseSubmission(
-      readAnswerFile(path),
-      grading.exercises.map(({ registry }) => registry),
-    );
+    const registries = grading.exercises.map(({ registry }) => registry);
+    const submission = parseSubmission(readAnswerFile(path), registries);
     exercise = matchExercise(name, submission.saved?.exercise, grading.exercises);
     if (!exercise) return ungraded(name, undefined, '');
     const graded = await runSubmission(submission, { ...grading, ...exercise }, limit);
@@ -128,25 +131,21 @@ async function runSubmission(
     style: styleFor(false),
     stops: exerciseStops(scenario),
     greeting: silent,
-    describe: silent,
     save: silent,
     exercise: { task: silent, hint: silent, check: async () => [] },
   });
-  let visitor!: GradingVisitor;
+  const run = poolRunner(pool, scenario, seed, { timeoutMs: WALL_TIMEOUT_FACTOR * timeoutMs });
+  let client!: GradingClient;
   const { result } = await live.run(() => {
-    visitor = new GradingVisitor(live, new GoalChecker(grading, []));
-    const signal = AbortSignal.any([visitor.examiner.over.signal, limit.signal]);
-    return poolRunner(pool, scenario, seed, { timeoutMs: WALL_TIMEOUT_FACTOR * timeoutMs })(
-      visitor,
-      signal,
-    );
+    client = new GradingClient(live, new GoalChecker(grading, []));
+    return run(client, AbortSignal.any([client.checker.over.signal, limit.signal]));
   });
-  if (visitor.error) throw visitor.error;
-  const verdict = visitor.examiner.verdict(result);
+  if (client.error) throw client.error;
+  const verdict = client.checker.verdict(result);
   const { solved, hold, points } = verdict;
   const problem = messageAt(verdict, 'problem');
   const isLate = limit.signal.aborted || result.failure?.kind === 'executor/timed-out';
-  const last = visitor.isTyping ? live.plainSteps.at(-1) : undefined;
+  const last = client.isTyping ? live.plainSteps.at(-1) : undefined;
   const where = last ? `${quoted(String(last.run ?? last.type ?? io.history.at(-1)))}: ` : '';
   const why = isLate
     ? msg`[does-not-end] it does not end within ${humanDuration(timeoutMs)}`
@@ -165,7 +164,7 @@ async function runSubmission(
   ];
   // Drop the step that ended the run, so that the report can open the state before it.
   const steps = last ? live.plainSteps.slice(0, -1) : live.plainSteps;
-  const unmodelled = solved ? [] : unmodelledFeatures(result, visitor, live);
+  const unmodelled = solved ? [] : unmodelledFeatures(result, client, live);
   const review =
     unmodelled.length === 0
       ? ''
@@ -176,7 +175,7 @@ async function runSubmission(
 /** Lists the commands and features used by the answer that Quorate does not model. */
 function unmodelledFeatures(
   { steps, caveats = [] }: ScenarioResult,
-  { arrivedMs = Number.POSITIVE_INFINITY, notFound }: GradingVisitor,
+  { arrivedMs = Number.POSITIVE_INFINITY, notFound }: GradingClient,
   { rejectedLines }: LiveSession,
 ): string[] {
   const commands = steps.filter(({ byHand }) => byHand).flatMap(({ commands }) => commands);
@@ -202,7 +201,7 @@ function* within(limit: CpuLimit, lines: readonly string[]): Generator<string> {
 }
 
 /** Feeds the student's lines to a run, and then hands the same run to the goal checker. */
-class GradingVisitor implements InteractiveClient {
+class GradingClient implements InteractiveClient {
   readonly stops: Breakpoints;
   isTyping = true;
   error: unknown;
@@ -212,9 +211,9 @@ class GradingVisitor implements InteractiveClient {
 
   constructor(
     private readonly live: LiveSession,
-    readonly examiner: GoalChecker,
+    readonly checker: GoalChecker,
   ) {
-    this.stops = examiner.stops;
+    this.stops = checker.stops;
   }
 
   async ask(place: PauseState): Promise<InteractiveRequest> {
@@ -223,21 +222,21 @@ class GradingVisitor implements InteractiveClient {
       if (this.isTyping) {
         const request = await this.live.ask(place);
         if (request.kind !== 'leave') return request;
-        if (this.live.replays) return this.examiner.leave();
+        if (this.live.replays) return this.checker.leave();
         this.isTyping = false;
       }
-      return await this.examiner.ask(place);
+      return await this.checker.ask(place);
     } catch (error) {
       this.error = error;
-      return this.examiner.leave();
+      return this.checker.leave();
     }
   }
 
-  notify(news: InteractiveEvent): void {
-    if (this.isTyping && news.kind === 'output' && this.arrivedMs !== undefined) {
-      for (const [, name] of news.part.text.matchAll(NOT_FOUND)) this.notFound.push(name!);
+  notify(event: InteractiveEvent): void {
+    if (this.isTyping && event.kind === 'output' && this.arrivedMs !== undefined) {
+      for (const [, name] of event.part.text.matchAll(NOT_FOUND)) this.notFound.push(name!);
     }
-    (this.isTyping ? this.live : this.examiner).notify(news);
+    (this.isTyping ? this.live : this.checker).notify(event);
   }
 }
 

@@ -3,6 +3,7 @@
 import { english, msg, render } from '../../../errors/message.ts';
 import { exerciseName } from '../../../interactive/exercise/answer.ts';
 import { goalNames, sum } from '../../../interactive/exercise/tutor.ts';
+import { groupBy } from '../../../plugin/group-by.ts';
 import { pluginNames } from '../../../plugin/registry.ts';
 import { reduceSources } from '../../../reduce/sources.ts';
 import type { GradedAnswer, Grades } from '../../../report/web/embedded.ts';
@@ -71,21 +72,12 @@ export function studentTotals(
   { exercises }: ExerciseSet,
   answers: readonly GradedAnswer[],
 ): Total[] {
-  const best = new Map<string, Map<string | undefined, number>>();
-  for (const answer of answers) {
-    const byExercise = best.get(studentIn(answer)) ?? new Map<string | undefined, number>();
-    const file = answer.exercise?.file;
-    best.set(
-      studentIn(answer),
-      byExercise.set(file, Math.max(byExercise.get(file) ?? 0, sum(answer.points))),
-    );
-  }
   const possible = sum(exercises.map(({ scenario }) => maxPoints(scenario)));
-  return [...best].map(([student, byExercise]) => ({
-    student,
-    points: sum([...byExercise.values()]),
-    possible,
-  }));
+  return groupBy(answers, studentIn).map((own) => {
+    const byExercise = groupBy(own, ({ exercise }) => exercise?.file ?? '');
+    const best = byExercise.map((tries) => Math.max(0, ...tries.map(({ points }) => sum(points))));
+    return { student: studentIn(own[0]!), points: sum(best), possible };
+  });
 }
 
 export function gradesCsv(graded: ExerciseSet, answers: readonly GradedAnswer[]): string {

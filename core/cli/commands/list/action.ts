@@ -1,12 +1,13 @@
 /** Implements `quorate list` and `run --list`: prints what would run. */
 
 import type { PlannedRun } from '../../../pool/planned-run.ts';
+import { formatNote } from '../../../report/style.ts';
 import { pluralize } from '../../../report/units.ts';
 import { formatTable, prepareWidths } from '../../../report/width.ts';
+import type { LoadedFiles } from '../../../scenario/load-files.ts';
 import { loadScenarios } from '../../../scenario/load-scenarios.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
-import { fileReader } from '../../output/outputs.ts';
 import { type Selection, selectRuns } from '../../selection/selection.ts';
 import { readTargets } from '../../selection/targets.ts';
 
@@ -17,24 +18,23 @@ export interface ListFlags extends Pick<RunFlags, 'color' | 'name' | 'tag' | 'pa
 /** Returns the exit code. @throws QuorateError command-line/bad-line */
 export async function listCommand(words: readonly string[], flags: ListFlags): Promise<number> {
   const targets = readTargets(words);
-  const loaded = await loadScenarios(targets.paths, { params: flags.param ?? {} });
-  const selection = selectRuns(loaded, { targets, name: flags.name, tag: flags.tag });
-  return printSelection(selection, fileReader(loaded.sources), flags);
+  const loaded = await loadScenarios(targets.paths, { params: flags.param });
+  return printSelection(selectRuns(loaded, { ...flags, targets }), loaded, flags);
 }
 
 /** Prints problems to stderr and lists the valid scenarios. Returns the exit code. */
 export async function printSelection(
   { runs, problems, errors, notes }: Selection,
-  readFile: (file: string) => string | undefined,
+  { sources }: LoadedFiles,
   flags: Pick<ListFlags, 'json' | 'color'>,
 ): Promise<number> {
   const page = new CommandOutput(flags.color);
-  await page.problems(problems, readFile);
+  await page.problems({ problems, sources });
   page.errors(errors);
   if (flags.json) page.json(runs.map(toJson));
   else {
     await prepareWidths(...runs.map(({ scenario }) => scenario.name));
-    page.print(notes.map((note) => `${page.style.yellow(' note ')} ${note}`));
+    page.print(notes.map((note) => formatNote(note, page.style)));
     page.print(lines(runs, page));
   }
   return problems.length + errors.length > 0 ? 2 : 0;

@@ -2,7 +2,6 @@
 
 import { nameOption, paramOption, tagOption } from '../../flags/selection-flags.ts';
 import type { AddCommand } from '../command.ts';
-import type { ListFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -11,8 +10,8 @@ Examples:
   $ quorate list clusters --json
 `;
 
-export const addList: AddCommand = (program, context) => {
-  return program
+export const addList: AddCommand = (program, lazy) =>
+  program
     .command('list')
     .description('list scenarios')
     .argument('[paths...]', 'scenario files, folders or globs (default: the current folder)')
@@ -21,8 +20,4 @@ export const addList: AddCommand = (program, context) => {
     .addOption(paramOption())
     .option('--json', 'print a JSON array')
     .addHelpText('after', EXAMPLES)
-    .action(async (paths: string[], flags: ListFlags) => {
-      const { listCommand } = await import('./action.ts');
-      context.end(await listCommand(paths, flags));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).listCommand));

@@ -2,7 +2,6 @@
 
 import { reporterOption } from '../../flags/selection-flags.ts';
 import type { AddCommand } from '../command.ts';
-import type { MergeFlags } from './action.ts';
 
 const EXAMPLES = `
 Checks \`over-seeds\` and \`sometimes\`, which need the results of all seeds. For explorations, it
@@ -17,16 +16,12 @@ Examples:
 Exit codes: those of \`quorate run\`, and 2 if a shard is missing or belongs to another sweep.
 `;
 
-export const addMergeReports: AddCommand = (program, context) => {
-  return program
+export const addMergeReports: AddCommand = (program, lazy) =>
+  program
     .command('merge-reports')
     .description('join the JSON reports of `run --shard` or `explore --shard`')
     .argument('<reports...>', 'files of `--reporter json=FILE`, or folders with them')
     .addOption(reporterOption())
     .option('-v, --verbose', 'show every command and its full output')
     .addHelpText('after', EXAMPLES)
-    .action(async (paths: string[], flags: MergeFlags) => {
-      const { mergeCommand } = await import('./action.ts');
-      context.end(await mergeCommand(paths, flags, context.version));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).mergeCommand));

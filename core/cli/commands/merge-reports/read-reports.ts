@@ -13,12 +13,11 @@ export type ExplorationReportFile = Exploration & {
   readonly file: string;
   readonly quorate: string;
 };
+export type ReportFile = RunReportFile | ExplorationReportFile;
 
 /** @throws QuorateError command-line/bad-report, for all invalid files at once */
-export function readReports(
-  paths: readonly string[],
-): readonly (RunReportFile | ExplorationReportFile)[] {
-  const reports: (RunReportFile | ExplorationReportFile)[] = [];
+export function readReports(paths: readonly string[]): readonly ReportFile[] {
+  const reports: ReportFile[] = [];
   const errors: QuorateError[] = [];
   const attempt = (file: string, read: () => void) => {
     try {
@@ -48,7 +47,7 @@ function filesOf(path: string): readonly string[] {
   return files.map((name) => join(path, name));
 }
 
-function readReport(file: string): RunReportFile | ExplorationReportFile {
+function readReport(file: string): ReportFile {
   registerInputFile(file);
   const text = readFileSync(file, 'utf8');
   let report: Partial<RunReportFile> | null;

@@ -1,9 +1,10 @@
 /** Orders the runs of several reports, and rejects reports that do not belong together. */
 
 import { QuorateError, throwAll } from '../../../errors/quorate-error.ts';
+import { groupBy } from '../../../plugin/group-by.ts';
 import { formatList } from '../../../plugin/problem.ts';
-import type { ScenarioRef, ScenarioReport, Shard } from '../../../report/reporter.ts';
-import type { RunReportFile } from './read-reports.ts';
+import type { ScenarioRef, ScenarioReport } from '../../../report/reporter.ts';
+import type { ReportFile, RunReportFile } from './read-reports.ts';
 
 interface ShardedRun {
   readonly run: ScenarioReport;
@@ -20,33 +21,35 @@ export function groupIntoSweeps(
   reports: readonly RunReportFile[],
 ): readonly (readonly ScenarioReport[])[] {
   const [first, ...others] = reports.filter(({ shard }) => shard);
-  throwAll(
-    others.flatMap((other) => {
-      const why = difference(first!, other);
-      return why ? [mismatchError(first!, other, why)] : [];
-    }),
-  );
+  checkSameSweep(first!, others, difference);
   const sharded = reports.flatMap((report, number) =>
     report.scenarios.map((run, at): ShardedRun => {
       const { shard } = report;
       return { run, report, place: shard ? at * shard.count + shard.index : number };
     }),
   );
-  const sweeps = new Map<string, Map<number, ShardedRun>>();
-  for (const entry of sharded.toSorted((a, b) => a.place - b.place)) {
-    const sweep = sweeps.get(keyOf(entry.run)) ?? new Map<number, ShardedRun>();
-    sweeps.set(keyOf(entry.run), sweep);
-    const known = sweep.get(entry.run.seed);
-    sweep.set(entry.run.seed, known ? resolveDuplicate(known, entry) : entry);
-  }
-  return [...sweeps.values()].map((sweep) =>
-    [...sweep.values()].map(({ run }) => run).sort((a, b) => a.seed - b.seed),
+  const inOrder = sharded.toSorted((a, b) => a.place - b.place);
+  return groupBy(inOrder, ({ run }) => keyOf(run)).map((sweep) =>
+    groupBy(sweep, ({ run }) => String(run.seed))
+      .map((duplicates) => duplicates.reduce(resolveDuplicate).run)
+      .sort((a, b) => a.seed - b.seed),
   );
 }
 
-export function missingShards(
-  reports: readonly { readonly shard?: Shard | null | undefined }[],
-): readonly QuorateError[] {
+/** @throws QuorateError command-line/other-sweep, for each report that differs from the first */
+export function checkSameSweep<F extends ReportFile, O extends ReportFile>(
+  first: F,
+  others: readonly O[],
+  differenceOf: (first: F, other: O) => string | undefined,
+): void {
+  const errors = others.flatMap((other) => {
+    const why = differenceOf(first, other);
+    return why ? mismatchError(first, other, why) : [];
+  });
+  throwAll(errors);
+}
+
+export function missingShards(reports: readonly ReportFile[]): readonly QuorateError[] {
   const present = new Set(reports.flatMap(({ shard }) => shard?.index ?? []));
   const count = Math.max(0, ...reports.map(({ shard }) => shard?.count ?? 0));
   const missing = Array.from({ length: count }, (_, at) => at + 1).filter(
@@ -57,12 +60,16 @@ export function missingShards(
   return [new QuorateError('command-line/missing-shards', { shards })];
 }
 
-function difference(a: RunReportFile, b: RunReportFile): string | undefined {
-  const [count, otherCount] = [a.shard!.count, b.shard!.count];
+export function shardDifference(a: ReportFile, b: ReportFile): string | undefined {
+  const [count, otherCount] = [a.shard?.count ?? 1, b.shard?.count ?? 1];
   if (count !== otherCount) return `one is from ${count} shards, the other from ${otherCount}`;
-  if (a.quorate !== b.quorate) return `Quorate ${a.quorate} and ${b.quorate} wrote them`;
+  return a.quorate === b.quorate ? undefined : `Quorate ${a.quorate} and ${b.quorate} wrote them`;
+}
+
+function difference(a: RunReportFile, b: RunReportFile): string | undefined {
   const isSame = a.sweepId === b.sweepId && (a.sweepId || isRoundRobin(a, b));
-  return isSame ? undefined : 'their seeds, scenarios, files or parameters differ';
+  const why = isSame ? undefined : 'their seeds, scenarios, files or parameters differ';
+  return shardDifference(a, b) ?? why;
 }
 
 /** For old reports without `sweepId`: checks that sizes and seeds fit a round-robin split. */
@@ -83,11 +90,8 @@ function resolveDuplicate(a: ShardedRun, b: ShardedRun): ShardedRun {
   const { name, seed, traceHash } = a.run;
   const areComplete = [a, b].every(({ run }) => run.traceHash !== '' && !run.interrupted);
   if (areComplete && traceHash !== b.run.traceHash) {
-    throw mismatchError(
-      a.report,
-      b.report,
-      `\`${name}\` has two different traces with seed ${seed}`,
-    );
+    const why = `\`${name}\` has two different traces with seed ${seed}`;
+    throw mismatchError(a.report, b.report, why);
   }
   return a.run.passed && b.run.failure ? b : a;
 }
@@ -96,10 +100,6 @@ function keyOf({ file, name }: ScenarioRef): string {
   return `${file} ${name}`;
 }
 
-function mismatchError(report: RunReportFile, other: RunReportFile, why: string): QuorateError {
-  return new QuorateError('command-line/other-sweep', {
-    first: report.file,
-    second: other.file,
-    why,
-  });
+function mismatchError(a: ReportFile, b: ReportFile, why: string): QuorateError {
+  return new QuorateError('command-line/other-sweep', { first: a.file, second: b.file, why });
 }

@@ -11,14 +11,9 @@ import { BUILT_IN_PLUGINS } from '../../../plugin/registry.ts';
 import { formatTable, packLines } from '../../../report/width.ts';
 import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
 import { CommandOutput } from '../../output/command-output.ts';
-import { fileReader } from '../../output/outputs.ts';
 import { relativeToCwd } from '../../scaffold.ts';
 import type { SharedFlags } from '../command.ts';
 import { type DefinitionGroup, listDefinitions, type PluginField } from './parts.ts';
-
-export interface PluginsFlags extends SharedFlags {
-  readonly json?: boolean;
-}
 
 interface KnownPlugin {
   readonly plugin: PluginDefinition;
@@ -33,7 +28,7 @@ const MARGIN = 20;
 /** Returns the exit code. @throws QuorateError command-line/no-such-plugin */
 export async function pluginsCommand(
   words: readonly string[],
-  flags: PluginsFlags,
+  flags: SharedFlags & { readonly json?: boolean },
 ): Promise<number> {
   const isPath = (word: string) => existsSync(word) || isDynamicPattern(word);
   const paths = words.filter(isPath);
@@ -45,7 +40,7 @@ export async function pluginsCommand(
   const page = new CommandOutput(flags.color);
   // Report problems only for explicit paths, not for files that happen to be in the current folder.
   const problems = (paths.length > 0 && loaded?.problems) || [];
-  await page.problems(problems, fileReader(loaded?.sources ?? new Map()));
+  await page.problems({ problems, sources: loaded?.sources ?? new Map() });
   const shown = names.length === 0 ? known : names.map((name) => findPlugin(name, known));
   if (flags.json) page.json(shown.map(toJson));
   else if (names.length > 0) page.print(shown.flatMap((plugin) => detailLines(plugin, page)));
@@ -73,12 +68,8 @@ function findPlugin(name: string, known: readonly KnownPlugin[]): KnownPlugin {
   const found = known.find(({ plugin }) => plugin.name === name);
   if (found) return found;
   const names = known.map(({ plugin }) => plugin.name);
-  const parameters = { name, names: formatList(names) };
-  throw new QuorateError(
-    'command-line/no-such-plugin',
-    parameters,
-    didYouMean(name, names)?.toString().replace(/^d/, 'D'),
-  );
+  const hint = didYouMean(name, names)?.toString().replace(/^d/, 'D');
+  throw new QuorateError('command-line/no-such-plugin', { name, names: formatList(names) }, hint);
 }
 
 function heading({ plugin, from }: KnownPlugin, { style }: CommandOutput): string {

@@ -1,7 +1,6 @@
 /** `quorate plugins`: lists the plugins and what each provides. */
 
 import type { AddCommand } from '../command.ts';
-import type { PluginsFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -10,8 +9,8 @@ Examples:
   $ quorate plugins lab.yaml --json
 `;
 
-export const addPlugins: AddCommand = (program, context) => {
-  return program
+export const addPlugins: AddCommand = (program, lazy) =>
+  program
     .command('plugins')
     .description('show plugins and what they define')
     .argument(
@@ -20,8 +19,4 @@ export const addPlugins: AddCommand = (program, context) => {
     )
     .option('--json', 'print a JSON array')
     .addHelpText('after', EXAMPLES)
-    .action(async (words: string[], flags: PluginsFlags) => {
-      const { pluginsCommand } = await import('./action.ts');
-      context.end(await pluginsCommand(words, flags));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).pluginsCommand));

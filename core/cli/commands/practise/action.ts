@@ -11,7 +11,7 @@ import { LiveSession } from '../../../interactive/shell/live-session.ts';
 import type { PlainStep } from '../../../interactive/shell/plain-step.ts';
 import { writeScenario } from '../../../interactive/shell/save.ts';
 import type { ShellIO } from '../../../interactive/shell/shell-io.ts';
-import { openPool } from '../../../pool/open-pool.ts';
+import { RunPool } from '../../../pool/run-pool.ts';
 import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import { humanDuration } from '../../../report/units.ts';
 import { findExerciseFile } from '../../exercises/find-exercises.ts';
@@ -41,14 +41,9 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
   const language = flags.lang ?? languageOf(LC_ALL || LC_MESSAGES || LANG);
   const seed = flags.seed ?? scenario.seed;
   // One thread runs the student's cluster, and the other grades in the background.
-  const pool = openPool(2);
-  const tutor = new Tutor({
-    ...exercise,
-    seed,
-    language,
-    style,
-    run: poolRunner(pool, scenario, seed),
-  });
+  const pool = new RunPool(2);
+  const run = poolRunner(pool, scenario, seed);
+  const tutor = new Tutor({ ...exercise, seed, language, style, run });
   const { texts } = tutor;
   const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
   const io: ShellIO = isTerminal
@@ -57,11 +52,8 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
   const limit = new CpuLimit(isTerminal ? Number.POSITIVE_INFINITY : ANSWER_LIMIT_MS);
   let startedAt = performance.now();
   const solved = () => {
-    const text = texts.solved(
-      humanDuration(performance.now() - startedAt),
-      live.steps.length,
-      tutor.hintsUsed,
-    );
+    const took = humanDuration(performance.now() - startedAt);
+    const text = texts.solved(took, live.steps.length, tutor.hintsUsed);
     return `${style.green('✓')} ${style.bold(text)}`;
   };
   let isExplained = false;
@@ -85,7 +77,6 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
       startedAt = performance.now();
       return ['', ...tutor.task(), style.dim(texts.instructions)];
     },
-    describe: () => [],
     save: (path, over) => {
       writeScenario(path, over, tutor.answer(live.plainSteps));
       return [style.dim(texts.saved(path, live.steps.length))];
@@ -93,9 +84,9 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     ...(io.isTerminal && { onSteps: (steps) => watch.follow(steps) }),
   });
   try {
-    const run = poolRunner(pool, scenario, seed, { onStep: (step) => tutor.onStep(step) });
-    const { result } = await live.run((visitor, signal) =>
-      run(visitor, AbortSignal.any([signal, limit.signal])),
+    const runLive = poolRunner(pool, scenario, seed, { onStep: (step) => tutor.onStep(step) });
+    const { result } = await live.run((client, signal) =>
+      runLive(client, AbortSignal.any([signal, limit.signal])),
     );
     watch.stop();
     const isEndless = limit.signal.aborted;

@@ -4,7 +4,6 @@ import { Option } from 'commander';
 import { SEED_HELP } from '../../flags/selection-flags.ts';
 import { readSeed } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
-import type { PractiseFlags } from './action.ts';
 
 const EXAMPLES = `
 Opens a shell on a broken cluster. \`:check\` shows what is still missing, and
@@ -18,8 +17,8 @@ Examples:
 \`quorate troubles\` lists the exercises that come with Quorate.
 `;
 
-export const addPractise: AddCommand = (program, context) => {
-  return program
+export const addPractise: AddCommand = (program, lazy) =>
+  program
     .command('practise')
     .alias('practice')
     .description('repair a cluster that does not work')
@@ -32,8 +31,4 @@ export const addPractise: AddCommand = (program, context) => {
     )
     .option('--seed <n>', SEED_HELP, readSeed)
     .addHelpText('after', EXAMPLES)
-    .action(async (name: string, flags: PractiseFlags) => {
-      const { practiseCommand } = await import('./action.ts');
-      context.end(await practiseCommand(name, flags));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).practiseCommand));

@@ -2,9 +2,9 @@
 
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import type { ImportProblems } from '../../../import/index.ts';
+import type { Command } from 'commander';
 import { checkOutputFolder, writeOutputFolder } from '../../../output/folder.ts';
-import { openPool } from '../../../pool/open-pool.ts';
+import { RunPool } from '../../../pool/run-pool.ts';
 import { generateRolloutPlan, type Progress, rehearse } from '../../../rehearse/rehearse.ts';
 import { rehearsalDocument, runbookDocument } from '../../../rehearse/report/document.ts';
 import {
@@ -22,6 +22,7 @@ import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
 import { pluralize } from '../../../report/units.ts';
 import { startTimesOf } from '../../../trials/start-times.ts';
 import { readTarget } from '../../../trials/target.ts';
+import { ignoreConfiguredReporters } from '../../flags/selection-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { openDocument } from '../../output/documents.ts';
 import { SignalHandler } from '../../signal-handler.ts';
@@ -47,19 +48,22 @@ export async function rehearseCommand(
   oldPath: string,
   newPath: string | undefined,
   flags: RehearseFlags,
-  version: string,
+  command: Command,
 ): Promise<number> {
+  const page = new CommandOutput(flags.color);
   const old = await readTarget(oldPath, flags.software);
   const next = newPath === undefined ? undefined : await readTarget(newPath, flags.software);
   if ('problems' in old || (next && 'problems' in next)) {
     const invalid = [old, next].flatMap((side) => (side && 'problems' in side ? side : []));
-    return reportProblems(invalid, flags, true);
+    const sources = new Map(invalid.flatMap((side) => [...side.sources]));
+    const problems = invalid.flatMap((side) => side.problems);
+    return page.rejectFiles({ problems, sources }, { hidesValues: true });
   }
   const startTimes = startTimesOf(old.cluster.model, flags.startup ?? {});
   if (flags.out !== undefined) checkOutputFolder(flags.out);
   const root = resolve(flags.out ?? 'rehearsal');
   const jobs = flags.jobs ?? Math.min(MAX_JOBS, availableParallelism());
-  const pool = openPool(jobs, 'inline');
+  const pool = new RunPool(jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
   try {
     const allHosts = flags.allHosts || flags.plan !== undefined;
@@ -71,8 +75,8 @@ export async function rehearseCommand(
       flags.plan === undefined
         ? generateRolloutPlan(bench)
         : await readUserPlan(flags.plan, subject, roles);
-    if ('problems' in plan) return await reportProblems([plan], flags, false);
-    const report = openDocument(flags, version);
+    if ('problems' in plan) return await page.rejectFiles(plan);
+    const report = openDocument(ignoreConfiguredReporters(command, flags));
     const options = { injectsFaults: flags.faults, jobs };
     const rehearsal = await rehearse(bench, plan, options, progress);
     const document = rehearsalDocument(rehearsal, subject);
@@ -86,14 +90,4 @@ export async function rehearseCommand(
   } finally {
     await pool.close();
   }
-}
-
-async function reportProblems(
-  inputs: readonly ImportProblems[],
-  { color }: RehearseFlags,
-  hidesValues: boolean,
-): Promise<number> {
-  const sources = new Map(inputs.flatMap((input) => [...input.sources]));
-  const problems = inputs.flatMap((input) => input.problems);
-  return new CommandOutput(color).rejectFiles({ problems, sources }, { hidesValues });
 }

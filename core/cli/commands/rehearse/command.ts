@@ -1,13 +1,8 @@
 /** `quorate rehearse`: tries a planned change, or a rolling restart, before production does. */
 
-import {
-  documentReporterOption,
-  ignoreConfiguredReporters,
-  softwareOption,
-} from '../../flags/selection-flags.ts';
+import { documentReporterOption, softwareOption } from '../../flags/selection-flags.ts';
 import { readDuration, readJobs, readSeed, readStartTimes } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
-import type { RehearseFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -20,8 +15,8 @@ Exit codes:
   1  it fails, or that is not known   3  an error in code, or a limit was reached
 `;
 
-export const addRehearse: AddCommand = (program, context) => {
-  const command = program
+export const addRehearse: AddCommand = (program, lazy) =>
+  program
     .command('rehearse')
     .description('plan a change or a rolling restart of a real cluster, and run it under load')
     .argument(
@@ -51,11 +46,5 @@ export const addRehearse: AddCommand = (program, context) => {
       'how many runs execute at the same time (default: one per processor)',
       readJobs,
     )
-    .addHelpText('after', EXAMPLES);
-  return command.action(async (old: string, next: string | undefined, flags: RehearseFlags) => {
-    const { rehearseCommand } = await import('./action.ts');
-    context.end(
-      await rehearseCommand(old, next, ignoreConfiguredReporters(command, flags), context.version),
-    );
-  });
-};
+    .addHelpText('after', EXAMPLES)
+    .action(lazy(async () => (await import('./action.ts')).rehearseCommand));

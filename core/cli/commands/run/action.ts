@@ -1,25 +1,26 @@
 /** Implements `quorate run`. Loaded only after the flags are validated. */
 
 import { dirname, isAbsolute, resolve } from 'node:path';
+import type { Command } from 'commander';
 import { openOutput } from '../../../output/outputs.ts';
 import { pluginNames } from '../../../plugin/registry.ts';
-import { openPool } from '../../../pool/open-pool.ts';
 import { scenarioRef } from '../../../pool/planned-run.ts';
-import type { RunInfo, RunSummary } from '../../../report/reporter.ts';
+import { RunPool } from '../../../pool/run-pool.ts';
+import type { RunInfo } from '../../../report/reporter.ts';
 import { userPluginsOf } from '../../../report/web/own-plugins.ts';
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
+import { packageVersion } from '../../../scenario/version.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
-import { fileReader } from '../../output/outputs.ts';
-import { finishReporters, openReporters } from '../../output/reporters.ts';
+import { openReporters } from '../../output/reporters.ts';
 import { warningNotes } from '../../output/warning-notes.ts';
 import { allowEmptySelection, type Selection, selectRuns } from '../../selection/selection.ts';
 import { type RunTargets, readTargets } from '../../selection/targets.ts';
 import { SignalHandler } from '../../signal-handler.ts';
-import type { CommandContext, FlagSourceLookup } from '../command.ts';
+import type { AppliedConfig } from '../command.ts';
 import { LastFailedStore } from './last-failed.ts';
 import { printConfig } from './print-config.ts';
 import { ProgressLine } from './progress.ts';
-import { executeRuns, summarize } from './session.ts';
+import { executeRuns } from './session.ts';
 import { type RunSettings, resolveRunSettings } from './settings.ts';
 import { selectShard } from './shard.ts';
 import { sendWatchList, type WatchList } from './watch/round.ts';
@@ -30,26 +31,27 @@ const DEFAULT_SEED = 1;
 export async function runCommand(
   words: readonly string[],
   flags: RunFlags,
-  origin: FlagSourceLookup<RunFlags>,
-  context: CommandContext,
+  command: Command,
+  config: AppliedConfig | undefined,
 ): Promise<number> {
   const startedAt = performance.now();
   const targets = readTargets(words);
-  const settings = resolveRunSettings(flags, origin);
+  const settings = resolveRunSettings(flags, command);
   if (flags.replay !== undefined) {
     const { replayCommand } = await import('./replay.ts');
-    return replayCommand(flags.replay, words, flags, settings, context);
+    return replayCommand(flags.replay, words, flags, settings);
   }
-  if (flags.printConfig) return printConfig(words, flags, settings, origin, context);
+  if (flags.printConfig) return printConfig(words, flags, settings, command, config);
   if (flags.watch) return (await import('./watch/loop.ts')).watchCommand(words, flags);
   if (flags.list) return listRuns(targets, flags, settings);
-  const interactive = isInteractive(flags) ? await import('./interactive-run.ts') : undefined;
+  const isInteractive = flags.break !== undefined || flags.pause;
+  const interactive = isInteractive ? await import('./interactive-run.ts') : undefined;
   interactive?.assertTerminal(flags);
-  const pool = openPool(settings.jobs, settings.executor);
+  const pool = new RunPool(settings.jobs, settings.executor);
   const interruption = new SignalHandler(() => pool.stopAll());
   const { loadScenarios } = await import('../../../scenario/load-scenarios.ts');
   const loaded = await loadScenarios(targets.paths, {
-    params: flags.param ?? {},
+    params: flags.param,
     software: flags.software,
     plugins: pool.plugins,
     stopped: () => interruption.isSignalled(),
@@ -58,7 +60,7 @@ export async function runCommand(
     watched: interactive !== undefined,
     reduceSources: async () => (await import('../../../reduce/sources.ts')).reduceSources(loaded),
   });
-  sendWatchList(watchList(loaded, context));
+  sendWatchList(watchList(loaded, config));
   const selected = selectFrom(loaded, targets, flags, settings);
   const { selection, real } =
     settings.executor === 'real'
@@ -66,10 +68,10 @@ export async function runCommand(
       : { selection: selected, real: undefined };
   const { runs, problems, errors, notes } = selection;
   if (flags.trace !== undefined) openTraces(flags.trace, selection);
-  if (problems.length > 0) await reporter.onProblems(problems);
+  await reporter.reportProblems(problems);
   const info: RunInfo = {
     mode: 'run',
-    version: context.version,
+    version: packageVersion(),
     seed: runs[0]?.seed ?? settings.seed ?? DEFAULT_SEED,
     seeds: settings.sweep.length > 0 ? settings.sweep : undefined,
     shard: flags.shard,
@@ -82,45 +84,27 @@ export async function runCommand(
     plugins: pluginNames(loaded.registries.values()),
     ownPlugins: userPluginsOf(loaded.registries.keys(), process.cwd()),
   };
-  const options = {
-    ...settings,
-    real,
-    bail: flags.bail ?? false,
-    traceFile: flags.trace,
-    verifyDeterminism: flags.verifyDeterminism ?? false,
-  };
   const isValid = problems.length === 0 && errors.length === 0;
   const interactiveRun = isValid
     ? interactive?.openInteractiveRun(runs, loaded, pool, flags)
     : undefined;
   const progress = interactiveRun ? undefined : openProgress();
-  const session = { options, reporter, progress, pool, interruption, interactive: interactiveRun };
-  const results = await executeRuns(runs, info, session);
-  new LastFailedStore().record(runs, results.scenarios);
+  const session = { settings, real, reporter, progress, pool, interruption, interactiveRun };
+  const { scenarios, notRun } = await executeRuns(runs, info, session);
+  new LastFailedStore().record(runs, scenarios);
   const unread = loaded.unread.map((file) => ({ name: file, file, seed: info.seed }));
-  const summary = summarize({
-    scenarios: results.scenarios,
-    notRun: [...results.notRun, ...unread],
+  const exitCode = await reporter.finish({
+    scenarios,
+    notRun: [...notRun, ...unread],
     interrupted: interruption.signal,
     wallTimeMs: performance.now() - startedAt,
     problems,
     warnings: loaded.warnings,
-    errors: [...errors, ...reporter.errors],
+    errors,
   });
-  const exitCode = await finishReporters(reporter, summary);
   await pool.close();
-  if (settings.update) await rewrite(summary, loaded);
+  if (flags.update) (await import('./rewrite.ts')).updateTranscripts(scenarios, loaded);
   return exitCode;
-}
-
-function isInteractive({ break: stop, pause }: RunFlags): boolean {
-  return stop !== undefined || pause === true;
-}
-
-/** `-u`: updates transcripts. Separate from the reports, which may be machine-readable. */
-async function rewrite({ scenarios }: RunSummary, loaded: LoadedFiles): Promise<void> {
-  const { rewriteFiles, formatRewrites } = await import('./rewrite.ts');
-  process.stderr.write(formatRewrites(rewriteFiles(scenarios, loaded)));
 }
 
 /** `--list`: prints the selection without running it. */
@@ -131,13 +115,12 @@ async function listRuns(
 ): Promise<number> {
   const { loadScenarios } = await import('../../../scenario/load-scenarios.ts');
   const { printSelection } = await import('../list/action.ts');
-  const loaded = await loadScenarios(targets.paths, { params: flags.param ?? {} });
-  const selection = selectFrom(loaded, targets, flags, settings);
-  return printSelection(selection, fileReader(loaded.sources), { color: flags.color });
+  const loaded = await loadScenarios(targets.paths, { params: flags.param });
+  return printSelection(selectFrom(loaded, targets, flags, settings), loaded, flags);
 }
 
 /** The files that affect the run, for `--watch`. */
-function watchList({ sources, registries }: LoadedFiles, { config }: CommandContext): WatchList {
+function watchList({ sources, registries }: LoadedFiles, config?: AppliedConfig): WatchList {
   const code = [...registries.keys()].flatMap(({ plugins, programs = [] }) => [
     ...plugins.filter(isAbsolute),
     ...programs.map(({ script }) => script),
@@ -157,27 +140,13 @@ function selectFrom(
   loaded: LoadedFiles,
   targets: RunTargets,
   flags: RunFlags,
-  settings: RunSettings,
+  { seeds, replayFlags }: RunSettings,
 ): Selection {
-  const selection = selectRuns(loaded, {
-    targets,
-    name: flags.name,
-    tag: flags.tag,
-    seeds: seedsOf(settings),
-    maxTime: settings.maxTime,
-    flags: settings.replayFlags,
-  });
-  const whole = flags.lastFailed
-    ? new LastFailedStore().choose(selection, seedsOf(settings) === undefined)
-    : selection;
+  const selection = selectRuns(loaded, { ...flags, targets, seeds, flags: replayFlags });
+  const whole = flags.lastFailed ? new LastFailedStore().choose(selection, !seeds) : selection;
   const chosen = flags.shard ? selectShard(whole, flags.shard, loaded.sources) : whole;
   // Unread files may contain matching scenarios.
   return flags.passWithNoTests || loaded.unread.length > 0 ? allowEmptySelection(chosen) : chosen;
-}
-
-function seedsOf({ sweep, seed }: RunSettings): readonly number[] | undefined {
-  if (sweep.length > 0) return sweep;
-  return seed === undefined ? undefined : [seed];
 }
 
 function openTraces(pattern: string, { runs }: Selection): void {

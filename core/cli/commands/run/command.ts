@@ -2,7 +2,6 @@
 
 import type { Command } from 'commander';
 import { addRealFlags } from '../../flags/real-flags.ts';
-import type { RunFlags } from '../../flags/run-flags.ts';
 import {
   nameOption,
   optionWithEnv,
@@ -19,7 +18,7 @@ import {
   readSeeds,
   readShard,
 } from '../../flags/values.ts';
-import { type AddCommand, flagSourceLookup } from '../command.ts';
+import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `
 Examples:
@@ -139,17 +138,14 @@ function addReports(command: Command): void {
     .option('-v, --verbose', 'show every command and its full output');
 }
 
-export const addRun: AddCommand = (program, context) => {
+export const addRun: AddCommand = (program, lazy) => {
   const command = program.command('run').description('run scenarios');
   addSelection(command);
   addExecution(command);
   addRealFlags(command);
   addInteractiveFlags(command);
   addReports(command);
-  return command.addHelpText('after', EXAMPLES).action(async (paths: string[]) => {
-    const { runCommand } = await import('./action.ts');
-    context.end(
-      await runCommand(paths, command.opts(), flagSourceLookup<RunFlags>(command), context),
-    );
-  });
+  return command
+    .addHelpText('after', EXAMPLES)
+    .action(lazy(async () => (await import('./action.ts')).runCommand));
 };

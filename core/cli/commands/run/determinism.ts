@@ -58,7 +58,7 @@ export async function verifyDeterminism(
   const { traceHash } = first;
   const hashes = [{ name: 'threads', traceHash }];
   for (const variant of variants(run.scenario, run.seed)) {
-    const other = await runVariant(run, variant, pool);
+    const { result: other } = await runVariant(run, variant.execution, pool, false);
     if (other.interrupted) return { ...first, passed: false, interrupted: true };
     // The run crashed. Its error is more useful than a trace mismatch.
     if (other.traceHash === '') return { ...first, passed: false, failure: other.failure };
@@ -71,19 +71,19 @@ export async function verifyDeterminism(
   return { ...first, determinism: { variants: hashes, same: true } };
 }
 
-type Outcome = Pick<ScenarioResult, 'traceHash' | 'failure' | 'interrupted'>;
+interface VariantRun {
+  readonly result: Pick<ScenarioResult, 'traceHash' | 'failure' | 'interrupted'>;
+  readonly lines: readonly string[];
+}
 
-async function runVariant(
+function runVariant(
   run: PlannedRun,
-  { execution }: Variant,
+  execution: Variant['execution'],
   pool: RunPool,
-): Promise<Outcome> {
-  const { scenario, seed } = run;
-  if (!execution) {
-    const { traceHash } = await inSecondProcess(run);
-    return { traceHash, failure: undefined, interrupted: false };
-  }
-  return (await pool.run({ scenario, options: { seed, keepTrace: false, ...execution } })).result;
+  keepTrace: boolean,
+): Promise<VariantRun> {
+  if (!execution) return inSecondProcess(run, keepTrace);
+  return pool.run({ scenario: run.scenario, options: { seed: run.seed, keepTrace, ...execution } });
 }
 
 function nondeterminismReport(
@@ -116,22 +116,17 @@ async function firstDifference(
   { name, execution }: Variant,
   pool: RunPool,
 ): Promise<string> {
-  const { scenario, seed } = run;
-  const threads: Execution = { executor: 'threads' };
-  const lines = async (how: Execution) =>
-    (await pool.run({ scenario, options: { seed, keepTrace: true, ...how } })).lines;
-  const left = await lines(threads);
-  const right = execution ? await lines(execution) : (await inSecondProcess(run, true)).lines;
-  const at = firstDifferenceIndex(left, right);
-  if (at === undefined) return 'The traces did not differ when both runs were repeated.';
-  const programs = await ownersOf(scenario);
+  const { lines: left } = await runVariant(run, { executor: 'threads' }, pool, true);
+  const { lines: right } = await runVariant(run, execution, pool, true);
+  const longer = left.length > right.length ? left : right;
+  const at = longer.findIndex((_, index) => left[index] !== right[index]);
+  if (at < 0) return 'The traces did not differ when both runs were repeated.';
+  const programs = await ownersOf(run.scenario);
   const origin = originOfEvent(left, at, programs) ?? originOfEvent(right, at, programs);
   const from = origin === undefined ? '' : ` It comes from ${origin}.`;
   const none = '(its trace has ended)';
-  const shown = [`threads: ${left[at] ?? none}`, `${name}: ${right[at] ?? none}`];
-  return [`The first difference is event ${at + 1} of the merged trace.${from}`, ...shown].join(
-    '\n',
-  );
+  const heading = `The first difference is event ${at + 1} of the merged trace.${from}`;
+  return `${heading}\nthreads: ${left[at] ?? none}\n${name}: ${right[at] ?? none}`;
 }
 
 /** Returns the process of an event, or else the process of its nearest cause. */
@@ -161,21 +156,7 @@ async function ownersOf({ cluster }: ScenarioModel): Promise<ReadonlyMap<string,
   return new Map(owners);
 }
 
-export function firstDifferenceIndex(
-  left: readonly string[],
-  right: readonly string[],
-): number | undefined {
-  const length = Math.max(left.length, right.length);
-  for (let at = 0; at < length; at++) if (left[at] !== right[at]) return at;
-  return undefined;
-}
-
-interface ChildProcessRun {
-  readonly traceHash: string;
-  readonly lines: readonly string[];
-}
-
-async function inSecondProcess(run: PlannedRun, keepTrace = false): Promise<ChildProcessRun> {
+async function inSecondProcess(run: PlannedRun, keepTrace: boolean): Promise<VariantRun> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-'));
   try {
     const trace = join(folder, 'trace.jsonl');
@@ -185,7 +166,8 @@ async function inSecondProcess(run: PlannedRun, keepTrace = false): Promise<Chil
     const stdout = await outputOf([main, ...parameters, '--reporter', 'json']);
     const report = JSON.parse(stdout) as JsonReport;
     const lines = keepTrace ? (await readFile(trace, 'utf8')).split('\n').slice(0, -1) : [];
-    return { traceHash: report.scenarios[0]?.traceHash || 'no trace', lines };
+    const traceHash = report.scenarios[0]?.traceHash || 'no trace';
+    return { result: { traceHash, failure: undefined, interrupted: false }, lines };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

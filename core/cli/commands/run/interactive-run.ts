@@ -20,7 +20,7 @@ export type InteractiveFlags = Pick<RunFlags, 'break' | 'pause' | 'color'>;
 
 export interface InteractiveRun {
   /** Runs the scenario and then restores the terminal. */
-  play(request: RunRequest): Promise<RunOutput>;
+  run(request: RunRequest): Promise<RunOutput>;
   leave(): void;
 }
 
@@ -50,6 +50,8 @@ export function openInteractiveRun(
     failure: stop === 'failure',
     every: flags.pause ?? false,
   };
+  const help =
+    'The run is paused. :next runs the step, :continue runs the rest, :help lists all commands.';
   const io = openShellIO(() => live);
   const live: LiveSession = new LiveSession({
     io,
@@ -59,14 +61,7 @@ export function openInteractiveRun(
     stops,
     hints: scenario.exercise ? undefined : new TroubleHints(builtInTroubles),
     pausing: flags.pause ?? false,
-    greeting: () =>
-      flags.pause
-        ? [style.bold(scenario.name)]
-        : [
-            style.dim(
-              'The run is paused. :next runs the step, :continue runs the rest, :help lists all commands.',
-            ),
-          ],
+    greeting: () => [flags.pause ? style.bold(scenario.name) : style.dim(help)],
     describe: (place) => [
       ...steps.describe(place, style),
       ...(place.failure ? formatStepFailure(place.failure, style) : []),
@@ -83,7 +78,7 @@ export function openInteractiveRun(
   return {
     leave: () => live.leave(),
     // The wall-clock limit does not apply to interactive runs.
-    play: ({ onStep: _, timeoutMs: __, signal: outer, ...rest }) =>
+    run: ({ onStep: _, timeoutMs: __, signal: outer, ...rest }) =>
       live
         .run((visitor, signal) =>
           pool.run({ ...rest, visitor, signal: outer ? AbortSignal.any([signal, outer]) : signal }),

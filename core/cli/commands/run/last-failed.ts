@@ -3,11 +3,13 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { replaceFile } from '../../../output/write-file.ts';
+import { uniqueBy } from '../../../plugin/lists.ts';
 import { toPosixPath } from '../../../plugin/paths.ts';
 import type { PlannedRun } from '../../../pool/planned-run.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import { pluralize } from '../../../report/units.ts';
 import type { Selection } from '../../selection/selection.ts';
+import { findUpwards } from '../../settings/find.ts';
 
 interface FailedRun {
   /** Relative to the project folder, with `/` as the separator. */
@@ -22,9 +24,8 @@ export class LastFailedStore {
   private readonly project: string;
   private readonly file: string;
 
-  /** `folder`: where the search for the project root starts. */
-  constructor(folder = process.cwd()) {
-    this.project = projectOf(folder);
+  constructor() {
+    this.project = dirname(findUpwards(['package.json']) ?? resolve('package.json'));
     const modules = join(this.project, 'node_modules');
     const home = existsSync(modules)
       ? join(modules, '.cache/quorate')
@@ -37,7 +38,9 @@ export class LastFailedStore {
     const failed = this.read();
     const seedsOf = (run: PlannedRun) =>
       failed.filter((failedRun) => this.matches(failedRun, run)).map(({ seed }) => seed);
-    const all = distinct(selection.runs);
+    const all = uniqueBy(selection.runs, ({ scenario, cut }) =>
+      [scenario.file, scenario.name, cut?.line].join('\n'),
+    );
     const toRepeat = all.filter((run) => seedsOf(run).length > 0);
     if (toRepeat.length === 0) {
       const note = 'none of these scenarios failed last time, so all of them run';
@@ -47,11 +50,7 @@ export class LastFailedStore {
       ? toRepeat.flatMap((run) => seedsOf(run).map((seed) => ({ ...run, seed })))
       : selection.runs.filter((run) => seedsOf(run).length > 0);
     const failedLast = `${toRepeat.length} of ${pluralize(all.length, 'scenario')} failed last time`;
-    return {
-      ...selection,
-      runs,
-      notes: [...selection.notes, `${failedLast}; only those run`],
-    };
+    return { ...selection, runs, notes: [...selection.notes, `${failedLast}; only those run`] };
   }
 
   /** Stores the results of these runs. The file is written only if something changed. */
@@ -96,21 +95,4 @@ export class LastFailedStore {
       // Ignored: a read-only project only loses this feature.
     }
   }
-}
-
-/** The nearest parent folder with a package.json, or the folder itself. */
-function projectOf(folder: string): string {
-  for (let current = folder; ; current = dirname(current)) {
-    if (existsSync(join(current, 'package.json'))) return current;
-    if (dirname(current) === current) return folder;
-  }
-}
-
-/** One run per scenario. */
-function distinct(runs: readonly PlannedRun[]): PlannedRun[] {
-  const seen = new Set<string>();
-  return runs.filter(({ scenario: { file, name }, cut }) => {
-    const key = `${file}\n${name}\n${cut?.line ?? ''}`;
-    return !seen.has(key) && seen.add(key);
-  });
 }

@@ -1,11 +1,13 @@
 /** `--print-config`: prints the effective settings of a run and the source of each value. */
 
+import type { Command } from 'commander';
 import { formatDuration } from '../../../plugin/duration.ts';
+import { formatVersions } from '../../../report/units.ts';
 import { formatTable } from '../../../report/width.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { CONFIG_KEYS } from '../../settings/keys.ts';
-import type { CommandContext, FlagSource, FlagSourceLookup } from '../command.ts';
+import type { AppliedConfig } from '../command.ts';
 import type { RunSettings } from './settings.ts';
 import { toFlagName } from './settings.ts';
 
@@ -13,8 +15,8 @@ export function printConfig(
   words: readonly string[],
   flags: RunFlags,
   settings: RunSettings,
-  origin: FlagSourceLookup<RunFlags>,
-  { config }: CommandContext,
+  command: Command,
+  config: AppliedConfig | undefined,
 ): number {
   const page = new CommandOutput(flags.color);
   const rows = Object.entries(CONFIG_KEYS).map(([key, { option }]) => {
@@ -24,14 +26,14 @@ export function printConfig(
       return [key, words.join(', ') || '.', page.style.dim(from)];
     }
     const flag = option as keyof RunFlags;
-    const from = place ?? describeSource(flag, origin(flag));
+    const from = place ?? describeSource(flag, command.getOptionValueSource(flag));
     return [key, formatValue(flag, flags, settings), page.style.dim(from)];
   });
   page.print([`configuration  ${config?.file ?? 'no file'}`, '', ...formatTable(rows)]);
   return 0;
 }
 
-function describeSource(flag: string, origin: FlagSource): string {
+function describeSource(flag: string, origin: string | undefined): string {
   if (origin === 'cli') return toFlagName(flag);
   if (origin === 'env') return `QUORATE${toFlagName(flag).toUpperCase().replace(/-+/g, '_')}`;
   return 'default';
@@ -55,11 +57,7 @@ function formatValue(flag: keyof RunFlags, flags: RunFlags, settings: RunSetting
     case 'slack':
       return flags.slack === undefined ? '30s' : formatDuration(flags.slack);
     case 'software':
-      return (
-        Object.entries(flags.software ?? {})
-          .map((pair) => pair.join('='))
-          .join(', ') || NONE
-      );
+      return formatVersions(flags.software, '=') || NONE;
     case 'tag':
       return (
         flags.tag?.map(({ word, excluded }) => (excluded ? `!${word}` : word)).join(', ') || NONE

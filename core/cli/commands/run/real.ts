@@ -1,5 +1,6 @@
 /** `--executor real`: checks the scenarios and installs the software before the first JVM starts. */
 
+import { uniqueBy } from '../../../plugin/lists.ts';
 import { problem } from '../../../plugin/problem.ts';
 import { findUnsupported, prepareRealRuns } from '../../../real/prepare.ts';
 import type { RealOptions } from '../../../real/run.ts';
@@ -17,10 +18,8 @@ export async function prepareRealSelection(
   const all = new Set(selection.runs.map(({ scenario }) => scenario));
   const scenarios = [...all].filter(({ skip }) => skip === undefined);
   const refusals = (await Promise.all(scenarios.map(findUnsupported))).flat();
-  const distinct = new Map(refusals.map((refusal) => [JSON.stringify(refusal), refusal]));
-  const refused = [...distinct.values()].map(({ what, at }) =>
-    problem('real/cannot-play', { what }, at),
-  );
+  const distinct = uniqueBy(refusals, (refusal) => JSON.stringify(refusal));
+  const refused = distinct.map(({ what, at }) => problem('real/cannot-play', { what }, at));
   const problems = [...selection.problems, ...refused];
   if (refused.length > 0) return { selection: { ...selection, runs: [], problems } };
   if (scenarios.length === 0) return { selection };

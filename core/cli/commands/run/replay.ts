@@ -2,15 +2,14 @@
 
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { openOutput } from '../../../output/outputs.ts';
-import { openPool } from '../../../pool/open-pool.ts';
 import { type PlannedRun, scenarioRef } from '../../../pool/planned-run.ts';
-import type { RunSummary } from '../../../report/reporter.ts';
+import { RunPool } from '../../../pool/run-pool.ts';
+import { packageVersion } from '../../../scenario/version.ts';
 import { readRecording } from '../../../serve/read-recording.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
-import { finishReporters, openReporters } from '../../output/reporters.ts';
+import { openReporters } from '../../output/reporters.ts';
 import { SignalHandler } from '../../signal-handler.ts';
-import type { CommandContext } from '../command.ts';
-import { executeRuns, summarize } from './session.ts';
+import { executeRuns } from './session.ts';
 import type { RunSettings } from './settings.ts';
 
 /** Returns the exit code. @throws QuorateError serve/no-recording, command-line/together */
@@ -19,7 +18,6 @@ export async function replayCommand(
   words: readonly string[],
   flags: RunFlags,
   settings: RunSettings,
-  { version }: CommandContext,
 ): Promise<number> {
   const startedAt = performance.now();
   if (words.length > 0) {
@@ -37,34 +35,25 @@ export async function replayCommand(
     recording: { file, inputs, neighbours, traceHash: isOwnBuild ? traceHash : undefined },
   };
   const interruption = new SignalHandler();
-  const pool = openPool(1);
+  const pool = new RunPool(1);
   if (flags.trace !== undefined) openOutput(flags.trace.replaceAll('{seed}', String(seed)));
   const reporter = await openReporters(flags);
   const { executor } = settings;
-  const options = { ...settings, bail: false, traceFile: flags.trace, verifyDeterminism: false };
+  const version = packageVersion();
   const info = { mode: 'run' as const, version, seed, executor, scenarios: [scenarioRef(run)] };
-  const session = { options, reporter, pool, interruption };
-  const results = await executeRuns([run], info, session);
-  const summary = summarize({
+  const results = await executeRuns([run], info, { settings, reporter, pool, interruption });
+  const exitCode = await reporter.finish({
     ...results,
     interrupted: interruption.signal,
     wallTimeMs: performance.now() - startedAt,
-    problems: [],
-    warnings: [],
-    errors: reporter.errors,
   });
-  const exitCode = await finishReporters(reporter, summary);
   await pool.close();
-  process.stderr.write(`${verdict(summary, traceHash, isOwnBuild)}\n`);
+  const hash = results.scenarios[0]?.traceHash ?? '';
+  process.stderr.write(`${verdict(hash, traceHash, isOwnBuild)}\n`);
   return exitCode;
 }
 
-function verdict(
-  { scenarios }: RunSummary,
-  recorded: string | undefined,
-  isOwnBuild: boolean,
-): string {
-  const hash = scenarios[0]?.traceHash ?? '';
+function verdict(hash: string, recorded: string | undefined, isOwnBuild: boolean): string {
   if (recorded === undefined)
     return `replayed: the recording is incomplete and has no hash; ${hash}`;
   if (hash === recorded) return `replayed: the same trace as recorded, ${hash}`;

@@ -5,20 +5,14 @@ import type { PlannedRun } from '../../../pool/planned-run.ts';
 import { blankFailure } from '../../../scenario/blank.ts';
 import type { ScenarioResult } from '../../../scenario/result.ts';
 
-/** Fails the replay if its trace differs from the recording. Being stopped is fine, as the recording was too. */
+/** Fails the replay if its trace differs from the recording. The recorded stop does not count as an interruption. */
 export function compareWithRecording(run: PlannedRun, result: ScenarioResult): ScenarioResult {
   const recorded = run.recording?.traceHash;
   if (recorded === undefined || recorded === result.traceHash) {
     return { ...result, passed: result.failure === undefined, interrupted: false };
   }
-  const {
-    code,
-    message,
-    hint: cure,
-  } = new QuorateError('serve/not-as-recorded', {
-    played: result.traceHash.slice(0, 12),
-    recorded: recorded.slice(0, 12),
-  });
+  const hashes = { played: result.traceHash.slice(0, 12), recorded: recorded.slice(0, 12) };
+  const { code, message, hint: cure } = new QuorateError('serve/not-as-recorded', hashes);
   const failure = blankFailure({ kind: code, by: code, message, at: run.scenario.at });
   // The failure message explains the difference better than the hash.
   const actual = result.failure?.message;

@@ -3,37 +3,29 @@
 import { readFileSync } from 'node:fs';
 import { fileReason } from '../../../errors/file-reason.ts';
 import { replaceFile } from '../../../output/write-file.ts';
-import type { Problem } from '../../../plugin/source.ts';
+import { groupBy } from '../../../plugin/group-by.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import { readYaml } from '../../../scenario/load/read-yaml.ts';
+import type { LoadedFiles } from '../../../scenario/load-files.ts';
 import type { Rewrite } from '../../../scenario/result.ts';
 
-export interface RewriteReport {
-  readonly written: readonly { readonly file: string; readonly lines: readonly number[] }[];
-  readonly refused: readonly { readonly file: string; readonly why: string }[];
-}
-
-export interface RewriteSources {
-  readonly problems: readonly Problem[];
-  /** The file contents as read for the run. */
-  readonly sources: ReadonlyMap<string, string>;
-}
-
-export function rewriteFiles(
+/** Reports on stderr, since stdout may carry a machine-readable report. */
+export function updateTranscripts(
   reports: readonly ScenarioReport[],
-  { problems, sources }: RewriteSources,
-): RewriteReport {
+  { problems, sources }: LoadedFiles,
+): void {
   const all = reports.flatMap(({ rewrites = [] }) => rewrites);
-  const written: RewriteReport['written'][number][] = [];
-  const refused: RewriteReport['refused'][number][] = [];
-  for (const file of new Set(all.map((rewrite) => rewrite.file))) {
-    const rewrites = all.filter((rewrite) => rewrite.file === file);
+  let updated = '';
+  let refused = '';
+  for (const rewrites of groupBy(all, ({ file }) => file)) {
+    const { file } = rewrites[0]!;
     const hasProblems = problems.some(({ at }) => at.file === file);
     const lines = hasProblems ? 'there are problems in it' : rewriteFile(file, rewrites, sources);
-    if (typeof lines === 'string') refused.push({ file, why: lines });
-    else written.push({ file, lines });
+    const noun = lines.length === 1 ? 'line' : 'lines';
+    if (typeof lines === 'string') refused += `not updated  ${file}: ${lines}\n`;
+    else updated += `updated  ${file}  below ${noun} ${lines.join(', ')}\n`;
   }
-  return { written, refused };
+  process.stderr.write(updated + refused);
 }
 
 /** Returns the lines of the updated commands, or the reason why nothing was updated. */
@@ -81,13 +73,4 @@ export function rewriteText(text: string, rewrites: readonly Rewrite[]): string 
     lines.splice(line, before.length, ...kept);
   }
   return lines.join('\n');
-}
-
-export function formatRewrites({ written, refused }: RewriteReport): string {
-  const updated = written.map(({ file, lines }) => {
-    const places = lines.length === 1 ? `line ${lines[0]}` : `lines ${lines.join(', ')}`;
-    return `updated  ${file}  below ${places}\n`;
-  });
-  const skipped = refused.map(({ file, why }) => `not updated  ${file}: ${why}\n`);
-  return [...updated, ...skipped].join('');
 }

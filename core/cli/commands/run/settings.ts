@@ -1,41 +1,51 @@
 /** Derives the settings of `run` from its flags: resolves defaults and rejects conflicts. */
 
 import { availableParallelism } from 'node:os';
+import type { Command } from 'commander';
 import { formatDuration } from '../../../plugin/duration.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
-import type { FlagSource, FlagSourceLookup } from '../command.ts';
 
 export interface RunSettings {
   readonly seed: number | undefined;
+  /** The seeds from `--seeds` or `--seed`. Undefined: the seed of each scenario. */
+  readonly seeds: readonly number[] | undefined;
   /** The seeds of a sweep; every scenario runs with each. Empty without a sweep. */
   readonly sweep: readonly number[];
   readonly executor: 'threads' | 'inline' | 'real';
   readonly jobs: number;
+  readonly bail: boolean;
+  /** Wall-clock limit of one run. */
   readonly timeoutMs: number | undefined;
-  /** Microseconds of virtual time. */
-  readonly maxTime: number | undefined;
+  /** `{seed}` is replaced by the seed. */
+  readonly traceFile: string | undefined;
+  readonly verifyDeterminism: boolean;
   readonly update: boolean;
   readonly replayFlags: readonly string[];
 }
 
+/** The sources of a flag's value, lowest precedence first. */
+const SOURCES: readonly unknown[] = ['config', 'env', 'cli'];
+
 /** @throws QuorateError command-line/together */
-export function resolveRunSettings(
-  flags: RunFlags,
-  origin: FlagSourceLookup<RunFlags>,
-): RunSettings {
-  checkConflicts(flags, origin);
+export function resolveRunSettings(flags: RunFlags, command: Command): RunSettings {
+  checkConflicts(flags, command);
   const { seed, trace, maxTime, timeout, slack } = flags;
-  const sweep = overrides(origin('seed'), origin('seeds')) ? [] : (flags.seeds ?? []);
+  const precedence = (flag: keyof RunFlags) => SOURCES.indexOf(command.getOptionValueSource(flag));
+  const sweep = precedence('seed') > precedence('seeds') ? [] : (flags.seeds ?? []);
+  const single = seed === undefined ? undefined : [seed];
   const isReal = flags.executor === 'real';
   const alone = trace !== undefined || sweep.length === 0 || isReal;
   return {
     seed,
+    seeds: sweep.length > 0 ? sweep : single,
     sweep,
     executor: flags.executor ?? (sweep.length > 0 ? 'inline' : 'threads'),
     jobs: trace === undefined ? (flags.jobs ?? (alone ? 1 : availableParallelism())) : 1,
     timeoutMs: timeout === undefined ? undefined : Math.max(1, timeout / 1_000),
-    maxTime,
+    bail: flags.bail ?? false,
+    traceFile: trace,
+    verifyDeterminism: flags.verifyDeterminism ?? false,
     update: flags.update ?? false,
     replayFlags: [
       ...(maxTime === undefined ? [] : ['--max-time', formatDuration(maxTime)]),
@@ -46,16 +56,8 @@ export function resolveRunSettings(
   };
 }
 
-const PRECEDENCE = { cli: 3, env: 2, config: 1 } as const;
-
-/** Whether `first` takes precedence, as `--seed` does over a seed range in a configuration file. */
-function overrides(first: FlagSource, second: FlagSource): boolean {
-  const precedence = (origin: FlagSource) => (origin === undefined ? 0 : PRECEDENCE[origin]);
-  return precedence(first) > precedence(second);
-}
-
-function checkConflicts(flags: RunFlags, origin: FlagSourceLookup<RunFlags>): void {
-  const typed = (flag: keyof RunFlags) => origin(flag) === 'cli';
+function checkConflicts(flags: RunFlags, command: Command): void {
+  const typed = (flag: keyof RunFlags) => command.getOptionValueSource(flag) === 'cli';
   const { seeds = [], jobs = 1, trace, update, verifyDeterminism } = flags;
   const rejectAny = (first: string, others: readonly (keyof RunFlags)[], why: string) => {
     const other = others.find((flag) => flags[flag]);

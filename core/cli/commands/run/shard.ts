@@ -19,10 +19,6 @@ export function selectShard(
   // A checkout on Windows may have different line endings.
   const texts = [...sources.values()].map((text) => text.replaceAll('\r\n', '\n'));
   for (const text of texts.sort()) hash.update(text);
-  return {
-    ...whole,
-    runs,
-    notes: [...whole.notes, note],
-    sweepId: hash.digest('hex').slice(0, 16),
-  };
+  const sweepId = hash.digest('hex').slice(0, 16);
+  return { ...whole, runs, notes: [...whole.notes, note], sweepId };
 }

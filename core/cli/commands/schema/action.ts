@@ -1,10 +1,9 @@
 /** Implements `quorate schema`: finds the relevant plugins and prints or writes the schemas. */
 
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { writeOutput } from '../../../output/outputs.ts';
-import type { PluginDefinition } from '../../../plugin/define.ts';
 import { loadPlugins } from '../../../plugin/loader.ts';
 import { didYouMean } from '../../../plugin/names.ts';
 import { formatList } from '../../../plugin/problem.ts';
@@ -13,7 +12,7 @@ import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import { loadScenarios } from '../../../scenario/load-scenarios.ts';
 import { SCHEMA_KINDS, type SchemaKind, schemaOf } from '../../../scenario/schema/index.ts';
 import { CommandOutput } from '../../output/command-output.ts';
-import { fileReader } from '../../output/outputs.ts';
+import { findUpwards } from '../../settings/find.ts';
 import type { SharedFlags } from '../command.ts';
 
 export interface SchemaFlags extends SharedFlags {
@@ -66,25 +65,13 @@ async function loadRegistry(
   paths: readonly string[],
   flags: SchemaFlags,
 ): Promise<Registry | undefined> {
-  const nearest = nearestCluster(process.cwd());
+  const nearest = findUpwards(['cluster.yaml', 'cluster.yml']);
   const named = paths.length > 0 ? paths : nearest === undefined ? [] : [nearest];
-  const { registries, problems, sources } = await loadScenarios(named);
-  const plugins = new Map<string, PluginDefinition>();
-  for (const registry of registries.values()) {
-    for (const plugin of registry.plugins) plugins.set(plugin.name, plugin);
-  }
+  const loaded = await loadScenarios(named);
+  const all = [...loaded.registries.values()].flatMap((registry) => registry.plugins);
+  const plugins = new Map(all.map((plugin) => [plugin.name, plugin]));
   if (plugins.size > 0) return makeRegistry([...plugins.values()]);
   if (named.length === 0) return makeRegistry(await loadPlugins(BUILT_IN_PLUGINS, process.cwd()));
-  await new CommandOutput(flags.color).problems(problems, fileReader(sources));
+  await new CommandOutput(flags.color).problems(loaded);
   return undefined;
-}
-
-/** `cluster.yaml` in this folder or the nearest parent folder. */
-function nearestCluster(folder: string): string | undefined {
-  for (const name of ['cluster.yaml', 'cluster.yml']) {
-    const file = resolve(folder, name);
-    if (existsSync(file)) return file;
-  }
-  const above = dirname(folder);
-  return above === folder ? undefined : nearestCluster(above);
 }

@@ -1,7 +1,6 @@
 /** `quorate schema`: prints JSON Schemas of the user's files, for editors. */
 
 import type { AddCommand } from '../command.ts';
-import type { SchemaFlags } from './action.ts';
 
 const EXAMPLES = `
 Includes the plugins of the given or nearest cluster, or the built-in plugins if there is none.
@@ -15,8 +14,8 @@ Editors with yaml-language-server use a schema if this is the first line of a fi
   # yaml-language-server: $schema=./schemas/scenario.json
 `;
 
-export const addSchema: AddCommand = (program, context) => {
-  return program
+export const addSchema: AddCommand = (program, lazy) =>
+  program
     .command('schema')
     .description('print JSON Schemas of clusters, scenarios and steps files, for editors')
     .argument('[kind]', 'cluster, scenario or steps (default with --out: all of them)')
@@ -26,8 +25,4 @@ export const addSchema: AddCommand = (program, context) => {
     )
     .option('--out <folder>', 'write the schemas to this folder')
     .addHelpText('after', EXAMPLES)
-    .action(async (kind: string | undefined, paths: string[], flags: SchemaFlags) => {
-      const { schemaCommand } = await import('./action.ts');
-      context.end(await schemaCommand(kind, paths, flags));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).schemaCommand));

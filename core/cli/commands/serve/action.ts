@@ -2,15 +2,15 @@
 
 import { loadServed, type ServedScenario } from '../../../interactive/load-served.ts';
 import { checkOutput } from '../../../output/outputs.ts';
-import { styleForStream } from '../../../report/style.ts';
+import { formatNote } from '../../../report/style.ts';
 import type { ScenarioResult, StepResult } from '../../../scenario/result.ts';
 import { type ControlServer, startControlServer } from '../../../serve/control/server.ts';
 import type { Endpoints } from '../../../serve/endpoints.ts';
 import type { PortMap } from '../../../serve/forwarding.ts';
-import { openServedRun, waitUntilReady } from '../../../serve/open-served-run.ts';
 import { type PortOptions, type PortPlan, planPorts } from '../../../serve/ports.ts';
-import type { ServedRun } from '../../../serve/served-run.ts';
+import { ServedRun } from '../../../serve/served-run.ts';
 import { ServingThread } from '../../../serve/serving-thread.ts';
+import type { UserStores } from '../../../serve/tls/served-tls.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { fileReader } from '../../output/outputs.ts';
@@ -25,17 +25,14 @@ import {
   webRow,
 } from './format.ts';
 
-export interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'> {
+interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'>, UserStores {
   readonly timeline?: string;
   readonly start?: string;
   readonly port?: PortOptions;
   readonly forward?: Readonly<Record<string, PortMap>>;
   readonly door?: Readonly<Record<string, PortMap>>;
-  readonly web?: boolean;
-  readonly keyStore?: string;
-  readonly trustStore?: string;
-  readonly storePassword?: string;
   readonly neighbour?: Readonly<Record<string, PortMap>>;
+  readonly web?: boolean;
   readonly json?: boolean;
   /** `--control 8080`, `--no-control`; undefined: a free port. */
   readonly control?: number | false;
@@ -48,33 +45,26 @@ export interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'> {
 export async function serveCommand(file: string, flags: ServeFlags): Promise<number> {
   const thread = new ServingThread();
   try {
-    return await serveIn(thread, file, flags);
+    const { timeline, start, seed, param: params = {}, record } = flags;
+    const timelineFile = timeline === undefined ? undefined : { name: timeline };
+    const options = { timeline: timelineFile, start, seed, params, cwd: process.cwd() };
+    const loaded = await loadServed({ name: file }, options);
+    if ('problems' in loaded) return await new CommandOutput(flags.color).rejectFiles(loaded);
+    if (record !== undefined) checkOutput(record);
+    const wanted = { ...flags, ...flags.port, doors: flags.door, neighbours: flags.neighbour };
+    const ports = planPorts(loaded.scenario.cluster, loaded.registry, wanted);
+    return await new Service(loaded, flags, ports, thread).serve();
   } finally {
     await thread.close();
   }
 }
 
-async function serveIn(thread: ServingThread, file: string, flags: ServeFlags): Promise<number> {
-  const { timeline, start, seed, param = {}, record } = flags;
-  const timelineFile = timeline === undefined ? undefined : { name: timeline, text: undefined };
-  const options = { timeline: timelineFile, start, seed, params: param, cwd: process.cwd() };
-  const loaded = await loadServed({ name: file, text: undefined }, options);
-  if ('problems' in loaded) return new CommandOutput(flags.color).rejectFiles(loaded);
-  const { cluster } = loaded.scenario;
-  const { door: doors, neighbour: neighbours } = flags;
-  const wanted = flags.port ?? { first: undefined, byHost: {} };
-  if (record !== undefined) checkOutput(record);
-  const ports = planPorts(cluster, loaded.registry, { ...flags, ...wanted, doors, neighbours });
-  return new Service(loaded, flags, ports, thread).end;
-}
-
 class Service {
-  /** Resolves with the exit code. */
-  readonly end: Promise<number>;
+  private readonly page: CommandOutput;
   private readonly format: TextFormat;
   private readonly served: ServedRun;
   private control: ControlServer | undefined;
-  private ended: ScenarioResult | undefined;
+  private hasEnded = false;
   /** Number of top-level steps of the timeline that have not ended. */
   private remainingSteps: number;
   /** Chains output, so that it is printed in order after the first lines. */
@@ -89,16 +79,12 @@ class Service {
     ports: PortPlan,
     thread: ServingThread,
   ) {
-    const { stdout } = process;
-    this.format = {
-      style: styleForStream(flags.color, stdout),
-      columns: stdout.columns || undefined,
-    };
+    this.page = new CommandOutput(flags.color);
+    this.format = { style: this.page.style, columns: process.stdout.columns || undefined };
     this.remainingSteps = loaded.scenario.timeline.length;
     this.printed = new Promise((resolve) => {
       this.unblockOutput = resolve;
     });
-    const interruption = new SignalHandler();
     const request = {
       scenario: loaded.scenario,
       seed: loaded.seed,
@@ -110,19 +96,19 @@ class Service {
         this.printed = this.printed.then(() => this.printNewWebPorts());
       },
     };
-    this.served = openServedRun(request, thread);
-    interruption.onSignal = () => void this.served.stop();
-    this.end = this.serve();
+    this.served = new ServedRun(request, thread);
+    new SignalHandler(() => void this.served.stop());
   }
 
-  private async serve(): Promise<number> {
+  /** Returns the exit code. */
+  async serve(): Promise<number> {
     const { served } = this;
-    void served.ended.then((result) => {
-      this.ended = result;
+    void served.ended.then(() => {
+      this.hasEnded = true;
     });
     try {
-      const endpoints = await waitUntilReady(served);
-      if (endpoints && !this.ended) await this.onReady(endpoints);
+      const endpoints = await served.waitUntilReady();
+      if (endpoints && !this.hasEnded) await this.onReady(endpoints);
       this.unblockOutput();
       return await this.onEnd(await served.ended);
     } finally {
@@ -142,43 +128,35 @@ class Service {
         cluster: scenario.cluster,
         port: flags.control ?? 0,
         token: flags.token,
-        endReason: () => (this.ended ? 'the run has ended' : undefined),
+        hasEnded: () => this.hasEnded,
       });
     }
-    const opening = {
-      scenario,
-      seed,
-      endpoints,
-      web: served.web,
-      certificates: served.certificates,
-      control: this.control?.url,
-      token: flags.token,
-      recording: flags.record,
-    };
-    this.printedWebPorts = served.web.length;
-    if (flags.json) process.stdout.write(formatReadyJson(opening));
-    else this.print([...formatServeInfo(opening, this.format.style), ...this.notes()]);
+    const { web, certificates } = served;
+    const { token, record: recording } = flags;
+    const control = this.control?.url;
+    const info = { scenario, seed, endpoints, web, certificates, control, token, recording };
+    const { style } = this.page;
+    const notes = warningNotes(loaded.warnings).map((note) => formatNote(note, style));
+    this.printedWebPorts = web.length;
+    if (flags.json) process.stdout.write(formatReadyJson(info));
+    else this.page.print([...formatServeInfo(info, style), ...notes]);
   }
 
   /** Prints the web ports that have opened since the last call. */
   private printNewWebPorts(): void {
     const { web } = this.served;
-    if (!this.flags.json)
-      this.print(web.slice(this.printedWebPorts).map((endpoint) => webRow(endpoint).join('   ')));
+    const rows = web.slice(this.printedWebPorts).map((endpoint) => webRow(endpoint).join('   '));
+    if (!this.flags.json) this.page.print(rows);
     this.printedWebPorts = web.length;
-  }
-
-  private notes(): string[] {
-    const { yellow } = this.format.style;
-    return warningNotes(this.loaded.warnings).map((note) => `${yellow(' note ')} ${note}`);
   }
 
   private onStep(step: StepResult): void {
     if (this.flags.json || step.setup) return;
-    this.printed = this.printed.then(async () => this.print(await stepLines(step, this.format)));
+    const { page, format } = this;
+    this.printed = this.printed.then(async () => page.print(await stepLines(step, format)));
     if (step.byHand || step.depth > 0 || !step.passed || --this.remainingSteps > 0) return;
-    const last = this.format.style.dim('The timeline has ended; the cluster keeps running.');
-    this.printed = this.printed.then(() => this.print([last]));
+    const last = page.style.dim('The timeline has ended; the cluster keeps running.');
+    this.printed = this.printed.then(() => page.print([last]));
   }
 
   private async onEnd(result: ScenarioResult): Promise<number> {
@@ -187,7 +165,7 @@ class Service {
     const reported = this.withReplay(result);
     const lines = await formatServeResult(reported, { ...this.format, readFile });
     // `--json` prints exactly one line on stdout.
-    if (!this.flags.json) this.print(lines);
+    if (!this.flags.json) this.page.print(lines);
     else if (result.failure) process.stderr.write(`${lines.join('\n')}\n`);
     return result.failure?.exit ?? 0;
   }
@@ -198,9 +176,5 @@ class Service {
     const { record } = this.flags;
     if (!failure || record === undefined) return result;
     return { ...result, failure: { ...failure, replay: `npx quorate run --replay ${record}` } };
-  }
-
-  private print(lines: readonly string[]): void {
-    process.stdout.write(lines.map((line) => `${line}\n`).join(''));
   }
 }

@@ -4,7 +4,6 @@ import { Option } from 'commander';
 import { paramOption, SEED_HELP, tokenOption } from '../../flags/selection-flags.ts';
 import { readExecutor, readPort, readPortMap, readPorts, readSeed } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
-import type { ServeFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -26,8 +25,8 @@ Exit codes:
      invariant failed                    130, 143  a second Ctrl-C or SIGTERM
 `;
 
-export const addServe: AddCommand = (program, context) => {
-  return program
+export const addServe: AddCommand = (program, lazy) =>
+  program
     .command('serve')
     .description('run a cluster in real time for real clients')
     .argument(
@@ -81,10 +80,4 @@ export const addServe: AddCommand = (program, context) => {
     )
     .option('--executor <kind>', 'threads (one per host) or inline', readExecutor, 'inline')
     .addHelpText('after', EXAMPLES)
-    .action(async (file: string, flags: ServeFlags & { readonly control?: number | boolean }) => {
-      const { serveCommand } = await import('./action.ts');
-      const { control, ...others } = flags;
-      const controlFlag = control === false || typeof control === 'number' ? { control } : {};
-      context.end(await serveCommand(file, { ...others, ...controlFlag }));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).serveCommand));

@@ -1,6 +1,6 @@
 /** The output of `quorate serve`: client addresses, each step as it ends, and the result. */
 
-import { drawFailure } from '../../../report/failure.ts';
+import { drawFailure, prepareReportWidths } from '../../../report/failure.ts';
 import { fitLines } from '../../../report/fit.ts';
 import { runFacts } from '../../../report/outcome.ts';
 import type { Style } from '../../../report/style.ts';
@@ -9,7 +9,8 @@ import { formatTable, prepareWidths } from '../../../report/width.ts';
 import type { ScenarioModel } from '../../../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../../../scenario/result.ts';
 import {
-  type Endpoint,
+  addressesByHost,
+  connectString,
   type Endpoints,
   urlsByDaemon,
   type WebEndpoint,
@@ -30,18 +31,12 @@ export interface ServeInfo {
   readonly recording: string | undefined;
 }
 
-/** `127.0.0.1:2181,127.0.0.1:2182`: the connect string for clients. */
-export function connectString(endpoints: readonly Endpoint[]): string {
-  return endpoints.map(({ address }) => address).join(',');
-}
-
 export function formatReadyJson({ endpoints, web, control, certificates }: ServeInfo): string {
   const { clients, doors, secure } = endpoints;
-  const hosts = Object.fromEntries(clients.map(({ host, address }) => [host, address]));
   const line = {
     ready: true,
     connect: connectString(clients),
-    hosts,
+    hosts: addressesByHost(clients),
     ...(secure.length > 0 && { secure: connectString(secure) }),
     ...(certificates && { certificates }),
     ...(doors.length > 0 && {
@@ -96,8 +91,7 @@ export async function formatServeResult(
   result: ScenarioResult,
   format: TextFormat & { readonly readFile: (file: string) => string | undefined },
 ): Promise<string[]> {
-  const { failure } = result;
-  await prepareWidths(JSON.stringify(result), (failure && format.readFile(failure.at.file)) ?? '');
-  const drawn = failure ? ['', ...drawFailure(result, format), ''] : [];
+  await prepareReportWidths(result, format.readFile);
+  const drawn = result.failure ? ['', ...drawFailure(result, format), ''] : [];
   return fitLines([...drawn, format.style.dim(runFacts(result).join('   '))], format.columns);
 }

@@ -4,11 +4,11 @@ import { AttachedSession } from '../../../interactive/shell/attached-session.ts'
 import { ControlClient } from '../../../interactive/shell/control-client.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
 import { type Style, styleForStream } from '../../../report/style.ts';
-import type { ShellState } from '../../../serve/control/shell-state.ts';
+import type { ShellState } from '../../../serve/control/routes.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { openShellIO } from '../../terminal/terminal-io.ts';
-import type { ShellFlags } from './flags.ts';
+import type { ShellFlags } from './action.ts';
 
 /** Returns the exit code. @throws QuorateError serve/not-reached, serve/refused, command-line/together */
 export async function attachCommand(url: string, flags: ShellFlags): Promise<number> {

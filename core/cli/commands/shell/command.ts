@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { SEED_HELP, tokenOption } from '../../flags/selection-flags.ts';
 import { readExecutor, readParam, readSeed } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
-import type { ShellFlags } from './flags.ts';
+import type { ShellFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -27,17 +27,13 @@ async function shell(
   if (file !== undefined && attach !== undefined) {
     command.error('error: `--attach` cannot be used with a file');
   }
-  if (attach !== undefined) {
-    const { attachCommand } = await import('./attach.ts');
-    return attachCommand(attach, flags);
-  }
+  if (attach !== undefined) return (await import('./attach.ts')).attachCommand(attach, flags);
   if (file === undefined) command.error("error: missing required argument 'file'");
-  const { shellCommand } = await import('./action.ts');
-  return shellCommand(file, flags);
+  return (await import('./action.ts')).shellCommand(file, flags);
 }
 
-export const addShell: AddCommand = (program, context) => {
-  return program
+export const addShell: AddCommand = (program, lazy) =>
+  program
     .command('shell')
     .description('open an interactive shell on the hosts of a cluster')
     .argument(
@@ -51,7 +47,4 @@ export const addShell: AddCommand = (program, context) => {
     .option('--attach <url>', 'connect to a served cluster by its control address')
     .addOption(tokenOption('the token of the control endpoint'))
     .addHelpText('after', EXAMPLES)
-    .action(async (file: string | undefined, flags: ShellFlags, command: Command) => {
-      context.end(await shell(file, flags, command));
-    });
-};
+    .action(lazy(async () => shell));

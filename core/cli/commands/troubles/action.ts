@@ -10,31 +10,26 @@ import { openLogs } from './logs.ts';
 import { type FoundTrouble, scanLogs } from './scan.ts';
 import { searchTroubles, type TroubleResult } from './search.ts';
 
-export interface TroublesFlags extends SharedFlags {
-  readonly json?: boolean;
-}
-
 const NOTHING_FOUND = 1;
 const MAX_LINE_LENGTH = 400;
 
 /** Returns 1 if no known message matches the text or the logs. */
 export async function troublesCommand(
   words: readonly string[],
-  flags: TroublesFlags,
+  flags: SharedFlags & { readonly json?: boolean },
 ): Promise<number> {
   const page = new CommandOutput(flags.color);
+  const printResults = (found: readonly object[], report: readonly string[], nothing: string) => {
+    if (flags.json) page.json(found);
+    else page.print(found.length > 0 ? report : [`${nothing} \`quorate troubles\` lists all.`]);
+    return found.length > 0 ? 0 : NOTHING_FOUND;
+  };
   const logs = openLogs(words);
   const { found: inLogs, lines } = await scanLogs(logs, logs.length > 0 ? allTroubles() : []);
   // Ignore an empty stdin, which scripts and CI often redirect by default.
   if (logs.length > 0 && (lines > 0 || words.length > 0)) {
-    if (flags.json) page.json(inLogs);
-    else if (inLogs.length > 0)
-      page.print(inLogs.flatMap((found, at) => formatLogMatch(found, inLogs[at - 1], page)));
-    else
-      page.print([
-        `No known message is in ${pluralize(lines, 'line')}. \`quorate troubles\` lists all.`,
-      ]);
-    return inLogs.length > 0 ? 0 : NOTHING_FOUND;
+    const report = inLogs.flatMap((found, at) => formatLogMatch(found, inLogs[at - 1], page));
+    return printResults(inLogs, report, `No known message is in ${pluralize(lines, 'line')}.`);
   }
 
   const text = words.join(' ').trim();
@@ -45,11 +40,8 @@ export async function troublesCommand(
     return 0;
   }
   const found = searchTroubles(text);
-  if (flags.json) page.json(found);
-  else if (found.length > 0)
-    page.print(found.flatMap((answer) => formatSearchResult(answer, page)));
-  else page.print([`No known message matches. \`quorate troubles\` lists all.`]);
-  return found.length > 0 ? 0 : NOTHING_FOUND;
+  const report = found.flatMap((answer) => formatSearchResult(answer, page));
+  return printResults(found, report, 'No known message matches.');
 }
 
 /** Formats a match. Omits the heading if the previous match was for the same log line. */
@@ -61,11 +53,8 @@ function formatLogMatch(
   const { log, line, time, text } = found.first;
   const explanation = explain(found, page);
   if (previous?.first.log === log && previous.first.line === line) return explanation;
-  const place = [
-    log === '-' ? `line ${line}` : `${log}:${line}`,
-    time,
-    pluralize(found.count, 'time'),
-  ];
+  const location = log === '-' ? `line ${line}` : `${log}:${line}`;
+  const place = [location, time, pluralize(found.count, 'time')];
   const message = withoutControls(
     text.length > MAX_LINE_LENGTH ? `${text.slice(0, MAX_LINE_LENGTH)}…` : text,
   );

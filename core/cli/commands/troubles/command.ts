@@ -1,7 +1,6 @@
 /** `quorate troubles`: explains known error messages, and names the exercises about them. */
 
 import type { AddCommand } from '../command.ts';
-import type { TroublesFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -11,8 +10,8 @@ Examples:
   $ journalctl -u zookeeper | quorate troubles
 `;
 
-export const addTroubles: AddCommand = (program, context) => {
-  return program
+export const addTroubles: AddCommand = (program, lazy) =>
+  program
     .command('troubles')
     .description('explain an error message of ZooKeeper or Hadoop, or those in a log')
     .argument(
@@ -21,8 +20,4 @@ export const addTroubles: AddCommand = (program, context) => {
     )
     .option('--json', 'print a JSON array')
     .addHelpText('after', EXAMPLES)
-    .action(async (words: string[], flags: TroublesFlags) => {
-      const { troublesCommand } = await import('./action.ts');
-      context.end(await troublesCommand(words, flags));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).troublesCommand));

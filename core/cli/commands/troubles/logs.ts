@@ -31,9 +31,8 @@ async function* linesOf(path: string): AsyncGenerator<string> {
   let rest = '';
   try {
     const file = path === '-' ? process.stdin : createReadStream(path);
-    for await (const chunk of path.endsWith('.gz')
-      ? pipeline(file, createGunzip(), () => {})
-      : file) {
+    const input = path.endsWith('.gz') ? pipeline(file, createGunzip(), () => {}) : file;
+    for await (const chunk of input) {
       const bytes = Buffer.from(chunk);
       // PowerShell's `>` writes UTF-16.
       decoder ??= new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8');
@@ -44,10 +43,8 @@ async function* linesOf(path: string): AsyncGenerator<string> {
     }
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new QuorateError('input/unreadable', {
-      path,
-      why: code === 'ENOENT' ? 'there is no such file' : message,
-    });
+    const why = code === 'ENOENT' ? 'there is no such file' : message;
+    throw new QuorateError('input/unreadable', { path, why });
   }
   if (rest !== '') yield rest;
 }

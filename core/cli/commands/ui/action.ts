@@ -5,6 +5,7 @@ import { QuorateError } from '../../../errors/quorate-error.ts';
 import { hasOutputMark, readFileHead } from '../../../output/marks.ts';
 import { writeOutput } from '../../../output/outputs.ts';
 import { reduceSources } from '../../../reduce/sources.ts';
+import { formatNote } from '../../../report/style.ts';
 import { pluralize } from '../../../report/units.ts';
 import { webPage } from '../../../report/web/page.ts';
 import { CommandOutput } from '../../output/command-output.ts';
@@ -56,9 +57,7 @@ async function exportSite(
     for (const [name, text] of homeworkTexts({ ...original.loaded, sources: texts }))
       texts.set(name, text);
   const found = homework ? await folder.read(texts) : original;
-  if (found.loaded.problems.length > 0) {
-    return page.rejectFiles(found.loaded);
-  }
+  if (found.loaded.problems.length > 0) return page.rejectFiles(found.loaded);
   const files = Object.fromEntries([...texts].filter(([name]) => Object.hasOwn(found.files, name)));
   const options = { mode: 'site', isHomework: homework, isReduced: reduced.isChanged } as const;
   writeOutput(file, await webPage(buildPlaygroundPage({ ...found, files }, options)));
@@ -74,11 +73,10 @@ async function serve(
   { port = 0, open }: UiFlags,
 ): Promise<number> {
   let found = first;
-  const server = new PageServer({
-    port,
-    page: (changes) => webPage(buildPlaygroundPage(found, { mode: 'ui', live: { changes } })),
-  });
-  const link = await server.open();
+  const server = new PageServer((changes) =>
+    webPage(buildPlaygroundPage(found, { mode: 'ui', live: { changes } })),
+  );
+  const link = await server.open(port);
   let reading = Promise.resolve();
   const read = async () => {
     found = await folder.read();
@@ -97,11 +95,11 @@ async function serve(
   await watched.ready();
   page.print([
     ...notes(found, page),
-    `${page.style.bold(link)}`,
+    page.style.bold(link),
     page.style.dim('Open this link in a browser. Changed files are loaded again. Ctrl-C ends it.'),
   ]);
   if (open && !(await openBrowser(link))) {
-    page.print([`${page.style.yellow(' note ')} no browser could be started`]);
+    page.print([formatNote('no browser could be started', page.style)]);
   }
   return new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve(0));
@@ -109,5 +107,5 @@ async function serve(
 }
 
 function notes({ problems }: PageFiles, { style }: CommandOutput): string[] {
-  return problems.map((problem) => `${style.yellow(' note ')} ${problem}`);
+  return problems.map((problem) => formatNote(problem, style));
 }

@@ -3,7 +3,6 @@
 import { Option } from 'commander';
 import { readPort } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
-import type { UiFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -16,8 +15,8 @@ The page is on 127.0.0.1, and only the printed link opens it. Ctrl-C stops the s
 See also \`quorate run --reporter html=FILE\`, which writes a page that replays its runs.
 `;
 
-export const addUi: AddCommand = (program, context) => {
-  return program
+export const addUi: AddCommand = (program, lazy) =>
+  program
     .command('ui')
     .description('show and run scenarios in the browser')
     .argument('[file]', 'a scenario, a cluster, a course, or a folder with them', '.')
@@ -31,8 +30,4 @@ export const addUi: AddCommand = (program, context) => {
     )
     .option('--homework', 'with --export: leave out the reasons and solutions of exercises')
     .addHelpText('after', EXAMPLES)
-    .action(async (target: string, flags: UiFlags) => {
-      const { uiCommand } = await import('./action.ts');
-      context.end(await uiCommand(target, flags));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).uiCommand));

@@ -11,10 +11,7 @@ import type { ScenarioModel } from '../../../scenario/model.ts';
 export function homeworkTexts({ scenarios, sources }: LoadedFiles): ReadonlyMap<string, string> {
   const exercises = scenarios.filter(({ exercise }) => exercise !== undefined);
   return new Map(
-    exercises.map((exercise) => [
-      exercise.file,
-      withoutSolution(exercise, sources.get(exercise.file)!),
-    ]),
+    exercises.map((model) => [model.file, withoutSolution(model, sources.get(model.file)!)]),
   );
 }
 
@@ -32,19 +29,11 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
   const mark = { as: FIX_HANDLE, ...verb, note: WITHHELD_NOTE };
   const wait = finalWait(scenario);
   const last = wait?.verb === 'wait' && 'duration' in wait.until ? wait.until.duration : undefined;
-  steps.splice(
-    solutionIndex,
-    steps.length,
-    mark,
-    ...(last === undefined ? [] : [{ wait: `${last}us` }]),
-  );
+  const waits = last === undefined ? [] : [{ wait: `${last}us` }];
+  steps.splice(solutionIndex, steps.length, mark, ...waits);
   for (const key of ['reason', 'cure']) {
-    for (const path of [
-      ['exercise', key],
-      ['exercise', 'zh', key],
-    ]) {
-      if (document.hasIn(path)) document.deleteIn(path);
-    }
+    document.deleteIn(['exercise', key]);
+    if (document.hasIn(['exercise', 'zh', key])) document.deleteIn(['exercise', 'zh', key]);
   }
   document.delete('note');
   // The scenario's name would usually reveal the answer.

@@ -57,15 +57,8 @@ export class PageFolder {
     const { folder, target } = this;
     const opened =
       this.isFile && courseFiles.length === 0 ? displayPath(folder, resolve(target)) : undefined;
-    return {
-      loaded,
-      course,
-      files,
-      problems,
-      folder,
-      opened,
-      targetName: basename(resolve(target)),
-    };
+    const targetName = basename(resolve(target));
+    return { loaded, course, files, problems, folder, opened, targetName };
   }
 
   private isAllowed(name: string): boolean {

@@ -5,17 +5,9 @@
 
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import type { LiveUpdate } from '../../../report/web/embedded.ts';
 import { isOwnHost, isOwnOrigin, matchesToken } from '../../../serve/control/guard.ts';
-import { listenError } from '../../../serve/listen-error.ts';
-
-export interface PageServerOptions {
-  /** 0: a free port. */
-  readonly port: number;
-  /** Builds the page for each request. `changes` is the URL of the event stream. */
-  readonly page: (changes: string) => Promise<string>;
-}
+import { listenOnLoopback } from '../../../serve/listen.ts';
 
 const HEADERS = {
   'cache-control': 'no-store',
@@ -39,16 +31,14 @@ export class PageServer {
   /** Counts updates, so that a page can catch up on changes made before it opened the event stream. */
   private version = 0;
   private latest: LiveUpdate | undefined;
+  private port = 0;
 
-  constructor(private readonly options: PageServerOptions) {}
+  /** @param buildPage called for each request, with the URL of the event stream */
+  constructor(private readonly buildPage: (changes: string) => Promise<string>) {}
 
-  /** Returns the link. @throws QuorateError serve/port-in-use, serve/port-refused */
-  async open(): Promise<string> {
-    const { port } = this.options;
-    await new Promise<void>((resolve, reject) => {
-      this.server.once('error', (error) => reject(listenError(error, port, 'the page')));
-      this.server.listen({ host: '127.0.0.1', port }, resolve);
-    });
+  /** Returns the link. Port 0 selects a free port. @throws QuorateError serve/port-in-use, serve/port-refused */
+  async open(port: number): Promise<string> {
+    this.port = await listenOnLoopback(this.server, port, 'the page');
     return `http://127.0.0.1:${this.port}/?token=${this.token}`;
   }
 
@@ -56,10 +46,6 @@ export class PageServer {
     this.version++;
     this.latest = update;
     for (const listener of this.listeners) this.send(listener);
-  }
-
-  private get port(): number {
-    return (this.server.address() as AddressInfo).port;
   }
 
   private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -77,7 +63,7 @@ export class PageServer {
     }
     if (pathname !== '/') return end(response, 404, 'text/plain', 'There is no such page.\n');
     const changes = `changes?token=${this.token}&seen=${this.version}`;
-    end(response, 200, 'text/html', await this.options.page(changes));
+    end(response, 200, 'text/html', await this.buildPage(changes));
   }
 
   private listen(response: ServerResponse, seen: number): void {

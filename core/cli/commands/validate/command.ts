@@ -2,7 +2,6 @@
 
 import { paramOption, reporterOption } from '../../flags/selection-flags.ts';
 import type { AddCommand } from '../command.ts';
-import type { ValidateFlags } from './action.ts';
 
 const EXAMPLES = `
 Examples:
@@ -10,16 +9,12 @@ Examples:
   $ quorate validate clusters/zk-ensemble/cluster.yaml --reporter json
 `;
 
-export const addValidate: AddCommand = (program, context) => {
-  return program
+export const addValidate: AddCommand = (program, lazy) =>
+  program
     .command('validate')
     .description('check scenario and cluster files without running them')
     .argument('[paths...]', 'files, folders or globs (default: the current folder)')
     .addOption(paramOption())
     .addOption(reporterOption())
     .addHelpText('after', EXAMPLES)
-    .action(async (paths: string[], flags: ValidateFlags) => {
-      const { validateCommand } = await import('./action.ts');
-      context.end(await validateCommand(paths, flags, context.version));
-    });
-};
+    .action(lazy(async () => (await import('./action.ts')).validateCommand));

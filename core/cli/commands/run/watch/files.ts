@@ -1,4 +1,4 @@
-/** Watches the files of a round and reports changes after a quiet period. */
+/** Watches the files that a run has read, and reports changes after a quiet period. */
 
 import { existsSync } from 'node:fs';
 import { resolve, sep } from 'node:path';

@@ -28,8 +28,8 @@ export class WatchRun {
     });
   }
 
-  stop(signal: NodeJS.Signals = 'SIGTERM'): void {
-    this.child.kill(signal);
+  stop(): void {
+    this.child.kill('SIGTERM');
   }
 }
 

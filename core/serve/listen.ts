@@ -1,0 +1,24 @@
+/** Opens ports of this machine, for local programs only. */
+
+import type { AddressInfo, Server } from 'node:net';
+import { getSystemErrorMap } from 'node:util';
+import { QuorateError } from '../errors/quorate-error.ts';
+
+export const LOOPBACK = '127.0.0.1';
+
+/**
+ * Returns the port, which is a free one if `port` is 0. `what` names the server in errors.
+ * @throws QuorateError serve/port-in-use, serve/port-refused
+ */
+export function listenOnLoopback(server: Server, port: number, what: string): Promise<number> {
+  return new Promise((resolve, reject) => {
+    server.once('error', (error) => reject(listenError(error, port, what)));
+    server.listen(port, LOOPBACK, () => resolve((server.address() as AddressInfo).port));
+  });
+}
+
+function listenError(error: NodeJS.ErrnoException, port: number, what: string): Error {
+  if (error.code === 'EADDRINUSE') return new QuorateError('serve/port-in-use', { port, what });
+  const known = error.errno === undefined ? undefined : getSystemErrorMap().get(error.errno);
+  return known ? new QuorateError('serve/port-refused', { port, what, why: known[1] }) : error;
+}
