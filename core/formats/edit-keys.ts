@@ -1,8 +1,14 @@
 /** Sets or removes a key in the text of a configuration file, and preserves the rest of the text. */
 
-import { parseXml, XmlElement } from '@rgrove/parse-xml';
+import { parseXml, type XmlElement } from '@rgrove/parse-xml';
 import { parseLines } from 'dot-properties';
-import { escapeXml, readHadoopXml, writeHadoopXml } from './hadoop-xml.ts';
+import {
+  childElements,
+  childNamed,
+  escapeXml,
+  readHadoopXml,
+  writeHadoopXml,
+} from './hadoop-xml.ts';
 
 /** Replaces `text[start, end)`. */
 export function replaceRange(text: string, start: number, end: number, put: string): string {
@@ -12,13 +18,11 @@ export function replaceRange(text: string, start: number, end: number, put: stri
 /** Sets a key in a properties or XML file. In XML, it also replaces the key's deprecated names. */
 export function setKey(
   text: string,
-  {
-    format,
-    renamed = {},
-  }: { readonly format?: string; readonly renamed?: Readonly<Record<string, string>> },
+  file: { readonly format?: string; readonly renamed?: Readonly<Record<string, string>> },
   key: string,
   value: string,
 ): string {
+  const { format, renamed = {} } = file;
   if (format !== 'hadoop-xml') return setProperty(text, key, value);
   const deprecated = Object.keys(renamed).filter((old) => renamed[old] === key);
   return setXmlProperty(text, [key, ...deprecated], value);
@@ -46,7 +50,10 @@ export function setXmlProperty(text: string, names: readonly string[], value: st
   const [key = ''] = names;
   const read = readHadoopXml(text);
   if ('failure' in read || read.end === undefined) return writeHadoopXml([[key, value]]);
-  const all = propertiesIn(text);
+  const all = propertyElements(text).flatMap((property) => {
+    const [name, value] = [childNamed(property, 'name'), childNamed(property, 'value')];
+    return name && value ? [{ property, name, value }] : [];
+  });
   const own = all.filter(({ name }) => names.includes(name.text.trim()));
   if (own.length > 0) {
     const element = `<value>${escapeXml(value)}</value>`;
@@ -92,31 +99,9 @@ function removeSpan(text: string, start: number, end: number): string {
   return replaceRange(text, lineStart, end + trailing[0].length, '');
 }
 
-interface PropertyElements {
-  readonly property: XmlElement;
-  readonly name: XmlElement;
-  readonly value: XmlElement;
-}
-
-/** The properties that have a `<name>` and a `<value>`. */
-function propertiesIn(text: string): PropertyElements[] {
-  return propertyElements(text).flatMap((property) => {
-    const [name, value] = [childNamed(property, 'name'), childNamed(property, 'value')];
-    return name && value ? [{ property, name, value }] : [];
-  });
-}
-
 function propertyElements(text: string): XmlElement[] {
   const collect = (element: XmlElement): XmlElement[] =>
     element.name === 'property' ? [element] : childElements(element).flatMap(collect);
   const { root } = parseXml(text, { includeOffsets: true, ignoreUndefinedEntities: true });
   return root ? collect(root) : [];
-}
-
-function childElements(parent: XmlElement): XmlElement[] {
-  return parent.children.filter((child) => child instanceof XmlElement);
-}
-
-function childNamed(parent: XmlElement, name: string): XmlElement | undefined {
-  return childElements(parent).findLast((child) => child.name === name);
 }

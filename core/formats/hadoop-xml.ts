@@ -84,16 +84,15 @@ function readIncluding(
     const visit = (element: XmlElement): void => {
       if (isInclude(element)) {
         const at = place(element.start);
-        if (include) {
-          const found = includedIn(element, at, include, inclusions);
-          if (found) {
-            for (const property of found) properties.push(property);
-            return;
-          }
-        } else includes.push(at);
+        const found = include && includedIn(element, at, include, inclusions);
+        if (found) {
+          for (const property of found) properties.push(property);
+          return;
+        }
+        if (!include) includes.push(at);
       }
       properties.push(...propertyOf(element, text, place));
-      for (const child of element.children) if (child instanceof XmlElement) visit(child);
+      for (const child of childElements(element)) visit(child);
     };
     if (root) visit(root);
     return { properties, includes, end: root && close > root.start ? close : undefined };
@@ -136,10 +135,7 @@ function includedIn(
   const href = element.attributes.href ?? '';
   const found = include(href);
   if (!found) {
-    const hasFallback = element.children.some(
-      (child) => child instanceof XmlElement && /(^|:)fallback$/.test(child.name),
-    );
-    if (hasFallback) return undefined;
+    if (childElements(element).some(({ name }) => /(^|:)fallback$/.test(name))) return undefined;
     const why = `Fetch fail on include for '${href}' with no fallback`;
     throw new ReadFailure({ ...at, why, missing: href });
   }
@@ -163,15 +159,20 @@ function entityResolver(text: string, place: PositionLookup): (reference: string
     checkLimit('xmlEntities', length, () => place(offset ?? text.lastIndexOf(reference)));
     return value;
   };
-  for (const { 1: name = '', 3: value = '', index } of text.matchAll(
-    /<!ENTITY\s+([\w.:-]+)\s+(["'])(.*?)\2\s*>/gs,
-  )) {
-    entities.set(
-      name,
-      value.replace(/&[\w.:-]+;/g, (other) => resolve(other, index) ?? other),
-    );
+  const declarations = text.matchAll(/<!ENTITY\s+([\w.:-]+)\s+(["'])(.*?)\2\s*>/gs);
+  for (const { 1: name = '', 3: value = '', index } of declarations) {
+    const expanded = value.replace(/&[\w.:-]+;/g, (other) => resolve(other, index) ?? other);
+    entities.set(name, expanded);
   }
   return (reference) => resolve(reference);
+}
+
+export function childElements(parent: XmlElement): XmlElement[] {
+  return parent.children.filter((child) => child instanceof XmlElement);
+}
+
+export function childNamed(parent: XmlElement, name: string): XmlElement | undefined {
+  return childElements(parent).findLast((child) => child.name === name);
 }
 
 function isInclude({ name }: XmlElement): boolean {
@@ -196,12 +197,8 @@ function positionLookup(text: string): PositionLookup {
 
 function propertyOf(element: XmlElement, text: string, place: PositionLookup): XmlProperty[] {
   if (element.name !== 'property') return [];
-  const parts = element.children.filter((child) => child instanceof XmlElement);
-  const part = (name: string) => parts.findLast((child) => child.name === name);
-  const read = (name: string) => {
-    const child = part(name);
-    return child ? child.text : element.attributes[name];
-  };
+  const part = (name: string) => childNamed(element, name);
+  const read = (name: string) => part(name)?.text ?? element.attributes[name];
   const name = read('name')?.trim();
   if (name === undefined || name === '') return [];
   const value = read('value');

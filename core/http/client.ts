@@ -84,11 +84,8 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
     const waitForBytes = () => {
       readTimer?.cancel();
       if (!readTimeoutMs) return;
-      readTimer = sys.timer(
-        readTimeoutMs,
-        timeOut,
-        originOf(`no answer from http://${hostHeader(target)}`),
-      );
+      const label = `no answer from http://${hostHeader(target)}`;
+      readTimer = sys.timer(readTimeoutMs, timeOut, originOf(label));
     };
     connection.onOpen = () => {
       isOpen = true;

@@ -38,33 +38,24 @@ export function encodeMessage(
   return writeMessage(first, { ...headers, 'Content-Length': length, Connection: 'close' }, body);
 }
 
-interface Head {
-  readonly text: string;
-  readonly first: string;
-  readonly headers: ReadonlyMap<string, string>;
-  readonly end: number;
-}
+type Headers = HttpMessage['headers'];
 
 interface MessageReaderOptions {
   /** False for responses to HEAD, whatever their `Content-Length`. */
   readonly hasBodies?: boolean;
   /** Called when the head has arrived but the body is still incomplete. */
-  readonly onHead?: (headers: Head['headers']) => void;
+  readonly onHead?: (headers: Headers) => void;
 }
 
 export class MessageReader {
-  private readonly hasBodies: boolean;
-  private readonly onHead: MessageReaderOptions['onHead'];
   private chunks: Uint8Array[] = [];
   private length = 0;
   /** The offset at which the search for the end of the head resumes. */
   private searched = 0;
-  private head: Head | undefined;
+  /** The parsed head of the current message, and the offset of its body. */
+  private head: (Omit<HttpMessage, 'body'> & { readonly end: number }) | undefined;
 
-  constructor(options: MessageReaderOptions = {}) {
-    this.hasBodies = options.hasBodies ?? true;
-    this.onHead = options.onHead;
-  }
+  constructor(private readonly options: MessageReaderOptions = {}) {}
 
   /** The bytes received so far of a message with an incomplete head. */
   get unfinished(): Uint8Array {
@@ -78,10 +69,10 @@ export class MessageReader {
     const known = this.head;
     this.head ??= this.readHead();
     if (!this.head) return undefined;
-    const { text: head, first, headers, end } = this.head;
-    const content = this.hasBodies ? this.readBody(headers, end) : NO_BODY;
+    const { head, first, headers, end } = this.head;
+    const content = this.options.hasBodies === false ? NO_BODY : this.readBody(headers, end);
     if (!content) {
-      if (!known) this.onHead?.(headers);
+      if (!known) this.options.onHead?.(headers);
       return undefined;
     }
     const rest = end + content.size;
@@ -92,7 +83,7 @@ export class MessageReader {
     return { head, first, headers, body: content.body };
   }
 
-  private readBody(headers: Head['headers'], start: number): Content | undefined {
+  private readBody(headers: Headers, start: number): Content | undefined {
     if (headers.get('transfer-encoding')?.toLowerCase() === 'chunked') {
       // A chunked body ends with a line feed, so skip parsing after a packet that does not.
       return this.chunks.at(-1)?.at(-1) === LINE_FEED ? joinChunks(this.all(), start) : undefined;
@@ -102,7 +93,7 @@ export class MessageReader {
     return { size, body: this.all().slice(start, start + size) };
   }
 
-  private readHead(): Head | undefined {
+  private readHead(): MessageReader['head'] {
     const bytes = this.all();
     const blank = blankLine(bytes, this.searched);
     this.searched = Math.max(0, bytes.length - BLANK_LINE.length + 1);
@@ -115,7 +106,7 @@ export class MessageReader {
       const colon = line.indexOf(':');
       headers.set(line.slice(0, colon).toLowerCase(), line.slice(colon + 1).trim());
     }
-    return { text: all, first, headers, end };
+    return { head: all, first, headers, end };
   }
 
   private all(): Uint8Array {
@@ -125,14 +116,11 @@ export class MessageReader {
 }
 
 function blankLine(bytes: Uint8Array, from: number): number {
-  for (
-    let at = bytes.indexOf(BLANK_LINE[0]!, from);
-    at >= 0;
-    at = bytes.indexOf(BLANK_LINE[0]!, at + 1)
-  ) {
-    if (BLANK_LINE.every((byte, i) => bytes[at + i] === byte)) return at;
+  let at = bytes.indexOf(BLANK_LINE[0]!, from);
+  while (at >= 0 && !BLANK_LINE.every((byte, i) => bytes[at + i] === byte)) {
+    at = bytes.indexOf(BLANK_LINE[0]!, at + 1);
   }
-  return -1;
+  return at;
 }
 
 interface Content {
@@ -160,7 +148,7 @@ function joinChunks(bytes: Uint8Array, start: number): Content | undefined {
 }
 
 /** An invalid `Content-Length` counts as 0: the next bytes start another message. */
-function sizeOf(headers: Head['headers']): number {
+function sizeOf(headers: Headers): number {
   const declared = headers.get('content-length') ?? '';
   return /^\d+$/.test(declared) ? Number(declared) : 0;
 }

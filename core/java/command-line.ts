@@ -17,7 +17,7 @@ export type OptionTable = Readonly<Record<string, string>>;
 export interface CommandSyntax {
   /**
    * `basic` takes whole names only. `gnu` also takes `-name=value` and `-vVALUE`. `default` also takes
-   * joined letters (`-sw`) and the beginning of a long name.
+   * joined letters (`-sw`) and a prefix of a long name.
    */
   readonly parser: 'basic' | 'gnu' | 'default';
   readonly options: OptionTable | readonly string[];
@@ -103,13 +103,13 @@ export function parseCommandLine(syntax: CommandSyntax, words: readonly string[]
         }
         found.set(name, found.get(name) ?? []);
       }
-      const { name, least, most, isList } = reading.options.at(-1)!;
+      const { name, least: minValues, most: maxValues, isList } = reading.options.at(-1)!;
       const values = reading.value === undefined ? [] : [reading.value];
       // Anything but a known option is a value, such as `-1`.
-      while (values.length < most && left.length > 0 && left[0] !== '--' && !read(left[0]!)) {
+      while (values.length < maxValues && left.length > 0 && left[0] !== '--' && !read(left[0]!)) {
         values.push(left.shift()!.replace(/^"([^"]*)"$/, '$1'));
       }
-      if (values.length < least) {
+      if (values.length < minValues) {
         throw parseError('MissingArgument', `Missing argument for option: ${name}`);
       }
       found.get(name)!.push(...(isList ? values.flatMap((value) => value.split(',')) : values));
@@ -168,10 +168,8 @@ function readWord(
     parser === 'default' ? options.filter(({ long }) => long?.startsWith(head)) : [];
   if (!named(head) && prefixMatches.length > 1) {
     const names = prefixMatches.map(({ long }) => `'${long}'`).join(', ');
-    throw parseError(
-      'AmbiguousOption',
-      `Ambiguous option: '${dashes}${head}'  (could be: ${names})`,
-    );
+    const message = `Ambiguous option: '${dashes}${head}'  (could be: ${names})`;
+    throw parseError('AmbiguousOption', message);
   }
   const whole = named(head) ?? prefixMatches[0];
   const isLongForm = dashes === '--' || (value !== undefined && head.length > 1);

@@ -59,13 +59,10 @@ export function concurrentMapOrder(keys: readonly string[]): string[] {
 /** A `HashSet` of strings. Its table does not shrink when members leave. */
 export class JavaStringSet {
   private readonly members = new Map<string, number>();
-  private capacity: number;
   private listed: readonly string[] | undefined;
 
   /** @param capacity as in the Java constructor: a power of two */
-  constructor(capacity = FIRST_CAPACITY) {
-    this.capacity = capacity;
-  }
+  constructor(private capacity = FIRST_CAPACITY) {}
 
   /** `HashSet.clone`: the new table has the minimum size, whatever the size of the source. */
   static cloneOf(source: JavaStringSet): JavaStringSet {

@@ -14,9 +14,7 @@ export function watchPauses(
     const { infoMs, warnMs } = limits();
     const ms = Math.round(pausedMs) - UNNOTICED_MS;
     if (ms <= Math.min(infoMs, warnMs)) return;
-    log(
-      ms > warnMs ? 'warn' : 'info',
-      `Detected pause in JVM or host machine (eg GC): pause of approximately ${ms}`,
-    );
+    const text = `Detected pause in JVM or host machine (eg GC): pause of approximately ${ms}`;
+    log(ms > warnMs ? 'warn' : 'info', text);
   });
 }

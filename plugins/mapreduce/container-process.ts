@@ -1,6 +1,6 @@
-/** A Java process in a container: its configuration is the job's, and its log the file `syslog`. */
+/** A Java process in a container: the job's configuration, the log file `syslog`, and the class path. */
 
-import type { System } from '../../core/plugin/index.ts';
+import { type System, SystemError } from '../../core/plugin/index.ts';
 import { HadoopProcess } from '../hadoop-common/api.ts';
 import { HDFS_SITE } from '../hdfs-ha/api.ts';
 import { YARN_SITE } from '../yarn-ha/api.ts';
@@ -17,4 +17,39 @@ function withSyslog(sys: System): System {
   const [folder = sys.cwd] = (sys.env.get('LOG_DIRS') ?? '').split(',').filter(Boolean);
   const write = (text: string | Uint8Array) => sys.disk.append(`${folder}/syslog`, text);
   return Object.create(sys, { stderr: { value: { write } } }) as System;
+}
+
+/** The jar with the ApplicationMaster, in `share/hadoop/mapreduce`. */
+const JAR = /^hadoop-mapreduce-client-app.*\.jar$/;
+
+const MAX_DEPTH = 5;
+const ERROR = 'Error: Could not find or load main class';
+
+/** Whether the class path has MapReduce. If not, prints Java's error for a missing main class. */
+export function findsMainClass(sys: System): boolean {
+  const classPath = expanded(sys, sys.env.get('CLASSPATH') ?? '');
+  if (classPath.split(':').some((entry) => hasJar(sys, entry))) return true;
+  sys.stderr.write(`${ERROR} ${sys.argv[0]}\n`);
+  return false;
+}
+
+/** Expands `$NAME`, `${NAME}` and `{{NAME}}` recursively. Unknown variables are empty. */
+function expanded(sys: System, text: string, depth = 0): string {
+  if (depth > MAX_DEPTH) return '';
+  return text.replace(
+    /\{\{(\w+)\}\}|\$\{(\w+)\}|\$(\w+)/g,
+    (_all, doubleBraced?: string, braced?: string, bare?: string) =>
+      expanded(sys, sys.env.get(doubleBraced ?? braced ?? bare ?? '') ?? '', depth + 1),
+  );
+}
+
+function hasJar({ disk }: System, entry: string): boolean {
+  const name = entry.slice(entry.lastIndexOf('/') + 1);
+  if (name !== '*') return JAR.test(name) && disk.exists(entry);
+  try {
+    return disk.list(entry.slice(0, -2)).some((file) => JAR.test(file));
+  } catch (error) {
+    if (error instanceof SystemError) return false;
+    throw error;
+  }
 }

@@ -1,9 +1,9 @@
 /** Counters of tasks and jobs, in the order and with the names of the job client. */
 
-/** Name -> value. Names are unique among all groups. */
+/** Values by the printed name of the counter, which is unique among all groups. */
 export type Counters = Readonly<Record<string, number>>;
 
-/** Class -> the title of the group and its counters: the name in the class -> the name that is printed. */
+/** The counter groups by Java class. `counters` maps each constant of the class to its printed name. */
 const GROUPS = {
   'org.apache.hadoop.mapreduce.FileSystemCounter': {
     title: 'File System Counters',
@@ -56,23 +56,13 @@ const GROUPS = {
   },
   'org.apache.hadoop.mapreduce.lib.input.FileInputFormatCounter': {
     title: 'File Input Format Counters ',
-    counters: {
-      BYTES_READ: 'Bytes Read',
-    },
+    counters: { BYTES_READ: 'Bytes Read' },
   },
   'org.apache.hadoop.mapreduce.lib.output.FileOutputFormatCounter': {
     title: 'File Output Format Counters ',
-    counters: {
-      BYTES_WRITTEN: 'Bytes Written',
-    },
+    counters: { BYTES_WRITTEN: 'Bytes Written' },
   },
 } as const;
-
-const ALL = Object.entries(GROUPS).map(([name, { title, counters }]) => ({
-  name,
-  title,
-  counters: Object.entries<string>(counters),
-}));
 
 export function sumOf(all: Iterable<Counters>): Counters {
   const sum: Record<string, number> = {};
@@ -82,26 +72,15 @@ export function sumOf(all: Iterable<Counters>): Counters {
   return sum;
 }
 
-export interface CounterGroup {
-  /** Its class: `org.apache.hadoop.mapreduce.JobCounter`. */
-  readonly name: string;
-  readonly title: string;
-  readonly counters: readonly {
-    readonly name: string;
-    readonly title: string;
-    readonly value: number;
-  }[];
-}
-
-/** The groups and counters that a job has. */
-export function groupsOf(values: Counters): readonly CounterGroup[] {
-  return ALL.map((group) => ({
-    ...group,
-    counters: group.counters.flatMap(([name, title]) => {
+/** The groups and counters that have a value. `name` is the Java name, and `title` the printed one. */
+export function groupsOf(values: Counters) {
+  return Object.entries(GROUPS).flatMap(([javaClass, group]) => {
+    const counters = Object.entries<string>(group.counters).flatMap(([name, title]) => {
       const value = values[title];
       return value === undefined ? [] : [{ name, title, value }];
-    }),
-  })).filter(({ counters }) => counters.length > 0);
+    });
+    return counters.length > 0 ? [{ name: javaClass, title: group.title, counters }] : [];
+  });
 }
 
 /** The counters as the job client prints them. */

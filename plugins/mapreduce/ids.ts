@@ -1,4 +1,4 @@
-/** Ids of jobs, tasks and their attempts, which are texts as in Hadoop's output. */
+/** Ids of jobs, tasks and task attempts, as strings in Hadoop's format. */
 
 import { JAVA, JavaException } from '../hadoop-common/api.ts';
 import { parseApplicationId } from '../yarn-ha/api.ts';
@@ -20,7 +20,7 @@ export const jobIdOf = (applicationId: string): string =>
 
 export const applicationIdOf = (jobId: string): string => jobId.replace('job', 'application');
 
-/** `JobID.forName`, with the number in its usual length. @throws JavaException IllegalArgumentException */
+/** `JobID.forName`: normalizes the number to four digits. @throws JavaException IllegalArgumentException */
 export function parseJobId(text: string): string {
   const [, timestamp, number = ''] = /^job_(\d+)_(\d+)$/.exec(text) ?? [];
   if (timestamp !== undefined) return `job_${timestamp}_${padded(Number(number), 4)}`;

@@ -51,11 +51,8 @@ function historyServer(cluster: DraftCluster): Placement {
  */
 function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
   const keys = plannedKeys(host);
-  if (
-    !keys.get(FRAMEWORK)?.startsWith('yarn') ||
-    keys.get('mapreduce.application.framework.path') !== undefined
-  )
-    return [];
+  const hasArchive = keys.get('mapreduce.application.framework.path') !== undefined;
+  if (!keys.get(FRAMEWORK)?.startsWith('yarn') || hasArchive) return [];
   const paths = `${keys.get(CLASS_PATH) ?? ''},${keys.get('yarn.application.classpath') ?? ''}`;
   const homes = [
     'yarn.app.mapreduce.am.env',

@@ -27,22 +27,15 @@ export function running(cluster: ClusterPlan): Steps {
   return [...historyFolders(cluster), ...runOnEach(hosts, 'mapred --daemon start historyserver')];
 }
 
-/** The server runs as root. If another user owns HDFS, that user must create its folders. */
+/** The server runs as root. If another user owns HDFS, that user must create the server's folders. */
 function historyFolders(cluster: ClusterPlan): Steps {
   const server = cluster.hosts.find(({ roles }) => roles.includes('JobHistoryServer'));
   const superuser = superuserOf(cluster);
   if (!server || superuser === 'root' || isSecured(cluster)) return [];
   const dfs = `HADOOP_USER_NAME=${superuser} hdfs dfs`;
-  return ['done-dir', 'intermediate-done-dir']
-    .flatMap(
-      (key) =>
-        plannedKeys(server)
-          .get(`mapreduce.jobhistory.${key}`)
-          ?.trim()
-          .match(/^[\w:/.-]+$/) ?? [],
-    )
-    .map((folder) => ({
-      host: server.name,
-      run: `${dfs} -mkdir -p ${folder} && ${dfs} -chown root ${folder}`,
-    }));
+  return ['done-dir', 'intermediate-done-dir'].flatMap((key) => {
+    const folder = plannedKeys(server).get(`mapreduce.jobhistory.${key}`)?.trim() ?? '';
+    if (!/^[\w:/.-]+$/.test(folder)) return [];
+    return { host: server.name, run: `${dfs} -mkdir -p ${folder} && ${dfs} -chown root ${folder}` };
+  });
 }

@@ -5,6 +5,7 @@
 
 import type { Configuration } from '../hadoop-common/api.ts';
 import type { DistributedFileSystem } from '../hdfs-ha/api.ts';
+import { writeFile } from './io/files.ts';
 import { pathOf } from './io/split.ts';
 
 export class OutputCommitter {
@@ -40,9 +41,7 @@ export class OutputCommitter {
 
   /** Writes a file of an attempt. */
   async write(attemptId: string, name: string, bytes: Uint8Array): Promise<void> {
-    const file = await this.fs.create(`${this.folderOf(attemptId)}/${name}`, { overwrite: true });
-    await file.write(bytes);
-    await file.close();
+    await writeFile(this.fs, `${this.folderOf(attemptId)}/${name}`, bytes);
   }
 
   async commitTask(attemptId: string): Promise<void> {

@@ -8,8 +8,8 @@ import {
   hostHeader,
 } from '../../../core/http/index.ts';
 import { type System, SystemError } from '../../../core/plugin/index.ts';
+import { joinBytes } from '../../../core/plugin/internal.ts';
 import { negotiation } from '../kerberos/service-ticket.ts';
-import { joinBytes } from '../lib/bytes.ts';
 import { command } from '../lib/command.ts';
 import { CommandError, NotModelled } from '../lib/errors.ts';
 import type { Options } from '../lib/options.ts';

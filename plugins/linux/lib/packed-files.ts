@@ -1,6 +1,6 @@
 /** The format of `tar -c`: a header line, a line of JSON with the members, and the bytes of the files. */
 
-import { joinBytes } from './bytes.ts';
+import { joinBytes } from '../../../core/plugin/internal.ts';
 
 export interface Member {
   /** A relative path, with a trailing `/` for a directory. */

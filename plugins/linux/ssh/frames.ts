@@ -11,7 +11,7 @@
  */
 
 import type { FileStat } from '../../../core/plugin/index.ts';
-import { joinBytes } from '../lib/bytes.ts';
+import { joinBytes } from '../../../core/plugin/internal.ts';
 
 export type FrameKind = 'h' | 'x' | 'o' | 'e' | 'q' | 'f' | 'r' | 'd';
 

@@ -5,13 +5,16 @@ import { jarFile } from '../../hadoop-common/api.ts';
 
 const names = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** Main class of a jar -> its programs. */
+const EXAMPLES = 'org.apache.hadoop.examples.ExampleDriver';
+const TESTS = 'org.apache.hadoop.test.MapredTestDriver';
+
+/** The programs of each jar, by its main class. */
 export const DRIVERS: Readonly<Record<string, readonly string[]>> = {
-  'org.apache.hadoop.examples.ExampleDriver': names(`
+  [EXAMPLES]: names(`
     aggregatewordcount aggregatewordhist bbp dbcount distbbp grep join multifilewc pentomino pi
     randomtextwriter randomwriter secondarysort sort sudoku teragen terasort teravalidate
     wordcount wordmean wordmedian wordstandarddeviation`),
-  'org.apache.hadoop.test.MapredTestDriver': names(`
+  [TESTS]: names(`
     DFSCIOTest DistributedFSCheck JHLogAnalyzer MRReliabilityTest NNdataGenerator
     NNloadGenerator NNloadGeneratorMR NNstructureGenerator SliveTest TestDFSIO fail filebench
     gsleep largesorter loadgen mapredtest minicluster mrbench nnbench nnbenchWithoutMR sleep
@@ -19,7 +22,7 @@ export const DRIVERS: Readonly<Record<string, readonly string[]>> = {
     testtextinputformat threadedmapbench timelineperformance`),
 };
 
-/** Stands for the manifest of a jar. A copy of the jar has it, too. */
+/** A simulated jar contains only this line of its manifest, so that a copy of the jar works too. */
 const MAIN_CLASS = 'Main-Class: ';
 
 const jarWith = (mainClass: string): string => `${MAIN_CLASS}${mainClass}\n`;
@@ -29,21 +32,17 @@ export function mainClassOf(jar: string): string | undefined {
   return jar.startsWith(MAIN_CLASS) ? jar.slice(MAIN_CLASS.length).trim() : undefined;
 }
 
-/** It has one program, and no driver. */
+/** The main class of the streaming jar, which has no driver. */
 export const STREAMING = 'org.apache.hadoop.streaming.HadoopStreaming';
 export const STREAMING_JAR = jarFile('tools/lib/hadoop-streaming');
 
 const CLIENT = 'mapreduce/hadoop-mapreduce-client';
 const PARTS = ['app', 'common', 'core', 'jobclient', 'shuffle'];
 
-/** The folder whose jars every container of a job needs on its class path. */
+/** The simulated jars. Every container of a job needs those in `mapreduce/` on its class path. */
 export const MAPREDUCE_JARS: FileTree = {
   ...Object.fromEntries(PARTS.map((part) => [jarFile(`${CLIENT}-${part}`), ''])),
-  [jarFile(`${CLIENT}-jobclient`).replace(/\.jar$/, '-tests.jar')]: jarWith(
-    'org.apache.hadoop.test.MapredTestDriver',
-  ),
+  [jarFile(`${CLIENT}-jobclient`).replace(/\.jar$/, '-tests.jar')]: jarWith(TESTS),
   [STREAMING_JAR]: jarWith(STREAMING),
-  [jarFile('mapreduce/hadoop-mapreduce-examples')]: jarWith(
-    'org.apache.hadoop.examples.ExampleDriver',
-  ),
+  [jarFile('mapreduce/hadoop-mapreduce-examples')]: jarWith(EXAMPLES),
 };

@@ -1,4 +1,4 @@
-/** Runs the programs of a jar: with the configuration, with HDFS, and their jobs to the end. */
+/** The client process of a jar's program: holds its configuration and file system, and runs its jobs. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { msg, refuse } from '../../../core/plugin/internal.ts';
@@ -13,6 +13,7 @@ import { DistributedFileSystem, HDFS_SITE } from '../../hdfs-ha/api.ts';
 import { YARN_SITE } from '../../yarn-ha/api.ts';
 import type { AnyJobType, JobResult, JobSpec, JobTool } from '../jobs/job-type.ts';
 import { MAPRED_SITE, mapredKeys } from '../keys.ts';
+import { stagingFolder } from './job-files.ts';
 import { monitorJob } from './job-monitor.ts';
 import { submitJob } from './job-submitter.ts';
 import { runLocalJob } from './local-job-runner.ts';
@@ -63,8 +64,7 @@ export class JobClient extends HadoopProcess implements JobTool {
 
   /** The path of a job's configuration in the staging directory. */
   jobFile(jobId: string, user = userOf(this.sys)): string {
-    const staging = this.conf.read(mapredKeys['yarn.app.mapreduce.am.staging-dir']);
-    return this.fs.qualify(`${staging}/${user}/.staging/${jobId}/job.xml`);
+    return this.fs.qualify(`${stagingFolder(this.conf, user)}/${jobId}/job.xml`);
   }
 
   /** @throws JavaException if the job cannot start */

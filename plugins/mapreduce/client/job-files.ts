@@ -1,4 +1,4 @@
-/** The files of `-files`: copied to HDFS with the job, and from there to the folder of each container. */
+/** The files of a job, such as those of `-files`: copied to HDFS, and from there to each container. */
 
 import { SystemError } from '../../../core/plugin/index.ts';
 import { type Configuration, JAVA, JavaException } from '../../hadoop-common/api.ts';
@@ -7,14 +7,20 @@ import { resolvePath } from '../../linux/api.ts';
 import type { LocalResource } from '../../yarn-ha/api.ts';
 import { pathOf } from '../io/split.ts';
 import type { JobTool } from '../jobs/job-type.ts';
+import { mapredKeys } from '../keys.ts';
 
-const WANTED = 'tmpfiles';
-const UPLOADED = 'mapreduce.job.cache.files';
+const FILES_KEY = 'tmpfiles';
+const UPLOADED_KEY = 'mapreduce.job.cache.files';
+
+/** The folder in HDFS that has a subfolder for each running job of the user. */
+export function stagingFolder(conf: Configuration, user: string): string {
+  return `${conf.read(mapredKeys['yarn.app.mapreduce.am.staging-dir'])}/${user}/.staging`;
+}
 
 /** Copies the job's local files to its staging directory. @throws JavaException FileNotFoundException */
 export async function uploadFiles({ sys, conf, fs }: JobTool, folder: string): Promise<void> {
   const uploaded: string[] = [];
-  for (const file of namesIn(conf, WANTED)) {
+  for (const file of namesIn(conf, FILES_KEY)) {
     const [path = '', name = path.slice(path.lastIndexOf('/') + 1)] = file.split('#');
     if (path.startsWith('hdfs:')) {
       uploaded.push(`${path}#${name}`);
@@ -26,7 +32,7 @@ export async function uploadFiles({ sys, conf, fs }: JobTool, folder: string): P
     await copy.close();
     uploaded.push(`${fs.qualify(target)}#${name}`);
   }
-  if (uploaded.length > 0) conf.set(UPLOADED, uploaded.join(','));
+  if (uploaded.length > 0) conf.set(UPLOADED_KEY, uploaded.join(','));
 }
 
 function contentOf(sys: JobTool['sys'], path: string): Uint8Array {
@@ -38,13 +44,13 @@ function contentOf(sys: JobTool['sys'], path: string): Uint8Array {
   }
 }
 
-/** The same files for a container. */
+/** The files that {@link uploadFiles} has uploaded, as resources of a container. */
 export function cachedFiles(
   fs: DistributedFileSystem,
   conf: Configuration,
 ): Promise<LocalResource[]> {
   return Promise.all(
-    namesIn(conf, UPLOADED).map(async (uri) => {
+    namesIn(conf, UPLOADED_KEY).map(async (uri) => {
       const [url = '', name = ''] = uri.split('#');
       const { length: size = 0, modificationTime: timestamp = 0 } =
         (await fs.status(pathOf(url))) ?? {};

@@ -1,10 +1,9 @@
 /**
- * What the client of a job prints while it waits: nothing before the job runs, then each new progress and
- * each failed attempt, and last the result with the counters. It prints what it heard one pause earlier.
+ * Prints the progress of a job while its client waits: changes of progress, failed attempts, and at the
+ * end the result and the counters. Each progress line shows the report from one poll interval earlier.
  */
 
-import type { HadoopProcess } from '../../hadoop-common/api.ts';
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { type HadoopProcess, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import type { YarnClient } from '../../yarn-ha/api.ts';
 import { countersText } from '../counters.ts';
 import { mapredKeys } from '../keys.ts';
@@ -14,7 +13,7 @@ import { RemoteJob } from './remote-job.ts';
 const LOG = 'mapreduce.Job';
 const EVENTS_AT_ONCE = 10;
 
-/** Returns whether the job succeeded. @throws JavaException if nobody can tell */
+/** Returns whether the job succeeded. @throws JavaException if its state cannot be found out */
 export async function monitorJob(
   process: HadoopProcess,
   jobId: string,
@@ -31,10 +30,8 @@ export async function monitorJob(
     ];
     for (const line of lines) if (!shown.includes(line)) log.info(LOG, line);
     shown = lines;
-    const news = await ask.getTaskAttemptCompletionEvents({
-      from: seen.length,
-      max: EVENTS_AT_ONCE,
-    });
+    const from = seen.length;
+    const news = await ask.getTaskAttemptCompletionEvents({ from, max: EVENTS_AT_ONCE });
     seen.push(...news);
     for (const { attemptId } of news.filter(({ status }) => status === 'FAILED')) {
       log.info(LOG, `Task Id : ${attemptId}, Status : FAILED`);

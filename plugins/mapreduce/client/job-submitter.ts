@@ -2,48 +2,40 @@
 
 import { writeHadoopXml } from '../../../core/plugin/index.ts';
 import {
-  type Configuration,
+  exceptionOf,
   JavaException,
   kerberosUserOf,
   tokenText,
   userOf,
 } from '../../hadoop-common/api.ts';
-import { type DistributedFileSystem, getDelegationToken, PathData } from '../../hdfs-ha/api.ts';
+import { getDelegationToken, PathData } from '../../hdfs-ha/api.ts';
 import { lookForResourceTypes, YarnClient, yarnKeys } from '../../yarn-ha/api.ts';
 import { jobIdOf } from '../ids.ts';
 import { fileSplits, only } from '../io/file-input.ts';
+import { writeFile } from '../io/files.ts';
 import { writeSplits } from '../io/split.ts';
 import type { AnyJobType, JobSpec, JobTool } from '../jobs/job-type.ts';
 import { limit } from '../jobs/limits.ts';
 import { mapredKeys } from '../keys.ts';
-import { uploadFiles } from './job-files.ts';
+import { stagingFolder, uploadFiles } from './job-files.ts';
 import { masterSubmission } from './master-submission.ts';
 
 const LOG = 'mapreduce.JobSubmitter';
 const ONLY_OWNER = 0o700;
 
-export interface SubmittedJob {
-  readonly jobId: string;
-  readonly client: YarnClient;
-}
-
 /** @param number of the job in this client, from 1. @throws JavaException */
-export async function submitJob(
-  tool: JobTool,
-  type: AnyJobType,
-  spec: JobSpec,
-  number = 1,
-): Promise<SubmittedJob> {
+export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, number = 1) {
   const { sys, conf, log, fs } = tool;
-  await describeJob(conf, fs, type, spec);
+  await describeJob(tool, type, spec);
   const client = new YarnClient(tool);
   const applicationId = await client.newApplicationId();
   const jobId = jobIdOf(applicationId);
-  const staging = `${conf.read(mapredKeys['yarn.app.mapreduce.am.staging-dir'])}/${userOf(sys)}/.staging`;
+  const staging = stagingFolder(conf, userOf(sys));
   const folder = `${staging}/${jobId}`;
   try {
-    await makeFolder(fs, staging);
-    await makeFolder(fs, folder);
+    for (const src of [staging, folder]) {
+      await fs.client.namenode.mkdirs({ src, permission: ONLY_OWNER, createParent: true });
+    }
     log.info('mapreduce.JobResourceUploader', `Disabling Erasure Coding for path: ${folder}`);
     await uploadFiles(tool, folder);
     const splits = spec.splits ?? (await fileSplits(tool, spec.input ?? [], type.isOldApi));
@@ -64,7 +56,7 @@ export async function submitJob(
       'job.xml': writeHadoopXml(conf.written()),
     };
     for (const [name, content] of Object.entries(files))
-      await write(fs, `${folder}/${name}`, content);
+      await writeFile(fs, `${folder}/${name}`, content);
     if (number === 1) lookForResourceTypes(tool);
     const submission = await masterSubmission(tool, applicationId, folder, tokens);
     const { trackingUrl } = await client.submit(submission);
@@ -72,22 +64,14 @@ export async function submitJob(
     return { jobId, client };
   } catch (error) {
     log.info(LOG, `Cleaning up the staging area ${folder}`);
-    await fs.delete(folder, true).catch(ignoreJavaException);
+    await exceptionOf(() => fs.delete(folder, true));
     throw error;
   }
 }
 
-function ignoreJavaException(error: unknown): void {
-  if (!(error instanceof JavaException)) throw error;
-}
-
 /** Writes the job into the configuration. @throws JavaException FileAlreadyExistsException */
-export async function describeJob(
-  conf: Configuration,
-  fs: DistributedFileSystem,
-  type: AnyJobType,
-  { name, output }: JobSpec,
-): Promise<void> {
+export async function describeJob({ conf, fs }: JobTool, type: AnyJobType, spec: JobSpec) {
+  const { name, output } = spec;
   conf.set('mapreduce.job.name', name);
   conf.set('mapreduce.job.map.class', type.mapClass);
   if (output === undefined) return;
@@ -99,18 +83,4 @@ export async function describeJob(
     );
   }
   conf.set('mapreduce.output.fileoutputformat.outputdir', folder.qualified);
-}
-
-async function makeFolder(fs: DistributedFileSystem, src: string): Promise<void> {
-  await fs.client.namenode.mkdirs({ src, permission: ONLY_OWNER, createParent: true });
-}
-
-async function write(
-  fs: DistributedFileSystem,
-  path: string,
-  content: string | Uint8Array,
-): Promise<void> {
-  const file = await fs.create(path, { overwrite: true });
-  await file.write(typeof content === 'string' ? new TextEncoder().encode(content) : content);
-  await file.close();
 }

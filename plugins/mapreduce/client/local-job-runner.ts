@@ -10,7 +10,7 @@ import { mapredKeys } from '../keys.ts';
 import { OutputCommitter } from '../output-committer.ts';
 import { mapSplit, sortOutput, splitText } from '../task/map-task.ts';
 import { reduceParts } from '../task/reduce-task.ts';
-import { runProgram } from '../task/run-program.ts';
+import { createTaskContext } from '../task/task-context.ts';
 import { outputName } from '../task/task-process.ts';
 import { describeJob } from './job-submitter.ts';
 
@@ -26,8 +26,8 @@ export async function runLocalJob(
   spec: JobSpec,
   number: number,
 ): Promise<JobResult> {
-  const { sys, conf, log, fs } = tool;
-  await describeJob(conf, fs, type, spec);
+  const { sys, conf, log } = tool;
+  await describeJob(tool, type, spec);
   const splits = spec.splits ?? (await fileSplits(tool, spec.input ?? [], type.isOldApi));
   const random = sys.random('LocalJobRunner').int(0, LARGEST_INT - 1);
   const jobId = `job_local${random}_${String(number).padStart(4, '0')}`;
@@ -55,7 +55,7 @@ interface TaskResult {
 
 class LocalJob {
   readonly reduces: number;
-  /** Of each task. */
+  /** The counters of each finished task. */
   readonly counters: Counters[] = [];
   private readonly committer: OutputCommitter | undefined;
 
@@ -81,7 +81,7 @@ class LocalJob {
         log.info(RUNNER, 'Waiting for reduce tasks');
         for (let task = 0; task < reduces; task++) {
           const own = parts.map((part) => part[task]!);
-          await this.task('r', task, (context) => this.reduce(context, own));
+          await this.task('r', task, (context) => reduceParts({ type: this.type, context }, own));
         }
         log.info(RUNNER, 'reduce task executor complete.');
       }
@@ -95,7 +95,7 @@ class LocalJob {
     }
   }
 
-  /** Returns what each map has for the reduce tasks. */
+  /** Runs the maps. Returns their output, with one part for each reduce task. */
   private async map(splits: readonly Split[]): Promise<readonly (readonly Uint8Array[])[]> {
     const { reduces, type } = this;
     const { data, info } = writeSplits(splits);
@@ -104,7 +104,7 @@ class LocalJob {
     for (const [task, { file }] of splits.entries()) {
       await this.task('m', task, async (context) => {
         this.tool.log.info('mapred.MapTask', `Processing split: ${splitText(file)}`);
-        const { output, counters } = await mapSplit({ type, context }, file, () => {});
+        const { output, counters } = await mapSplit({ type, context }, file);
         const read = { ...counters, 'Input split bytes': sizes[task]! };
         if (reduces === 0) return { bytes: type.reducer(context).encode?.(output), counters: read };
         const sorted = sortOutput(type, reduces, output);
@@ -115,26 +115,16 @@ class LocalJob {
     return parts;
   }
 
-  private reduce(context: TaskContext, parts: readonly Uint8Array[]): Promise<TaskResult> {
-    return reduceParts({ type: this.type, context }, parts, () => {});
-  }
-
   private async task(
     kind: TaskType,
     number: number,
     work: (context: TaskContext) => Promise<TaskResult>,
   ): Promise<void> {
     const { committer, jobId, tool, type } = this;
-    const { conf, fs, log, sys } = tool;
+    const { fs, log } = tool;
     const id = taskAttemptIdText({ jobId, type: kind, number }, 0);
     log.info(RUNNER, `Starting task: ${id}`);
-    const { bytes, counters } = await work({
-      conf,
-      fs,
-      random: sys.random(id),
-      sleep: (ms) => sys.sleep(ms),
-      run: (argv, input) => runProgram(tool, argv, input),
-    });
+    const { bytes, counters } = await work(createTaskContext(tool, fs, id));
     if (bytes && committer) {
       await committer.write(id, outputName(type, kind, number), bytes);
       await committer.commitTask(id);

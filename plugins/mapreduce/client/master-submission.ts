@@ -8,7 +8,7 @@ import { mapredKeys } from '../keys.ts';
 
 export const MR_APP_MASTER = 'org.apache.hadoop.mapreduce.v2.app.MRAppMaster';
 
-/** Names in the container. */
+/** The staged files that the ApplicationMaster gets, by their paths in its container. */
 const RESOURCES = [
   'jobSubmitDir/job.splitmetainfo',
   'job.jar',
@@ -22,9 +22,9 @@ export async function masterSubmission(
   folder: string,
   tokens: readonly Token[],
 ): Promise<FullApplication> {
-  const localResources = await Promise.all(
-    RESOURCES.map((name) => localResource(fs, folder, name)),
-  );
+  const resources = RESOURCES.map((name) => localResource(fs, folder, name));
+  const localResources = await Promise.all(resources);
+  const javaOptions = conf.read(mapredKeys['yarn.app.mapreduce.am.command-opts']);
   return {
     applicationId,
     name: conf.get('mapreduce.job.name') ?? '',
@@ -34,10 +34,7 @@ export async function masterSubmission(
     maxAttempts: conf.read(mapredKeys['mapreduce.am.max-attempts']),
     memoryMb: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.mb']),
     vcores: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.cpu-vcores']),
-    command: javaCommand(
-      conf.read(mapredKeys['yarn.app.mapreduce.am.command-opts']),
-      MR_APP_MASTER,
-    ),
+    command: javaCommand(javaOptions, MR_APP_MASTER),
     env: environmentOf(conf, conf.read(mapredKeys['yarn.app.mapreduce.am.env'])),
     localResources,
     tokens,
@@ -58,11 +55,7 @@ export async function localResource(
 }
 
 /** The command of a container. Its log is `syslog`. */
-export function javaCommand(
-  options: string,
-  javaClass: string,
-  ...args: readonly string[]
-): string {
+export function javaCommand(options: string, javaClass: string, ...args: string[]): string {
   const properties = [
     'java.io.tmpdir=$PWD/tmp',
     'log4j.configuration=container-log4j.properties',
@@ -92,8 +85,6 @@ export function environmentOf(conf: Configuration, own: string): Record<string, 
     SHELL: '/bin/bash',
     LD_LIBRARY_PATH: '$PWD:{{HADOOP_COMMON_HOME}}/lib/native',
     CLASSPATH: classPath.join(':'),
-    ...Object.fromEntries(
-      pairs.filter(([name]) => name).map(([name, value = '']) => [name, value]),
-    ),
+    ...Object.fromEntries(pairs.flatMap(([name, value = '']) => (name ? [[name, value]] : []))),
   };
 }

@@ -1,22 +1,27 @@
 /**
- * A job as its clients see it. The state of its application decides who answers: the ApplicationMaster
- * while it runs, the JobHistoryServer when it has finished or is forgotten, and otherwise its report.
- *
- * After a failed call the client looks again. ApplicationMasters may come and go; three other failures
- * end the call.
+ * The client's proxy for a job. Calls go to the ApplicationMaster while the application runs, and to the
+ * JobHistoryServer if it has finished or is unknown. In other states, the application's report answers.
+ * A failed call is retried after a new look-up: without limit for an ApplicationMaster, else three times.
  */
 
-import type { HadoopProcess, Remote } from '../../hadoop-common/api.ts';
-import { JAVA, JavaException, parseAddress, remoteOf } from '../../hadoop-common/api.ts';
+import {
+  type HadoopProcess,
+  JAVA,
+  JavaException,
+  parseAddress,
+  type Remote,
+  remoteOf,
+} from '../../hadoop-common/api.ts';
 import type { ApplicationReport, YarnClient } from '../../yarn-ha/api.ts';
 import { applicationIdOf } from '../ids.ts';
 import { mapredKeys } from '../keys.ts';
-import type {
-  HSClientProtocol,
-  JobState,
-  MRClientProtocol,
+import {
+  HS_CLIENT_PROTOCOL,
+  type HSClientProtocol,
+  type JobState,
+  MR_CLIENT_PROTOCOL,
+  type MRClientProtocol,
 } from '../protocols/mr-client-protocol.ts';
-import { HS_CLIENT_PROTOCOL, MR_CLIENT_PROTOCOL } from '../protocols/mr-client-protocol.ts';
 
 const LOG = 'mapred.ClientServiceDelegate';
 /** `yarn.app.mapreduce.client.max-retries` */
@@ -26,14 +31,14 @@ const CONNECT_RETRIES = 3;
 const RETRY_MS = 100;
 const NO_ADDRESS_MS = 2_000;
 
-type Answers = Remote<MRClientProtocol>;
+type JobProxy = Remote<MRClientProtocol>;
 
 export class RemoteJob {
-  /** Its methods throw IOException when nobody answers. */
-  readonly ask: Answers = remoteOf((method, params) => this.call(method, params, MAX_FAILURES));
-  /** What the ResourceManager last said; undefined if it does not know the job. */
+  /** The calls throw IOException when all attempts have failed. */
+  readonly ask: JobProxy = remoteOf((method, params) => this.call(method, params, MAX_FAILURES));
+  /** The last report of the ResourceManager; undefined if it does not know the job. */
   application: ApplicationReport | undefined;
-  private source: Answers | undefined;
+  private source: JobProxy | undefined;
 
   constructor(
     private readonly process: HadoopProcess,
@@ -41,14 +46,15 @@ export class RemoteJob {
     private readonly yarn: YarnClient,
   ) {}
 
-  private async call(method: string, params: unknown, chances: number): Promise<unknown> {
+  private async call(method: string, params: unknown, attemptsLeft: number): Promise<unknown> {
     try {
       const isSettled = ['RUNNING', 'FINISHED'].includes(this.application?.state ?? '');
       if (!this.source || !isSettled) this.source = await this.lookUp();
-      return await this.source[method as keyof Answers](params as never);
+      return await this.source[method as keyof JobProxy](params as never);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      const left = this.source && this.application?.state === 'RUNNING' ? chances : chances - 1;
+      const left =
+        this.source && this.application?.state === 'RUNNING' ? attemptsLeft : attemptsLeft - 1;
       this.source = undefined;
       if (left === 0) throw new JavaException(JAVA.io, error.text);
       await this.process.sys.sleep(RETRY_MS);
@@ -56,7 +62,7 @@ export class RemoteJob {
     }
   }
 
-  private async lookUp(): Promise<Answers> {
+  private async lookUp(): Promise<JobProxy> {
     const { sys, rpc } = this.process;
     const report = await this.yarn.status(applicationIdOf(this.jobId));
     this.application = report;
@@ -79,29 +85,26 @@ export class RemoteJob {
     }
   }
 
-  private history(why: string): Answers {
+  private history(why: string): JobProxy {
     const { conf, log, rpc } = this.process;
     log.info(LOG, why);
     const address = parseAddress(conf.read(mapredKeys['mapreduce.jobhistory.address']), 10_020);
     const server = rpc.proxy<HSClientProtocol>(HS_CLIENT_PROTOCOL, address);
-    return remoteOf(async (method, params) =>
-      method === 'killJob'
-        ? null
-        : server[method as keyof HSClientProtocol]({
-            ...(params as object),
-            jobId: this.jobId,
-          } as never),
-    );
+    return remoteOf(async (method, params) => {
+      if (method === 'killJob') return null;
+      const request = { ...(params as object), jobId: this.jobId };
+      return server[method as keyof HSClientProtocol](request as never);
+    });
   }
 }
 
-/** The state of a job by that of its application. */
+/** Derives the state of a job from the state of its application. */
 export function jobStateOf({ state, finalStatus }: ApplicationReport): JobState {
   if (state === 'FINISHED') return finalStatus === 'UNDEFINED' ? 'FAILED' : finalStatus;
   return state === 'RUNNING' || state === 'FAILED' || state === 'KILLED' ? state : 'PREP';
 }
 
-function withoutTasks(application: ApplicationReport): Answers {
+function withoutTasks(application: ApplicationReport): JobProxy {
   const { diagnostics } = application;
   const report = { state: jobStateOf(application), mapProgress: 0, reduceProgress: 0, diagnostics };
   const answers: Readonly<Record<string, unknown>> = { getJobReport: report, getCounters: {} };

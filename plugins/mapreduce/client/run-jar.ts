@@ -35,9 +35,7 @@ async function main(sys: System, args: readonly string[]): Promise<number> {
   if (jar === undefined) {
     return sys.fail(FAILED, `JAR does not exist or is not a normal file: ${path}`);
   }
-  if (jar.startsWith('PK')) {
-    return refuse(sys, 'yarn jar', "programs of other jars than Hadoop's");
-  }
+  if (jar.startsWith('PK')) return refuse(sys, 'yarn jar', "programs of other jars than Hadoop's");
   const mainClass = mainClassOf(jar);
   if (mainClass === STREAMING) return runProgram(sys, streaming, rest);
   if (mainClass !== undefined) return runDriver(sys, mainClass, rest);

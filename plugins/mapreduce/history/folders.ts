@@ -12,7 +12,7 @@ export const PERMISSION = { done: 0o770, intermediate: 0o1777, file: 0o770 } as 
 export const doneFolder = (conf: Configuration): string =>
   conf.read(mapredKeys['mapreduce.jobhistory.done-dir']);
 
-/** Where ApplicationMasters leave them, in a folder for each user. */
+/** Where ApplicationMasters write the history of finished jobs, in a subfolder for each user. */
 export const intermediateFolder = (conf: Configuration): string =>
   conf.read(mapredKeys['mapreduce.jobhistory.intermediate-done-dir']);
 
@@ -25,7 +25,7 @@ export function dateFolder(jobId: string, finishedAt: number): string {
 
 const STICKY = 0o1000;
 
-/** Creates a folder, whatever the umask. Only a sticky one has parents that everybody can read. */
+/** Creates a folder with this permission, whatever the umask. The parents of a sticky folder get 755. */
 export async function createFolder(
   fs: DistributedFileSystem,
   path: string,
@@ -33,10 +33,7 @@ export async function createFolder(
 ): Promise<void> {
   if (await fs.status(path)) return;
   const isSticky = permission >= STICKY;
-  await fs.client.namenode.mkdirs({
-    src: path,
-    permission: isSticky ? 0o755 : permission,
-    createParent: true,
-  });
+  const initial = isSticky ? 0o755 : permission;
+  await fs.client.namenode.mkdirs({ src: path, permission: initial, createParent: true });
   if (isSticky) await fs.setPermission(path, permission);
 }

@@ -1,9 +1,9 @@
-/** What remains of a job that has ended: the content of its `.jhist`, and the name of this file. */
+/** The record of a finished job: the content of its `.jhist` file, and the name of that file. */
 
 import type { Counters } from '../counters.ts';
 import type { CompletionEvent, JobState, TaskReport } from '../protocols/mr-client-protocol.ts';
 
-/** The part that the name of the file tells. */
+/** The fields that are encoded in the name of the file. */
 export interface JobIndex {
   readonly jobId: string;
   readonly submittedAt: number;
@@ -32,7 +32,7 @@ const EXTENSION = '.jhist';
 /** `mapreduce.jobhistory.jobname.limit` */
 const NAME_LENGTH = 50;
 
-/** `URLEncoder.encode`, and no hyphens, which separate the parts. */
+/** `URLEncoder.encode`. Hyphens are escaped too, because they separate the fields. */
 const encoded = (text: string): string =>
   encodeURIComponent(text).replaceAll('%20', '+').replaceAll('-', '%2D');
 

@@ -8,7 +8,7 @@ import type { HistoryFileManager } from './history-file-manager.ts';
 type Protocol = Served<HSClientProtocol>;
 
 export class HistoryClientService implements Protocol {
-  /** @param pages where the web pages are: `m1:19888` */
+  /** @param pages the address of the web server: `m1:19888` */
   constructor(
     private readonly files: HistoryFileManager,
     private readonly pages: string,

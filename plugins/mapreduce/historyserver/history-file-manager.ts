@@ -1,6 +1,6 @@
 /**
  * `HistoryFileManager`: moves the files of finished jobs from `done_intermediate` to `done`, and
- * reads them. What it knows of all jobs it reads from the names of the files.
+ * reads them. The index of all jobs is built from the file names.
  */
 
 import { type HadoopProcess, isJava, JAVA, JavaException } from '../../hadoop-common/api.ts';
@@ -13,6 +13,7 @@ import {
   PERMISSION,
 } from '../history/folders.ts';
 import { type JobIndex, type JobRecord, parseFileName } from '../history/job-record.ts';
+import { readFile } from '../io/files.ts';
 
 const LOG = 'hs.HistoryFileManager';
 const RETRY_MS = 10_000;
@@ -20,7 +21,7 @@ const RETRY_MS = 10_000;
 const DEPTH = 4;
 
 export interface FinishedJob extends JobIndex {
-  /** In `done`. */
+  /** A subfolder of `done`. */
   readonly folder: string;
   readonly file: string;
 }
@@ -89,11 +90,11 @@ export class HistoryFileManager {
   async read({ folder, file, jobId }: FinishedJob): Promise<JobRecord> {
     const path = this.fs.qualify(`${folder}/${file}`);
     this.process.log.info('hs.CompletedJob', `Loading job: ${jobId} from file: ${path}`);
-    const bytes = await (await this.fs.open(`${folder}/${file}`)).read();
+    const bytes = await readFile(this.fs, `${folder}/${file}`);
     return JSON.parse(new TextDecoder().decode(bytes)) as JobRecord;
   }
 
-  /** Moves what ApplicationMasters have left. Everybody waits for the same search. */
+  /** Moves new files from `done_intermediate` to `done`. Concurrent callers share one scan. */
   scan(): Promise<void> {
     this.scanning ??= this.moveAll().finally(() => {
       this.scanning = undefined;
@@ -119,7 +120,7 @@ export class HistoryFileManager {
     log.info(LOG, `Deleting JobSummary file: [${this.fs.qualify(summary)}]`);
     await this.fs.delete(summary, false);
     await createFolder(this.fs, to, PERMISSION.done);
-    // The history is last: if the move is interrupted, the next search repeats it.
+    // The history file moves last, so that the next scan repeats an interrupted move.
     for (const name of [`${jobId}_conf.xml`, file]) {
       const [source, target] = [`${from}/${name}`, `${to}/${name}`];
       log.info(LOG, `Moving ${this.fs.qualify(source)} to ${this.fs.qualify(target)}`);

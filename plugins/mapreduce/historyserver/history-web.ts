@@ -19,7 +19,7 @@ import { ABSENT_ROUTES } from '../absent.ts';
 import { groupsOf } from '../counters.ts';
 import type { JobIndex, JobRecord } from '../history/job-record.ts';
 import { parseJobId } from '../ids.ts';
-import type { FinishedJob, HistoryFileManager } from './history-file-manager.ts';
+import type { HistoryFileManager } from './history-file-manager.ts';
 
 const ROOT = '/ws/v1/history';
 const JOBS = `${ROOT}/mapreduce/jobs`;
@@ -72,20 +72,15 @@ export function startHistoryWeb(
       return refusalPage(sys, 'JobHistoryServer', path, `see ${JOBS}`);
     }
     try {
-      return answer(sys, request, page(await files.read(await find(files, id))));
+      const job = await files.find(parseJobId(id));
+      if (!job) throw notFound(`job, ${id}, is not found`);
+      return answer(sys, request, page(await files.read(job)));
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       return answer(sys, request, error);
     }
   });
   server.start();
-}
-
-/** @throws JavaException NotFoundException */
-async function find(files: HistoryFileManager, id: string): Promise<FinishedJob> {
-  const job = await files.find(parseJobId(id));
-  if (!job) throw notFound(`job, ${id}, is not found`);
-  return job;
 }
 
 const build = () => ({
@@ -112,8 +107,7 @@ const summaryOf = (job: JobIndex) => ({
 function detailsOf(record: JobRecord): object {
   const attempts = record.tasks.flatMap((task) => task.attempts);
   const count = (type: string, state: string) =>
-    attempts.filter((attempt) => attempt.attemptId.includes(`_${type}_`) && attempt.state === state)
-      .length;
+    attempts.filter((each) => each.attemptId.includes(`_${type}_`) && each.state === state).length;
   return {
     ...summaryOf(record),
     uberized: false,

@@ -1,14 +1,9 @@
 /** `FileInputFormat`: the files of a job and their splits. */
 
 import { recordRefusal } from '../../../core/plugin/internal.ts';
-import {
-  type Configuration,
-  hadoopKeys,
-  JavaException,
-  type Logger,
-  size,
-} from '../../hadoop-common/api.ts';
+import { hadoopKeys, JavaException, size } from '../../hadoop-common/api.ts';
 import { type DistributedFileSystem, PathData } from '../../hdfs-ha/api.ts';
+import type { JobTool } from '../jobs/job-type.ts';
 import { FILE_SPLIT, type Split } from './split.ts';
 
 export const splitKeys = hadoopKeys('mapred-site.xml', {
@@ -23,12 +18,6 @@ export const splitKeys = hadoopKeys('mapred-site.xml', {
 const MAPS = 2;
 const INVALID_INPUT = 'org.apache.hadoop.mapreduce.lib.input.InvalidInputException';
 
-interface Context {
-  readonly fs: DistributedFileSystem;
-  readonly conf: Configuration;
-  readonly log: Logger;
-}
-
 interface InputFile {
   readonly path: string;
   readonly length: number;
@@ -37,25 +26,26 @@ interface InputFile {
 
 /** @param patterns paths of files or folders, which may have wildcards. @throws JavaException */
 export async function fileSplits(
-  { fs, conf, log }: Context,
+  { fs, conf, log }: Pick<JobTool, 'fs' | 'conf' | 'log'>,
   patterns: readonly string[],
   isOldApi = false,
 ): Promise<Split[]> {
   const files = (await Promise.all(patterns.map((pattern) => filesOf(fs, pattern)))).flat();
-  log.info(
-    `${isOldApi ? 'mapred' : 'input'}.FileInputFormat`,
-    `Total input files to process : ${files.length}`,
+  const logger = `${isOldApi ? 'mapred' : 'input'}.FileInputFormat`;
+  log.info(logger, `Total input files to process : ${files.length}`);
+  const minSize = Math.max(
+    1,
+    conf.read(splitKeys['mapreduce.input.fileinputformat.split.minsize']),
   );
-  const least = Math.max(1, conf.read(splitKeys['mapreduce.input.fileinputformat.split.minsize']));
-  const most = conf.read(splitKeys['mapreduce.input.fileinputformat.split.maxsize']);
+  const maxSize = conf.read(splitKeys['mapreduce.input.fileinputformat.split.maxsize']);
   const total = files.reduce((sum, { length }) => sum + length, 0);
   const wanted = isOldApi
     ? Math.floor(total / Number(conf.get('mapreduce.job.maps') ?? MAPS))
-    : most;
+    : maxSize;
   const splits: Split[] = [];
   for (const { path, length, blockSize } of files) {
     const hostsAt = await locate(fs, path, length);
-    for (const range of rangesOf(length, Math.max(least, Math.min(wanted, blockSize)))) {
+    for (const range of rangesOf(length, Math.max(minSize, Math.min(wanted, blockSize)))) {
       const file = { path: fs.qualify(path), ...range };
       splits.push({ className: FILE_SPLIT, file, hosts: hostsAt(range.start) });
     }
@@ -64,7 +54,7 @@ export async function fileSplits(
   return splits.sort((a, b) => (b.file?.length ?? 0) - (a.file?.length ?? 0));
 }
 
-/** Equal parts of a file. The last one takes the rest, and may be a tenth larger than the others. */
+/** Divides a file into ranges of `size` bytes. The last range takes the rest, and may be 10 % larger. */
 export function rangesOf(length: number, size: number): { start: number; length: number }[] {
   const count = Math.max(1, Math.ceil((10 * length - size) / (10 * size)));
   return Array.from({ length: count }, (_, at) => ({
@@ -73,7 +63,7 @@ export function rangesOf(length: number, size: number): { start: number; length:
   }));
 }
 
-/** Resolves paths of one file system, for {@link PathData}. */
+/** A resolver for {@link PathData} that accepts only paths in HDFS. */
 export function only(fs: DistributedFileSystem) {
   return {
     of: ({ scheme }: { readonly scheme: string | undefined }) => {
@@ -84,7 +74,7 @@ export function only(fs: DistributedFileSystem) {
   };
 }
 
-/** Returns the hosts of the block at an offset. */
+/** Returns a function from an offset in the file to the hosts of the block there. */
 async function locate(fs: DistributedFileSystem, src: string, length: number) {
   const located =
     length === 0 ? null : await fs.client.namenode.getBlockLocations({ src, offset: 0, length });
@@ -94,7 +84,7 @@ async function locate(fs: DistributedFileSystem, src: string, length: number) {
   };
 }
 
-/** Files that begin with `_` or `.` are hidden. A folder in a folder fails later, in its map task. */
+/** Skips files that begin with `_` or `.`. A nested folder is included, and fails in its map task. */
 async function filesOf(fs: DistributedFileSystem, pattern: string): Promise<InputFile[]> {
   const found = await PathData.glob(only(fs), pattern);
   if (found.length === 0) {

@@ -14,7 +14,7 @@ export interface PairType<K, V> {
 const END_MARK = 0xff;
 const CHECKSUM_BYTES = 4;
 
-/** The values of each key, with the keys in their order. */
+/** Groups the values by key, and sorts the groups. */
 export function grouped<K, V>({ key }: PairType<K, V>, pairs: Iterable<Pair<K, V>>): [K, V[]][] {
   const groups = new Map<K, V[]>();
   for (const [key, value] of pairs) {

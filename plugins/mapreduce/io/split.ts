@@ -19,10 +19,10 @@ export interface FileRange {
   readonly length: number;
 }
 
-/** `TaskSplitMetaInfo`: what the ApplicationMaster knows of a split. */
+/** `TaskSplitMetaInfo`: the ApplicationMaster's view of a split. */
 export interface SplitInfo {
   readonly hosts: readonly string[];
-  /** Place of the split in `job.split`. */
+  /** The position of the split in `job.split`. */
   readonly offset: number;
   readonly size: number;
   readonly inputBytes: number;
@@ -34,7 +34,7 @@ const SPLIT_HEADER = new TextEncoder().encode('SPL\0\0\0\x01');
 const INFO_HEADER = new TextEncoder().encode('META-SPL');
 const VERSION = 1;
 
-/** The path of a URI of HDFS: `/in/a.txt`. */
+/** Removes scheme and authority from an HDFS URI: `/in/a.txt`. */
 export const pathOf = (uri: string): string => uri.replace(/^hdfs:\/\/[^/]*/, '');
 
 /** The contents of `job.split` and `job.splitmetainfo`. */

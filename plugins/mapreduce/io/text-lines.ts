@@ -1,7 +1,8 @@
-/** `LineRecordReader`: the lines that belong to a split of a text file. */
+/** `TextInputFormat` and `TextOutputFormat`: the lines of a split, and a line for each output pair. */
 
 import { joinBytes } from '../../hadoop-common/api.ts';
-import type { DistributedFileSystem } from '../../hdfs-ha/api.ts';
+import type { InputRead, TaskContext } from '../jobs/job-type.ts';
+import type { Pair } from './i-file.ts';
 import { type FileRange, pathOf } from './split.ts';
 
 /** An open file, such as `DFSInputStream`. */
@@ -10,30 +11,25 @@ interface TextFile {
   read(offset: number, length: number): Promise<Uint8Array>;
 }
 
-export interface LinesRead {
-  readonly lines: readonly string[];
-  readonly bytes: number;
-}
-
 const FURTHER_BYTES = 65_536;
 const NEWLINE = 10;
 const RETURN = 13;
 
-/** `TextInputFormat`: the records of a split are its lines. */
+/** The records of a split are its lines. */
 export async function readText(
-  { fs }: { readonly fs: DistributedFileSystem },
+  { fs }: TaskContext,
   range: FileRange | undefined,
-): Promise<{ readonly records: readonly string[]; readonly bytes: number }> {
+): Promise<InputRead<string>> {
   if (!range) return { records: [], bytes: 0 };
   const { lines, bytes } = await readLines(await fs.open(pathOf(range.path)), range);
   return { records: lines, bytes };
 }
 
 /**
- * A split has the lines that begin in it or just behind it, except for the first one, which belongs to
- * the split before. Lines end with `\n`, `\r` or both.
+ * Reads the lines that begin in the range or directly after it. Unless the range starts the file, its
+ * first line belongs to the previous split. Lines end with `\n`, `\r` or both.
  */
-export async function readLines(file: TextFile, range: FileRange): Promise<LinesRead> {
+export async function readLines(file: TextFile, range: FileRange) {
   const { start, length } = range;
   let bytes = await file.read(start, length);
   let end = endOfLine(bytes, length);
@@ -49,7 +45,7 @@ export async function readLines(file: TextFile, range: FileRange): Promise<Lines
   return { lines: start > 0 ? lines.slice(1) : lines, bytes: end ?? bytes.length };
 }
 
-/** The place after the first line end at or behind `from`; undefined if more bytes are needed. */
+/** The offset after the first line end at or after `from`; undefined if more bytes are needed. */
 function endOfLine(bytes: Uint8Array, from: number): number | undefined {
   for (let at = from; at < bytes.length; at++) {
     if (bytes[at] === NEWLINE) return at + 1;
@@ -58,4 +54,9 @@ function endOfLine(bytes: Uint8Array, from: number): number | undefined {
     return bytes[at + 1] === NEWLINE ? at + 2 : at + 1;
   }
   return undefined;
+}
+
+/** A line for each key and value, with a tab between them. */
+export function textOutput(pairs: readonly Pair<unknown, unknown>[]): Uint8Array {
+  return new TextEncoder().encode(pairs.map(([key, value]) => `${key}\t${value}\n`).join(''));
 }

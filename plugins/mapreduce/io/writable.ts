@@ -4,7 +4,7 @@ import { JuteReader, JuteWriter } from '../../../core/plugin/zookeeper.ts';
 
 export interface Writable<T> {
   readonly className: string;
-  /** Bytes of every value; undefined if they differ. */
+  /** The size of a value in bytes; undefined if it varies. */
   readonly size?: number;
   write(output: JuteWriter, value: T): void;
   read(bytes: Uint8Array): T;
@@ -25,10 +25,7 @@ export const TEXT: Writable<string> = {
     writeVInt(output, bytes.length);
     output.raw(bytes);
   },
-  read: (bytes) => {
-    const { size } = readVInt(bytes, 0);
-    return fromUtf8.decode(bytes.subarray(size));
-  },
+  read: (bytes) => fromUtf8.decode(bytes.subarray(readVInt(bytes, 0).size)),
   compare: compareCodePoints,
   hash: (value) => {
     let hash = 1;
@@ -107,7 +104,7 @@ export function writeVInt(output: JuteWriter, value: number): void {
   for (let at = size - 1; at >= 0; at--) output.byte((value >>> (8 * at)) & 0xff);
 }
 
-/** `size` counts the bytes of the number itself. The end mark of a file is -1. */
+/** `WritableUtils.readVInt`. `size` is the number of bytes read. */
 export function readVInt(bytes: Uint8Array, at: number): { value: number; size: number } {
   const first = ((bytes[at] as number) << 24) >> 24;
   if (first >= LONGER) return { value: first, size: 1 };

@@ -1,6 +1,7 @@
 /** `fail`: a job whose maps or reduce tasks always fail. */
 
 import { GENERIC_USAGE, JavaException } from '../../hadoop-common/api.ts';
+import { writeFile } from '../io/files.ts';
 import { LONG, NULL } from '../io/writable.ts';
 import type { JobType } from './job-type.ts';
 
@@ -29,9 +30,7 @@ export const fail: JobType<number, number, null> = {
     conf.set(KEYS.reduce, String(!failMaps));
     const input = `${fs.workingDirectory}/FailJob_in`;
     for (let map = 0; map < Number(conf.get('mapreduce.job.maps') ?? 2); map++) {
-      const file = await fs.create(`${input}/${map}`, { overwrite: true });
-      await file.write(new TextEncoder().encode(`${map}\n`));
-      await file.close();
+      await writeFile(fs, `${input}/${map}`, `${map}\n`);
     }
     return (await tool.runJob(fail, { name: 'Fail job', input: [input] })).isSuccessful ? 0 : 1;
   },

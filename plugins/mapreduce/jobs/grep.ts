@@ -3,10 +3,10 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../core/plugin/internal.ts';
 import { GENERIC_USAGE, JavaException } from '../../hadoop-common/api.ts';
+import { readFile } from '../io/files.ts';
 import { readSequenceFile, SYNC_BYTES, sequenceFile } from '../io/sequence-file.ts';
 import { pathOf } from '../io/split.ts';
-import { readText } from '../io/text-lines.ts';
-import { textOutput } from '../io/text-output.ts';
+import { readText, textOutput } from '../io/text-lines.ts';
 import { LONG, TEXT } from '../io/writable.ts';
 import type { JobType } from './job-type.ts';
 import { wordCount } from './word-count.ts';
@@ -66,7 +66,7 @@ export const grepSort: JobType<readonly [string, number], number, string> = {
   output: { key: { ...LONG, compare: (a, b) => b - a }, value: TEXT },
 
   async read({ fs }, file) {
-    const bytes = file ? await (await fs.open(pathOf(file.path))).read() : new Uint8Array(0);
+    const bytes = file ? await readFile(fs, pathOf(file.path)) : new Uint8Array(0);
     return { records: readSequenceFile(grep.output, bytes), bytes: bytes.length };
   },
   map(_context, [match, count], emit) {
@@ -85,9 +85,7 @@ function javaPattern(sys: System, text: string): RegExp {
   try {
     return new RegExp(rest, `g${flags}`);
   } catch {
-    throw new JavaException(
-      'java.util.regex.PatternSyntaxException',
-      recordRefusal(sys, 'grep', `the pattern ${text}`),
-    );
+    const message = recordRefusal(sys, 'grep', `the pattern ${text}`);
+    throw new JavaException('java.util.regex.PatternSyntaxException', message);
   }
 }

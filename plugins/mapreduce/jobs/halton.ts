@@ -19,7 +19,7 @@ function mirrored(n: number, base: number): number {
   return n === 0 ? 0 : ((n % base) + mirrored(Math.floor(n / base), base)) / base;
 }
 
-/** Numbers that differ only in their last `digits` share the rest of the work. */
+/** The coordinates of `count` points. A table of the last `digits` digits avoids most of the work. */
 function coordinates(base: number, digits: number, first: number, count: number): Float64Array {
   const size = base ** digits;
   const ends = Float64Array.from({ length: size }, (_, n) => mirrored(n, base));

@@ -8,7 +8,7 @@ import { sleep } from './sleep.ts';
 import { streaming } from './streaming.ts';
 import { wordCount } from './word-count.ts';
 
-/** Programs of the jars that have several. */
+/** The programs that the driver of a jar can run. */
 export const PROGRAMS: readonly AnyJobType[] = [fail, grep, pi, sleep, wordCount];
 
 export const JOB_TYPES: readonly AnyJobType[] = [...PROGRAMS, grepSort, streaming];

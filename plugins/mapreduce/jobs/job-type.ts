@@ -1,4 +1,4 @@
-/** What a MapReduce program declares. `jobs/index.ts` lists all programs. */
+/** The interface of a MapReduce program. `jobs/index.ts` lists all programs. */
 
 import type { Random, System } from '../../../core/plugin/index.ts';
 import type { Configuration, HadoopProcess } from '../../hadoop-common/api.ts';
@@ -6,20 +6,17 @@ import type { DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import type { Pair, PairType } from '../io/i-file.ts';
 import type { FileRange, Split } from '../io/split.ts';
 
-/** What a map or reduce task can use. */
+/** The environment of a map or reduce task. */
 export interface TaskContext {
   readonly conf: Configuration;
   readonly fs: DistributedFileSystem;
   readonly random: Random;
   sleep: System['sleep'];
-  /** Runs a program in the folder of the container. @throws JavaException if there is none */
-  run(
-    argv: readonly string[],
-    input: string,
-  ): Promise<{ readonly code: number; readonly output: string }>;
+  /** Runs a program in the container's folder. @throws JavaException if it cannot start */
+  run(argv: readonly string[], input: string): Promise<{ code: number; output: string }>;
 }
 
-/** What the commands of programs use. */
+/** The environment of a program's command. */
 export interface JobTool extends HadoopProcess {
   readonly fs: DistributedFileSystem;
   /** Submits a job, and waits for its end. @throws JavaException */
@@ -28,7 +25,7 @@ export interface JobTool extends HadoopProcess {
 
 export interface JobSpec {
   readonly name: string;
-  /** Files and folders; or splits without data. */
+  /** Input files and folders. A job without data has `splits` instead. */
   readonly input?: readonly string[];
   readonly splits?: readonly Split[];
   /** The folder of the result, which must not exist. */
@@ -89,6 +86,6 @@ export interface Reducer<K, V> {
   encode?(pairs: readonly Pair<K, V>[]): Uint8Array;
 }
 
-/** A type whose records only the framework passes on. */
+/** A job type with any record types: the framework only passes records on. */
 // biome-ignore lint/suspicious/noExplicitAny: each program declares its own types of records
 export type AnyJobType = JobType<any, any, any>;

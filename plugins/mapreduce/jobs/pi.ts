@@ -2,6 +2,7 @@
 
 import { parseJavaInt, parseJavaLong } from '../../../core/java/index.ts';
 import { GENERIC_USAGE, JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { readFile, writeFile } from '../io/files.ts';
 import { readSequenceFile, SYNC_BYTES, sequenceFile } from '../io/sequence-file.ts';
 import { pathOf } from '../io/split.ts';
 import { BOOLEAN, LONG } from '../io/writable.ts';
@@ -12,12 +13,12 @@ import { limit } from './limits.ts';
 const CLASS = 'org.apache.hadoop.examples.QuasiMonteCarlo';
 const NAME = 'QuasiMonteCarlo';
 const COUNTS = { key: LONG, value: LONG };
-/** Points that a map computes in a millisecond, and without a pause. */
+/** A map computes this many points per millisecond, and sleeps after each batch. */
 const SAMPLES_PER_MS = 10_000;
 const SAMPLES_AT_ONCE = 1_000_000;
 const DIGITS = 20;
 
-/** The points of a map: those after the first `offset`. */
+/** The range of points that one map computes. */
 interface Samples {
   readonly offset: number;
   readonly size: number;
@@ -47,7 +48,7 @@ export const pi: JobType<Samples, boolean, number> = {
   },
 
   async read({ fs }, file) {
-    const bytes = file ? await (await fs.open(pathOf(file.path))).read() : new Uint8Array(0);
+    const bytes = file ? await readFile(fs, pathOf(file.path)) : new Uint8Array(0);
     const records = readSequenceFile(COUNTS, bytes).map(([offset, size]) => ({ offset, size }));
     return { records, bytes: bytes.length };
   },
@@ -74,16 +75,11 @@ export const pi: JobType<Samples, boolean, number> = {
   },
 };
 
-async function writeCounts(
-  { fs, conf, random }: TaskContext,
-  inside: number,
-  outside: number,
-): Promise<number> {
+async function writeCounts(context: TaskContext, inside: number, outside: number): Promise<number> {
+  const { fs, conf, random } = context;
   const bytes = sequenceFile(COUNTS, [[inside, outside]], random.bytes(SYNC_BYTES));
   const folder = pathOf(conf.get('mapreduce.output.fileoutputformat.outputdir') ?? '');
-  const file = await fs.create(`${folder}/reduce-out`, { overwrite: true });
-  await file.write(bytes);
-  await file.close();
+  await writeFile(fs, `${folder}/reduce-out`, bytes);
   return bytes.length;
 }
 
@@ -96,9 +92,8 @@ async function estimatePi(tool: JobTool, folder: string, maps: number, samples: 
   try {
     for (let map = 0; map < maps; map++) {
       const sync = sys.random(NAME).bytes(SYNC_BYTES);
-      const file = await fs.create(`${input}/part${map}`);
-      await file.write(sequenceFile(COUNTS, [[map * samples, samples]], sync));
-      await file.close();
+      const bytes = sequenceFile(COUNTS, [[map * samples, samples]], sync);
+      await writeFile(fs, `${input}/part${map}`, bytes, { overwrite: false });
       sys.print(`Wrote input for Map #${map}`);
     }
     sys.print('Starting Job');
@@ -110,7 +105,7 @@ async function estimatePi(tool: JobTool, folder: string, maps: number, samples: 
       return undefined;
     }
     sys.print(`Job Finished in ${(sys.clock.wall() - start) / 1_000} seconds`);
-    const bytes = await (await fs.open(`${output}/reduce-out`)).read();
+    const bytes = await readFile(fs, `${output}/reduce-out`);
     const [[inside] = [0]] = readSequenceFile(COUNTS, bytes) as [[number, number]];
     return decimal(4n * BigInt(inside), BigInt(maps * samples));
   } finally {

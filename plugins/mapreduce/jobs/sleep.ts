@@ -10,13 +10,13 @@ const USAGE =
   'SleepJob [-m numMapper] [-r numReducer] [-mt mapSleepTime (msec)] [-rt reduceSleepTime (msec)] [-recordt recordSleepTime (msec)] [-name]';
 const SLEEP_JOB = 'org.apache.hadoop.mapreduce.SleepJob';
 
-/** Sleep of a task in ms, and the number of its records, which share it. */
+/** The keys for a task's total sleep time in ms, and for the number of records that it is spread over. */
 const keysOf = (task: 'map' | 'reduce') => ({
   time: `mapreduce.sleepjob.${task}.sleep.time`,
   count: `mapreduce.sleepjob.${task}.sleep.count`,
 });
 
-/** A record: the first of the keys that its map writes, and their number. */
+/** An input record, for which the map emits `keys` consecutive keys. */
 interface SleepRecord {
   readonly firstKey: number;
   readonly keys: number;

@@ -56,7 +56,7 @@ export interface StreamingOptions {
   readonly output: string;
   readonly mapper: string;
   readonly reducer: string | undefined;
-  /** Of the deprecated `-file`. */
+  /** The values of the deprecated `-file`. */
   readonly files: readonly string[];
 }
 
@@ -75,16 +75,14 @@ export function readStreamingOptions(
   if (output === undefined) return sys.fail(1, `Required argument: -output <name>\n${HELP}`);
   const [mapper, reducer] = [line.get('mapper'), line.get('reducer')];
   const refused = notModelled(sys, line);
-  if (mapper === undefined || refused !== undefined) {
-    const what = refused ?? 'a job without `-mapper`';
-    return refuse(sys, 'streaming', what);
-  }
+  if (refused !== undefined) return refuse(sys, 'streaming', refused);
+  if (mapper === undefined) return refuse(sys, 'streaming', 'a job without `-mapper`');
   configure(tool, line);
   const files = line.values('file');
   return { input: input.flatMap((paths) => paths.split(',')), output, mapper, reducer, files };
 }
 
-/** Returns the exit code for help and for mistakes. */
+/** Returns an exit code after printing help or an error. */
 function parse({ sys, log }: JobTool, words: readonly string[]): CommandLine | number {
   try {
     const line = parseCommandLine({ parser: 'basic', options: OPTIONS }, words);
@@ -139,7 +137,7 @@ function configure({ conf, log }: JobTool, line: CommandLine): void {
 
 const LANGUAGE = /\b(?:python|perl|ruby|php|node|Rscript)(?=[\d.]*\b)/;
 
-/** The language of a program that hosts here cannot run: `python3 map.py`, or a file that begins so. */
+/** Detects a script language that simulated hosts lack, from the command or its file's `#!` line. */
 function languageOf(sys: System, command: string): string | undefined {
   const [program = ''] = command.trim().split(/\s+/);
   const path = resolvePath(sys.cwd, program);

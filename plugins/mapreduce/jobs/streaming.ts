@@ -3,8 +3,7 @@
 import { HADOOP_HOME, JavaException } from '../../hadoop-common/api.ts';
 import { STREAMING_JAR } from '../client/jars.ts';
 import type { Pair } from '../io/i-file.ts';
-import { readText } from '../io/text-lines.ts';
-import { textOutput } from '../io/text-output.ts';
+import { readText, textOutput } from '../io/text-lines.ts';
 import { TEXT } from '../io/writable.ts';
 import type { JobType, TaskContext } from './job-type.ts';
 import { readStreamingOptions } from './streaming-options.ts';
@@ -66,10 +65,10 @@ export const streaming: JobType<string, string, string> = {
 
 type Side = keyof typeof COMMANDS;
 
-/** `URLEncoder`, as which the commands are in `job.xml`. */
+/** `URLEncoder.encode`: commands are stored in `job.xml` in this form. */
 const encode = (command: string): string => encodeURIComponent(command).replaceAll('%20', '+');
 
-/** `PipeMapRed`: returns what the command prints for the lines; without one, the lines. */
+/** `PipeMapRed`: pipes the lines through the command. Without a command, returns them unchanged. */
 async function pipe(context: TaskContext, side: Side, lines: readonly string[]) {
   const encoded = context.conf.get(COMMANDS[side]);
   const input = lines.map((line) => `${line}\n`).join('');

@@ -1,7 +1,6 @@
 /** `wordcount`: counts the words in files. */
 
-import { readText } from '../io/text-lines.ts';
-import { textOutput } from '../io/text-output.ts';
+import { readText, textOutput } from '../io/text-lines.ts';
 import { INT, TEXT } from '../io/writable.ts';
 import type { JobType } from './job-type.ts';
 
@@ -24,10 +23,10 @@ export const wordCount: JobType<string, string, number> = {
   map(_context, line, emit) {
     for (const word of line.split(SEPARATORS)) if (word !== '') emit(word, 1);
   },
-  combine: (_word, counts) => total(counts),
-  reducer: () => ({ reduce: (_word, counts) => total(counts), encode: textOutput }),
+  combine: total,
+  reducer: () => ({ reduce: total, encode: textOutput }),
 };
 
-function total(counts: readonly number[]): number {
+function total(_word: string, counts: readonly number[]): number {
   return counts.reduce((sum, count) => sum + count, 0);
 }

@@ -1,9 +1,8 @@
-/** `RMContainerAllocator`: decides when tasks get containers, and tells their job what became of them. */
+/** `RMContainerAllocator`: requests containers for tasks, and reports completed containers to the job. */
 
 import { DaemonLoop, type HadoopProcess } from '../../hadoop-common/api.ts';
 import {
   type Container,
-  difference,
   EXIT,
   type FinalStatus,
   MasterClient,
@@ -33,7 +32,7 @@ export class ContainerAllocator {
   private readonly loop: DaemonLoop;
   /** Reduce tasks before the slow start. */
   private pendingReduces: TaskAttempt[] = [];
-  private heardAt = 0;
+  private lastContactMs = 0;
 
   constructor(
     private readonly process: HadoopProcess,
@@ -43,7 +42,7 @@ export class ContainerAllocator {
     const { log } = process;
     this.client = new MasterClient(process, address, {
       registered: (queue, most) => {
-        this.heard();
+        this.noteContact();
         log.info(COMMUNICATOR, `maxContainerCapability: ${resourceText(most)}`);
         log.info(COMMUNICATOR, `queue: ${queue}`);
       },
@@ -58,17 +57,17 @@ export class ContainerAllocator {
     this.loop = new DaemonLoop(process.sys);
   }
 
-  /** Whether the ResourceManager has answered lately. Only then may output be committed. */
+  /** Whether the ResourceManager has replied recently. Output may be committed only then. */
   get isInTouch(): boolean {
-    return this.process.sys.clock.monotonic() - this.heardAt <= COMMIT_WINDOW_MS;
+    return this.process.sys.clock.monotonic() - this.lastContactMs <= COMMIT_WINDOW_MS;
   }
 
   request(attempt: TaskAttempt, isUrgent: boolean): void {
     const { isMap, split } = attempt.task;
-    const wish = isUrgent
+    const placement = isUrgent
       ? { priority: PRIORITY.urgentMap }
       : { priority: PRIORITY.map, hosts: split?.hosts };
-    if (isMap) this.client.request(attempt, { ...this.resourceOf('map'), ...wish });
+    if (isMap) this.client.request(attempt, { ...this.resourceOf('map'), ...placement });
     else this.pendingReduces.push(attempt);
   }
 
@@ -78,12 +77,11 @@ export class ContainerAllocator {
     this.client.cancel(attempt);
   }
 
-  /** Reports every second until {@link stop}. @throws JavaException when it is not wanted any more */
+  /** Sends a heartbeat every second until {@link stop}. @throws JavaException if this attempt is rejected */
   async run(job: Job): Promise<void> {
     while (this.loop.running) {
       await this.loop.sleep(HEARTBEAT_MS);
-      if (!this.loop.running) return;
-      if (this.refuses(job)) return;
+      if (!this.loop.running || this.killIfTooLarge(job)) return;
       this.startReduces(job);
       await this.heartbeat(job);
     }
@@ -105,16 +103,16 @@ export class ContainerAllocator {
     const { log } = this.process;
     const progress = PROGRESS.setup + PROGRESS.tasks * progressOf(job);
     const { completed, allocated, surplus, headroom } = await this.client.heartbeat(progress);
-    this.heard();
+    this.noteContact();
     for (const { task, container, exitStatus, diagnostics } of completed) {
       log.info(LOG, `Received completed container ${container.containerId}`);
-      if (exitStatus === EXIT.aborted) job.killed(task, diagnostics);
+      if (exitStatus === EXIT.aborted) void job.abandon(task, 'KILLED', diagnostics);
       else job.failed(task, diagnostics);
     }
     const count = allocated.length + surplus.length;
     if (count > 0) log.info(LOG, `Got allocated containers ${count}`);
     for (const { task, container } of allocated) {
-      // What has just completed may have ended the job.
+      // A container that completed in this heartbeat may have ended the job.
       if (task.isOver) this.client.release(container);
       else {
         log.info(LOG, `Assigned container ${container.containerId} to ${task.id}`);
@@ -126,8 +124,8 @@ export class ContainerAllocator {
     if (headroom) this.preemptReduce(job, headroom);
   }
 
-  private heard(): void {
-    this.heardAt = this.process.sys.clock.monotonic();
+  private noteContact(): void {
+    this.lastContactMs = this.process.sys.clock.monotonic();
   }
 
   /** `scheduleReduces`: reduce tasks wait for the first maps, and let all maps go first. */
@@ -145,26 +143,24 @@ export class ContainerAllocator {
     this.pendingReduces = [];
   }
 
-  /** `preemptReducesIfNeeded`: a reduce task must not keep the map from running that it waits for. */
+  /** `preemptReducesIfNeeded`: kills a reduce task that occupies the room which a waiting map needs. */
   private preemptReduce(job: Job, headroom: Resource): void {
     const isWaiting = this.client.waitingTasks.some(({ task }) => task.isMap);
     const running = this.client.assignedTasks.filter(({ isOver }) => !isOver);
-    const left = difference(headroom, this.resourceOf('map'));
-    const hasRoom = left.memoryMb >= 0 && left.vcores >= 0;
+    const hasRoom = fitsIn(this.resourceOf('map'), headroom);
     if (!isWaiting || hasRoom || running.some(({ task }) => task.isMap)) return;
     const reduce = running.at(-1);
     if (!reduce) return;
     this.process.log.info(LOG, 'Going to preempt 1 due to lack of space for maps');
-    job.killed(reduce, 'Reducer preempted to make room for pending map attempts');
+    void job.abandon(reduce, 'KILLED', 'Reducer preempted to make room for pending map attempts');
   }
 
   /** Ends a job whose tasks are larger than any container. */
-  private refuses(job: Job): boolean {
+  private killIfTooLarge(job: Job): boolean {
     for (const kind of ['map', 'reduce'] as const) {
       const tasks = kind === 'map' ? job.maps : job.reduces;
       const resource = this.resourceOf(kind);
-      const left = difference(this.client.most, resource);
-      if (tasks.length === 0 || (left.memoryMb >= 0 && left.vcores >= 0)) continue;
+      if (tasks.length === 0 || fitsIn(resource, this.client.most)) continue;
       const what =
         kind === 'map' ? 'The required MAP capability is' : 'REDUCE capability required is';
       const details = `${kind}ResourceRequest: ${resourceText(resource)} maxContainerCapability:${resourceText(this.client.most)}`;
@@ -179,4 +175,8 @@ export class ContainerAllocator {
     const vcores = conf.read(mapredKeys[`mapreduce.${kind}.cpu.vcores`]);
     return { memoryMb: memoryOf(kind, conf), vcores };
   }
+}
+
+function fitsIn(resource: Resource, room: Resource): boolean {
+  return resource.memoryMb <= room.memoryMb && resource.vcores <= room.vcores;
 }

@@ -27,7 +27,7 @@ export class ContainerLauncher {
     await this.client.startContainer(container, this.launchOf(attempt));
   }
 
-  /** The process may be gone already, and its node, too. */
+  /** Only logs a failure, because the process or its node may be gone already. */
   async stop({ id, container, diagnostics }: TaskAttempt): Promise<void> {
     if (!container) return;
     this.process.log.info(LOG, `KILLING ${id}`);
@@ -41,9 +41,8 @@ export class ContainerLauncher {
     }
   }
 
-  private launchOf({ id, task }: TaskAttempt): FullLaunch {
+  private launchOf({ id, task: { kind } }: TaskAttempt): FullLaunch {
     const { conf, sys } = this.process;
-    const kind = task.isMap ? 'map' : 'reduce';
     const args = [sys.host.address, String(this.port), id];
     return {
       command: javaCommand(javaOptionsOf(kind, conf), YARN_CHILD, ...args),

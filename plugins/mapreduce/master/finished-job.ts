@@ -1,4 +1,4 @@
-/** The last work of `JobHistoryEventHandler`: leaves a finished job for the JobHistoryServer. */
+/** The last step of `JobHistoryEventHandler`: writes a finished job's files for the JobHistoryServer. */
 
 import { writeHadoopXml } from '../../../core/plugin/index.ts';
 import { type HadoopProcess, userOf } from '../../hadoop-common/api.ts';
@@ -6,6 +6,7 @@ import type { DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import { sumOf } from '../counters.ts';
 import { createFolder, intermediateFolder, PERMISSION } from '../history/folders.ts';
 import { fileNameOf, type JobRecord } from '../history/job-record.ts';
+import { writeFile } from '../io/files.ts';
 import { mapredKeys } from '../keys.ts';
 import type { TaskReport } from '../protocols/mr-client-protocol.ts';
 import type { Job } from './job.ts';
@@ -50,17 +51,17 @@ export async function leaveHistory(
     startedAt,
     jobFile: fs.qualify(`${folder}/job.xml`),
     diagnostics: job.diagnostics,
-    tasks: job.tasks.map((task) => stopped(taskReportOf(task), now)),
+    tasks: job.tasks.map((task) => killUnfinished(taskReportOf(task), now)),
     events: job.events,
-    ...(isSuccessful
-      ? { counters: { map: sum(maps), reduce: sum(reduces), total: countersOf(job, conf) } }
-      : {}),
+    ...(isSuccessful && {
+      counters: { map: sum(maps), reduce: sum(reduces), total: countersOf(job, conf) },
+    }),
   };
   const own = `${intermediateFolder(conf)}/${user}`;
   await createFolder(fs, intermediateFolder(conf), PERMISSION.intermediate);
   await createFolder(fs, own, PERMISSION.done);
   const { tasks, events, counters, ...summary } = record;
-  // The server looks for the last one.
+  // The server scans for the `.jhist` file, so it is written last.
   const files = {
     [`${jobId}.summary`]: JSON.stringify(summary),
     [`${jobId}_conf.xml`]: writeHadoopXml(conf.written()),
@@ -68,17 +69,15 @@ export async function leaveHistory(
   };
   for (const [name, content] of Object.entries(files)) {
     const path = `${own}/${name}`;
-    const file = await fs.create(`${path}_tmp`, { overwrite: true });
-    await file.write(new TextEncoder().encode(content));
-    await file.close();
+    await writeFile(fs, `${path}_tmp`, content);
     await fs.setPermission(`${path}_tmp`, PERMISSION.file);
     await fs.rename(`${path}_tmp`, path);
     log.info(LOG, `Moved tmp to done: ${fs.qualify(`${path}_tmp`)} to ${fs.qualify(path)}`);
   }
 }
 
-/** What had not ended before the job was killed with it. */
-function stopped(task: TaskReport, now: number): TaskReport {
+/** Marks the task and its attempts as killed, unless they ended before the job did. */
+function killUnfinished(task: TaskReport, now: number): TaskReport {
   const isOver = ({ state }: { readonly state: string }) => OVER.includes(state);
   const attempts = task.attempts.map((attempt) =>
     isOver(attempt) ? attempt : { ...attempt, state: 'KILLED' as const, endedAt: now },

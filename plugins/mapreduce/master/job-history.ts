@@ -7,6 +7,7 @@ import { JavaException } from '../../hadoop-common/api.ts';
 import type { DFSOutputStream, DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import type { Container } from '../../yarn-ha/api.ts';
 import type { Counters } from '../counters.ts';
+import { readFile } from '../io/files.ts';
 import type { TaskAttempt } from './task.ts';
 
 /** A line of the file. */
@@ -40,7 +41,7 @@ export class JobHistory {
     this.written = this.written.then(() => this.append(bytes));
   }
 
-  /** Without the history, the next attempt repeats the task. */
+  /** Gives up after an error: the next ApplicationMaster then repeats the unrecorded tasks. */
   private async append(bytes: Uint8Array): Promise<void> {
     try {
       await this.file?.write(bytes);
@@ -56,11 +57,11 @@ export class JobHistory {
     await this.file?.close();
   }
 
-  /** What the ApplicationMaster before this one has written. */
+  /** Reads the tasks that the previous ApplicationMaster has recorded. */
   async read(applicationAttempt: number): Promise<readonly FinishedTask[]> {
     const path = this.pathOf(applicationAttempt - 1);
     if (!(await this.fs.status(path))) return [];
-    const text = new TextDecoder().decode(await (await this.fs.open(path)).read());
+    const text = new TextDecoder().decode(await readFile(this.fs, path));
     const lines = text.split('\n').slice(0, -1);
     return lines.map((line) => JSON.parse(line) as FinishedTask);
   }

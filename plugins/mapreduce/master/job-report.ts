@@ -1,4 +1,4 @@
-/** What the client of a job hears: its progress and its counters. */
+/** Builds the reports for the client of a job: state, progress and counters. */
 
 import type { Configuration } from '../../hadoop-common/api.ts';
 import { type Counters, sumOf } from '../counters.ts';
@@ -8,7 +8,7 @@ import type { Job } from './job.ts';
 import type { Task, TaskAttempt } from './task.ts';
 import { memoryOf } from './task-size.ts';
 
-/** @param isUnregistered until then, the job counts as running */
+/** @param isUnregistered the job counts as running until its ApplicationMaster has unregistered */
 export function reportOf(job: Job, isUnregistered: boolean): JobReport {
   const isKilled = job.end === 'KILLED';
   return {
@@ -43,19 +43,16 @@ function averageOf(tasks: readonly Task[]): number {
   return tasks.reduce((sum, { progress }) => sum + progress, 0) / tasks.length;
 }
 
-/** Before the end of the first attempt, nothing has taken time. */
-export function countersOf({ maps, reduces, tasks, end }: Job, conf: Configuration): Counters {
-  const attempts = tasks.flatMap((task) => task.attempts);
+/** Until the first attempt ends, only the launched maps are counted. */
+export function countersOf(job: Job, conf: Configuration): Counters {
+  const { maps, reduces, tasks, attempts, end } = job;
   if (!end && !attempts.some(({ isOver }) => isOver)) return launched('map', startedOf(maps));
-  const successful = tasks.flatMap(({ successful: attempt }) =>
-    attempt ? [attempt.counters] : [],
-  );
   return sumOf([
     countTasks('map', maps, conf),
-    reduces.some(({ attempts }) => attempts.some(({ startedAt }) => startedAt > 0))
+    startedOf(reduces).length > 0
       ? countTasks('reduce', reduces, conf)
       : { ...killedOf(reduces), 'Total time spent by all reduces in occupied slots (ms)': 0 },
-    ...successful,
+    ...tasks.flatMap(({ successful }) => (successful ? [successful.counters] : [])),
   ]);
 }
 

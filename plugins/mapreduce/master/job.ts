@@ -1,4 +1,4 @@
-/** `JobImpl`: the tasks of a job, what happens when one ends, and what clients hear about it. */
+/** `JobImpl`: the tasks of a job, their retries, and the completion events for clients. */
 
 import type { HadoopProcess } from '../../hadoop-common/api.ts';
 import { SHUFFLE_PORT } from '../../yarn-ha/api.ts';
@@ -9,10 +9,10 @@ import type { CompletionEvent, JobState } from '../protocols/mr-client-protocol.
 import type { FinishedTask } from './job-history.ts';
 import type { AttemptState, Task, TaskAttempt } from './task.ts';
 
-/** Reports of reduce tasks after which the output of a map counts as lost. */
+/** After this many fetch failures, the output of a map counts as lost. */
 const MAX_FETCH_FAILURES = 3;
 
-/** What the job asks of the rest of the ApplicationMaster. */
+/** The job's interface to the rest of the ApplicationMaster. */
 interface Workers {
   /** @param isUrgent whether an earlier attempt has failed */
   request(attempt: TaskAttempt, isUrgent: boolean): void;
@@ -24,7 +24,7 @@ interface Workers {
 
 export class Job {
   readonly events: CompletionEvent[] = [];
-  /** The final state, before the client may hear of it. */
+  /** The final state. Clients see it only after the ApplicationMaster has unregistered. */
   end: Exclude<JobState, 'PREP' | 'RUNNING'> | undefined;
   diagnostics = '';
   private readonly fetchFailures = new Map<string, number>();
@@ -48,6 +48,10 @@ export class Job {
     return [...this.maps, ...this.reduces];
   }
 
+  get attempts(): readonly TaskAttempt[] {
+    return this.tasks.flatMap(({ attempts }) => attempts);
+  }
+
   get completedMaps(): number {
     return this.maps.filter(({ successful }) => successful).length;
   }
@@ -55,11 +59,11 @@ export class Job {
   start(): void {
     for (const task of this.tasks)
       if (!task.successful) this.workers.request(task.addAttempt(), false);
-    this.check();
+    this.finishIfComplete();
   }
 
   attempt(id: string): TaskAttempt | undefined {
-    return this.tasks.flatMap(({ attempts }) => attempts).find((attempt) => attempt.id === id);
+    return this.attempts.find((attempt) => attempt.id === id);
   }
 
   // --- attempts ------------------------------------------------------------------------------
@@ -74,7 +78,7 @@ export class Job {
     const done = this.tasks.filter(({ successful }) => successful).length;
     log.info('impl.JobImpl', `Num completed Tasks: ${done}`);
     this.workers.completed(attempt);
-    this.check();
+    this.finishIfComplete();
   }
 
   /** A task that succeeded under an earlier ApplicationMaster. */
@@ -87,31 +91,24 @@ export class Job {
     Object.assign(recovered, { startedAt, endedAt });
   }
 
-  /** The attempt counts: after too many the job fails. */
+  /** Fails an attempt. After too many failed attempts of a task, the job fails. */
   failed(attempt: TaskAttempt, why: string): void {
     if (!attempt.isLive) return;
     this.report(attempt, why);
     void this.workers.stop(attempt);
-    this.repeat(attempt, 'FAILED');
+    this.endAndRetry(attempt, 'FAILED');
   }
 
-  /** It has been silent for too long. That counts too. */
-  timedOut(attempt: TaskAttempt, why: string): void {
-    void this.abandon(attempt, 'FAILED', why);
-  }
-
-  /** The attempt was lost without its fault. */
-  killed(attempt: TaskAttempt, why: string): void {
-    void this.abandon(attempt, 'KILLED', why);
-  }
-
-  /** The task runs again only after its node has answered or has been given up, which can take minutes. */
-  private async abandon(attempt: TaskAttempt, state: 'FAILED' | 'KILLED', why: string) {
+  /**
+   * Gives up on an attempt. A killed attempt does not count as a failure. The task runs again only after
+   * the node has stopped the container or has timed out, which can take minutes.
+   */
+  async abandon(attempt: TaskAttempt, state: 'FAILED' | 'KILLED', why: string): Promise<void> {
     if (!attempt.isLive) return;
     attempt.isAbandoned = true;
     this.report(attempt, why);
     await this.workers.stop(attempt);
-    if (!attempt.isOver) this.repeat(attempt, state);
+    if (!attempt.isOver) this.endAndRetry(attempt, state);
   }
 
   private report({ id, diagnostics }: TaskAttempt, why: string): void {
@@ -119,13 +116,12 @@ export class Job {
     this.process.log.info('impl.TaskAttemptImpl', `Diagnostics report from ${id}: ${why}`);
   }
 
-  private repeat(attempt: TaskAttempt, state: 'FAILED' | 'KILLED'): void {
+  private endAndRetry(attempt: TaskAttempt, state: 'FAILED' | 'KILLED'): void {
     const { conf } = this.process;
     const { task } = attempt;
     this.move(attempt, state);
-    const key = task.isMap ? 'mapreduce.map.maxattempts' : 'mapreduce.reduce.maxattempts';
     if (this.end) return;
-    if (task.failures < conf.read(mapredKeys[key])) {
+    if (task.failures < conf.read(mapredKeys[`mapreduce.${task.kind}.maxattempts`])) {
       this.workers.request(task.addAttempt(), state === 'FAILED');
     } else this.fail(task);
   }
@@ -148,7 +144,7 @@ export class Job {
     this.events[event] = { ...this.events[event]!, status: 'OBSOLETE' };
     const reporter = `Last failure reported by ${reduce.id} from host ${reduce.host}`;
     this.report(map, `Too many fetch failures. Failing the attempt. ${reporter}`);
-    this.repeat(map, 'FAILED');
+    this.endAndRetry(map, 'FAILED');
   }
 
   move(attempt: TaskAttempt, to: AttemptState): void {
@@ -166,43 +162,38 @@ export class Job {
 
   // --- the end -------------------------------------------------------------------------------
 
-  /** @param user who asks for it, and from where */
+  /** @param user the requesting user and address, for the diagnostics */
   kill(user: string): void {
     if (this.end) return;
-    const running = this.tasks
-      .flatMap(({ attempts }) => attempts)
-      .filter((attempt) => !attempt.isOver);
+    const running = this.attempts.filter((attempt) => !attempt.isOver);
     const why = `Kill job ${this.jobId} received from ${user}`;
     this.conclude('KILLED', `${why}\nJob received Kill while in RUNNING state.\n`);
     for (const attempt of running) this.move(attempt, 'KILLED');
   }
 
-  private check(): void {
+  private finishIfComplete(): void {
     if (!this.end && this.tasks.every(({ successful }) => successful)) this.conclude('SUCCEEDED');
   }
 
   private fail(task: Task): void {
-    const failed = (tasks: readonly Task[]) =>
-      tasks.filter((candidate) => candidate === task).length;
-    const counts = `failedMaps:${failed(this.maps)} failedReduces:${failed(this.reduces)} killedMaps:0 killedReduces: 0`;
+    const failed = `failedMaps:${Number(task.isMap)} failedReduces:${Number(!task.isMap)}`;
+    const counts = `${failed} killedMaps:0 killedReduces: 0`;
     this.conclude('FAILED', `Task failed ${task.text}\nJob failed as tasks failed. ${counts}\n`);
   }
 
-  /** The tasks are done, but their output was not committed. */
+  /** Fails a job whose tasks have succeeded, but whose commit has not. */
   revoke(diagnostics: string): void {
     this.end = 'FAILED';
     this.diagnostics = diagnostics;
   }
 
-  /** Ends the job and stops what still runs. */
+  /** Ends the job, and stops its running attempts. */
   conclude(end: NonNullable<Job['end']>, diagnostics = ''): void {
     if (this.end) return;
     this.end = end;
     this.diagnostics = diagnostics;
     if (diagnostics) this.process.log.info('impl.JobImpl', diagnostics.trimEnd());
-    for (const attempt of this.tasks.flatMap(({ attempts }) => attempts)) {
-      if (attempt.isLive) void this.workers.stop(attempt);
-    }
+    for (const attempt of this.attempts) if (attempt.isLive) void this.workers.stop(attempt);
     this.finish();
   }
 }

@@ -18,11 +18,11 @@ import {
   parseContainerId,
   yarnKeys,
 } from '../../yarn-ha/api.ts';
-import { findsMainClass } from '../class-path.ts';
-import { cachedFiles } from '../client/job-files.ts';
+import { cachedFiles, stagingFolder } from '../client/job-files.ts';
 import { localResource } from '../client/master-submission.ts';
-import { containerProcess } from '../container-process.ts';
+import { containerProcess, findsMainClass } from '../container-process.ts';
 import { jobIdOf } from '../ids.ts';
+import { readFile } from '../io/files.ts';
 import { readSplitInfo } from '../io/split.ts';
 import { mapredKeys } from '../keys.ts';
 import { OutputCommitter } from '../output-committer.ts';
@@ -50,7 +50,7 @@ const ATTEMPTS_OF_A_MASTER = 1_000;
 /** Empty files in the staging folder. */
 const COMMIT = { started: 'COMMIT_STARTED', ended: 'COMMIT_SUCCESS' } as const;
 
-/** Only the commit of files can be repeated. */
+/** Only a job that writes files can repeat an interrupted commit. Any other job fails with this message. */
 const INTERRUPTED =
   'Job commit from a prior MRAppMaster attempt is potentially in progress. Preventing multiple commit executions';
 
@@ -70,8 +70,8 @@ export const mrAppMaster: RoleDefinition = {
 };
 
 /**
- * Its web pages need the web address of every id in `yarn.resourcemanager.ha.rm-ids`; a host name is not
- * enough. Without pages it has no port to register with, and ends.
+ * The master's web server needs the web address of every id in `yarn.resourcemanager.ha.rm-ids`; a host
+ * name is not enough. If one is missing, logs Hadoop's errors and returns false.
  */
 function hasWebAddresses({ conf, log }: HadoopProcess): boolean {
   const isHttps = conf.get('yarn.http.policy') === 'HTTPS_ONLY';
@@ -117,8 +117,7 @@ class MRAppMaster {
     this.jobId = jobIdOf(applicationIdText(id));
     log.info(LOG, `Created MRAppMaster for application ${attemptIdText(id)}`);
     this.fs = DistributedFileSystem.of(sys, conf);
-    const staging = conf.read(mapredKeys['yarn.app.mapreduce.am.staging-dir']);
-    this.folder = `${staging}/${userOf(sys)}/.staging/${this.jobId}`;
+    this.folder = `${stagingFolder(conf, userOf(sys))}/${this.jobId}`;
     this.committer = OutputCommitter.of(this.fs, conf, this.attempt);
     this.history = new JobHistory(this.fs, this.folder, this.jobId);
     this.server = new RpcServer(sys, { name: '0.0.0.0', port: 0, handlers: 30 });
@@ -161,7 +160,7 @@ class MRAppMaster {
 
   private async readTasks(): Promise<[Task[], Task[]]> {
     const { conf } = this.process;
-    const info = await (await this.fs.open(`${this.folder}/job.splitmetainfo`)).read();
+    const info = await readFile(this.fs, `${this.folder}/job.splitmetainfo`);
     const { length = 0 } = (await this.fs.status(`${this.folder}/job.split`)) ?? {};
     const { jobId } = this;
     const first = (this.attempt - 1) * ATTEMPTS_OF_A_MASTER;
@@ -202,18 +201,14 @@ class MRAppMaster {
   // --- work ----------------------------------------------------------------------------------
 
   private async runTasks(): Promise<void> {
-    const { sys, log } = this.process;
+    const { process, allocator, server } = this;
+    const { sys, log, conf } = process;
     sys.state('running');
     const resources = await Promise.all(
       ['job.jar', 'job.xml'].map((name) => localResource(this.fs, this.folder, name)),
     );
-    resources.push(...(await cachedFiles(this.fs, this.process.conf)));
-    this.launcher = new ContainerLauncher(
-      this.process,
-      this.allocator.client,
-      this.server.port,
-      resources,
-    );
+    resources.push(...(await cachedFiles(this.fs, conf)));
+    this.launcher = new ContainerLauncher(process, allocator.client, server.port, resources);
     if (this.committer) {
       const finished = await this.history.read(this.attempt);
       if (this.attempt > 1) log.info(LOG, `Read completed tasks from history ${finished.length}`);
@@ -222,12 +217,12 @@ class MRAppMaster {
       await this.committer.setupJob();
     }
     if (!this.job.end) this.job.start();
-    this.allocator.run(this.job).catch((error: unknown) => this.leave(error));
+    allocator.run(this.job).catch((error: unknown) => this.exitAfterAllocatorError(error));
     await this.job.tasksEnded;
   }
 
   /** The ResourceManager does not know this attempt any more, or cannot be reached. */
-  private leave(error: unknown): never {
+  private exitAfterAllocatorError(error: unknown): never {
     const why = ioException(error);
     this.process.log.error('rm.RMCommunicator', 'ERROR IN CONTACTING RM. ', why);
     this.process.sys.exit(1);
@@ -238,7 +233,7 @@ class MRAppMaster {
     this.job.move(attempt, 'ASSIGNED');
     try {
       await this.launcher?.launch(attempt);
-      // From now on its silence counts, whether its process ever asks for the task or not.
+      // The task time-out starts now, even if the process never asks for its task.
       attempt.heardAt = this.process.sys.clock.monotonic();
       if (!attempt.isOver) this.job.move(attempt, 'RUNNING');
     } catch (error) {
@@ -249,7 +244,7 @@ class MRAppMaster {
 
   // --- the end -------------------------------------------------------------------------------
 
-  /** Two files tell the next attempt whether the output was committed. */
+  /** Writes a marker before and after the commit, so that the next attempt knows how far it got. */
   private async commit(): Promise<void> {
     const { sys } = this.process;
     sys.state('committing');
@@ -265,14 +260,14 @@ class MRAppMaster {
 
   private async finish(): Promise<void> {
     const { end = 'FAILED', diagnostics } = this.job;
-    const { log, sys } = this.process;
+    const { conf, log, sys } = this.process;
     log.info(LOG, 'Job finished cleanly, recording last MRAppMaster retry');
     if (end !== 'SUCCEEDED') await this.committer?.abortJob();
     this.allocator.stop();
     await this.history.close();
     await this.leaveHistory();
     const { host, port } = parseAddress(
-      this.process.conf.read(mapredKeys['mapreduce.jobhistory.webapp.address']),
+      conf.read(mapredKeys['mapreduce.jobhistory.webapp.address']),
     );
     const server = host === '0.0.0.0' ? sys.host.name : host;
     const page = `http://${server}:${port}/jobhistory/job/${this.jobId}`;
@@ -282,7 +277,7 @@ class MRAppMaster {
     await this.fs.delete(this.folder, true);
   }
 
-  /** The job has ended as it has, with or without its history. */
+  /** A failure to write the history does not change the result of the job. */
   private async leaveHistory(): Promise<void> {
     if (!hasHistoryServer(this.process)) return;
     try {

@@ -75,10 +75,10 @@ export class TaskListener implements Protocol {
     const limitMs = conf.read(mapredKeys['mapreduce.task.timeout']);
     if (limitMs <= 0) return;
     const now = sys.clock.monotonic();
-    for (const attempt of this.job.tasks.flatMap(({ attempts }) => attempts)) {
+    for (const attempt of this.job.attempts) {
       if (attempt.state !== 'RUNNING' || now - attempt.heardAt <= limitMs) continue;
       const limits = `task timeout set: ${Math.floor(limitMs / 1_000)}s, taskTimedOut: true; task stuck timeout set: 600s, taskStuck: false`;
-      this.job.timedOut(attempt, `AttemptID:${attempt.id} ${limits}`);
+      void this.job.abandon(attempt, 'FAILED', `AttemptID:${attempt.id} ${limits}`);
     }
   }
 

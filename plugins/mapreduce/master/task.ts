@@ -4,20 +4,14 @@ import type { Container } from '../../yarn-ha/api.ts';
 import type { Counters } from '../counters.ts';
 import { type TaskId, taskAttemptIdText, taskIdText } from '../ids.ts';
 import type { SplitInfo } from '../io/split.ts';
-import type { TaskState } from '../protocols/mr-client-protocol.ts';
+import type { TaskAttemptReport, TaskState } from '../protocols/mr-client-protocol.ts';
 
-export type AttemptState =
-  | 'UNASSIGNED'
-  | 'ASSIGNED'
-  | 'RUNNING'
-  | 'SUCCEEDED'
-  | 'FAILED'
-  | 'KILLED';
+export type AttemptState = TaskAttemptReport['state'];
 
 export class TaskAttempt {
   readonly id: string;
   state: AttemptState = 'UNASSIGNED';
-  /** It has been given up, and ends when its node has stopped the container. */
+  /** Given up: the attempt ends when its node has stopped the container. */
   isAbandoned = false;
   container: Container | undefined;
   /** From 0 to 1. */
@@ -40,7 +34,7 @@ export class TaskAttempt {
     return this.state === 'SUCCEEDED' || this.state === 'FAILED' || this.state === 'KILLED';
   }
 
-  /** Its process and its container can still decide how it ends. */
+  /** Whether reports about its process or container can still change its state. */
   get isLive(): boolean {
     return !this.isOver && !this.isAbandoned;
   }
@@ -70,6 +64,10 @@ export class Task {
     return this.id.type === 'm';
   }
 
+  get kind(): 'map' | 'reduce' {
+    return this.isMap ? 'map' : 'reduce';
+  }
+
   get successful(): TaskAttempt | undefined {
     return this.attempts.find(({ state }) => state === 'SUCCEEDED');
   }
@@ -88,10 +86,8 @@ export class Task {
 
   get progress(): number {
     if (this.successful) return 1;
-    return Math.max(
-      0,
-      ...this.attempts.filter((attempt) => !attempt.isOver).map((attempt) => attempt.progress),
-    );
+    const running = this.attempts.filter(({ isOver }) => !isOver);
+    return Math.max(0, ...running.map(({ progress }) => progress));
   }
 
   addAttempt(number = this.firstAttempt + this.attempts.length): TaskAttempt {

@@ -1,4 +1,4 @@
-/** `MRClientProtocol`: what the client of a job asks its ApplicationMaster. */
+/** `MRClientProtocol`: the calls from the client of a job to its ApplicationMaster. */
 
 import type { Counters } from '../counters.ts';
 import type { TaskType } from '../ids.ts';
@@ -12,7 +12,7 @@ export interface JobReport {
   readonly mapProgress: number;
   readonly reduceProgress: number;
   readonly diagnostics: string;
-  /** Only the JobHistoryServer tells these; clients know the first two of running jobs. */
+  /** Set only by the JobHistoryServer. For a running job, the client derives the first two itself. */
   readonly jobFile?: string;
   readonly trackingUrl?: string;
   readonly historyFile?: string;
@@ -34,7 +34,7 @@ export interface TaskReport {
 
 export interface TaskAttemptReport {
   readonly attemptId: string;
-  readonly state: TaskState | 'UNASSIGNED' | 'ASSIGNED';
+  readonly state: Exclude<TaskState, 'SCHEDULED'> | 'UNASSIGNED' | 'ASSIGNED';
   readonly host: string;
   readonly startedAt: number;
   readonly endedAt: number;
@@ -62,7 +62,7 @@ export interface MRClientProtocol {
 
 export const MR_CLIENT_PROTOCOL = 'org.apache.hadoop.mapreduce.v2.api.MRClientProtocolPB';
 
-/** The same questions to the JobHistoryServer, which knows many jobs. */
+/** The same calls to the JobHistoryServer, with the id of the job. */
 export type HSClientProtocol = {
   readonly [M in Exclude<keyof MRClientProtocol, 'killJob'>]: (
     params: Parameters<MRClientProtocol[M]>[0] & { readonly jobId: string },

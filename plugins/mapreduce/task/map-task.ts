@@ -33,7 +33,7 @@ export async function runMap(task: TaskProcess): Promise<Counters> {
   return { ...read, ...written };
 }
 
-/** A program with what its tasks can use. */
+/** A job type and the context of one of its tasks. */
 export interface Work {
   readonly type: AnyJobType;
   readonly context: TaskContext;
@@ -46,19 +46,17 @@ export const splitText = (file: FileRange | undefined): string =>
 export async function mapSplit(
   { type, context }: Work,
   file: FileRange | undefined,
-  onProgress: (part: number) => void,
+  onProgress: (part: number) => void = () => {},
 ) {
   const input = await type.read(context, file);
   const output: Pair<Value, Value>[] = [...((await type.mapAll?.(context, input.records)) ?? [])];
   const emit = (key: Value, value: Value): void => {
     output.push([key, value]);
   };
-  let done = 0;
-  for (const record of input.records) {
+  for (const [at, record] of input.records.entries()) {
     const waiting = type.map?.(context, record, emit);
     if (waiting) await waiting;
-    done++;
-    onProgress(done / input.records.length);
+    onProgress((at + 1) / input.records.length);
   }
   const counters = {
     'HDFS: Number of bytes read': input.bytes,
@@ -75,10 +73,7 @@ export async function mapSplit(
 }
 
 /** Without reduce tasks, the output of a map is the result. */
-async function writeUnsorted(
-  task: TaskProcess,
-  output: readonly Pair<Value, Value>[],
-): Promise<Counters> {
+async function writeUnsorted(task: TaskProcess, output: Pair<Value, Value>[]): Promise<Counters> {
   const bytes = task.type.reducer(task.context).encode?.(output);
   if (bytes) await task.writeOutput(bytes);
   const written = bytes?.length ?? 0;

@@ -20,23 +20,21 @@ export async function runReduce(task: TaskProcess): Promise<Counters> {
   return counters;
 }
 
-/** Reduces what all maps have for a reduce task. `bytes` is its file, if the program writes one. */
+/** Reduces one part of each map's output. `bytes` is the output file, if the program writes one. */
 export async function reduceParts(
   { type, context }: Work,
   parts: readonly Uint8Array[],
-  onProgress: (part: number) => void,
+  onProgress: (part: number) => void = () => {},
 ): Promise<{ readonly bytes: Uint8Array | undefined; readonly counters: Counters }> {
   const input = parts.flatMap((part) => decodePairs<Value, Value>(type.output, part));
   const groups = grouped<Value, Value>(type.output, input);
   const reducer = type.reducer(context);
   const result: Pair<Value, Value>[] = [...((await reducer.reduceAll?.(groups)) ?? [])];
-  let done = 0;
-  for (const [key, values] of groups) {
+  for (const [at, [key, values]] of groups.entries()) {
     const reduced = reducer.reduce?.(key, values);
     const value = reduced instanceof Promise ? await reduced : reduced;
     if (value !== undefined) result.push([key, value]);
-    done++;
-    onProgress(done / groups.length);
+    onProgress((at + 1) / groups.length);
   }
   const further = (await reducer.cleanup?.()) ?? 0;
   const bytes = reducer.encode?.(result);

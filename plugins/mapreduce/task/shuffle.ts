@@ -1,6 +1,6 @@
 /** `Shuffle`: a reduce task fetches its part of the output of every map. */
 
-import { httpGet, JavaException } from '../../hadoop-common/api.ts';
+import { httpGet, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { parseTaskAttemptId } from '../ids.ts';
 import type { CompletionEvent } from '../protocols/mr-client-protocol.ts';
 import type { TaskProcess } from './task-process.ts';
@@ -53,7 +53,7 @@ export async function fetchMapOutputs(task: TaskProcess): Promise<readonly Uint8
   return Array.from({ length: maps }, (_, map) => fetched.get(map) as Uint8Array);
 }
 
-/** Returns undefined after a failure, which the ApplicationMaster hears of. */
+/** After a failure, reports it to the ApplicationMaster and returns undefined. */
 async function fetchFrom(task: TaskProcess, source: Source): Promise<Uint8Array | undefined> {
   const { process, attemptId, id } = task;
   const { attemptId: map, shuffleAddress } = source.event;
@@ -66,10 +66,7 @@ async function fetchFrom(task: TaskProcess, source: Source): Promise<Uint8Array 
   try {
     const { status, reason, body } = await httpGet(process.sys, url, options);
     if (status === 200) return body;
-    throw new JavaException(
-      'java.io.IOException',
-      `Got invalid response code ${status}: ${reason}`,
-    );
+    throw new JavaException(JAVA.io, `Got invalid response code ${status}: ${reason}`);
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     process.log.warn(LOG, `Failed to connect to ${shuffleAddress} with 1 map outputs`, error);

@@ -1,4 +1,4 @@
-/** What map and reduce tasks share: their program, their place, and the progress that they report. */
+/** The state that map and reduce tasks have in common: job type, context and progress. */
 
 import { type HadoopProcess, JavaException, type Remote } from '../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
@@ -8,7 +8,7 @@ import type { AnyJobType, TaskContext } from '../jobs/job-type.ts';
 import { mapredKeys } from '../keys.ts';
 import { OutputCommitter } from '../output-committer.ts';
 import type { TaskSpec, TaskUmbilicalProtocol } from '../protocols/task-umbilical-protocol.ts';
-import { runProgram } from './run-program.ts';
+import { createTaskContext } from './task-context.ts';
 
 const COMMIT_AGAIN_MS = 1_000;
 
@@ -35,13 +35,7 @@ export class TaskProcess {
     this.type = type;
     this.fs = DistributedFileSystem.of(sys, conf);
     this.reduces = conf.read(mapredKeys['mapreduce.job.reduces']);
-    this.context = {
-      conf,
-      fs: this.fs,
-      random: sys.random(attemptId),
-      sleep: (ms) => sys.sleep(ms),
-      run: (argv, input) => runProgram(process, argv, input),
-    };
+    this.context = createTaskContext(process, this.fs, attemptId);
   }
 
   /** Writes `part-r-00000`, and commits it when the ApplicationMaster allows that. */

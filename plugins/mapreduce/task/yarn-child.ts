@@ -2,8 +2,7 @@
 
 import type { RoleDefinition, System } from '../../../core/plugin/index.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
-import { findsMainClass } from '../class-path.ts';
-import { containerProcess } from '../container-process.ts';
+import { containerProcess, findsMainClass } from '../container-process.ts';
 import { parseTaskAttemptId } from '../ids.ts';
 import { mapredKeys } from '../keys.ts';
 import {
@@ -15,10 +14,10 @@ import { runReduce } from './reduce-task.ts';
 import { TaskProcess } from './task-process.ts';
 
 const LOG = 'mapred.Task';
-/** Exit code of a task that nobody wants any more. */
+/** The exit code of an attempt that the ApplicationMaster no longer wants. */
 const OBSOLETE = 65;
 const MAX_RETRIES = 3;
-/** Progress is reported a hundred times before a silent task would be ended. */
+/** The number of progress reports within `mapreduce.task.timeout`. */
 const REPORTS = 100;
 
 export const yarnChild: RoleDefinition = {

@@ -1,6 +1,6 @@
 /**
- * `yarn-ha/jobs`: runs one job after the other during failures. In the end it asks the ResourceManager
- * and looks at the results: each accepted job must have ended exactly once.
+ * `yarn-ha/jobs`: runs one job after another during faults. At the end, it checks with the
+ * ResourceManager and the output files that each accepted job has ended exactly once.
  */
 
 import {
@@ -49,8 +49,8 @@ export const jobs = defineWorkload({
 });
 
 /**
- * Finds the classes of MapReduce also where no `mapred-site.xml` says how, or where it names the
- * archive of a distribution.
+ * Creates a client whose jobs run on YARN and find the MapReduce classes, even if `mapred-site.xml`
+ * is missing or names the archive of a distribution.
  */
 function jobClient(sys: System): JobClient {
   const client = new JobClient(sys);
@@ -67,7 +67,7 @@ function jobClient(sys: System): JobClient {
   return client;
 }
 
-interface Accepted {
+interface AcceptedJob {
   readonly applicationId: string;
   readonly output: string;
   readonly isSuccessful: boolean;
@@ -77,7 +77,7 @@ interface Accepted {
 class JobRunner {
   private readonly input: string;
   private readonly client: YarnClient;
-  private readonly accepted: Accepted[] = [];
+  private readonly accepted: AcceptedJob[] = [];
   private number = 0;
 
   constructor(
@@ -91,7 +91,7 @@ class JobRunner {
   async prepare(): Promise<void> {
     await persistently(this.sys, async () => {
       const fs = connectHdfs(this.sys);
-      // A client that asks all NameNodes repeats a refused first call for minutes. This one finds the active one.
+      // Find the active NameNode first. Otherwise a hedging client retries a refused write for minutes.
       await fs.status(this.folder);
       await fs.write(this.input, WORDS, { overwrite: true });
     });
@@ -144,15 +144,13 @@ class JobRunner {
   private async endOf(applicationId: string): Promise<ApplicationReport | undefined> {
     for (;;) {
       const all = await persistently(this.sys, () => this.client.list());
-      const report = all.find(
-        (applicationReport) => applicationReport.applicationId === applicationId,
-      );
+      const report = all.find((each) => each.applicationId === applicationId);
       if (!report || hasEnded(report)) return report;
       await this.sys.sleep(AGAIN_MS);
     }
   }
 
-  private resultOf({ output }: Accepted, fs: Hdfs): Promise<string> {
+  private resultOf({ output }: AcceptedJob, fs: Hdfs): Promise<string> {
     return persistently(this.sys, async () => {
       const path = `${output}/part-m-00000`;
       const isThere = (await fs.status(`${output}/_SUCCESS`)) && (await fs.status(path));

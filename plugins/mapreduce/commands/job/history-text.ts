@@ -31,6 +31,8 @@ const endText = (end: number, start: number): string =>
   `${timeText(end)} (${spanText(end - start)})`;
 
 export function historyText(job: JobRecord): string {
+  const maps = job.tasks.filter(isMap);
+  const reduces = job.tasks.filter((task) => !isMap(task));
   const lines = [
     '',
     `Hadoop job: ${job.jobId}`,
@@ -51,17 +53,12 @@ export function historyText(job: JobRecord): string {
     'Kind\tTotal\tSuccessful\tFailed\tKilled\tStartTime\tFinishTime',
     '',
     summaryLine('Setup', []),
-    summaryLine('Map', job.tasks.filter(isMap)),
-    summaryLine(
-      'Reduce',
-      job.tasks.filter((task) => !isMap(task)),
-    ),
+    summaryLine('Map', maps),
+    summaryLine('Reduce', reduces),
     summaryLine('Cleanup', []),
     SHORT_RULE,
     '',
-    ...(job.state === 'SUCCEEDED'
-      ? analysisLines(job)
-      : ['No Analysis available as job did not finish']),
+    ...analysisLines(job),
     ...failedLines(job),
     ...(['FAILED', 'KILLED'] as const).flatMap((state) => nodeLines(job, state)),
   ];
@@ -93,17 +90,18 @@ function summaryLine(kind: string, tasks: readonly TaskReport[]): string {
   return `${kind}\t${ran.length}\t${count('SUCCEEDED')}\t\t${count('FAILED')}\t${count('KILLED')}\t${times}`;
 }
 
-/** Of the maps only: when a reduce task has its input is not recorded. */
-function analysisLines({ tasks, startedAt }: JobRecord): string[] {
-  const maps = tasks
-    .filter(isMap)
-    .flatMap(({ taskId, attempts }) =>
-      attempts
-        .filter(({ state }) => state === 'SUCCEEDED')
-        .map((attempt) => ({ ...attempt, taskId })),
-    )
-    .map((attempt) => ({ ...attempt, ms: attempt.endedAt - attempt.startedAt }))
-    .sort((a, b) => b.ms - a.ms);
+/** Covers only the maps, because the time at which a reduce task has its input is not recorded. */
+function analysisLines({ state, tasks, startedAt }: JobRecord): string[] {
+  if (state !== 'SUCCEEDED') return ['No Analysis available as job did not finish'];
+  const maps = tasks.filter(isMap).flatMap(({ taskId, attempts }) => {
+    const successful = attempts.filter((attempt) => attempt.state === 'SUCCEEDED');
+    return successful.map(({ startedAt, endedAt }) => ({
+      taskId,
+      endedAt,
+      ms: endedAt - startedAt,
+    }));
+  });
+  maps.sort((a, b) => b.ms - a.ms);
   const best = maps.at(-1);
   if (!best) return ['', 'Analysis', '=========', '========='];
   const last = maps.reduce((latest, task) => (task.endedAt > latest.endedAt ? task : latest));
@@ -123,7 +121,7 @@ function analysisLines({ tasks, startedAt }: JobRecord): string[] {
   ];
 }
 
-/** The real one repeats the title for each task, and counts killed tasks as failed. */
+/** Like Hadoop, repeats the title for each task, and counts killed tasks as failed. */
 function failedLines({ jobId, tasks, startedAt }: JobRecord): string[] {
   return tasks
     .filter(({ state }) => state !== 'SUCCEEDED')
@@ -132,10 +130,8 @@ function failedLines({ jobId, tasks, startedAt }: JobRecord): string[] {
         ? ['MAP', '\tInputSplits', '\t']
         : ['REDUCE', '', ''];
       const start = task.startedAt || startedAt;
-      const error = task.attempts
-        .filter(({ state }) => state === 'FAILED')
-        .at(-1)
-        ?.diagnostics.join(', ');
+      const failed = task.attempts.findLast(({ state }) => state === 'FAILED');
+      const error = failed?.diagnostics.join(', ');
       const times = `${timeText(start)}\t${endText(Math.max(start, task.endedAt), start)}`;
       return [
         '',
@@ -159,11 +155,6 @@ function nodeLines({ tasks }: JobRecord, state: Attempt['state']): string[] {
   const rows = [...nodes].map(
     ([host, ids]) => `${host}\t${[...ids].map((id) => `${id}, `).join('')}`,
   );
-  return [
-    '',
-    `${state} task attempts by nodes`,
-    'Hostname\tFailedTasks',
-    '===============================',
-    ...rows,
-  ];
+  const title = `${state} task attempts by nodes`;
+  return ['', title, 'Hostname\tFailedTasks', '='.repeat(31), ...rows];
 }

@@ -1,16 +1,22 @@
-/** What `mapred job` does with one job, through its ApplicationMaster or the JobHistoryServer. */
+/** The actions of `mapred job` on a single job, through its ApplicationMaster or the JobHistoryServer. */
 
 import { floatText } from '../../../../core/java/index.ts';
-import { FAILED } from '../../../hadoop-common/api.ts';
+import type { System } from '../../../../core/plugin/index.ts';
+import { FAILED, JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { YarnClient } from '../../../yarn-ha/api.ts';
 import type { JobClient } from '../../client/job-client.ts';
-import type { RemoteJob } from '../../client/remote-job.ts';
+import { RemoteJob } from '../../client/remote-job.ts';
 import { countersText, groupsOf } from '../../counters.ts';
-import type { TaskReport } from '../../protocols/mr-client-protocol.ts';
-import { findJob } from './found-job.ts';
+import type { JobRecord } from '../../history/job-record.ts';
+import { applicationIdOf, parseJobId } from '../../ids.ts';
+import { readFile } from '../../io/files.ts';
+import { pathOf } from '../../io/split.ts';
+import type { JobReport, TaskReport } from '../../protocols/mr-client-protocol.ts';
+import { historyText } from './history-text.ts';
 import { printJobUsage } from './usage.ts';
 
 const EVENTS = 10;
-/** The state that users type -> that of a task. */
+/** Maps the states that users type to task states. */
 const STATES: Readonly<Record<string, TaskReport['state']>> = {
   pending: 'SCHEDULED',
   running: 'RUNNING',
@@ -19,10 +25,7 @@ const STATES: Readonly<Record<string, TaskReport['state']>> = {
   killed: 'KILLED',
 };
 
-export async function showStatus(
-  client: JobClient,
-  [text = '']: readonly string[],
-): Promise<number> {
+export async function showStatus(client: JobClient, [text = '']: readonly string[]) {
   const job = await findJob(client, text);
   if (!job) return FAILED;
   const { remote, report } = job;
@@ -89,10 +92,97 @@ export async function listAttempts(client: JobClient, args: readonly string[]): 
   if (!job) return FAILED;
   const taskType = type.toUpperCase() === 'MAP' ? 'm' : 'r';
   const tasks = await job.remote.ask.getTaskReports({ type: taskType });
-  // The attempts of other tasks are not printed.
+  // Hadoop prints attempts only for running and completed tasks.
   const isShown = state === 'RUNNING' || state === 'SUCCEEDED';
   for (const task of isShown ? tasks.filter((report) => report.state === state) : []) {
     for (const attempt of task.attempts) if (attempt.state === state) sys.print(attempt.attemptId);
   }
   return 0;
+}
+
+const POLL_MS = 1_000;
+/** `yarn.app.mapreduce.am.hard-kill-timeout-ms` */
+const HARD_KILL_MS = 10_000;
+
+const TOO_LATE: Readonly<Partial<Record<JobReport['state'], string>>> = {
+  SUCCEEDED: 'already succeeded',
+  FAILED: 'already failed',
+  KILLED: 'already been killed',
+};
+
+/** Asks a running job to end. If it does not end in time, or is not running, the ResourceManager kills it. */
+export async function killJob(client: JobClient, [text = '']: readonly string[]): Promise<number> {
+  const { sys } = client;
+  const job = await findJob(client, text);
+  if (!job) return FAILED;
+  const { remote, report } = job;
+  const { jobId } = remote;
+  const tooLate = TOO_LATE[report.state];
+  if (tooLate) {
+    sys.print(`Could not kill the job ${jobId}, as it has ${tooLate}.`);
+    return FAILED;
+  }
+  const hasEnded = report.state === 'RUNNING' && (await killGracefully(sys, remote));
+  if (!hasEnded) await new YarnClient(client).kill(applicationIdOf(jobId));
+  sys.print(`Killed job ${jobId}`);
+  return 0;
+}
+
+async function killGracefully(sys: System, { ask }: RemoteJob): Promise<boolean> {
+  await ask.killJob({});
+  const deadlineMs = sys.clock.monotonic() + HARD_KILL_MS;
+  while (sys.clock.monotonic() < deadlineMs) {
+    await sys.sleep(POLL_MS);
+    const report = await ask.getJobReport({});
+    if (!report || report.state in TOO_LATE) return report !== null;
+  }
+  return false;
+}
+
+/** Prints the `.jhist` file of a finished job. Takes the job's id, or the path of the file. */
+export async function viewHistory(client: JobClient, [text = '']: readonly string[]) {
+  if (text.endsWith('.jhist')) return printHistory(client, text);
+  const job = await findJob(client, text);
+  if (!job) return FAILED;
+  const { historyFile } = job.report;
+  if (historyFile !== undefined) return printHistory(client, historyFile);
+  client.sys.print(`History file for job ${text} is currently unavailable.`);
+  return FAILED;
+}
+
+async function printHistory({ fs, sys }: JobClient, file: string): Promise<number> {
+  const bytes = await readFile(fs, pathOf(file));
+  let record: JobRecord;
+  try {
+    record = JSON.parse(new TextDecoder().decode(bytes)) as JobRecord;
+  } catch {
+    throw new JavaException(JAVA.io, 'Unable to initialize History Viewer');
+  }
+  sys.stdout.write(historyText(record));
+  return 0;
+}
+
+/** `mapreduce.client.job.max-retries` and `mapreduce.client.job.retry-interval` */
+const RETRIES = 3;
+const RETRY_MS = 2_000;
+
+/**
+ * `CLI.getJob`: looks up a job, with a few retries. Prints a message and returns undefined if it is unknown.
+ * @throws JavaException
+ */
+async function findJob(client: JobClient, text: string) {
+  const { sys, log } = client;
+  const jobId = parseJobId(text);
+  client.requireYarn();
+  const remote = new RemoteJob(client, jobId, new YarnClient(client));
+  for (let tries = 1; ; tries++) {
+    const report = await remote.ask.getJobReport({});
+    if (report) return { remote, report };
+    if (tries > RETRIES) break;
+    const pause = `Sleeping for ${RETRY_MS / 1_000} seconds and retrying.`;
+    log.info('tools.CLI', `Could not obtain job info after ${tries} attempt(s). ${pause}`);
+    await sys.sleep(RETRY_MS);
+  }
+  sys.print(`Could not find job ${text}`);
+  return undefined;
 }

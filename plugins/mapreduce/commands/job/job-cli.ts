@@ -4,14 +4,12 @@ import type { CommandDefinition, System } from '../../../../core/plugin/index.ts
 import { refuse } from '../../../../core/plugin/internal.ts';
 import { COMMAND_STARTUP, FAILED, JavaException } from '../../../hadoop-common/api.ts';
 import { JobClient } from '../../client/job-client.ts';
-import { countJob, listAttempts, showStatus } from './job-actions.ts';
+import { countJob, killJob, listAttempts, showStatus, viewHistory } from './job-actions.ts';
 import { listJobs, listTrackers } from './job-lists.ts';
-import { killJob } from './kill-job.ts';
 import { isCall, printJobUsage } from './usage.ts';
-import { viewHistory } from './view-history.ts';
 
 interface Action {
-  /** The numbers of arguments that it takes. */
+  /** The accepted numbers of arguments. */
   readonly takes: readonly number[];
   run(client: JobClient, args: readonly string[]): Promise<number>;
 }
@@ -41,12 +39,8 @@ async function main(sys: System, words: readonly string[]): Promise<number> {
   const action = Object.hasOwn(ACTIONS, name) ? ACTIONS[name] : undefined;
   if (!action?.takes.includes(args.length) && isCall(name, args.length)) {
     const modelled = Object.keys(ACTIONS).map((key) => `-${key}`);
-    return refuse(
-      sys,
-      'mapred job',
-      [word, ...args].join(' '),
-      `modelled are ${modelled.join(', ')}`,
-    );
+    const hint = `modelled are ${modelled.join(', ')}`;
+    return refuse(sys, 'mapred job', [word, ...args].join(' '), hint);
   }
   const isWrong = name === 'list' && args.length === 1 && args[0] !== 'all';
   if (!action?.takes.includes(args.length) || isWrong) {

@@ -12,7 +12,7 @@ import type { JobClient } from '../../client/job-client.ts';
 import { jobStateOf } from '../../client/remote-job.ts';
 import { jobIdOf } from '../../ids.ts';
 
-/** `%14s`, `%7sM` and others. */
+/** The titles and widths of the columns. */
 const COLUMNS: Readonly<Record<string, number>> = {
   JobId: 23,
   JobName: 20,
@@ -30,7 +30,7 @@ const COLUMNS: Readonly<Record<string, number>> = {
 };
 const NAME_LENGTH = 20;
 const UNAVAILABLE = 'N/A';
-/** By the priority of the application. */
+/** Indexed by the priority of the application. */
 const PRIORITIES = ['DEFAULT', 'VERY_LOW', 'LOW', 'NORMAL', 'HIGH', 'VERY_HIGH'];
 
 export async function listJobs(client: JobClient, [all]: readonly string[]): Promise<number> {
@@ -68,7 +68,7 @@ function rowOf(application: ApplicationReport): (string | number)[] {
   ];
 }
 
-/** Also a finished job has the link of the proxy, which leads to its history. */
+/** The URL of the job at the ResourceManager's proxy. For a finished job, it redirects to the history. */
 function linkOf({ conf }: JobClient, { applicationId, trackingUrl }: ApplicationReport): string {
   if (!trackingUrl.includes('/jobhistory/')) return trackingUrl;
   const [id] = resourceManagerIds(conf);

@@ -10,7 +10,7 @@ interface OptionUsage {
   readonly args: string;
   /** Follows the arguments. */
   readonly more?: string;
-  /** Follows them only in the usage of this option. */
+  /** Follows the arguments only in the usage of this single option. */
   readonly alone?: string;
 }
 
@@ -28,10 +28,7 @@ const OPTIONS: Readonly<Record<string, OptionUsage>> = {
   'list-attempt-ids': { args: ' <job-id> <task-type> <task-state>', more: TASKS },
   'kill-task': { args: ' <task-attempt-id>' },
   'fail-task': { args: ' <task-attempt-id>' },
-  logs: {
-    args: ' <job-id> <task-attempt-id>',
-    alone: '. The attempt may be left out.',
-  },
+  logs: { args: ' <job-id> <task-attempt-id>', alone: '. The attempt may be left out.' },
   config: { args: ' <job-id> <file>' },
 };
 
@@ -51,7 +48,7 @@ export function printJobUsage(sys: System, option: string): void {
   sys.stdout.write(GENERIC_USAGE);
 }
 
-/** Whether a call of an option has its number of arguments; false for other words. */
+/** Whether `option` exists and takes `count` arguments. */
 export function isCall(option: string, count: number): boolean {
   if (!Object.hasOwn(OPTIONS, option)) return false;
   const needed = (OPTIONS[option]?.args.match(/ </g) ?? []).length;

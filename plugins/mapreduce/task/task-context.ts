@@ -1,11 +1,29 @@
-/** Runs the mapper or reducer of a streaming job: a command, or a file in the folder of the container. */
+/** The context of a task, and how it runs the mapper or reducer program of a streaming job. */
 
 import { ERRNO_TEXT, type SpawnOptions, SystemError } from '../../../core/plugin/index.ts';
 import { type HadoopProcess, JAVA, JavaException } from '../../hadoop-common/api.ts';
+import type { DistributedFileSystem } from '../../hdfs-ha/api.ts';
+import type { TaskContext } from '../jobs/job-type.ts';
 
 const ERRNO = { ENOENT: 2, EACCES: 13 } as const;
 
-export async function runProgram(
+export function createTaskContext(
+  process: HadoopProcess,
+  fs: DistributedFileSystem,
+  attemptId: string,
+): TaskContext {
+  const { sys, conf } = process;
+  return {
+    conf,
+    fs,
+    random: sys.random(attemptId),
+    sleep: (ms) => sys.sleep(ms),
+    run: (argv, input) => runProgram(process, argv, input),
+  };
+}
+
+/** Runs a command, or a file in the folder of the container. */
+async function runProgram(
   { sys, conf }: HadoopProcess,
   [name = '', ...args]: readonly string[],
   input: string,
