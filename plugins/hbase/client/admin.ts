@@ -1,16 +1,16 @@
 /** `HBaseAdmin`: what administrators do with tables, regions and servers. */
 
 import { illegalArgument } from '../../../core/java/index.ts';
-import { JavaException, type Remote } from '../../hadoop-common/api.ts';
+import type { Remote } from '../../hadoop-common/api.ts';
 import { type Bytes, toStringBinary } from '../protocols/bytes.ts';
 import type { ClusterStatus } from '../protocols/cluster-status.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
-import type { MasterService } from '../protocols/master-service.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
+import type { MasterService, Submitted } from '../protocols/master-service.ts';
 import { compareRows } from '../protocols/names.ts';
 import type { TableName } from '../protocols/regions.ts';
 import type { TableDescriptor, TableState } from '../protocols/tables.ts';
 import type { Cluster } from './cluster.ts';
-import { runProcedure } from './procedures.ts';
+
 import type { RegionLocation } from './region-locations.ts';
 import { Snapshots } from './snapshots.ts';
 
@@ -27,10 +27,8 @@ export class Admin {
   }
 
   /** Submits a procedure and waits for its end. @throws JavaException the reason of its failure */
-  run(
-    submit: (master: Remote<MasterService>) => Promise<{ readonly procId: number }>,
-  ): Promise<void> {
-    return runProcedure(this.cluster, submit);
+  run(submit: (master: Remote<MasterService>) => Promise<Submitted>): Promise<void> {
+    return this.cluster.master.run(submit);
   }
 
   /** @throws JavaException IllegalArgumentException for empty or equal split keys */
@@ -56,7 +54,7 @@ export class Admin {
   async requireTable(table: TableName): Promise<TableState> {
     const state = await this.tableState(table);
     if (state) return state;
-    throw new JavaException(HBASE_EXCEPTION.tableNotFound, table);
+    throw hbaseException('tableNotFound', table);
   }
 
   clusterStatus(): Promise<ClusterStatus> {
@@ -72,7 +70,7 @@ export class Admin {
     const params = { tableNames: [table], includeSysTables: true };
     const [found] = await this.ask((master) => master.getTableDescriptors(params));
     if (found) return found;
-    throw new JavaException(HBASE_EXCEPTION.tableNotFound, table);
+    throw hbaseException('tableNotFound', table);
   }
 
   regions(table: TableName): Promise<readonly RegionLocation[]> {

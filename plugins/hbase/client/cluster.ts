@@ -24,7 +24,7 @@ export class Cluster {
     this.servers = new Servers(sys, conf);
     this.caller = new RetryingCaller(sys, conf);
     this.locator = new RegionLocator(this.servers, this.registry, this.caller);
-    this.master = new MasterCalls(this.servers, this.registry, this.caller);
+    this.master = new MasterCalls(sys, this.servers, this.registry, this.caller);
   }
 
   /** `NonceGenerator`: unique among all clients. */

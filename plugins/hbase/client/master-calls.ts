@@ -1,8 +1,10 @@
 /** `ConnectionImplementation.getMaster` and `MasterCallable`: calls to the active master. */
 
+import { ioError } from '../../../core/java/index.ts';
+import type { System } from '../../../core/plugin/index.ts';
 import { JavaException, type Remote } from '../../hadoop-common/api.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
-import type { MasterService } from '../protocols/master-service.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
+import type { MasterService, Submitted } from '../protocols/master-service.ts';
 import { ignoreJava } from '../server/remote-error.ts';
 import type { ZooKeeperRegistry } from './registry.ts';
 import type { RetryingCaller } from './retrying-caller.ts';
@@ -12,6 +14,7 @@ export class MasterCalls {
   private known: Remote<MasterService> | undefined;
 
   constructor(
+    private readonly sys: System,
     private readonly servers: Servers,
     private readonly registry: ZooKeeperRegistry,
     private readonly caller: RetryingCaller,
@@ -21,14 +24,26 @@ export class MasterCalls {
     return this.caller.call(async () => send(await this.master()));
   }
 
+  /** Submits a procedure and waits for its end. @throws JavaException the reason of its failure */
+  async run(submit: (master: Remote<MasterService>) => Promise<Submitted>): Promise<void> {
+    const { procId } = await this.call(submit);
+    for (const pauses = this.caller.pauses(); ; ) {
+      const { state, error } = await this.call((master) => master.getProcedureResult({ procId }));
+      if (error) throw new JavaException(error.javaClass, error.message, { remote: true });
+      if (state === 'FINISHED') return;
+      if (state === 'NOT_FOUND') throw ioError(`The procedure ${procId} is unknown to the master`);
+      await this.sys.sleep(pauses.next().value);
+    }
+  }
+
   /** Returns the cached master if it still runs, or else the one that ZooKeeper names. */
   private async master(): Promise<Remote<MasterService>> {
-    if (await this.known?.isMasterRunning({}).catch(ignoreJava)) return this.known!;
+    if (this.known && (await this.known.isMasterRunning({}).catch(ignoreJava))) return this.known;
     this.known = undefined;
     const server = await this.registry.activeMaster();
     if (server === undefined) {
       const message = "Can't get master address from ZooKeeper; znode data == null";
-      throw new JavaException(HBASE_EXCEPTION.masterNotRunning, message);
+      throw hbaseException('masterNotRunning', message);
     }
     const master = this.servers.master(server);
     await master.isMasterRunning({});

@@ -5,7 +5,7 @@
 import { isJava, JavaException } from '../../hadoop-common/api.ts';
 import { type Bytes, bytesOfText, longOfBytes, toStringBinary } from '../protocols/bytes.ts';
 import type { Result, Scan } from '../protocols/cells.ts';
-import { HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
+import { hbaseException, HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
 import { readRegionInfo, readTableState } from '../protocols/messages.ts';
 import { containsRow, META_REGION, META_TABLE } from '../protocols/names.ts';
 import type { TableName } from '../protocols/regions.ts';
@@ -57,7 +57,7 @@ export class RegionLocator {
       const location = locationOf(row);
       return location && !location.region.split ? [location] : [];
     });
-    if (locations.length === 0) throw new JavaException(X.tableNotFound, table);
+    if (locations.length === 0) throw hbaseException('tableNotFound', table);
     this.cache.forget(table);
     for (const location of locations) this.cache.add(location);
     return locations;
@@ -100,7 +100,7 @@ export class RegionLocator {
   private async locateMeta(): Promise<RegionLocation> {
     const serverName = await this.registry.metaLocation();
     if (serverName !== undefined) return { region: META_REGION, serverName };
-    throw new JavaException(X.noServerForRegion, `No server address listed for ${META_TABLE}`);
+    throw hbaseException('noServerForRegion', `No server address listed for ${META_TABLE}`);
   }
 
   /** Finds the region of a row with a reverse scan of `hbase:meta`. */
@@ -113,18 +113,18 @@ export class RegionLocator {
       reversed: true,
     };
     const results = await this.readMeta(scan, ROWS_PER_LOOKUP);
-    if (results.length === 0) throw new JavaException(X.tableNotFound, table);
+    if (results.length === 0) throw hbaseException('tableNotFound', table);
     const regions = results.map((result) => ({ result, region: regionOf(result) }));
     const found = regions.find(({ region }) => region && !region.split);
     if (!found?.region || !containsRow(found.region, row)) {
       const message = `Unable to find region for ${toStringBinary(row)} in ${table}`;
-      throw new JavaException(X.noServerForRegion, message);
+      throw hbaseException('noServerForRegion', message);
     }
     const location = locationOf(found.result);
     if (location) return location;
     const { regionName } = found.region;
     const listed = `No server address listed in ${META_TABLE} for region ${toStringBinary(regionName)}`;
-    throw new JavaException(X.noServerForRegion, `${listed} containing row ${toStringBinary(row)}`);
+    throw hbaseException('noServerForRegion', `${listed} containing row ${toStringBinary(row)}`);
   }
 
   private async readMeta(options: Partial<Scan>, limit?: number): Promise<readonly Result[]> {

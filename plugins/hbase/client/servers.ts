@@ -15,7 +15,7 @@ import {
 import { hbaseKeys } from '../conf/keys.ts';
 import { ADMIN_SERVICE, type AdminService } from '../protocols/admin-service.ts';
 import { CLIENT_SERVICE, type ClientService } from '../protocols/client-service.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import { MASTER_SERVICE, type MasterService } from '../protocols/master-service.ts';
 import { serverAddress } from '../protocols/names.ts';
 import type { ServerName } from '../protocols/regions.ts';
@@ -97,8 +97,7 @@ export class Servers {
     const name = `${address.host}:${address.port}`;
     const now = this.sys.clock.monotonic();
     if ((this.failed.get(name) ?? 0) > now) {
-      const message = `This server is in the failed servers list: ${name}`;
-      throw new JavaException(HBASE_EXCEPTION.failedServer, message);
+      throw hbaseException('failedServer', `This server is in the failed servers list: ${name}`);
     }
     try {
       return await send();

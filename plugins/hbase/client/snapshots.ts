@@ -6,12 +6,11 @@
 import { illegalArgument } from '../../../core/java/index.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
-import { HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import { nameProblem, SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
 import type { TableName } from '../protocols/regions.ts';
 import type { SnapshotDescription } from '../protocols/snapshots.ts';
 import type { Cluster } from './cluster.ts';
-import { runProcedure } from './procedures.ts';
 
 export class Snapshots {
   constructor(private readonly cluster: Cluster) {}
@@ -42,7 +41,7 @@ export class Snapshots {
       if (await master.call((remote) => remote.isSnapshotDone({ name }))) return;
     }
     const text = `Snapshot '${name}' wasn't completed in expectedTime:${expectedTimeoutMs} ms`;
-    throw new JavaException(X.snapshotCreation, text);
+    throw hbaseException('snapshotCreation', text);
   }
 
   async delete(name: string): Promise<void> {
@@ -51,7 +50,7 @@ export class Snapshots {
 
   /** Creates a table with the contents of a snapshot. */
   async clone(name: string, table: TableName): Promise<void> {
-    if (await this.cluster.locator.tableState(table)) throw new JavaException(X.tableExists, table);
+    if (await this.cluster.locator.tableState(table)) throw hbaseException('tableExists', table);
     await this.copy(name, table);
   }
 
@@ -59,18 +58,17 @@ export class Snapshots {
     const { locator, conf } = this.cluster;
     const table = (await this.list()).find((snapshot) => snapshot.name === name)?.table;
     if (table === undefined) {
-      const text = `Unable to find the table name for snapshot=${name}`;
-      throw new JavaException(X.snapshotRestore, text);
+      throw hbaseException('snapshotRestore', `Unable to find the table name for snapshot=${name}`);
     }
     const state = await locator.tableState(table);
     if (!state) return this.clone(name, table);
-    if (state !== 'DISABLED') throw new JavaException(X.tableNotDisabled, table);
+    if (state !== 'DISABLED') throw hbaseException('tableNotDisabled', table);
     const isSaved = conf.read(hbaseKeys['hbase.snapshot.restore.take.failsafe.snapshot']);
     return isSaved ? this.copyOrUndo(name, table) : this.copy(name, table);
   }
 
   private copy(name: string, tableName: TableName): Promise<void> {
-    return runProcedure(this.cluster, (master) => master.restoreSnapshot({ name, tableName }));
+    return this.cluster.master.run((master) => master.restoreSnapshot({ name, tableName }));
   }
 
   private async copyOrUndo(name: string, table: TableName): Promise<void> {
@@ -87,8 +85,8 @@ export class Snapshots {
     await this.copy(name, table).catch(async (error: unknown) => {
       if (!(error instanceof JavaException)) throw error;
       await this.copy(before, table);
-      throw new JavaException(
-        X.snapshotRestore,
+      throw hbaseException(
+        'snapshotRestore',
         `Restore snapshot=${name} failed. Rollback to snapshot=${before} succeeded.`,
       );
     });

@@ -1,9 +1,8 @@
 /** `Table`: operations on the rows of one table. They wait while a region moves or its server is dead. */
 
-import { JavaException } from '../../hadoop-common/api.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type { Get, Mutation, Result, Scan } from '../protocols/cells.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import type { TableName } from '../protocols/regions.ts';
 import type { Cluster } from './cluster.ts';
 import type { RegionLocation } from './region-locations.ts';
@@ -59,13 +58,13 @@ export class Table {
       return await this.cluster.locator.locate(this.name, row);
     } catch (error) {
       if (!(error instanceof NoMetaZnode)) throw error;
-      throw new JavaException(HBASE_EXCEPTION.retriesExhausted, error.message);
+      throw hbaseException('retriesExhausted', error.message);
     }
   }
 
   /** A region of a disabled table is never served again, so waiting for it is pointless. */
   private async requireEnabled(): Promise<void> {
     if ((await this.cluster.locator.tableState(this.name)) !== 'DISABLED') return;
-    throw new JavaException(HBASE_EXCEPTION.tableNotEnabled, `${this.name} is disabled.`);
+    throw hbaseException('tableNotEnabled', `${this.name} is disabled.`);
   }
 }

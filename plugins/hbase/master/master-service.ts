@@ -1,8 +1,8 @@
 /** `MasterRpcServices`: the calls of administrators to the active master. */
 
-import { JavaException, type Served } from '../../hadoop-common/api.ts';
+import type { Served } from '../../hadoop-common/api.ts';
 import type { Bytes } from '../protocols/bytes.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import type { MasterService } from '../protocols/master-service.ts';
 import { SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
 import { EXECUTE_PROCEDURES, type ExecuteProcedures } from '../protocols/servers.ts';
@@ -46,9 +46,7 @@ export function masterService(master: HMaster): Served<MasterService> {
     createTable: ({ descriptor, splitKeys }) => {
       namespaces.find(tableParts(descriptor.tableName)[0]);
       checkTable(server, descriptor);
-      if (tables.descriptors.has(descriptor.tableName)) {
-        throw new JavaException(HBASE_EXCEPTION.tableExists, descriptor.tableName);
-      }
+      tables.requireAbsent(descriptor.tableName);
       const values = { ...TABLE_VALUES, ...descriptor.values };
       quotas.checkNewTable(descriptor.tableName, splitKeys.length + 1);
       return submitted(master.create({ ...descriptor, values }, splitKeys));
@@ -81,8 +79,7 @@ export function masterService(master: HMaster): Served<MasterService> {
       const { info } = states.get(regionInfo.encodedName);
       const row = splitRow ?? (await bestSplitRow(master, info.encodedName));
       if (row === undefined || row === info.startKey || info.split) {
-        const text = `${info.encodedName} NOT splittable`;
-        throw new JavaException(HBASE_EXCEPTION.doNotRetry, text);
+        throw hbaseException('doNotRetry', `${info.encodedName} NOT splittable`);
       }
       const data = { table: info.tableName, region: info.encodedName, splitRow: row };
       return submit('SplitTableRegionProcedure', data);
@@ -99,7 +96,7 @@ export function masterService(master: HMaster): Served<MasterService> {
       if (!areNeighbours && !forcible) {
         const which = names.map((name) => `'${name}'`).join(', ');
         const text = `Unable to merge non-adjacent or non-overlapping regions ${which} when force=false`;
-        throw new JavaException(HBASE_EXCEPTION.mergeRegion, text);
+        throw hbaseException('mergeRegion', text);
       }
       const data = { table: nodes[0]?.info.tableName, regions: names, forcible };
       return submit('MergeTableRegionsProcedure', data);
@@ -166,7 +163,7 @@ function guarded(master: HMaster, methods: Served<MasterService>): Served<Master
       if (master.isInitialized || open.includes(name)) {
         return (method as (params: never, call: never) => unknown)(params, call);
       }
-      throw new JavaException(HBASE_EXCEPTION.pleaseHold, 'Master is initializing');
+      throw hbaseException('pleaseHold', 'Master is initializing');
     };
     return [name, checked];
   });

@@ -1,7 +1,6 @@
 /** `TableNamespaceManager`: namespaces are rows of `hbase:namespace`, with a mirror in ZooKeeper. */
 
-import { JavaException } from '../../hadoop-common/api.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import type { NamespaceDescriptor } from '../protocols/tables.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { namespaceContent, readNamespace } from '../zookeeper/znode-contents.ts';
@@ -31,7 +30,7 @@ export class Namespaces {
   find(name: string): NamespaceDescriptor {
     const found = this.all.get(name);
     if (found) return found;
-    throw new JavaException(HBASE_EXCEPTION.namespaceNotFound, name);
+    throw hbaseException('namespaceNotFound', name);
   }
 
   async save(descriptor: NamespaceDescriptor): Promise<void> {

@@ -1,7 +1,6 @@
 /** `MasterQuotaManager` and `NamespaceAuditor`: keeps `hbase:quota`, and limits the tables of namespaces. */
 
-import { JavaException } from '../../hadoop-common/api.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import { tableParts } from '../protocols/names.ts';
 import {
   QUOTA_FAMILY,
@@ -44,7 +43,7 @@ export class Quotas {
     const [region] = this.master.assignment.states.ofTable(QUOTA_TABLE);
     if (this.isEnabled && region) return new RegionTable(this.master.server, region);
     const text = 'java.lang.UnsupportedOperationException: quota support disabled';
-    throw new JavaException(HBASE_EXCEPTION.doNotRetry, text);
+    throw hbaseException('doNotRetry', text);
   }
 
   async set(owner: QuotaOwner, throttle: Throttle): Promise<void> {
@@ -89,12 +88,12 @@ export class Quotas {
     const maxTables = limitOf('maxtables');
     if (own.length >= maxTables) {
       const text = `The table ${table} cannot be created as it would exceed maximum number of tables allowed  in the namespace.  The total number of tables permitted is ${maxTables}`;
-      throw new JavaException(HBASE_EXCEPTION.quotaExceeded, text);
+      throw hbaseException('quotaExceeded', text);
     }
     const maxRegions = limitOf('maxregions');
     const count = own.reduce((sum, name) => sum + assignment.states.ofTable(name).length, 0);
     if (count + regions <= maxRegions) return;
     const text = `The table ${table} is not allowed to have ${regions} regions. The total number of regions permitted is only ${maxRegions}, while current region count is ${count}. This may be transient, please retry later if there are any ongoing split operations in the namespace.`;
-    throw new JavaException(HBASE_EXCEPTION.quotaExceeded, text);
+    throw hbaseException('quotaExceeded', text);
   }
 }

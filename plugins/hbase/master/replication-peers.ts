@@ -1,8 +1,7 @@
 /** `ReplicationPeerManager`: the clusters to which this one sends its edits. RegionServers do the sending. */
 
 import { msg } from '../../../core/plugin/internal.ts';
-import { JavaException } from '../../hadoop-common/api.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import { clusterAddress, type ReplicationPeer } from '../protocols/replication.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
@@ -24,11 +23,11 @@ export class ReplicationPeers {
   find(id: string): ReplicationPeer {
     const found = this.store.peers.find((peer) => peer.id === id);
     if (found) return found;
-    throw new JavaException(HBASE_EXCEPTION.peerNotFound, id);
+    throw hbaseException('peerNotFound', id);
   }
 
   async add(peer: ReplicationPeer): Promise<void> {
-    const refuse = (text: string) => new JavaException(HBASE_EXCEPTION.doNotRetry, text);
+    const refuse = (text: string) => hbaseException('doNotRetry', text);
     // In the names of queues, a dash ends the id of the peer.
     if (peer.id.includes('-')) throw refuse(`Found invalid peer name: ${peer.id}`);
     if (this.store.peers.some(({ id }) => id === peer.id)) {

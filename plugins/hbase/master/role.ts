@@ -29,6 +29,7 @@ import { statusService } from './status-service.ts';
 
 /** Administrators wait for procedures in their calls; reports of servers must not queue behind them. */
 const HANDLERS = 1_000;
+const MASTER_MUTANTS = Object.entries(MUTANTS).filter(([name]) => name !== 'acknowledge-early');
 
 export const master = daemon({
   name: 'HMaster',
@@ -48,13 +49,7 @@ export const master = daemon({
       Object.keys(BUGS).map((name) => [bugHookName(name), `Behaves as before ${name}`]),
     ),
     'slow-listener': 'Each listener of the ZooKeeper watcher takes five seconds',
-    'mutant:skip-fence': MUTANTS['skip-fence'],
-    'mutant:skip-split': MUTANTS['skip-split'],
-    'mutant:publish-old-meta': MUTANTS['publish-old-meta'],
-    'mutant:skip-store-fence': MUTANTS['skip-store-fence'],
-    'mutant:lose-daughter': MUTANTS['lose-daughter'],
-    'mutant:accept-the-dead': MUTANTS['accept-the-dead'],
-    'mutant:foreign-znode': MUTANTS['foreign-znode'],
+    ...Object.fromEntries(MASTER_MUTANTS.map(([name, about]) => [`mutant:${name}`, about])),
   },
   // No file names the first master.
   runsOn: (host) =>

@@ -1,8 +1,8 @@
 /** `RegionServerStatusService`: the reports of RegionServers to the master. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { JavaException, type Served } from '../../hadoop-common/api.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import type { Served } from '../../hadoop-common/api.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import type { RegionServerStatusService } from '../protocols/servers.ts';
 import type { HMaster } from './master.ts';
 
@@ -41,7 +41,7 @@ export function statusService(master: HMaster): Served<RegionServerStatusService
 /** @throws ServerNotRunningYetException */
 export function checkServing({ isServing }: HMaster): void {
   if (isServing) return;
-  throw new JavaException(HBASE_EXCEPTION.serverNotRunningYet, 'Server is not running yet');
+  throw hbaseException('serverNotRunningYet', 'Server is not running yet');
 }
 
 /** `InetAddress.getHostName`: the first name in `/etc/hosts`, if it leads back to the address. */

@@ -2,8 +2,7 @@
 
 import { msg } from '../../../core/plugin/internal.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';
-import { JavaException } from '../../hadoop-common/api.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 
@@ -44,7 +43,7 @@ export function checkTable(server: HBaseServer, descriptor: TableDescriptor): vo
   const own = descriptor.values[KEY];
   if (own === undefined ? server.read(KEY) : own === 'true') {
     const text = `${problem} Set ${KEY} to false at conf or table descriptor if you want to bypass sanity checks`;
-    throw new JavaException(HBASE_EXCEPTION.doNotRetry, text);
+    throw hbaseException('doNotRetry', text);
   }
   server.log.warn('util.TableDescriptorChecker', problem);
 }

@@ -2,7 +2,7 @@
 
 import { JavaException } from '../../hadoop-common/api.ts';
 import { readTableDescriptor, regionInfoFile, tableInfoFile } from '../fs/descriptors.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import { tableStateMessage } from '../protocols/messages.ts';
 import { META_TABLE, tableParts } from '../protocols/names.ts';
 import type { RegionInfo, TableName } from '../protocols/regions.ts';
@@ -23,7 +23,12 @@ export class Tables {
   descriptor(table: TableName): TableDescriptor {
     const found = this.descriptors.get(table);
     if (found) return found;
-    throw new JavaException(HBASE_EXCEPTION.tableNotFound, table);
+    throw hbaseException('tableNotFound', table);
+  }
+
+  /** @throws TableExistsException */
+  requireAbsent(table: TableName): void {
+    if (this.descriptors.has(table)) throw hbaseException('tableExists', table);
   }
 
   ofNamespace(name: string): readonly TableName[] {

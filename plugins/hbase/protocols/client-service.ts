@@ -11,10 +11,7 @@ export interface RemoteError {
 
 export interface RegionAction {
   readonly regionName: Bytes;
-  readonly actions: readonly (
-    | { readonly get: Get; readonly mutation?: undefined }
-    | { readonly mutation: Mutation; readonly get?: undefined }
-  )[];
+  readonly actions: readonly { readonly mutation: Mutation }[];
 }
 
 /** For one region, in the order of its actions; `error` if the region answered none of them. */

@@ -1,5 +1,7 @@
 /** Java classes of exceptions in answers, and which of them a client does not retry. */
 
+import { JavaException } from '../../../core/java/index.ts';
+
 /** `DoNotRetryIOException` and its subclasses. */
 export const DO_NOT_RETRY = {
   doNotRetry: 'org.apache.hadoop.hbase.DoNotRetryIOException',
@@ -58,3 +60,7 @@ export const HBASE_EXCEPTION = {
   foreign: 'org.apache.hadoop.hbase.errorhandling.ForeignException',
   procedureTimeout: 'org.apache.hadoop.hbase.errorhandling.TimeoutException',
 } as const;
+
+export function hbaseException(kind: keyof typeof HBASE_EXCEPTION, message: string): JavaException {
+  return new JavaException(HBASE_EXCEPTION[kind], message);
+}

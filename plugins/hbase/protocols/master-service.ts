@@ -16,7 +16,7 @@ interface OfTable {
 }
 
 /** The id of a submitted procedure, with which clients poll for its result. */
-interface Submitted {
+export interface Submitted {
   readonly procId: number;
 }
 

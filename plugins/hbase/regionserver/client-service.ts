@@ -45,13 +45,11 @@ async function runActions(
 ): Promise<RegionActionResult> {
   try {
     const online = host.regions.online(regionName);
-    const run = async ({ mutation, get }: RegionAction['actions'][number]) => {
-      const { row } = mutation ?? get;
+    const run = async ({ mutation }: RegionAction['actions'][number]) => {
       try {
-        if (mutation) return { result: await host.regions.mutate(online, mutation) };
-        return { result: online.region.get(get) };
+        return { result: await host.regions.mutate(online, mutation) };
       } catch (error) {
-        return { result: { row, cells: [] }, error: remoteError(error) };
+        return { result: { row: mutation.row, cells: [] }, error: remoteError(error) };
       }
     };
     return { results: await Promise.all(actions.map(run)) };
@@ -72,7 +70,7 @@ export function adminService(host: Host): Served<AdminService> {
       regions.isCompacting = enabled;
       return old;
     },
-    getCompactionState: ({ regionName }) => regions.compactionState(regions.online(regionName)),
+    getCompactionState: ({ regionName }) => regions.online(regionName).compaction ?? 'NONE',
     rollWALWriter: () => logs.roll(),
     stopServer: ({ reason }) => server.stop(reason),
   };

@@ -1,8 +1,8 @@
 /** `ExecuteProcedures`: the calls of the master to a RegionServer. */
 
-import { JavaException, type Served } from '../../hadoop-common/api.ts';
+import type { Served } from '../../hadoop-common/api.ts';
 import type { RemoteError } from '../protocols/client-service.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import type { ExecuteProcedures } from '../protocols/servers.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import type { Regions } from './regions.ts';
@@ -24,8 +24,7 @@ export function procedureService(host: Host): Served<ExecuteProcedures> {
   return {
     executeProcedures: ({ openRegions, closeRegions, splitWals }) => {
       if (server.isStopping) {
-        const text = `Server ${server.serverName} stopping`;
-        throw new JavaException(HBASE_EXCEPTION.serverStopped, text);
+        throw hbaseException('serverStopped', `Server ${server.serverName} stopping`);
       }
       for (const region of openRegions) regions.open(region);
       for (const region of closeRegions) regions.close(region);

@@ -1,10 +1,9 @@
 /** `HRegion`: reads and writes of one region. An edit is acknowledged when the log is on the DataNodes. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { JavaException } from '../../hadoop-common/api.ts';
 import { type Bytes, bytesOfLong, bytesOfText, longOfBytes } from '../protocols/bytes.ts';
 import type { Get, Mutation, MutationCell, Query, Result } from '../protocols/cells.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import { compareMetaRows, compareRows, containsRow, META_TABLE } from '../protocols/names.ts';
 import type { RegionInfo } from '../protocols/regions.ts';
 import { RowFilter } from '../protocols/row-filter.ts';
@@ -92,7 +91,7 @@ export class Region {
     const { row, cells, nonce } = mutation;
     this.checkOpen();
     if (this.schema.descriptor.values.READONLY === 'true')
-      throw new JavaException(HBASE_EXCEPTION.doNotRetry, 'region is read only');
+      throw hbaseException('doNotRetry', 'region is read only');
     this.checkRow(row);
     this.checkFamilies(cells);
     this.writeRequests += 1;
@@ -211,13 +210,12 @@ export class Region {
     const present = last ? longOfBytes(last.value) : 0n;
     if (present !== undefined) return bytesOfLong(present + (longOfBytes(value) ?? 0n));
     const text = `Field is not a long, it's ${last?.value.length} bytes wide`;
-    throw new JavaException(HBASE_EXCEPTION.doNotRetry, text);
+    throw hbaseException('doNotRetry', text);
   }
 
   checkOpen(): void {
     if (!this.isClosing) return;
-    const text = `${this.info.regionName} is closing`;
-    throw new JavaException(HBASE_EXCEPTION.notServingRegion, text);
+    throw hbaseException('notServingRegion', `${this.info.regionName} is closing`);
   }
 
   private checkRow(row: Bytes): void {
@@ -225,7 +223,7 @@ export class Region {
     const { regionName, startKey, endKey } = this.info;
     const range = `startKey='${startKey}', getEndKey()='${endKey}', row='${row}'`;
     const text = `Requested row out of range for row lock on HRegion ${regionName}, ${range}`;
-    throw new JavaException(HBASE_EXCEPTION.wrongRegion, text);
+    throw hbaseException('wrongRegion', text);
   }
 
   checkFamilies(columns: readonly { readonly family: Bytes }[]): void {
@@ -233,6 +231,6 @@ export class Region {
     if (!unknown) return;
     const where = `region ${this.info.regionName} in table ${tableText(this.schema.descriptor)}`;
     const text = `Column family ${unknown.family} does not exist in ${where}`;
-    throw new JavaException(HBASE_EXCEPTION.noSuchColumnFamily, text);
+    throw hbaseException('noSuchColumnFamily', text);
   }
 }

@@ -5,7 +5,7 @@ import type { CompactionState } from '../protocols/admin-service.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type { Mutation, Result } from '../protocols/cells.ts';
 import type { RegionLoad } from '../protocols/cluster-status.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import { META_TABLE, serverAddress } from '../protocols/names.ts';
 import type { ServerName, TableName } from '../protocols/regions.ts';
 import type { CloseRegion, OpenRegion, RegionTransition } from '../protocols/servers.ts';
@@ -25,6 +25,11 @@ export interface OnlineRegion {
   readonly storage: RegionStorage;
   readonly flushAgeMs: number;
   readonly flushBytes: number;
+  /** The last of the queued flushes and compactions; undefined while there is none. */
+  fileTask?: Promise<unknown>;
+  compaction?: CompactionState;
+  /** The time of the last attempt to archive its compacted files. */
+  archivedMs?: number;
 }
 
 export class Regions {
@@ -37,14 +42,8 @@ export class Regions {
   private readonly openers = new Workers(THREADS);
   private readonly closers = new Workers(THREADS);
   private readonly schemas = new Map<TableName, TableSchema>();
-  /** A region is flushed or compacted by one task at a time. */
-  private readonly files = new Map<OnlineRegion, Promise<unknown>>();
-
   /** `compaction_switch` */
   isCompacting = true;
-  /** The time of the last attempt to archive the compacted files of a region. */
-  private readonly archivedMs = new Map<OnlineRegion, number>();
-  private readonly compactions = new Map<OnlineRegion, CompactionState>();
 
   constructor(
     private readonly server: HBaseServer,
@@ -66,14 +65,12 @@ export class Regions {
       const { host, port, startCode } = serverAddress(moved.to);
       const where = `hostname=${host} port=${port} startCode=${startCode}`;
       const text = `Region moved to: ${where}. As of locationSeqNum=${moved.seq}.`;
-      throw new JavaException(HBASE_EXCEPTION.regionMoved, text);
+      throw hbaseException('regionMoved', text);
     }
     if (this.opening.has(name)) {
-      const text = `Region ${name} is opening on ${serverName}`;
-      throw new JavaException(HBASE_EXCEPTION.regionOpening, text);
+      throw hbaseException('regionOpening', `Region ${name} is opening on ${serverName}`);
     }
-    const text = `${name} is not online on ${serverName}`;
-    throw new JavaException(HBASE_EXCEPTION.notServingRegion, text);
+    throw hbaseException('notServingRegion', `${name} is not online on ${serverName}`);
   }
 
   /** @throws JavaException RegionTooBusyException while flushes do not keep up with the writes */
@@ -85,7 +82,7 @@ export class Regions {
       this.flushIfLarge(online);
       const where = `regionName=${region.info.encodedName}, server=${this.server.serverName}`;
       const text = `Over memstore limit=${sizeText(limitBytes)}, ${where}`;
-      throw new JavaException(HBASE_EXCEPTION.regionTooBusy, text);
+      throw hbaseException('regionTooBusy', text);
     }
     const result = await region.mutate(mutation);
     this.flushIfLarge(online);
@@ -94,7 +91,7 @@ export class Regions {
 
   private flushIfLarge(online: OnlineRegion): void {
     const { region, flushBytes } = online;
-    const isIdle = !this.files.has(online) && !region.isClosing;
+    const isIdle = !online.fileTask && !region.isClosing;
     if (isIdle && region.memstoreBytes > flushBytes) void this.flush(online);
   }
 
@@ -187,7 +184,6 @@ export class Regions {
       const text = `Failed to close region ${region.info.encodedName} and can not recover`;
       this.server.abort(text, error);
     }
-    this.archivedMs.delete(online);
     this.byName.delete(region.info.regionName);
     this.changes += 1;
     sys.observe('region-closed', { region: region.key, server: serverName });
@@ -198,10 +194,9 @@ export class Regions {
   async closeAll(): Promise<void> {
     const isMeta = ({ region }: OnlineRegion) => region.info.tableName === META_TABLE;
     const all = this.all();
-    await Promise.all(
-      all.filter((region) => !isMeta(region)).map((region) => this.closeNow(region)),
-    );
-    await Promise.all(all.filter(isMeta).map((region) => this.closeNow(region)));
+    const close = (online: OnlineRegion) => this.closeNow(online);
+    await Promise.all(all.filter((online) => !isMeta(online)).map(close));
+    await Promise.all(all.filter(isMeta).map(close));
   }
 
   async flush(online: OnlineRegion): Promise<void> {
@@ -220,9 +215,9 @@ export class Regions {
   private async compactNow(online: OnlineRegion, isMajor: boolean): Promise<void> {
     if (!this.isCompacting || online.region.schema.descriptor.values.COMPACTION_ENABLED === 'false')
       return;
-    this.compactions.set(online, isMajor ? 'MAJOR' : 'MINOR');
+    online.compaction = isMajor ? 'MAJOR' : 'MINOR';
     const error = await exceptionOf(() => online.storage.compact(isMajor));
-    this.compactions.delete(online);
+    online.compaction = undefined;
     if (!error) return this.archiveCompacted(online);
     const { fs, log } = this.server;
     const text = `Compaction failed region=${online.region.info.regionName}`;
@@ -235,25 +230,21 @@ export class Regions {
   async archiveIfDue(online: OnlineRegion): Promise<void> {
     if (online.storage.compactedAway.length === 0 || online.region.isClosing) return;
     const everyMs = this.server.read('hbase.hfile.compaction.discharger.interval');
-    const sinceMs = this.server.sys.clock.monotonic() - (this.archivedMs.get(online) ?? 0);
+    const sinceMs = this.server.sys.clock.monotonic() - (online.archivedMs ?? 0);
     if (sinceMs >= everyMs) await this.onFiles(online, () => this.archiveCompacted(online));
   }
 
   private async archiveCompacted(online: OnlineRegion): Promise<void> {
     const { log, sys } = this.server;
-    this.archivedMs.set(online, sys.clock.monotonic());
+    online.archivedMs = sys.clock.monotonic();
     const error = await exceptionOf(() => online.storage.archiveCompacted());
     const text = 'Caught throwable while processing event RS_COMPACTED_FILES_DISCHARGER';
     if (error) log.error('executor.EventHandler', text, error);
   }
 
-  compactionState(online: OnlineRegion): CompactionState {
-    return this.compactions.get(online) ?? 'NONE';
-  }
-
   /** Runs flushes and compactions of a region one at a time. A failure aborts the server, so its log is replayed. */
   private async onFiles(online: OnlineRegion, task: () => Promise<unknown>): Promise<void> {
-    const before = this.files.get(online);
+    const before = online.fileTask;
     const run = (async () => {
       await before;
       try {
@@ -263,17 +254,16 @@ export class Regions {
         this.server.abort('Replay of WAL required. Forcing server shutdown', error);
       }
     })();
-    this.files.set(online, run);
+    online.fileTask = run;
     await run;
-    if (this.files.get(online) === run) this.files.delete(online);
+    if (online.fileTask === run) online.fileTask = undefined;
   }
 
   /** Encoded name -> the last edit that needs no log any more. */
   flushedEdits(): ReadonlyMap<string, number> {
-    const edits = this.all().map((online) => {
-      const { region, storage } = online;
+    const edits = this.all().map(({ region, storage, fileTask }) => {
       // The memstore is also empty while its edits are being written.
-      const isFlushed = region.memstore.length === 0 && !this.files.has(online);
+      const isFlushed = region.memstore.length === 0 && !fileTask;
       const seq = isFlushed ? region.appliedSeq : storage.flushedSeq;
       return [region.info.encodedName, seq] as const;
     });

@@ -27,7 +27,8 @@ export class Replication {
         await source.end();
       }
     }
-    for (const peer of peers) if (!this.sources.has(peer.id)) this.start(peer.id, peer, false);
+    for (const peer of peers)
+      if (!this.sources.has(peer.id)) void this.addSource(peer.id, peer).run(false);
   }
 
   /** Undefined without peers. */
@@ -35,10 +36,9 @@ export class Replication {
     return this.sources.size === 0 ? undefined : [...this.sources.values()].map(({ load }) => load);
   }
 
-  private start(id: string, peer: ReplicationPeer, isRecovered: boolean): ReplicationSource {
+  private addSource(id: string, peer: ReplicationPeer): ReplicationSource {
     const source = new ReplicationSource(this.server, id, peer, this.ownId);
     this.sources.set(id, source);
-    if (!isRecovered) void source.run(false);
     return source;
   }
 
@@ -61,7 +61,7 @@ export class Replication {
     for (const id of await zk.children(root, false)) {
       const peer = this.peerOf(id);
       const newId = `${id}-${dead}`;
-      const source = peer && this.start(newId, peer, true);
+      const source = peer && this.addSource(newId, peer);
       for (const name of (await zk.children(`${root}/${id}`, false)).toSorted()) {
         const position = Number(await zk.read(`${root}/${id}/${name}`));
         const path = `${fs.layout.oldWals}/${name}`;

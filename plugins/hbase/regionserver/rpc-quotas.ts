@@ -9,7 +9,7 @@ import { HBaseConnection } from '../client/connection.ts';
 import { scanRows } from '../client/operations.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type { ClientService } from '../protocols/client-service.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import { SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
 import {
   QUOTA_TABLE,
@@ -68,7 +68,9 @@ export class RpcQuotas {
       for (const { owner, throttles } of rows.flatMap(quotasIn)) {
         const known = this.limiters.get(keyOf(owner)) ?? [];
         const limiters = throttles.map((throttle) => {
-          const same = known.find((limiter) => sameThrottle(limiter, throttle));
+          const same = known.find(
+            (limiter) => JSON.stringify(limiter.throttle) === JSON.stringify(throttle),
+          );
           return same ?? new RateLimiter(sys, throttle);
         });
         found.set(keyOf(owner), limiters);
@@ -92,7 +94,7 @@ export class RpcQuotas {
       const waitMs = limiter.waitMs(AMOUNTS[limiter.throttle.type](load));
       if (waitMs === 0) continue;
       const text = `${THROTTLE_TYPES[limiter.throttle.type]} - wait ${durationText(waitMs)}`;
-      throw new JavaException(HBASE_EXCEPTION.rpcThrottling, text);
+      throw hbaseException('rpcThrottling', text);
     }
     for (const limiter of limiters) limiter.consume(AMOUNTS[limiter.throttle.type](load));
     const ofReads = limiters.filter(({ throttle }) => /^RE.*_SIZE$/.test(throttle.type));
@@ -125,10 +127,8 @@ export function withQuotas(
     },
     multi(request, call) {
       for (const { regionName, actions } of request.regionActions) {
-        const mutations = actions.flatMap(({ mutation }) => mutation ?? []);
-        const writtenBytes = sizeOf(mutations.flatMap(({ cells }) => cells));
-        const writes = mutations.length;
-        const load = { reads: actions.length - writes, writes, writtenBytes };
+        const writtenBytes = sizeOf(actions.flatMap(({ mutation }) => mutation.cells));
+        const load = { reads: 0, writes: actions.length, writtenBytes };
         quotas.check(call.user, tableOf(regionName), load);
       }
       return services.multi(request, call);
@@ -151,10 +151,6 @@ function sizeOf(cells: readonly { readonly qualifier: Bytes; readonly value: Byt
 function keyOf(owner: QuotaOwner): string {
   const { row, qualifier } = quotaCell(owner);
   return `${row} ${qualifier}`;
-}
-
-function sameThrottle({ throttle }: RateLimiter, other: RateLimiter['throttle']): boolean {
-  return JSON.stringify(throttle) === JSON.stringify(other);
 }
 
 /** How much of each type of quota a request uses. */

@@ -1,11 +1,10 @@
 /** Open scanners of a RegionServer. Each call continues after the last row of the one before. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { JavaException } from '../../hadoop-common/api.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type { Result, Scan } from '../protocols/cells.ts';
 import type { ScanRequest, ScanResponse } from '../protocols/client-service.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import { RowFilter } from '../protocols/row-filter.ts';
 import type { Region } from './region.ts';
 
@@ -56,12 +55,12 @@ export class Scanners {
     const scanner = this.open.get(id);
     if (!scanner || usedMs - scanner.usedMs > this.timeoutMs) {
       const text = `Unknown scanner '${id}'. This can happen due to any of the following reasons: a) Scanner id given is wrong, b) Scanner lease expired because of long wait between consecutive client checkins, c) Server may be closing down, d) RegionServer restart during upgrade.`;
-      throw new JavaException(HBASE_EXCEPTION.unknownScanner, text);
+      throw hbaseException('unknownScanner', text);
     }
     if (nextCallSeq !== undefined && request.numberOfRows > 0) {
       if (nextCallSeq !== scanner.nextCallSeq) {
         const text = `Expected nextCallSeq: ${scanner.nextCallSeq} But the nextCallSeq got from client: ${nextCallSeq}`;
-        throw new JavaException(HBASE_EXCEPTION.outOfOrderScannerNext, text);
+        throw hbaseException('outOfOrderScannerNext', text);
       }
       scanner.nextCallSeq += 1;
     }

@@ -2,7 +2,7 @@ import { JavaException, type Logger } from '../../hadoop-common/api.ts';
 import { binaryPrefix } from '../../hdfs-ha/api.ts';
 import type { HBaseFileSystem } from '../fs/hbase-file-system.ts';
 import { SnapshotFiles } from '../fs/snapshots.ts';
-import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
+import { hbaseException } from '../protocols/exceptions.ts';
 import { isExpired } from '../protocols/snapshots.ts';
 import { defineTool, type Tool } from './options.ts';
 import { type FoundFile, filesOf, openRoot } from './snapshot-contents.ts';
@@ -44,13 +44,11 @@ async function run(tool: Tool): Promise<number> {
   if (!options.has('no-source-verify')) log.info(LOG, `Verify the source snapshot's ${verify}`);
   if (!(await source.exists(name))) {
     const path = from.qualify(`${source.folder(name)}/.snapshotinfo`);
-    const text = `Couldn't read snapshot info from:${path}`;
-    throw new JavaException(HBASE_EXCEPTION.snapshotCorrupted, text);
+    throw hbaseException('snapshotCorrupted', `Couldn't read snapshot info from:${path}`);
   }
   const snapshot = await source.info(name);
   if (isExpired(snapshot, sys.clock.wall())) {
-    const text = `TTL for snapshot '${name}' has already expired.`;
-    throw new JavaException(HBASE_EXCEPTION.snapshotExpired, text);
+    throw hbaseException('snapshotExpired', `TTL for snapshot '${name}' has already expired.`);
   }
   const folder = to.qualify(target.folder(newName));
   if (await target.exists(newName)) {

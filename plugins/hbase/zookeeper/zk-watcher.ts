@@ -16,7 +16,7 @@ import {
 import type { Configuration, Logger } from '../../hadoop-common/api.ts';
 import { javaOf } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
-import { type Bytes, rawBytes } from '../protocols/bytes.ts';
+import { type Bytes, bytesOf, rawBytes } from '../protocols/bytes.ts';
 import { znodeContent, znodeData } from '../protocols/messages.ts';
 import { clientProperties } from './client-properties.ts';
 import { type ZNodePaths, znodePathsBelow } from './znode-paths.ts';
@@ -100,7 +100,9 @@ export class ZKWatcher {
     return this.retrying(async (zk, attempt) => {
       if ((await unless('nodeExists', zk.create(path, data, { mode }))) !== undefined) return true;
       // The answer to an earlier attempt may have been lost.
-      return attempt > 0 && sameBytes(await this.rawData(path), data);
+      if (attempt === 0) return false;
+      const found = await unless('noNode', zk.getData(path));
+      return bytesOf(found?.data ?? new Uint8Array(0)) === bytesOf(data);
     });
   }
 
@@ -171,10 +173,6 @@ export class ZKWatcher {
     return znodeData(identifier, sys.random('znode salt').bytes(SALT_BYTES), content);
   }
 
-  private async rawData(path: string): Promise<Uint8Array | undefined> {
-    return (await unless('noNode', this.zk.getData(path)))?.data ?? undefined;
-  }
-
   private async process(event: WatchedEvent): Promise<void> {
     const { sys, identifier } = this.options;
     if (event.type === EventType.none) {
@@ -213,8 +211,4 @@ export function quorumOf(conf: Configuration): string {
     .filter((host) => host !== '')
     .map((host) => (host.includes(':') ? host : `${host}:${port}`))
     .join(',');
-}
-
-function sameBytes(a: Uint8Array | undefined, other: Uint8Array): boolean {
-  return a !== undefined && a.length === other.length && a.every((b, at) => b === other[at]);
 }

@@ -69,13 +69,6 @@ export class Nodes {
     }
   }
 
-  /** Takes a node out of service. Its containers are lost. */
-  deactivate(node: RMNode, state: 'LOST' | 'SHUTDOWN' | 'DECOMMISSIONED' | 'REBOOTED'): void {
-    const text = `Deactivating Node ${node.nodeId} as it is now ${state}`;
-    this.process.log.info(LOGGER, text);
-    this.move(node, state);
-  }
-
   /** Asks a node, at its next heartbeat, to stop a container. */
   clean(nodeId: string, containerId: string): void {
     this.active(nodeId)?.containersToClean.push(containerId);

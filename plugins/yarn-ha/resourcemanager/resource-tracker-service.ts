@@ -196,9 +196,12 @@ export class ResourceTrackerService implements Protocol {
     return present.filter(({ state }) => state === 'DECOMMISSIONING').map(({ nodeId }) => nodeId);
   }
 
+  /** Takes a node out of service. Its containers are lost. */
   private remove(node: RMNode, state: 'LOST' | 'SHUTDOWN' | 'DECOMMISSIONED' | 'REBOOTED'): void {
     this.settings.liveness.forget(node.nodeId);
-    this.context.nodes.deactivate(node, state);
+    const { nodes, process } = this.context;
+    process.log.info('rmnode.RMNodeImpl', `Deactivating Node ${node.nodeId} as it is now ${state}`);
+    nodes.move(node, state);
     this.unschedule(node);
   }
 

@@ -1,27 +1,18 @@
 /** `start-yarn.sh` and `stop-yarn.sh`. */
 
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
-import {
-  beginStartScript,
-  SCRIPT_STARTUP,
-  type StartMode,
-  StartScript,
-} from '../../hadoop-common/api.ts';
+import { type StartMode, StartScript, sbinScript } from '../../hadoop-common/api.ts';
 
 export const startYarn = scriptOf('start', 'Starts all ResourceManagers and NodeManagers');
 export const stopYarn = scriptOf('stop', 'Stops all ResourceManagers and NodeManagers');
 
 function scriptOf(mode: StartMode, summary: string): CommandDefinition {
-  const name = `${mode}-yarn.sh`;
-  return {
+  return sbinScript({
     summary,
-    usage: name,
-    startup: SCRIPT_STARTUP,
-    async main(sys) {
-      const script = await beginStartScript(sys, 'yarn', `Usage: ${name}`);
-      return typeof script === 'number' ? script : new YarnScript(script, mode).run();
-    },
-  };
+    usage: `${mode}-yarn.sh`,
+    program: 'yarn',
+    run: (script) => new YarnScript(script, mode).run(),
+  });
 }
 
 class YarnScript extends StartScript {

@@ -1,8 +1,7 @@
 /** `RegionStates`: the master's record of each region, indexed by name, server and table. */
 
-import { JavaException } from '../../../../core/java/index.ts';
 import type { Bytes } from '../../protocols/bytes.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
+import { hbaseException } from '../../protocols/exceptions.ts';
 import type { RegionInfo, RegionState, ServerName, TableName } from '../../protocols/regions.ts';
 
 /** `RegionStateNode` */
@@ -42,7 +41,7 @@ export class RegionStates {
   get(name: Bytes): RegionNode {
     const node = this.find(name);
     if (node) return node;
-    throw new JavaException(HBASE_EXCEPTION.unknownRegion, name);
+    throw hbaseException('unknownRegion', name);
   }
 
   on(server: ServerName): readonly RegionNode[] {

@@ -1,7 +1,7 @@
 /** Procedures on namespaces, and the one that creates `hbase:meta`. */
 
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
+import { hbaseException } from '../../protocols/exceptions.ts';
 import { META_REGION, META_TABLE, SYSTEM_NAMESPACE } from '../../protocols/names.ts';
 import type { NamespaceDescriptor } from '../../protocols/tables.ts';
 import { procedureType } from '../procedure.ts';
@@ -17,8 +17,7 @@ export const createNamespace = procedureType<Namespace>({
   lock: ({ descriptor }) => `NAMESPACE ${descriptor.name}`,
   steps: {
     CREATE_NAMESPACE_PREPARE(master, { descriptor: { name } }) {
-      if (master.namespaces.all.has(name))
-        throw new JavaException(HBASE_EXCEPTION.namespaceExists, name);
+      if (master.namespaces.all.has(name)) throw hbaseException('namespaceExists', name);
     },
     async CREATE_NAMESPACE_CREATE_DIRECTORY({ server: { fs } }, { descriptor: { name } }) {
       await fs.makeFolder(fs.layout.namespace(name));
@@ -49,13 +48,12 @@ export const deleteNamespace = procedureType<{ readonly name: string }>({
     DELETE_NAMESPACE_PREPARE(master, { name }) {
       master.namespaces.find(name);
       if (name === 'default' || name === SYSTEM_NAMESPACE) {
-        const text = `Reserved namespace ${name} cannot be removed.`;
-        throw new JavaException(HBASE_EXCEPTION.constraint, text);
+        throw hbaseException('constraint', `Reserved namespace ${name} cannot be removed.`);
       }
       const count = master.tables.ofNamespace(name).length;
       if (count === 0) return;
       const text = `Only empty namespaces can be removed. Namespace ${name} has ${count} tables`;
-      throw new JavaException(HBASE_EXCEPTION.constraint, text);
+      throw hbaseException('constraint', text);
     },
     DELETE_NAMESPACE_DELETE_FROM_NS_TABLE: (master, { name }) => master.namespaces.delete(name),
     DELETE_NAMESPACE_REMOVE_FROM_ZK: ({ server: { zk } }, { name }) =>

@@ -1,15 +1,13 @@
 /** Procedures of snapshots: locking a table, cloning and restoring. */
 
-import { JavaException } from '../../../hadoop-common/api.ts';
 import { archiveRegion } from '../../fs/archive.ts';
 import { SnapshotFiles, type SnapshotManifest } from '../../fs/snapshots.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import type { TableName } from '../../protocols/regions.ts';
 import type { TableDescriptor } from '../../protocols/tables.ts';
 import type { MasterContext } from '../context.ts';
 import { procedureType } from '../procedure.ts';
 import { regionsFor, restoreRegions } from '../snapshots/restore-regions.ts';
-import { addToMeta, assignAll, requireDisabled } from './tables.ts';
+import { addToMeta, beginEnabling, requireDisabled, tableLock } from './tables.ts';
 
 interface TableLock {
   readonly lockType: 'EXCLUSIVE' | 'SHARED';
@@ -31,8 +29,6 @@ interface RestoreData {
   readonly snapshot: string;
 }
 
-const lock = ({ table }: RestoreData): string => `TABLE ${table}`;
-
 async function read(
   { server }: MasterContext,
   { table, snapshot }: RestoreData,
@@ -43,13 +39,9 @@ async function read(
 
 export const cloneSnapshot = procedureType<RestoreData>({
   javaClass: 'procedure.CloneSnapshotProcedure',
-  lock,
+  lock: tableLock,
   steps: {
-    CLONE_SNAPSHOT_PRE_OPERATION({ tables }, { table }) {
-      if (tables.descriptors.has(table)) {
-        throw new JavaException(HBASE_EXCEPTION.tableExists, table);
-      }
-    },
+    CLONE_SNAPSHOT_PRE_OPERATION: ({ tables }, { table }) => tables.requireAbsent(table),
     async CLONE_SNAPSHOT_WRITE_FS_LAYOUT(master, data) {
       const { manifest, descriptor } = await read(master, data);
       await master.tables.saveDescriptor(descriptor);
@@ -59,10 +51,7 @@ export const cloneSnapshot = procedureType<RestoreData>({
       const { manifest } = await read(master, data);
       await addToMeta(master, regionsFor(data.table, manifest));
     },
-    async CLONE_SNAPSHOT_ASSIGN_REGIONS(master, { table }) {
-      await master.tables.setState(table, 'ENABLING');
-      return assignAll(master, table);
-    },
+    CLONE_SNAPSHOT_ASSIGN_REGIONS: beginEnabling,
     CLONE_SNAPSHOT_UPDATE_DESC_CACHE: (master, { table }) =>
       master.tables.setState(table, 'ENABLED'),
     CLONE_SNAPSHOT_POST_OPERATION: () => {},
@@ -72,7 +61,7 @@ export const cloneSnapshot = procedureType<RestoreData>({
 
 export const restoreSnapshot = procedureType<RestoreData>({
   javaClass: 'procedure.RestoreSnapshotProcedure',
-  lock,
+  lock: tableLock,
   steps: {
     RESTORE_SNAPSHOT_PRE_OPERATION: (master, { table }) => requireDisabled(master, table),
     async RESTORE_SNAPSHOT_UPDATE_TABLE_DESCRIPTOR(master, data) {

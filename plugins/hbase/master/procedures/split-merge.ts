@@ -2,7 +2,7 @@
 
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import type { Bytes } from '../../protocols/bytes.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
+import { hbaseException } from '../../protocols/exceptions.ts';
 import { regionInfoContent } from '../../protocols/messages.ts';
 import { regionInfo } from '../../protocols/names.ts';
 import type { RegionInfo, TableName } from '../../protocols/regions.ts';
@@ -10,6 +10,7 @@ import { writeReferences } from '../../regionserver/reference.ts';
 import type { RegionNode } from '../assignment/region-states.ts';
 import type { MasterContext } from '../context.ts';
 import { type Outcome, procedureType } from '../procedure.ts';
+import { tableLock } from './tables.ts';
 import { transit } from './transit-region.ts';
 
 interface Split {
@@ -19,11 +20,9 @@ interface Split {
   readonly daughters?: readonly RegionInfo[];
 }
 
-const lock = ({ table }: { readonly table: TableName }): string => `TABLE ${table}`;
-
 export const splitRegion = procedureType<Split>({
   javaClass: 'assignment.SplitTableRegionProcedure',
-  lock,
+  lock: tableLock,
   steps: {
     SPLIT_TABLE_REGION_PREPARE(master, { region, splitRow, table }) {
       const { info } = openRegion(master, region, 'splittable');
@@ -80,7 +79,7 @@ interface Merge {
 
 export const mergeRegions = procedureType<Merge>({
   javaClass: 'assignment.MergeTableRegionsProcedure',
-  lock,
+  lock: tableLock,
   steps: {
     MERGE_TABLE_REGIONS_PREPARE(master, { table, regions }) {
       const off =
@@ -142,7 +141,7 @@ function openRegion(master: MasterContext, region: string, what: string): Region
   const node = master.assignment.states.get(region);
   if (node.state === 'OPEN') return node;
   const text = `${region} is not OPEN; state=${node.state}, not ${what}`;
-  throw new JavaException(HBASE_EXCEPTION.doNotRetryRegion, text);
+  throw hbaseException('doNotRetryRegion', text);
 }
 
 /** The new regions refer to the files of their parents. */

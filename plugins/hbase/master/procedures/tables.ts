@@ -3,7 +3,7 @@
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { archiveFamily, archiveRegion } from '../../fs/archive.ts';
 import type { Bytes } from '../../protocols/bytes.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
+import { hbaseException } from '../../protocols/exceptions.ts';
 import { META_TABLE, regionInfo } from '../../protocols/names.ts';
 import type { RegionInfo, TableName } from '../../protocols/regions.ts';
 import type { TableDescriptor } from '../../protocols/tables.ts';
@@ -16,7 +16,8 @@ import { transit } from './transit-region.ts';
 /** `hbase.hregion.open.and.init.threads.max`: threads that create or archive the files of regions. */
 const THREADS = 16;
 
-const lock = ({ table }: { readonly table: TableName }): string => `TABLE ${table}`;
+/** The key of the lock on a table. */
+export const tableLock = ({ table }: Table): string => `TABLE ${table}`;
 
 interface Create {
   readonly table: TableName;
@@ -28,7 +29,7 @@ interface Create {
 
 export const createTable = procedureType<Create>({
   javaClass: 'procedure.CreateTableProcedure',
-  lock,
+  lock: tableLock,
   steps: {
     CREATE_TABLE_PRE_OPERATION(master, { table, descriptor }) {
       const bad = descriptor.families.find(({ name }) => !/^[^.:/\p{Cc}][^:/\p{Cc}]*$/u.test(name));
@@ -36,9 +37,7 @@ export const createTable = procedureType<Create>({
         const text = `Family names cannot contain control characters or colons: ${bad.name}`;
         throw new JavaException(JAVA.illegalArgument, text);
       }
-      if (master.tables.descriptors.has(table)) {
-        throw new JavaException(HBASE_EXCEPTION.tableExists, table);
-      }
+      master.tables.requireAbsent(table);
       return { data: { regionId: master.server.sys.clock.wall() } };
     },
     async CREATE_TABLE_WRITE_FS_LAYOUT(master, data) {
@@ -46,10 +45,7 @@ export const createTable = procedureType<Create>({
       await createFolders(master, newRegions(data), data.descriptor);
     },
     CREATE_TABLE_ADD_TO_META: (master, data) => addToMeta(master, newRegions(data)),
-    async CREATE_TABLE_ASSIGN_REGIONS(master, { table }) {
-      await master.tables.setState(table, 'ENABLING');
-      return assignAll(master, table);
-    },
+    CREATE_TABLE_ASSIGN_REGIONS: beginEnabling,
     CREATE_TABLE_UPDATE_DESC_CACHE: (master, { table }) => master.tables.setState(table, 'ENABLED'),
     CREATE_TABLE_POST_OPERATION: () => {},
   },
@@ -61,7 +57,7 @@ interface Table {
 
 export const deleteTable = procedureType<Table>({
   javaClass: 'procedure.DeleteTableProcedure',
-  lock,
+  lock: tableLock,
   steps: {
     DELETE_TABLE_PRE_OPERATION: (master, { table }) => requireDisabled(master, table),
     async DELETE_TABLE_CLEAR_FS_LAYOUT(master, { table }) {
@@ -83,7 +79,7 @@ interface Truncate extends Table {
 
 export const truncateTable = procedureType<Truncate>({
   javaClass: 'procedure.TruncateTableProcedure',
-  lock,
+  lock: tableLock,
   steps: {
     TRUNCATE_TABLE_PRE_OPERATION(master, { table, preserveSplits }) {
       requireDisabled(master, table);
@@ -96,17 +92,14 @@ export const truncateTable = procedureType<Truncate>({
     TRUNCATE_TABLE_CREATE_FS_LAYOUT: (master, data) =>
       createFolders(master, newRegions(data), master.tables.descriptor(data.table)),
     TRUNCATE_TABLE_ADD_TO_META: (master, data) => addToMeta(master, newRegions(data)),
-    async TRUNCATE_TABLE_ASSIGN_REGIONS(master, { table }) {
-      await master.tables.setState(table, 'ENABLING');
-      return assignAll(master, table);
-    },
+    TRUNCATE_TABLE_ASSIGN_REGIONS: beginEnabling,
     TRUNCATE_TABLE_POST_OPERATION: (master, { table }) => master.tables.setState(table, 'ENABLED'),
   },
 });
 
 export const enableTable = procedureType<Table>({
   javaClass: 'procedure.EnableTableProcedure',
-  lock,
+  lock: tableLock,
   steps: {
     ENABLE_TABLE_PREPARE: (master, { table }) => requireDisabled(master, table),
     ENABLE_TABLE_PRE_OPERATION: () => {},
@@ -121,15 +114,15 @@ export const enableTable = procedureType<Table>({
 
 export const disableTable = procedureType<Table>({
   javaClass: 'procedure.DisableTableProcedure',
-  lock,
+  lock: tableLock,
   steps: {
     DISABLE_TABLE_PREPARE(master, { table }) {
       master.tables.descriptor(table);
       if (table === META_TABLE) {
-        throw new JavaException(HBASE_EXCEPTION.constraint, 'Cannot disable hbase:meta');
+        throw hbaseException('constraint', 'Cannot disable hbase:meta');
       }
       if (master.tables.states.get(table) === 'ENABLED') return;
-      throw new JavaException(HBASE_EXCEPTION.tableNotEnabled, table);
+      throw hbaseException('tableNotEnabled', table);
     },
     DISABLE_TABLE_PRE_OPERATION: () => {},
     DISABLE_TABLE_SET_DISABLING_TABLE_STATE: (master, { table }) =>
@@ -151,7 +144,7 @@ interface Modify extends Table {
 
 export const modifyTable = procedureType<Modify>({
   javaClass: 'procedure.ModifyTableProcedure',
-  lock,
+  lock: tableLock,
   steps: {
     MODIFY_TABLE_PREPARE: (master, { table }) => void master.tables.descriptor(table),
     MODIFY_TABLE_PRE_OPERATION: () => {},
@@ -192,7 +185,7 @@ export const reopenRegions = procedureType<Table>({
 export function requireDisabled({ tables }: MasterContext, table: TableName): void {
   tables.descriptor(table);
   if (tables.states.get(table) === 'DISABLED') return;
-  throw new JavaException(HBASE_EXCEPTION.tableNotDisabled, table);
+  throw hbaseException('tableNotDisabled', table);
 }
 
 function newRegions({
@@ -230,7 +223,16 @@ export async function addToMeta(
   server.log.info('hbase.MetaTableAccessor', `Added ${regions.length} regions to meta.`);
 }
 
-export function assignAll({ assignment }: MasterContext, table: TableName): Outcome<object> {
+/** Marks a new table as ENABLING, and assigns its regions. */
+export async function beginEnabling(
+  master: MasterContext,
+  { table }: Table,
+): Promise<Outcome<object>> {
+  await master.tables.setState(table, 'ENABLING');
+  return assignAll(master, table);
+}
+
+function assignAll({ assignment }: MasterContext, table: TableName): Outcome<object> {
   const closed = assignment.states.ofTable(table).filter(({ state }) => state !== 'OPEN');
   return { children: closed.map((node) => transit(node, 'ASSIGN')) };
 }

@@ -3,9 +3,9 @@
  * that dies is not replaced: the coordinator waits for it until the time-out.
  */
 
-import { JavaException } from '../../../hadoop-common/api.ts';
+import type { JavaException } from '../../../hadoop-common/api.ts';
 import { textOfBytes } from '../../protocols/bytes.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
+import { hbaseException } from '../../protocols/exceptions.ts';
 import type { ServerName } from '../../protocols/regions.ts';
 import { EXECUTE_PROCEDURES, type ExecuteProcedures } from '../../protocols/servers.ts';
 import { type SnapshotDescription, snapshotContent } from '../../protocols/snapshots.ts';
@@ -91,7 +91,7 @@ export class Coordinator {
       const change = this.nodes.changed();
       const failure = await this.nodes.failure();
       if (failure !== undefined) {
-        throw new JavaException(HBASE_EXCEPTION.foreign, textOfBytes(failure));
+        throw hbaseException('foreign', textOfBytes(failure));
       }
       if (isDone(await this.nodes.members(path))) return;
       if (this.isLate) throw this.timeout();
@@ -103,6 +103,6 @@ export class Coordinator {
     const end = this.server.sys.clock.wall();
     const passed = `Start:${this.startedMs}, End:${end}, diff:${end - this.startedMs}`;
     const text = `Timeout elapsed! Source:Timeout caused Foreign Exception ${passed}, max:${this.server.read(TIMEOUT_KEY)} ms`;
-    return new JavaException(HBASE_EXCEPTION.procedureTimeout, text);
+    return hbaseException('procedureTimeout', text);
   }
 }

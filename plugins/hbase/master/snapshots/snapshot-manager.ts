@@ -2,7 +2,7 @@
 
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { SnapshotFiles } from '../../fs/snapshots.ts';
-import { HBASE_EXCEPTION as X } from '../../protocols/exceptions.ts';
+import { hbaseException } from '../../protocols/exceptions.ts';
 import { tableParts } from '../../protocols/names.ts';
 import type { TableName } from '../../protocols/regions.ts';
 import { isExpired, type SnapshotDescription, snapshotText } from '../../protocols/snapshots.ts';
@@ -56,19 +56,19 @@ export class SnapshotManager {
     const wanted = { ...given, ttlSeconds, creationTime };
     server.log.info('master.MasterRpcServices', `snapshot request for:${snapshotText(wanted)}`);
     if (await this.files.exists(name)) {
-      throw new JavaException(
-        X.snapshotExists,
+      throw hbaseException(
+        'snapshotExists',
         `Snapshot '${name}' already stored on the filesystem.`,
       );
     }
     this.refuseSecond(wanted);
     if (!tables.descriptors.has(table)) {
       const text = `Table '${table}' doesn't exist, can't take snapshot.`;
-      throw new JavaException(X.snapshotCreation, text);
+      throw hbaseException('snapshotCreation', text);
     }
     const state = tables.states.get(table) ?? 'ENABLED';
     if (state === 'DISABLING' || state === 'ENABLING') {
-      throw new JavaException(X.snapshotCreation, 'Table is not entirely open or closed');
+      throw hbaseException('snapshotCreation', 'Table is not entirely open or closed');
     }
     const isOnline = state === 'ENABLED';
     const type = isOnline ? wanted.type : 'DISABLED';
@@ -108,7 +108,7 @@ export class SnapshotManager {
     if (!other) return;
     const same = other.snapshot.table === wanted.table ? 'on the same table' : 'with the same name';
     const text = `Rejected taking ${snapshotText(wanted)} because we are already running another snapshot ${same} ${snapshotText(other.snapshot)}`;
-    throw new JavaException(X.snapshotCreation, text);
+    throw hbaseException('snapshotCreation', text);
   }
 
   /** @throws JavaException if the snapshot has failed or is unknown */
@@ -117,21 +117,18 @@ export class SnapshotManager {
     if (taking?.error) {
       const { snapshot, status, error } = taking;
       const what = `Snapshot ${snapshotText(snapshot)} had an error.  ${status}`;
-      throw new JavaException(X.snapshot, `${what}\nCaused by: ${error.text}`);
+      throw hbaseException('snapshot', `${what}\nCaused by: ${error.text}`);
     }
     if (taking && !taking.isDone) return false;
     if (await this.files.exists(name)) return true;
     const text = `Snapshot ${name} is not currently running or one of the known completed snapshots.`;
-    throw new JavaException(X.snapshotUnknown, text);
+    throw hbaseException('snapshotUnknown', text);
   }
 
   /** @throws SnapshotDoesNotExistException */
   async find(name: string): Promise<SnapshotDescription> {
     if (await this.files.exists(name)) return this.files.info(name);
-    throw new JavaException(
-      X.snapshotMissing,
-      `Snapshot '${name}' doesn't exist on the filesystem`,
-    );
+    throw hbaseException('snapshotMissing', `Snapshot '${name}' doesn't exist on the filesystem`);
   }
 
   async delete(name: string): Promise<void> {
@@ -159,8 +156,7 @@ export class SnapshotManager {
     namespaces.find(tableParts(table)[0]);
     const snapshot = await this.find(name);
     if (isExpired(snapshot, server.sys.clock.wall())) {
-      const text = `TTL for snapshot '${name}' has already expired.`;
-      throw new JavaException(X.snapshotExpired, text);
+      throw hbaseException('snapshotExpired', `TTL for snapshot '${name}' has already expired.`);
     }
     const verb = tables.descriptors.has(table) ? 'Restore' : 'Clone';
     if (verb === 'Clone' && this.master.quotas.isEnabled) {

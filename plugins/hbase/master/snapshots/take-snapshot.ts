@@ -6,7 +6,7 @@
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { HBaseFileSystem } from '../../fs/hbase-file-system.ts';
 import { type RegionManifest, SnapshotFiles } from '../../fs/snapshots.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
+import { hbaseException } from '../../protocols/exceptions.ts';
 import type { RegionInfo } from '../../protocols/regions.ts';
 import { type SnapshotDescription, snapshotText } from '../../protocols/snapshots.ts';
 import type { TableDescriptor } from '../../protocols/tables.ts';
@@ -91,7 +91,7 @@ export class TakeSnapshot {
     if (regions.every(({ encodedName }) => found.has(encodedName))) return;
     const counts = `expected=${regions.length} snapshotted=${added.length}`;
     const text = `Regions moved during the snapshot '${snapshotText(this.snapshot)}'. ${counts}.`;
-    throw new JavaException(HBASE_EXCEPTION.snapshotCorrupted, text);
+    throw hbaseException('snapshotCorrupted', text);
   }
 }
 

@@ -1,8 +1,7 @@
 /** Commands that create tables and change their schemas. */
 
-import { JavaException } from '../../../../core/java/index.ts';
 import { resolvePath } from '../../../zookeeper/api.ts';
-import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
+import { hbaseException } from '../../protocols/exceptions.ts';
 import type { ColumnFamilyDescriptor, TableDescriptor } from '../../protocols/tables.ts';
 import { argumentError, isTrue, tableName } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
@@ -61,7 +60,7 @@ export const schema: CommandGroup = {
       const [source, name] = [tableName(table), tableName(newTable)];
       const admin = await shell.admin();
       const descriptor = await admin.descriptor(source);
-      if (await admin.tableState(name)) throw new JavaException(HBASE_EXCEPTION.tableExists, name);
+      if (await admin.tableState(name)) throw hbaseException('tableExists', name);
       const regions = isTrue(preserveSplits) ? await admin.regions(source) : [];
       const keys = regions.map(({ region }) => region.startKey).filter((key) => key !== '');
       await admin.createTable({ ...descriptor, tableName: name }, keys);

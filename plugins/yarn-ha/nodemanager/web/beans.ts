@@ -1,30 +1,15 @@
 /** The beans of a NodeManager: its containers. */
 
-import {
-  type Bean,
-  metricsBean,
-  metricsRecord,
-  type RpcServer,
-  rpcActivity,
-} from '../../../hadoop-common/api.ts';
+import { type Bean, metricsBean, type RpcServer, rpcActivity } from '../../../hadoop-common/api.ts';
 import { difference, type Resource, total } from '../../records/resource.ts';
 import type { ContainerManager } from '../container-manager.ts';
 
 const GIGABYTE_MB = 1_024;
 
-const NODE = metricsRecord('NodeManagerMetrics', {
-  AllocatedContainers: 'gauge',
-  AllocatedGB: 'gauge',
-  AllocatedVCores: 'gauge',
-  ApplicationsRunning: 'gauge',
-  AvailableGB: 'gauge',
-  AvailableVCores: 'gauge',
-  ContainersCompleted: 'counter',
-  ContainersFailed: 'counter',
-  ContainersKilled: 'counter',
-  ContainersLaunched: 'counter',
-  ContainersRunning: 'gauge',
-});
+const NODE = {
+  name: 'NodeManagerMetrics',
+  counters: ['ContainersCompleted', 'ContainersFailed', 'ContainersKilled', 'ContainersLaunched'],
+};
 
 export interface Node {
   readonly hostName: string;

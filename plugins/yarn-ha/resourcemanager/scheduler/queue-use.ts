@@ -1,12 +1,14 @@
 /** `QueueMetrics`: the allocated and pending resources of a queue. */
 
 import { total } from '../../records/resource.ts';
+import { QueueCounts } from './queue-counts.ts';
 import { leavesOf, type Queue } from './queues.ts';
 import type { Scheduler } from './scheduler.ts';
 
-export function useOf(scheduler: Scheduler, queue: Queue) {
+/** Without a scheduler, as in a standby, all figures are 0. */
+export function useOf(scheduler: Scheduler | undefined, queue: Queue) {
   const leaves = leavesOf(queue).map(({ path }) => path);
-  const attempts = [...scheduler.attempts.values()].filter((attempt) =>
+  const attempts = [...(scheduler?.attempts.values() ?? [])].filter((attempt) =>
     leaves.includes(attempt.queue),
   );
   const containers = attempts.flatMap((attempt) => [...attempt.containers.values()]);
@@ -14,7 +16,7 @@ export function useOf(scheduler: Scheduler, queue: Queue) {
   // An application counts as running from its first container on.
   const running = attempts.filter((attempt) => attempt.started + attempt.containers.size > 0);
   return {
-    ...scheduler.counts.of(queue),
+    ...(scheduler?.counts ?? new QueueCounts()).of(queue),
     appsRunning: running.length,
     appsPending: attempts.length - running.length,
     allocated: total(containers.map(({ container }) => container.resource)),

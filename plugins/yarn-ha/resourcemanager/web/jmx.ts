@@ -5,7 +5,6 @@ import {
   type Bean,
   type DaemonProcess,
   DEFAULT_RACK,
-  type Figures,
   metricsBean,
   VERSION,
 } from '../../../hadoop-common/api.ts';
@@ -14,7 +13,7 @@ import type { NodeReport } from '../../records/node.ts';
 import { NOTHING } from '../../records/resource.ts';
 import { isPresent } from '../nodes.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { CLUSTER } from './metrics.ts';
+
 import { queueBeans } from './queue-beans.ts';
 
 const PREFIX = 'Hadoop:service=ResourceManager,name=';
@@ -29,7 +28,9 @@ export function resourceManagerBeans(process: DaemonProcess, view: ClusterView):
     attributes,
   });
   return [
-    metricsBean(`${PREFIX}ClusterMetrics`, CLUSTER, () => clusterMetrics(sys.host.name, view)),
+    metricsBean(`${PREFIX}ClusterMetrics`, { name: 'ClusterMetrics' }, () =>
+      clusterMetrics(sys.host.name, view),
+    ),
     ...queueBeans(sys.host.name, view.settings.queues, scheduler),
     info('RMNMInfo', () => {
       const live = nodesOf(view).filter(isPresent);
@@ -45,7 +46,7 @@ export function resourceManagerBeans(process: DaemonProcess, view: ClusterView):
 
 const nodesOf = ({ active }: ClusterView) => active?.context.nodes.reports() ?? [];
 
-function clusterMetrics(hostName: string, view: ClusterView): Figures<typeof CLUSTER> {
+function clusterMetrics(hostName: string, view: ClusterView) {
   const nodes = nodesOf(view);
   const count = (state: string) => nodes.filter((node) => node.state === state).length;
   const { memoryMb, vcores } = view.active?.context.scheduler.clusterResource ?? NOTHING;

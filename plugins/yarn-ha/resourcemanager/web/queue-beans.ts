@@ -1,11 +1,23 @@
 /** The beans `QueueMetrics`: one for each queue, with the queues below it. */
 
 import { javaFloat } from '../../../../core/java/index.ts';
-import { type Bean, type Figures, metricsBean } from '../../../hadoop-common/api.ts';
+import { type Bean, metricsBean } from '../../../hadoop-common/api.ts';
+import { NOTHING } from '../../records/resource.ts';
 import { useOf } from '../scheduler/queue-use.ts';
 import type { Queue } from '../scheduler/queues.ts';
 import type { Scheduler } from '../scheduler/scheduler.ts';
-import { QUEUE } from './metrics.ts';
+
+const QUEUE = {
+  name: 'QueueMetrics',
+  counters: [
+    'AggregateContainersAllocated',
+    'AggregateContainersReleased',
+    'AppsCompleted',
+    'AppsFailed',
+    'AppsKilled',
+    'AppsSubmitted',
+  ],
+};
 
 /** The guaranteed and the maximum share of the cluster, from 0 to 1. */
 interface Share {
@@ -21,7 +33,8 @@ export function queueBeans(
 ): readonly Bean[] {
   const beansOf = (queue: Queue, parent: Share): readonly Bean[] => {
     const names = queue.path.split('.').map((name, depth) => `q${depth}=${name}`);
-    const share = { capacity: queue.capacity, most: parent.most * queue.maximumCapacity };
+    const most = parent.most * queue.maximumCapacity;
+    const share = scheduler ? { capacity: queue.capacity, most } : { capacity: 0, most: 0 };
     const bean = metricsBean(
       `Hadoop:service=ResourceManager,name=QueueMetrics,${names.join(',')}`,
       QUEUE,
@@ -29,7 +42,7 @@ export function queueBeans(
         'tag.Queue': queue.path,
         'tag.Context': 'yarn',
         'tag.Hostname': hostName,
-        ...(scheduler ? figures(scheduler, queue, share, parent) : nothing()),
+        ...figures(scheduler, queue, share, parent),
       }),
     );
     return [bean, ...queue.children.flatMap((child) => beansOf(child, share))];
@@ -37,17 +50,15 @@ export function queueBeans(
   return beansOf(root, { capacity: 1, most: 1 });
 }
 
-type QueueFigures = Omit<Figures<typeof QUEUE>, `tag.${string}`>;
-
 function figures(
-  scheduler: Scheduler,
+  scheduler: Scheduler | undefined,
   queue: Queue,
   { capacity, most }: Share,
   parent: Share,
-): QueueFigures {
+) {
   const use = useOf(scheduler, queue);
   const { allocated, pending } = use;
-  const cluster = scheduler.clusterResource;
+  const cluster = scheduler?.clusterResource ?? NOTHING;
   const part = (of: number, whole: number) => javaFloat(whole === 0 ? 0 : of / whole);
   return {
     AbsoluteUsedCapacity: part(allocated.memoryMb, cluster.memoryMb),
@@ -55,7 +66,7 @@ function figures(
     GuaranteedCapacity: part(capacity, parent.capacity),
     GuaranteedMB: Math.floor(cluster.memoryMb * capacity),
     MaxAbsoluteCapacity: javaFloat(most),
-    MaxCapacity: javaFloat(queue.maximumCapacity),
+    MaxCapacity: javaFloat(scheduler ? queue.maximumCapacity : 0),
     MaxCapacityMB: Math.floor(cluster.memoryMb * most),
     UsedCapacity: part(allocated.memoryMb, cluster.memoryMb * capacity),
     AggregateContainersAllocated: use.containersAllocated,
@@ -78,10 +89,4 @@ function figures(
     ReservedMB: 0,
     ReservedVCores: 0,
   };
-}
-
-function nothing(): QueueFigures {
-  const names = Object.keys(QUEUE.metrics);
-  const zeros = names.map((name) => [name, name.endsWith('Capacity') ? javaFloat(0) : 0]);
-  return Object.fromEntries(zeros);
 }
