@@ -3,7 +3,7 @@
 import type { UnmodelledOptions } from '../../core/plugin/internal.ts';
 import { type AbsentRoutes, COMMON_ABSENT_ROUTES } from '../hadoop-common/api.ts';
 
-/** Refused commands of the script `hbase`, in addition to those that its help marks. */
+/** Commands of `hbase` that are refused, in addition to those that its help marks as not modelled. */
 export const ABSENT_TOOLS = `backup, cellcounter, completebulkload, copytable, credential, export, hbtop
   import, jshell, ltt, mapredcp, pe, pre-upgrade, regionsplitter, restore, sft`;
 

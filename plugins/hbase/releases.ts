@@ -4,7 +4,7 @@ import { compareVersions, type ReleaseTable, type Versions } from '../../core/pl
 import { ZOOKEEPER } from '../zookeeper/api.ts';
 import { HBASE_VERSION } from './conf/places.ts';
 
-/** Pairs of an HBase version and the Hadoop that its Hadoop 3 build bundles from then on. Newest first. */
+/** Each HBase version with the Hadoop that its Hadoop 3 build bundles from that version on. Newest first. */
 export const BUNDLED_HADOOP: readonly (readonly [since: string, hadoop: string])[] = [
   ['2.6.4', '3.4.2'],
   ['2.6.2', '3.4.1'],
@@ -15,7 +15,7 @@ export const BUNDLED_HADOOP: readonly (readonly [since: string, hadoop: string])
 ];
 const BUNDLED_HADOOP_2 = '2.10.2';
 
-/** Without a named release, or before 2.5, the client is that of the cluster's Hadoop. */
+/** Empty without a named release or before 2.5, so that the cluster's own Hadoop applies. */
 function bundledHadoop({ hbase, hadoop }: Versions): Versions {
   if (hbase === undefined) return {};
   const [, bundled] = BUNDLED_HADOOP.find(([since]) => compareVersions(hbase, since) >= 0) ?? [];

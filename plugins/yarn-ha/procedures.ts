@@ -97,7 +97,7 @@ const node: Procedure = {
   stoppedWith: 'yarn --daemon stop nodemanager',
   reads: readsOf(NODE, ...FILES),
   isMemberList: (setting, host) => isHostList(setting, host, [INCLUDE, EXCLUDE]),
-  // With recovery, a stopped node stays on the list.
+  // With recovery, a stopped node stays on the list, so its port is checked too.
   checks(host, cluster) {
     const port = plannedPort(host, yarnKeys['yarn.nodemanager.localizer.address']);
     const lines = [`nc -z ${host.name} ${port}`, asAdmin(isListed(host), host, cluster)];

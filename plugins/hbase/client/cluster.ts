@@ -27,7 +27,7 @@ export class Cluster {
     this.master = new MasterCalls(sys, this.servers, this.registry, this.caller);
   }
 
-  /** `NonceGenerator`: unique among all clients. */
+  /** `NonceGenerator`: returns an id that is unique among all clients. */
   nextNonce(): string {
     return `${this.servers.clientId}-${this.nonces++}`;
   }

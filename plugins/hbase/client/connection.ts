@@ -17,7 +17,7 @@ export class HBaseConnection extends Cluster {
   }
 }
 
-/** @param clusterKey of another cluster: `m1,m2,m3:2181:/hbase` */
+/** Connects to another cluster. @param clusterKey `m1,m2,m3:2181:/hbase` */
 export function connectionTo(sys: System, clusterKey: string): HBaseConnection {
   const conf = Configuration.load(sys, HBASE_SITE);
   const { quorum = '', clientPort = '', znodeParent = '' } = clusterAddress(clusterKey) ?? {};

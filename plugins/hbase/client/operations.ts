@@ -25,7 +25,7 @@ export function putCell(row: Bytes, column: Required<Column>, value: Bytes): Mut
   return { kind: 'PUT', row, cells: [{ ...column, type: 'Put', value }] };
 }
 
-/** `Result.getValue`: the newest version. */
+/** `Result.getValue`: returns the newest value of a column. */
 export function valueIn(result: Result, family: Bytes, qualifier: Bytes): Bytes | undefined {
   return result.cells.find((cell) => cell.family === family && cell.qualifier === qualifier)?.value;
 }

@@ -13,7 +13,7 @@ import { clientProperties } from '../zookeeper/client-properties.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
 import { textOfContent } from '../zookeeper/znode-contents.ts';
 
-/** `ReadOnlyZKClient`: its own defaults of `zookeeper.recovery.retry` and its interval. */
+/** The defaults of `zookeeper.recovery.retry` and its interval in `ReadOnlyZKClient`. */
 const RETRIES = 30;
 const RETRY_INTERVAL_MS = 1_000;
 const KEEPER_EXCEPTION = 'org.apache.zookeeper.KeeperException';

@@ -23,7 +23,7 @@ import type { ServerName } from '../protocols/regions.ts';
 /** `hbase.ipc.client.failed.servers.expiry` */
 const FAILED_SERVER_EXPIRY_MS = 2_000;
 
-/** Failures of connections, after which a server counts as failed. */
+/** Errors of connections that put a server on the list of failed servers. */
 const UNREACHABLE: readonly string[] = [
   JAVA.connect,
   JAVA.connectTimeout,

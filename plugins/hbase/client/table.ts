@@ -18,7 +18,7 @@ export class Table {
     readonly name: TableName,
   ) {}
 
-  /** Without cells if there is no such row. */
+  /** The result has no cells if the row does not exist. */
   get(get: Get): Promise<Result> {
     return this.onRegion(get.row, (server, regionName) => server.get({ regionName, get }));
   }
@@ -36,7 +36,7 @@ export class Table {
     return new TableScanner((row, call) => this.onRegion(row, call, true), scan, limit);
   }
 
-  /** Calls the server of a row, until it answers. `RegionServerCallable` */
+  /** `RegionServerCallable`: calls the server of a row, with retries. */
   private onRegion<T>(row: Bytes, call: RegionCall<T>, isScan = false): Promise<T> {
     const { caller, locator, servers } = this.cluster;
     return caller.call(async (isRepeated) => {

@@ -88,7 +88,7 @@ export class EditLog {
     return this.enqueue(`${JSON.stringify(entry)}\n`);
   }
 
-  /** Writes an empty line, which proves that the log still takes entries. */
+  /** Writes an empty line, to check that the log can still be written. */
   mark(): Promise<void> {
     return this.enqueue('\n');
   }
@@ -127,7 +127,7 @@ export class EditLog {
     return nodes.length > 0 && nodes.every((uuid) => excluded.includes(uuid));
   }
 
-  /** After a failure, a new file takes the same entries. Returns false if the log cannot go on. */
+  /** Writes entries, and retries in a new file after a failure. Returns false if no file can be written. */
   private async store(bytes: Uint8Array): Promise<boolean> {
     try {
       while (this.hasOnlyExcludedNodes() || !(await this.tryStore(bytes))) {

@@ -1,5 +1,5 @@
 /**
- * The DataNodes that the logs of one server avoid because they have failed, even if they are back
+ * Failed DataNodes, which the logs of a server avoid even after they have recovered
  * (HBASE-26347). If no other DataNode is left, the server aborts.
  */
 
@@ -24,7 +24,7 @@ export class ExcludedDataNodes {
     const hours = conf.read(
       hbaseKeys['hbase.regionserver.async.wal.exclude.datanode.info.ttl.hour'],
     );
-    // The older writer uses the pipelines of HDFS, which forget a failure with the file.
+    // The `filesystem` provider uses ordinary HDFS pipelines, which exclude a DataNode for one file only.
     this.maxCount = conf.read(hbaseKeys['hbase.wal.provider']) === 'filesystem' ? 0 : count;
     this.ttlMs = hours * HOUR_MS;
   }

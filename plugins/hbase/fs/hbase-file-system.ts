@@ -147,7 +147,7 @@ export class HBaseFileSystem {
     }
   }
 
-  /** `RecoverLeaseFSUtils`: takes a file from its writer, which cannot add to it any more. */
+  /** `RecoverLeaseFSUtils`: revokes the lease of a file's writer, and waits until the file is closed. */
   async recoverLease(path: string): Promise<void> {
     const { client } = this.fs;
     const startedMs = this.sys.clock.monotonic();

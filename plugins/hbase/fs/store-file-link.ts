@@ -15,7 +15,7 @@ interface LinkTarget {
 }
 
 const LINK = /^(?:([^=]+)=)?([^=]+)=([\da-f]+)-([\da-f]+)$/;
-/** `file.region`, after a split or a merge. */
+/** The name of a reference is `file.region`. Splits and merges create them. */
 const REFERENCE = /\.[\da-f]{32}$/;
 
 export function isReference(name: string): boolean {

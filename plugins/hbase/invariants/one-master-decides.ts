@@ -5,7 +5,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 
 export const oneMasterDecides = defineInvariant({
   summary: 'a master that was replaced stores no more procedures',
-  /** Replaced master -> how many entries of its log the next one has read. */
+  /** Replaced master -> the number of entries that its successor has read from its log. */
   start: () => new Map<string, number>(),
   on: {
     'store-taken-over': (read, { data }) => void read.set(String(data.from), Number(data.entries)),

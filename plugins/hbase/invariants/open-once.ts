@@ -45,7 +45,7 @@ export const openOnce = defineInvariant({
       const server = servers.get(`${host} ${pid}`);
       if (server !== undefined) harmless.add(server);
     },
-    // A paused server may acknowledge late an edit that the new server has already read from its log.
+    // A paused server may acknowledge an edit late, after the new server has read the edit from its log.
     'edit-acknowledged': ({ regions }, { host, pid, data }, fail) => {
       const opened = regions.get(String(data.region));
       if (!opened || opened.process === `${host} ${pid}` || Number(data.seq) < opened.seq) return;

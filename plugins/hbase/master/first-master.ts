@@ -1,10 +1,10 @@
-/** The first master runs where `start-hbase.sh` is typed: beside other masters, seldom beside RegionServers. */
+/** No file names the first master. It usually runs beside ZooKeeper or a NameNode, not a RegionServer. */
 
 interface Host {
   readonly roles: readonly string[];
 }
 
-/** A guess among the hosts without an HMaster. */
+/** Guesses the host of the first master, among the hosts without an HMaster. */
 export function firstMasterHost<H extends Host>(hosts: readonly H[]): H | undefined {
   const running = (role: string) =>
     hosts.filter(({ roles }) => roles.includes(role) && !roles.includes('HMaster'));

@@ -34,7 +34,7 @@ interface Entry {
 export class MasterStore {
   readonly procedures = new Map<number, ProcedureRecord>();
   meta: MetaLocation | undefined;
-  /** RegionServers that have registered, until their recovery is stored. */
+  /** RegionServers that have registered. A server is removed when its crash procedure is stored. */
   readonly servers = new Set<ServerName>();
   /** Servers that were decommissioned. */
   draining: readonly ServerName[] = [];
@@ -97,7 +97,7 @@ export class MasterStore {
     await this.append(change);
   }
 
-  /** Ends this master when another one has taken its log away. */
+  /** Aborts this master if another master has renamed the folder of its log. */
   async abortIfFenced(): Promise<void> {
     const { fs, serverName } = this.server;
     if (await fs.exists(this.folder(serverName))) return;

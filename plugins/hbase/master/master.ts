@@ -148,7 +148,7 @@ export class HMaster {
     }
     await zk.ensure(zk.paths.in('switch'));
     if (server.read('hbase.split.wal.zk.coordinated')) this.splitLogManager.start();
-    // The recovery of servers, which may begin at once, opens regions.
+    // Load the descriptors first: a crash procedure may start at once, and needs them to open regions.
     await this.tables.load();
     this.isServing = true;
     await followLiveServers(server, servers, [...store.servers]);

@@ -8,7 +8,7 @@ const PACKAGE = 'org.apache.hadoop.hbase.master.';
 /** `StateMachineProcedure.EOF_STATE` */
 const END = 2_147_483_648;
 
-/** Numbers that differ from the order in which the states run. */
+/** The protobuf numbers of the states whose number is not their position among the steps. */
 const NUMBERS: Readonly<Record<string, number>> = {
   SERVER_CRASH_GET_REGIONS: 3,
   SERVER_CRASH_SPLIT_LOGS: 5,

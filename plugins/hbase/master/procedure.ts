@@ -10,7 +10,7 @@ import type { NewProcedure } from './procedure-record.ts';
 export interface Outcome<D> {
   /** Child procedures, which must end before the next step. */
   readonly children?: readonly NewProcedure[];
-  /** Replaces these fields. */
+  /** Fields to change in the data of the procedure. */
   readonly data?: Partial<D>;
   readonly next?: string;
   readonly isOver?: boolean;

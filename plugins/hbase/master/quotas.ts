@@ -51,7 +51,7 @@ export class Quotas {
     await this.save(owner, [...others, throttle]);
   }
 
-  /** @param type undefined removes all */
+  /** Without a type, removes all quotas of the owner. */
   async remove(owner: QuotaOwner, type: ThrottleType | undefined): Promise<void> {
     const left = type ? (await this.of(owner)).filter((throttle) => throttle.type !== type) : [];
     await this.save(owner, left);
@@ -76,7 +76,7 @@ export class Quotas {
     else await this.table.deleteColumn(row, column);
   }
 
-  /** `hbase.namespace.quota.maxtables` and `maxregions`. @throws QuotaExceededException */
+  /** Checks the limits `maxtables` and `maxregions` of the namespace. @throws QuotaExceededException */
   checkNewTable(table: TableName, regions: number): void {
     if (!this.isEnabled) return;
     const { namespaces, tables, assignment } = this.master;

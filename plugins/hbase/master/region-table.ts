@@ -52,7 +52,7 @@ export class RegionTable {
     return this.change({ kind: 'DELETE', row, cells });
   }
 
-  /** @param column `q:s` */
+  /** @param column as `family:qualifier` */
   deleteColumn(row: Bytes, column: string): Promise<void> {
     const colon = column.indexOf(':');
     const [family, qualifier] = [column.slice(0, colon), column.slice(colon + 1)];

@@ -27,7 +27,7 @@ import { masterService } from './master-service.ts';
 import { statusPage } from './status-page.ts';
 import { statusService } from './status-service.ts';
 
-/** Administrators wait for procedures in their calls; reports of servers must not queue behind them. */
+/** So many that reports of servers never queue behind calls that wait for procedures. */
 const HANDLERS = 1_000;
 const MASTER_MUTANTS = Object.entries(MUTANTS).filter(([name]) => name !== 'acknowledge-early');
 

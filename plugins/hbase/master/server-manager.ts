@@ -186,14 +186,14 @@ export class ServerManager {
     this.expired.add(server);
   }
 
-  /** An earlier master has begun to recover the server. */
+  /** Marks a server as dead whose recovery an earlier master has begun. */
   resumeRecovery(server: ServerName): void {
     this.recovering(server);
     this.inherited.add(server);
     this.dead = [...this.dead, server];
   }
 
-  /** The logs of the server are split. */
+  /** Called when the logs of a dead server have been split. */
   recovered(server: ServerName): void {
     this.crashing.delete(server);
     this.lastLoads.delete(server);

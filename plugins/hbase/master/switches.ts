@@ -1,4 +1,4 @@
-/** Switches of administrators. ZooKeeper keeps them; a missing znode means on. */
+/** Switches such as that of the balancer. Each is stored in a znode; a missing znode means on. */
 
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { isOn, switchContent } from '../zookeeper/znode-contents.ts';

@@ -11,7 +11,7 @@ interface Region {
   readonly table: string;
   /** `host pid` of the servers that have it open. */
   readonly on: Set<string>;
-  /** While it is open nowhere, in microseconds. */
+  /** The time since which it is open nowhere, in microseconds; undefined while it is open. */
   closedSince: number | undefined;
 }
 

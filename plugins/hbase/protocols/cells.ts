@@ -14,19 +14,19 @@ export interface Cell {
   readonly value: Bytes;
 }
 
-/** `Result`: the cells of one row, by family, qualifier, and newest version first. */
+/** `Result`: the cells of one row, sorted by family and qualifier, newest version first. */
 export interface Result {
   readonly row: Bytes;
   readonly cells: readonly Cell[];
 }
 
-/** A whole family without `qualifier`. */
+/** One column, or a whole family if `qualifier` is absent. */
 export interface Column {
   readonly family: Bytes;
   readonly qualifier?: Bytes;
 }
 
-/** What `Get` and `Scan` have in common. */
+/** The fields that `Get` and `Scan` share. */
 export interface Query {
   /** Empty for all families. */
   readonly columns: readonly Column[];
@@ -49,7 +49,7 @@ export interface Scan extends Query {
   readonly stopRow: Bytes;
   readonly includeStopRow: boolean;
   readonly reversed: boolean;
-  /** With deletions, and with cells that they hide. */
+  /** Whether to return delete markers too, and the cells that they hide. */
   readonly raw: boolean;
 }
 
@@ -68,6 +68,6 @@ export interface Mutation {
   readonly cells: readonly MutationCell[];
   /** The same for all attempts of an `INCREMENT` or `APPEND`, which must not happen twice. */
   readonly nonce?: string;
-  /** The clusters that a replicated edit has passed. */
+  /** The ids of the clusters that a replicated edit has already been through. */
   readonly clusters?: readonly string[];
 }

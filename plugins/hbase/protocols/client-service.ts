@@ -14,7 +14,7 @@ export interface RegionAction {
   readonly actions: readonly { readonly mutation: Mutation }[];
 }
 
-/** For one region, in the order of its actions; `error` if the region answered none of them. */
+/** The results for one region, in the order of its actions. `error` is set if the whole region failed. */
 export interface RegionActionResult {
   readonly error?: RemoteError;
   readonly results: readonly { readonly result: Result; readonly error?: RemoteError }[];
@@ -27,7 +27,7 @@ export interface ScanRequest {
   readonly scannerId?: number;
   /** Counts from 0, so that a repeated call does not skip rows (`OutOfOrderScannerNextException`). */
   readonly nextCallSeq?: number;
-  /** At most so many rows; 0 only opens or closes. */
+  /** The maximum number of rows; 0 only opens or closes the scanner. */
   readonly numberOfRows: number;
   readonly closeScanner: boolean;
 }
@@ -39,7 +39,7 @@ export interface ScanResponse {
   readonly moreResultsInRegion: boolean;
 }
 
-/** A row without cells answers a `get` of a row that does not exist. */
+/** A `get` of a row that does not exist returns a result without cells. */
 export interface ClientService {
   get(params: { regionName: Bytes; get: Get }): Result;
   /** The new cells of an `INCREMENT` or `APPEND`, else no cells. */

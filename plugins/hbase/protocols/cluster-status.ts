@@ -45,7 +45,7 @@ export interface ServerLoad {
 export interface RegionInTransition {
   readonly region: RegionInfo;
   readonly state: RegionState;
-  /** Since when, in ms. */
+  /** The wall-clock time at which it entered this state, in ms. */
   readonly since: number;
   readonly serverName: ServerName | null;
 }

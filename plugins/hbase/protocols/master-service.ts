@@ -67,7 +67,7 @@ export interface MasterService extends ServerService {
 
   // --- tables ------------------------------------------------------------------------------
 
-  /** All tables by name; those of the namespace `hbase` only if asked for. */
+  /** Sorted by name. Tables of the namespace `hbase` are included only on request. */
   getTableDescriptors(params: {
     tableNames?: readonly TableName[];
     namespace?: string;

@@ -56,7 +56,7 @@ export interface StoredQuota {
   readonly throttles: readonly Throttle[];
 }
 
-/** The real values are messages of protocol buffers; these are JSON. */
+/** Encodes the value of a quota cell as JSON. Real HBase uses protocol buffers. */
 export function throttlesContent(throttles: readonly Throttle[]): Bytes {
   return bytesOfText(JSON.stringify(throttles));
 }

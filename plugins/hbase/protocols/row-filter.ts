@@ -95,7 +95,7 @@ const OPERATORS: Readonly<Record<string, (order: number) => boolean>> = {
   '>': (order) => order > 0,
 };
 
-/** How bytes compare with a value; patterns only match (0) or not. */
+/** Each returns the order of the bytes and the value. Patterns return 0 for a match, and 1 otherwise. */
 const COMPARATORS: Readonly<Record<string, (bytes: Bytes, value: Bytes) => number>> = {
   binary: compareRows,
   binaryprefix: (bytes, value) => compareRows(bytes.slice(0, value.length), value),

@@ -12,7 +12,7 @@ export interface ColumnFamilyDescriptor {
 
 export interface TableDescriptor {
   readonly tableName: TableName;
-  /** `MAX_FILESIZE` and others, and what the shell shows as `METADATA`. */
+  /** Attributes such as `MAX_FILESIZE`, including those that the shell shows as `METADATA`. */
   readonly values: Readonly<Record<string, string>>;
   readonly families: readonly ColumnFamilyDescriptor[];
 }

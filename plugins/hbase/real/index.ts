@@ -24,7 +24,7 @@ export default {
         ...['com.ctc', 'org.codehaus.stax2', 'com.google.protobuf', 'io.opentelemetry'],
       ],
     },
-    // Maven Central has no shell of 2.5.13. This one runs on its client.
+    // Maven Central has no shell of 2.5.13, so an older shell runs on the client of 2.5.13.
     'hbase-shell': {
       artifacts: [
         'org.apache.hbase:hbase-shell:{hbase-shell}',
@@ -83,7 +83,7 @@ export default {
     },
   },
   expectations: ['regions'],
-  // The parent of a split closes before it is replaced, so the number of open regions is right without.
+  // The parent of a split closes before it is replaced, so open regions can be counted without this event.
   optionalEvents: ['hbase/regions-replaced'],
   masks: [
     // A dot for each second of waiting.

@@ -149,7 +149,7 @@ export class Logs {
     return new EditLog(sys, fs, `wal${suffix}`, next, (why) => this.failed(why), synced);
   }
 
-  /** The folder has been renamed: the master has declared this server dead. */
+  /** Aborts. The usual cause is that the master has declared this server dead and renamed its log folder. */
   private failed(why: JavaException): never {
     return this.server.abort('IOE in log roller', why);
   }

@@ -19,7 +19,7 @@ import { compacted } from './visible-cells.ts';
 const FAILED_ARCHIVE = 'org.apache.hadoop.hbase.backup.FailedArchiveException';
 const SEQUENCE_FILE = /^(\d+)\.seqid$/;
 const FILE_NAME_BYTES = 16;
-/** Markers of a flush in the write-ahead log, which take sequence ids. */
+/** The number of sequence ids that the markers of a flush take in the write-ahead log. */
 const FLUSH_MARKERS = 3;
 /** `hbase.hstore.flush.retries.number` and `hbase.server.pause` */
 const FLUSH_ATTEMPTS = 10;
@@ -132,7 +132,7 @@ export class RegionStorage {
     if (old !== undefined) await this.fs.delete(`${folder}/${old}`);
   }
 
-  /** Writes the memstore to one file for each family. @returns whether there was anything */
+  /** Writes the memstore to one file for each family. @returns false if it was empty */
   async flush(): Promise<boolean> {
     const { region, fs, sys } = this;
     const edits = region.memstore;

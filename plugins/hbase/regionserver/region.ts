@@ -77,7 +77,7 @@ export class Region {
   /** The cells of a row that a query sees; undefined if there are none. */
   select(row: Bytes, query: Query, filter: RowFilter): Result | undefined {
     const stored = this.rows.cells(row);
-    // A filter sees all versions that the family keeps; the query counts only those that pass.
+    // A filter sees all versions that the family keeps. `maxVersions` applies to those that pass it.
     const seen = query.filter === undefined ? query : { ...query, maxVersions: Infinity };
     const cells = visibleCells(stored, this.schema.families, seen, this.sys.clock.wall());
     const passed = cells.length === 0 ? undefined : filter.apply({ row, cells });

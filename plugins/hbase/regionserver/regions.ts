@@ -259,7 +259,7 @@ export class Regions {
     if (online.fileTask === run) online.fileTask = undefined;
   }
 
-  /** Encoded name -> the last edit that needs no log any more. */
+  /** Encoded region name -> the last edit that is in store files, and so no longer needs the log. */
   flushedEdits(): ReadonlyMap<string, number> {
     const edits = this.all().map(({ region, storage, fileTask }) => {
       // The memstore is also empty while its edits are being written.
@@ -270,7 +270,7 @@ export class Regions {
     return new Map(edits);
   }
 
-  /** Changes whenever a load does. */
+  /** A value that changes whenever the load of a region changes. */
   fingerprint(): string {
     let sum = 0;
     for (const { region, storage } of this.byName.values()) {

@@ -157,7 +157,7 @@ export class ReplicationSource {
     }
   }
 
-  /** Edits that came from the peer do not go back. */
+  /** Sends one entry to the peer, unless the entry came from that peer. */
   private async send({ table, rows, scopes = [], clusters = [] }: WalEntry): Promise<void> {
     this.peerId ??= this.connection.registry.clusterId();
     const peerId = await this.peerId.catch((error: unknown) => {

@@ -15,7 +15,7 @@ export class ServerLoads {
     private readonly replication: Replication,
   ) {}
 
-  /** Changes whenever a load does. */
+  /** A value that changes whenever the load changes. */
   fingerprint(): string {
     const replication = this.replication.loads();
     const sent = replication ? ` ${JSON.stringify(replication)}` : '';

@@ -1,6 +1,6 @@
 /**
  * `FlushSnapshotSubprocedure`: the part of a RegionServer in a snapshot of an enabled table. It flushes
- * its regions of the table, and writes down which store files they have.
+ * its regions of the table, and lists their store files in the manifest.
  */
 
 import { JavaException } from '../../hadoop-common/api.ts';

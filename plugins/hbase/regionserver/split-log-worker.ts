@@ -56,7 +56,7 @@ export class SplitLogWorker implements ZKListener {
   private async work(path: string, name: string, version: number): Promise<void> {
     const { fs } = this.server;
     this.running += 1;
-    // The manager takes a task back from a worker that is silent.
+    // A heartbeat: the manager resubmits a task whose worker is silent.
     const claimed = await this.write(path, 'OWNED', version);
     let state: TaskState = 'DONE';
     try {

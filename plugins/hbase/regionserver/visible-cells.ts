@@ -20,7 +20,7 @@ const REACH: Readonly<Record<Marker, { readonly family: boolean; readonly older:
   Delete: { family: false, older: false },
 };
 
-/** `cells` are sorted. Raw queries see deletions and what they hide. */
+/** `cells` must be sorted. Raw queries also see delete markers and the cells that they hide. */
 export function visibleCells(
   cells: readonly StoredCell[],
   families: Families,
@@ -53,7 +53,7 @@ export function visibleCells(
   });
 }
 
-/** The first values of each column, and all markers. */
+/** Keeps the newest `count` values of each column, and all delete markers. */
 export function newestVersions<C extends Cell>(cells: readonly C[], count: number): C[] {
   const values = cells.filter(({ type }) => type === 'Put');
   const kept = new Set(byColumn(values).flatMap((versions) => versions.slice(0, count)));

@@ -72,7 +72,7 @@ export class HBaseServer {
     sys.onPause((pausedMs) => this.warnOfSleep(pausedMs));
   }
 
-  /** The main loop sleeps between two reports. On average, a pause begins in the middle of that. */
+  /** Logs Sleeper's warning. A pause is assumed to begin halfway through the sleep between two reports. */
   private warnOfSleep(pausedMs: number): void {
     const periodMs = this.read('hbase.regionserver.msginterval');
     const sleptMs = Math.round(pausedMs + periodMs / 2);

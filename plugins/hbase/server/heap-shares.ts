@@ -6,7 +6,7 @@ import { hbaseKeys } from '../conf/keys.ts';
 
 const MEMSTORES = hbaseKeys['hbase.regionserver.global.memstore.size'];
 const CACHE = hbaseKeys['hfile.block.cache.size'];
-/** With one of these, the result depends on the size of the heap, which Quorate does not know. */
+/** With one of these keys, the check would need the size of the heap, so it is skipped. */
 const IN_BYTES = ['hfile.block.cache.memory.size', 'hbase.regionserver.free.heap.min.memory.size'];
 const USUAL_SHARE = 0.4;
 

@@ -16,6 +16,7 @@ export function javaError(error: unknown): JavaException {
   throw error;
 }
 
+/** A handler for `catch` that ignores Java exceptions. */
 export function ignoreJava(error: unknown): void {
   if (!(error instanceof JavaException)) throw error;
 }

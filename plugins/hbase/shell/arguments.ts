@@ -68,13 +68,13 @@ export function columnOf(value: Value): ShownColumn {
   };
 }
 
-/** A column to write; a family alone has the empty qualifier. */
+/** Reads a column to write. A family without a qualifier means the empty qualifier. */
 export function cellColumn(value: Value | undefined): Required<Column> {
   const { family, qualifier = '' } = columnOf(value ?? null);
   return { family, qualifier };
 }
 
-/** `COLUMNS => ['cf:a', 'cf:b']`, or one text. */
+/** Reads `COLUMNS`, which is a string or a list: `COLUMNS => ['cf:a', 'cf:b']`. */
 export function columnsOf(options: Hash): readonly ShownColumn[] {
   const written = options.get('COLUMNS') ?? options.get('COLUMN');
   if (written === undefined || written === null) return [];

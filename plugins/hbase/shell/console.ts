@@ -2,7 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 
-/** Programs cannot ask for the size of a terminal; this one was recorded. */
+/** Programs cannot ask for the size of a terminal, so this is the width of the recorded real session. */
 const TERMINAL_WIDTH = 120;
 
 export class Console {

@@ -57,7 +57,7 @@ export interface Attributes {
   readonly unknown: readonly string[];
 }
 
-/** `{NAME => 'cf', VERSIONS => 5}`, applied to a family that exists already. */
+/** Reads a family such as `{NAME => 'cf', VERSIONS => 5}`, on top of `known` if that is given. */
 export function familyOf(
   options: Hash,
   known?: ColumnFamilyDescriptor,

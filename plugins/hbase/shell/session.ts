@@ -26,7 +26,7 @@ export class ShellSession implements Shell {
     this.connection = new HBaseConnection(sys, conf);
   }
 
-  /** The first call fails at once without an active master, as `getHbck` does. */
+  /** Without an active master, the first call fails at once, as in the real shell. */
   async admin(): Promise<Admin> {
     if (!this.hasAdmin) await this.connection.registry.activeMaster();
     this.hasAdmin = true;

@@ -133,7 +133,7 @@ class Mover {
     return path === undefined ? [] : hostsIn(textOf(sys, resolvePath(sys.cwd, path)) ?? '');
   }
 
-  /** A region may have been split or deleted since its name was written down. */
+  /** Skips a region that has been split or deleted since its name was written to the file. */
   private async move(region: string, destServerName: ServerName): Promise<void> {
     const { log } = this.tool;
     try {

@@ -16,7 +16,7 @@ export class ProcedureNodes {
   /** Resolves {@link changed}. Also for changes that no watch reports, such as a time-out. */
   wake = (): void => {};
 
-  /** @param kind `online-snapshot` */
+  /** @param kind the parent znode, such as `online-snapshot` */
   constructor(
     private readonly sys: System,
     private readonly zk: ZKWatcher,

@@ -48,7 +48,7 @@ interface WatcherOptions {
   readonly log: Logger;
   /** `master:16000` */
   readonly identifier: string;
-  /** The session has expired: the process must end. */
+  /** Called when the session has expired. It must end the process. */
   expired(why: string): void;
 }
 
@@ -121,7 +121,7 @@ export class ZKWatcher {
     });
   }
 
-  /** The content without the writer's identifier; undefined without the znode. */
+  /** Returns the content without the writer's header; undefined if the znode is missing. */
   async read(path: string, isWatched = false): Promise<Bytes | undefined> {
     const found = await this.retrying((zk) => unless('noNode', zk.getData(path, isWatched)));
     return found && znodeContent(found.data ?? new Uint8Array(0));
@@ -151,7 +151,7 @@ export class ZKWatcher {
       try {
         return await call(this.zk, attempt);
       } catch (error) {
-        // Somebody has deleted a parent. That fails one operation, not the server.
+        // A missing parent fails only this operation, and does not abort the server.
         if (error instanceof KeeperException && is(error, 'noNode')) throw javaOf(error);
         if (!(error instanceof KeeperException) || error.code !== Code.connectionLoss) throw error;
         if (attempt >= retries) {

@@ -1,4 +1,4 @@
-/** Contents of znodes and small files that only servers write. */
+/** Encodes and decodes the znodes and small files that only servers write. */
 
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { HBASE_VERSION } from '../conf/places.ts';

@@ -190,7 +190,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
     }
   }
 
-  /** Undefined after a failover. */
+  /** Returns undefined if it had to register again, as after a failover. */
   private async allocate(progress: number): Promise<Allocation | undefined> {
     const { attemptId, responseId } = this;
     const asks = this.asks();

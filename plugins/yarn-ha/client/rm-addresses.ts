@@ -24,7 +24,7 @@ export function isHaEnabled(conf: Configuration): boolean {
   return conf.read(yarnKeys['yarn.resourcemanager.ha.enabled']);
 }
 
-/** The configured ids; one undefined id without high availability. */
+/** Returns the configured ids, or `[undefined]` without high availability. */
 export function resourceManagerIds(conf: Configuration): readonly (string | undefined)[] {
   return isHaEnabled(conf) ? conf.read(yarnKeys['yarn.resourcemanager.ha.rm-ids']) : [undefined];
 }
@@ -37,7 +37,7 @@ export function addressOfRM(conf: Configuration, key: AddressKey, id?: string): 
   return parseAddress(text, PORTS[key]);
 }
 
-/** The id of the ResourceManager on this host: `yarn.resourcemanager.ha.id`, or by its address. */
+/** The id of the ResourceManager on this host: `yarn.resourcemanager.ha.id`, or the id with a local address. */
 export function ownId(sys: System, conf: Configuration): string | undefined {
   const set = conf.read(yarnKeys['yarn.resourcemanager.ha.id']);
   if (set !== undefined) return set;

@@ -19,7 +19,7 @@ export class RMHAServiceTarget extends HAServiceTarget {
     this.hash = sys.random('RMHAServiceTarget').int(0x1000000, 0x7fffffff).toString(16);
   }
 
-  /** The class has no text of its own: Java prints its name and a hash. */
+  /** The Java class does not override `toString`, so this is its name and a hash. */
   override toString(): string {
     return `org.apache.hadoop.yarn.client.RMHAServiceTarget@${this.hash}`;
   }

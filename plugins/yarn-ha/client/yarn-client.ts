@@ -28,7 +28,7 @@ const POLL_MS = 1_000;
 export interface FullApplication extends Application, FullLaunch {
   /** From {@link YarnClient.newApplicationId}, for files that are named after it. */
   readonly applicationId?: string;
-  /** Default: with Kerberos, a new one for HDFS. */
+  /** By default none or, with Kerberos, a new delegation token for HDFS. */
   readonly tokens?: readonly Token[];
 }
 

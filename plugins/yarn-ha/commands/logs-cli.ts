@@ -15,7 +15,7 @@ import { LOGS_OPTIONS } from './cli/options.ts';
 import { notModelled, parseLine, type ToolContext, tool } from './cli/tool.ts';
 import { printStored, storedLogs } from './stored-logs.ts';
 
-/** The help shows the required option in its first line only. */
+/** `-applicationId` is not in `LOGS_OPTIONS`, because the help shows it only in its first line. */
 const OPTIONS = { ...LOGS_OPTIONS, '-applicationId <Application ID>': '' };
 
 /** Modelled only for logs that are stored in HDFS. */

@@ -77,7 +77,7 @@ function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
   );
   const isOfClients = isForClients(host, 'yarn-site.xml', ofNodes) || (lacksEdits && hasNone);
   if (!isOfClients && !isWrittenElsewhere(source, 'yarn-site.xml', 'ResourceManager')) return [];
-  // A node is at least as large as the largest container, or the ResourceManager refuses that.
+  // A node must be as large as the largest container, or the ResourceManager refuses such containers.
   const sizes = NODE_SIZES.flatMap(([nodeKey, containerKey, defaultSize]) => {
     const value = plannedKeys(host).get(containerKey);
     return Number(value) > defaultSize ? [[nodeKey, value!.trim()]] : [];

@@ -14,7 +14,7 @@ const LOGGER = 'containermanager.ContainerManagerImpl';
 type Protocol = Served<ContainerManagementProtocol>;
 
 export class ContainerManager implements Protocol {
-  /** Of the ResourceManager with which the node has last registered. */
+  /** Identifies the ResourceManager with which the node last registered. */
   rmIdentifier: number | undefined;
   private readonly containers = new Map<string, NodeContainer>();
   /** Ended containers that the ResourceManager knows of, but their ApplicationMaster may not yet. */

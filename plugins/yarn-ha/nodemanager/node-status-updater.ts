@@ -110,7 +110,7 @@ export class NodeStatusUpdater {
     this.process.sys.state(state);
   }
 
-  /** A new active ResourceManager does not know this node yet. */
+  /** Registers again, with a new active ResourceManager that does not know this node. */
   private async resync(message: string): Promise<void> {
     const { conf, log, sys } = this.process;
     log.warn(LOGGER, 'Node is out of sync with ResourceManager, hence resyncing.');

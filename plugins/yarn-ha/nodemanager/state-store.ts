@@ -12,7 +12,7 @@ export interface StoredContainer {
   readonly launch: LaunchContext;
   readonly user: string;
   readonly createdAt: number;
-  /** Of its {@link containerExecutor}. */
+  /** The pid of its {@link containerExecutor}. */
   readonly pid: number;
 }
 

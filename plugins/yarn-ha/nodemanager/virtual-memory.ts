@@ -46,7 +46,7 @@ export function overrunOf(
   };
 }
 
-/** 3.3.6 leaves memory to cgroups by default, also on a node that has none. */
+/** By default, Hadoop 3.3.6 leaves the memory checks to cgroups, even on a node without them. */
 function isChecked(conf: Configuration): boolean {
   const isLeftToCgroups = conf.read(yarnKeys['yarn.nodemanager.resource.memory.enforced']);
   return !isLeftToCgroups && conf.read(yarnKeys['yarn.nodemanager.vmem-check-enabled']);

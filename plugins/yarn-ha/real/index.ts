@@ -5,7 +5,7 @@ import type { RealDefinition } from '../../../core/plugin/real.ts';
 export default {
   roles: {
     ResourceManager: {
-      // One that is not made active at once has started when its server for administrators has.
+      // A ResourceManager that does not become active at once is up when its admin server listens.
       up: /Transitioned to active state|Already in standby state|IPC Server listener on \d+: starting/,
       failed: /Service ResourceManager failed in state INITED/,
       first: 'initializing',

@@ -12,7 +12,7 @@ export interface Container {
   readonly priority: number;
   /** When its token expires, by the clock of the ResourceManager. Absent for a recovered container. */
   readonly expiresAt?: number;
-  /** When the ResourceManager that allocated it became active. */
+  /** The time at which the ResourceManager that allocated it became active. */
   readonly rmIdentifier?: number;
 }
 

@@ -45,7 +45,7 @@ export interface ActivationOptions {
   readonly backend: StateBackend;
   readonly hosts: HostLists;
   readonly settings: SchedulerSettings;
-  /** A write to the state store has failed. */
+  /** Called when a write to the state store has failed. */
   storeFailed(services: ActiveServices, why: JavaException): void;
 }
 

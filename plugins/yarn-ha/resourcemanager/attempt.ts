@@ -58,7 +58,7 @@ export class Attempt {
   master: Container | undefined;
   host = NONE;
   rpcPort = -1;
-  /** As the ApplicationMaster gave it. */
+  /** The tracking URL that the ApplicationMaster registered with. */
   originalTrackingUrl = NONE;
   progress = 0;
   diagnostics = '';

@@ -109,7 +109,7 @@ export class ClientRMService implements Protocol {
     void this.context.store.storeApplication(application.stored, false);
   };
 
-  /** The cluster's highest priority is 0, as by default. */
+  /** Changes nothing: the highest priority of the cluster is the default, 0. */
   updateApplicationPriority: Protocol['updateApplicationPriority'] = ({ applicationId }) =>
     this.application(applicationId).submission.priority;
 

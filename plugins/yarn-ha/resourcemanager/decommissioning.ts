@@ -39,7 +39,7 @@ export class Decommissioning {
     }
   }
 
-  /** Nodes that are no longer excluded stay. */
+  /** Returns the nodes that are no longer excluded to RUNNING. */
   recommission(): void {
     const { nodes, process } = this.context;
     for (const node of [...this.leaving.keys()]) {

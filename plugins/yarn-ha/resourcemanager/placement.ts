@@ -17,7 +17,7 @@ export interface PlannedManager {
   port(key: AddressKey): number;
 }
 
-/** A ResourceManager runs where it can bind its addresses. `hostname` is only their default. */
+/** The host of each ResourceManager comes from its address keys, whose default is `hostname`. */
 export function plannedManagers(host: Host): PlannedManager[] {
   const keys = plannedKeys(host);
   const isHa = keys.get('yarn.resourcemanager.ha.enabled') === 'true';

@@ -56,7 +56,7 @@ export class RemoteTasks {
     });
   }
 
-  /** @returns false for a report that nobody waits for, for example of an earlier attempt */
+  /** Completes a task. @returns false if no task waits for this report, as after an earlier attempt */
   end(procId: number, server: ServerName, how: Ended): boolean {
     const waiting = this.waiting.get(server)?.get(procId);
     if (!waiting) return false;

@@ -61,7 +61,7 @@ export const serverCrash = procedureType<Crash>({
       await fs.delete(fs.layout.splittingFolder(server));
     },
     async SERVER_CRASH_ASSIGN(master, { server }) {
-      // A new master may begin at this step.
+      // A new master may resume the procedure here, before it has read `hbase:meta`.
       await master.metaLoaded;
       const { states, tasks } = master.assignment;
       master.servers.recovered(server);

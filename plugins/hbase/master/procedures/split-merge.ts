@@ -144,7 +144,7 @@ function openRegion(master: MasterContext, region: string, what: string): Region
   throw hbaseException('doNotRetryRegion', text);
 }
 
-/** The new regions refer to the files of their parents. */
+/** Creates the folders of new regions, with references to the files of their parents. */
 async function createChildren(
   master: MasterContext,
   parents: readonly RegionInfo[],

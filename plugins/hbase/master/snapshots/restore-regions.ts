@@ -13,7 +13,7 @@ import type { MasterContext } from '../context.ts';
 
 const LOG = 'snapshot.RestoreSnapshotHelper';
 
-/** The regions of a snapshot as regions of `table`: their keys and ids stay the same. */
+/** Returns the regions of a snapshot as regions of `table`, with the same keys and ids. */
 export function regionsFor(table: TableName, { regions }: SnapshotManifest): readonly RegionInfo[] {
   return regions.map(({ region: { startKey, endKey, regionId } }) =>
     regionInfo({ tableName: table, startKey, endKey, regionId }),

@@ -16,7 +16,7 @@ export const regions: CommandGroup = {
     examples: ["flush 'TABLENAME'", "flush 'TABLENAME','FAMILYNAME'", "flush 'REGIONNAME'"],
     async run(shell, name, family?: Value) {
       const only = family ? { family: textOf(family) } : {};
-      // HBase lets the master coordinate the flush of a table through ZooKeeper.
+      // Real HBase flushes a table through the master and ZooKeeper; this calls the servers directly.
       await onRegions(shell, name, (server, regionName) =>
         server.flushRegion({ regionName, ...only }),
       );

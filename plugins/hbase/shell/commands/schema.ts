@@ -142,7 +142,7 @@ function changed(shell: Shell, before: TableDescriptor, options: Hash): TableDes
   return { ...before, values };
 }
 
-/** Regions are updated when none of them is in transition. */
+/** Prints the progress each second, until no region of the table is in transition. */
 async function alterStatus(shell: Shell, table: string): Promise<void> {
   for (;;) {
     const status = await shell.clusterStatus();
@@ -175,7 +175,7 @@ function readFamily(shell: Shell, options: Hash, known?: ColumnFamilyDescriptor)
   return family;
 }
 
-/** Families are ordered by name. */
+/** Adds or replaces a family, and keeps the families sorted by name. */
 function withFamily(
   families: readonly ColumnFamilyDescriptor[],
   family: ColumnFamilyDescriptor,

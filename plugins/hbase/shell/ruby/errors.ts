@@ -26,7 +26,7 @@ export function notModelled(what: string): RubyError {
   return new RubyError('NotImplementedError', `${what} not modelled in this shell`, missing);
 }
 
-/** The text ends before the statement does; the shell asks for another line. */
+/** Thrown if the source ends in the middle of a statement, so that the shell asks for another line. */
 export class Unfinished extends Error {
   constructor(
     /** An open string, a comma or operator at the end, or an open bracket or block. */

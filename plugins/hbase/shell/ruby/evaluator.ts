@@ -180,7 +180,7 @@ function operate(operator: string, left: Value, right: Value): Value {
   throw notModelled(`The method ${classOf(left)}#${operator} with ${inspect(right)} is`);
 }
 
-/** Ruby rounds down, also below zero. */
+/** Ruby's integer division, which rounds towards negative infinity. */
 function floored(left: bigint, right: bigint): bigint {
   const quotient = left / right;
   return left % right !== 0n && left < 0n !== right < 0n ? quotient - 1n : quotient;

@@ -36,7 +36,7 @@ const TOKENS: readonly (readonly [Token['kind'], RegExp])[] = [
 ];
 const OPENING = '([{';
 const CLOSING = ')]}';
-/** After these, an expression is not over. */
+/** Signs after which an expression continues on the next line. */
 const CONTINUING = /^(?:[-+*/%=<>!.,&?([{]|=>|==|!=|<=|>=|&&|\|\||<<|\.\.\.?|::|\*\*)$/;
 
 export function tokensOf(source: string, firstLine: number): readonly Token[] {
@@ -94,7 +94,7 @@ function isContinued(last: Token | undefined): boolean {
   return last?.kind === 'sign' && CONTINUING.test(last.text);
 }
 
-/** Whether a slash begins a regular expression: not after a value, or as an argument (`get /x/`). */
+/** Whether a slash begins a regular expression: unless it follows a value, or as in `get /x/`. */
 function startsValue(
   last: Token | undefined,
   afterSpace: boolean,

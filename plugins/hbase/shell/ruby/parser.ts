@@ -24,7 +24,7 @@ const REFUSED_SIGNS: Readonly<Record<string, string>> = {
   '?': 'The operator ? is',
 };
 
-/** From the loosest to the tightest. */
+/** The binary operators, from the lowest precedence to the highest. */
 const PRECEDENCE: readonly (readonly string[])[] = [
   ['..', '...'],
   ['==', '!='],
@@ -236,7 +236,7 @@ class Parser {
     }
   }
 
-  /** `name:` is a symbol as a key. */
+  /** Parses `name:` as a symbol key, and anything else as an expression. */
   private keyOrExpression(): { readonly key: Node } | { readonly node: Node } {
     if (this.token.kind !== 'key') return { node: this.expression() };
     return { key: { kind: 'value', value: new Sym(this.advance().text.slice(0, -1)) } };

@@ -36,7 +36,7 @@ export function isList(value: Value | undefined): value is readonly Value[] {
   return Array.isArray(value);
 }
 
-/** `Object#inspect`, which follows `=>`. */
+/** `Object#inspect`: the text that the shell prints after `=>`. */
 export function inspect(value: Value): string {
   if (value === null) return 'nil';
   if (typeof value === 'string') return quoted(value);

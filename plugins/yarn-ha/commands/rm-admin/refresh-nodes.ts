@@ -16,7 +16,7 @@ export interface GracefulRefresh {
   readonly waits: boolean;
 }
 
-/** A wrong command line; the usage follows its message. */
+/** An invalid command line. The tool prints the message and then its usage. */
 export class WrongRefresh extends Error {}
 
 /** Undefined without `-g`. @throws WrongRefresh, JavaException */

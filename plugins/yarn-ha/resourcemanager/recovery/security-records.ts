@@ -1,5 +1,5 @@
 /**
- * Keys that the ResourceManager stores beside its applications. Nothing here is secured with them:
+ * Keys that the ResourceManager stores beside its applications. The simulation does not use them:
  * they are random bytes of the right length, in the right records.
  */
 
