@@ -30,7 +30,7 @@ export function tolerateWriteErrors(
       done();
     };
   }
-  // If the stream is a file, Node 20 throws, and writes nothing more afterwards.
+  // If a write to a file fails, Node 20 throws instead of emitting `error`, and drops all later writes.
   const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
   stream.write = (...args: unknown[]) => {
     try {

@@ -71,7 +71,7 @@ export class RunMailbox extends Mailbox {
   }
 
   async answer(): Promise<Uint8Array> {
-    // Loop, since a notify that the other side delayed after its store can wake the next wait spuriously.
+    // Loop, because a late `notify` for the previous message can end this wait early.
     while (Atomics.load(this.words, WORD.turn) === TURN.hosts) {
       const waiting = Atomics.waitAsync(this.words, WORD.turn, TURN.hosts);
       if (waiting.async) await waiting.value;

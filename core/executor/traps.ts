@@ -95,7 +95,7 @@ export function functionsOf(holder: object, named = /^[a-z]/): string[] {
   );
 }
 
-/** Throws and fails the run, even if the program catches the error. The caller of `called` decides whether the call is the user's. */
+/** Throws, and fails the run even if the program catches the error. `called` is the trapped function. */
 export function throwForbiddenCall(
   api: string,
   rule: TrapRule,

@@ -20,7 +20,7 @@ export function isGeneratedFolder(folder: string): boolean {
 }
 
 function isOutputFolder(folder: string): boolean {
-  // Earlier releases wrote no manifest.
+  // Earlier releases wrote no manifest, so also look for the cluster file that they saved.
   const hasSavedCluster = readFileHead(join(folder, 'cluster.yaml')).startsWith(
     '# The cluster that `quo',
   );

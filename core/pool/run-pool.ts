@@ -32,7 +32,7 @@ export interface RunRequest {
   readonly signal?: AbortSignal;
   readonly onStep?: (step: StepResult) => void;
   readonly onProgress?: (timeMs: number, title: string) => void;
-  readonly visitor?: InteractiveClient | undefined;
+  readonly client?: InteractiveClient | undefined;
 }
 
 export interface RunOutput {
@@ -103,7 +103,7 @@ export class RunPool {
   /** Runs a scenario. A bug in Quorate or a plugin yields a failed result instead of an exception. */
   async run(request: RunRequest): Promise<RunOutput> {
     const startedAt = performance.now();
-    const { scenario, options, visitor } = request;
+    const { scenario, options, client } = request;
     const steps: StepResult[] = [];
     const reached = new SharedArrayBuffer(8);
     const watchdog = new Watchdog(
@@ -131,7 +131,7 @@ export class RunPool {
         interrupt: flag.buffer as SharedArrayBuffer,
         reached,
         traceFile: request.traceFile && appendTarget(request.traceFile),
-        stops: visitor?.stops,
+        stops: client?.stops,
       };
       const answer = (await this.pool.run(task, { transferList: [port2], signal: abort.signal }))!;
       if ('result' in answer) {
@@ -173,8 +173,8 @@ export class RunPool {
 function forward(message: RunMessage, request: RunRequest, port: MessagePort): void {
   if (message.kind === 'step') request.onStep?.(message.step);
   else if (message.kind === 'progress') request.onProgress?.(message.timeMs, message.title);
-  else if (message.kind === 'event') request.visitor?.notify(message.event);
-  else void request.visitor!.ask(message.place).then((reply) => port.postMessage(reply));
+  else if (message.kind === 'event') request.client?.notify(message.event);
+  else void request.client!.ask(message.place).then((reply) => port.postMessage(reply));
 }
 
 /** Reads a number from the environment; for tests and unusual machines. */

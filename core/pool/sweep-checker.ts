@@ -17,7 +17,7 @@ export class SweepChecker {
   constructor(private readonly seeds: readonly number[]) {}
 
   /** Returns the final report. Must be called in the order of the runs. */
-  judge(report: ScenarioReport, isLastSeed: boolean): ScenarioReport {
+  check(report: ScenarioReport, isLastSeed: boolean): ScenarioReport {
     if (this.seeds.length < 2) return report;
     this.runs.push(report);
     if (!isLastSeed) return report;

@@ -25,16 +25,16 @@ export async function realPluginsOf({ plugins }: Pick<Registry, 'plugins'>): Pro
 export async function loadRealPlugins(
   plugins: readonly string[] = BUILT_IN_PLUGINS,
 ): Promise<RealPlugin[]> {
-  const sides: RealPlugin[] = [];
+  const realPlugins: RealPlugin[] = [];
   for (const plugin of plugins) {
     const url = compiledModule(`plugins/${plugin}/real/index.js`);
     const folder = join(fileURLToPath(url), '..');
     if (!existsSync(folder)) continue;
-    const side = ((await import(/* @vite-ignore */ url)) as { default: RealDefinition }).default;
+    const real = ((await import(/* @vite-ignore */ url)) as { default: RealDefinition }).default;
     const namesIn = (name: string) =>
       existsSync(join(folder, name)) ? readdirSync(join(folder, name)) : [];
     const [launchers, workloads] = [namesIn('bin'), namesIn('workloads')];
-    sides.push({ ...side, plugin, folder, launchers, workloads });
+    realPlugins.push({ ...real, plugin, folder, launchers, workloads });
   }
-  return sides;
+  return realPlugins;
 }

@@ -43,9 +43,11 @@ async function installFor(
   const registries = await Promise.all(
     scenarios.map((scenario) => registryOf(scenario, IMPORT_SOURCE)),
   );
-  const sides = await realPluginsOf({ plugins: registries.flatMap(({ plugins }) => plugins) });
-  const packages = Object.assign({}, ...sides.map((side) => side.packages));
+  const realPlugins = await realPluginsOf({
+    plugins: registries.flatMap(({ plugins }) => plugins),
+  });
+  const packages = Object.assign({}, ...realPlugins.map((real) => real.packages));
   const commands = scenarios.flatMap(commandsOf).filter((name) => Object.hasOwn(packages, name));
   const programs = Object.fromEntries(commands.map((name) => [name, packages[name]]));
-  return install({ sides, versions, programs, onProgress });
+  return install({ plugins: realPlugins, versions, programs, onProgress });
 }

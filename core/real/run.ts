@@ -30,16 +30,17 @@ export async function runReal(
 ): Promise<RunReport> {
   const { mounts, versions } = installations[installationKey(scenario)]!;
   const registry = await registryOf(scenario, IMPORT_SOURCE);
-  const sides = await realPluginsOf(registry);
+  const plugins = await realPluginsOf(registry);
   const clock = new WallClock(scenario.cluster.hosts.length + 1);
   const relaxed = withSlack(scenario, slackMs, registry);
   const { result, past } = await simulate(relaxed, {
     ...options,
     plugins: IMPORT_SOURCE,
     realTime: { pace: clock, slackMs },
-    makeHosts: async (spec) => new RealExecutor({ spec, registry, sides, mounts, clock, slackMs }),
+    makeHosts: async (spec) =>
+      new RealExecutor({ spec, registry, plugins, mounts, clock, slackMs }),
   });
-  const products = [...sides.flatMap((side) => Object.keys(side.versions ?? {})), 'java'];
+  const products = [...plugins.flatMap((real) => Object.keys(real.versions ?? {})), 'java'];
   const real = {
     slackMs,
     versions: Object.fromEntries(products.map((product) => [product, versions[product]!])),

@@ -11,7 +11,7 @@ import type { ScenarioModel, Step } from '../scenario/model.ts';
 import { allSteps } from '../scenario/model.ts';
 import type { Check, TimeLimit } from '../scenario/step-parts.ts';
 
-/** A stage starts many JVMs at once. */
+/** The start stage gets more slack, because it starts many JVMs at once. */
 const STAGE_SLACK_FACTOR = 4;
 /** Measures that depend on the speed of the machine. */
 const THROUGHPUT = /\.(ops|acknowledged|rate)$/;

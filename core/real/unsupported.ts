@@ -52,9 +52,9 @@ const HOST_EVENTS: readonly string[] = [
 export function unsupportedFeaturesOf(
   scenario: ScenarioModel,
   registry: Registry,
-  sides: readonly RealPlugin[],
+  realPlugins: readonly RealPlugin[],
 ): UnsupportedFeature[] {
-  const checker = new SupportChecker(registry, sides);
+  const checker = new SupportChecker(registry, realPlugins);
   const at = (place: Span) => (what: string) => ({ what, at: place });
   const found = [
     ...checker.ofCluster(scenario.cluster).map(at(scenario.at)),
@@ -88,9 +88,9 @@ class SupportChecker {
 
   constructor(
     private readonly registry: Registry,
-    private readonly sides: readonly RealPlugin[],
+    private readonly realPlugins: readonly RealPlugin[],
   ) {
-    const roles = sides.flatMap((side) => Object.values(side.roles ?? {}));
+    const roles = realPlugins.flatMap((real) => Object.values(real.roles ?? {}));
     for (const sign of roles.flatMap((role) => role.events ?? [])) {
       const fields = eventFieldsOf(sign);
       const others = this.events.get(sign.kind) ?? fields;
@@ -105,7 +105,7 @@ class SupportChecker {
     const paths = hosts.flatMap(({ conf }) => Object.values(conf).map(({ path }) => path));
     const unknown = plugins
       .filter(({ name }) => !areBuiltIn([name]) || placed.includes(name))
-      .filter(({ name }) => !this.sides.some(({ plugin }) => plugin === name))
+      .filter(({ name }) => !this.realPlugins.some(({ plugin }) => plugin === name))
       .map(({ name }) => `the plugin \`${name}\``);
     const misplaced = paths
       .filter(isReadOnly)
@@ -116,7 +116,7 @@ class SupportChecker {
   ofWorkload(name: string): string[] {
     const has = ({ plugin, workloads }: RealPlugin) =>
       workloads.some((workload) => `${plugin}/${workload}` === name);
-    return this.sides.some(has) ? [] : [`the workload \`${name}\``];
+    return this.realPlugins.some(has) ? [] : [`the workload \`${name}\``];
   }
 
   ofStep(step: Step): string[] {
@@ -172,7 +172,7 @@ class SupportChecker {
     list: 'faults' | 'expectations' | 'optionalEvents' | 'refuses' | 'launchers',
     name: string,
   ): boolean {
-    return this.sides.some((side) => side[list]?.includes(name));
+    return this.realPlugins.some((real) => real[list]?.includes(name));
   }
 }
 

@@ -17,7 +17,7 @@ export interface TimeScale {
   readonly ticks: readonly number[];
 }
 
-/** A gap between events takes at most this share of the width, or that of three average gaps. */
+/** A gap between events takes at most this share of the width, or the width of three average gaps. */
 const MAX_GAP_SHARE = 0.1;
 const MIN_TICK_DISTANCE = 64;
 const TICK_STEPS_MS = [

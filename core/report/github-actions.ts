@@ -73,7 +73,7 @@ class GitHubActionsReporter extends TextReporter {
       this.print(formatError(error, style));
       this.annotate('error', undefined, code, `${message}\n${cure}`);
     }
-    // GitHub shows the first ten warnings of a step.
+    // GitHub shows only the first ten warnings of a step, so single warnings go before groups.
     const groups = [...groupWarnings(summary.warnings)];
     for (const group of groups.sort((a, b) => Math.min(a.length, 2) - Math.min(b.length, 2))) {
       const [{ at, code, hint }] = group as readonly [Problem];

@@ -10,7 +10,7 @@ import type { RunChart } from '../scenario/chart.ts';
 import type { SeedLimit } from '../scenario/over-seeds.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
 
-/** What the command line requested. */
+/** The settings and the selected scenarios of a command. */
 export interface RunInfo {
   readonly mode: 'run' | 'validate';
   readonly version: string;

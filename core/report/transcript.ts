@@ -150,7 +150,7 @@ class TranscriptBuilder {
     const time = formatTimestamp(isTyped || terminal === undefined ? command.startMs : step.endMs);
     const margin = { mark: this.mark(passed), time, host: hostLabel(command) };
     const typed = { stream: 'typed', prompt, text } as const;
-    // Output of a named terminal that appeared without a typed command.
+    // Add the command if the output lacks it, except in a named terminal, which can print without one.
     const screen = isTyped || terminal !== undefined ? command.output : [typed, ...command.output];
     const maxLines = this.brief && passed ? BRIEF_OUTPUT : Number.POSITIVE_INFINITY;
     for (const [at, part] of screen.entries()) this.part(part, at === 0 ? margin : BLANK, maxLines);

@@ -119,7 +119,7 @@ function noRecording(path: string, why: string): QuorateError {
   return new QuorateError('serve/no-recording', { path, why });
 }
 
-/** Adds the final stop if the run ended by itself or its process was killed. */
+/** Appends a `stop` input, which is missing if the run ended by itself or was killed. */
 function withStop(inputs: readonly RecordedInput[], ended: number | undefined): RecordedInput[] {
   const last = inputs.at(-1);
   const isStop = Array.isArray(last?.input) && last.input[0] === 'stop';

@@ -20,7 +20,7 @@ const YIELD_INTERVAL_MS = 0.5;
 /** If virtual time lags the wall clock by more than this, the excess lag is not caught up. */
 const MAX_LAG_MICROS = 100_000;
 const MAX_WAIT_MS = 60_000;
-/** How far hosts may run ahead before real time begins. Inputs must wait for the furthest host. */
+/** Limits how far a host runs ahead before real time begins, since inputs are stamped after the latest host. */
 const MAX_AHEAD_MICROS = 1_000;
 const NO_MESSAGES: readonly Message[] = [];
 

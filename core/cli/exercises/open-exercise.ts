@@ -49,5 +49,5 @@ export function poolRunner(
   overrides: Pick<RunRequest, 'timeoutMs' | 'onStep'> = {},
 ): InteractiveRunner {
   const options = { executor: 'inline', seed, keepTrace: false, ofSweep: true } as const;
-  return (visitor, signal) => pool.run({ scenario, options, visitor, signal, ...overrides });
+  return (client, signal) => pool.run({ scenario, options, client, signal, ...overrides });
 }

@@ -1,8 +1,15 @@
-/** Flags shared by several subcommands to select scenarios and set parameters. */
+/** Flags that several subcommands share. */
 
 import { type Command, Option } from 'commander';
 import { readName, readTag } from '../selection/filters.ts';
-import { readParam, readReporter, readToken, readVersions } from './values.ts';
+import {
+  readJobs,
+  readParam,
+  readReporter,
+  readStartTimes,
+  readToken,
+  readVersions,
+} from './values.ts';
 
 export function nameOption(): Option {
   const about =
@@ -24,6 +31,18 @@ export function softwareOption(): Option {
   const about =
     "the release to use, such as hadoop=3.4.2; overrides the cluster's; can be repeated";
   return optionWithEnv('--software <product=version>', about, readVersions);
+}
+
+/** `what` runs in parallel: `storms run`. */
+export function jobsOption(what: string): Option {
+  const about = `how many ${what} at the same time (default: one per processor)`;
+  return new Option('-j, --jobs <n>', about).argParser(readJobs);
+}
+
+export function startupOption(): Option {
+  const about =
+    'how long a daemon takes to start again with your data, such as NameNode=10m; can be repeated';
+  return new Option('--startup <role=duration>', about).argParser(readStartTimes);
 }
 
 /** An environment variable keeps the token out of process lists. */

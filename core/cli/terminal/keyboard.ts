@@ -22,7 +22,7 @@ export class Keyboard {
     stdin.on('data', this.onData);
   }
 
-  /** Releases input up to the end of one line, now or when it arrives. */
+  /** Passes the next line to the line editor, now or as it is typed. */
   open(): void {
     this.isReading = true;
     this.feed('');

@@ -8,7 +8,7 @@ import type { InteractiveRequest, PauseState } from '../../scenario/run/live/int
 import type { StepAnswer } from '../../scenario/run/live/serving.ts';
 import type { ShellState } from '../../serve/control/routes.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
-import { notNow } from './colon-command.ts';
+import { notNowError } from './colon-command.ts';
 import { parseInput } from './colon-commands.ts';
 import { colonCandidates } from './completion.ts';
 import { readCommand } from './continuation.ts';
@@ -119,7 +119,7 @@ export class AttachedSession {
         this.hasQuit = true;
         return;
       default:
-        throw notNow(action.kind, REAL_TIME_REASON);
+        throw notNowError(action.kind, REAL_TIME_REASON);
     }
   }
 
@@ -135,7 +135,7 @@ export class AttachedSession {
         return formatRunEvent({ kind: 'trace', links }, style);
       }
       default:
-        throw notNow(request.kind, REAL_TIME_REASON);
+        throw notNowError(request.kind, REAL_TIME_REASON);
     }
   }
 

@@ -51,11 +51,15 @@ export function throwUsage({ name, usage }: ColonCommand, why: Text): never {
 }
 
 /** The error for a command that is not available in the current state. */
-export function notNow(word: string, why: Text): QuorateError {
+export function notNowError(word: string, why: Text): QuorateError {
   return new QuorateError('shell/not-now', { word, why });
 }
 
 /** The error for an unknown word in a typed line. */
-export function unknownWord(code: ErrorCode, facts: Facts, hint: Text | undefined): InputError {
+export function unknownWordError(
+  code: ErrorCode,
+  facts: Facts,
+  hint: Text | undefined,
+): InputError {
   return new InputError([problem(code, facts, syntheticSpan(TYPED_FILE_NAME), hint)]);
 }

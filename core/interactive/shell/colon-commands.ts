@@ -8,10 +8,10 @@ import { parseBuiltin } from './builtins.ts';
 import {
   type ColonCommand,
   type ColonContext,
-  notNow,
+  notNowError,
   type ShellAction,
   throwUsage,
-  unknownWord,
+  unknownWordError,
 } from './colon-command.ts';
 import { FAULT_COMMANDS } from './colon-faults.ts';
 import { lineToStep, type ShellLocation, terminalOf } from './location.ts';
@@ -199,16 +199,16 @@ export function parseColonCommand(line: string, context: ColonContext): ShellAct
   if (host !== undefined && rest === '') return { kind: 'host', host };
   if (COLON_COMMANDS.some(({ name }) => name === word)) {
     if (context.isExercise) throw new QuorateError('exercise/not-allowed', { word: `:${word}` });
-    throw notNow(word, msg`[no-file-running] no scenario file is running`);
+    throw notNowError(word, msg`[no-file-running] no scenario file is running`);
   }
   const suggestion = nearest(word, [...known.map(({ name }) => name), ...context.hosts]);
   const hint = suggestion && msg`[shell-did-you-mean] did you mean \`:${suggestion}\`?`;
-  throw unknownWord('shell/unknown-command', { word }, hint);
+  throw unknownWordError('shell/unknown-command', { word }, hint);
 }
 
 function resolveHost(name: string, { hosts }: ColonContext): string {
   const host = findHostByName(name, hosts);
   if (host !== undefined) return host;
   const hint = msg`[hosts] the hosts are ${formatList(hosts)}`;
-  throw unknownWord('language/unknown-host', { text: name }, hint);
+  throw unknownWordError('language/unknown-host', { text: name }, hint);
 }

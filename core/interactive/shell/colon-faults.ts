@@ -7,10 +7,10 @@ import { formatList } from '../../plugin/problem.ts';
 import {
   type ColonCommand,
   type ColonContext,
-  notNow,
+  notNowError,
   type ShellAction,
   throwUsage,
-  unknownWord,
+  unknownWordError,
 } from './colon-command.ts';
 import { unusedName } from './location.ts';
 import { type PlainStep, parseHostList, readPlainMap, takeModifiers } from './plain-step.ts';
@@ -92,11 +92,11 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
       if (name === 'daemons' || name === 'everything')
         return { kind: 'step', step: { heal: name } };
       if (place.lasting.length === 0)
-        throw notNow('heal', msg`[no-active-fault] no fault is active`);
+        throw notNowError('heal', msg`[no-active-fault] no fault is active`);
       const all = ['all', ...place.lasting];
       if (all.includes(name)) return { kind: 'step', step: { heal: name } };
       const hint = didYouMean(name, all) ?? msg`[there-are] there are ${formatList(all)}`;
-      throw unknownWord('language/unknown-handle', { name }, hint);
+      throw unknownWordError('language/unknown-handle', { name }, hint);
     },
   },
   {

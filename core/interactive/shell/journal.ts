@@ -30,7 +30,7 @@ export class Journal {
     return entry?.request;
   }
 
-  /** Appends a request. It counts as finished once the run asks for the next one. */
+  /** Appends a request that is being sent to the run, so `next` does not return it. */
   add<R extends InteractiveRequest>(request: R, typed?: TypedStep): R {
     this.entries.push({ request, typed });
     this.cursor = this.entries.length;

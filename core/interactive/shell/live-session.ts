@@ -5,6 +5,7 @@ import { QuorateError } from '../../errors/quorate-error.ts';
 import { collectPluginNames } from '../../plugin/plugin-names.ts';
 import type { RunOutput } from '../../pool/run-pool.ts';
 import { styled } from '../../report/style.ts';
+import { pluralize } from '../../report/units.ts';
 import type {
   Breakpoints,
   InteractiveClient,
@@ -15,7 +16,7 @@ import type {
 import { assertStepAllowed, hideTeacherSteps } from '../exercise/rules.ts';
 import { willPrompt } from '../exercise/will-prompt.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
-import { notNow } from './colon-command.ts';
+import { notNowError } from './colon-command.ts';
 import { parseInput } from './colon-commands.ts';
 import { readCommand } from './continuation.ts';
 import { formatInputError, formatRunEvent } from './format.ts';
@@ -28,7 +29,6 @@ import {
   lineToStep,
   moveToOwnTerminal,
   promptOf,
-  type ShellLocation,
 } from './location.ts';
 import { LoginStack } from './login-stack.ts';
 import { promptAtPause } from './pause.ts';
@@ -36,7 +36,6 @@ import { InputError, type PlainStep, type TypedStep } from './plain-step.ts';
 import { ProbeQueue } from './probes.ts';
 import type { ShellInput, ShellIO } from './shell-io.ts';
 import { hasExpectedOutcome, parseTypedStep } from './typed-step.ts';
-import { confirmExit } from './unsaved.ts';
 
 const LEAVE: InteractiveRequest = { kind: 'leave' };
 
@@ -47,7 +46,7 @@ export class LiveSession implements InteractiveClient {
   readonly io: ShellIO;
   private readonly journal = new Journal();
   private isContinuing = false;
-  /** The position of the terminal that received the last line. */
+  /** The current host and terminal, and the `ssh` logins that led there. */
   position: LoginStack;
   private place: PauseState | undefined;
   /** True once the journal has been replayed. Only then is output shown. */
@@ -79,14 +78,6 @@ export class LiveSession implements InteractiveClient {
     this.stops = options.stops;
     this.earlier = [...(options.restoredSteps ?? [])];
     this.position = new LoginStack(options.scenario.cluster.hosts[0]!.name);
-  }
-
-  private get seat(): ShellLocation {
-    return this.position.seat;
-  }
-
-  private set seat(seat: ShellLocation) {
-    this.position.seat = seat;
   }
 
   get steps(): readonly TypedStep[] {
@@ -138,7 +129,7 @@ export class LiveSession implements InteractiveClient {
   }
 
   complete(line: string): Promise<readonly string[]> {
-    return this.probes.complete(line, this.seat, this.context(), this.options.registry);
+    return this.probes.complete(line, this.position.seat, this.context(), this.options.registry);
   }
 
   notify(event: InteractiveEvent): void {
@@ -157,8 +148,11 @@ export class LiveSession implements InteractiveClient {
     else if (event.kind === 'failed') this.onStepFailed();
   }
 
-  readLine(prompt = this.place ? promptOf(this.seat, this.place) : ''): Promise<ShellInput> {
-    const forProgram = () => this.place !== undefined && isAtProgram(this.seat, this.place);
+  readLine(
+    prompt = this.place ? promptOf(this.position.seat, this.place) : '',
+  ): Promise<ShellInput> {
+    const forProgram = () =>
+      this.place !== undefined && isAtProgram(this.position.seat, this.place);
     return readCommand(this.io, prompt, forProgram);
   }
 
@@ -185,7 +179,7 @@ export class LiveSession implements InteractiveClient {
     this.live = true;
     if (!this.greeted) this.greet(place);
     await this.offerHint();
-    this.seat = currentLocation(this.seat, place);
+    this.position.seat = currentLocation(this.position.seat, place);
     const isNew = this.isAtNewStep;
     this.isAtNewStep = false;
     if (isNew && place.why !== 'end') this.io.print(...(this.options.describe?.(place) ?? []));
@@ -211,7 +205,7 @@ export class LiveSession implements InteractiveClient {
     this.greeted = true;
     this.io.print(...greeting(place));
     const powered = scenario.cluster.hosts.find(({ name }) => !place.dark.includes(name));
-    if (exercise && powered && place.dark.includes(this.seat.host)) {
+    if (exercise && powered && place.dark.includes(this.position.seat.host)) {
       this.position = new LoginStack(powered.name);
     }
   }
@@ -231,7 +225,7 @@ export class LiveSession implements InteractiveClient {
       this.options.onSteps?.(this.plainSteps);
       const typed = await this.readLine();
       this.echoed = 'key' in typed || !/^\s*[:：]/.test(typed.line);
-      const action = parseInput(typed, this.seat, this.context(place), this.io);
+      const action = parseInput(typed, this.position.seat, this.context(place), this.io);
       return action && (await this.execute(action, place));
     } catch (error) {
       this.reportError(error);
@@ -270,7 +264,7 @@ export class LiveSession implements InteractiveClient {
         return undefined;
       case 'undo':
         if (this.journal.isEmpty)
-          throw notNow('undo', msg`[nothing-to-undo] there is no step to undo`);
+          throw notNowError('undo', msg`[nothing-to-undo] there is no step to undo`);
         this.undoLastStep();
         return LEAVE;
       case 'quit':
@@ -279,9 +273,9 @@ export class LiveSession implements InteractiveClient {
         return this.exit(place);
       case 'login':
         this.position.beginLogin(action.host);
-        return this.submitStep(lineToStep(`${action.line} true`, this.seat, place), place);
+        return this.submitStep(lineToStep(`${action.line} true`, this.position.seat, place), place);
       case 'edit': {
-        const step = await this.probes.edit(action, this.seat, this.context(), this.io);
+        const step = await this.probes.edit(action, this.position.seat, this.context(), this.io);
         return step && this.submitStep(step, place);
       }
       case 'host':
@@ -317,16 +311,33 @@ export class LiveSession implements InteractiveClient {
 
   /** `exit`: returns from `ssh`, or leaves the shell after asking about unsaved steps. */
   private async exit(place: PauseState): Promise<InteractiveRequest | undefined> {
-    const { host } = this.seat;
+    const { host } = this.position.seat;
     if (this.position.logout()) {
       this.io.print('logout', `Connection to ${host} closed.`);
       return undefined;
     }
     if (this.options.ignoresExit)
-      throw notNow('exit', msg`[outermost-shell] this is the outermost shell`);
+      throw notNowError('exit', msg`[outermost-shell] this is the outermost shell`);
     const skipsQuestion = place.why !== 'end' || !this.io.isTerminal;
     const unsaved = skipsQuestion ? 0 : this.steps.length - this.savedSteps;
-    return (await confirmExit(unsaved, this)) ? this.quit(place) : undefined;
+    return unsaved <= 0 || (await this.offerToSave(unsaved)) ? this.quit(place) : undefined;
+  }
+
+  /** Returns whether to exit. Ctrl-C cancels; Ctrl-D or an empty line exits without saving. */
+  private async offerToSave(steps: number): Promise<boolean> {
+    const are = steps === 1 ? 'is' : 'are';
+    const question = `${pluralize(steps, 'step')} ${are} not saved. File to save to, or Enter to leave: `;
+    for (;;) {
+      const typed = await this.readLine(question);
+      if ('key' in typed) return typed.key === '^D';
+      const path = typed.line.trim();
+      try {
+        if (path !== '') this.answer({ kind: 'save', path, overwrite: false });
+        return true;
+      } catch (error) {
+        this.reportError(error);
+      }
+    }
   }
 
   /** At the end of the file or after a failure, the run ends normally. Elsewhere it is stopped. */
@@ -358,7 +369,11 @@ export class LiveSession implements InteractiveClient {
   private submitInOwnTerminal(plain: PlainStep, place: PauseState): InteractiveRequest {
     const step = moveToOwnTerminal(plain, place);
     const request = this.submitStep(step, place);
-    this.seat = { host: this.seat.host, terminal: String(step.terminal), forProgram: true };
+    this.position.seat = {
+      host: this.position.seat.host,
+      terminal: String(step.terminal),
+      forProgram: true,
+    };
     return request;
   }
 

@@ -22,29 +22,29 @@ const probes = new Probes(sendReport, (program) => processes.find(program));
 const shell = new Shell(sendReport, () => processes.poll());
 const workloads = new Workloads(sendReport);
 
-async function execute(order: AgentRequest): Promise<void> {
-  switch (order.verb) {
+async function execute(request: AgentRequest): Promise<void> {
+  switch (request.verb) {
     case 'place':
-      return installFiles(order.files);
+      return installFiles(request.files);
     case 'boot':
-      processes.roles = order.roles;
-      return order.scripts.forEach(runScript);
+      processes.roles = request.roles;
+      return request.scripts.forEach(runScript);
     case 'type':
-      return shell.type(order);
+      return shell.type(request);
     case 'edit':
-      return edit(order);
+      return edit(request);
     case 'address':
-      return changeHostsFile(order.change);
+      return changeHostsFile(request.change);
     case 'signal':
-      return processes.signal(order.pid, order.signal);
+      return processes.signal(request.pid, request.signal);
     case 'probe':
-      return probes.ask(order.id, order.probe);
+      return probes.ask(request.id, request.probe);
     case 'unprobe':
-      return probes.forget(order.id);
+      return probes.forget(request.id);
     case 'workload':
-      return workloads.start(order.script, order.argv);
+      return workloads.start(request.script, request.argv);
     case 'command':
-      return workloads.stop(order.pid);
+      return workloads.stop(request.pid);
   }
 }
 
@@ -69,8 +69,8 @@ for (const folder of ['exits', 'views'])
 process.title = 'quorate-agent';
 createInterface({ input: process.stdin })
   .on('line', (line) => {
-    const [done, order] = JSON.parse(line) as [number, AgentRequest];
-    execute(order).then(
+    const [done, request] = JSON.parse(line) as [number, AgentRequest];
+    execute(request).then(
       () => sendReport({ done }),
       (error: Error) => sendReport({ done, error: error.message }),
     );

@@ -16,20 +16,20 @@ const MASKS: NonNullable<RealDefinition['masks']> = [
   // A line of `jps`.
   [/^\d+ (?=[A-Z]\w+$)/, '<pid> '],
   [/\b\d+(\.\d+)? ?(ms|milliseconds|seconds)\b/g, '<time>'],
-  // Columns are as wide as their widest id.
+  // Collapse spaces, since the widths of columns depend on the masked values.
   [/\s+/g, ' '],
 ];
 
 export function createOutputMask(
   { hosts }: ClusterPlan,
-  sides: readonly RealDefinition[],
+  plugins: readonly RealDefinition[],
 ): (line: string) => string {
   const names = hosts.flatMap(({ name, address }) => [name, address]);
   const escaped = names
     .map((name) => name.replace(/\W/g, '\\$&'))
     .sort((a, b) => b.length - a.length);
   const masks = [
-    ...sides.flatMap((side) => side.masks ?? []),
+    ...plugins.flatMap((plugin) => plugin.masks ?? []),
     [new RegExp(`\\b(${escaped.join('|')})\\b`, 'g'), '<host>'] as const,
     ...MASKS,
   ];

@@ -22,13 +22,13 @@ export class AgentLink {
   private requestCount = 0;
 
   constructor(
-    enclosure: IsolatedNetwork,
+    isolation: IsolatedNetwork,
     name: string,
     readable: Mounts,
     onReport: (report: Exclude<AgentReport, { done: number }>) => void,
   ) {
     const command = [SANDBOX_PATHS.node, SANDBOX_PATHS.agent];
-    this.child = enclosure.start({ name, readable, command });
+    this.child = isolation.start({ name, readable, command });
     this.child.stdin!.on('error', () => {});
     this.ended = waitForFailure(this.child).then((why) => why ?? 'its agent ended');
     this.pid = text(this.child.stdio[3] as Readable).then((info) => {
@@ -44,7 +44,7 @@ export class AgentLink {
   }
 
   /** Resolves when the agent has executed the request. @throws Error if that failed */
-  async order(request: AgentRequest): Promise<void> {
+  async execute(request: AgentRequest): Promise<void> {
     const number = ++this.requestCount;
     const done = new Promise<string | undefined>((resolve) => this.pending.set(number, resolve));
     this.child.stdin!.write(`${JSON.stringify([number, request])}\n`);

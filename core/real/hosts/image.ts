@@ -5,13 +5,13 @@ import { SANDBOX_PATHS } from '../agent/protocol.ts';
 import { isReadOnly, ROOT_ID } from '../machine/sandbox.ts';
 import type { RealPlugin } from '../plugins.ts';
 
-export function realImage(trees: readonly FileTree[], sides: readonly RealPlugin[]): FileTree {
+export function realImage(trees: readonly FileTree[], plugins: readonly RealPlugin[]): FileTree {
   const files: Record<string, FileContent> = {};
   for (const [path, content] of trees.flatMap((tree) => Object.entries(tree))) {
     if (isReadOnly(path)) continue;
     const program =
       typeof content === 'object' && 'text' in content && parseProgramHeader(content.text);
-    files[path] = program ? { text: launcher(program, sides), executable: true } : content;
+    files[path] = program ? { text: launcher(program, plugins), executable: true } : content;
   }
   for (const path of ['/etc/passwd', '/etc/group']) {
     const ids = (root: string) => root.replaceAll(':0', `:${ROOT_ID}`);
@@ -20,8 +20,8 @@ export function realImage(trees: readonly FileTree[], sides: readonly RealPlugin
   return files;
 }
 
-function launcher(program: string, sides: readonly RealPlugin[]): string {
-  const side = sides.find(({ launchers }) => launchers.includes(program));
-  if (side) return `#!/bin/bash\n. ${SANDBOX_PATHS.plugins}/${side.plugin}/bin/${program}\n`;
+function launcher(program: string, plugins: readonly RealPlugin[]): string {
+  const real = plugins.find(({ launchers }) => launchers.includes(program));
+  if (real) return `#!/bin/bash\n. ${SANDBOX_PATHS.plugins}/${real.plugin}/bin/${program}\n`;
   return `#!/bin/bash\n. ${SANDBOX_PATHS.plugins}/linux/lib.sh\nunsupported ${program}\n`;
 }

@@ -14,7 +14,7 @@ import type { WallClock } from './wall-clock.ts';
 
 const POLL_INTERVAL_MS = 50;
 
-export interface RealHostsOptions extends Pick<RealRunContext, 'spec' | 'sides' | 'mounts'> {
+export interface RealHostsOptions extends Pick<RealRunContext, 'spec' | 'plugins' | 'mounts'> {
   readonly registry: Registry;
   readonly clock: WallClock;
   readonly slackMs: number;
@@ -22,21 +22,21 @@ export interface RealHostsOptions extends Pick<RealRunContext, 'spec' | 'sides' 
 
 export class RealExecutor implements Executor {
   private hosts: readonly RealHost[] = [];
-  private enclosure: IsolatedNetwork | undefined;
+  private isolation: IsolatedNetwork | undefined;
   private last = { text: '', turn: Promise.resolve() };
 
   constructor(private readonly options: RealHostsOptions) {}
 
   /** @throws QuorateError real/no-isolation, real/host-lost */
   async start(): Promise<readonly WindowResult[]> {
-    const { spec, registry, sides, clock } = this.options;
-    const enclosure = await IsolatedNetwork.open();
-    this.enclosure = enclosure;
-    const roles = new Map(sides.flatMap((side) => Object.entries(side.roles ?? {})));
+    const { spec, registry, plugins, clock } = this.options;
+    const isolation = await IsolatedNetwork.open();
+    this.isolation = isolation;
+    const roles = new Map(plugins.flatMap((real) => Object.entries(real.roles ?? {})));
     let rank = 0;
     const context = {
       ...this.options,
-      enclosure,
+      isolation,
       wake: (lane: number) => clock.wake(lane),
       untilCommandMayRun: (text: string) => this.untilDaemonsUp(text),
     };
@@ -45,7 +45,7 @@ export class RealExecutor implements Executor {
       (plan) => new RealHost(plan, new DaemonStates(roles, () => ++rank), context),
     );
     const boots = plans.map(async (plan, at) => {
-      const image = realImage(imageOf(spec, plan, registry), sides);
+      const image = realImage(imageOf(spec, plan, registry), plugins);
       await this.hosts[at]!.powerOn(image).catch(({ message }: Error) => {
         throw new QuorateError('real/host-lost', { host: plan.name, why: message });
       });
@@ -69,7 +69,7 @@ export class RealExecutor implements Executor {
     const { hosts } = this;
     this.hosts = [];
     await Promise.all(hosts.map((host) => host.kill()));
-    await this.enclosure?.close();
+    await this.isolation?.close();
   }
 
   /**

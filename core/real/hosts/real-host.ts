@@ -17,7 +17,12 @@ import type { HostPlan } from '../../plugin/cluster-plan.ts';
 import type { ClusterModel } from '../../scenario/model.ts';
 import type { RunSpecification } from '../../scenario/run/specification.ts';
 import { SUBJECT_PREFIX } from '../../scenario/run/workloads/operations.ts';
-import { type AgentReport, type HostEvent, SANDBOX_PATHS } from '../agent/protocol.ts';
+import {
+  type AgentReport,
+  type AgentRequest,
+  type HostEvent,
+  SANDBOX_PATHS,
+} from '../agent/protocol.ts';
 import type { IsolatedNetwork } from '../machine/isolated-network.ts';
 import type { Mounts } from '../machine/sandbox.ts';
 import type { RealPlugin } from '../plugins.ts';
@@ -35,8 +40,8 @@ const LIMITS = { instant: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEG
 
 export interface RealRunContext {
   readonly spec: RunSpecification;
-  readonly sides: readonly RealPlugin[];
-  readonly enclosure: IsolatedNetwork;
+  readonly plugins: readonly RealPlugin[];
+  readonly isolation: IsolatedNetwork;
   readonly mounts: Mounts;
   /** Schedules an event of this lane at the current time. */
   wake(lane: number): void;
@@ -81,29 +86,29 @@ export class RealHost {
 
   /** @param image the files of a new disk; if omitted, the host keeps its existing disk */
   async powerOn(image?: FileTree): Promise<void> {
-    const { plan, context: shared } = this;
-    const { enclosure, mounts, sides } = shared;
-    const agent: AgentLink = new AgentLink(enclosure, plan.name, mounts, (report) => {
+    const { plan, context } = this;
+    const { isolation, mounts, plugins } = context;
+    const agent: AgentLink = new AgentLink(isolation, plan.name, mounts, (report) => {
       if (this.agent === agent) this.onReport(report);
     });
     this.agent = agent;
     void agent.ended.then((why) => this.agent === agent && this.reportLost(new Error(why)));
-    await agent.order({ verb: 'place', files: image ?? {} });
+    await agent.execute({ verb: 'place', files: image ?? {} });
     const pid = await agent.pid;
     if (pid === undefined) throw new Error('bubblewrap did not name its first process');
     await this.applyFirewall();
-    await enclosure.configure(['ip', '-batch', '-'], connectScript(plan, pid));
+    await isolation.configure(['ip', '-batch', '-'], connectScript(plan, pid));
     await this.applyAddresses();
-    await enclosure.configure(['bash'], EPHEMERAL_PORTS_SCRIPT, pid);
+    await isolation.configure(['bash'], EPHEMERAL_PORTS_SCRIPT, pid);
     const scripts = (image ? ['install.sh', 'boot.sh'] : ['boot.sh']).flatMap((script) =>
-      sides
+      plugins
         .filter(({ folder }) => existsSync(join(folder, script)))
         .map(({ plugin }) => `${SANDBOX_PATHS.plugins}/${plugin}/${script}`),
     );
-    const roles = sides.flatMap((side) => Object.keys(side.roles ?? {}));
-    await agent.order({ verb: 'boot', scripts, roles });
+    const roles = plugins.flatMap((real) => Object.keys(real.roles ?? {}));
+    await agent.execute({ verb: 'boot', scripts, roles });
     this.emit(EVENT_KIND.booted, {});
-    for (const probe of this.probes.values()) await agent.order(probe);
+    for (const probe of this.probes.values()) await agent.execute(probe);
   }
 
   /** Kills all processes of the host without emitting events. */
@@ -131,11 +136,11 @@ export class RealHost {
       case 'start': {
         const [plugin, name] = control.program.split('/');
         const script = `${SANDBOX_PATHS.plugins}/${plugin}/workloads/${name}`;
-        return this.agent?.order({ verb: 'workload', script, argv: control.argv });
+        return this.agent?.execute({ verb: 'workload', script, argv: control.argv });
       }
       case 'signal':
       case 'command':
-        return this.agent?.order(control);
+        return this.agent?.execute(control);
       case 'power':
         if (control.on === (this.agent !== undefined)) return undefined;
         return control.on ? this.powerOn() : this.powerOff();
@@ -153,8 +158,8 @@ export class RealHost {
   }
 
   /** Sends a request without waiting. A lost host is reported elsewhere. */
-  private send(order: Parameters<AgentLink['order']>[0]): undefined {
-    this.agent?.order(order).catch(() => {});
+  private send(request: AgentRequest): undefined {
+    this.agent?.execute(request).catch(() => {});
   }
 
   private type(line: Extract<HostCommand, { verb: 'type' }>): undefined {
@@ -177,7 +182,7 @@ export class RealHost {
 
   private async powerOff(): Promise<void> {
     // Disconnect first, or the kernel would close the connections of the killed processes.
-    await this.context.enclosure.configure(['ip', '-batch', '-'], disconnectScript(this.plan));
+    await this.context.isolation.configure(['ip', '-batch', '-'], disconnectScript(this.plan));
     await this.kill();
     this.emitAll(this.daemons.powerOff());
     this.endLines();
@@ -208,20 +213,24 @@ export class RealHost {
   }
 
   private async applyAddresses(): Promise<void> {
-    const { agent, context: shared, plan } = this;
+    const { agent, context, plan } = this;
     const pid = await agent?.pid;
     if (!agent || pid === undefined) return;
-    await shared.enclosure.configure(['ip', '-batch', '-'], addressScript(plan, this.cluster), pid);
+    await context.isolation.configure(
+      ['ip', '-batch', '-'],
+      addressScript(plan, this.cluster),
+      pid,
+    );
     for (const change of this.pendingChanges.splice(0))
-      await agent.order({ verb: 'address', change });
+      await agent.execute({ verb: 'address', change });
   }
 
   private async applyFirewall(): Promise<void> {
-    const { enclosure } = this.context;
+    const { isolation } = this.context;
     const pid = await this.agent?.pid;
     if (pid === undefined) return;
     const rules = firewallScript(this.plan, this.cluster, this.rules.values());
-    await enclosure.configure(['nft', '-f', '-'], rules, pid);
+    await isolation.configure(['nft', '-f', '-'], rules, pid);
   }
 
   private onReport(report: Exclude<AgentReport, { done: number }>): void {

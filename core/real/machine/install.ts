@@ -23,7 +23,7 @@ export interface Installation {
 }
 
 export interface InstallOptions {
-  readonly sides: readonly RealPlugin[];
+  readonly plugins: readonly RealPlugin[];
   readonly versions: Readonly<Record<string, string>>;
   /** Programs of this machine that the scenarios run -> their packages. */
   readonly programs: Readonly<Record<string, string>>;
@@ -42,14 +42,14 @@ $jdk/bin/java -Xshare:dump -Xmx2g -XX:SharedClassListFile=/tmp/list -XX:SharedAr
 
 /** @throws QuorateError real/missing, real/fetch-failed, real/build-failed */
 export async function install(options: InstallOptions): Promise<Installation> {
-  const { sides, programs, onProgress } = options;
+  const { plugins, programs, onProgress } = options;
   const versions: Record<string, string> = {};
-  for (const [product, version] of sides.flatMap((side) => Object.entries(side.versions ?? {})))
+  for (const [product, version] of plugins.flatMap((real) => Object.entries(real.versions ?? {})))
     versions[product] = options.versions[product] ?? version;
-  const software = softwareOf(sides, versions);
+  const software = softwareOf(plugins, versions);
   const needsMaven = software.some(({ folder }) => !existsSync(folder));
-  const onHosts = Object.assign({}, ...sides.map((side) => side.needs), programs);
-  const enclosure = await checkedEnclosure(missingSoftware(onHosts, needsMaven));
+  const onHosts = Object.assign({}, ...plugins.map((real) => real.needs), programs);
+  const isolation = await openCheckedIsolation(missingSoftware(onHosts, needsMaven));
   const jdk = findJdk()!;
   const mounts: Record<string, string> = {
     [SANDBOX_PATHS.node]: process.execPath,
@@ -58,7 +58,7 @@ export async function install(options: InstallOptions): Promise<Installation> {
   };
   const build = async (name: string, draft: string, command: readonly string[]) => {
     const writable = { '/quorate/draft': draft };
-    const why = await enclosure.run({ name: 'build', readable: mounts, writable, command });
+    const why = await isolation.run({ name: 'build', readable: mounts, writable, command });
     if (why !== undefined) throw new QuorateError('real/build-failed', { name, why });
   };
   try {
@@ -80,12 +80,14 @@ export async function install(options: InstallOptions): Promise<Installation> {
       });
       mounts[`${inside}.jsa`] = join(archive, 'classes.jsa');
     }
-    for (const { plugin, folder } of sides) mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = folder;
-    for (const side of sides.filter(({ folder }) => existsSync(join(folder, 'build.sh')))) {
-      const { plugin } = side;
-      // The cache key covers the sources of this plugin and the first plugin, and the software up to this plugin.
-      const before = softwareOf(sides.slice(0, sides.indexOf(side) + 1), versions).at(-1)?.folder;
-      const inputs = [sourcesOf(sides[0]!), sourcesOf(side), before, jdk];
+    for (const { plugin, folder } of plugins) mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = folder;
+    for (const real of plugins.filter(({ folder }) => existsSync(join(folder, 'build.sh')))) {
+      const { plugin } = real;
+      // Build again if the sources of this plugin or `linux` change, or the software that they compile against.
+      const before = softwareOf(plugins.slice(0, plugins.indexOf(real) + 1), versions).at(
+        -1,
+      )?.folder;
+      const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
       const built = cacheFolder(`${plugin}-built`, inputs);
       await createFolderOnce(built, (draft) => {
         onProgress(`Building the helpers of ${plugin}, once`);
@@ -94,36 +96,36 @@ export async function install(options: InstallOptions): Promise<Installation> {
       mounts[`${SANDBOX_PATHS.built}/${plugin}`] = built;
     }
   } finally {
-    await enclosure.close();
+    await isolation.close();
   }
   return { mounts, versions: { ...versions, java: jdk.version } };
 }
 
 /** Tests the isolation by using it, because kernels and containers restrict it in many ways. */
-async function checkedEnclosure(others: readonly string[]): Promise<IsolatedNetwork> {
+async function openCheckedIsolation(others: readonly string[]): Promise<IsolatedNetwork> {
   const missing = missingSandboxTools();
-  let enclosure: IsolatedNetwork | undefined;
+  let isolation: IsolatedNetwork | undefined;
   let why: string | undefined;
   try {
-    if (missing.length === 0) enclosure = await IsolatedNetwork.open();
-    await enclosure?.configure(['nft', '-f', '-'], 'table ip trial {}\n');
-    why = await enclosure?.run({ name: 'trial', readable: {}, command: ['true'] });
+    if (missing.length === 0) isolation = await IsolatedNetwork.open();
+    await isolation?.configure(['nft', '-f', '-'], 'table ip trial {}\n');
+    why = await isolation?.run({ name: 'trial', readable: {}, command: ['true'] });
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
     why = `${error.parameters.why}`;
   }
   if (why !== undefined) missing.push(`user namespaces (${why.split('\n')[0]})`);
-  if (enclosure && missing.length + others.length === 0) return enclosure;
-  await enclosure?.close();
+  if (isolation && missing.length + others.length === 0) return isolation;
+  await isolation?.close();
   throw new QuorateError('real/missing', { what: [...missing, ...others].join(', ') });
 }
 
 function softwareOf(
-  sides: readonly RealPlugin[],
+  plugins: readonly RealPlugin[],
   versions: Readonly<Record<string, string>>,
 ): (Software & { readonly name: string; readonly folder: string })[] {
-  return sides.flatMap((side) =>
-    Object.entries(side.software ?? {}).map(([name, software]) => {
+  return plugins.flatMap((real) =>
+    Object.entries(real.software ?? {}).map(([name, software]) => {
       const artifacts = software.artifacts.map((artifact) =>
         artifact.replace(/\{(.*?)\}/, (_, product) => versions[product]!),
       );

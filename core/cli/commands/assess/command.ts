@@ -1,7 +1,12 @@
 /** `quorate assess`: tests a cluster against each single failure, and proposes changes. */
 
-import { documentReporterOption, softwareOption } from '../../flags/selection-flags.ts';
-import { readDuration, readJobs, readSeed, readStartTimes } from '../../flags/values.ts';
+import {
+  documentReporterOption,
+  jobsOption,
+  softwareOption,
+  startupOption,
+} from '../../flags/selection-flags.ts';
+import { readDuration, readSeed } from '../../flags/values.ts';
 import { readName } from '../../selection/filters.ts';
 import type { AddCommand } from '../command.ts';
 
@@ -38,11 +43,7 @@ export const addAssess: AddCommand = (program, lazy) =>
       'run only the failures whose name contains this text or matches this /regular expression/',
       readName,
     )
-    .option(
-      '--startup <role=duration>',
-      'how long a daemon takes to start again with your data, such as NameNode=10m; can be repeated',
-      readStartTimes,
-    )
+    .addOption(startupOption())
     .option('--all-hosts', 'simulate all workers, not only six of those that are alike')
     .option(
       '--patch <file>',
@@ -61,10 +62,6 @@ export const addAssess: AddCommand = (program, lazy) =>
     .addOption(softwareOption())
     .option('-v, --verbose', 'print all rows, explanations and notes')
     .option('--seed <n>', 'the seed for all random values (default: 1)', readSeed)
-    .option(
-      '-j, --jobs <n>',
-      'how many failures run at the same time (default: one per processor)',
-      readJobs,
-    )
+    .addOption(jobsOption('failures run'))
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).assessCommand));

@@ -3,9 +3,8 @@
 import type { Command, Option } from 'commander';
 import { REPORTER_NAMES } from '../../../report/registry.ts';
 import { readRunExecutor } from '../../flags/values.ts';
-import type { Candidate } from './candidate.ts';
 import { completeFiles } from './files.ts';
-import { NameCompleter } from './names.ts';
+import { type Candidate, NameCompleter } from './names.ts';
 
 /** `words`: the words after `quorate`. The last one is being typed and may be empty. */
 export async function completionCandidates(

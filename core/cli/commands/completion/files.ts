@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { listFolder } from '../../settings/find.ts';
-import type { Candidate } from './candidate.ts';
+import type { Candidate } from './names.ts';
 
 /** `pattern` filters file names. Folders are always included. */
 export function completeFiles(word: string, pattern: RegExp): Candidate[] {

@@ -5,7 +5,12 @@ import { uniqueBy } from '../../../plugin/lists.ts';
 import { pluralize } from '../../../report/units.ts';
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 import { allSteps } from '../../../scenario/model.ts';
-import type { Candidate } from './candidate.ts';
+
+export interface Candidate {
+  /** The whole word. A word that ends in `=`, `:` or `/` is incomplete. */
+  readonly value: string;
+  readonly about: string;
+}
 
 export class NameCompleter {
   private readonly paths: readonly string[];

@@ -1,14 +1,7 @@
 /** `quorate explore`: searches for failures that take several faults. */
 
-import { documentReporterOption, softwareOption } from '../../flags/selection-flags.ts';
-import {
-  readDuration,
-  readJobs,
-  readParam,
-  readRuns,
-  readSeed,
-  readShard,
-} from '../../flags/values.ts';
+import { documentReporterOption, jobsOption, softwareOption } from '../../flags/selection-flags.ts';
+import { readDuration, readParam, readRuns, readSeed, readShard } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `
@@ -46,11 +39,7 @@ export const addExplore: AddCommand = (program, lazy) =>
       "run this machine's part of the storms, for `merge-reports`",
       readShard,
     )
-    .option(
-      '-j, --jobs <n>',
-      'how many storms run at the same time (default: one per processor)',
-      readJobs,
-    )
+    .addOption(jobsOption('storms run'))
     .option('-v, --verbose', 'print the steps of each storm, and the whole report')
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).exploreCommand));

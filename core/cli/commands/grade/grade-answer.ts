@@ -180,7 +180,7 @@ function unmodelledFeatures(
 ): string[] {
   const commands = steps.filter(({ byHand }) => byHand).flatMap(({ commands }) => commands);
   const met = caveats.filter(({ kind, atMs }) => kind === 'not-modelled' && atMs >= arrivedMs);
-  // A command list does not record what was changed in an editor.
+  // Editors count as unmodelled, because a command list does not record the edit.
   const editors = rejectedLines.filter(({ code }) => code === 'shell/needs-terminal');
   const names = [
     ...commands.flatMap(({ notModelled = [] }) => notModelled),

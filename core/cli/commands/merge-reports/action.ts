@@ -32,13 +32,13 @@ export async function mergeCommand(paths: string[], flags: DocumentFlags): Promi
   });
   const scenarios: ScenarioReport[] = [];
   for (const sweep of sweeps) {
-    const judge = new SweepChecker(sweep.map(({ seed }) => seed));
+    const checker = new SweepChecker(sweep.map(({ seed }) => seed));
     for (const report of sweep) {
-      const judged = judge.judge(report, report === sweep.at(-1));
+      const checked = checker.check(report, report === sweep.at(-1));
       const { name, file, seed } = report;
       await reporter.emit('onScenarioStart', { name, file, seed });
-      await reporter.emit('onScenarioEnd', judged);
-      scenarios.push(judged);
+      await reporter.emit('onScenarioEnd', checked);
+      scenarios.push(checked);
     }
   }
   return reporter.finish({

@@ -90,7 +90,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     );
     watch.stop();
     const isEndless = limit.signal.aborted;
-    // If an invariant or a limit ended the run, it would end the grading run too.
+    // Do not grade after a failure: the invariant or limit would end the grading run too.
     const problem = result.interrupted ? undefined : result.failure?.message;
     if (problem !== undefined || isEndless) {
       io.print('', style.red(problem ?? texts.commandNeverEnds), style.bold(texts.notSolved));

@@ -1,7 +1,12 @@
 /** `quorate rehearse`: tries a planned change, or a rolling restart, before production does. */
 
-import { documentReporterOption, softwareOption } from '../../flags/selection-flags.ts';
-import { readDuration, readJobs, readSeed, readStartTimes } from '../../flags/values.ts';
+import {
+  documentReporterOption,
+  jobsOption,
+  softwareOption,
+  startupOption,
+} from '../../flags/selection-flags.ts';
+import { readDuration, readSeed } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `
@@ -30,21 +35,13 @@ export const addRehearse: AddCommand = (program, lazy) =>
     )
     .option('--no-faults', 'do not inject a failure in each intermediate state')
     .option('--limit <duration>', 'the longest outage that is allowed (default: 90s)', readDuration)
-    .option(
-      '--startup <role=duration>',
-      'how long a daemon takes to start again with your data, such as NameNode=10m; can be repeated',
-      readStartTimes,
-    )
+    .addOption(startupOption())
     .option('--all-hosts', 'run all workers, not only six of those that are alike')
     .option('--out <folder>', 'save the runbook as Markdown, and the runs as scenarios')
     .addOption(documentReporterOption())
     .addOption(softwareOption())
     .option('-v, --verbose', 'also print the commands of each step, and all injected failures')
     .option('--seed <n>', 'the seed for all random values (default: 1)', readSeed)
-    .option(
-      '-j, --jobs <n>',
-      'how many runs execute at the same time (default: one per processor)',
-      readJobs,
-    )
+    .addOption(jobsOption('runs execute'))
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).rehearseCommand));

@@ -145,7 +145,7 @@ function selectFrom(
   const selection = selectRuns(loaded, { ...flags, targets, seeds, flags: replayFlags });
   const whole = flags.lastFailed ? new LastFailedStore().choose(selection, !seeds) : selection;
   const chosen = flags.shard ? selectShard(whole, flags.shard, loaded.sources) : whole;
-  // Unread files may contain matching scenarios.
+  // If loading was interrupted, an empty selection is no error: the unread files may match.
   return flags.passWithNoTests || loaded.unread.length > 0 ? allowEmptySelection(chosen) : chosen;
 }
 

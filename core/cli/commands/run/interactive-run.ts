@@ -80,8 +80,8 @@ export function openInteractiveRun(
     // The wall-clock limit does not apply to interactive runs.
     run: ({ onStep: _, timeoutMs: __, signal: outer, ...rest }) =>
       live
-        .run((visitor, signal) =>
-          pool.run({ ...rest, visitor, signal: outer ? AbortSignal.any([signal, outer]) : signal }),
+        .run((client, signal) =>
+          pool.run({ ...rest, client, signal: outer ? AbortSignal.any([signal, outer]) : signal }),
         )
         .finally(() => io.close()),
   };

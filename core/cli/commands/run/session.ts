@@ -48,7 +48,7 @@ export async function executeRuns(
   };
   const reports: ScenarioReport[] = [];
   // Checks across seeds are left to `merge-reports` if this is only a shard.
-  const judge = new SweepChecker(info.shard ? [] : settings.sweep);
+  const checker = new SweepChecker(info.shard ? [] : settings.sweep);
   for (const [at, planned] of runs.entries()) {
     const task = scheduler.take(at);
     if (!task) break;
@@ -60,7 +60,7 @@ export async function executeRuns(
     });
     const isLastSeed = runs[at + 1]?.scenario !== planned.scenario;
     const executed = await task.report;
-    const report = judge.judge(executed.report, isLastSeed);
+    const report = checker.check(executed.report, isLastSeed);
     reports.push(report);
     progress?.clear();
     await reporter.emit('onScenarioEnd', report, executed.chart);

@@ -67,7 +67,7 @@ class Service {
   private hasEnded = false;
   /** Number of top-level steps of the timeline that have not ended. */
   private remainingSteps: number;
-  /** Chains output, so that it is printed in order after the first lines. */
+  /** Queues output, so that it stays in order and comes after the addresses. */
   private printed: Promise<void>;
   private unblockOutput: () => void = () => {};
   /** Number of web ports that have been printed. */

@@ -94,8 +94,8 @@ class Session {
     const options = { seed, executor, keepTrace: false };
     try {
       for (;;) {
-        const { result } = await live.run((visitor, signal) =>
-          pool.run({ scenario, options, visitor, signal }),
+        const { result } = await live.run((client, signal) =>
+          pool.run({ scenario, options, client, signal }),
         );
         if (result.failure) {
           // Typed steps are not in a file, so no excerpt is shown.

@@ -21,7 +21,7 @@ export interface FoundTrouble extends Trouble {
   readonly first: LogOccurrence;
   /** The number of matching lines. */
   readonly count: number;
-  /** True if no line rules out the other troubles with the same message. */
+  /** True if other troubles have the same message, and the log does not tell them apart. */
   readonly isCandidate: boolean;
 }
 

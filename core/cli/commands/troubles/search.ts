@@ -65,7 +65,7 @@ function similarTo(text: string, troubles: readonly Trouble[]): readonly Trouble
   const part = text.trim().toLowerCase();
   const found = entries.flatMap(({ trouble, message, words, fixed, title }) => {
     if (part !== '' && message.toLowerCase().includes(part)) return [{ trouble, score: Infinity }];
-    // Either text can be a part of the other.
+    // The query may be a part of the message, or a longer text that quotes it.
     const isPart = Math.max(share(query, words), share(query, title)) >= MIN_SHARED;
     const isQuoted = fixed.size >= MIN_WORDS && share(fixed, query) >= MIN_QUOTED;
     // Ties go to the shorter message.

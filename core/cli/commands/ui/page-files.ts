@@ -67,7 +67,7 @@ export class PageFolder {
       const folder = realpathSync(this.folder);
       return isBelow(real, folder) && !/(^|[/\\])\./.test(relative(folder, real));
     } catch {
-      // It was removed after it had been read.
+      // The file was removed after the loader read it.
       return false;
     }
   }

@@ -2,31 +2,29 @@
 
 import { relative } from 'node:path';
 import { QuorateError } from '../../../../errors/quorate-error.ts';
-import { SIGNAL_EXIT, type StopSignal } from '../../../../report/exit-code.ts';
+import { SIGNAL_EXIT } from '../../../../report/exit-code.ts';
 import { type Style, styleForStream } from '../../../../report/style.ts';
 import { pluralize } from '../../../../report/units.ts';
 import type { RunFlags } from '../../../flags/run-flags.ts';
 import { readTargets } from '../../../selection/targets.ts';
 import { WatchedFiles } from './files.ts';
-import { KeyReader } from './keys.ts';
 import { WatchRun } from './round.ts';
 
 /** Returns the exit code. @throws QuorateError command-line/watch-in-ci, command-line/bad-line */
 export async function watchCommand(words: readonly string[], flags: RunFlags): Promise<number> {
   if (process.env.CI) throw new QuorateError('command-line/watch-in-ci');
   const { paths } = readTargets(words);
-  return new Watch(paths, flags).end;
+  return new Watch(paths, flags).run();
 }
 
 const KEYS = 'a all   f failed   r or Enter again   s next seed   q quit';
+/** An ordinary key in raw mode. */
+const CTRL_C = '\u0003';
 
 class Watch {
-  /** Resolves with the exit code. */
-  readonly end: Promise<number>;
   private readonly base = withoutFlag(process.argv.slice(2), ['--watch'], []);
   private readonly style: Style;
   private readonly files: WatchedFiles;
-  private readonly keys: KeyReader;
   private round: WatchRun | undefined;
   private words: readonly string[] = this.base;
   private requested: readonly string[] | undefined;
@@ -38,17 +36,19 @@ class Watch {
     this.style = styleForStream(flags.color, process.stderr);
     this.seed = flags.seed ?? flags.seeds?.at(-1) ?? 1;
     this.files = new WatchedFiles(paths, (changed) => this.changed(changed));
-    this.keys = new KeyReader(
-      (key) => this.pressed(key),
-      () => this.stop(SIGNAL_EXIT.SIGINT),
-    );
-    for (const signal of ['SIGINT', 'SIGTERM'] as const satisfies readonly StopSignal[]) {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) {
       process.on(signal, () => this.stop(SIGNAL_EXIT[signal]));
     }
-    this.end = this.loop();
   }
 
-  private async loop(): Promise<number> {
+  /** Returns the exit code. */
+  async run(): Promise<number> {
+    const { stdin } = process;
+    const onKeys = (keys: string) => {
+      for (const key of keys) this.pressed(key);
+    };
+    if (stdin.isTTY) stdin.setRawMode(true);
+    stdin.setEncoding('utf8').on('data', onKeys);
     await this.files.ready();
     this.requested = this.base;
     while (this.exitCode === undefined) {
@@ -59,7 +59,8 @@ class Watch {
       this.round = undefined;
       if (this.exitCode === undefined && this.requested === undefined) await this.idle();
     }
-    this.keys.close();
+    if (stdin.isTTY) stdin.setRawMode(false);
+    stdin.off('data', onKeys).pause();
     await this.files.close();
     return this.exitCode;
   }
@@ -107,6 +108,8 @@ class Watch {
       }
       case 'q':
         return this.stop(0);
+      case CTRL_C:
+        return this.stop(SIGNAL_EXIT.SIGINT);
     }
   }
 
