@@ -10,7 +10,7 @@ import { regions } from './expectations/regions.ts';
 import { row } from './expectations/row.ts';
 import { failureModes } from './failure-modes.ts';
 import { slowListener } from './faults/slow-listener.ts';
-import { behaviour } from './history/behaviour.ts';
+import { behaviour } from './history/bugs.ts';
 import { importing, missingConf, namedHosts } from './importing.ts';
 import { archives, configured, running } from './install.ts';
 import { invariants } from './invariants/index.ts';

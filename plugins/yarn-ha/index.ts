@@ -14,7 +14,7 @@ import { rmAdminCli } from './commands/rm-admin/rm-admin-cli.ts';
 import { events } from './events.ts';
 import { application } from './expectations/application.ts';
 import { failureModes } from './failure-modes.ts';
-import { behaviour } from './history/behaviour.ts';
+import { behaviour } from './history/bugs.ts';
 import { importing } from './import/index.ts';
 import { missingConf } from './import/missing-conf.ts';
 import { configured, FILES, ONE_QUEUE, running } from './install.ts';

@@ -6,7 +6,6 @@ import type { Result, Scan } from '../protocols/cells.ts';
 import type { ClientService } from '../protocols/client-service.ts';
 import { HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
 import type { RegionInfo } from '../protocols/regions.ts';
-import type { RegionLocation } from './region-locations.ts';
 import { RegionScan } from './region-scan.ts';
 
 /** Sorts after all realistic row keys (`ConnectionUtils.MAX_BYTE_ARRAY`). */
@@ -15,11 +14,7 @@ const HIGHEST = '\xff'.repeat(9);
 const LOST_SCANNER: readonly string[] = [X.unknownScanner, X.scannerReset, X.outOfOrderScannerNext];
 
 /** A call to the server of a region. */
-export type RegionCall<T> = (
-  server: Remote<ClientService>,
-  regionName: Bytes,
-  location: RegionLocation,
-) => Promise<T>;
+export type RegionCall<T> = (server: Remote<ClientService>, region: RegionInfo) => Promise<T>;
 
 export class TableScanner {
   /** The range that is left to read; undefined at the end. */
@@ -63,8 +58,8 @@ export class TableScanner {
   private async read(rest: Scan): Promise<readonly Result[]> {
     const from = rest.reversed && rest.startRow === '' ? HIGHEST : rest.startRow;
     const row = rest.reversed && !rest.includeStartRow ? rowBefore(from) : from;
-    const rows = await this.onRegion(row, async (server, regionName, { region }) => {
-      this.open ??= { scan: new RegionScan(server, regionName, rest), region };
+    const rows = await this.onRegion(row, async (server, region) => {
+      this.open ??= { scan: new RegionScan(server, region.regionName, rest), region };
       try {
         return await this.open.scan.next(this.rowsLeft);
       } catch (error) {

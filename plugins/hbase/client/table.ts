@@ -20,14 +20,14 @@ export class Table {
 
   /** The result has no cells if the row does not exist. */
   get(get: Get): Promise<Result> {
-    return this.onRegion(get.row, (server, regionName) => server.get({ regionName, get }));
+    return this.onRegion(get.row, (server, { regionName }) => server.get({ regionName, get }));
   }
 
   /** Returns the new cells of an increment or append. */
   mutate(mutation: Mutation): Promise<Result> {
     const nonce = NEEDS_NONCE.includes(mutation.kind) ? this.cluster.nextNonce() : undefined;
     const sent = nonce === undefined ? mutation : { ...mutation, nonce };
-    return this.onRegion(mutation.row, (server, regionName) =>
+    return this.onRegion(mutation.row, (server, { regionName }) =>
       server.mutate({ regionName, mutation: sent }),
     );
   }
@@ -43,8 +43,7 @@ export class Table {
       if (isRepeated) await this.requireEnabled();
       const location = await (isScan ? this.locateForScan(row) : locator.locate(this.name, row));
       try {
-        const server = servers.client(location.serverName);
-        return await call(server, location.region.regionName, location);
+        return await call(servers.client(location.serverName), location.region);
       } catch (error) {
         locator.failed(location, error);
         throw error;

@@ -4,7 +4,7 @@
  */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { type HistoricalBug, hasBug } from '../../hadoop-common/api.ts';
+import { behaviourFault, type HistoricalBug, hasBug } from '../../hadoop-common/api.ts';
 
 const PACKAGE = 'org.apache.hadoop.hbase.master';
 
@@ -45,6 +45,8 @@ export const BUGS = {
     fixedIn: [],
   },
 } as const satisfies Readonly<Record<string, HistoricalBug>>;
+
+export const behaviour = behaviourFault('hbase', BUGS, 'HBASE-24632');
 
 export function isOld(sys: System, bug: keyof typeof BUGS): boolean {
   return hasBug(sys, BUGS, bug);

@@ -2,15 +2,13 @@
 
 import type { RemoteError } from '../protocols/client-service.ts';
 
-type ProcedureStatus = 'RUNNABLE' | 'WAITING' | 'SUCCESS' | 'ROLLEDBACK';
-
 export interface ProcedureRecord {
   readonly id: number;
   readonly parent?: number;
   /** A name in `PROCEDURES`. */
   readonly type: string;
   readonly state: string;
-  readonly status: ProcedureStatus;
+  readonly status: 'RUNNABLE' | 'WAITING' | 'SUCCESS' | 'ROLLEDBACK';
   readonly data: Readonly<Record<string, unknown>>;
   /** Steps that have begun. */
   readonly trail: readonly string[];

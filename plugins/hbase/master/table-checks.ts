@@ -1,4 +1,4 @@
-/** `TableDescriptorChecker`: refuses tables with extreme attributes, and notes attributes that are not modelled. */
+/** `TableDescriptorChecker`: refuses extreme attributes of tables, and notes those that are not modelled. */
 
 import { msg } from '../../../core/plugin/internal.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';

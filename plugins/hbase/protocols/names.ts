@@ -24,7 +24,7 @@ export function isSameAddress(a: ServerName, b: ServerName): boolean {
   return a.startsWith(b.replace(/\d*$/, '')) && b !== '';
 }
 
-/** Returns why a table or snapshot name is illegal. Legal: letters, digits and `_.-`, but no `.` or `-` first. */
+/** Returns why a name is illegal. It may have letters, digits and `_.-`, but not begin with `.` or `-`. */
 export function nameProblem(
   kind: 'User-space table' | 'Snapshot',
   name: string,

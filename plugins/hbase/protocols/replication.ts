@@ -1,4 +1,4 @@
-/** Replication peers: other clusters that get the edits of tables whose families have `REPLICATION_SCOPE => 1`. */
+/** Replication peers: other clusters that get the edits of families with `REPLICATION_SCOPE => 1`. */
 
 import { tableParts } from './names.ts';
 import type { TableName } from './regions.ts';

@@ -242,7 +242,7 @@ export class Regions {
     if (error) log.error('executor.EventHandler', text, error);
   }
 
-  /** Runs flushes and compactions of a region one at a time. A failure aborts the server, so its log is replayed. */
+  /** Runs the flushes and compactions of a region one at a time. A failure aborts the server. */
   private async onFiles(online: OnlineRegion, task: () => Promise<unknown>): Promise<void> {
     const before = online.fileTask;
     const run = (async () => {

@@ -25,7 +25,7 @@ export class SnapshotMember {
   /** Does nothing if the master has given up already. */
   async join(name: string): Promise<void> {
     const { sys, zk, log, serverName } = this.server;
-    const nodes = new ProcedureNodes(sys, zk, 'online-snapshot', name);
+    const nodes = new ProcedureNodes(sys, zk, name);
     const content = await zk.read(nodes.acquired);
     const snapshot = readSnapshot(content ?? '');
     if (!snapshot) return;
@@ -41,7 +41,7 @@ export class SnapshotMember {
       await this.add(snapshot, involved);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      // After the snapshot has ended, `abort` would never be deleted, and would fail the next one with this name.
+      // An `abort` created after the end would stay, and fail the next snapshot with this name.
       if (await nodes.exists(nodes.acquired)) await zk.create(nodes.abort, bytesOfText(error.text));
       return;
     }

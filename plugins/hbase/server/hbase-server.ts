@@ -106,7 +106,7 @@ export class HBaseServer {
     return this.process.rpc.proxy(protocol, { host, port }, proxyOptions(this.conf));
   }
 
-  /** The name of a region in events. `hbase:meta` has one encoded name in all clusters, so its znode is added. */
+  /** The name of a region in events. The parent znode distinguishes `hbase:meta` of other clusters. */
   regionKey({ encodedName, tableName }: RegionInfo): string {
     const { base } = this.zk.paths;
     return tableName === META_TABLE && base !== '/hbase'

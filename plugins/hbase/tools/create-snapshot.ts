@@ -1,3 +1,5 @@
+/** `hbase snapshot create`: takes a snapshot as the shell does. */
+
 import { JavaException } from '../../hadoop-common/api.ts';
 import { HBaseConnection } from '../client/connection.ts';
 import { defineTool } from './options.ts';

@@ -1,3 +1,8 @@
+/**
+ * `hbase snapshot export`: copies a snapshot with its files to another folder of HDFS, for example the
+ * root of a second cluster. Real HBase copies with a MapReduce job.
+ */
+
 import { JavaException, type Logger } from '../../hadoop-common/api.ts';
 import { binaryPrefix } from '../../hdfs-ha/api.ts';
 import type { HBaseFileSystem } from '../fs/hbase-file-system.ts';

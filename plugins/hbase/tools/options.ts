@@ -12,8 +12,8 @@ import {
   applyGenericOptions,
   COMMAND_STARTUP,
   Configuration,
+  type HadoopProcess,
   JavaException,
-  type Logger,
   loggerOf,
 } from '../../hadoop-common/api.ts';
 import { HBASE_SITE } from '../conf/places.ts';
@@ -28,10 +28,7 @@ interface ToolDefinition extends Pick<CommandDefinition, 'summary' | 'usage'> {
   run(tool: Tool): Promise<number>;
 }
 
-export interface Tool {
-  readonly sys: System;
-  readonly conf: Configuration;
-  readonly log: Logger;
+export interface Tool extends Pick<HadoopProcess, 'sys' | 'conf' | 'log'> {
   readonly options: CommandLine;
   /** The arguments that are not options. */
   readonly args: readonly string[];

@@ -1,3 +1,5 @@
+/** `hbase rowcounter`: counts the rows of a table, region by region. Real HBase uses a MapReduce job. */
+
 import { HBaseConnection } from '../client/connection.ts';
 import { scanRows } from '../client/operations.ts';
 import { bytesOfText } from '../protocols/bytes.ts';

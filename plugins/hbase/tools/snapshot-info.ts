@@ -1,3 +1,5 @@
+/** `hbase snapshot info`: reads the files of snapshots in HDFS, also while HBase does not run. */
+
 import { binaryPrefix } from '../../hdfs-ha/api.ts';
 import { SnapshotFiles } from '../fs/snapshots.ts';
 import type { SnapshotDescription } from '../protocols/snapshots.ts';

@@ -16,14 +16,12 @@ export class ProcedureNodes {
   /** Resolves {@link changed}. Also for changes that no watch reports, such as a time-out. */
   wake = (): void => {};
 
-  /** @param kind the parent znode, such as `online-snapshot` */
   constructor(
     private readonly sys: System,
     private readonly zk: ZKWatcher,
-    kind: string,
-    name: string,
+    snapshot: string,
   ) {
-    const path = (step: string) => zk.paths.in(`${kind}/${step}/${name}`);
+    const path = (step: string) => zk.paths.in(`online-snapshot/${step}/${snapshot}`);
     this.acquired = path('acquired');
     this.reached = path('reached');
     this.abort = path('abort');

@@ -3,7 +3,6 @@
  * registration, so a slow listener delays the others and all later events.
  */
 
-import type { System } from '../../../core/plugin/index.ts';
 import {
   Code,
   EventType,
@@ -13,8 +12,8 @@ import {
   type WatchedEvent,
   ZooKeeper,
 } from '../../../core/plugin/zookeeper.ts';
-import type { Configuration, Logger } from '../../hadoop-common/api.ts';
-import { javaOf } from '../../hadoop-common/api.ts';
+import type { Configuration } from '../../hadoop-common/api.ts';
+import { type HadoopProcess, javaOf } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { type Bytes, bytesOf, rawBytes } from '../protocols/bytes.ts';
 import { znodeContent, znodeData } from '../protocols/messages.ts';
@@ -42,10 +41,7 @@ const METHODS = {
   [EventType.nodeChildrenChanged]: 'nodeChildrenChanged',
 } as const;
 
-interface WatcherOptions {
-  readonly sys: System;
-  readonly conf: Configuration;
-  readonly log: Logger;
+interface WatcherOptions extends Pick<HadoopProcess, 'sys' | 'conf' | 'log'> {
   /** `master:16000` */
   readonly identifier: string;
   /** Called when the session has expired. It must end the process. */

@@ -7,7 +7,7 @@ import { type CommandLine, optionHelp } from '../../../core/java/index.ts';
 import { FAILED, httpGet } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
 import { hasEnded } from '../client/yarn-client.ts';
-import { missingLogFolders } from '../nodemanager/remote-logs.ts';
+import { remoteLogFolders } from '../nodemanager/remote-logs.ts';
 import type { ApplicationReport } from '../records/application.ts';
 import { applicationIdText, parseContainerId } from '../records/ids.ts';
 import { reportOf } from './application/applications.ts';
@@ -54,8 +54,8 @@ export const logsCli = tool({
     if (logs) {
       if (printStored(sys, logs, line, wantedFiles(line))) return 0;
     } else {
-      const folders = missingLogFolders(context.conf, owner, id);
-      complain(`${folders.map((folder) => `File ${folder} does not exist.`).join('\n')}\n`);
+      const { older, current } = remoteLogFolders(context.conf, owner, id);
+      complain(`File ${older} does not exist.\nFile ${current} does not exist.\n`);
     }
     const pattern = wantedFiles(line).join(', ') || 'ALL';
     complain(

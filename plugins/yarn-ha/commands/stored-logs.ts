@@ -3,7 +3,7 @@
 import type { CommandLine } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
-import { remoteLogFolder } from '../nodemanager/remote-logs.ts';
+import { remoteLogFolders } from '../nodemanager/remote-logs.ts';
 import { type ContainerLog, logText } from '../records/container-log.ts';
 import { timeText } from '../web/times.ts';
 import type { ToolContext } from './cli/tool.ts';
@@ -14,7 +14,7 @@ export async function storedLogs(
   owner: string,
   applicationId: string,
 ): Promise<readonly ContainerLog[] | undefined> {
-  const folder = remoteLogFolder(conf, owner, applicationId);
+  const folder = remoteLogFolders(conf, owner, applicationId).current;
   const fs = DistributedFileSystem.of(sys);
   if (!(await fs.status(folder))) return undefined;
   const logs: ContainerLog[] = [];

@@ -4,7 +4,7 @@
  */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { type HistoricalBug, hasBug } from '../../hadoop-common/api.ts';
+import { behaviourFault, type HistoricalBug, hasBug } from '../../hadoop-common/api.ts';
 
 const PACKAGE = 'org.apache.hadoop.yarn.server.resourcemanager';
 
@@ -45,6 +45,8 @@ export const BUGS = {
     usual: 'old',
   },
 } as const satisfies Readonly<Record<string, HistoricalBug>>;
+
+export const behaviour = behaviourFault('yarn-ha', BUGS, 'YARN-5677');
 
 export function yarnBug(sys: System, bug: keyof typeof BUGS): boolean {
   return hasBug(sys, BUGS, bug);

@@ -131,7 +131,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
   });
 }
 
-/** Adds empty include and exclude files. Imports seldom have them, and a ResourceManager needs them to become active. */
+/** Adds missing include and exclude files, without which a ResourceManager does not become active. */
 function hostLists(cluster: DraftCluster): MissingConf[] {
   const [first] = running(cluster, 'ResourceManager');
   const keys = [`${KEY}.nodes.include-path`, `${KEY}.nodes.exclude-path`];

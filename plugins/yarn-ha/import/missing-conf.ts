@@ -1,4 +1,4 @@
-/** Completes imported files: stand-ins for parts of YARN that are not modelled, and keys that client files lack. */
+/** Completes imported files: stand-ins for unmodelled parts of YARN, and keys that client files lack. */
 
 import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
 import {

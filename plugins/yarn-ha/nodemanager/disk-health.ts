@@ -1,4 +1,4 @@
-/** `LocalDirsHandlerService`: a node whose disk is nearly full reports itself unhealthy, and gets no containers. */
+/** `LocalDirsHandlerService`: a node whose disk is nearly full reports itself as unhealthy. */
 
 import type { DaemonProcess } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';

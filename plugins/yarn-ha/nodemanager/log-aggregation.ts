@@ -4,7 +4,7 @@ import { type HadoopProcess, JavaException } from '../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 import type { ContainerLog } from '../records/container-log.ts';
-import { remoteLogFolder } from './remote-logs.ts';
+import { remoteLogFolders } from './remote-logs.ts';
 
 const LOGGER = 'logaggregation.AppLogAggregatorImpl';
 const FOLDER_PERMISSION = 0o770;
@@ -34,7 +34,7 @@ export function logUploader(
         return { containerId, nodeId: node, name, modifiedMs, text };
       });
     });
-    const remote = remoteLogFolder(conf, user, applicationId);
+    const remote = remoteLogFolders(conf, user, applicationId).current;
     try {
       const fs = DistributedFileSystem.of(sys);
       await fs.mkdirs(remote, FOLDER_PERMISSION);

@@ -1,4 +1,4 @@
-/** `NMStateStoreService`: stores the containers of a NodeManager, so that it can recover them after a restart. */
+/** `NMStateStoreService`: stores the containers of a NodeManager, for its recovery after a restart. */
 
 import { type HadoopProcess, ioException } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';

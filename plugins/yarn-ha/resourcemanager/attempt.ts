@@ -279,7 +279,7 @@ export class Attempt {
     return `http://${this.context.webAddress}/cluster/app/${applicationId}`;
   }
 
-  /** The web proxy, which leads to the ApplicationMaster, and later to the URL that it gave when it unregistered. */
+  /** The URL of the web proxy or, after a failure or a kill, that of the application's page. */
   get trackingUrl(): string {
     const { applicationId } = this.application.submission;
     if (this.final && this.final.state !== 'FINISHED') return this.final.trackingUrl;

@@ -157,7 +157,7 @@ export class ResourceManager {
     if (!yarnBug(this.process.sys, 'YARN-11870')) await this.elector?.rejoin();
   }
 
-  /** Reads the queues and host lists again. Invalid files keep this ResourceManager standby. @throws JavaException */
+  /** Reads the queues and host lists again. @throws JavaException if a file is invalid */
   private refreshAll(): void {
     try {
       this.refreshQueues();
@@ -199,7 +199,7 @@ export class ResourceManager {
     return this.active?.tracker.decommissioningNodes ?? [];
   }
 
-  /** `VerifyActiveStatusThread`: without an elector, only the state store shows that another ResourceManager is active. */
+  /** `VerifyActiveStatusThread`: without an elector, polls the state store to notice being fenced. */
   private async verify(services: ActiveServices, backend: StateBackend): Promise<void> {
     if (!(backend instanceof ZkBackend)) return;
     const { conf, sys } = this.process;

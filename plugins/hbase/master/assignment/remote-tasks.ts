@@ -65,7 +65,7 @@ export class RemoteTasks {
     return true;
   }
 
-  /** Ends the tasks of a dead server with `CRASHED`. Splits can end at once, others only after its logs are split. */
+  /** Ends tasks of a dead server with `CRASHED`: splits at once, the others after its logs are split. */
   serverDied(server: ServerName, kinds: readonly Task['kind'][]): void {
     for (const [id, { kind }] of [...(this.waiting.get(server) ?? [])]) {
       if (kinds.includes(kind)) this.end(id, server, { code: 'CRASHED' });

@@ -27,7 +27,7 @@ export class Coordinator {
     private readonly snapshot: SnapshotDescription,
     members: readonly ServerName[],
   ) {
-    this.nodes = new ProcedureNodes(server.sys, server.zk, 'online-snapshot', snapshot.name);
+    this.nodes = new ProcedureNodes(server.sys, server.zk, snapshot.name);
     this.waiting = new Set(members);
   }
 

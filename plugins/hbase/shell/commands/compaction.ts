@@ -1,3 +1,5 @@
+/** Commands for the compactions of tables and servers. `compact` and `major_compact` are in regions.ts. */
+
 import { isTrue, tableName } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup } from '../command.ts';
 import type { Value } from '../ruby/values.ts';

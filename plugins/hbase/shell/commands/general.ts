@@ -150,58 +150,58 @@ function serversText(
   ];
 }
 
-type Field = readonly [name: string, value: string | number];
-
-const fieldsText = (fields: readonly Field[]): string =>
-  fields.map(([name, value]) => `${name}=${value}`).join(', ');
+const fieldsText = (fields: Readonly<Record<string, string | number>>): string =>
+  Object.entries(fields)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(', ');
 
 /** Figures that are constant in the simulation. */
-const INDEXES: readonly Field[] = [
-  ['rootIndexSizeKB', 0],
-  ['totalStaticIndexSizeKB', 0],
-  ['totalStaticBloomSizeKB', 0],
-  ['totalCompactingKVs', 0],
-  ['currentCompactedKVs', 0],
-  ['compactionProgressPct', 'NaN'],
-];
+const INDEXES = {
+  rootIndexSizeKB: 0,
+  totalStaticIndexSizeKB: 0,
+  totalStaticBloomSizeKB: 0,
+  totalCompactingKVs: 0,
+  currentCompactedKVs: 0,
+  compactionProgressPct: 'NaN',
+};
 
 /** `ServerLoad.toString` */
 function serverLoadText(load: ServerLoad): string {
   const sum = (figure: (region: RegionLoad) => number) =>
     load.regions.reduce((total, region) => total + figure(region), 0);
-  return fieldsText([
-    ['requestsPerSecond', doubleText(Math.floor(load.requestsPerSecond))],
-    ['numberOfOnlineRegions', load.regions.length],
-    ['usedHeapMB', load.usedHeapMb],
-    ['maxHeapMB', load.maxHeapMb],
-    ['numberOfStores', sum(({ stores }) => stores)],
-    ['numberOfStorefiles', sum(({ storefiles }) => storefiles)],
-    ['storefileUncompressedSizeMB', sum(({ storefileSizeMb }) => storefileSizeMb)],
-    ['storefileSizeMB', sum(({ storefileSizeMb }) => storefileSizeMb)],
-    ['memstoreSizeMB', sum(({ memstoreSizeMb }) => memstoreSizeMb)],
-    ['storefileIndexSizeKB', 0],
-    ['readRequestsCount', sum(({ readRequests }) => readRequests)],
-    ['filteredReadRequestsCount', 0],
-    ['writeRequestsCount', sum(({ writeRequests }) => writeRequests)],
+  return fieldsText({
+    requestsPerSecond: doubleText(Math.floor(load.requestsPerSecond)),
+    numberOfOnlineRegions: load.regions.length,
+    usedHeapMB: load.usedHeapMb,
+    maxHeapMB: load.maxHeapMb,
+    numberOfStores: sum(({ stores }) => stores),
+    numberOfStorefiles: sum(({ storefiles }) => storefiles),
+    storefileUncompressedSizeMB: sum(({ storefileSizeMb }) => storefileSizeMb),
+    storefileSizeMB: sum(({ storefileSizeMb }) => storefileSizeMb),
+    memstoreSizeMB: sum(({ memstoreSizeMb }) => memstoreSizeMb),
+    storefileIndexSizeKB: 0,
+    readRequestsCount: sum(({ readRequests }) => readRequests),
+    filteredReadRequestsCount: 0,
+    writeRequestsCount: sum(({ writeRequests }) => writeRequests),
     ...INDEXES,
-    ['coprocessors', `[${load.coprocessors.join(', ')}]`],
-  ]);
+    coprocessors: `[${load.coprocessors.join(', ')}]`,
+  });
 }
 
 /** `RegionLoad.toString` */
 function regionLoadText(load: RegionLoad): string {
-  return fieldsText([
-    ['numberOfStores', load.stores],
-    ['numberOfStorefiles', load.storefiles],
-    ['storeRefCount', 0],
-    ['storefileUncompressedSizeMB', load.storefileSizeMb],
-    ['lastMajorCompactionTimestamp', load.lastMajorCompaction],
-    ['storefileSizeMB', load.storefileSizeMb],
-    ['memstoreSizeMB', load.memstoreSizeMb],
-    ['readRequestsCount', load.readRequests],
-    ['writeRequestsCount', load.writeRequests],
+  return fieldsText({
+    numberOfStores: load.stores,
+    numberOfStorefiles: load.storefiles,
+    storeRefCount: 0,
+    storefileUncompressedSizeMB: load.storefileSizeMb,
+    lastMajorCompactionTimestamp: load.lastMajorCompaction,
+    storefileSizeMB: load.storefileSizeMb,
+    memstoreSizeMB: load.memstoreSizeMb,
+    readRequestsCount: load.readRequests,
+    writeRequestsCount: load.writeRequests,
     ...INDEXES,
-    ['completeSequenceId', load.completeSequenceId],
-    ['dataLocality', doubleText(load.dataLocality)],
-  ]);
+    completeSequenceId: load.completeSequenceId,
+    dataLocality: doubleText(load.dataLocality),
+  });
 }

@@ -20,7 +20,7 @@ export class RubyError extends Error {
   }
 }
 
-/** The error for a feature of the real shell that is not modelled. @param what with its verb: `The option TTL is` */
+/** The error for a feature that is not modelled. @param what with its verb: `The option TTL is` */
 export function notModelled(what: string): RubyError {
   const missing = what.replace(/ (is|are)$/, '');
   return new RubyError('NotImplementedError', `${what} not modelled in this shell`, missing);

@@ -1,4 +1,4 @@
-/** Reads the scheduler's settings from `yarn-site.xml` and `capacity-scheduler.xml`, at the start and at each refresh. */
+/** The scheduler's settings in `yarn-site.xml` and `capacity-scheduler.xml`, read again at each refresh. */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../../core/plugin/internal.ts';
@@ -53,8 +53,8 @@ export interface SchedulerSettings {
 /** @param before the settings in use. @throws JavaException for what a ResourceManager refuses */
 export function readSchedulerSettings(sys: System, before?: SchedulerSettings): SchedulerSettings {
   const conf = Configuration.load(sys, YARN_SITE, CAPACITY_SCHEDULER);
-  const memory = rangeOf(conf, 'memory', 'mb');
-  const cores = rangeOf(conf, 'vcores', 'vcores');
+  const memory = rangeOf(conf, 'memory');
+  const cores = rangeOf(conf, 'vcores');
   const limits = {
     // Only a restart changes the smallest container.
     minimum: before?.limits.minimum ?? { memoryMb: memory.min, vcores: cores.min },
@@ -88,12 +88,16 @@ function noteUnenforced(sys: System, conf: Configuration): void {
   }
 }
 
-function rangeOf(conf: Configuration, what: string, unit: 'mb' | 'vcores') {
-  const low = yarnKeys[`yarn.scheduler.minimum-allocation-${unit}`];
-  const high = yarnKeys[`yarn.scheduler.maximum-allocation-${unit}`];
-  const [min, max] = [conf.read(low), conf.read(high)];
+const RANGE_KEYS = {
+  memory: ['yarn.scheduler.minimum-allocation-mb', 'yarn.scheduler.maximum-allocation-mb'],
+  vcores: ['yarn.scheduler.minimum-allocation-vcores', 'yarn.scheduler.maximum-allocation-vcores'],
+} as const;
+
+function rangeOf(conf: Configuration, what: keyof typeof RANGE_KEYS): { min: number; max: number } {
+  const [low, high] = RANGE_KEYS[what];
+  const [min, max] = [conf.read(yarnKeys[low]), conf.read(yarnKeys[high])];
   if (min > 0 && min <= max) return { min, max };
   throw yarnRuntimeException(
-    `Invalid resource scheduler ${what} allocation configuration, ${low.name}=${min}, ${high.name}=${max}, min and max should be greater than 0, max should be no smaller than min.`,
+    `Invalid resource scheduler ${what} allocation configuration, ${low}=${min}, ${high}=${max}, min and max should be greater than 0, max should be no smaller than min.`,
   );
 }
