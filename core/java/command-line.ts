@@ -27,7 +27,7 @@ export interface CommandSyntax {
 }
 
 interface Option {
-  /** The first of its names. */
+  /** The first name of the option. */
   readonly name: string;
   readonly long: string | undefined;
   readonly about: string;

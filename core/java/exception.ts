@@ -1,6 +1,6 @@
 /**
  * A Java exception, thrown here or sent over RPC.
- * One that leaves `main` ends the process with exit code 1.
+ * If it is not caught, it ends the process with exit code 1.
  */
 
 import { ProgramError } from '../machine/system.ts';

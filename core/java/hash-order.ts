@@ -6,7 +6,7 @@
 const FIRST_CAPACITY = 16;
 const LOAD_FACTOR = 0.75;
 
-/** `String.hashCode`. With `start` 1, the hash code of the text as an array of ASCII bytes. */
+/** `String.hashCode`. With `start` 1, it is `Arrays.hashCode` of the text's ASCII bytes. */
 export function javaHash(text: string, start = 0): number {
   let hash = start;
   for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0;

@@ -12,7 +12,7 @@ export function containerProcess(sys: System): HadoopProcess {
   return process;
 }
 
-/** The same system, but loggers write to `syslog` in place of stderr. */
+/** Returns a view of `sys` whose stderr, and so the log, goes to the file `syslog`. */
 function withSyslog(sys: System): System {
   const [folder = sys.cwd] = (sys.env.get('LOG_DIRS') ?? '').split(',').filter(Boolean);
   const write = (text: string | Uint8Array) => sys.disk.append(`${folder}/syslog`, text);

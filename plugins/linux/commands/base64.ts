@@ -27,7 +27,7 @@ export const base64 = command({
       return sys.fail(1, `base64: ${verb}: ${reason}`);
     }
     if (!options.has('d')) {
-      const text = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+      const text = toBase64(bytes);
       const lines = width === '0' ? text : text.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n');
       sys.stdout.write(lines);
       return 0;
@@ -42,3 +42,7 @@ export const base64 = command({
     return valid === digits && valid.length % 4 === 0 ? 0 : sys.fail(1, 'base64: invalid input');
   },
 });
+
+export function toBase64(bytes: Uint8Array): string {
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+}

@@ -13,7 +13,6 @@ export const basename = command({
     const name = baseName(path);
     const isCut = suffix !== '' && name.endsWith(suffix) && name !== suffix;
     sys.print(isCut ? name.slice(0, -suffix.length) : name);
-    return 0;
   },
 });
 

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import type { System } from '../../../core/plugin/index.ts';
 import { type Command, command } from '../lib/command.ts';
 import { reasonOf } from '../lib/errors.ts';
-import { linesOf, orStdin, readBytes, readText } from '../lib/files.ts';
+import { forEachPath, linesOf, orStdin, readBytes, readText } from '../lib/files.ts';
 import type { Options } from '../lib/options.ts';
 
 function checksum(name: string, algorithm: string, digits: number): Command {
@@ -29,24 +29,20 @@ function checksum(name: string, algorithm: string, digits: number): Command {
     },
     async main(sys, options) {
       let code = 0;
-      for (const path of orStdin(options.operands)) {
-        try {
-          if (!options.has('c')) {
-            sys.print(`${await sumOf(sys, path)} ${options.has('b') ? '*' : ' '}${path}`);
-          } else code = Math.max(code, await check(sys, options, path, await readText(sys, path)));
-        } catch (error) {
-          code = sys.fail(1, `${name}: ${path}: ${reasonOf(error)}`);
-        }
-      }
-      return code;
+      const failure = (path: string) => `${name}: ${path}`;
+      const failed = await forEachPath(sys, orStdin(options.operands), failure, async (path) => {
+        if (options.has('c')) code = (await check(sys, options, path)) || code;
+        else sys.print(`${await sumOf(sys, path)} ${options.has('b') ? '*' : ' '}${path}`);
+      });
+      return failed || code;
     },
   });
 
-  async function check(sys: System, options: Options, list: string, text: string) {
+  async function check(sys: System, options: Options, list: string) {
     const isVerbose = !options.has('s');
     const count = { malformed: 0, unreadable: 0, different: 0, good: 0 };
     const line = new RegExp(`^([\\da-f]{${digits}}) [ *](.+)$`, 'i');
-    for (const each of linesOf(text)) {
+    for (const each of linesOf(await readText(sys, list))) {
       const [, expected, path = ''] = line.exec(each) ?? [];
       if (expected === undefined) {
         count.malformed += 1;

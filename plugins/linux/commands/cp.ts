@@ -3,7 +3,7 @@
 import type { FileStat, System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { copyTree } from '../lib/copy.ts';
-import { CommandError, reasonOf, UsageError } from '../lib/errors.ts';
+import { CommandError, failureOf, reasonOf, UsageError } from '../lib/errors.ts';
 import { isDirectory, statOf } from '../lib/files.ts';
 import { baseName, joinPath, resolvePath, stripSlashes } from '../lib/paths.ts';
 
@@ -39,7 +39,9 @@ function copy(
   const link = isRecursive ? sys.disk.readLink(from) : undefined;
   if (link) return copyLink(sys, link.target, to, target);
   const stat = statOf(sys, source);
-  if (!stat) return `cannot stat '${source}': ${statReason(sys, from)}`;
+  if (!stat) {
+    return `cannot stat '${source}': ${failureOf(() => sys.disk.stat(from)) ?? 'Not a directory'}`;
+  }
   const isFile = stat.kind === 'file';
   if (!isFile && !isRecursive) return `-r not specified; omitting directory '${source}'`;
   const conflict = findConflict(sys, stat.kind, source, target);
@@ -49,13 +51,11 @@ function copy(
   }
   if (isFile && target.endsWith('/') && !statOf(sys, target))
     return `cannot create regular file '${target}': Not a directory`;
-  try {
+  const reason = failureOf(() => {
     if (from === '/dev/null') sys.disk.write(to, '');
     else copyTree(sys, from, to, undefined, preserves);
-    return undefined;
-  } catch (error) {
-    return `cannot create ${isFile ? 'regular file' : 'directory'} '${target}': ${reasonOf(error)}`;
-  }
+  });
+  return reason && `cannot create ${isFile ? 'regular file' : 'directory'} '${target}': ${reason}`;
 }
 
 function copyLink({ disk }: System, to: string, path: string, name: string): string | undefined {
@@ -63,15 +63,6 @@ function copyLink({ disk }: System, to: string, path: string, name: string): str
   if (disk.exists(path)) return `cannot create symbolic link '${name}': File exists`;
   disk.symlink(to, path);
   return undefined;
-}
-
-function statReason(sys: System, path: string): string {
-  try {
-    sys.disk.stat(path);
-    return 'Not a directory';
-  } catch (error) {
-    return reasonOf(error);
-  }
 }
 
 export const mv = command({
@@ -93,7 +84,7 @@ export const mv = command({
 async function move(sys: System, source: string, target: string): Promise<string | undefined> {
   const from = resolvePath(sys.cwd, source);
   const to = resolvePath(sys.cwd, target);
-  // A symbolic link moves by itself, also if it leads to a directory or nowhere.
+  // A symbolic link is moved like a file, even if it is broken or points to a directory.
   const kind = sys.disk.readLink(from) ? 'file' : statOf(sys, source)?.kind;
   if (!kind) return `cannot stat '${source}': No such file or directory`;
   const conflict = findConflict(sys, kind, source, target);

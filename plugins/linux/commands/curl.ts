@@ -14,6 +14,7 @@ import { command } from '../lib/command.ts';
 import { CommandError, NotModelled } from '../lib/errors.ts';
 import type { Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
+import { toBase64 } from './base64.ts';
 
 /** NUL, LF and CR. */
 const LINE_ENDS = [0, 10, 13];
@@ -149,8 +150,7 @@ async function authorization(
     return Authorization === undefined ? {} : { Authorization };
   }
   if (!user.includes(':')) throw new NotModelled('-u without a password');
-  const bytes = new TextEncoder().encode(user);
-  return { Authorization: `Basic ${btoa(String.fromCharCode(...bytes))}` };
+  return { Authorization: `Basic ${toBase64(new TextEncoder().encode(user))}` };
 }
 
 async function sendRequest(

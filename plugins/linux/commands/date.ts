@@ -1,8 +1,8 @@
 /** date: the wall clock of this host in UTC, including its offset and rate. */
 
-import { formatTime, SystemError } from '../../../core/plugin/index.ts';
+import { formatTime } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { NotModelled } from '../lib/errors.ts';
+import { failureOf, NotModelled } from '../lib/errors.ts';
 import { expectOperands } from '../lib/options.ts';
 
 export const date = command({
@@ -20,14 +20,8 @@ export const date = command({
     const wanted = options.value('s');
     const time = readDate(wanted ?? options.value('d'), sys.clock.wall());
     sys.print(formatTime(time, format.slice(1)));
-    if (wanted === undefined) return 0;
-    try {
-      sys.clock.set(time);
-      return 0;
-    } catch (error) {
-      if (!(error instanceof SystemError)) throw error;
-      return sys.fail(1, 'date: cannot set date: Operation not permitted');
-    }
+    const isRefused = wanted !== undefined && failureOf(() => sys.clock.set(time)) !== undefined;
+    return isRefused ? sys.fail(1, 'date: cannot set date: Operation not permitted') : 0;
   },
 });
 

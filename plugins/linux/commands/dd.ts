@@ -1,6 +1,6 @@
 /**
- * dd: copies blocks. With `oflag=dsync` it waits for the disk after each block, which is how people
- * measure whether a disk is fast enough for ZooKeeper.
+ * dd: copies blocks. With `oflag=dsync` it waits for the disk after each block, which operators use
+ * to measure whether a disk is fast enough for ZooKeeper.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
@@ -95,7 +95,7 @@ function rateText(bytes: number, seconds: number): string {
   return `${Number(seconds.toPrecision(6))} s, ${scaled(bytes / seconds, 1_000, 100)}B/s`;
 }
 
-/** `2.1 M`, `2.0 Mi`. @param decimalsBelow larger numbers have no decimals */
+/** Formats a size such as `2.1 M` or `2.0 Mi`, with one decimal if it is less than `decimalsBelow`. */
 function scaled(value: number, base: 1_000 | 1_024, decimalsBelow: number): string {
   const [rest, unit] = scale(value, base, 4);
   const letter = (base === 1_000 ? ['', 'k', 'M', 'G', 'T'] : ['', 'Ki', 'Mi', 'Gi', 'Ti'])[unit]!;

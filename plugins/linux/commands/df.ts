@@ -1,8 +1,8 @@
 /** df: the space on the disk of this host, which has one file system. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/errors.ts';
 import { humanSize } from '../lib/file-format.ts';
+import { forEachPath } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 
 const DEVICE = '/dev/sda1';
@@ -16,18 +16,14 @@ export const df = command({
     flags: 'hkmPT',
     long: { 'human-readable': 'h', portability: 'P', 'print-type': 'T' },
   },
-  main(sys, options) {
-    let code = 0;
+  async main(sys, options) {
     const paths = options.operands.length === 0 ? ['/'] : [];
-    for (const file of options.operands) {
-      try {
-        const path = resolvePath(sys.cwd, file);
-        sys.disk.stat(path);
-        paths.push(path);
-      } catch (error) {
-        code = sys.fail(1, `df: ${file}: ${reasonOf(error)}`);
-      }
-    }
+    const failure = (file: string) => `df: ${file}`;
+    const code = await forEachPath(sys, options.operands, failure, (file) => {
+      const path = resolvePath(sys.cwd, file);
+      sys.disk.stat(path);
+      paths.push(path);
+    });
     if (paths.length === 0) return code;
     const isHuman = options.has('h');
     const unit = options.has('m') ? 1_048_576 : 1_024;
@@ -43,13 +39,11 @@ export const df = command({
     const heads = isHuman
       ? ['Size', 'Used', 'Avail', 'Use%']
       : [blocks, 'Used', 'Available', isPortable ? 'Capacity' : 'Use%'];
+    const widths = heads.map((head, at) =>
+      Math.max(at === 3 ? 4 : 5, head.length, ...rows.map((row) => row[at]!.length)),
+    );
     const line = (device: string, type: string, cells: readonly string[], place: string) => {
-      const columns = cells.map((cell, at) => {
-        const least = at === 3 ? 4 : 5;
-        return cell.padStart(
-          Math.max(least, heads[at]!.length, ...rows.map((row) => row[at]!.length)),
-        );
-      });
+      const columns = cells.map((cell, at) => cell.padStart(widths[at]!));
       const name = options.has('T') ? `${device.padEnd(14)} ${type}` : device.padEnd(14);
       sys.print(`${name} ${columns.join(' ')} ${place}`);
     };

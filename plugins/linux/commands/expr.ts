@@ -5,9 +5,8 @@ import { CommandError, UsageError } from '../lib/errors.ts';
 import { COMPARISONS } from '../lib/numbers.ts';
 import { translateRegex } from '../lib/posix-regex.ts';
 
-const LEVELS: readonly (readonly string[])[] = [
-  ...[['|'], ['&'], ['<', '<=', '=', '==', '!=', '>=', '>'], ['+', '-'], ['*', '/', '%'], [':']],
-];
+/** Binary operators, from the lowest precedence to the highest. */
+const LEVELS = ['|', '&', '< <= = == != >= >', '+ -', '* / %', ':'];
 const NUMBER = /^-?\d+$/;
 
 export const expr = rawCommand({
@@ -36,7 +35,7 @@ class Expression {
   }
 
   private level(index: number): string {
-    const operators = LEVELS[index];
+    const operators = LEVELS[index]?.split(' ');
     if (!operators) return this.operand();
     let left = this.level(index + 1);
     while (operators.includes(this.words[this.at] ?? '')) {

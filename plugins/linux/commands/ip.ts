@@ -53,7 +53,7 @@ export const ip = rawCommand({
   },
 });
 
-/** Without the counters of packets, which hosts do not keep. */
+/** Omits the packet counters, which are not modelled. */
 export const ifconfig = command({
   name: 'ifconfig',
   summary: 'Prints the addresses of this host',

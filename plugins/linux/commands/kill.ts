@@ -1,7 +1,7 @@
 /** kill, killall and pidof. The last two find processes by name, which is `java` for all Java programs. */
 
 import { command, rawCommand } from '../lib/command.ts';
-import { NotModelled, reasonOf, UsageError } from '../lib/errors.ts';
+import { failureOf, NotModelled, UsageError } from '../lib/errors.ts';
 import { parseOptions } from '../lib/options.ts';
 import { commandName, sortedProcesses } from '../lib/process-table.ts';
 import { chooseSignal, SIGNAL_OPTION, sendSignal, translateSignal } from '../lib/signals.ts';
@@ -29,11 +29,8 @@ export const kill = rawCommand({
     let code = 0;
     for (const pid of pids) {
       if (!/^\d+$/.test(pid)) return sys.fail(1, `kill: failed to parse argument: '${pid}'`);
-      try {
-        sendSignal(sys, Number(pid), choice);
-      } catch (error) {
-        code = sys.fail(1, `kill: (${pid}): ${reasonOf(error)}`);
-      }
+      const reason = failureOf(() => sendSignal(sys, Number(pid), choice));
+      if (reason !== undefined) code = sys.fail(1, `kill: (${pid}): ${reason}`);
     }
     return code;
   },

@@ -2,7 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { CommandError, NotModelled, reasonOf, UsageError } from '../lib/errors.ts';
+import { CommandError, failureOf, NotModelled, UsageError } from '../lib/errors.ts';
 import { isDirectory } from '../lib/files.ts';
 import type { Options } from '../lib/options.ts';
 import { baseName, joinPath, resolvePath } from '../lib/paths.ts';
@@ -29,11 +29,8 @@ export const ln = command({
     let code = 0;
     for (const target of targets) {
       const path = isInside ? joinPath(last, baseName(target)) : last;
-      try {
-        link(sys, target, path, options);
-      } catch (error) {
-        code = sys.fail(1, `ln: failed to create symbolic link '${path}': ${reasonOf(error)}`);
-      }
+      const reason = failureOf(() => link(sys, target, path, options));
+      if (reason) code = sys.fail(1, `ln: failed to create symbolic link '${path}': ${reason}`);
     }
     return code;
   },

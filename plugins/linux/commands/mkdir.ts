@@ -2,7 +2,7 @@
 
 import { type System, SystemError } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { failureOf } from '../lib/errors.ts';
 import { forEachPath, statOf } from '../lib/files.ts';
 import { expectOperands } from '../lib/options.ts';
 import { directoryName, resolvePath } from '../lib/paths.ts';
@@ -24,12 +24,8 @@ export const mkdir = command({
 
 /** @returns the path and the reason if it fails */
 function make(sys: System, path: string): string | undefined {
-  try {
-    sys.disk.mkdir(resolvePath(sys.cwd, path));
-    return undefined;
-  } catch (error) {
-    return `‘${path}’: ${reasonOf(error)}`;
-  }
+  const reason = failureOf(() => sys.disk.mkdir(resolvePath(sys.cwd, path)));
+  return reason && `‘${path}’: ${reason}`;
 }
 
 /** Creates the directories from the top. The error names the first one that fails. */

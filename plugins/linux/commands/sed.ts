@@ -1,8 +1,8 @@
 /** sed: edits lines with `s`, `d`, `p`, `q`, `a`, `i` and `c`. */
 
 import { rawCommand } from '../lib/command.ts';
-import { NotModelled, reasonOf, UsageError } from '../lib/errors.ts';
-import { linesOf, orStdin, readText } from '../lib/files.ts';
+import { NotModelled, UsageError } from '../lib/errors.ts';
+import { forEachPath, linesOf, orStdin, readText } from '../lib/files.ts';
 import { parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { editLines, readScript } from '../lib/sed-script.ts';
@@ -31,21 +31,16 @@ export const sed = rawCommand({
     const files = given.length > 0 ? options.operands : rest;
     const text = given.length > 0 ? given.join('\n') : (script ?? '');
     const commands = readScript(text, options.has('E', 'r'));
-    const settings = { quiet: options.has('n') };
-    let code = 0;
+    const edit = (input: readonly string[]) => editLines(input, commands, options.has('n'));
     const lines: string[] = [];
-    for (const path of orStdin(files)) {
-      try {
-        const read = linesOf(await readText(sys, path));
-        if (options.has('s') && !options.has('i'))
-          sys.stdout.write(editLines(read, commands, settings));
-        else if (!options.has('i')) lines.push(...read);
-        else sys.disk.write(resolvePath(sys.cwd, path), editLines(read, commands, settings));
-      } catch (error) {
-        code = sys.fail(2, `sed: can't read ${path}: ${reasonOf(error)}`);
-      }
-    }
-    if (!options.has('i')) sys.stdout.write(editLines(lines, commands, settings));
-    return code;
+    const failure = (path: string) => `sed: can't read ${path}`;
+    const failed = await forEachPath(sys, orStdin(files), failure, async (path) => {
+      const read = linesOf(await readText(sys, path));
+      if (options.has('i')) sys.disk.write(resolvePath(sys.cwd, path), edit(read));
+      else if (options.has('s')) sys.stdout.write(edit(read));
+      else lines.push(...read);
+    });
+    if (!options.has('i')) sys.stdout.write(edit(lines));
+    return failed ? 2 : 0;
   },
 });

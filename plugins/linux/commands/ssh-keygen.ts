@@ -9,6 +9,7 @@ import { directoryName, resolvePath } from '../lib/paths.ts';
 import { INSTALLED_KEY, privateText, publicText, type SshKey } from '../ssh/keys.ts';
 import { homeOf, loadKey } from '../ssh/log-in.ts';
 import { drawing } from '../ssh/randomart.ts';
+import { toBase64 } from './base64.ts';
 
 /** `head` is the common prefix of all public keys of a type. */
 const KINDS = new Map([
@@ -54,7 +55,7 @@ async function makeKey(sys: System, options: Options): Promise<number> {
     return 1;
   const key: SshKey = {
     type: kind.type,
-    id: kind.head + base64(sys.random('key').bytes(kind.bytes)),
+    id: kind.head + toBase64(sys.random('key').bytes(kind.bytes)),
     format: formatOf(kind.type, options),
     passphrase: options.value('N') ?? options.value('P') ?? (await askTwice(sys, 'passphrase')),
     comment: options.value('C') ?? `${sys.user}@${sys.host.name}`,
@@ -74,7 +75,9 @@ async function makeKey(sys: System, options: Options): Promise<number> {
   const print = createHash('sha256').update(key.id).digest();
   say(`Your identification has been saved in ${file}\n`);
   say(`Your public key has been saved in ${file}.pub\nThe key fingerprint is:\n`);
-  say(`SHA256:${base64(print).replace(/=+$/, '')} ${key.comment}\nThe key's randomart image is:\n`);
+  say(
+    `SHA256:${toBase64(print).replace(/=+$/, '')} ${key.comment}\nThe key's randomart image is:\n`,
+  );
   const bits = (name === 'rsa' && options.value('b')) || kind.bits;
   say(drawing(print, `${name.toUpperCase()} ${bits}`));
   return 0;
@@ -125,8 +128,4 @@ async function askTwice(sys: System, what: string): Promise<string> {
 async function ask(sys: System, question: string): Promise<string> {
   sys.stdout.write(question);
   return (await sys.stdin.readLine())?.trim() ?? '';
-}
-
-function base64(bytes: Uint8Array): string {
-  return btoa(String.fromCharCode(...bytes));
 }

@@ -1,4 +1,4 @@
-/** Checks for any cluster. To add one, write its file and list it here. */
+/** Checks for any cluster. List a new check here. */
 
 import type { ExpectationDefinition } from '../../../core/plugin/index.ts';
 import { cluster } from './cluster.ts';

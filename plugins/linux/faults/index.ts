@@ -1,4 +1,4 @@
-/** Faults of machines and networks. To add one, write its file and list it here. */
+/** Faults of machines and networks. List a new fault here. */
 
 import type { FaultDefinition } from '../../../core/plugin/index.ts';
 import { clock } from './clock.ts';

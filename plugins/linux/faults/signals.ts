@@ -20,7 +20,7 @@ function sendToTargets(signal: Signal) {
   };
 }
 
-/** `kill -9`: ends a process at once. What it wrote to disk and network remains. */
+/** `kill -9`: ends a process at once. Data that it has written to files and sockets is not lost. */
 export const kill = defineFault({
   summary: 'Kills a process with SIGKILL',
   options: PROCESS_OPTIONS,

@@ -20,7 +20,7 @@ export function takeFollow(args: readonly string[]): {
   return { follows: args.some(isFollow), others };
 }
 
-/** Never returns. Starts at the end of each file, and at its beginning after it was truncated. */
+/** Never returns. Reads each file from its end, or from its start after it was truncated. */
 export async function follow(sys: System, paths: readonly string[]): Promise<never> {
   void ignoreKeyboard(sys);
   const sizeOf = (path: string) => {

@@ -3,8 +3,8 @@
 import type { System } from '../../../core/plugin/index.ts';
 
 /**
- * Reads the keyboard and ignores it. The terminal then counts as waiting for its user, so that a
- * scenario or a person can go on elsewhere while the program runs.
+ * Reads the keyboard and ignores it. The terminal then counts as waiting for input, so that a
+ * scenario or a user can continue in another terminal while the program runs.
  */
 export async function ignoreKeyboard(sys: System): Promise<void> {
   if (!sys.stdin.interactive) return;

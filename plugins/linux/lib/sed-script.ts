@@ -28,7 +28,7 @@ export function readScript(script: string, extended: boolean): SedCommand[] {
 export function editLines(
   lines: readonly string[],
   commands: readonly SedCommand[],
-  { quiet }: { readonly quiet: boolean },
+  quiet: boolean,
 ): string {
   const output: string[] = [];
   const open = new Set<SedCommand>();

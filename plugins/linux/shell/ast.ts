@@ -188,7 +188,7 @@ export interface Parameter {
   readonly second?: Word;
 }
 
-/** The operators of `${name…}`, longest first. `:` is that of `${name:offset:length}`. */
+/** The operators of `${name…}`, longest first. `:` starts `${name:offset:length}`. */
 export const PARAMETER_OPERATORS = [
   ...([':-', ':=', ':+', ':?', '##', '%%', '//', '/#', '/%', '^^', ',,'] as const),
   ...(['-', '=', '+', '?', '#', '%', '/', '^', ',', ':'] as const),

@@ -54,16 +54,13 @@ export class Jobs {
   report(sys: System, onlyEnded: boolean): string[] {
     const open = this.open();
     const stopped = new Set(sys.processes().flatMap((info) => (info.stopped ? [info.pid] : [])));
-    const lines: string[] = [];
-    open.forEach((job, index) => {
-      if (onlyEnded && !job.status) return;
-      const mark = index === open.length - 1 ? '+' : index === open.length - 2 ? '-' : ' ';
-      const state = stateOf(job, stopped.has(job.pid));
-      const suffix = state === 'Running' ? ' &' : '';
-      lines.push(`[${job.id}]${mark}  ${state.padEnd(24)}${job.text}${suffix}`);
+    return open.flatMap((job, index) => {
+      if (onlyEnded && !job.status) return [];
       if (job.status) job.settled = true;
+      const mark = ['+', '-'][open.length - 1 - index] ?? ' ';
+      const state = stateOf(job, stopped.has(job.pid));
+      return `[${job.id}]${mark}  ${state.padEnd(24)}${job.text}${state === 'Running' ? ' &' : ''}`;
     });
-    return lines;
   }
 }
 

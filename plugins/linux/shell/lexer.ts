@@ -168,23 +168,14 @@ export class Lexer {
       this.position += found[0].length;
       return { kind: 'descriptor', fd: Number(found[0]), ...place, end: this.position };
     }
-    return this.scanOperator(place) ?? this.scanWord(place);
-  }
-
-  private scanOperator(place: { start: number; line: number }): Token | undefined {
-    const { start } = place;
     const operator = OPERATORS.find((each) => this.source.startsWith(each, start));
-    if (operator === undefined) return undefined;
-    if (operator === '<' && this.source[start + 1] === '(') return undefined;
-    if (operator === '>' && this.source[start + 1] === '(') {
-      throw new NotModelled('process substitution >(…)');
+    const opensProcess = this.source[start + 1] === '(';
+    if (operator === '>' && opensProcess) throw new NotModelled('process substitution >(…)');
+    if (operator !== undefined && !(operator === '<' && opensProcess)) {
+      this.position += operator.length;
+      return { kind: 'operator', operator, ...place, end: this.position };
     }
-    this.position += operator.length;
-    return { kind: 'operator', operator, ...place, end: this.position };
-  }
-
-  private scanWord(place: { start: number; line: number }): Token {
-    const reader = this.reader(this.source, this.position, this.line);
+    const reader = this.reader(this.source, start, line);
     const word = reader.readWord();
     this.position = reader.position;
     this.line = reader.line;
@@ -207,9 +198,8 @@ export class Lexer {
         this.position += 2;
         this.line += 1;
       } else if (char === '#') {
-        while (this.position < this.source.length && this.source[this.position] !== '\n') {
-          this.position += 1;
-        }
+        const newline = this.source.indexOf('\n', this.position);
+        this.position = newline < 0 ? this.source.length : newline;
       } else return;
     }
   }

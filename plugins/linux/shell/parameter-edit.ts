@@ -22,7 +22,7 @@ export function trimPattern(value: string, operator: string, pattern: PatternCha
 export function replacePattern(
   value: string,
   operator: string,
-  pattern: readonly PatternChar[],
+  pattern: PatternChar[],
   replacement: string,
 ): string {
   if (pattern.length === 0) return value;

@@ -8,15 +8,13 @@ import { type Field, fieldText } from './fields.ts';
 /** The matching paths, or the text of the field if there are none. */
 export function expandPath(disk: Disk, cwd: string, field: Field): string[] {
   if (!hasWildcard(field)) return [fieldText(field)];
-  const components = splitComponents(field);
-  let found = [''];
-  components.forEach((component, index) => {
-    const isLast = index === components.length - 1;
-    found = found.flatMap((base) => {
-      const names = matchNames(disk, cwd, base, component);
-      return names.map((name) => `${base}${name}${isLast ? '' : '/'}`);
-    });
-  });
+  const [first = [], ...rest] = splitComponents(field);
+  let found = matchNames(disk, cwd, '', first);
+  for (const component of rest) {
+    found = found.flatMap((folder) =>
+      matchNames(disk, cwd, `${folder}/`, component).map((name) => `${folder}/${name}`),
+    );
+  }
   const matches = found.filter((path) =>
     path.endsWith('/')
       ? isDirectory(disk, resolvePath(cwd, path))

@@ -2,6 +2,7 @@
 
 import { NotModelled } from '../lib/errors.ts';
 import { literalCommand } from './ast.ts';
+import { ReturnFromSource } from './jumps.ts';
 import { parseShell } from './parser.ts';
 import type { Shell } from './shell.ts';
 import { type Streams, writeTo } from './streams.ts';
@@ -61,6 +62,19 @@ function reportSyntaxError(
   const prefix = `${name}: line ${error.line}: `;
   write(`${prefix}${error.message}\n`);
   if (error.excerpt !== undefined) write(`${prefix}\`${error.excerpt}'\n`);
+}
+
+/** Runs the text of a sourced file, which `return` may end. @returns the exit code */
+export async function runSourced(shell: Shell, source: string, text: string, streams: Streams) {
+  shell.sources.push(source);
+  try {
+    return await runText(shell, text, streams, { source });
+  } catch (error) {
+    if (error instanceof ReturnFromSource) return error.code;
+    throw error;
+  } finally {
+    shell.sources.pop();
+  }
 }
 
 /** Runs already expanded words as a simple command. */

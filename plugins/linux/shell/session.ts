@@ -3,7 +3,7 @@
  * behaves like an interactive bash (job notices, no line numbers, Ctrl-C), without a prompt.
  */
 
-import type { System } from '../../../core/plugin/index.ts';
+import type { System, TypedLine } from '../../../core/plugin/index.ts';
 import { newShell } from './interpreter.ts';
 import { ExitShell, Jump } from './jumps.ts';
 import { DEFAULT_PROMPT, expandPrompt } from './prompt.ts';
@@ -12,13 +12,8 @@ import type { Shell } from './shell.ts';
 import { readStartFiles, setUpVariables } from './start.ts';
 import { OWN_STREAMS, type Streams, TextInput, writeTo } from './streams.ts';
 
-export interface RunOptions {
-  /** Input for the commands; each reads all of it. Defaults to the shell's own input. */
-  readonly stdin?: string | undefined;
-  /** Variables exported only for this text. */
-  readonly env?: Readonly<Record<string, string>>;
-  /** Working directory for this text. The session returns to the previous one afterwards. */
-  readonly dir?: string | undefined;
+/** With `stdin`, each command reads all of that text. `env` and `dir` apply only while the text runs. */
+export interface RunOptions extends Partial<Pick<TypedLine, 'stdin' | 'env' | 'dir'>> {
   readonly stopOnError?: boolean;
   /** Called with each line before it runs, and with its prompt. */
   readonly onLine?: (prompt: string, text: string) => void;
@@ -64,7 +59,7 @@ export class ShellSession {
       options.stdin === undefined
         ? OWN_STREAMS
         : { ...OWN_STREAMS, stdin: { from: 'text', text: new TextInput(options.stdin) } };
-    const code = await this.runIn(dir, text, streams, options);
+    const code = await this.runIn(text, streams, options);
     for (const { name, value, exported } of before) {
       if (value === undefined) variables.unset(name);
       else variables.set(name, value);
@@ -86,13 +81,9 @@ export class ShellSession {
     });
   }
 
-  private async runIn(
-    dir: string | undefined,
-    text: string,
-    streams: Streams,
-    options: RunOptions,
-  ): Promise<number> {
+  private async runIn(text: string, streams: Streams, options: RunOptions): Promise<number> {
     const { shell } = this;
+    const { dir, stopOnError, onLine } = options;
     if (dir !== undefined) {
       const { disk } = shell.sys;
       if (!disk.exists(dir) || disk.stat(dir).kind !== 'directory') {
@@ -103,7 +94,6 @@ export class ShellSession {
       this.enter(dir);
     }
     try {
-      const { stopOnError, onLine } = options;
       return await runText(shell, text, streams, {
         stopOnError,
         onLine: (line) => {

@@ -78,7 +78,7 @@ export class Shell {
   exitsOnError = false;
   /** Further options that `set` has turned on. */
   options = new Set<ShellOption>();
-  /** What `trap` has set. */
+  /** The commands that `trap` has registered. */
   readonly traps = new Map<TrapName, string>();
   /** Exit code of the last `$(…)` of the current command. */
   substitutionStatus: number | undefined;

@@ -2,8 +2,7 @@
 
 import { accountOf, DEFAULT_PATH } from '../lib/accounts.ts';
 import { statOf } from '../lib/files.ts';
-import { ReturnFromSource } from './jumps.ts';
-import { runText } from './run-text.ts';
+import { runSourced } from './run-text.ts';
 import type { Shell } from './shell.ts';
 import { OWN_STREAMS } from './streams.ts';
 
@@ -41,12 +40,5 @@ export async function readStartFiles(
 
 async function readStartFile(shell: Shell, path: string): Promise<void> {
   if (statOf(shell.sys, path)?.kind !== 'file') return;
-  shell.sources.push(path);
-  try {
-    await runText(shell, shell.sys.disk.readText(path), OWN_STREAMS, { source: path });
-  } catch (error) {
-    if (!(error instanceof ReturnFromSource)) throw error;
-  } finally {
-    shell.sources.pop();
-  }
+  await runSourced(shell, path, shell.sys.disk.readText(path), OWN_STREAMS);
 }

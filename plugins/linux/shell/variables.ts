@@ -11,7 +11,7 @@ export class Variables {
   /** `set -a`: every assignment exports. */
   exportsAll = false;
 
-  /** The name of an array stands for its first element. */
+  /** For an array, returns its first element. */
   get(name: string): string | undefined {
     return this.values.get(name) ?? this.arrays.get(name)?.get(0);
   }

@@ -44,7 +44,7 @@ export class Admission {
           notModelled: msg`[sshd-config] ${keyword} in sshd_config`,
           what: msg`[no-effect] it has no effect`,
         });
-      // The rest of the file is conditional.
+      // Lines after `Match` apply only to some connections, so they are ignored.
       if (name === 'match') break;
       if (!this.settings.has(name)) this.settings.set(name, value.split(/\s+/));
     }

@@ -23,7 +23,7 @@ export interface Frame {
 /** The first request of a connection names the user. It is repeated after a refusal. */
 export interface Login {
   readonly user: string;
-  /** The ids of the keys that the client can sign with. Absent: just the installed key. */
+  /** The ids of the keys that the client can sign with. Default: only the installed key. */
   readonly keys?: readonly string[];
   readonly hasPassword?: true;
 }
@@ -57,7 +57,7 @@ export type FileRequest =
       readonly op: 'write';
       readonly path: string;
       readonly executable: boolean;
-      /** Only if others may not read the file. */
+      /** Sent only for a file that is not world-readable. */
       readonly mode?: number;
     };
 

@@ -12,7 +12,7 @@ const KEYWORDS = [
 
 const PORT = 22;
 
-/** The units of sshd_config(5). Only one may be used at a time. */
+/** Seconds per time unit of sshd_config(5). Combinations such as `1m30s` are not accepted. */
 const SECONDS: Readonly<Record<string, number>> = { m: 60, h: 3_600, d: 86_400, w: 604_800 };
 
 export interface SshSettings {

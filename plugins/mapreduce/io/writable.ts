@@ -93,7 +93,7 @@ const rank = (unit: number): number => (unit >= 0xd800 && unit < 0xe000 ? unit +
 
 /** The largest number that takes one byte. */
 const ONE_BYTE = 127;
-/** The first byte of a longer positive number is this minus the number of further bytes. */
+/** A longer number starts with a marker byte: this value minus the number of bytes that follow. */
 const LONGER = -112;
 
 /** `WritableUtils.writeVInt`, for lengths. */

@@ -6,7 +6,7 @@ import { wholeNumber } from '../../lib/numbers.ts';
 import { resolvePath } from '../../lib/paths.ts';
 import { evaluateArithmetic } from '../arithmetic.ts';
 import { ExitShell, ReturnFromSource } from '../jumps.ts';
-import { runText } from '../run-text.ts';
+import { runSourced, runText } from '../run-text.ts';
 import type { Shell } from '../shell.ts';
 import { type Builtin, type BuiltinCall, doubleQuote, NAME, refuseOptions } from './builtin.ts';
 
@@ -103,14 +103,9 @@ export const source: Builtin = async (call) => {
   if (text.startsWith('#!quorate ')) throw new NotModelled(`${file} as a text: it is a program`);
   const outer = shell.positional;
   if (parameters.length > 0) shell.positional = parameters;
-  shell.sources.push(found ?? file);
   try {
-    return await runText(shell, text, call.streams, { source: found ?? file });
-  } catch (error) {
-    if (error instanceof ReturnFromSource) return error.code;
-    throw error;
+    return await runSourced(shell, found ?? file, text, call.streams);
   } finally {
-    shell.sources.pop();
     if (parameters.length > 0) shell.positional = outer;
   }
 };

@@ -1,4 +1,4 @@
-/** `HumanReadableHistoryViewerPrinter`: what `mapred job -history` prints. */
+/** `HumanReadableHistoryViewerPrinter`: the output of `mapred job -history`. */
 
 import { formatTime } from '../../../../core/plugin/index.ts';
 import { groupsOf } from '../../counters.ts';
