@@ -4,7 +4,7 @@ import { type Command, rawCommand } from '../lib/command.ts';
 import { CommandError } from '../lib/errors.ts';
 import { expectOperands } from '../lib/options.ts';
 import { echoText, printfText } from '../lib/printf.ts';
-import { evaluateTest, TestError } from '../lib/test-expression.ts';
+import { evaluateTest } from '../lib/test-expression.ts';
 
 export const echo = rawCommand({
   name: 'echo',
@@ -33,12 +33,7 @@ function tester(name: string, usage: string, isClosed: boolean): Command {
     usage,
     main(sys, args) {
       if (isClosed && args.at(-1) !== ']') throw new CommandError('missing ‘]’', 2);
-      try {
-        return evaluateTest(sys, isClosed ? args.slice(0, -1) : args) ? 0 : 1;
-      } catch (error) {
-        if (!(error instanceof TestError)) throw error;
-        throw new CommandError(error.message, 2);
-      }
+      return evaluateTest(sys, isClosed ? args.slice(0, -1) : args) ? 0 : 1;
     },
   });
 }

@@ -2,11 +2,11 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
-import { CommandError, reasonOf } from '../lib/errors.ts';
+import { reasonOf } from '../lib/errors.ts';
 import { isDirectory, linesOf, orStdin, readText } from '../lib/files.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
-import { PatternError, type RegexStyle, translateRegex } from '../lib/posix-regex.ts';
+import { type RegexStyle, translateRegex } from '../lib/posix-regex.ts';
 
 const LONG = {
   'ignore-case': 'i',
@@ -71,18 +71,13 @@ export const grep = rawCommand({
 
 function compile(patterns: readonly string[], options: Options): RegExp {
   const style: RegexStyle = options.has('F') ? 'fixed' : options.has('E') ? 'extended' : 'basic';
-  try {
-    const sources = patterns
-      .flatMap((pattern) => pattern.split('\n'))
-      .map((pattern) => `(?:${translateRegex(pattern, style)})`);
-    let source = sources.length === 1 ? (sources[0] ?? '') : `(?:${sources.join('|')})`;
-    if (options.has('w')) source = `(?<!\\w)${source}(?!\\w)`;
-    if (options.has('x')) source = `^${source}$`;
-    return new RegExp(source, options.has('i') ? 'giu' : 'gu');
-  } catch (error) {
-    if (!(error instanceof PatternError)) throw error;
-    throw new CommandError(error.message, 2);
-  }
+  const sources = patterns
+    .flatMap((pattern) => pattern.split('\n'))
+    .map((pattern) => `(?:${translateRegex(pattern, style)})`);
+  let source = sources.length === 1 ? (sources[0] ?? '') : `(?:${sources.join('|')})`;
+  if (options.has('w')) source = `(?<!\\w)${source}(?!\\w)`;
+  if (options.has('x')) source = `^${source}$`;
+  return new RegExp(source, options.has('i') ? 'giu' : 'gu');
 }
 
 class Search {

@@ -4,7 +4,7 @@ import type { ProcessInfo, System } from '../../../core/plugin/index.ts';
 import { command, rawCommand } from '../lib/command.ts';
 import { CommandError, NotModelled } from '../lib/errors.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
-import { PatternError, translateRegex } from '../lib/posix-regex.ts';
+import { translateRegex } from '../lib/posix-regex.ts';
 import { commandLine, commandName, sortedProcesses } from '../lib/process-table.ts';
 import { chooseSignal, SIGNAL_OPTION } from '../lib/signals.ts';
 
@@ -45,17 +45,8 @@ function searchProcesses(sys: System, name: string, options: Options): ProcessIn
   const hint = `Try \`${name} --help' for more information.`;
   if (pattern === undefined) throw new CommandError(`no matching criteria specified\n${hint}`, 2);
   if (extra !== undefined) throw new CommandError(`only one pattern can be provided\n${hint}`, 2);
-  const matcher = compile(pattern, options.has('x'));
+  const source = translateRegex(pattern, 'extended');
+  const matcher = new RegExp(options.has('x') ? `^(?:${source})$` : source, 'u');
   const textOf = options.has('f') ? commandLine : commandName;
   return sortedProcesses(sys).filter((info) => info.pid !== sys.pid && matcher.test(textOf(info)));
-}
-
-function compile(pattern: string, isExact: boolean): RegExp {
-  try {
-    const source = translateRegex(pattern, 'extended');
-    return new RegExp(isExact ? `^(?:${source})$` : source, 'u');
-  } catch (error) {
-    if (!(error instanceof PatternError)) throw error;
-    throw new CommandError(error.message, 2);
-  }
 }

@@ -3,13 +3,14 @@
  * alternatives, POSIX takes the longest, JavaScript the first, which shows only in `grep -o`.
  */
 
+import { CommandError } from './errors.ts';
 import { CHARACTER_CLASSES, escapeRegExp, escapeSet } from './glob.ts';
 
 export type RegexStyle = 'basic' | 'extended' | 'fixed';
 
 /** An invalid pattern, with grep's message. */
-export class PatternError extends Error {
-  override readonly name = 'PatternError';
+export class PatternError extends CommandError {
+  override readonly code = 2;
 }
 
 /** @returns the source of the JavaScript expression. @throws PatternError */

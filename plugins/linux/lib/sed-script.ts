@@ -1,7 +1,7 @@
 /** The scripts of sed: addresses, and the commands s, d, p, q, =, a, i and c. */
 
 import { CommandError, NotModelled } from './errors.ts';
-import { translateRegex } from './posix-regex.ts';
+import { PatternError, translateRegex } from './posix-regex.ts';
 
 type Address = number | '$' | RegExp;
 
@@ -145,7 +145,12 @@ class Reader {
   }
 
   private regex(pattern: string, flags: string): RegExp {
-    return new RegExp(translateRegex(pattern, this.extended ? 'extended' : 'basic'), `${flags}u`);
+    try {
+      return new RegExp(translateRegex(pattern, this.extended ? 'extended' : 'basic'), `${flags}u`);
+    } catch (error) {
+      if (error instanceof PatternError) this.fail(error.message);
+      throw error;
+    }
   }
 
   /** Reads up to the delimiter. A backslash escapes it. */

@@ -2,12 +2,13 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { groupNamesOf, hasRight } from './accounts.ts';
+import { CommandError } from './errors.ts';
 import { COMPARISONS, wholeNumber } from './numbers.ts';
 import { resolvePath } from './paths.ts';
 
 /** An invalid condition, with bash's message and exit code 2. */
-export class TestError extends Error {
-  override readonly name = 'TestError';
+export class TestError extends CommandError {
+  override readonly code = 2;
 }
 
 const FILE_TESTS = 'abcdefghkprstuwxGLNOS';

@@ -3,7 +3,9 @@
 import type { Child, ExitStatus, System } from '../../../core/plugin/index.ts';
 import { accountOf } from '../lib/accounts.ts';
 import { NotModelled } from '../lib/errors.ts';
+import { PatternError } from '../lib/posix-regex.ts';
 import { translateSignal } from '../lib/signals.ts';
+import { TestError } from '../lib/test-expression.ts';
 import { ArithmeticError } from './arithmetic.ts';
 import {
   type Chain,
@@ -161,6 +163,10 @@ class Interpreter implements Runner {
       if (error instanceof RedirectFailure || error instanceof ArithmeticError) {
         this.shell.complain(streams, error.message, command.line);
         return 1;
+      }
+      if (error instanceof PatternError || error instanceof TestError) {
+        this.shell.complain(streams, error.message, command.line);
+        return error.code;
       }
       if (error instanceof NotModelled) {
         this.shell.complain(streams, error.record(this.shell.sys, 'bash'), command.line);

@@ -22,6 +22,10 @@ const ANSWERS: readonly (readonly [command: string, output: string])[] = [
     '2\n2\ncut: absent: No such file or directory\n1\n2\n1',
   ],
   ['mkdir -p t/empty; find t -empty', 't/empty'],
+  ["echo a | sed 's/\\(/x/'; echo $?", 'sed: -e expression #1, char 7: Unmatched ( or \\(\n1'],
+  ["echo a | awk '/(/'; echo $?", 'awk: Unmatched ( or \\(\n2'],
+  ["expr a : '\\('; echo $?", 'expr: Unmatched ( or \\(\n2'],
+  ["r='('; [[ a =~ $r ]]; echo regex $?; [[ -q a ]]; echo operator $?", 'expected\noperator 2'],
   ['echo a | tr a', 'Two strings must be given when translating.'],
 ];
 
