@@ -19,9 +19,6 @@ export interface ImageHost {
   readonly aliases?: readonly string[];
 }
 
-/** Commands that belong in sbin, by program name. */
-const SBIN_COMMANDS = new Set(['sshd']);
-
 const PROFILE = `# /etc/profile: read by every login shell.
 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export PATH
@@ -79,7 +76,7 @@ export function baseImage(
     Object.assign(tree, installedKeys(name, `/home/${name}`));
   }
   for (const { name } of programs) {
-    const folder = SBIN_COMMANDS.has(name) ? 'sbin' : 'bin';
+    const folder = name === 'sshd' ? 'sbin' : 'bin';
     const file = { text: `${programHeader(name)}\n`, executable: true };
     tree[`/usr/${folder}/${name}`] = file;
     tree[`/${folder}/${name}`] = file;

@@ -1,4 +1,4 @@
-/** All commands of the linux plugin, in file order. */
+/** All commands of the linux plugin. */
 
 import type { Command } from '../lib/command.ts';
 import { awk } from './awk.ts';

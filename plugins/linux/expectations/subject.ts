@@ -1,4 +1,4 @@
-/** Common parts of the checks of processes. */
+/** Helpers for the checks of processes and roles. */
 
 import {
   type CheckWorld,

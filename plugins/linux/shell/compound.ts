@@ -21,10 +21,8 @@ export async function runCompound(
   switch (command.kind) {
     case 'group':
       return shell.runner.runScript(command.body, streams);
-    case 'subshell': {
-      const child = fork(shell, command.body, streams);
-      return shell.runner.waitFor([child], undefined, streams, command);
-    }
+    case 'subshell':
+      return shell.runner.waitFor([fork(shell, command.body, streams)], streams, command);
     case 'if':
       return runIf(shell, command, streams);
     case 'for':

@@ -109,12 +109,12 @@ class Interpreter implements Runner {
   }
 
   private async runPipeline(pipeline: Pipeline, streams: Streams): Promise<number> {
-    const [only] = pipeline.commands;
+    const last = pipeline.commands.at(-1);
     const formatElapsed = pipeline.timed && stopwatch(this.shell, pipeline.timed);
     const status =
-      pipeline.commands.length === 1 && only
-        ? await this.runCommand(only, streams)
-        : await this.waitFor(await this.startPipeline(pipeline, streams), pipeline, streams);
+      pipeline.commands.length === 1 && last
+        ? await this.runCommand(last, streams)
+        : await this.waitFor(await this.startPipeline(pipeline, streams), streams, last);
     if (formatElapsed) writeTo(this.shell.sys, streams.stderr, formatElapsed());
     this.shell.status = pipeline.negated ? Number(status === 0) : status;
     return this.shell.status;
@@ -180,12 +180,7 @@ class Interpreter implements Runner {
 
   // --- children ----------------------------------------------------------------------------
 
-  async waitFor(
-    children: readonly Child[],
-    source: Pipeline | undefined,
-    streams: Streams,
-    command: Command | undefined = source?.commands.at(-1),
-  ): Promise<number> {
+  async waitFor(children: readonly Child[], streams: Streams, command?: Command): Promise<number> {
     let status: ExitStatus = { code: 0 };
     let failed = 0;
     for (const { pid } of children) this.foreground.add(pid);
@@ -284,7 +279,7 @@ class Interpreter implements Runner {
     const streams: Streams = { ...OWN_STREAMS, stdout: { to: 'collect', collect } };
     // A command substitution does not inherit -e in bash.
     const child = fork(this.shell, fileReader(body) ?? body, streams, false);
-    this.shell.substitutionStatus = await this.waitFor([child], undefined, OWN_STREAMS);
+    this.shell.substitutionStatus = await this.waitFor([child], OWN_STREAMS);
     this.shell.status = this.shell.substitutionStatus;
     return output;
   }

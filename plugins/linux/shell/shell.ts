@@ -1,7 +1,7 @@
 /** The state of a shell process: variables, options, jobs and traps. `newShell` creates one. */
 
 import type { Child, System } from '../../../core/plugin/index.ts';
-import type { Command, List, Pipeline, Script } from './ast.ts';
+import type { Command, List, Script } from './ast.ts';
 import type { Expander } from './expander.ts';
 import { Jobs } from './jobs.ts';
 import { type Streams, writeTo } from './streams.ts';
@@ -24,13 +24,8 @@ export interface Runner {
   /** Runs a condition: its failure does not end a shell with `set -e`. */
   runCondition(run: () => Promise<number>): Promise<number>;
 
-  /** Waits for foreground children. @returns the exit code of the last one */
-  waitFor(
-    children: readonly Child[],
-    source: Pipeline | undefined,
-    streams: Streams,
-    command?: Command,
-  ): Promise<number>;
+  /** Waits for the foreground children of `command`. @returns the exit code of the last one */
+  waitFor(children: readonly Child[], streams: Streams, command?: Command): Promise<number>;
 
   /** Waits for a background job, unless Ctrl-C comes first. @throws Interrupted */
   untilInterrupted<T>(ended: Promise<T>): Promise<T>;

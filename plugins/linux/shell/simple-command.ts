@@ -53,7 +53,7 @@ export async function runSimple(
   }
   const child = launchPrepared(shell, prepared, command, shell.variables);
   if (typeof child === 'number') return child;
-  return shell.runner.waitFor([child], undefined, prepared.streams, command);
+  return shell.runner.waitFor([child], prepared.streams, command);
 }
 
 /** `set -x`: assignments have a line of their own if no command follows. */

@@ -14,14 +14,8 @@ import type { Variables } from './variables.ts';
 
 const SILENT: Streams = { ...OWN_STREAMS, stdout: { to: 'null' }, stderr: { to: 'null' } };
 
-/** A construct of bash that is not modelled, and the line that uses it. */
-export interface Refusal {
-  readonly line: number;
-  readonly construct: string;
-}
-
-/** @returns the first construct that is not modelled, if any */
-export function refusedConstruct(text: string): Refusal | undefined {
+/** Returns the first construct of a script that is not modelled, with its line. */
+export function refusedConstruct(text: string): { line: number; construct: string } | undefined {
   try {
     parseShell(text);
     return undefined;

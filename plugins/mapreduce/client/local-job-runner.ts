@@ -9,7 +9,7 @@ import type { AnyJobType, JobResult, JobSpec, JobTool, TaskContext } from '../jo
 import { mapredKeys } from '../keys.ts';
 import { OutputCommitter } from '../output-committer.ts';
 import { mapSplit, sortOutput, splitText } from '../task/map-task.ts';
-import { reduceParts } from '../task/reduce-task.ts';
+import { reduceParts, type TaskResult } from '../task/reduce-task.ts';
 import { createTaskContext } from '../task/task-context.ts';
 import { outputName } from '../task/task-process.ts';
 import { describeJob } from './job-submitter.ts';
@@ -45,12 +45,6 @@ export async function runLocalJob(
   log.info(JOB, `Job ${jobId} ${end}`);
   log.info(JOB, countersText(sumOf(job.counters)));
   return { jobId, isSuccessful };
-}
-
-interface TaskResult {
-  /** The file of the task, if it writes one. */
-  readonly bytes: Uint8Array | undefined;
-  readonly counters: Counters;
 }
 
 class LocalJob {

@@ -5,20 +5,14 @@
 
 import { JavaException } from '../../hadoop-common/api.ts';
 import type { DFSOutputStream, DistributedFileSystem } from '../../hdfs-ha/api.ts';
-import type { Container } from '../../yarn-ha/api.ts';
-import type { Counters } from '../counters.ts';
 import { readFile } from '../io/files.ts';
 import type { TaskAttempt } from './task.ts';
 
-/** A line of the file. */
-export interface FinishedTask {
-  /** The id of the attempt that succeeded. */
-  readonly id: string;
-  readonly container: Container | undefined;
-  readonly startedAt: number;
-  readonly endedAt: number;
-  readonly counters: Counters;
-}
+/** A line of the file: the attempt of a task that succeeded. */
+export type FinishedTask = Pick<
+  TaskAttempt,
+  'id' | 'container' | 'startedAt' | 'endedAt' | 'counters'
+>;
 
 export class JobHistory {
   private file: DFSOutputStream | undefined;

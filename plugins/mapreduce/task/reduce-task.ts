@@ -11,6 +11,12 @@ const BEFORE_REDUCE = 2 * COPY_PHASE;
 
 type Value = unknown;
 
+export interface TaskResult {
+  /** The output file of the task, if the program writes one. */
+  readonly bytes: Uint8Array | undefined;
+  readonly counters: Counters;
+}
+
 export async function runReduce(task: TaskProcess): Promise<Counters> {
   const parts = await fetchMapOutputs(task);
   const { bytes, counters } = await reduceParts(task, parts, (part) => {
@@ -20,12 +26,12 @@ export async function runReduce(task: TaskProcess): Promise<Counters> {
   return counters;
 }
 
-/** Reduces one part of each map's output. `bytes` is the output file, if the program writes one. */
+/** Reduces one part of each map's output. */
 export async function reduceParts(
   { type, context }: Work,
   parts: readonly Uint8Array[],
   onProgress: (part: number) => void = () => {},
-): Promise<{ readonly bytes: Uint8Array | undefined; readonly counters: Counters }> {
+): Promise<TaskResult> {
   const input = parts.flatMap((part) => decodePairs<Value, Value>(type.output, part));
   const groups = grouped<Value, Value>(type.output, input);
   const reducer = type.reducer(context);
