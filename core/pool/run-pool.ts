@@ -9,13 +9,18 @@ import { appendTarget, failOutput } from '../output/outputs.ts';
 import { IMPORT_SOURCE, type PluginSource } from '../plugin/loader.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/reserved.ts';
 import { abortedResult, threadDiedError } from '../scenario/aborted-run.ts';
-import type { RunChart } from '../scenario/chart.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
-import type { ScenarioResult, StepResult } from '../scenario/result.ts';
-import type { RunCoverage } from '../scenario/run/coverage.ts';
+import type { StepResult } from '../scenario/result.ts';
 import type { InteractiveClient } from '../scenario/run/live/interactive-client.ts';
 import { Deadline } from './deadline.ts';
-import type { PlainRunOptions, RunMessage, RunTask, WarmUp, WorkerResult } from './run-worker.ts';
+import type {
+  PlainRunOptions,
+  RunMessage,
+  RunOutput,
+  RunTask,
+  WarmUp,
+  WorkerResult,
+} from './run-worker.ts';
 import { Watchdog } from './watchdog.ts';
 
 const DEFAULT_WATCHDOG_SECONDS = 10;
@@ -35,15 +40,7 @@ export interface RunRequest {
   readonly client?: InteractiveClient | undefined;
 }
 
-export interface RunOutput {
-  readonly result: ScenarioResult;
-  /** The trace in the format of `--trace`, if it was kept in memory instead of written. */
-  readonly lines: readonly string[];
-  /** Set with `keepChart`, unless the run crashed. */
-  readonly chart?: RunChart | undefined;
-  /** Set with `keepReach`, unless the run crashed. */
-  readonly reach?: RunCoverage | undefined;
-}
+export type { RunOutput };
 
 export class RunPool {
   private readonly pool: Piscina<RunTask | WarmUp, WorkerResult | undefined>;
@@ -135,9 +132,9 @@ export class RunPool {
       };
       const answer = (await this.pool.run(task, { transferList: [port2], signal: abort.signal }))!;
       if ('result' in answer) {
-        const { result, lines, chart, reach, traceLost } = answer;
+        const { traceLost, ...output } = answer;
         if (traceLost !== undefined) failOutput(request.traceFile!, traceLost);
-        return { result: deadline.applyTo(scenario, result), lines, chart, reach };
+        return { ...output, result: deadline.applyTo(scenario, output.result) };
       }
       error = fromPlainError(answer.error);
     } catch (reason) {

@@ -48,16 +48,19 @@ export type RunMessage =
   | { readonly kind: 'ask'; readonly place: PauseState }
   | { readonly kind: 'event'; readonly event: InteractiveEvent };
 
-/** The end of a run. Errors are plain data, since they cross a thread boundary. */
+export interface RunOutput {
+  readonly result: ScenarioResult;
+  /** The trace in the format of `--trace`, if it was kept in memory instead of written. */
+  readonly lines: readonly string[];
+  /** Set with `keepChart`, unless the run crashed. */
+  readonly chart?: RunChart | undefined;
+  /** Set with `keepReach`, unless the run crashed. */
+  readonly reach?: RunCoverage | undefined;
+}
+
+/** `traceLost` is the error if the trace could not be written. Errors are plain data, to cross threads. */
 export type WorkerResult =
-  | {
-      readonly result: ScenarioResult;
-      readonly lines: readonly string[];
-      readonly chart: RunChart | undefined;
-      readonly reach?: RunCoverage | undefined;
-      /** The error, if the trace could not be written. */
-      readonly traceLost?: unknown;
-    }
+  | (RunOutput & { readonly traceLost?: unknown })
   | { readonly error: PlainError };
 
 /** Progress goes to shared memory every 64 windows. Messages are sent less often: they wake the main thread. */

@@ -110,8 +110,14 @@ class TranscriptBuilder {
 
   step(step: StepResult): void {
     const { style } = this;
-    if (step.skipped !== undefined) return this.skipped(step, step.skipped);
-    if (step.name !== undefined) this.heading(step.name);
+    if (step.skipped !== undefined) {
+      const margin = { mark: '-', time: formatTimestamp(step.endMs), host: '' };
+      return this.row(margin, `${step.name ?? step.title}   (skipped: ${step.skipped})`, style.dim);
+    }
+    if (step.name !== undefined) {
+      if (this.lines.length > 0) this.lines.push('');
+      this.lines.push(`   ${style.bold(step.name)}`);
+    }
     if (step.note !== undefined) {
       for (const line of step.note.trimEnd().split('\n')) this.row(BLANK, `# ${line}`, style.dim);
     }
@@ -121,16 +127,6 @@ class TranscriptBuilder {
       const isLast = at === step.commands.length - 1;
       this.command(command, step, step.passed || !isLast);
     }
-  }
-
-  private skipped(step: StepResult, why: string): void {
-    const margin = { mark: '-', time: formatTimestamp(step.endMs), host: '' };
-    this.row(margin, `${step.name ?? step.title}   (skipped: ${why})`, this.style.dim);
-  }
-
-  private heading(name: string): void {
-    if (this.lines.length > 0) this.lines.push('');
-    this.lines.push(`   ${this.style.bold(name)}`);
   }
 
   private stepWithoutCommand(step: StepResult): void {
@@ -170,7 +166,7 @@ class TranscriptBuilder {
       return;
     }
     const colour = part.stream === 'stderr' ? style.dim : undefined;
-    const lines = linesOf(part.text);
+    const lines = part.text.replace(/\n$/, '').split('\n');
     const [first = '', ...more] = lines.slice(0, maxLines);
     this.row(margin, first, colour);
     for (const line of more) this.row(BLANK, line, colour);
@@ -198,9 +194,4 @@ class TranscriptBuilder {
 /** `m1`, or `c1 alice` for a named terminal. */
 function hostLabel({ host, terminal }: CommandResult): string {
   return terminal === undefined ? host : `${host} ${terminal}`;
-}
-
-/** The lines of an output, without the final line end. */
-function linesOf(text: string): string[] {
-  return text.replace(/\n$/, '').split('\n');
 }

@@ -3,6 +3,7 @@
 import { type Command, Option } from 'commander';
 import { readName, readTag } from '../selection/filters.ts';
 import {
+  readDuration,
   readJobs,
   readParam,
   readReporter,
@@ -25,6 +26,11 @@ export function tagOption(): Option {
 export function paramOption(): Option {
   const about = 'set a parameter of the scenarios; can be repeated';
   return new Option('--param <name=value>', about).argParser(readParam);
+}
+
+export function slackOption(): Option {
+  const about = 'how much later than its time limit a step of a real run may end (default: 30s)';
+  return optionWithEnv('--slack <duration>', about, readDuration);
 }
 
 export function softwareOption(): Option {

@@ -1,10 +1,9 @@
 /** A shell session on a served cluster, in real time, with its own terminal on every host. */
 
-import type { Text } from '../../errors/message.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Style } from '../../report/style.ts';
 import { formatTimestamp } from '../../report/units.ts';
-import type { InteractiveRequest, PauseState } from '../../scenario/run/live/interactive-client.ts';
+import type { PauseState } from '../../scenario/run/live/interactive-client.ts';
 import type { StepAnswer } from '../../scenario/run/live/serving.ts';
 import type { ShellState } from '../../serve/control/routes.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
@@ -89,8 +88,11 @@ export class AttachedSession {
     switch (action.kind) {
       case 'step':
         return this.runStep(action.step);
-      case 'request':
-        return io.print(...(await this.query(action.request)));
+      case 'request': {
+        const answer = await this.options.control.query(action.request);
+        if (!answer) throw notNowError(action.request.kind, REAL_TIME_REASON);
+        return io.print(...formatRunEvent(answer, style));
+      }
       case 'clear':
         return io.clear();
       case 'login':
@@ -120,22 +122,6 @@ export class AttachedSession {
         return;
       default:
         throw notNowError(action.kind, REAL_TIME_REASON);
-    }
-  }
-
-  private async query(request: InteractiveRequest): Promise<Text[]> {
-    const { control, style } = this.options;
-    switch (request.kind) {
-      case 'roles':
-        return formatRunEvent({ kind: 'roles', hosts: await control.hosts() }, style);
-      case 'why':
-        return formatRunEvent({ kind: 'why', links: await control.why(request.host) }, style);
-      case 'trace': {
-        const links = await control.events(request.host, request.count);
-        return formatRunEvent({ kind: 'trace', links }, style);
-      }
-      default:
-        throw notNowError(request.kind, REAL_TIME_REASON);
     }
   }
 

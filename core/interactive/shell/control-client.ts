@@ -5,7 +5,11 @@ import { text } from 'node:stream/consumers';
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Problem } from '../../plugin/source.ts';
 import type { CauseLink } from '../../scenario/result.ts';
-import type { HostState } from '../../scenario/run/live/interactive-client.ts';
+import type {
+  HostState,
+  InteractiveEvent,
+  InteractiveRequest,
+} from '../../scenario/run/live/interactive-client.ts';
 import type { StepAnswer } from '../../scenario/run/live/serving.ts';
 import type { ShellState } from '../../serve/control/routes.ts';
 import { InputError, type PlainStep, TYPED_FILE_NAME } from './plain-step.ts';
@@ -14,6 +18,8 @@ interface ErrorResponse {
   readonly error: { readonly message: string; readonly cure: string };
   readonly problems?: readonly Omit<Problem, 'at'>[];
 }
+
+type QueryAnswer = Extract<InteractiveEvent, { kind: 'roles' | 'why' | 'trace' }>;
 
 const STATUS_PASSED = 200;
 const STATUS_STEP_FAILED = 422;
@@ -36,20 +42,21 @@ export class ControlClient {
     return this.#call('/shell');
   }
 
-  async hosts(): Promise<readonly HostState[]> {
-    return (await this.#call<{ readonly hosts: readonly HostState[] }>('/hosts')).hosts;
-  }
-
-  /** Returns the causes of the last change of a host, or of any host. */
-  async why(host: string | undefined): Promise<readonly CauseLink[]> {
-    return (await this.#call<{ readonly causes: readonly CauseLink[] }>(`/why${query({ host })}`))
-      .causes;
-  }
-
-  /** Returns the last events of a host, or of all hosts. */
-  async events(host: string | undefined, count: number): Promise<readonly CauseLink[]> {
-    const path = `/events${query({ host, count: String(count) })}`;
-    return (await this.#call<{ readonly events: readonly CauseLink[] }>(path)).events;
+  /** Answers `:roles`, `:why` and `:trace`. Returns undefined for other requests. */
+  async query(asked: InteractiveRequest): Promise<QueryAnswer | undefined> {
+    if (asked.kind === 'roles') {
+      const { hosts } = await this.#call<{ hosts: HostState[] }>('/hosts');
+      return { kind: 'roles', hosts };
+    }
+    if (asked.kind !== 'why' && asked.kind !== 'trace') return undefined;
+    const query = new URLSearchParams(asked.host === undefined ? {} : { host: asked.host });
+    if (asked.kind === 'why') {
+      const { causes } = await this.#call<{ causes: CauseLink[] }>(`/why?${query}`);
+      return { kind: 'why', links: causes };
+    }
+    query.set('count', String(asked.count));
+    const { events } = await this.#call<{ events: CauseLink[] }>(`/events?${query}`);
+    return { kind: 'trace', links: events };
   }
 
   /** Runs a step; resolves when it has ended. @throws InputError */
@@ -87,11 +94,6 @@ export class ControlClient {
 }
 
 const NO_POSITION = { file: TYPED_FILE_NAME, line: 1, column: 1, length: 0 };
-
-function query(parameters: Readonly<Record<string, string | undefined>>): string {
-  const pairs = Object.entries(parameters).filter(([, value]) => value !== undefined);
-  return `?${new URLSearchParams(pairs as [string, string][])}`;
-}
 
 function describeError(error: unknown): string {
   if (error instanceof SyntaxError) return 'the server at this address is not a control endpoint';

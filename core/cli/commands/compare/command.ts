@@ -1,7 +1,12 @@
 /** `quorate compare`: runs scenarios in the simulation and on the real software. */
 
-import { addRealFlags } from '../../flags/real-flags.ts';
-import { nameOption, paramOption, tagOption } from '../../flags/selection-flags.ts';
+import {
+  nameOption,
+  paramOption,
+  slackOption,
+  softwareOption,
+  tagOption,
+} from '../../flags/selection-flags.ts';
 import type { AddCommand } from '../command.ts';
 
 const EXAMPLES = `
@@ -15,8 +20,8 @@ Exit codes:
   1  a scenario differs               3  an error in code, or a limit was reached
 `;
 
-export const addCompare: AddCommand = (program, lazy) => {
-  const command = program
+export const addCompare: AddCommand = (program, lazy) =>
+  program
     .command('compare')
     .description('run scenarios in the simulation and on the real software, and compare them')
     .argument('[paths...]', 'scenario files, folders or globs (default: the current folder)')
@@ -24,11 +29,10 @@ export const addCompare: AddCommand = (program, lazy) => {
     .addOption(tagOption())
     .addOption(paramOption())
     .option('--save', 'keep the outcome of the real software, in real/NAME.json beside NAME.yaml')
-    .option('--saved', 'use the saved outcomes instead of the real software');
-  addRealFlags(command);
-  return command
+    .option('--saved', 'use the saved outcomes instead of the real software')
+    .addOption(slackOption())
+    .addOption(softwareOption())
     .option('--json', 'print JSON')
     .option('-v, --verbose', 'show the steps of every scenario, with the output of commands')
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).compareCommand));
-};

@@ -1,12 +1,12 @@
 /** `quorate run`: runs scenarios and reports the results. */
 
-import type { Command } from 'commander';
-import { addRealFlags } from '../../flags/real-flags.ts';
 import {
   nameOption,
   optionWithEnv,
   paramOption,
   reporterOption,
+  slackOption,
+  softwareOption,
   tagOption,
 } from '../../flags/selection-flags.ts';
 import {
@@ -42,8 +42,10 @@ Exit codes:
   130, 143  interrupted by Ctrl-C or SIGTERM
 `;
 
-function addSelection(command: Command): void {
-  command
+export const addRun: AddCommand = (program, lazy) =>
+  program
+    .command('run')
+    .description('run scenarios')
     .argument(
       '[paths...]',
       'scenario files, folders or globs (default: the current folder); file.yaml:42 runs the steps ' +
@@ -74,11 +76,7 @@ function addSelection(command: Command): void {
     .option('--last-failed', 'run only the scenarios that failed last time, or all if none failed')
     .option('--replay <recording>', 'replay a recording of `quorate serve --record`')
     .option('--list', 'list the selected scenarios without running them')
-    .option('--pass-with-no-tests', 'exit with code 0 if no scenario matches');
-}
-
-function addExecution(command: Command): void {
-  command
+    .option('--pass-with-no-tests', 'exit with code 0 if no scenario matches')
     .addOption(
       optionWithEnv(
         '--executor <kind>',
@@ -113,21 +111,15 @@ function addExecution(command: Command): void {
       '--verify-determinism',
       'run each scenario in several ways, such as inline, in threads and in a second process, ' +
         'and compare the traces',
-    );
-}
-
-function addInteractiveFlags(command: Command): void {
-  command
+    )
+    .addOption(slackOption())
+    .addOption(softwareOption())
     .option(
       '--break <line>',
       'pause before the step at this line, or at the first `failure`, and open a shell',
       readBreakpoint,
     )
-    .option('--pause', 'wait for Enter before each step');
-}
-
-function addReports(command: Command): void {
-  command
+    .option('--pause', 'wait for Enter before each step')
     .addOption(reporterOption().env('QUORATE_REPORTER'))
     .option('--watch', 'run again when a file changes or a key is pressed')
     .option('--print-config', 'print all settings and their origin, and exit')
@@ -135,17 +127,6 @@ function addReports(command: Command): void {
       '--trace <file>',
       'write all events to a file as JSON lines; {seed} in the name is replaced by the seed',
     )
-    .option('-v, --verbose', 'show every command and its full output');
-}
-
-export const addRun: AddCommand = (program, lazy) => {
-  const command = program.command('run').description('run scenarios');
-  addSelection(command);
-  addExecution(command);
-  addRealFlags(command);
-  addInteractiveFlags(command);
-  addReports(command);
-  return command
+    .option('-v, --verbose', 'show every command and its full output')
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).runCommand));
-};

@@ -68,7 +68,8 @@ export function openInteractiveRun(
     ],
     save: (path, overwrite, typed) => {
       if (dirname(resolve(path)) !== dirname(resolve(scenario.file))) {
-        const why = `the file has relative paths, so save it in the same folder, as \`${siblingName(scenario.file)}\``;
+        const sibling = scenario.file.replace(/(\.ya?ml)?$/, '-2.yaml');
+        const why = `the file has relative paths, so save it in the same folder, as \`${sibling}\``;
         throw new QuorateError('shell/usage', { word: 'save', why, usage: ':save lab.yaml' });
       }
       writeScenario(path, overwrite, steps.textWith(typed));
@@ -85,10 +86,6 @@ export function openInteractiveRun(
         )
         .finally(() => io.close()),
   };
-}
-
-function siblingName(file: string): string {
-  return file.replace(/(\.ya?ml)?$/, '-2.yaml');
 }
 
 function flagOf({ break: stop }: InteractiveFlags): string {

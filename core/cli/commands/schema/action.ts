@@ -15,7 +15,7 @@ import { CommandOutput } from '../../output/command-output.ts';
 import { findUpwards } from '../../settings/find.ts';
 import type { SharedFlags } from '../command.ts';
 
-export interface SchemaFlags extends SharedFlags {
+interface SchemaFlags extends SharedFlags {
   readonly out?: string;
 }
 
