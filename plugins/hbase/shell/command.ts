@@ -25,11 +25,11 @@ export interface Shell {
 }
 
 export interface ShellCommand {
-  /** The minimum and maximum number of arguments. */
-  readonly takes: readonly [least: number, most: number];
+  /** The minimum and maximum number of arguments; by default none. */
+  readonly takes?: readonly [min: number, max: number];
   /** `help 'NAME'` prints this text, followed by the examples. */
   readonly about: string;
-  readonly examples: readonly string[];
+  readonly examples?: readonly string[];
   readonly run: (shell: Shell, ...args: Value[]) => Promise<Value | void> | Value | void;
 }
 

@@ -34,7 +34,7 @@ export function printHelp(shell: Shell, topic: string | undefined): void {
   if (topic === undefined) console.line(USAGE);
 }
 
-function textOfCommand({ about, examples }: ShellCommand): string {
+function textOfCommand({ about, examples = [] }: ShellCommand): string {
   if (examples.length === 0) return about;
   return `${about}\n\n${examples.map((example) => `  hbase> ${example}`).join('\n')}`;
 }

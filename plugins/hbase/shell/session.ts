@@ -50,7 +50,7 @@ export class ShellSession implements Shell {
     const start = clock.monotonic();
     const took = () => `Took ${((clock.monotonic() - start) / 1_000).toFixed(4)} seconds`;
     try {
-      requireCount(command.takes, args.length);
+      requireCount(command, args.length);
       const value = (await command.run(this, ...args)) ?? null;
       this.console.line(took());
       return value;
@@ -70,10 +70,10 @@ export class ShellSession implements Shell {
   }
 }
 
-function requireCount([least, most]: ShellCommand['takes'], given: number): void {
-  if (given >= least && given <= most) return;
-  const upTo = most === Number.POSITIVE_INFINITY ? `${least}+` : `${least}..${most}`;
-  const expected = least === most ? least : upTo;
+function requireCount({ takes: [min, max] = [0, 0] }: ShellCommand, given: number): void {
+  if (given >= min && given <= max) return;
+  const upTo = max === Number.POSITIVE_INFINITY ? `${min}+` : `${min}..${max}`;
+  const expected = min === max ? min : upTo;
   const message = `wrong number of arguments (given ${given}, expected ${expected})`;
   throw new RubyError('ArgumentError', message);
 }

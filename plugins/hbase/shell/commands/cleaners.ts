@@ -7,7 +7,6 @@ import { textOf, type Value } from '../ruby/values.ts';
 
 export const cleaners: CommandGroup = {
   cleaner_chore_run: {
-    takes: [0, 0],
     about:
       'Delete old logs and store files now, not at the next interval. Files that a snapshot needs stay.\nReturns whether none are left.',
     examples: ['cleaner_chore_run'],
@@ -21,7 +20,6 @@ export const cleaners: CommandGroup = {
       printAnswer(shell, (master) => master.switchCleaners({ enabled: isTrue(value) })),
   },
   cleaner_chore_enabled: {
-    takes: [0, 0],
     about: 'Tell whether the master deletes old files.',
     examples: ['cleaner_chore_enabled'],
     run: (shell) => printAnswer(shell, (master) => master.areCleanersEnabled({})),

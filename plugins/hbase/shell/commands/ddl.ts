@@ -9,7 +9,7 @@ import { regionText } from '../cell-text.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
 import { javaObject, matching } from '../results.ts';
 import type { Value } from '../ruby/values.ts';
-import { TableReference } from '../table-reference.ts';
+import { tableReference } from '../table-reference.ts';
 import { listRegions } from './list-regions.ts';
 import { printQuotasOf } from './quotas.ts';
 import { schema } from './schema.ts';
@@ -121,7 +121,7 @@ export const ddl: CommandGroup = {
     takes: [1, ANY_NUMBER],
     about: 'Return a table for a variable; see table_help.',
     examples: ["t1 = get_table 't1'", "t1.put 'r', 'cf:q', 'v'"],
-    run: (shell, table) => new TableReference(tableName(table), shell),
+    run: (shell, table) => tableReference(tableName(table), shell),
   },
   disable_all: onAll('Disable', 'disabled', disable),
   enable_all: onAll('Enable', 'enabled', enable),

@@ -45,7 +45,6 @@ export const decommission: CommandGroup = {
     },
   },
   list_decommissioned_regionservers: {
-    takes: [0, 0],
     about: 'List the decommissioned RegionServers.',
     examples: ['list_decommissioned_regionservers'],
     async run(shell) {

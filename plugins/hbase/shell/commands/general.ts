@@ -45,13 +45,10 @@ export const general: CommandGroup = {
     },
   },
   version: {
-    takes: [0, 0],
     about: 'Show the version.',
-    examples: [],
     run: (shell) => shell.console.line(versionText()),
   },
   whoami: {
-    takes: [0, 0],
     about: 'Show your user and groups.',
     examples: ['whoami'],
     run: (shell) => {
@@ -60,7 +57,6 @@ export const general: CommandGroup = {
     },
   },
   show_filters: {
-    takes: [0, 0],
     about: 'List the names of filters.',
     examples: ['show_filters'],
     run(shell) {
@@ -69,7 +65,6 @@ export const general: CommandGroup = {
     },
   },
   table_help: {
-    takes: [0, 0],
     about: 'Help for commands on a table that a variable holds.',
     examples: ['table_help'],
     run: (shell) => shell.console.line(TABLE_HELP),

@@ -52,7 +52,6 @@ const refusals = Object.entries(GROUPS).flatMap(([group, names]) =>
     const command: ShellCommand = {
       takes: [0, ANY_NUMBER],
       about: refusal.message,
-      examples: [],
       run: () => {
         throw refusal;
       },

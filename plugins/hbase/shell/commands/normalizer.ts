@@ -22,7 +22,6 @@ export const normalizer: CommandGroup = {
       printAnswer(shell, (master) => master.setNormalizerRunning({ on: isTrue(value) })),
   },
   normalizer_enabled: {
-    takes: [0, 0],
     about: 'Tell whether the normalizer is switched on.',
     examples: ['normalizer_enabled'],
     run: (shell) => printAnswer(shell, (master) => master.isNormalizerEnabled({})),

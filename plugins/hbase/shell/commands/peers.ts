@@ -80,7 +80,6 @@ export const peers: CommandGroup = {
     (bytes) => ({ bandwidth: integer(bytes, 'The bandwidth') }),
   ),
   list_peers: {
-    takes: [0, 0],
     about: 'List the replication peers with what they get.',
     examples: ['list_peers'],
     async run(shell) {
@@ -127,7 +126,6 @@ function change(
   return {
     takes: [1, count],
     about,
-    examples: [],
     async run(shell: Shell, id: Value, value: Value = null) {
       const params = { id: textOf(id), change: read(value) };
       await changePeers(shell, (master) => master.updateReplicationPeer(params));

@@ -7,7 +7,6 @@ import { type Hash, inspect } from '../ruby/values.ts';
 
 export const procedures: CommandGroup = {
   list_procedures: {
-    takes: [0, 0],
     about: 'List the procedures of the master.',
     examples: ['list_procedures'],
     async run(shell) {
@@ -21,7 +20,6 @@ export const procedures: CommandGroup = {
     },
   },
   list_locks: {
-    takes: [0, 0],
     about: 'List the locks that procedures hold.',
     examples: ['list_locks'],
     async run(shell) {

@@ -79,9 +79,7 @@ export const quotas: CommandGroup = {
 
 function throttleSwitch(enabled: boolean): ShellCommand {
   return {
-    takes: [0, 0],
     about: `${enabled ? 'Let' : 'Do not let'} quotas slow down clients. Returns what it was.`,
-    examples: [],
     async run(shell) {
       const was = await shell.ask((master) => master.switchRpcThrottle({ enabled }));
       shell.console.row(`Previous rpc throttle state : ${was}`);

@@ -7,7 +7,7 @@ import { argumentError, isTrue, tableName } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
 import { classOf, type Hash, inspect, isHash, textOf, type Value } from '../ruby/values.ts';
 import { familyOf, SPLIT_OPTIONS, splitKeys, tableAttributes } from '../schema-arguments.ts';
-import { TableReference } from '../table-reference.ts';
+import { tableReference } from '../table-reference.ts';
 
 export const schema: CommandGroup = {
   create: {
@@ -48,7 +48,7 @@ export const schema: CommandGroup = {
       const admin = await shell.admin();
       await admin.createTable({ tableName: name, values, families }, splits);
       shell.console.line(`Created table ${name}`);
-      return new TableReference(name, shell);
+      return tableReference(name, shell);
     },
   },
   clone_table_schema: {

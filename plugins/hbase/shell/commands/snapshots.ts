@@ -148,7 +148,6 @@ export const snapshots: CommandGroup = {
     },
   },
   snapshot_cleanup_enabled: {
-    takes: [0, 0],
     about: 'Tell whether snapshots are deleted after their TTL.',
     examples: ['snapshot_cleanup_enabled'],
     run: (shell) => printAnswer(shell, (master) => master.isSnapshotCleanupEnabled({})),

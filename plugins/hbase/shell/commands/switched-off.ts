@@ -11,7 +11,6 @@ function disabled(feature: string, what: string): ShellCommand {
   return {
     takes: [0, ANY_NUMBER],
     about: `${what} are off in this cluster.`,
-    examples: [],
     run({ conf }) {
       if (conf.get(AUTHORIZATION)?.trim() === 'true') throw notModelled(`${what} are`);
       throw new RubyError('ArgumentError', `DISABLED: ${feature} not available`);
@@ -24,7 +23,6 @@ function emptyBuffer(name: string, key: string): ShellCommand {
   return {
     takes: [0, ANY_NUMBER],
     about: `Show recent events. They are not kept unless ${key} is true.`,
-    examples: [],
     run(shell) {
       if (shell.conf.get(key)?.trim() === 'true') throw notModelled(`The key ${key} is`);
       shell.console.line(`Retrieved ${name}`);
@@ -62,7 +60,6 @@ export const switchedOff: CommandGroup = {
   get_largelog_responses: emptyBuffer('LargeLog Responses from RegionServers', SLOW_LOG),
   get_slowlog_responses: emptyBuffer('SlowLog Responses from RegionServers', SLOW_LOG),
   list_security_capabilities: {
-    takes: [0, 0],
     about: 'List the security features that the cluster has.',
     examples: ['list_security_capabilities'],
     run(shell) {
@@ -71,7 +68,6 @@ export const switchedOff: CommandGroup = {
     },
   },
   is_in_maintenance_mode: {
-    takes: [0, 0],
     about: 'Tell whether the master runs in maintenance mode.',
     examples: ['is_in_maintenance_mode'],
     run(shell) {

@@ -54,7 +54,6 @@ export const tools: CommandGroup = {
       ),
   },
   catalogjanitor_run: {
-    takes: [0, 0],
     about: 'Remove the parents of finished splits from hbase:meta now.',
     examples: ['catalogjanitor_run'],
     run: async (shell) => BigInt(await shell.ask((master) => master.runCatalogScan({}))),
@@ -77,7 +76,6 @@ export const tools: CommandGroup = {
     (status) => status.deadServers,
   ),
   rit: {
-    takes: [0, 0],
     about: 'List the regions that are being opened or closed.',
     examples: ['rit'],
     async run(shell) {
@@ -110,7 +108,6 @@ export const tools: CommandGroup = {
     },
   },
   stop_master: {
-    takes: [0, 0],
     about: 'End the active master.',
     examples: ['stop_master'],
     run: (shell) => shell.ask((master) => master.stopMaster({})),
@@ -119,7 +116,7 @@ export const tools: CommandGroup = {
 };
 
 function question(about: string, query: MasterQuery): ShellCommand {
-  return { takes: [0, 0], about, examples: [], run: (shell) => printAnswer(shell, query) };
+  return { about, run: (shell) => printAnswer(shell, query) };
 }
 
 function servers(
@@ -127,9 +124,7 @@ function servers(
   choose: (status: ClusterStatus) => readonly ServerName[],
 ): ShellCommand {
   return {
-    takes: [0, 0],
     about,
-    examples: [],
     async run(shell) {
       shell.console.header('SERVERNAME');
       shell.console.list(choose(await shell.clusterStatus()));

@@ -10,9 +10,7 @@ const NO_MASTER = "<<FAILED LOOKUP: Can't get master address from ZooKeeper; zno
 const STAT_TIMEOUT_MS = 60_000;
 
 export const zkDump: ShellCommand = {
-  takes: [0, 0],
   about: 'Show the znodes of HBase and the ZooKeeper servers.',
-  examples: [],
   async run(shell) {
     const { registry } = shell.connection;
     const master = await registry.activeMaster().catch(() => undefined);
