@@ -21,12 +21,9 @@ export { HadoopProcess } from './daemon/hadoop-process.ts';
 export * from './daemon/version.ts';
 export * from './facts.ts';
 export { commonFloor, HBASE_GUIDE, OWN_ESTIMATE, READ_BY_ZKFC } from './floors.ts';
-export {
-  ActiveStandbyElector,
-  type ElectorCallbacks,
-} from './ha/elector/active-standby-elector.ts';
+export { ActiveStandbyElector } from './ha/elector/active-standby-elector.ts';
 export { isUncertain, javaOf } from './ha/elector/keeper-errors.ts';
-export type { ElectorSettings, ZkAuth } from './ha/elector/session.ts';
+export type { ElectorSettings } from './ha/elector/session.ts';
 export * from './ha/fencing/fence-method.ts';
 export { fencerFor } from './ha/fencing/node-fencer.ts';
 export { HAAdmin } from './ha/ha-admin.ts';
@@ -61,8 +58,8 @@ export { defaultConfFiles, hostsOf, runOnEach, type Steps } from './install.ts';
 export * from './ipc/io-exception.ts';
 export * from './ipc/net-utils.ts';
 export { rpcActivity } from './ipc/rpc-activity.ts';
-export { type CallNumber, ConnectionPool, RpcClient, remoteOf, userOf } from './ipc/rpc-client.ts';
-export { RpcServer, type RpcServerOptions } from './ipc/rpc-server.ts';
+export { ConnectionPool, RpcClient, remoteOf, userOf } from './ipc/rpc-client.ts';
+export { RpcServer } from './ipc/rpc-server.ts';
 export type { ProxyOptions } from './ipc/rpc-settings.ts';
 export type * from './ipc/types.ts';
 export { commonKeys } from './keys.ts';

@@ -8,7 +8,8 @@ import { siteFile, textFile } from './conf/site-file.ts';
 import { haEvents } from './ha/events.ts';
 import { importing, missingConf } from './import/index.ts';
 import { bareImage, configured, FILES } from './install.ts';
-import { invariants } from './invariants/index.ts';
+import { fencedBeforeTakingOver } from './invariants/fenced-before-taking-over.ts';
+import { lockOfOwnSession } from './invariants/lock-of-own-session.ts';
 import { releases } from './releases.ts';
 import { hadoop } from './scripts/hadoop.ts';
 import { java } from './scripts/java-launcher.ts';
@@ -33,7 +34,10 @@ export default definePlugin({
   missingConf,
   importing,
   events: haEvents,
-  invariants,
+  invariants: {
+    'fenced-before-taking-over': fencedBeforeTakingOver,
+    'lock-of-own-session': lockOfOwnSession,
+  },
   commands: { hadoop, java, HadoopKerberosName: kerbname, VersionInfo: versionInfo },
   archives: hadoopArchive(FILES),
   image: { bare: bareImage, configured },

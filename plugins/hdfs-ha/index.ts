@@ -29,7 +29,9 @@ import { snapshotDiff } from './commands/snapshots/snapshot-diff.ts';
 import { dataNode } from './datanode/datanode-role.ts';
 import { dataNodeEvents } from './datanode/events.ts';
 import { hdfs as hdfsPath } from './expectations/hdfs.ts';
-import { failureModes } from './failure-modes/index.ts';
+import { dataModes } from './failure-modes/data.ts';
+import { failoverModes } from './failure-modes/failover.ts';
+import { journalModes } from './failure-modes/journal.ts';
 import { BUGS } from './history/bugs.ts';
 import { importing } from './import/index.ts';
 import { missingConf } from './import/missing-conf.ts';
@@ -107,7 +109,8 @@ export default definePlugin({
   service,
   storms,
   procedures,
-  failureModes,
+  // A failed storm gets the first mode that explains it.
+  failureModes: { ...failoverModes, ...dataModes, ...journalModes },
   workloads: { append, names, reads },
   expectations: { hdfs: hdfsPath },
   measures: { 'without-active': withoutActive, 'stale-reads': staleReads },

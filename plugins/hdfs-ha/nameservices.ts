@@ -1,12 +1,10 @@
 /** Reads nameservices and NameNode addresses from a `Configuration` or from a host's planned files. */
 
-import { hadoopIllegalArgument } from '../../core/java/index.ts';
+import { hadoopIllegalArgument, illegalArgument } from '../../core/java/index.ts';
 import { type HostPlan, isNamed, type System } from '../../core/plugin/index.ts';
 import {
   addressOf,
   type HadoopKey,
-  JAVA,
-  JavaException,
   type NetAddress,
   parseAddress,
   readList,
@@ -191,7 +189,7 @@ export function ownNameserviceId(conf: ConfigurationSource, isLocal: IsLocal): s
   const configured = trimmedValue(conf, 'dfs.nameservice.id') ?? onlyNameserviceId(conf);
   if (configured !== undefined) return configured;
   const nameNodeId = trimmedValue(conf, 'dfs.ha.namenode.id');
-  return matchingNameNode(conf, { nameserviceId: undefined, nameNodeId }, isLocal)?.nameserviceId;
+  return matchingNameNode(conf, { nameNodeId }, isLocal)?.nameserviceId;
 }
 
 /**
@@ -205,35 +203,31 @@ export function ownNameNodeId(
 ): string | undefined {
   const configured = trimmedValue(conf, 'dfs.ha.namenode.id');
   if (configured !== undefined) return configured;
-  return matchingNameNode(conf, { nameserviceId, nameNodeId: undefined }, isLocal)?.nameNodeId;
+  return matchingNameNode(conf, { nameserviceId }, isLocal)?.nameNodeId;
 }
 
 /** The NameNode with the known ids whose RPC address is on this host. */
 function matchingNameNode(
   conf: ConfigurationSource,
-  known: NameNodeIds,
+  known: Partial<NameNodeIds>,
   isLocal: IsLocal,
 ): NameNodeIds | undefined {
   const narrowed = (all: readonly string[], wanted: string | undefined) =>
     orUnsuffixed(all).filter((id) => id === (wanted ?? id));
-  const found = narrowed(nameserviceIds(conf), known.nameserviceId)
-    .flatMap((nameserviceId) =>
-      narrowed(nameNodeIds(conf, nameserviceId), known.nameNodeId).map((nameNodeId) => ({
-        nameserviceId,
-        nameNodeId,
-      })),
-    )
-    .filter(({ nameserviceId, nameNodeId }) => {
+  const found: NameNodeIds[] = [];
+  for (const nameserviceId of narrowed(nameserviceIds(conf), known.nameserviceId)) {
+    for (const nameNodeId of narrowed(nameNodeIds(conf, nameserviceId), known.nameNodeId)) {
       const address = nameNodeRpcAddress(conf, nameserviceId, nameNodeId);
-      return address !== undefined && isLocal(address.host);
-    });
+      if (address && isLocal(address.host)) found.push({ nameserviceId, nameNodeId });
+    }
+  }
   if (found.length <= 1) return found[0];
   throw hadoopIllegalArgument(
     `Configuration has multiple addresses that match local node's address. Please configure the system with dfs.nameservice.id and dfs.ha.namenode.id`,
   );
 }
 
-/** Turns no ids into a single undefined one, so that a loop also covers the keys without a suffix. */
+/** Returns `[undefined]` for an empty list, so that a loop over ids also covers keys without a suffix. */
 export function orUnsuffixed(ids: readonly string[]): readonly (string | undefined)[] {
   return ids.length === 0 ? [undefined] : ids;
 }
@@ -246,8 +240,7 @@ export function otherNameNodeIds(
 ): string[] {
   const ids = nameNodeIds(conf, nameserviceId);
   if (ids.length >= 2) return ids.filter((id) => id !== ownId);
-  throw new JavaException(
-    JAVA.illegalArgument,
+  throw illegalArgument(
     `Expected at least 2 NameNodes in namespace '${nameserviceId}'. Instead, got only ${ids.length} (NN ids were '${ids.join("','")}')`,
   );
 }

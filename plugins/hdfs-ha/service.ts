@@ -39,9 +39,9 @@ function replicationOf(cluster: ClusterPlan): number {
 }
 
 /**
- * A writer that has timed out on the lost DataNode asks for a spare one. The NameNode offers none with
- * more than twice the average load, so the write fails if another writer hangs on all spares. Its retry
- * is offered the lost DataNode, and times out again. This needs fewer spares than replicas.
+ * Makes a write time out twice. After a time-out on the lost DataNode, a writer asks for a spare one. The
+ * NameNode offers none with over twice the average load, so the write fails if another writer hangs on
+ * all spares. The retry gets the lost DataNode again. This works only with fewer spares than replicas.
  */
 function worstCaseWorkload(lost: HostPlan, cluster: ClusterPlan) {
   const others = hostsOf(cluster, 'DataNode').filter((host) => host !== lost.name);

@@ -1,12 +1,12 @@
 /**
- * The invariant "never two leaders", judged by what processes do. Counting states would not work: even
- * a correct leader that was paused still believes that it leads when it continues.
+ * The invariant "never two leaders", checked on the actions of processes. Counting states would not work:
+ * even a correct leader that was paused still believes that it leads when it resumes.
  */
 
 import { defineInvariant, type TraceEvent } from '../../core/plugin/index.ts';
 
 interface ExclusiveState {
-  /** The processes that may act: nobody else has acted since they entered the state. */
+  /** The processes that may act, because no other process has acted since they entered the state. */
   readonly entitled: Set<string>;
   last?: TraceEvent;
 }

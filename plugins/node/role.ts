@@ -40,17 +40,12 @@ export function roleOf(program: ProgramPlan): RoleDefinition {
   };
 }
 
-function standingOf({
-  exclusive = {},
-  standing,
-}: ProgramPlan): NonNullable<RoleDefinition['standing']> {
-  return {
-    ...Object.fromEntries(Object.keys(exclusive).map((state) => [state, 'leads'])),
-    ...standing,
-  };
+function standingOf(program: ProgramPlan): NonNullable<RoleDefinition['standing']> {
+  const leading = Object.keys(program.exclusive ?? {}).map((state) => [state, 'leads']);
+  return { ...Object.fromEntries(leading), ...program.standing };
 }
 
-/** In Raft all begin as followers, so a program with a leading state is ready only when one process has it. */
+/** A program with a leader state is ready only when it has a leader: in Raft, all start as followers. */
 function readyOf({ name, states = {}, standing = {} }: ProgramPlan): RoleDefinition['ready'] {
   const settled = Object.keys(states).filter((state) => standing[state] !== 'seeks');
   const leading = settled.filter((state) => standing[state] === 'leads');

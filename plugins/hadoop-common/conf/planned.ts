@@ -126,6 +126,7 @@ export function hostNamed({ hosts }: ClusterPlan, name: string): HostPlan | unde
   return hosts.find((host) => isNamed(host, name));
 }
 
+/** The items of a comma-separated value; none if it is unset. */
 export function partsOf(value: string | undefined): readonly string[] {
   return readList(value ?? '');
 }

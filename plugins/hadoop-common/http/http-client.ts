@@ -8,9 +8,11 @@ import { parseAddress } from '../ipc/net-utils.ts';
 /** A time-out of 0 is none. */
 export type HttpOptions = Pick<HttpCall, 'connectTimeoutMs' | 'readTimeoutMs' | 'timeoutKey'>;
 
+type Call = HttpOptions & { readonly method: 'GET' | 'PUT'; readonly body: Uint8Array };
+
 /** @param url `http://m1:50070/imagetransfer?getimage=1`. @throws JavaException */
 export function httpGet(sys: System, url: string, options: HttpOptions = {}): Promise<HttpResult> {
-  return request(sys, 'GET', url, new Uint8Array(0), options);
+  return request(sys, url, { ...options, method: 'GET', body: new Uint8Array(0) });
 }
 
 /** @throws JavaException */
@@ -20,21 +22,15 @@ export function httpPut(
   body: Uint8Array,
   options: HttpOptions = {},
 ): Promise<HttpResult> {
-  return request(sys, 'PUT', url, body, options);
+  return request(sys, url, { ...options, method: 'PUT', body });
 }
 
-async function request(
-  sys: System,
-  method: 'GET' | 'PUT',
-  url: string,
-  body: Uint8Array,
-  options: HttpOptions,
-): Promise<HttpResult> {
+async function request(sys: System, url: string, call: Call): Promise<HttpResult> {
   const [, authority = '', target = ''] = /^http:\/\/([^/?]+)(.*)$/.exec(url) ?? [];
   const { host, port } = parseAddress(authority, 80);
-  const headers = { Host: authority, 'Content-Length': `${body.length}`, Connection: 'close' };
+  const headers = { Host: authority, 'Content-Length': `${call.body.length}`, Connection: 'close' };
   try {
-    return await exchange(sys, { host, port, path: target }, { ...options, method, headers, body });
+    return await exchange(sys, { host, port, path: target }, { ...call, headers });
   } catch (error) {
     throw error instanceof HttpFailure ? thrownBy(error, host) : error;
   }

@@ -60,11 +60,10 @@ export function retryProxy<P>(
         hasSucceeded = true;
         return result;
       } catch (thrown) {
-        const { action, error } = decide(thrown, (exception) =>
-          policy(exception, { retries, failovers }),
-        );
+        const attempts = { retries, failovers };
+        const { action, error } = decide(thrown, (exception) => policy(exception, attempts));
         if (action.decision === 'fail') throw error;
-        note(info, method, action, { retries, failovers }, thrown);
+        note(info, method, action, attempts, thrown);
         await sys.sleep(action.delayMs);
         if (action.decision === 'retry') continue;
         failovers++;

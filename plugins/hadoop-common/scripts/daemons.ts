@@ -72,7 +72,7 @@ function filesOf({ script, name }: JavaCall): DaemonFiles {
 async function start(call: JavaCall, files: DaemonFiles): Promise<number> {
   const { sys } = call.script;
   await rotate(sys, files.out);
-  write(sys, files.out, '');
+  succeeds(() => sys.disk.append(files.out, ''));
   const child = launch(call, {
     stdin: 'null',
     stdout: { file: files.log, append: true },
@@ -83,7 +83,7 @@ async function start(call: JavaCall, files: DaemonFiles): Promise<number> {
   await sys.sleep(FORK_PAUSE_MS);
   writePid(call, files.pid, child);
   await sys.sleep(START_CHECK_MS);
-  write(sys, files.out, ULIMITS);
+  succeeds(() => sys.disk.append(files.out, ULIMITS));
   return isAlive(sys, String(child.pid)) ? 0 : 1;
 }
 
@@ -119,14 +119,9 @@ function makeDirectory({ script }: JavaCall, variable: string): boolean {
   const path = variables.get(variable);
   if (isDirectory(sys, path)) return true;
   complain(sys, `WARNING: ${path} does not exist. Creating.`);
-  try {
-    sys.disk.mkdir(path, { parents: true });
-    return true;
-  } catch (error) {
-    if (!(error instanceof SystemError)) throw error;
-    complain(sys, `ERROR: Unable to create ${path}. Aborting.`);
-    return false;
-  }
+  if (succeeds(() => sys.disk.mkdir(path, { parents: true }))) return true;
+  complain(sys, `ERROR: Unable to create ${path}. Aborting.`);
+  return false;
 }
 
 /** `hadoop_rotate_log`: renames `.out` to `.out.1`, and so on. */
@@ -138,15 +133,13 @@ async function rotate(sys: System, path: string): Promise<void> {
 }
 
 function writePid({ script, name }: JavaCall, path: string, child: Child): void {
-  if (write(script.sys, path, `${child.pid}\n`, true)) return;
+  if (succeeds(() => script.sys.disk.write(path, `${child.pid}\n`))) return;
   complain(script.sys, `ERROR:  Cannot write ${name} pid ${path}.`);
 }
 
-/** @returns whether the write succeeded */
-function write(sys: System, path: string, text: string, isNew = false): boolean {
+function succeeds(diskCall: () => void): boolean {
   try {
-    if (isNew) sys.disk.write(path, text);
-    else sys.disk.append(path, text);
+    diskCall();
     return true;
   } catch (error) {
     if (error instanceof SystemError) return false;

@@ -158,12 +158,10 @@ function init(sys: System, variables: ScriptVariables): void {
       what: msg`[logs-lines-info] logs have the lines of INFO`,
     });
   }
+  const homes = ['COMMON', 'HDFS', 'YARN', 'MAPRED'].map((system) => `HADOOP_${system}_HOME`);
   const defaults: Readonly<Record<string, string>> = {
     HOSTNAME: sys.host.name,
-    HADOOP_COMMON_HOME: home,
-    HADOOP_HDFS_HOME: home,
-    HADOOP_YARN_HOME: home,
-    HADOOP_MAPRED_HOME: home,
+    ...Object.fromEntries(homes.map((name) => [name, home])),
     HADOOP_IDENT_STRING: user,
     HADOOP_LOG_DIR: `${home}/logs`,
     HADOOP_LOGFILE: 'hadoop.log',
@@ -175,7 +173,6 @@ function init(sys: System, variables: ScriptVariables): void {
     CLASSPATH: classPath(home, variables.get('HADOOP_CONF_DIR')),
   };
   for (const [name, value] of Object.entries(defaults)) variables.setDefault(name, value);
-  const homes = ['COMMON', 'HDFS', 'YARN', 'MAPRED'].map((system) => `HADOOP_${system}_HOME`);
   for (const name of [...homes, 'CLASSPATH']) variables.export(name);
 }
 
@@ -193,19 +190,8 @@ function checkJava(sys: System, home: string): string | undefined {
 
 /** The output of `hdfs classpath`. */
 export function classPath(home: string, confDir: string): string {
-  const share = `${home}/share/hadoop`;
-  return [
-    confDir,
-    `${share}/common/lib/*`,
-    `${share}/common/*`,
-    `${share}/hdfs`,
-    `${share}/hdfs/lib/*`,
-    `${share}/hdfs/*`,
-    `${share}/mapreduce/*`,
-    `${share}/yarn`,
-    `${share}/yarn/lib/*`,
-    `${share}/yarn/*`,
-  ].join(':');
+  const entries = 'common/lib/* common/* hdfs hdfs/lib/* hdfs/* mapreduce/* yarn yarn/lib/* yarn/*';
+  return [confDir, ...entries.split(' ').map((entry) => `${home}/share/hadoop/${entry}`)].join(':');
 }
 
 export function isFile(sys: System, path: string): boolean {

@@ -1,5 +1,6 @@
 /** `DistributedFileSystem`: HDFS as a file system on top of {@link DFSClient}. */
 
+import { illegalArgument } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   Configuration,
@@ -42,12 +43,10 @@ export class DistributedFileSystem implements FileSystem {
   ): DistributedFileSystem {
     const { scheme, authority } = parsePath(uri);
     if (scheme === 'hdfs' && authority !== undefined) {
-      return new DistributedFileSystem(
-        new DFSClient(sys, conf, authority, new RpcClient(sys, conf, user)),
-      );
+      const rpc = new RpcClient(sys, conf, user);
+      return new DistributedFileSystem(new DFSClient(sys, conf, authority, rpc));
     }
-    throw new JavaException(
-      JAVA.illegalArgument,
+    throw illegalArgument(
       `FileSystem ${uri} is not an HDFS file system. The fs class is: org.apache.hadoop.fs.LocalFileSystem`,
     );
   }
@@ -60,7 +59,7 @@ export class DistributedFileSystem implements FileSystem {
   pathOf(text: string): string {
     const { scheme = 'hdfs', authority = this.client.authority, path } = parsePath(text);
     if (scheme !== 'hdfs' || authority !== this.client.authority) {
-      throw new JavaException(JAVA.illegalArgument, `Wrong FS: ${text}, expected: ${this.uri}`);
+      throw illegalArgument(`Wrong FS: ${text}, expected: ${this.uri}`);
     }
     return path.startsWith('/') ? path : parsePath(childOf(this.workingDirectory, path)).path;
   }

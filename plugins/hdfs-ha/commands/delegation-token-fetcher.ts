@@ -24,24 +24,35 @@ Options:
 
 `;
 
+const ACTIONS = ['--renew', '--cancel', '--print'];
+
 export const tokenFetcher = hdfsTool({
   summary: 'Gets, renews and cancels delegation tokens: hdfs fetchdt',
   usage: 'hdfs fetchdt [--renewer NAME | --renew | --cancel | --print] FILE',
   async run({ sys, conf, log }, args) {
-    const line = parse(args);
-    const [path] = line.files;
-    if (path === undefined || line.files.length > 1 || line.isWrong) {
+    const words = args.map((word) => word.replace(/^--?(?=[a-z])/, '--'));
+    const at = words.indexOf('--renewer');
+    const [, renewer] = at < 0 ? [] : words.splice(at, 2);
+    const options = words.filter((word) => word.startsWith('--'));
+    const [path, ...more] = words.filter((word) => !word.startsWith('--'));
+    const isValid = options.every((word) => word === '--verbose' || ACTIONS.includes(word));
+    if (path === undefined || more.length > 0 || !isValid) {
       sys.stderr.write(`ERROR: Must specify exactly one token file\n${USAGE}${GENERIC_USAGE}`);
       log.info('util.ExitUtil', 'Exiting with status 1: ExitException');
       return 1;
     }
     try {
       const fs = DistributedFileSystem.of(sys, conf);
-      if (line.renewer === undefined && line.action) {
-        for (const token of readTokenFile(sys, path)) await use(fs, token, line);
+      const action = ACTIONS.find((name) => options.includes(name));
+      if (renewer === undefined && action) {
+        for (const token of readTokenFile(sys, path)) {
+          if (action === '--print') sys.print(describe(token, options.includes('--verbose')));
+          else if (action === '--cancel') await cancelToken(fs.client, token);
+          else await fs.client.namenode.renewDelegationToken({ identifier: token.identifier });
+        }
         return 0;
       }
-      const token = await getDelegationToken(fs.client, line.renewer ?? '');
+      const token = await getDelegationToken(fs.client, renewer ?? '');
       if (token) save(sys, path, token);
       else sys.stderr.write(`ERROR: Failed to fetch token from ${fs.uri}\n`);
       return 0;
@@ -55,41 +66,13 @@ export const tokenFetcher = hdfsTool({
   },
 });
 
-interface Line {
-  readonly files: readonly string[];
-  readonly renewer: string | undefined;
-  readonly action: 'renew' | 'cancel' | 'print' | undefined;
-  readonly isVerbose: boolean;
-  readonly isWrong: boolean;
-}
-
-function parse(args: readonly string[]): Line {
-  const words = args.map((word) => word.replace(/^--?(?=[a-z])/, '--'));
-  const at = words.indexOf('--renewer');
-  const rest = words.filter((_, index) => at < 0 || (index !== at && index !== at + 1));
-  const options = rest.filter((word) => word.startsWith('--'));
-  const action = (['renew', 'cancel', 'print'] as const).find((name) =>
-    options.includes(`--${name}`),
-  );
-  return {
-    files: rest.filter((word) => !word.startsWith('--')),
-    renewer: at < 0 ? undefined : words[at + 1],
-    action,
-    isVerbose: options.includes('--verbose'),
-    isWrong: options.some((word) => !/^--(renew|cancel|print|verbose)$/.test(word)),
-  };
-}
-
-async function use(fs: DistributedFileSystem, token: Token, { action, isVerbose }: Line) {
-  const { identifier, service } = token;
+function describe({ identifier, service }: Token, isVerbose: boolean): string {
   const { kind, sequence, owner, renewer } = identifier;
   const name = owner.replace(/[/@].*/, '');
   const shown = isVerbose
     ? identifierText(identifier)
     : `${kind} token ${sequence} for ${name} with renewer ${renewer}`;
-  if (action === 'print') fs.client.sys.print(`Token (${shown}) for ${service}`);
-  else if (action === 'cancel') await cancelToken(fs.client, token);
-  else await fs.client.namenode.renewDelegationToken({ identifier });
+  return `Token (${shown}) for ${service}`;
 }
 
 function save(sys: System, path: string, token: Token): void {

@@ -1,29 +1,25 @@
-/** Keys of the balancer and the mover. The first ones stand in the order in which the balancer logs them. */
+/** Keys of the balancer and the mover. The first ones are in the order of the balancer's log. */
 
 import { duration, hadoopKeys, int, intMs, ms, size } from '../../hadoop-common/api.ts';
+
+const INERT = { inert: true } as const;
 
 export const balancerKeys = hadoopKeys('hdfs-site.xml', {
   'dfs.namenode.get-blocks.max-qps': int(
     20,
     'lists of blocks that the balancer asks for in a second',
-    {
-      inert: true,
-    },
+    INERT,
   ),
   'dfs.balancer.movedWinWidth': ms(
     5_400_000,
     'time for which the balancer does not move a block again',
-    {
-      inert: true,
-    },
+    INERT,
   ),
   'dfs.balancer.moverThreads': int(1_000, 'blocks that the balancer moves at the same time'),
   'dfs.balancer.dispatcherThreads': int(
     200,
     'DataNodes from which the balancer takes blocks at the same time',
-    {
-      inert: true,
-    },
+    INERT,
   ),
   'dfs.balancer.getBlocks.size': size('2147483648', 'bytes in one list of blocks for the balancer'),
   'dfs.balancer.getBlocks.min-block-size': size(

@@ -70,7 +70,7 @@ export async function redirection(
   return `http://${hostName}:${infoPort}${path}?${query.join('&')}`;
 }
 
-/** A DataNode cannot ask for a ticket, and takes a token instead. */
+/** With Kerberos, the client gets a delegation token, because a DataNode accepts no ticket. */
 async function credentials(asked: Asked, sys: System): Promise<[string, string | undefined]> {
   const { parameters } = asked;
   if (!kerberosUserOf(sys)) return ['user.name', parameters.user];

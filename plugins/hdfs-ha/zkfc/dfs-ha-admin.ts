@@ -45,10 +45,9 @@ export const haAdmin = {
 } satisfies CommandDefinition;
 
 async function main(sys: System, args: readonly string[]): Promise<number> {
-  const log = loggerOf(sys);
   try {
     const { conf, args: left } = configureTool(sys, args, HDFS_SITE);
-    const context = { sys, conf, log, rpc: new RpcClient(sys, conf) };
+    const context = { sys, conf, log: loggerOf(sys), rpc: new RpcClient(sys, conf) };
     return await new DFSHAAdmin(context).run(left);
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;

@@ -30,12 +30,12 @@ export function createConsole(runtime: Runtime): object {
 /** Synchronous, as Node's output to files and pipes is. */
 export function outputOf({ loop, launch }: Runtime, target: OutputStream, fd: number): Writable {
   const decoder = new StringDecoder();
-  let begun = '';
+  let partialLine = '';
   const stream = new Writable({
     write(chunk: Buffer, _encoding, done) {
       const bytes = new Uint8Array(chunk);
-      const lines = (begun + decoder.write(chunk)).split(/\r?\n/);
-      begun = lines.pop()!;
+      const lines = (partialLine + decoder.write(chunk)).split(/\r?\n/);
+      partialLine = lines.pop()!;
       loop.output(() => {
         target.write(bytes);
         for (const line of lines) launch.onLine(line);

@@ -11,13 +11,13 @@ const PURE = `Hash Hmac KeyObject X509Certificate constants createCipheriv creat
   createHash createHmac createPrivateKey createPublicKey createSecretKey createSign createVerify
   getCiphers getHashes hash hkdfSync pbkdf2Sync privateDecrypt scryptSync timingSafeEqual`;
 
-/** These draw from the real random source. */
+/** Refused, because they use the real random source. */
 const RANDOM = `createDiffieHellman createECDH generateKey generateKeyPair generateKeyPairSync
   generateKeySync generatePrime generatePrimeSync publicEncrypt`;
 
 const SUBTLE = 'decrypt deriveBits deriveKey encrypt exportKey generateKey importKey sign verify';
 
-/** A call that is synchronous, or takes a callback as its last argument. */
+/** Wraps a synchronous function, so that it also accepts a callback as its last argument. */
 export function withCallback(loop: Loop, work: (...values: never[]) => unknown): Callback {
   return (...values) => {
     if (typeof values.at(-1) !== 'function') return work(...(values as never[]));

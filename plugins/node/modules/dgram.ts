@@ -9,13 +9,13 @@ import {
   RECEIVE_BUFFER_BYTES,
 } from '../../../core/plugin/guest.ts';
 import { SystemError } from '../../../core/plugin/index.ts';
-import { callError, coded, lookupError, wrongType } from '../runtime/errors.ts';
+import { bytesOf, callError, coded, lookupError } from '../runtime/errors.ts';
 import { refusal } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { addressOf } from './dns.ts';
 
 const MAX_DATAGRAM_BYTES = 65_507;
-/** They change nothing on a network without routers. */
+/** Methods without effect on a network that has no routers. */
 const IGNORED = 'setMulticastInterface setMulticastTTL setRecvBufferSize setSendBufferSize setTTL';
 
 interface SocketOptions {
@@ -35,15 +35,12 @@ export function createDgram(runtime: Runtime): object {
     #isClosed = false;
     #hasRef = true;
     #mayBroadcast = false;
-    #hearsOwnMulticast = true;
+    #hasMulticastLoopback = true;
 
     constructor(given: string | SocketOptions, listener?: Callback) {
       super();
-      const {
-        type,
-        reuseAddr = false,
-        signal,
-      } = typeof given === 'object' ? given : ({ type: given } as SocketOptions);
+      const options: SocketOptions = typeof given === 'object' ? given : { type: given };
+      const { type, reuseAddr = false, signal } = options;
       if (type === 'udp6') throw refusal(runtime, 'UDP over IPv6');
       if (type !== 'udp4') {
         const message = 'Bad socket type specified. Valid types are: udp4, udp6';
@@ -91,11 +88,12 @@ export function createDgram(runtime: Runtime): object {
       const done = takeCallback(values);
       const hasRange = typeof values[1] === 'number' && (this.#remote || values.length > 2);
       const [offset = 0, length] = hasRange ? (values.splice(0, 2) as number[]) : [];
-      const bytes = Buffer.concat([data].flat().map(bytesOf)).subarray(offset).subarray(0, length);
+      const parts = [data].flat().map((part) => bytesOf('buffer', part));
+      const bytes = Buffer.concat(parts).subarray(offset).subarray(0, length);
       if (values.some(Boolean)) this.#checkNotConnected();
       const [port = this.#remote?.port, host = this.#remote?.address] = values;
       this.#resolve(port, host, (lookupFailure, to) => {
-        // Only a name that is not found is an error of the socket.
+        // A failed lookup is the only error that the socket emits without a callback.
         if (!to) return void (done ? done(lookupFailure) : this.emit('error', lookupFailure));
         const isTooLong = bytes.length > MAX_DATAGRAM_BYTES;
         if (isTooLong || (isBroadcast(to.address) && !this.#mayBroadcast)) {
@@ -133,7 +131,7 @@ export function createDgram(runtime: Runtime): object {
     }
 
     setMulticastLoopback(isOn: boolean): void {
-      this.#hearsOwnMulticast = isOn;
+      this.#hasMulticastLoopback = isOn;
     }
 
     addMembership(group: string): void {
@@ -167,7 +165,7 @@ export function createDgram(runtime: Runtime): object {
       return this;
     }
 
-    /** @returns why it is not possible */
+    /** @returns the error, if the socket cannot be bound */
     #open(port: number, host: string): Error | undefined {
       const address = addressOf(sys, host);
       if (address === undefined) return lookupError(host);
@@ -186,24 +184,17 @@ export function createDgram(runtime: Runtime): object {
       const { address: peer = address, port: peerPort = port } = this.#remote ?? {};
       const isEcho = address === sys.host.address && this.#bound?.groups.has(to.address);
       if (this.#isClosed || peer !== address || peerPort !== port) return;
-      if (isEcho && !this.#hearsOwnMulticast) return;
-      this.emit('message', Buffer.from(bytes), {
-        address,
-        family: 'IPv4',
-        port,
-        size: bytes.length,
-      });
+      if (isEcho && !this.#hasMulticastLoopback) return;
+      const sender = { address, family: 'IPv4', port, size: bytes.length };
+      this.emit('message', Buffer.from(bytes), sender);
     }
 
     /** Binds the socket if it is not bound, and looks the host up after the current callback. */
     #resolve(port: unknown, host: unknown, use: (error?: Error, to?: Endpoint) => void): void {
       const number = Number(port);
       if (!Number.isInteger(number) || number <= 0 || number > 65_535) {
-        throw coded(
-          'ERR_SOCKET_BAD_PORT',
-          `Port should be > 0 and < 65536. Received ${port}.`,
-          RangeError,
-        );
+        const message = `Port should be > 0 and < 65536. Received ${port}.`;
+        throw coded('ERR_SOCKET_BAD_PORT', message, RangeError);
       }
       this.#checkOpen();
       if (!this.#bound) this.bind();
@@ -243,11 +234,4 @@ export function createDgram(runtime: Runtime): object {
 function takeCallback(values: unknown[]): Callback | undefined {
   while (values.length > 0 && values.at(-1) === undefined) values.pop();
   return typeof values.at(-1) === 'function' ? (values.pop() as Callback) : undefined;
-}
-
-function bytesOf(data: unknown): Uint8Array {
-  if (typeof data === 'string') return Buffer.from(data);
-  if (ArrayBuffer.isView(data))
-    return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
-  throw wrongType('buffer', 'string or an instance of Buffer, TypedArray, or DataView');
 }

@@ -1,6 +1,6 @@
 /**
- * The disk as a Node program sees it: that of the host, with the files of its project below it.
- * A file of the project is copied to the host when it is changed. The real one never changes.
+ * The disk as a Node program sees it: the host's disk, laid over the files of the project. A project
+ * file is copied to the host when it is changed, so the real file never changes.
  */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { type Disk, type FileStat, SystemError } from '../../../core/plugin/inde
 import type { Code } from '../runtime/errors.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
-/** Fails a call. The caller knows its name and its paths. */
+/** Throws an error without a path. `asNodeError` adds the name of the call and its paths. */
 export function fail(code: Code): never {
   throw new SystemError(code as SystemError['code'], '');
 }
@@ -48,7 +48,7 @@ export class ProgramDisk {
     return [...new Set([...own, ...untrapped(() => readdirSync(folder.real))])].sort();
   }
 
-  /** The host's disk, ready for a change of these paths. What was sent before has left by then. */
+  /** Returns the host's disk after copying these paths to it. Pending output is sent first. */
   change(...paths: string[]): Disk {
     const { guest, loop } = this.runtime;
     loop.flush();
@@ -61,7 +61,7 @@ export class ProgramDisk {
     return this.host;
   }
 
-  /** As {@link change}, for a path that is to disappear. */
+  /** Like {@link change}, for a path that will be removed. Project files cannot be removed. */
   removal(path: string): Disk {
     return this.shipped(path) ? fail('EROFS') : this.change();
   }
@@ -76,7 +76,7 @@ export class ProgramDisk {
       disk.append(path, new Uint8Array(bytes.subarray(inside.length)));
   }
 
-  /** Without `done`, it is durable at once, and the process then waits for the disk. */
+  /** Without `done`, the data is durable at once, and the process is then blocked for the time of the sync. */
   fsync(path: string, done?: Done): void {
     const disk = this.change(path);
     const { guest } = this.runtime;

@@ -9,7 +9,7 @@ import type { Callback, Runtime } from '../runtime/runtime.ts';
 const QUERIES = `Resolver lookupService resolve resolve4 resolve6 resolveCname resolveMx resolveNs
   resolveSrv resolveTxt reverse setServers`;
 
-/** Hosts have IPv4 only, which stands in for the IPv6 addresses of the host itself. */
+/** Hosts have only IPv4, so IPv6's wildcard and loopback addresses are mapped to it. */
 export function addressOf(sys: System, name: string): string | undefined {
   if (name === '::') return '0.0.0.0';
   if (name === '::1') return '127.0.0.1';

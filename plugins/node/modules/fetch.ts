@@ -137,7 +137,7 @@ function responseOf(
     url: { value: call.url.href },
     redirected: { value: redirected },
     type: { value: 'basic' },
-    // The objects belong to the program's context.
+    // Parses with the program's own `JSON`, so that the objects belong to its context.
     json: { value: async () => runtime.global.JSON.parse(await response.text()) },
   });
 }

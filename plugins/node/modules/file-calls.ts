@@ -2,13 +2,13 @@
 
 import { posix } from 'node:path';
 import { SystemError } from '../../../core/plugin/index.ts';
-import { coded, fileError, wrongType } from '../runtime/errors.ts';
+import { bytesOf, coded, fileError, wrongType } from '../runtime/errors.ts';
 import { refusal } from '../runtime/refusal.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { type Done, fail, ProgramDisk } from './disk.ts';
 import { Dir, Dirent, FILE_TYPES, idOf, Stats, USER_ID } from './stats.ts';
 
-/** Those of Linux. */
+/** The values on Linux. */
 export const CONSTANTS = {
   F_OK: 0,
   X_OK: 1,
@@ -76,12 +76,6 @@ function optionsOf(options: Options | BufferEncoding | null | undefined): Option
   return typeof options === 'string' ? { encoding: options } : (options ?? {});
 }
 
-function bytesOf(data: Data, encoding?: BufferEncoding | null): Buffer {
-  if (typeof data === 'string') return Buffer.from(data, encoding ?? 'utf8');
-  if (ArrayBuffer.isView(data)) return Buffer.from(data.buffer, data.byteOffset, data.byteLength);
-  throw wrongType('data', 'string or an instance of Buffer, TypedArray, or DataView');
-}
-
 function flagsOf(flags: Flags): number {
   if (typeof flags === 'number') return flags;
   if (!/^[xs]?[rwa][xs]?\+?$/.test(flags)) {
@@ -106,17 +100,17 @@ function millisecondsOf(time: Time): number {
   throw wrongType('time', 'Date or a time in seconds');
 }
 
-/** `(offset, length, position)`, or these in an object. */
+/** Reads `(offset, length, position)`, given as arguments or as one object. */
 function rangeOf(buffer: Data, [first, length, position]: unknown[]) {
   const range = (
     typeof first === 'object' && first ? first : { offset: first, length, position }
   ) as Range;
   const offset = range.offset ?? 0;
   const end = typeof range.length === 'number' ? offset + range.length : undefined;
-  return { bytes: bytesOf(buffer).subarray(offset, end), position: range.position };
+  return { bytes: bytesOf('data', buffer).subarray(offset, end), position: range.position };
 }
 
-/** Waits for the disk: at once in a synchronous call, else by passing `done`. */
+/** Runs a step that waits for the disk. An asynchronous call passes `done`; a synchronous one blocks. */
 export type Slow = (start: (done?: Done) => void) => void;
 
 export function fileCalls(runtime: Runtime, slow: Slow) {
@@ -130,6 +124,8 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
     }
     return path.length === 0 ? fail('ENOENT') : posix.resolve(sys.cwd, path.toString());
   };
+  /** Keeps a relative path relative, for results and messages. */
+  const asTyped = (path: Path) => (path instanceof URL ? pathOf(path) : `${path}`);
   const fileOf = (fd: number, denied?: number): OpenFile => {
     if (fd === 0) throw refusal(runtime, 'reading standard input with fs');
     const file = files.get(fd);
@@ -234,12 +230,12 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
     },
     write(fd: number, data: Data, ...rest: unknown[]): number {
       if (typeof data === 'string')
-        return write(fd, bytesOf(data, rest[1] as BufferEncoding), rest[0]);
+        return write(fd, bytesOf('data', data, rest[1] as BufferEncoding), rest[0]);
       const { bytes, position } = rangeOf(data, rest);
       return write(fd, bytes, position);
     },
     writev: (fd: number, parts: Data[], position?: number) =>
-      write(fd, Buffer.concat(parts.map((part) => bytesOf(part))), position),
+      write(fd, Buffer.concat(parts.map((part) => bytesOf('data', part))), position),
     fsync: (fd: number) => void (fd < 3 || sync(fileOf(fd))),
     fdatasync: (fd: number): void => calls.fsync(fd),
     fstat(fd: number): Stats {
@@ -266,7 +262,7 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
     },
     writeFile(path: Path | number, data: Data, options?: Options): void {
       const { encoding, flag = 'w', flush, mode } = optionsOf(options);
-      const bytes = bytesOf(data, encoding);
+      const bytes = bytesOf('data', data, encoding);
       const writeAll = (fd: number) => {
         write(fd, bytes);
         if (flush) calls.fsync(fd);
@@ -280,35 +276,20 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
         flag: mode & CONSTANTS.COPYFILE_EXCL ? 'wx' : 'w',
       }),
     cp(source: Path, target: Path, options: CopyOptions = {}): void {
-      const {
-        recursive,
-        force = true,
-        errorOnExist,
-        dereference,
-        preserveTimestamps,
-        filter,
-      } = options;
-      const [from, to] = [source, target].map((path) =>
-        path instanceof URL ? pathOf(path) : `${path}`,
-      ) as [string, string];
+      const { recursive, force = true, filter } = options;
+      const [from, to] = [asTyped(source), asTyped(target)];
       const isWanted = filter ? filter(from, to) : true;
       if (typeof isWanted === 'object' && isWanted && 'then' in isWanted) {
         throw refusal(runtime, 'an asynchronous filter of fs.cp');
       }
       if (!isWanted) return;
-      const stats = (dereference ? calls.stat : calls.lstat)(from)!;
+      const stats = (options.dereference ? calls.stat : calls.lstat)(from)!;
       if (`${pathOf(to)}/`.startsWith(`${pathOf(from)}/`)) {
-        throw coded(
-          'ERR_FS_CP_EINVAL',
-          `Invalid src or dest: cannot copy ${from} to itself, ${to}`,
-        );
+        const message = `Invalid src or dest: cannot copy ${from} to itself, ${to}`;
+        throw coded('ERR_FS_CP_EINVAL', message);
       }
       if (stats.isDirectory()) {
-        if (!recursive)
-          throw coded(
-            'ERR_FS_EISDIR',
-            `Path is a directory: cp returned EISDIR (${from} is a directory (not copied)) ${from}`,
-          );
+        if (!recursive) throw isDirectoryError('cp', `${from} is a directory (not copied)`, from);
         calls.mkdir(to, { recursive });
         for (const name of disk.list(pathOf(from)))
           calls.cp(posix.join(from, name), posix.join(to, name), options);
@@ -318,12 +299,10 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
         if (stats.isSymbolicLink())
           return calls.symlink(posix.resolve(pathOf(from), '..', calls.readlink(from)), to);
         calls.writeFile(to, calls.readFile(from), { mode: stats.mode });
-        if (preserveTimestamps) guest.setTimes(pathOf(to), stats.mtimeMs, stats.mtimeMs);
-      } else if (errorOnExist) {
-        throw coded(
-          'ERR_FS_CP_EEXIST',
-          `Target already exists: cp returned EEXIST (${to} already exists) ${to}`,
-        );
+        if (options.preserveTimestamps) guest.setTimes(pathOf(to), stats.mtimeMs, stats.mtimeMs);
+      } else if (options.errorOnExist) {
+        const message = `Target already exists: cp returned EEXIST (${to} already exists) ${to}`;
+        throw coded('ERR_FS_CP_EEXIST', message);
       }
     },
     link(source: Path, target: Path): void {
@@ -357,12 +336,7 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
     rm(name: Path, { recursive = false, force = false }: Options = {}): void {
       const path = pathOf(name);
       if (force && !disk.exists(path) && !sys.disk.readLink(path)) return;
-      if (isDirectory(path) && !recursive) {
-        throw coded(
-          'ERR_FS_EISDIR',
-          `Path is a directory: rm returned EISDIR (is a directory) ${name}`,
-        );
-      }
+      if (isDirectory(path) && !recursive) throw isDirectoryError('rm', 'is a directory', name);
       remove(path, recursive);
     },
     mkdir(name: Path, options?: Options): string | undefined {
@@ -385,7 +359,7 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
       const { recursive, withFileTypes } = optionsOf(options);
       const names = namesIn(pathOf(folder), recursive);
       const entryOf = (name: string) => {
-        const path = posix.join(folder instanceof URL ? pathOf(folder) : `${folder}`, name);
+        const path = posix.join(asTyped(folder), name);
         const place = { name: posix.basename(path), parentPath: posix.dirname(path) };
         return Object.assign(new Dirent(calls.lstat(path)!.mode), place);
       };
@@ -414,11 +388,8 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
     lstat(path: Path, options?: Options): Stats | undefined {
       const link = sys.disk.readLink(pathOf(path));
       if (!link) return calls.stat(path, options);
-      return new Stats(
-        { ...disk.stat('/'), ...link, size: link.target.length },
-        undefined,
-        FILE_TYPES.S_IFLNK,
-      );
+      const stat = { ...disk.stat('/'), ...link, size: link.target.length };
+      return new Stats(stat, undefined, FILE_TYPES.S_IFLNK);
     },
     access: (path: Path) => void disk.stat(pathOf(path)),
     chmod: (path: Path, mode: Mode) => disk.change(pathOf(path)).chmod(pathOf(path), modeOf(mode)),
@@ -463,6 +434,10 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
     },
   };
   return calls;
+}
+
+function isDirectoryError(call: string, why: string, path: Path): Error {
+  return coded('ERR_FS_EISDIR', `Path is a directory: ${call} returned EISDIR (${why}) ${path}`);
 }
 
 const SYSTEM_CALLS: Readonly<Record<string, string>> = {

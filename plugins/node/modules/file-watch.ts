@@ -58,7 +58,7 @@ export function watchCalls(
     }
   }
 
-  /** Name -> its inode, and a text that differs after each change. */
+  /** Name -> its inode, and a version that differs after each change. */
   const snapshotOf = (path: string, recursive = false) => {
     const isFolder = statOf(path)?.isDirectory();
     const folder = isFolder ? path : posix.dirname(path);
@@ -130,9 +130,6 @@ export function watchCalls(
 }
 
 function optionsAndListener(values: unknown[]): [Options, Callback | undefined] {
-  const options = values.find((value) => typeof value === 'object');
-  return [
-    options ?? {},
-    values.find((value) => typeof value === 'function') as Callback | undefined,
-  ];
+  const listener = values.find((value) => typeof value === 'function') as Callback | undefined;
+  return [values.find((value) => typeof value === 'object') ?? {}, listener];
 }

@@ -11,7 +11,7 @@ import { asNodeError, CONSTANTS, fileCalls } from './file-calls.ts';
 import { watchCalls } from './file-watch.ts';
 import { Dir, Dirent, Stats } from './stats.ts';
 
-/** Their callbacks also get the buffer. */
+/** Calls whose callbacks also get the buffer, and the name of the count in their promises. */
 const COUNTS = {
   read: 'bytesRead',
   readv: 'bytesRead',
@@ -25,7 +25,7 @@ type Calls = Record<string, Callback>;
 
 export function createFs(runtime: Runtime): object {
   const { loop } = runtime;
-  /** In an asynchronous call: takes the last step, which waits for the disk. */
+  /** Set during an asynchronous call, to take over the step that waits for the disk. */
   let defer: ((start: (done: Done) => void) => void) | undefined;
   const calls = fileCalls(runtime, (start) => (defer ? defer(start) : start())) as unknown as Calls;
 
@@ -106,11 +106,8 @@ export function createFs(runtime: Runtime): object {
 function withBuffer(name: string, values: unknown[]): unknown[] {
   const [fd, options] = values;
   if (name !== 'read' || ArrayBuffer.isView(options)) return values;
-  return [
-    fd,
-    (options as { buffer?: Buffer } | undefined)?.buffer ?? Buffer.alloc(16_384),
-    options,
-  ];
+  const buffer = (options as { buffer?: Buffer } | undefined)?.buffer ?? Buffer.alloc(16_384);
+  return [fd, buffer, options];
 }
 
 /** Node's own streams, which take the functions that they call as an option. */

@@ -46,7 +46,7 @@ export function createHttp(runtime: Runtime): object {
   return module;
 }
 
-/** Many clients make an agent for HTTPS before they know that they need none. */
+/** Many clients create an HTTPS agent even if they never use it. */
 export function createHttps(runtime: Runtime): object {
   const createConnection = () => {
     throw refusal(runtime, 'https.Agent');
@@ -80,7 +80,7 @@ function serverOf(runtime: Runtime, classes: object) {
   });
   return derived(http.Server, members, (server, values) => {
     (http.Server as unknown as Callback).apply(server, withOptions(values, classes));
-    // It would start a real timer, for `headersTimeout` and `requestTimeout`.
+    // Node's listener would start a real timer for `headersTimeout` and `requestTimeout`.
     server.removeAllListeners('listening');
   });
 }

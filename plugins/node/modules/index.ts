@@ -1,4 +1,4 @@
-/** Node's built-in modules, by name. A process gets its own of each, when it first asks for it. */
+/** Node's built-in modules, by name. Each process gets its own instance of a module on first use. */
 
 import { builtinModules, isBuiltin } from 'node:module';
 import { pick, real } from '../runtime/real.ts';
@@ -19,7 +19,7 @@ import { createZlib } from './zlib.ts';
 
 type Make = (runtime: Runtime) => unknown;
 
-/** They neither wait nor look at the machine, and all processes share them. */
+/** Modules that neither wait nor inspect the machine. All processes share them. */
 const PURE = `assert assert/strict buffer constants events punycode querystring readline
   readline/promises stream stream/consumers stream/promises stream/web string_decoder
   util/types`.split(/\s+/);
@@ -28,7 +28,7 @@ function promisesOf(name: string): Make {
   return (runtime) => runtime.builtin<{ promises: unknown }>(name).promises;
 }
 
-/** Packages load many modules that they never use. */
+/** A module that loads but refuses every call, because packages load many modules that they never use. */
 function unusable(name: string, functions: string, values?: () => object): Record<string, Make> {
   return { [name]: (runtime) => ({ ...refused(runtime, name, functions), ...values?.() }) };
 }

@@ -1,4 +1,4 @@
-/** Modules of the real Node that need only small changes, since they look at the real process. */
+/** Modules of the real Node, with small changes where they would inspect the real process. */
 
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { posix, win32 } from 'node:path';
@@ -39,7 +39,7 @@ export function createUtil(runtime: Runtime): object {
 }
 
 export function createAsyncHooks(runtime: Runtime): object {
-  // Each one slows all promises of the thread, until it is disabled.
+  // Each instance slows down all promises of the thread until it is disabled.
   class Storage<T> extends AsyncLocalStorage<T> {
     constructor() {
       super();

@@ -14,7 +14,7 @@ export function createNet(runtime: Runtime): object {
       super(runtime, options);
     }
   }
-  // The build shortens names, and some packages look at this one.
+  // The build minifies class names, but some packages check this one.
   Object.defineProperty(Socket, 'name', { value: 'Socket' });
   const connect = (...values: unknown[]) => {
     const options = endpointOf(runtime, values);

@@ -1,4 +1,4 @@
-/** `node:os`: the simulated host. What Quorate does not model has a fixed value. */
+/** `node:os`: the simulated host. Properties that are not modelled have fixed values. */
 
 import { constants } from 'node:os';
 import type { Runtime } from '../runtime/runtime.ts';

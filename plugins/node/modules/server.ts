@@ -32,7 +32,7 @@ class Port {
     return this.server;
   }
 
-  /** @returns why it is not possible */
+  /** @returns the error, if the port cannot be opened */
   open({ host, port = 0, backlog = BACKLOG }: Endpoint): Error | undefined {
     const { sys, loop } = this.runtime;
     const address = host ? addressOf(sys, host) : '0.0.0.0';

@@ -9,7 +9,7 @@ import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { addressOf } from './dns.ts';
 
 const SEND_BUFFER_BYTES = 256 * 1024;
-/** What a gigabit link takes for a full buffer. */
+/** The time in which a gigabit link sends a full buffer. */
 const SEND_BUFFER_MS = 2;
 /** The most that Node reads at once. */
 const CHUNK_BYTES = 64 * 1024;
@@ -116,7 +116,7 @@ export class Socket extends Duplex {
     return this;
   }
 
-  /** `address`: the one that this side connects to. */
+  /** `address`: the address that a client connects to; undefined on the server's side. */
   [ATTACH](connection: Connection, address?: string): void {
     const { loop, guest } = this.#runtime;
     const run = inContext((task: () => void) => this.#connection === connection && task());
@@ -227,7 +227,7 @@ export class Socket extends Duplex {
   }
 
   #opened({ local, remote }: Connection, address: string | undefined): void {
-    // A server cannot tell by which address its own host has called it.
+    // A server cannot know which address a client on its own host has used.
     const isLoopback = address?.startsWith('127.') ?? remote.address === local.address;
     this.remoteAddress = address ?? (isLoopback ? LOOPBACK : remote.address);
     this.remotePort = remote.port;
@@ -261,7 +261,7 @@ export class Socket extends Duplex {
     if (this.connecting) this.destroy(callError(code, 'connect', { address, port }));
     else if (!this.#hasEnded) this.destroy(callError(code, this.#blocked ? 'write' : 'read'));
     else {
-      // Nobody reads any more, so only a write notices it.
+      // Reading has ended, so only a write can notice the error.
       this.#isBroken = true;
       this.#takeBlocked()?.(callError('EPIPE', 'write'));
     }
@@ -322,7 +322,7 @@ export class Socket extends Duplex {
     });
   }
 
-  /** After any activity. */
+  /** Restarts the idle timer. Called after any activity. */
   #touch(): void {
     this.#idleTimer?.cancel();
     this.#keep();

@@ -1,4 +1,4 @@
-/** What `fs` says about files: `Stats`, `Dirent` and `Dir`. */
+/** The file metadata of `fs`: `Stats`, `Dirent` and `Dir`. */
 
 import type { Inode } from '../../../core/plugin/guest.ts';
 import type { FileStat } from '../../../core/plugin/index.ts';
@@ -43,7 +43,7 @@ export class Stats extends Entry {
   declare readonly ino: number;
   declare readonly mtimeMs: number;
 
-  /** Without `stat`, those of a file that does not exist. */
+  /** Without `stat`, describes a file that does not exist. */
   constructor(stat?: FileStat, inode?: Inode, type = stat?.kind === 'file' ? S_IFREG : S_IFDIR) {
     super(stat ? type | stat.mode : 0);
     const { size = 0, modifiedMs = 0, owner = 'root', group = 'root' } = stat ?? {};
@@ -70,7 +70,7 @@ export function idOf(name: string): number {
   return /^\d+$/.test(name) ? Number(name) : USER_ID;
 }
 
-/** An open directory. It has the entries of the time when it was opened. */
+/** An open directory, with the entries that it had when it was opened. */
 export class Dir {
   #entries: Dirent[] | undefined;
 

@@ -63,7 +63,7 @@ class Immediate extends Scheduled {
 }
 
 export function createTimers({ loop }: Runtime): object {
-  /** Those that a program has turned into numbers. */
+  /** The timers that the program has converted to numbers, which `clearTimeout` also accepts. */
   const numbered = new Map<string, Timeout>();
   let lastNumber = 0;
 

@@ -1,4 +1,4 @@
-/** `node:zlib`: Node's own engines, which here work at once and not in the thread pool. */
+/** `node:zlib`: Node's own engines, run synchronously instead of in the thread pool. */
 
 import { Transform, type TransformCallback } from 'node:stream';
 import type zlib from 'node:zlib';

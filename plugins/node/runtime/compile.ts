@@ -14,7 +14,7 @@ import { packageOf } from './project.ts';
 import { real } from './real.ts';
 
 export interface Compiled {
-  /** Its value is a function of {@link PARAMETERS}, and then those of CommonJS. */
+  /** Evaluates to a function that takes {@link PARAMETERS}, followed by the parameters of CommonJS. */
   readonly script: Script;
   readonly isModule: boolean;
   /** It has `await` at its top level. */
@@ -28,7 +28,7 @@ export interface Compiled {
 const PARAMETERS = 'exports, jitiImport, $importNow, import$meta';
 const COMMON_JS = `${PARAMETERS}, require, module, __filename, __dirname`;
 const STATIC_IMPORT = /await jitiImport\(("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')\)/g;
-/** Where an expression can begin, and not a method of that name. */
+/** Matches `import(` where an expression can begin, but not a method named `import`. */
 const DYNAMIC_IMPORT =
   /(?:import)(?<=(?:^|[=(,:;{[?>|&]|await|return)\s*import)\((?![^()]*\)\s*\{)/gm;
 const MODULE_SYNTAX = /import statement|'export'|import\.meta|await is only valid/;
@@ -103,7 +103,7 @@ function compileText(source: string, file: string, shown: string): Compiled {
   }
 }
 
-/** Undefined if only the syntax can tell. */
+/** The module type by extension or package.json; undefined if only the syntax shows it. */
 function typeOf(file: string): string | undefined {
   if (/\.m[jt]s$/.test(file)) return 'module';
   if (/\.c[jt]s$/.test(file)) return 'commonjs';
@@ -112,7 +112,7 @@ function typeOf(file: string): string | undefined {
 }
 
 function translate(text: string, file: string, shown: string, type: string | undefined): Compiled {
-  // jiti would write the real path in its place.
+  // jiti would replace `import.meta` with the real path.
   const source = text.replace(/(?<!['"`])\bimport\.meta\b/g, 'import$$meta');
   const code = jiti().transform({ source, filename: file, ts: isTypeScript(file), async: true });
   const failure = /^exports\.__JITI_ERROR__ = (.*)/.exec(code)?.[1];
@@ -131,7 +131,7 @@ function translate(text: string, file: string, shown: string, type: string | und
   return { script, isModule, isAsync, imports, hasInterop };
 }
 
-/** A static block forbids `await`, which in a plain function could be the name of another one. */
+/** Parses the code in a static block, which forbids `await`. A plain function would read it as a name. */
 function awaitsAtTop(body: string): boolean {
   try {
     if (body.includes('await')) new Script(`(class { static {${body}\n} })`);

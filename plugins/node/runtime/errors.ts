@@ -41,6 +41,13 @@ export function wrongType(name: string, wanted: string): Error {
   return coded('ERR_INVALID_ARG_TYPE', message, TypeError);
 }
 
+/** The bytes of the argument `name`, without a copy if it is a buffer. */
+export function bytesOf(name: string, data: unknown, encoding?: BufferEncoding | null): Buffer {
+  if (typeof data === 'string') return Buffer.from(data, encoding ?? 'utf8');
+  if (ArrayBuffer.isView(data)) return Buffer.from(data.buffer, data.byteOffset, data.byteLength);
+  throw wrongType(name, 'string or an instance of Buffer, TypedArray, or DataView');
+}
+
 export function checkCallback(value: unknown, name = 'callback'): void {
   if (typeof value !== 'function') throw wrongType(name, 'function');
 }
@@ -73,7 +80,7 @@ export function abortError(signal: AbortSignal): Error {
 
 const MAX_CALLS = 10;
 
-/** Only the program's own calls: the others differ between machines and versions of Node. */
+/** Keeps only the program's own frames, because the rest differ between machines and versions of Node. */
 export function formatStack(
   error: Error,
   calls: readonly NodeJS.CallSite[],

@@ -47,7 +47,7 @@ export function addGlobals(sandbox: object, runtime: Runtime): void {
   }
 }
 
-/** Node loads some of them at their first use. */
+/** Node loads some globals on first use, so the traps for real calls are off meanwhile. */
 function realGlobal(name: string): Callback {
   return untrapped(() => Reflect.get(globalThis, name));
 }

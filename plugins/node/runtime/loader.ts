@@ -84,7 +84,7 @@ export class Loader {
       : coded('MODULE_NOT_FOUND', `${missing}\nRequire stack:\n- ${this.show(from)}`);
   }
 
-  /** A file that the cluster or a program has written. It hides that of the project. */
+  /** Finds a file that the cluster or a program has written on the host. It hides the project's file. */
   private onHost(specifier: string, from: string): string | undefined {
     const { sys, project } = this.runtime;
     const path = posix.resolve(this.show(from), '..', specifier);
@@ -94,7 +94,7 @@ export class Loader {
     throw refusal(this.runtime, `code on the simulated disk (${found})`);
   }
 
-  /** Undefined for what is not JavaScript or TypeScript. */
+  /** Undefined for built-in modules, JSON and native add-ons. */
   private compiled(file: string): Compiled | undefined {
     if (/^node:|\.(json|node)$/.test(file)) return undefined;
     const code = this.code.get(file) ?? compile(file, this.show(file));
@@ -220,7 +220,7 @@ function urlOf(path: string): string {
   return `file://${encodeURI(path)}`;
 }
 
-/** What an ES module sees of a CommonJS one. */
+/** The namespace of a CommonJS module, as an ES module imports it. */
 function withDefault(exports: unknown): object {
   const namespace = { default: exports };
   const holder: object = Object(exports);

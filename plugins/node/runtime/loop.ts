@@ -7,18 +7,18 @@ import { Lease, type Tenant } from './thread.ts';
 
 type Task = () => void;
 
-/** Time stands still while code runs. After so many rounds, a program is taken to wait for it. */
+/** Time does not advance while code runs. After this many clock reads or rounds, a program is busy-waiting. */
 const BUSY_ROUNDS = 1_000;
 const BUSY_READ_MS = 0.01;
 const BUSY_ROUND_MS = 0.1;
-/** What a call takes that Node gives to its thread pool. */
+/** The duration of a call that Node runs in its thread pool. */
 const POOL_MS = 0.1;
 
 export class Loop {
   /** Runs as a task when nothing keeps the process alive. */
   onIdle: Task = () => {};
-  /** Gets what Node tells a process. `uncaughtException` is among it. */
-  onEvent: Tenant['told'] = () => {};
+  /** Gets the events that Node emits on `process`, including `uncaughtException`. */
+  onEvent: Tenant['emit'] = () => {};
 
   private readonly sys: System;
   private readonly lease: Lease;
@@ -39,8 +39,8 @@ export class Loop {
     owns: Tenant['owns'],
   ) {
     this.sys = guest.sys;
-    const told: Tenant['told'] = (...parts) => this.guarded(() => this.onEvent(...parts));
-    this.lease = new Lease({ guarded: (task) => this.guarded(task), told, owns });
+    const emit: Tenant['emit'] = (...parts) => this.guarded(() => this.onEvent(...parts));
+    this.lease = new Lease({ guarded: (task) => this.guarded(task), emit, owns });
   }
 
   get isIdle(): boolean {
@@ -56,7 +56,7 @@ export class Loop {
     return this.sys.clock.wall() + Math.floor(this.readAhead());
   }
 
-  /** Says whether something keeps the process alive. */
+  /** Sets whether `keeper` keeps the process alive. */
   keep(keeper: object, keeps: boolean): void {
     if (keeps) this.keepers.add(keeper);
     else this.keepers.delete(keeper);
@@ -68,7 +68,7 @@ export class Loop {
     this.wake();
   }
 
-  /** It does not keep the process alive. */
+  /** The timer does not keep the process alive. */
   timer(ms: number, task: Task): Timer {
     let isDue = true;
     // A paused or blocked process can cancel a timer that has fired.
@@ -110,7 +110,7 @@ export class Loop {
     this.keep(bound, true);
   }
 
-  /** As {@link immediate}, for a request. */
+  /** Like {@link immediate}, but keeps the process alive. */
   soon(task: Task): void {
     this.request((done) => this.immediate(done), task);
   }
@@ -129,7 +129,7 @@ export class Loop {
     });
   }
 
-  /** Queues a call that others can see. The writes of one task thus leave together. */
+  /** Queues a call with effects outside the process, so that all writes of one task are sent together. */
   output(call: Task): void {
     this.outputs.push(call);
   }

@@ -38,7 +38,7 @@ export class Project {
     return path;
   }
 
-  /** A name in place of the real one, for a file that only the host has. */
+  /** Returns a placeholder for the real path of a file that exists only on the simulated host. */
   standIn(path: string): string {
     this.paths.set(`host:${path}`, path);
     return `host:${path}`;
@@ -58,7 +58,7 @@ export class Project {
 
   private mount(file: string): [string, string] {
     const found = packageOf(file);
-    // A folder above the project would show more than the program has asked for.
+    // Mounting a folder above the project would expose other files, so only this file is mounted.
     const real = found === undefined || isIn(this.root, found) ? file : found;
     const way = untrapped(() => relative(this.root, real)).replaceAll(sep, '/');
     // Wherever a package is installed, it has the same path.

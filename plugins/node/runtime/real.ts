@@ -1,4 +1,4 @@
-/** Takes parts of the real Node that have no time, chance or machine in them. */
+/** Helpers for reusing the parts of the real Node that depend on neither time, randomness nor the machine. */
 
 import { createRequire } from 'node:module';
 import { untrapped } from '../../../core/plugin/guest.ts';
@@ -25,7 +25,7 @@ export function lazily(holder: object, key: string, make: () => unknown): void {
   Object.defineProperty(holder, key, { configurable: true, get: () => set(make()), set });
 }
 
-/** The same function or class, whose arguments pass through `fill`. */
+/** Wraps a function or class, so that its arguments pass through `fill`. */
 export function filled(call: Callback, fill: (values: unknown[]) => unknown[]): Callback {
   return new Proxy(call, {
     apply: (_, self, values) => Reflect.apply(call, self, fill(values)),

@@ -1,6 +1,6 @@
 /**
- * Prepares the JavaScript built-ins of a new context: simulated time and chance, UTC and English,
- * and no garbage collector that a program could notice.
+ * Prepares the JavaScript built-ins of a new context: simulated time and randomness, UTC and English,
+ * and no observable garbage collection.
  */
 
 import { types } from 'node:util';
@@ -69,9 +69,8 @@ function simulatedDate(Real: DateConstructor, now: () => number): DateConstructo
 }
 
 function useUtc(date: Date): void {
-  for (const name of Object.getOwnPropertyNames(date).filter((property) =>
-    /^[gs]etUTC/.test(property),
-  )) {
+  const accessors = Object.getOwnPropertyNames(date).filter((name) => /^[gs]etUTC/.test(name));
+  for (const name of accessors) {
     Reflect.set(date, name.replace('UTC', ''), Reflect.get(date, name));
   }
   const written = (form: string) =>

@@ -1,4 +1,4 @@
-/** Refuses what is not simulated, by name and with the file that asked. */
+/** Errors for features that are not simulated. They name the feature and the file that used it. */
 
 import { coded, placeOf } from './errors.ts';
 import type { Runtime } from './runtime.ts';

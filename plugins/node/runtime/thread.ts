@@ -1,6 +1,6 @@
 /**
- * Lends the real thread to a simulated process for one task. Node itself then runs the ticks and
- * promise jobs that follow, in its own order, also those of its streams and of its `http`.
+ * Lends the real thread to a simulated process for one task. Node itself then runs the following ticks
+ * and promise jobs in its usual order, including those of its streams and of `http`.
  */
 
 import { Blob } from 'node:buffer';
@@ -12,8 +12,8 @@ import { formatStack } from './errors.ts';
 export interface Tenant {
   /** Runs code of the program, and handles what it throws. */
   guarded(task: () => void): void;
-  /** Gets what Node would tell the real process, such as `unhandledRejection`. */
-  told(event: string, value: unknown, detail: unknown): void;
+  /** Gets the events that Node would emit on the real process, such as `unhandledRejection`. */
+  emit(event: string, value: unknown, detail: unknown): void;
   /** Whether the program has loaded a file of this name. */
   owns(file: string): boolean;
 }
@@ -27,7 +27,7 @@ const streams = {
   },
 };
 
-/** That of Node 24 waits for a real immediate. */
+/** Replaces `Blob.stream`, which in Node 24 waits for a real immediate. */
 function blobStream(this: Blob): ReadableStream {
   return new ReadableStream({
     pull: async (controller) => {
@@ -38,7 +38,7 @@ function blobStream(this: Blob): ReadableStream {
 }
 
 export class Lease {
-  /** Settings that the whole thread shares, each with the value that is not in force. */
+  /** Settings that the whole thread shares, each with the value that is currently swapped out. */
   private readonly settings: [holder: object, key: string, other: unknown][];
 
   constructor(private readonly tenant: Tenant) {
@@ -46,7 +46,7 @@ export class Lease {
     const ownTick = (task: (...values: unknown[]) => void, ...values: unknown[]) =>
       nextTick(() => tenant.guarded(() => task(...values)));
     const ownEmit = (event: string, value: unknown, detail: unknown) => {
-      tenant.told(event, value, detail);
+      tenant.emit(event, value, detail);
       return true;
     };
     const ownStack = (error: Error, calls: NodeJS.CallSite[]) =>
@@ -55,11 +55,11 @@ export class Lease {
       [process, 'nextTick', ownTick],
       [process, 'emit', ownEmit],
       [Error, 'prepareStackTrace', ownStack],
-      // Most of these are Node's and Quorate's, and are left out.
+      // Most frames belong to Node and Quorate, and are filtered out later.
       [Error, 'stackTraceLimit', 50],
       [EventEmitter, 'defaultMaxListeners', 10],
       [Blob.prototype, 'stream', blobStream],
-      // That of Node 20; later ones have more.
+      // The default of Node 20; later versions have a larger one.
       [streams, 'highWaterMark', 16_384],
     ];
   }

@@ -1,4 +1,4 @@
-/** Decides what an answer means for the history. In doubt it is unknown, which never makes a false alarm. */
+/** Classifies an answer for the history. A doubtful one is `unknown`, which cannot cause a false alarm. */
 
 import { type AnswerPattern, type OperationPlan, testMatcher } from '../../../core/plugin/guest.ts';
 import type { Answer } from './send.ts';
@@ -9,7 +9,7 @@ export type Outcome =
 
 const MAX_QUOTED_LENGTH = 100;
 
-/** Operations of the built-in models whose answer is no value, unless `output` names one. */
+/** Operations of the built-in models that return no value, unless `output` names a field. */
 const WRITES = ['write', 'put', 'delete', 'add', 'enqueue', 'cas'];
 
 export function outcomeOf(answer: Answer, operation: OperationPlan, model: string): Outcome {
@@ -55,7 +55,7 @@ function parsed(text: string): unknown {
   }
 }
 
-/** The values that are sent are numbers, and many services give them back as strings. */
+/** Clients send numbers, but many services return them as strings. */
 function normalized(value: unknown): unknown {
   if (value === undefined || value === '') return null;
   return typeof value === 'string' && /^-?\d{1,15}$/.test(value) ? Number(value) : value;

@@ -5,7 +5,7 @@ import type { Operations, System } from '../../../core/plugin/index.ts';
 import { type Outcome, outcomeOf } from './answers.ts';
 import { send, type Target } from './send.ts';
 
-/** So many keys have outages of their own. With more, it would take too long until each is served again. */
+/** Up to this many keys, outages are measured per key. With more, each key is used too rarely for that. */
 const MAX_WATCHED_KEYS = 5;
 
 export interface Settings extends Omit<Target, 'server'> {
@@ -38,13 +38,9 @@ export class Clients {
     const random = this.sys.random(`client ${client}`);
     while (await this.operations.pause(everyMs)) {
       const operation = random.pick(plan.operations);
-      // Any server may come first, also one that is cut off from the others and does not know it yet.
-      await this.tryServers(
-        client,
-        operation,
-        random.pick(this.keysOf(operation)),
-        random.shuffle(servers),
-      );
+      // Any server may come first, even one that is partitioned and has not noticed yet.
+      const key = random.pick(this.keysOf(operation));
+      await this.tryServers(client, operation, key, random.shuffle(servers));
     }
   }
 
@@ -53,7 +49,7 @@ export class Clients {
     const { plan, servers, everyMs } = this.settings;
     for (const operation of plan.operations.filter(({ isFinal }) => isFinal)) {
       for (const key of this.keysOf(operation)) {
-        // A queue that never gets empty has given some value twice by then.
+        // More dequeues than operations sent would mean a duplicate, so the loop can stop there.
         for (let left = plan.model === 'queue' ? this.sent + 1 : 1; left > 0; ) {
           const outcome = await this.tryServers(1, operation, key, servers);
           if (!outcome) await this.sys.sleep(everyMs);
@@ -68,7 +64,7 @@ export class Clients {
     return Array.from({ length: this.settings.keys }, (_, index) => `k${index + 1}`);
   }
 
-  /** Until one succeeds. Each attempt is an operation of its own, with a new value. */
+  /** Tries the servers until one succeeds. Each attempt is a separate operation with a new value. */
   private async tryServers(
     client: number,
     operation: OperationPlan,
@@ -91,10 +87,10 @@ export class Clients {
     const { sys, operations, settings } = this;
     const { name: op, fields } = operation;
     const { model } = settings.plan;
-    // With other amounts, the search would have to try all sums of the additions that timed out.
+    // Counters add 1. With distinct amounts, the checker would have to try every sum of timed-out additions.
     const isUnique = fields.includes('value') && model !== 'counter';
     const value = isUnique ? operations.uniqueValue() : 1;
-    // Not 0, with which some services start.
+    // The expected value is never 0, which is the initial value in some services.
     const expected =
       fields.includes('expected') && (this.lastSeen.get(key) ?? operations.uniqueValue());
     const all: Record<string, unknown> = {

@@ -11,7 +11,7 @@ import {
 import { leadingStatesOf } from '../role.ts';
 import { Clients } from './clients.ts';
 
-/** Each round has the chance of at least one in so many hosts to elect the wanted one. */
+/** A round elects the wanted host with a chance of at least 1 / hosts, so the rounds grow with the hosts. */
 const ROUNDS_PER_HOST = 8;
 
 const WORKLOAD = 'node/clients';
@@ -32,12 +32,7 @@ export function serviceOf(
       masters: Object.fromEntries(masters.map((program) => [program.name, 'one'])),
       workload: (cluster) =>
         hostsOf(name, cluster).length > 0 ? { workload: WORKLOAD } : undefined,
-      handOver: (wanted, cluster) =>
-        handOver(
-          wanted,
-          leadingStatesOf(programs.find(({ name }) => name === wanted.role)!),
-          cluster,
-        ),
+      handOver: (wanted, cluster) => handOver(wanted, programs, cluster),
     },
   };
 }
@@ -84,12 +79,9 @@ function hostsOf(role: string, { hosts }: ClusterPlan): string[] {
   return hosts.filter(({ roles }) => roles.includes(role)).map(({ name }) => name);
 }
 
-/** Pauses one leader after the other. To stop all other hosts would leave no majority to elect anybody. */
-function handOver(
-  { role, to }: HandOver,
-  states: readonly string[],
-  cluster: ClusterPlan,
-): unknown[] {
+/** Pauses each leader until the wanted host is elected. Stopping all other hosts would leave no majority. */
+function handOver({ role, to }: HandOver, programs: readonly ProgramPlan[], cluster: ClusterPlan) {
+  const states = leadingStatesOf(programs.find(({ name }) => name === role)!);
   const hosts = hostsOf(role, cluster);
   const others = hosts.filter((host) => host !== to.name);
   const steps = [

@@ -24,62 +24,38 @@ export interface BlockRange {
   readonly length: number;
 }
 
-type Reader = Pick<DFSClient, 'clientName' | 'conf' | 'sys'>;
-
-/** Created after the DataNode has accepted the request. */
-export class BlockReaderRemote {
-  private constructor(
-    private readonly client: Reader,
-    private readonly channel: DataChannel,
-    private readonly range: BlockRange,
-  ) {}
-
-  /** @throws JavaException */
-  static async open(
-    client: Reader,
-    node: DatanodeInfo,
-    range: BlockRange,
-  ): Promise<BlockReaderRemote> {
-    const patience = readTimeout(client, 0);
-    const channel = await DataChannel.connect(client.sys, node.address, node.xferPort, patience);
-    try {
-      const { block, offset, length, src } = range;
-      const { clientName } = client;
-      const request: ReadBlock = { op: 'READ_BLOCK', block, clientName, offset, length };
-      channel.send(request);
-      const { header } = await channel.receive<BlockOpResponse>(patience);
-      const ends = `self=${channel.local}, remote=${channel.remote}`;
-      const what = `for file ${src}, for pool ${block.poolId} block ${block.id}_${block.stamp}`;
-      checkStatus(header, `for OP_READ_BLOCK, ${ends}, ${what}`);
-      return new BlockReaderRemote(client, channel, range);
-    } catch (error) {
-      channel.close();
-      throw error;
-    }
-  }
-
-  /** @throws JavaException */
-  async read(): Promise<Uint8Array> {
-    const { channel, range } = this;
-    const bytes = new Uint8Array(range.length);
+/** @param onAccepted called when the DataNode has accepted the request. @throws JavaException */
+export async function readBlockRange(
+  client: Pick<DFSClient, 'clientName' | 'conf' | 'sys'>,
+  node: DatanodeInfo,
+  { src, block, offset, length }: BlockRange,
+  onAccepted?: () => void,
+): Promise<Uint8Array> {
+  const { clientName, sys } = client;
+  const patience = readTimeout(client, 0);
+  const channel = await DataChannel.connect(sys, node.address, node.xferPort, patience);
+  try {
+    channel.send({ op: 'READ_BLOCK', block, clientName, offset, length } satisfies ReadBlock);
+    const response = await channel.receive<BlockOpResponse>(patience);
+    const ends = `self=${channel.local}, remote=${channel.remote}`;
+    const what = `for file ${src}, for pool ${block.poolId} block ${block.id}_${block.stamp}`;
+    checkStatus(response.header, `for OP_READ_BLOCK, ${ends}, ${what}`);
+    onAccepted?.();
+    const bytes = new Uint8Array(length);
     let at = 0;
-    try {
-      for (;;) {
-        const { header, data } = await channel.receive<PacketHeader>(readTimeout(this.client, 0));
-        if (header.last) break;
-        if (crc32c(data) !== header.checksum) {
-          const text = `Checksum error: ${range.src} at ${range.offset + at}`;
-          throw new JavaException(CHECKSUM_EXCEPTION, text);
-        }
-        if (!isZeros(data)) bytes.set(data.subarray(0, bytes.length - at), at);
-        at += data.length;
+    for (;;) {
+      const { header, data } = await channel.receive<PacketHeader>(readTimeout(client, 0));
+      if (header.last) break;
+      if (crc32c(data) !== header.checksum) {
+        throw new JavaException(CHECKSUM_EXCEPTION, `Checksum error: ${src} at ${offset + at}`);
       }
-      if (at < bytes.length) throw new JavaException(JAVA.io, 'Unexpected EOS from the reader');
-      const status: ClientReadStatus = { status: 'CHECKSUM_OK' };
-      channel.send(status);
-      return bytes;
-    } finally {
-      channel.close();
+      if (!isZeros(data)) bytes.set(data.subarray(0, length - at), at);
+      at += data.length;
     }
+    if (at < length) throw new JavaException(JAVA.io, 'Unexpected EOS from the reader');
+    channel.send({ status: 'CHECKSUM_OK' } satisfies ClientReadStatus);
+    return bytes;
+  } finally {
+    channel.close();
   }
 }

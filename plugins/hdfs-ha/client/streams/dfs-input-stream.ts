@@ -14,7 +14,7 @@ import {
 } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, LocatedBlock } from '../../protocols/blocks.ts';
 import type { DFSClient } from '../dfs-client.ts';
-import { BlockReaderRemote, CHECKSUM_EXCEPTION } from './block-reader-remote.ts';
+import { CHECKSUM_EXCEPTION, readBlockRange } from './block-reader-remote.ts';
 import { type LocatedFile, locateFile } from './locate-file.ts';
 import { StripedReader } from './striped-reader.ts';
 
@@ -86,13 +86,14 @@ export class DFSInputStream {
     const { client, src } = this;
     const { block } = located;
     const name = extendedName(block);
-    let reader: BlockReaderRemote | undefined;
+    let isConnected = false;
     try {
-      reader = await BlockReaderRemote.open(client, node, { src, block, offset, length });
-      return await reader.read();
+      return await readBlockRange(client, node, { src, block, offset, length }, () => {
+        isConnected = true;
+      });
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      if (!reader) {
+      if (!isConnected) {
         const what = `/${xferAddress(node)} for file ${src} for block ${name}`;
         client.log.warn(
           LOG,

@@ -72,11 +72,8 @@ export class DFSOutputStream implements FileOutput {
     favoredNodes?: readonly string[],
   ): Promise<FileOutput> {
     const { clientName } = client;
-    const { lastBlock, status } = await client.namenode.append({
-      src,
-      clientName,
-      ...(newBlock && { newBlock }),
-    });
+    const request = { src, clientName, ...(newBlock && { newBlock }) };
+    const { lastBlock, status } = await client.namenode.append(request);
     const file = { ...fileOf(src, status), favoredNodes };
     const policy = ecPolicyById(status.ecPolicy ?? 0);
     const previous = lastBlock?.block ?? null;

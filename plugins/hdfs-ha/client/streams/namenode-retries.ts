@@ -11,28 +11,16 @@ import type { WrittenFile } from './stream-client.ts';
 const LOG = 'hdfs.DFSOutputStream';
 /** Time before the client logs that it is waiting. */
 const QUIET_MS = 5_000;
+const KEYS = 'dfs.client.block.write.locateFollowingBlock';
 
-interface Retry {
-  readonly retriesLeft: number;
-  readonly elapsedMs: () => number;
-  /** Exponential backoff. */
-  readonly pause: () => Promise<void>;
-}
-
-/** The retries that the configuration allows, timed from `beganMs`. */
-function* retries({ conf, sys }: DFSClient, beganMs: number): Generator<Retry, undefined> {
-  const count = conf.read(hdfsKeys['dfs.client.block.write.locateFollowingBlock.retries']);
-  const firstMs = conf.read(
-    hdfsKeys['dfs.client.block.write.locateFollowingBlock.initial.delay.ms'],
-  );
-  const maxMs = conf.read(hdfsKeys['dfs.client.block.write.locateFollowingBlock.max.delay.ms']);
+/** The retries that the configuration allows, with exponential backoff. */
+function* retries({ conf }: DFSClient): Generator<{ retriesLeft: number; pauseMs: number }> {
+  const count = conf.read(hdfsKeys[`${KEYS}.retries`]);
+  const firstMs = conf.read(hdfsKeys[`${KEYS}.initial.delay.ms`]);
+  const maxMs = conf.read(hdfsKeys[`${KEYS}.max.delay.ms`]);
   for (let done = 0; done !== count; done++) {
     const pauseMs = done === 0 ? firstMs : Math.min(firstMs * 2 ** done, maxMs);
-    yield {
-      retriesLeft: count - done - 1,
-      elapsedMs: () => sys.clock.monotonic() - beganMs,
-      pause: () => sys.sleep(pauseMs),
-    };
+    yield { retriesLeft: count - done - 1, pauseMs };
   }
 }
 
@@ -46,16 +34,18 @@ export async function allocateBlock(
   const { namenode, clientName, log, sys } = client;
   const request = { src, clientName, previous, excluded, fileId };
   const ask = () => namenode.addBlock(favoredNodes ? { ...request, favoredNodes } : request);
-  for (const { retriesLeft, elapsedMs, pause } of retries(client, sys.clock.monotonic())) {
+  const beganMs = sys.clock.monotonic();
+  for (const { retriesLeft, pauseMs } of retries(client)) {
     const answer = await resultOrException(ask);
     if (!(answer instanceof JavaException)) return answer;
     if (answer.javaClass !== HDFS.notReplicatedYet) throw answer;
     log.info(LOG, 'Exception while adding a block', answer);
-    if (elapsedMs() > QUIET_MS) {
-      log.info(LOG, `Waiting for replication for ${Math.floor(elapsedMs() / 1_000)} seconds`);
+    const elapsedMs = sys.clock.monotonic() - beganMs;
+    if (elapsedMs > QUIET_MS) {
+      log.info(LOG, `Waiting for replication for ${Math.floor(elapsedMs / 1_000)} seconds`);
     }
     log.warn(LOG, `NotReplicatedYetException sleeping ${src} retries left ${retriesLeft}`);
-    await pause();
+    await sys.sleep(pauseMs);
   }
   return ask();
 }
@@ -68,10 +58,12 @@ export async function completeFile(
 ): Promise<void> {
   const { namenode, clientName, log, sys } = client;
   const ask = () => namenode.complete({ src, clientName, last, fileId });
-  for (const { elapsedMs, pause } of retries(client, sys.clock.monotonic())) {
+  const beganMs = sys.clock.monotonic();
+  for (const { pauseMs } of retries(client)) {
     if (await ask()) return;
-    await pause();
-    if (elapsedMs() > QUIET_MS) log.info(LOG, `Could not complete ${src} retrying...`);
+    await sys.sleep(pauseMs);
+    const isLate = sys.clock.monotonic() - beganMs > QUIET_MS;
+    if (isLate) log.info(LOG, `Could not complete ${src} retrying...`);
   }
   if (await ask()) return;
   const why = `Unable to close file because the last block ${last && extendedName(last)} does not have enough number of replicas.`;

@@ -29,13 +29,11 @@ interface Pipeline {
   readonly isHflushed: boolean;
 }
 
-/** The DataNodes to go on with. @throws JavaException if they are too few */
+/** Returns the DataNodes of the repaired pipeline. @throws JavaException if they are too few */
 export async function replenish(pipeline: Pipeline): Promise<readonly DatanodeInfo[]> {
   const { client, file, nodes, isAppend, isHflushed } = pipeline;
   const { conf, log } = client;
-  const policy =
-    conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.enable']) &&
-    conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.policy']);
+  const policy = conf.read(hdfsKeys[`${KEYS}.enable`]) && conf.read(hdfsKeys[`${KEYS}.policy`]);
   const isAtRisk = isAppend || isHflushed || 2 * nodes.length <= file.replication;
   const isWanted =
     policy === 'ALWAYS' || (policy === 'DEFAULT' && file.replication >= 3 && isAtRisk);
@@ -43,8 +41,7 @@ export async function replenish(pipeline: Pipeline): Promise<readonly DatanodeIn
     return nodes;
   const found = await resultOrException(() => addDataNode(pipeline, pipeline.failed));
   if (!(found instanceof JavaException)) return found;
-  if (!conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.best-effort']))
-    throw found;
+  if (!conf.read(hdfsKeys[`${KEYS}.best-effort`])) throw found;
   const text = `Failed to replace datanode. Continue with the remaining datanodes since ${KEYS}.best-effort is set to true.`;
   log.warn(STREAMER_LOG, text, found);
   return nodes;
@@ -70,9 +67,7 @@ async function addDataNode(
     if (tried + 1 === TRIES) throw error;
     return addDataNode(pipeline, [...excluded, newcomer]);
   }
-  const least = conf.read(
-    hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.min-replication'],
-  );
+  const least = conf.read(hdfsKeys[`${KEYS}.min-replication`]);
   if (least > 0 && existing.length >= least) {
     const text = `Failed to find a new datanode to add to the write pipeline, continue to write to the pipeline with ${existing.length} nodes since it's no less than minimum replication: ${least} configured by ${KEYS}.min-replication.`;
     log.warn(STREAMER_LOG, text);
@@ -80,7 +75,7 @@ async function addDataNode(
   }
   throw new JavaException(
     JAVA.io,
-    `Failed to replace a bad datanode on the existing pipeline due to no more good datanodes being available to try. (Nodes: current=${datanodeNames(locations)}, original=${datanodeNames(existing)}). The current failed datanode replacement policy is ${conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.policy'])}, and a client may configure this via '${KEYS}.policy' in its configuration.`,
+    `Failed to replace a bad datanode on the existing pipeline due to no more good datanodes being available to try. (Nodes: current=${datanodeNames(locations)}, original=${datanodeNames(existing)}). The current failed datanode replacement policy is ${conf.read(hdfsKeys[`${KEYS}.policy`])}, and a client may configure this via '${KEYS}.policy' in its configuration.`,
   );
 }
 
@@ -91,14 +86,17 @@ async function transfer(
   source: DatanodeInfo,
   target: DatanodeInfo,
 ): Promise<void> {
-  const patience = readTimeout(client, 2);
+  const { clientName } = client;
   const { address, xferPort } = source;
   const channel = await DataChannel.connect(client.sys, address, xferPort, readTimeout(client, 0));
   try {
-    const { clientName } = client;
-    const request: TransferBlock = { op: 'TRANSFER_BLOCK', block, clientName, targets: [target] };
-    channel.send(request);
-    const { header } = await channel.receive<BlockOpResponse>(patience);
+    channel.send({
+      op: 'TRANSFER_BLOCK',
+      block,
+      clientName,
+      targets: [target],
+    } satisfies TransferBlock);
+    const { header } = await channel.receive<BlockOpResponse>(readTimeout(client, 2));
     if (header.status === 'SUCCESS') return;
     throw new JavaException(JAVA.io, 'Failed to add a datanode');
   } finally {

@@ -140,13 +140,8 @@ export class Pipeline {
     if (await this.connect(stage, stamp)) return this.rebuild();
     const newBlock = { ...oldBlock, stamp };
     const storageIds = this.nodes.map((node) => node.storageIds[0] ?? '');
-    await namenode.updatePipeline({
-      clientName,
-      oldBlock,
-      newBlock,
-      newNodes: this.nodes,
-      storageIds,
-    });
+    const newNodes = this.nodes;
+    await namenode.updatePipeline({ clientName, oldBlock, newBlock, newNodes, storageIds });
     this.block = newBlock;
     return undefined;
   }

@@ -11,7 +11,7 @@ import {
 } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, LocatedBlock } from '../../protocols/blocks.ts';
 import type { DFSClient } from '../dfs-client.ts';
-import { BlockReaderRemote, CHECKSUM_EXCEPTION } from './block-reader-remote.ts';
+import { CHECKSUM_EXCEPTION, readBlockRange } from './block-reader-remote.ts';
 
 const LOG = 'hdfs.DFSClient';
 
@@ -56,8 +56,7 @@ export class StripedReader {
     if (!node || dead.has(node.uuid)) return undefined;
     const block = { ...group.block, id: group.block.id + unit };
     try {
-      const reader = await BlockReaderRemote.open(client, node, { src, block, offset, length });
-      return await reader.read();
+      return await readBlockRange(client, node, { src, block, offset, length });
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       dead.set(node.uuid, node);

@@ -1,6 +1,6 @@
 /**
  * `NameNodeConnector`: the connection of a balancer or a mover to a nameservice. As long as it runs, it
- * keeps `/system/balancer.id` or `/system/mover.id` open, so that no other can.
+ * keeps `/system/balancer.id` or `/system/mover.id` open, as a lock against a second one.
  */
 
 import type { System } from '../../../../core/plugin/index.ts';

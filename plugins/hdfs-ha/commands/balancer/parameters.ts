@@ -18,7 +18,7 @@ export const USAGE = `Usage: hdfs balancer
 	[-runDuringUpgrade]
 	[-asService]`;
 
-/** The used space that counts: of all block pools on a DataNode, or of one. */
+/** Whether the used space of a DataNode counts for all its block pools together, or for each. */
 const POLICIES = { datanode: 'Node', blockpool: 'Pool' } as const;
 
 export class BalancerParameters {

@@ -19,9 +19,9 @@ export interface MovableBlock {
 
 export class StorageGroup {
   scheduledBytes = 0;
-  /** Only of a source. */
+  /** The planned moves from this group. */
   readonly tasks: MoveTask[] = [];
-  /** After an error, the DataNode is left alone for a while. */
+  /** After an error, the DataNode gets no moves until this time. */
   delayedUntilMs = 0;
 
   constructor(

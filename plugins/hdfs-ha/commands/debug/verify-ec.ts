@@ -3,7 +3,7 @@
 import { exceptionOf, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import type { DFSClient } from '../../client/dfs-client.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
-import { BlockReaderRemote } from '../../client/streams/block-reader-remote.ts';
+import { readBlockRange } from '../../client/streams/block-reader-remote.ts';
 import { restoreUnits } from '../../erasure/codec.ts';
 import { ecPolicyById, unitLength, usedUnits } from '../../erasure/policies.ts';
 import { blockIdText } from '../../protocols/block-names.ts';
@@ -52,8 +52,7 @@ async function verify(
     const node = locations[striped!.units.indexOf(unit)]!;
     const block = { ...group, id: group.id + unit };
     const length = unitLength(policy, group.bytes, unit);
-    const reader = await BlockReaderRemote.open(client, node, { src, block, offset: 0, length });
-    units.set(unit, await reader.read());
+    units.set(unit, await readBlockRange(client, node, { src, block, offset: 0, length }));
   }
   const parity = used.filter((unit) => unit >= policy.dataUnits);
   const data = new Map([...units].filter(([unit]) => unit < policy.dataUnits));

@@ -1,6 +1,12 @@
 /** The modelled subcommands of `hdfs dfsadmin`. */
 
-import { DEFAULT_RACK, FAILED, JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import {
+  DEFAULT_RACK,
+  exceptionOf,
+  FAILED,
+  JAVA,
+  type JavaException,
+} from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { DatanodeInfo } from '../../protocols/blocks.ts';
 import { absolutePath } from '../fs/path-data.ts';
@@ -64,16 +70,6 @@ const restoreFailedStorage: AdminCommand = {
   },
 };
 
-const refreshNodes: AdminCommand = {
-  arity: [0, 0],
-  run: (context) => onAll(context, 'Refresh nodes', (proxy) => proxy.refreshNodes({})),
-};
-
-const finalizeUpgrade: AdminCommand = {
-  arity: [0, 0],
-  run: (context) => onAll(context, 'Finalize upgrade', (proxy) => proxy.finalizeUpgrade({})),
-};
-
 const metasave: AdminCommand = {
   arity: [1, 1],
   async run(context, [filename = '']) {
@@ -86,20 +82,14 @@ const metasave: AdminCommand = {
       sys.print(`${created} ${client.authority}`);
     }
     for (const { name, proxy } of nameNodes ?? []) {
-      try {
-        await proxy.metaSave({ filename });
-        sys.print(`${created} ${name}`);
-      } catch (error) {
-        if (!(error instanceof JavaException)) throw error;
-        if (error.javaClass === JAVA.standby) {
-          sys.print('Skip Standby NameNode, since it cannot perform metasave operation');
-        } else if (error.remote) {
-          throw error;
-        } else {
-          sys.print(`${created} ${name} failed`);
-          failures.push(error);
-        }
+      const error = await exceptionOf(() => proxy.metaSave({ filename }));
+      if (error?.javaClass === JAVA.standby) {
+        sys.print('Skip Standby NameNode, since it cannot perform metasave operation');
+        continue;
       }
+      if (error?.remote) throw error;
+      sys.print(`${created} ${name}${error ? ' failed' : ''}`);
+      if (error) failures.push(error);
     }
     throwAll(failures);
   },
@@ -141,10 +131,16 @@ export const ADMIN_COMMANDS: Readonly<Record<string, AdminCommand>> = {
   saveNamespace,
   rollEdits,
   restoreFailedStorage,
-  refreshNodes,
+  refreshNodes: {
+    arity: [0, 0],
+    run: (context) => onAll(context, 'Refresh nodes', (proxy) => proxy.refreshNodes({})),
+  },
   reconfig,
   fetchImage,
-  finalizeUpgrade,
+  finalizeUpgrade: {
+    arity: [0, 0],
+    run: (context) => onAll(context, 'Finalize upgrade', (proxy) => proxy.finalizeUpgrade({})),
+  },
   metasave,
   printTopology,
   allowSnapshot: snapshotSwitch('allowSnapshot', 'Allowing'),

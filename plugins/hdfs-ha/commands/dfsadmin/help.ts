@@ -1,4 +1,4 @@
-/** The subcommands of `hdfs dfsadmin`: Hadoop's synopsis, and a line of ours. */
+/** The help for the subcommands of `hdfs dfsadmin`: Hadoop's synopsis and Quorate's own description. */
 
 import { GENERIC_USAGE, helpTable } from '../../../hadoop-common/api.ts';
 

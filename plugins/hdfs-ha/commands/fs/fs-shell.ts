@@ -17,7 +17,7 @@ import { Call, type ShellContext } from './command.ts';
 import { parseOptions } from './command-format.ts';
 import { COMMANDS } from './command-table.ts';
 import { FileSystems } from './file-systems.ts';
-import { isCommand, usageOf, usageOfAll } from './help.ts';
+import { usageOf, usageOfAll } from './help.ts';
 import { LocalFileSystem } from './local-file-system.ts';
 import { parsePath } from './path.ts';
 
@@ -45,7 +45,7 @@ async function run(process: HadoopProcess, [word, ...words]: readonly string[]):
   }
   const name = word.slice(1);
   const former = Object.hasOwn(FORMER, name) ? FORMER[name] : undefined;
-  if (!word.startsWith('-') || !(former || isCommand(name))) {
+  if (!word.startsWith('-') || !(former || usageOf(name))) {
     return wrongCall(sys, word, 'Unknown command', '');
   }
   if (former) {

@@ -1,4 +1,4 @@
-/** The commands of the shell, also those that are not modelled: Hadoop's synopsis, and a line of ours. */
+/** The help for all shell commands, modelled or not: Hadoop's synopsis and Quorate's own description. */
 
 import { GENERIC_USAGE, helpTable } from '../../../hadoop-common/api.ts';
 
@@ -83,8 +83,4 @@ export function helpOf(name: string): string | undefined {
 
 export function helpOfAll(): string {
   return `${LIST}\n${[...COMMANDS.keys()].map(helpOf).join('\n')}\n${GENERIC_USAGE}`;
-}
-
-export function isCommand(name: string): boolean {
-  return COMMANDS.has(name);
 }

@@ -12,7 +12,7 @@ interface File {
   readonly status: FileStatus;
 }
 
-/** A file in a snapshot is left out if it still exists, since both have the same blocks. */
+/** Skips a file in a snapshot if the file itself still exists, since both have the same blocks. */
 export async function* filesBelow(
   fs: DistributedFileSystem,
   paths: readonly string[],

@@ -52,7 +52,7 @@ export function shownInodes(image: ImageContent): readonly ShownInode[] {
   return shown.sort((a, b) => a.id - b.id);
 }
 
-/** The limits of a directory, -1 for none; the root always has one for names. */
+/** The quotas of a directory, -1 for none. The root always has a name quota. */
 export function quotaOf({ id, quota }: ShownInode): readonly [names: string, space: string] {
   const names = quota?.names ?? -1;
   return [names < 0 && id === ROOT_INODE_ID ? NO_QUOTA : `${names}`, `${quota?.space ?? -1}`];

@@ -15,7 +15,7 @@ export interface ViewerOptions {
   /** Absolute path of the file to show. */
   readonly input: string;
   readonly processor: string;
-  /** For the options of single processors. */
+  /** The whole command line, for options that only one processor has. */
   readonly more: CommandLine;
 }
 
@@ -24,7 +24,7 @@ export interface Viewer {
   readonly usage: string;
   readonly needsOutput: boolean;
   readonly usualProcessor: string;
-  /** Before the message of an exception. */
+  /** Printed before the message of an exception. */
   readonly exiting: string;
   /** The first line of the help. */
   readonly synopsis: string;
