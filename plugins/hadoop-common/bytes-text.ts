@@ -2,19 +2,13 @@
 
 import { hexOf } from '../../core/java/index.ts';
 import type { System } from '../../core/plugin/index.ts';
-import { isZeros } from '../../core/plugin/internal.ts';
+import { joinBytes as copyJoined } from '../../core/plugin/internal.ts';
 
 export { hexOf as hex };
 
+/** Unlike core's `joinBytes`, it does not copy a single part. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
-  if (parts.length === 1) return parts[0]!;
-  const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const part of parts) {
-    if (!isZeros(part)) bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
+  return parts.length === 1 ? parts[0]! : copyJoined(parts);
 }
 
 /** `UUID.randomUUID`, drawn from the random stream `label`. */

@@ -1,6 +1,7 @@
 /** With Kerberos, NameNodes and DataNodes refuse to start unless block access tokens are enabled. */
 
-import { type DaemonProcess, JAVA, JavaException, kerberosUserOf } from '../hadoop-common/api.ts';
+import { ioError } from '../../core/java/index.ts';
+import { type DaemonProcess, kerberosUserOf } from '../hadoop-common/api.ts';
 import { hdfsKeys } from './keys/index.ts';
 
 /** @throws JavaException */
@@ -8,5 +9,5 @@ export function checkBlockTokens({ sys, conf }: DaemonProcess, daemon: string): 
   if (!kerberosUserOf(sys, conf) || conf.read(hdfsKeys['dfs.block.access.token.enable'])) return;
   const what = `Security is enabled but block access tokens (via dfs.block.access.token.enable) aren't enabled.`;
   const effect = 'This may cause issues when clients attempt to connect to a DataNode.';
-  throw new JavaException(JAVA.io, `${what} ${effect} Aborting ${daemon}`);
+  throw ioError(`${what} ${effect} Aborting ${daemon}`);
 }

@@ -4,7 +4,7 @@
  * earlier ones unless an earlier file marks them `final`.
  */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { ioError, JavaException } from '../../../core/java/index.ts';
 import {
   type IncludeReader,
   readHadoopXml,
@@ -221,7 +221,7 @@ export class Configuration {
               PARSING,
               `${why}\n at [row,col,system-id]: [${line},${column},"file:${path}"]`,
             )
-          : new JavaException(JAVA.io, `${why} while loading 'file:${path}'`);
+          : ioError(`${why} while loading 'file:${path}'`);
       this.log.error('conf.Configuration', `error parsing conf ${name}`, cause);
       throw new JavaException('java.lang.RuntimeException', cause.text);
     }

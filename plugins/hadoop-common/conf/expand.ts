@@ -3,7 +3,7 @@
  * value. Expansion stops at the first unset variable.
  */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { illegalState } from '../../../core/java/index.ts';
 
 const MAX_SUBSTITUTIONS = 20;
 
@@ -31,7 +31,7 @@ export function expandVariables(text: string, variables: Variables): string {
     value = value.slice(0, match.index) + found + rest;
   }
   const message = `Variable substitution depth too large: ${MAX_SUBSTITUTIONS} ${text}`;
-  throw new JavaException(JAVA.illegalState, message);
+  throw illegalState(message);
 }
 
 function valueOfVariable(name: string, variables: Variables): string | undefined {

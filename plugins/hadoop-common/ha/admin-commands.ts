@@ -4,7 +4,7 @@
  * active, or with `--forceactive`.
  */
 
-import { isJava, JAVA, JavaException } from '../../../core/java/index.ts';
+import { illegalState, isJava, JAVA, JavaException } from '../../../core/java/index.ts';
 import { exceptionOf, resultOrException } from '../async-helpers.ts';
 import { limitFor } from './call-limits.ts';
 import type { HAContext } from './ha-context.ts';
@@ -117,7 +117,7 @@ async function failover(call: AdminCall, fromId: string, toId: string): Promise<
     context.sys.print(`Failover from ${fromId} to ${toId} successful`);
   } else if (automatic === 1) {
     const message = `Inconsistent auto-failover configs between ${from} and ${to}!`;
-    throw new JavaException(JAVA.illegalState, message);
+    throw illegalState(message);
   } else if (forceFence || forceActive) {
     throw new Refusal('forcefence and forceactive flags not supported with auto-failover enabled.');
   } else {

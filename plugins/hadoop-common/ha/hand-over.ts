@@ -6,7 +6,7 @@
  * role is handed back by force, unless the old one was fenced.
  */
 
-import { isJava, JAVA, JavaException } from '../../../core/java/index.ts';
+import { illegalArgument, isJava, JAVA, JavaException } from '../../../core/java/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { exceptionOf, resultOrException } from '../async-helpers.ts';
 import { limitFor } from './call-limits.ts';
@@ -61,7 +61,7 @@ export async function askToStepDown(
 
 async function move(context: HAContext, plan: HandOver): Promise<Failure | undefined> {
   const { from, to, source } = plan;
-  if (!from.fencer) throw new JavaException(JAVA.illegalArgument, 'failover requires a fencer');
+  if (!from.fencer) throw illegalArgument('failover requires a fencer');
   const why = await whyNotReady(context, plan);
   if (why !== undefined) return { why };
   const isGentle = (await askToStepDown(context, from, source)) && !plan.forceFence;

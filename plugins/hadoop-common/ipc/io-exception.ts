@@ -1,6 +1,6 @@
 /** Converts errors of the operating system to `IOException` with Linux's message. */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { ioError, JAVA, JavaException } from '../../../core/java/index.ts';
 import { ERRNO_TEXT, SystemError } from '../../../core/plugin/index.ts';
 
 /** Converts a caught error. Rethrows everything that is not a {@link SystemError}. */
@@ -11,7 +11,7 @@ export function ioException(error: unknown): JavaException {
   const text = ERRNO_TEXT[code];
   return code === 'ENOENT' || code === 'EISDIR' || code === 'EACCES'
     ? new JavaException(JAVA.fileNotFound, `${subject} (${text})`)
-    : new JavaException(JAVA.io, text);
+    : ioError(text);
 }
 
 /** Runs a disk operation and converts its errors. @throws JavaException */

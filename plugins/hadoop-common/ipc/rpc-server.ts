@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.ipc.Server`: a fixed number of handlers serves one queue of calls. */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { ioError, JavaException } from '../../../core/java/index.ts';
 import type { Connection, Decoder, Listener, System } from '../../../core/plugin/index.ts';
 import { encodeMessage, SystemError } from '../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../core/plugin/internal.ts';
@@ -235,9 +235,7 @@ export class RpcServer {
   private fail(call: QueuedCall, error: unknown): void {
     // In Java, a system error that a method does not catch is an IOException.
     const thrown =
-      error instanceof SystemError
-        ? new JavaException(JAVA.io, causeOf(error, false).message ?? '')
-        : error;
+      error instanceof SystemError ? ioError(causeOf(error, false).message ?? '') : error;
     if (!(thrown instanceof JavaException)) throw error;
     const { callId, retryCount, protocol, method, connection } = call;
     const { host, address, port } = connection.remote;

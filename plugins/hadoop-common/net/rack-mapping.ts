@@ -1,6 +1,6 @@
 /** `DNSToSwitchMapping`: the racks of hosts, from a script or from a table of the administrator. */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { ioError, JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { joinBytes } from '../bytes-text.ts';
 import type { Configuration } from '../conf/configuration.ts';
@@ -53,7 +53,7 @@ async function runScript(
   if (!exists || !(sys.disk.stat(script).mode & 0o111)) {
     const why = exists ? '13, Permission denied' : '2, No such file or directory';
     const message = `Cannot run program "${script}" (in directory "${sys.cwd}"): error=${why}`;
-    return failed(new JavaException(JAVA.io, message));
+    return failed(ioError(message));
   }
   const out: Uint8Array[] = [];
   const err: Uint8Array[] = [];

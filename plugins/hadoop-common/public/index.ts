@@ -1,6 +1,6 @@
 /** `quorate/plugin/elector`: the leader election of NameNodes and ResourceManagers, for a user's roles. */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/java/index.ts';
 import { ProgramError, type System } from '../../../core/plugin/index.ts';
 import { connect, Lost, OPEN_ACL } from '../../../core/plugin/zookeeper.ts';
 import { HadoopProcess } from '../daemon/hadoop-process.ts';
@@ -102,7 +102,7 @@ async function fenced(
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     observe('failed');
-    throw new JavaException(JAVA.io, `Unable to fence ${target}: ${error.message}`);
+    throw ioError(`Unable to fence ${target}: ${error.message}`);
   }
   observe('fenced');
 }

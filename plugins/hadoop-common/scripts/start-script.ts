@@ -24,22 +24,12 @@ export function sbinScript({ program, help, run, ...command }: SbinScript): Comm
     ...command,
     startup: SCRIPT_STARTUP,
     async main(sys) {
-      const script = await beginStartScript(sys, program, help ?? `Usage: ${command.usage}`);
-      return typeof script === 'number' ? script : run(script, sys);
+      const script = await hadoopConfig(sys, program);
+      if (!('code' in script)) return run(script, sys);
+      if (script.usage) sys.print(help ?? `Usage: ${command.usage}`);
+      return script.code;
     },
   };
-}
-
-/** @returns the prepared script, or the exit code */
-export async function beginStartScript(
-  sys: System,
-  name: string,
-  usage: string,
-): Promise<HadoopScript | number> {
-  const script = await hadoopConfig(sys, name);
-  if (!('code' in script)) return script;
-  if (script.usage) sys.print(usage);
-  return script.code;
 }
 
 export class StartScript {

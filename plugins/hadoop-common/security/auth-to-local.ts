@@ -5,7 +5,7 @@
  * names with two parts: it fills in the template, tests the result, and edits it. `/L` lowers the case.
  */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { illegalArgument, JavaException } from '../../../core/java/index.ts';
 import type { HostPlan } from '../../../core/plugin/index.ts';
 import { plannedKeys } from '../conf/planned.ts';
 
@@ -28,7 +28,7 @@ export class AuthToLocal {
     const ownRealm: Rule = ([realm, name]) => (realm === defaultRealm ? name : undefined);
     while (rest !== '') {
       const rule = take(/^(DEFAULT)/)[0] ? ownRealm : readRule(take);
-      if (!rule) throw new JavaException(JAVA.illegalArgument, `Invalid rule: ${rest}`);
+      if (!rule) throw illegalArgument(`Invalid rule: ${rest}`);
       const [lowers] = take(/^\/?(L?)\s*/);
       this.rules.push(lowers ? (parts) => rule(parts)?.toLowerCase() : rule);
     }
@@ -41,7 +41,7 @@ export class AuthToLocal {
     const isWellFormed = more.length === 0 && parts.length <= 2 && ![...parts, realm].includes('');
     if (realm === undefined && !(isWellFormed && parts.length === 2)) return principal;
     if (!isWellFormed || realm?.includes('/')) {
-      throw new JavaException(JAVA.illegalArgument, `Malformed Kerberos name: ${principal}`);
+      throw illegalArgument(`Malformed Kerberos name: ${principal}`);
     }
     const user = this.rules
       .map((rule) => rule([realm ?? '', ...parts]))

@@ -3,7 +3,7 @@
  * without a KDC, `hadoop.security.authentication` has no effect, and there is no such user.
  */
 
-import { illegalArgument, JAVA, JavaException } from '../../../core/java/index.ts';
+import { illegalArgument, ioError, JAVA, JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   hasKdc,
@@ -54,7 +54,7 @@ export async function logInFromKeytab(
   if (!hasKdc(sys.disk)) return;
   if (conf.read(commonKeys['hadoop.security.authentication']) !== 'kerberos') return;
   if (!keytab) {
-    throw new JavaException(JAVA.io, "Running in secure mode, but config doesn't have a keytab");
+    throw ioError("Running in secure mode, but config doesn't have a keytab");
   }
   const written = principalOnHost(principal || sys.user, sys.host.name);
   const realm = Krb5Conf.load(sys.disk).defaultRealm ?? '';

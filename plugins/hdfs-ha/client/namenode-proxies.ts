@@ -3,6 +3,7 @@
  * the configured proxy provider finds the active NameNode. A provider that is not modelled is an error.
  */
 
+import { illegalArgument, ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../core/plugin/internal.ts';
 import {
@@ -12,7 +13,7 @@ import {
   failoverOnNetworkException,
   type HAContext,
   JAVA,
-  JavaException,
+  type JavaException,
   type NetAddress,
   type ProxyInfo,
   type ProxyOptions,
@@ -73,7 +74,7 @@ export function createProxy<P = ClientProtocol>(
   if (!isLogical(conf, authority)) {
     const address = parseAddress(authority, NAMENODE_RPC_PORT);
     if (!isKnown(sys, address)) {
-      throw new JavaException(JAVA.illegalArgument, `${JAVA.unknownHost}: ${address.host}`);
+      throw illegalArgument(`${JAVA.unknownHost}: ${address.host}`);
     }
     return rpc.proxy<P>(protocol, address, protocol === CLIENT_PROTOCOL ? TRY_ONCE : {});
   }
@@ -82,7 +83,7 @@ export function createProxy<P = ClientProtocol>(
   const isFloating = providerClass?.endsWith('.IPFailoverProxyProvider');
   if (!isFloating && Number(port) > 0 && Number(port) !== NAMENODE_RPC_PORT) {
     const text = `Port ${port} specified in URI hdfs://${authority} but host '${nameservice}' is a logical (HA) namenode and does not use port information.`;
-    throw new JavaException(JAVA.io, text);
+    throw ioError(text);
   }
   const policy = failoverOnNetworkException(sys, {
     maxFailovers: conf.read(hdfsKeys['dfs.client.failover.max.attempts']),

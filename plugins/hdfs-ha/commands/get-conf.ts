@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.hdfs.tools.GetConf` (`hdfs getconf`), also used by the start scripts. */
 
-import { hadoopIllegalArgument, inHashOrder, javaHash } from '../../../core/java/index.ts';
+import { hadoopIllegalArgument, inHashOrder, ioError, javaHash } from '../../../core/java/index.ts';
 import { type CommandDefinition, type System, SystemError } from '../../../core/plugin/index.ts';
 import {
   COMMAND_STARTUP,
@@ -135,10 +135,7 @@ function nameNodes(conf: Configuration): NetAddress[] {
   if (known.length > 0) return known;
   const keys = ['dfs.namenode.servicerpc-address', 'dfs.namenode.rpc-address'];
   const missing = keys.map((key) => `${key}.[${services.join(', ')}]`).join(' or ');
-  throw new JavaException(
-    JAVA.io,
-    `Incorrect configuration: namenode address ${missing} is not configured.`,
-  );
+  throw ioError(`Incorrect configuration: namenode address ${missing} is not configured.`);
 }
 
 /** Nodes used only without high availability. @throws JavaException if none is configured */
@@ -153,7 +150,7 @@ function sideNodes(conf: Configuration, what: string, key: string, port: number)
   const found = texts.filter((text) => text !== undefined).map((text) => parseAddress(text, port));
   if (found.length > 0) return found;
   const message = `Incorrect configuration: ${what} address ${key} is not configured.`;
-  throw new JavaException(JAVA.io, message);
+  throw ioError(message);
 }
 
 /** `DFSUtil.getJournalNodeAddresses` for all nameservices; empty if one of them has no quorum. */

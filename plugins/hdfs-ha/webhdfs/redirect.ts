@@ -3,8 +3,9 @@
  * address has the parameters in alphabetical order, with some defaults.
  */
 
+import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
-import { JAVA, JavaException, kerberosUserOf } from '../../hadoop-common/api.ts';
+import { kerberosUserOf } from '../../hadoop-common/api.ts';
 import type { DatanodeManager } from '../namenode/blocks/datanode-manager.ts';
 import { chooseTargets } from '../namenode/blocks/placement.ts';
 import type { DatanodeId } from '../protocols/blocks.ts';
@@ -86,7 +87,7 @@ async function holderOf(asked: Asked): Promise<DatanodeId | undefined> {
   const offset = op === 'OPEN' ? (parameters.number('offset') ?? 0) : Math.max(0, length - 1);
   if (offset < 0 || (offset >= length && length > 0)) {
     const range = `Offset=${offset} out of the range [0, ${length})`;
-    throw new JavaException(JAVA.io, `${range}; ${op}, path=${src}`);
+    throw ioError(`${range}; ${op}, path=${src}`);
   }
   if (length === 0) return undefined;
   const located = await namenode.getBlockLocations({ src, offset, length: 1 }, call);
@@ -94,7 +95,7 @@ async function holderOf(asked: Asked): Promise<DatanodeId | undefined> {
   if (!block) return undefined;
   const [holder] = block.locations;
   if (holder) return holder;
-  throw new JavaException(JAVA.io, 'No active nodes contain this block');
+  throw ioError('No active nodes contain this block');
 }
 
 function anyNode({ call }: Asked, { sys, datanodes }: Redirects): DatanodeId {
@@ -107,5 +108,5 @@ function anyNode({ call }: Asked, { sys, datanodes }: Redirects): DatanodeId {
   });
   if (target) return target.node.registration;
   const advice = 'suggest to check cluster health. excludeDatanodes=null';
-  throw new JavaException(JAVA.io, `Failed to find datanode, ${advice}`);
+  throw ioError(`Failed to find datanode, ${advice}`);
 }

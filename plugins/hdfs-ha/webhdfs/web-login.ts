@@ -1,5 +1,6 @@
 /** Finds the user of a WebHDFS request: `AuthFilter` and `JspHelper.getUGI`. */
 
+import { ioError } from '../../../core/java/index.ts';
 import {
   acceptTicket,
   decodeUrlToken,
@@ -138,5 +139,5 @@ export function checkWebKeytab({ sys, node, log }: NameNodeParts['core']): void 
     `Keytab does not exist: ${keytab}`,
   );
   log.error('http.HttpServer2', 'Problem starting http server', why);
-  throw new JavaException(JAVA.io, 'Problem starting http server');
+  throw ioError('Problem starting http server');
 }

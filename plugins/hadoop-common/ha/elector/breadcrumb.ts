@@ -3,7 +3,7 @@
  * before it writes its own name. An active that leaves cleanly deletes the breadcrumb.
  */
 
-import { JAVA, JavaException } from '../../../../core/java/index.ts';
+import { illegalState, type JavaException } from '../../../../core/java/index.ts';
 import { type Acl, is } from '../../../../core/plugin/zookeeper.ts';
 import { hex } from '../../bytes-text.ts';
 import type { HAContext } from '../ha-context.ts';
@@ -68,8 +68,7 @@ export async function removeBreadcrumb({ log }: HAContext, crumb: Crumb): Promis
     if (own && hex(own) === name) {
       return await session.insist((client) => client.delete(path, stat.version));
     }
-    problem = new JavaException(
-      JAVA.illegalState,
+    problem = illegalState(
       `We thought we were active, but in fact the active znode had the wrong data: ${name} (stat=${stat.mzxid})`,
     );
   } catch (error) {

@@ -1,6 +1,6 @@
 /** The znode below which an election takes place. */
 
-import { JAVA, JavaException } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/java/index.ts';
 import { Code, is, KeeperException } from '../../../../core/plugin/zookeeper.ts';
 import type { HAContext } from '../ha-context.ts';
 import { ELECTOR_LOG, type ElectorSettings, type Session } from './session.ts';
@@ -83,6 +83,6 @@ async function asIoException<T>(message: string, task: () => Promise<T>): Promis
     return await task();
   } catch (error) {
     if (!(error instanceof KeeperException)) throw error;
-    throw new JavaException(JAVA.io, message);
+    throw ioError(message);
   }
 }

@@ -1,6 +1,6 @@
 /** One ZooKeeper session of an elector. Its events and replies are handled on its own thread. */
 
-import { JAVA, JavaException } from '../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../core/java/index.ts';
 import {
   type Acl,
   Code,
@@ -100,6 +100,6 @@ function newClient(...given: ConstructorParameters<typeof ZooKeeper>): ZooKeeper
     return new ZooKeeper(...given);
   } catch (error) {
     if (!(error instanceof PathError)) throw error;
-    throw new JavaException(JAVA.illegalArgument, error.message);
+    throw illegalArgument(error.message);
   }
 }

@@ -4,7 +4,7 @@
  * the new service and `b` for the old one.
  */
 
-import { JAVA, JavaException } from '../../../../core/java/index.ts';
+import { illegalArgument, ioError } from '../../../../core/java/index.ts';
 import { SystemError } from '../../../../core/plugin/index.ts';
 import { LinePump } from '../../log/line-pump.ts';
 import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';
@@ -18,8 +18,7 @@ export const shellFence: FenceMethod = (argument) => {
     const { transitionTargetState: becomes } = target;
     const isOld = becomes === 'standby';
     if (commands.length > (becomes ? 2 : 1)) {
-      throw new JavaException(
-        JAVA.illegalArgument,
+      throw illegalArgument(
         commands.length > 2
           ? `Expecting arguments size of at most two, getting [${commands.join(', ')}]`
           : 'Unexpected HA service state: null',
@@ -52,7 +51,7 @@ export const shellFence: FenceMethod = (argument) => {
       return code === 0;
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
-      log.warn(LOGGER, `Unable to execute ${command}`, new JavaException(JAVA.io, error.message));
+      log.warn(LOGGER, `Unable to execute ${command}`, ioError(error.message));
       return false;
     }
   };

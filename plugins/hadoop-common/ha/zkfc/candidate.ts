@@ -6,7 +6,7 @@
  * breadcrumb is kept when the service leaves, unless the service is known to be standby.
  */
 
-import { JAVA, JavaException } from '../../../../core/java/index.ts';
+import { ioError, JAVA, JavaException } from '../../../../core/java/index.ts';
 import type { Lock } from '../../../../core/plugin/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
 import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
@@ -123,7 +123,7 @@ export class Candidate implements HealthListener {
       return name && this.service.named(name);
     } catch (error) {
       if (!(error instanceof KeeperException)) throw error;
-      throw new JavaException(JAVA.io, 'Unexpected ZooKeeper issue fetching active node info');
+      throw ioError('Unexpected ZooKeeper issue fetching active node info');
     }
   }
 

@@ -1,7 +1,8 @@
 /** `BlockReaderRemote`: reads a range of one block from one DataNode. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import { isZeros } from '../../../../core/plugin/internal.ts';
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { JavaException } from '../../../hadoop-common/api.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
 import type {
   BlockOpResponse,
@@ -52,7 +53,7 @@ export async function readBlockRange(
       if (!isZeros(data)) bytes.set(data.subarray(0, length - at), at);
       at += data.length;
     }
-    if (at < length) throw new JavaException(JAVA.io, 'Unexpected EOS from the reader');
+    if (at < length) throw ioError('Unexpected EOS from the reader');
     channel.send({ status: 'CHECKSUM_OK' } satisfies ClientReadStatus);
     return bytes;
   } finally {

@@ -7,7 +7,8 @@
  * An error that no DataNode can be blamed for ends the stream.
  */
 
-import { exceptionOf, JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { exceptionOf, JavaException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { datanodeName, extendedName } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
@@ -159,7 +160,7 @@ export class DataStreamer {
       const text = `Error recovering pipeline for writing ${block}. Already retried 5 times for the same packet.`;
       client.log.warn(STREAMER_LOG, text);
       const why = 'Failing write. Tried pipeline recovery 5 times without success.';
-      return this.close(new JavaException(JAVA.io, why));
+      return this.close(ioError(why));
     }
     const fatal = await pipeline.rebuild();
     if (fatal || this.isClosed) return this.close(fatal);
@@ -206,13 +207,13 @@ export class DataStreamer {
     if (bad >= 0) {
       pipeline.suspect = bad;
       const text = `Bad response ${replies[bad]} for ${name} from datanode ${datanodeName(pipeline.nodes[bad]!)}`;
-      throw new JavaException(JAVA.io, text);
+      throw ioError(text);
     }
     if (seqno === HEARTBEAT_SEQNO) return false;
     const oldest = this.sent > 0 ? this.window[0] : undefined;
     if (oldest?.seqno !== seqno) {
       const text = `ResponseProcessor: Expecting seqno ${oldest?.seqno} for block ${name} but received ${seqno}`;
-      throw new JavaException(JAVA.io, text);
+      throw ioError(text);
     }
     pipeline.block = { ...pipeline.block!, bytes: oldest.offset + oldest.data.length };
     this.slide();

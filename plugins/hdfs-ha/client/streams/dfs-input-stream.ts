@@ -4,7 +4,8 @@
  * locations.
  */
 
-import { isJava, JAVA, JavaException, joinBytes } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { isJava, JavaException, joinBytes } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import {
   datanodeName,
@@ -118,7 +119,7 @@ export class DFSInputStream {
       ({ offset: start, block }) => start <= offset && offset < start + block.bytes,
     );
     if (found) return found;
-    throw new JavaException(JAVA.io, `Could not find target position ${offset}`);
+    throw ioError(`Could not find target position ${offset}`);
   }
 
   /** @param round the number of earlier retries for this block. @throws JavaException BlockMissingException */

@@ -3,8 +3,9 @@
  * pipeline have acknowledged them. Closing completes the file at the NameNode.
  */
 
+import { ioError } from '../../../../core/java/index.ts';
 import { immutableCopy } from '../../../../core/plugin/internal.ts';
-import { JAVA, JavaException, joinBytes } from '../../../hadoop-common/api.ts';
+import { JavaException, joinBytes } from '../../../hadoop-common/api.ts';
 import { ecPolicyById } from '../../erasure/policies.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { ExtendedBlock, LocatedBlock } from '../../protocols/blocks.ts';
@@ -80,7 +81,7 @@ export class DFSOutputStream implements FileOutput {
     if (policy) return new DFSStripedOutputStream(client, file, policy, previous);
     if (newBlock) return new DFSOutputStream(client, file, null, previous);
     if (lastBlock && lastBlock.block.bytes === status.blockSize) {
-      throw new JavaException(JAVA.io, `The last block for file ${src} is full.`);
+      throw ioError(`The last block for file ${src} is full.`);
     }
     return new DFSOutputStream(client, file, lastBlock);
   }

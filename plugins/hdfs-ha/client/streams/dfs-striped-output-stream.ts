@@ -3,7 +3,8 @@
  * internal blocks. It goes on as long as the remaining DataNodes can restore the lost cells.
  */
 
-import { JAVA, JavaException, joinBytes } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { JavaException, joinBytes } from '../../../hadoop-common/api.ts';
 import { restoreUnits } from '../../erasure/codec.ts';
 import type { ErasureCodingPolicy } from '../../erasure/policies.ts';
 import { blockName, datanodeName, extendedName } from '../../protocols/block-names.ts';
@@ -138,7 +139,7 @@ export class DFSStripedOutputStream implements FileOutput {
     const failed = this.failedUnits;
     if (failed <= policy.parityUnits) return;
     const limit = `the number of parity blocks = ${policy.parityUnits}`;
-    throw new JavaException(JAVA.io, `Failed: the number of failed blocks = ${failed} > ${limit}`);
+    throw ioError(`Failed: the number of failed blocks = ${failed} > ${limit}`);
   }
 
   private report(writer: UnitWriter, unit: number, error: JavaException): void {
@@ -148,7 +149,7 @@ export class DFSStripedOutputStream implements FileOutput {
     const failed = `#${unit}: failed, block==null`;
     warn(`Exception in createBlockOutputStream #${unit}: ${blockName(writer.block)}`, error);
     warn(`Excluding datanode ${datanodeName(writer.node)}`);
-    const why = new JavaException(JAVA.io, `Unable to create new block.${failed}`);
+    const why = ioError(`Unable to create new block.${failed}`);
     warn('DataStreamer Exception', why);
     warn(`Could not get block locations. Source file "${this.file.src}" - Aborting...${failed}`);
   }

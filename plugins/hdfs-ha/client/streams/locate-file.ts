@@ -1,6 +1,7 @@
 /** The blocks and the length of a file that is opened. Only DataNodes know the length of an open block. */
 
-import { JAVA, JavaException, resultOrException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { JavaException, resultOrException } from '../../../hadoop-common/api.ts';
 import { datanodeName, extendedName } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
 import {
@@ -23,7 +24,7 @@ export const REPLICA_NOT_FOUND = 'org.apache.hadoop.hdfs.server.datanode.Replica
 export async function locateFile(client: DFSClient, src: string): Promise<LocatedFile> {
   for (let left = RETRIES; left > 0; left--) {
     const located = await client.locateBlocks(src);
-    if (located === null) throw new JavaException(JAVA.io, `Cannot open filename ${src}`);
+    if (located === null) throw ioError(`Cannot open filename ${src}`);
     const { blocks, fileLength, lastBlockComplete } = located;
     const open = lastBlockComplete ? undefined : blocks.at(-1);
     if (!open) return { length: fileLength, blocks };
@@ -38,7 +39,7 @@ export async function locateFile(client: DFSClient, src: string): Promise<Locate
     client.log.warn('hdfs.DFSClient', `${why} Will retry for ${left} times`);
     await client.sys.sleep(RETRY_MS);
   }
-  throw new JavaException(JAVA.io, 'Could not obtain the last block locations.');
+  throw ioError('Could not obtain the last block locations.');
 }
 
 /** Returns the length from the first DataNode that answers. @throws JavaException if none answers */

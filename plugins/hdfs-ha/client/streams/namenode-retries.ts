@@ -1,6 +1,7 @@
 /** Retries `addBlock` and `complete`, which a NameNode refuses until DataNodes have reported the last block. */
 
-import { JAVA, JavaException, resultOrException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { JavaException, resultOrException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { HDFS } from '../../namenode/namesystem/exceptions.ts';
 import { extendedName } from '../../protocols/block-names.ts';
@@ -11,13 +12,14 @@ import type { WrittenFile } from './stream-client.ts';
 const LOG = 'hdfs.DFSOutputStream';
 /** Time before the client logs that it is waiting. */
 const QUIET_MS = 5_000;
-const KEYS = 'dfs.client.block.write.locateFollowingBlock';
 
 /** The retries that the configuration allows, with exponential backoff. */
 function* retries({ conf }: DFSClient): Generator<{ retriesLeft: number; pauseMs: number }> {
-  const count = conf.read(hdfsKeys[`${KEYS}.retries`]);
-  const firstMs = conf.read(hdfsKeys[`${KEYS}.initial.delay.ms`]);
-  const maxMs = conf.read(hdfsKeys[`${KEYS}.max.delay.ms`]);
+  const count = conf.read(hdfsKeys['dfs.client.block.write.locateFollowingBlock.retries']);
+  const firstMs = conf.read(
+    hdfsKeys['dfs.client.block.write.locateFollowingBlock.initial.delay.ms'],
+  );
+  const maxMs = conf.read(hdfsKeys['dfs.client.block.write.locateFollowingBlock.max.delay.ms']);
   for (let done = 0; done !== count; done++) {
     const pauseMs = done === 0 ? firstMs : Math.min(firstMs * 2 ** done, maxMs);
     yield { retriesLeft: count - done - 1, pauseMs };
@@ -67,5 +69,5 @@ export async function completeFile(
   }
   if (await ask()) return;
   const why = `Unable to close file because the last block ${last && extendedName(last)} does not have enough number of replicas.`;
-  throw new JavaException(JAVA.io, why);
+  throw ioError(why);
 }

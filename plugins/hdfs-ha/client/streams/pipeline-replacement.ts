@@ -6,7 +6,8 @@
  * are tried. If none works, the write fails, unless the client is set to go on with fewer replicas.
  */
 
-import { exceptionOf, JAVA, JavaException, resultOrException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { exceptionOf, JavaException, resultOrException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { datanodeName, datanodeNames } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
@@ -33,7 +34,9 @@ interface Pipeline {
 export async function replenish(pipeline: Pipeline): Promise<readonly DatanodeInfo[]> {
   const { client, file, nodes, isAppend, isHflushed } = pipeline;
   const { conf, log } = client;
-  const policy = conf.read(hdfsKeys[`${KEYS}.enable`]) && conf.read(hdfsKeys[`${KEYS}.policy`]);
+  const policy =
+    conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.enable']) &&
+    conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.policy']);
   const isAtRisk = isAppend || isHflushed || 2 * nodes.length <= file.replication;
   const isWanted =
     policy === 'ALWAYS' || (policy === 'DEFAULT' && file.replication >= 3 && isAtRisk);
@@ -41,7 +44,8 @@ export async function replenish(pipeline: Pipeline): Promise<readonly DatanodeIn
     return nodes;
   const found = await resultOrException(() => addDataNode(pipeline, pipeline.failed));
   if (!(found instanceof JavaException)) return found;
-  if (!conf.read(hdfsKeys[`${KEYS}.best-effort`])) throw found;
+  if (!conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.best-effort']))
+    throw found;
   const text = `Failed to replace datanode. Continue with the remaining datanodes since ${KEYS}.best-effort is set to true.`;
   log.warn(STREAMER_LOG, text, found);
   return nodes;
@@ -67,15 +71,16 @@ async function addDataNode(
     if (tried + 1 === TRIES) throw error;
     return addDataNode(pipeline, [...excluded, newcomer]);
   }
-  const least = conf.read(hdfsKeys[`${KEYS}.min-replication`]);
+  const least = conf.read(
+    hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.min-replication'],
+  );
   if (least > 0 && existing.length >= least) {
     const text = `Failed to find a new datanode to add to the write pipeline, continue to write to the pipeline with ${existing.length} nodes since it's no less than minimum replication: ${least} configured by ${KEYS}.min-replication.`;
     log.warn(STREAMER_LOG, text);
     return existing;
   }
-  throw new JavaException(
-    JAVA.io,
-    `Failed to replace a bad datanode on the existing pipeline due to no more good datanodes being available to try. (Nodes: current=${datanodeNames(locations)}, original=${datanodeNames(existing)}). The current failed datanode replacement policy is ${conf.read(hdfsKeys[`${KEYS}.policy`])}, and a client may configure this via '${KEYS}.policy' in its configuration.`,
+  throw ioError(
+    `Failed to replace a bad datanode on the existing pipeline due to no more good datanodes being available to try. (Nodes: current=${datanodeNames(locations)}, original=${datanodeNames(existing)}). The current failed datanode replacement policy is ${conf.read(hdfsKeys['dfs.client.block.write.replace-datanode-on-failure.policy'])}, and a client may configure this via '${KEYS}.policy' in its configuration.`,
   );
 }
 
@@ -98,7 +103,7 @@ async function transfer(
     } satisfies TransferBlock);
     const { header } = await channel.receive<BlockOpResponse>(readTimeout(client, 2));
     if (header.status === 'SUCCESS') return;
-    throw new JavaException(JAVA.io, 'Failed to add a datanode');
+    throw ioError('Failed to add a datanode');
   } finally {
     channel.close();
   }

@@ -6,7 +6,8 @@
  * rest go on under a new generation stamp.
  */
 
-import { exceptionOf, JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { exceptionOf, type JavaException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import {
   blockName,
@@ -71,7 +72,7 @@ export class Pipeline {
     if (!last) return;
     if (last.locations.length === 0) {
       const text = `Unable to retrieve blocks locations  for last block ${this} of file ${file.src}`;
-      throw new JavaException(JAVA.io, text);
+      throw ioError(text);
     }
     this.take(last, last.block.bytes);
     this.isAppend = true;
@@ -108,7 +109,7 @@ export class Pipeline {
       excludedUntilMs.set(bad.uuid, sys.clock.monotonic() + exclusionMs);
       this.block = null;
     }
-    throw new JavaException(JAVA.io, 'Unable to create new block.');
+    throw ioError('Unable to create new block.');
   }
 
   /** Connects without the suspect. Returns an error that ends the stream. @throws JavaException */
@@ -118,13 +119,13 @@ export class Pipeline {
     if (!oldBlock) {
       const why = `Could not get block locations. Source file "${this.file.src}" - Aborting...${this}`;
       this.warn(why);
-      return new JavaException(JAVA.io, why);
+      return ioError(why);
     }
     if (suspect !== undefined) {
       const [all, bad] = [datanodeNames(nodes), nodes[suspect]!];
       this.nodes = nodes.filter((node) => node !== bad);
       if (this.nodes.length === 0) {
-        return new JavaException(JAVA.io, `All datanodes ${all} are bad. Aborting...`);
+        return ioError(`All datanodes ${all} are bad. Aborting...`);
       }
       this.warn(
         `Error Recovery for ${extendedName(oldBlock)} in pipeline ${all}: datanode ${suspect}(${datanodeName(bad)}) is bad.`,

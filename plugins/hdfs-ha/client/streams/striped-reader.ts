@@ -1,6 +1,7 @@
 /** `DFSStripedInputStream`: reads a block group, and restores missing cells from the parity. */
 
-import { isJava, JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { isJava, JavaException } from '../../../hadoop-common/api.ts';
 import { type ErasureCodingPolicy, ecPolicyById } from '../../erasure/policies.ts';
 import { cellRange, restoreRange, type UnitRange } from '../../erasure/stripes.ts';
 import {
@@ -41,7 +42,7 @@ export class StripedReader {
     const alive = this.group.locations.filter(({ uuid }) => !this.dead.has(uuid)).length;
     const missing = dataUnits + parityUnits - alive;
     const why = `${missing} missing blocks, the stripe is: unrecoverable`;
-    throw new JavaException(JAVA.io, `${why}; ${extendedName(this.group.block)} of ${this.src}`);
+    throw ioError(`${why}; ${extendedName(this.group.block)} of ${this.src}`);
   }
 
   restore(range: UnitRange): Promise<Uint8Array | undefined> {

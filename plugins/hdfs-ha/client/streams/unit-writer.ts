@@ -1,6 +1,6 @@
 /** `StripedDataStreamer`: writes one internal block of a group to one DataNode. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
 import {
   type BlockOpResponse,
@@ -87,6 +87,6 @@ export class UnitWriter {
     await channel.flush(writeTimeout(client, 1));
     const { replies } = (await channel.receive<PipelineAck>(readTimeout(client, 1))).header;
     if (replies.every((reply) => reply === 'SUCCESS')) return;
-    throw new JavaException(JAVA.io, `Bad response ${replies} from ${this.node.hostName}`);
+    throw ioError(`Bad response ${replies} from ${this.node.hostName}`);
   }
 }

@@ -1,6 +1,6 @@
 /** `PendingMove.dispatch`: asks a DataNode to take a block, and waits until it has it. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';
@@ -36,7 +36,7 @@ export async function moveBlock(
   if (isIterationOver()) {
     const why = 'iteration is already cancelled due to dfs.balancer.max-iteration-time is passed.';
     log.info(DISPATCHER_LOG, `Cancel moving ${moveText(move)} as ${why}`);
-    throw new JavaException(JAVA.io, 'Block move cancelled.');
+    throw ioError('Block move cancelled.');
   }
   log.info(DISPATCHER_LOG, `Start moving ${moveText(move)}`);
   const timeout = hdfsKeys['dfs.balancer.block-move.timeout'];
@@ -61,7 +61,7 @@ export async function moveBlock(
       }
       const elapsedMs = sys.clock.monotonic() - beganMs;
       if (isIterationOver() || (maxMs > 0 && elapsedMs > maxMs)) {
-        throw new JavaException(JAVA.io, 'Block move timed out');
+        throw ioError('Block move timed out');
       }
     }
   } finally {

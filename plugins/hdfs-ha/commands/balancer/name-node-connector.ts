@@ -3,13 +3,12 @@
  * keeps `/system/balancer.id` or `/system/mover.id` open, as a lock against a second one.
  */
 
+import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import {
   type Configuration,
   exceptionOf,
   isJava,
-  JAVA,
-  JavaException,
   type Remote,
 } from '../../../hadoop-common/api.ts';
 import type { DFSClient } from '../../client/dfs-client.ts';
@@ -111,6 +110,6 @@ async function markRunning(fs: DistributedFileSystem, tool: ToolName): Promise<F
     return file;
   } catch (error) {
     if (!isJava(error, HDFS.alreadyBeingCreated)) throw error;
-    throw new JavaException(JAVA.io, `Another ${tool} is running.`);
+    throw ioError(`Another ${tool} is running.`);
   }
 }

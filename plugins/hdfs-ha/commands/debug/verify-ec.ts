@@ -1,6 +1,7 @@
 /** `hdfs debug verifyEC`: whether the parity of an erasure-coded file fits its data. */
 
-import { exceptionOf, JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { exceptionOf } from '../../../hadoop-common/api.ts';
 import type { DFSClient } from '../../client/dfs-client.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { readBlockRange } from '../../client/streams/block-reader-remote.ts';
@@ -44,7 +45,7 @@ async function verify(
   const policy = ecPolicyById(striped!.policy)!;
   const used = usedUnits(policy, group.bytes);
   if (locations.length < used.length) {
-    throw new JavaException(JAVA.io, 'Block group is under-erasure-coded.');
+    throw ioError('Block group is under-erasure-coded.');
   }
   const units = new Map<number, Uint8Array>();
   for (let unit = 0; unit < policy.dataUnits; unit += 1) units.set(unit, new Uint8Array(0));
@@ -59,7 +60,7 @@ async function verify(
   for (const [at, computed] of restoreUnits(policy, data, parity).entries()) {
     const stored = units.get(parity[at]!)!;
     if (!computed.every((byte, index) => byte === stored[index])) {
-      throw new JavaException(JAVA.io, 'EC compute result not match.');
+      throw ioError('EC compute result not match.');
     }
   }
 }

@@ -1,10 +1,10 @@
 /** The subcommands of `hdfs dfsadmin` that act on DataNodes. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import {
   describeException,
   exceptionOf,
   FAILED,
-  JAVA,
   JavaException,
   parseAddress,
   readSize,
@@ -42,7 +42,7 @@ const getBalancerBandwidth: AdminCommand = {
     const proxy = proxyOf(client, datanode);
     const answer = await resultOrException(() => proxy.getBalancerBandwidth({}));
     if (answer instanceof JavaException) {
-      throw new JavaException(JAVA.io, `Datanode unreachable. ${describeException(answer)}`);
+      throw ioError(`Datanode unreachable. ${describeException(answer)}`);
     }
     sys.print(`Balancer bandwidth is ${answer} bytes per second.`);
   },

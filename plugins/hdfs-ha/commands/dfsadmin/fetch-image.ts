@@ -1,10 +1,10 @@
 /** `hdfs dfsadmin -fetchImage`: saves the newest image of the active NameNode in a local directory. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import {
   exceptionOf,
   HA_SERVICE_PROTOCOL,
   type HAServiceProtocol,
-  JAVA,
   JavaException,
   type NetAddress,
   parseAddress,
@@ -44,7 +44,7 @@ export const fetchImage: AdminCommand = {
     const error = await exceptionOf(() => withJavaIo(() => sys.disk.write(path, '')));
     if (error) {
       log.warn('common.Util', `Unable to download file ${shown}`, error);
-      throw new JavaException(JAVA.io, 'Unable to download to any storage directory');
+      throw ioError('Unable to download to any storage directory');
     }
     await withJavaIo(() => {
       sys.disk.write(path, image);
@@ -72,5 +72,5 @@ async function webAddress({ conf, client }: AdminContext): Promise<NetAddress> {
     if (status instanceof JavaException || status?.state !== 'active') continue;
     return nameNodeHttpAddress(conf, authority, id);
   }
-  throw new JavaException(JAVA.io, 'No active NameNode');
+  throw ioError('No active NameNode');
 }

@@ -1,3 +1,5 @@
+/** `hdfs dfsadmin -safemode`, on every NameNode of a nameservice. */
+
 import type { SafeModeAction } from '../../protocols/client-protocol.ts';
 import { type AdminCommand, allNameNodes } from './admin.ts';
 

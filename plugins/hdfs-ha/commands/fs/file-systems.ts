@@ -1,6 +1,7 @@
 /** `FileSystem.get`: the file system of a path, one instance per scheme and authority. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { JavaException } from '../../../hadoop-common/api.ts';
 import type { FileSystem } from './file-system.ts';
 import type { Path } from './path.ts';
 
@@ -26,7 +27,7 @@ export class FileSystems {
       );
     }
     if (authority === undefined) {
-      throw new JavaException(JAVA.io, `Incomplete HDFS URI, no host: hdfs://${path.path}`);
+      throw ioError(`Incomplete HDFS URI, no host: hdfs://${path.path}`);
     }
     const known = this.opened.get(authority) ?? this.openHdfs(authority);
     this.opened.set(authority, known);

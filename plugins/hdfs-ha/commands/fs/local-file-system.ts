@@ -1,5 +1,6 @@
 /** `LocalFileSystem`: the disk of the host, for `-put`, `-get` and `file:` paths. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import type { ContentSummary, FileStatus } from '../../protocols/client-protocol.ts';
@@ -140,7 +141,7 @@ export class LocalFileSystem implements FileSystem {
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       const text = error.message.slice(error.subject.length + 2);
-      if (error.code === 'ENOSPC') throw new JavaException(JAVA.io, text);
+      if (error.code === 'ENOSPC') throw ioError(text);
       throw new JavaException(JAVA.fileNotFound, `${error.subject} (${text})`);
     }
   }

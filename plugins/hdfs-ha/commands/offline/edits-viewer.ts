@@ -1,6 +1,6 @@
 /** `OfflineEditsViewer` (`hdfs oev`): shows the operations of an edit log file. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
 import {
   decodeHeader,
   decodeRecords,
@@ -57,7 +57,7 @@ export const editsViewer = viewerCommand({
       const version =
         bytes.length < 4 ? 0 : new DataView(bytes.buffer, bytes.byteOffset).getInt32(0);
       const text = `Unexpected version of the file system log file: ${version}. Current version = ${LAYOUT_VERSION}.`;
-      throw new JavaException(JAVA.io, text);
+      throw ioError(text);
     }
     return PROCESSORS[processor.toLowerCase()]?.(decodeRecords(bytes, HEADER_LENGTH).records);
   },

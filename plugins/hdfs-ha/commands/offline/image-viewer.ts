@@ -1,6 +1,6 @@
 /** `OfflineImageViewerPB` (`hdfs oiv`): shows the namespace of an image. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
 import { decodeImage, type ImageContent } from '../../namenode/namesystem/image-content.ts';
 import { dateTime, permissionText } from '../fs/format.ts';
 import { imageXml, quotaOf, type ShownInode, shownInodes } from './image-elements.ts';
@@ -61,7 +61,7 @@ function imageOf(bytes: Uint8Array): ImageContent {
   try {
     return decodeImage(bytes);
   } catch {
-    throw new JavaException(JAVA.io, 'Unrecognized FSImage');
+    throw ioError('Unrecognized FSImage');
   }
 }
 

@@ -6,9 +6,9 @@
  * with `-f`.
  */
 
-import { hadoopIllegalArgument } from '../../../../../core/java/index.ts';
+import { hadoopIllegalArgument, ioError } from '../../../../../core/java/index.ts';
 import { msg } from '../../../../../core/plugin/internal.ts';
-import { exceptionOf, JAVA, JavaException } from '../../../../hadoop-common/api.ts';
+import { exceptionOf, JavaException } from '../../../../hadoop-common/api.ts';
 import { wholeAcl } from '../../../protocols/acl.ts';
 import type { Call, FsCommand } from '../command.ts';
 import { parseOptions } from '../command-format.ts';
@@ -103,14 +103,14 @@ export const moveToLocal: FsCommand = {
   max: 2,
   async run(call) {
     await call.find();
-    throw new JavaException(JAVA.io, "Option '-moveToLocal' is not implemented yet.");
+    throw ioError("Option '-moveToLocal' is not implemented yet.");
   },
 };
 
 export const appendToFile: FsCommand = {
   flags: ['n'],
   async run(call) {
-    const io = (text: string) => new JavaException(JAVA.io, text);
+    const io = (text: string) => ioError(text);
     if (call.args.length < 2) throw io('missing destination argument');
     const { sources, destination } = await findOperands(call, 'local');
     const { fs, path } = destination;

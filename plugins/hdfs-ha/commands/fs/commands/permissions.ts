@@ -1,7 +1,7 @@
 /** `-chmod`, `-chown` and `-chgrp`, each with `-R`. */
 
-import { illegalArgument } from '../../../../../core/java/index.ts';
-import { exceptionOf, JAVA, JavaException } from '../../../../hadoop-common/api.ts';
+import { illegalArgument, ioError } from '../../../../../core/java/index.ts';
+import { exceptionOf } from '../../../../hadoop-common/api.ts';
 import type { Call, FsCommand } from '../command.ts';
 import { changedMode, parseMode } from '../permission.ts';
 
@@ -11,7 +11,7 @@ const GROUP = new RegExp(`^(${NAME})$`);
 
 async function changing(what: string, path: string, task: () => Promise<void>): Promise<void> {
   const error = await exceptionOf(task);
-  if (error) throw new JavaException(JAVA.io, `changing ${what} of '${path}': ${error.message}`);
+  if (error) throw ioError(`changing ${what} of '${path}': ${error.message}`);
 }
 
 export const chmod: FsCommand = {
