@@ -1,25 +1,20 @@
 /** The beans of a DataNode at `/jmx`: its disks, and the state of its link to each NameNode. */
 
 import { json } from '../../../core/java/index.ts';
-import {
-  type Bean,
-  type Figures,
-  metricsBean,
-  REVISION,
-  VERSION,
-} from '../../hadoop-common/api.ts';
+import { type Bean, metricsBean, REVISION, VERSION } from '../../hadoop-common/api.ts';
 import type { DataNode } from './datanode.ts';
-import { ACTIVITY, DATASET } from './metrics.ts';
 
 const PREFIX = 'Hadoop:service=DataNode,name=';
+const DATASET_CLASS = 'org.apache.hadoop.hdfs.server.datanode.fsdataset.impl.FsDatasetImpl';
 
 /** @param startedMs wall-clock time */
 export function dataNodeBeans(datanode: DataNode, startedMs: number): readonly Bean[] {
   const { storage } = datanode;
   const { port } = datanode.settings.xfer;
   const own = `${PREFIX}DataNodeActivity-${datanode.hostName}-${port}`;
-  const work = metricsBean(own, ACTIVITY, () => activity(datanode));
-  const dataset = metricsBean(`${PREFIX}FSDatasetState`, DATASET, () =>
+  const counters = Object.keys(datanode.counts);
+  const work = metricsBean(own, { name: 'datanode', counters }, () => activity(datanode));
+  const dataset = metricsBean(`${PREFIX}FSDatasetState`, { name: DATASET_CLASS }, () =>
     datasetState(datanode, startedMs),
   );
   const info: Bean = {
@@ -30,27 +25,19 @@ export function dataNodeBeans(datanode: DataNode, startedMs: number): readonly B
   return storage.volumes.length === 0 ? [work, info] : [work, dataset, info];
 }
 
-function activity({ counts, sys, xceiverCount }: DataNode): Figures<typeof ACTIVITY> {
+function activity({ counts, sys, xceiverCount }: DataNode) {
+  const { HeartbeatsNumOps, ...others } = counts;
   return {
     'tag.SessionId': null,
     'tag.Context': 'dfs',
     'tag.Hostname': sys.host.name,
-    BlockReportsNumOps: counts.blockReports,
-    BlocksRead: counts.blocksRead,
-    BlocksRemoved: counts.blocksRemoved,
-    BlocksReplicated: counts.blocksReplicated,
-    BlocksWritten: counts.blocksWritten,
-    BytesRead: counts.bytesRead,
-    BytesWritten: counts.bytesWritten,
+    ...others,
     DataNodeActiveXceiversCount: xceiverCount,
-    HeartbeatsNumOps: counts.heartbeats,
+    HeartbeatsNumOps,
   };
 }
 
-function datasetState(
-  { dataset, storage, sys }: DataNode,
-  startedMs: number,
-): Figures<typeof DATASET> {
+function datasetState({ dataset, storage, sys }: DataNode, startedMs: number) {
   const dirs = storage.volumes.map(({ dir }) => dir);
   const reports = dataset.storageReports('');
   const sum = (of: (report: (typeof reports)[number]) => number) =>

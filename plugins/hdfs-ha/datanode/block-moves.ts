@@ -104,8 +104,8 @@ export async function copyBlock(
     const sender = await BlockSender.open(datanode, block, range);
     channel.send(opResponse('SUCCESS'));
     await sender.send(channel, settings.writeTimeout, (bytes) => balancing.throttle(bytes));
-    counts.blocksRead += 1;
-    counts.bytesRead += sender.wireBytes;
+    counts.BlocksRead += 1;
+    counts.BytesRead += sender.wireBytes;
     log.info(DATANODE_LOG, `Copied ${extendedName(block)} to ${channel.remote}`);
   } catch (error) {
     datanode.logFailedOp('opCopyBlock', block, error);

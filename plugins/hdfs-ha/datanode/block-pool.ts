@@ -6,6 +6,7 @@
  * the previous active NameNode ever reported, so a NameNode that missed a failover cannot take over.
  */
 
+import { ioError } from '../../../core/java/index.ts';
 import type { Lock } from '../../../core/plugin/index.ts';
 import {
   exceptionOf,
@@ -19,7 +20,6 @@ import { isMutantOn } from '../mutants.ts';
 import type { DatanodeCommand, DatanodeRegistration } from '../protocols/datanode-protocol.ts';
 import { DATANODE_LAYOUT_VERSION } from './data-storage.ts';
 import type { DataNode, NameNodeCall } from './datanode.ts';
-import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 import { type LinkedPool, NameNodeLink } from './namenode-link.ts';
 
@@ -99,7 +99,7 @@ export class BlockPool implements LinkedPool {
       for (const [field, name] of IDS) {
         const [before, now] = [this.info[field], theirs[field]];
         if (before === now) continue;
-        throw io(
+        throw ioError(
           `${name} mismatch: previously connected to ${name} ${before} but now connected to ${name} ${now}`,
         );
       }
@@ -109,7 +109,7 @@ export class BlockPool implements LinkedPool {
   onHeartbeatResponse(link: NameNodeLink, state: HAServiceState, txid: number): void {
     const { counts, log, sys } = this.datanode;
     const { active, activeTxId } = this;
-    counts.heartbeats += 1;
+    counts.HeartbeatsNumOps += 1;
     if (link === active && state === 'active') this.activeTxId = txid;
     else if (link === active) {
       this.active = undefined;

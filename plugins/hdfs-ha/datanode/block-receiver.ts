@@ -1,5 +1,6 @@
 /** `BlockReceiver`: writes the packets of a block to a replica and forwards them. */
 
+import { ioError } from '../../../core/java/index.ts';
 import { ioException, isJava, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
 import { HEARTBEAT_SEQNO, type PacketHeader, type WriteBlock } from '../protocols/data-transfer.ts';
@@ -73,7 +74,7 @@ export class BlockReceiver implements ReplicaWriter {
       return await this.upstream.receive<PacketHeader>(patience);
     } catch (error) {
       if (!isJava(error, JAVA.eof)) throw error;
-      throw new JavaException(JAVA.io, 'Premature EOF from inputStream');
+      throw ioError('Premature EOF from inputStream');
     }
   }
 
@@ -94,7 +95,7 @@ export class BlockReceiver implements ReplicaWriter {
     else await this.rejectPacket();
     const status = isIntact ? 'SUCCESS' : 'ERROR_CHECKSUM';
     this.responder?.enqueue({ seqno, end, last, status });
-    if (replica.writer !== this) throw new JavaException(JAVA.io, 'Interrupted receiveBlock');
+    if (replica.writer !== this) throw ioError('Interrupted receiveBlock');
   }
 
   /** A client gets the error in the acknowledgement. @throws JavaException if the sender is a DataNode */
@@ -109,14 +110,14 @@ export class BlockReceiver implements ReplicaWriter {
       await datanode.reportBad({ ...replica.block, poolId: replica.poolId }, request.source);
     }
     const mismatch = `Unexpected checksum mismatch while writing ${name} from ${upstream.remote}`;
-    throw new JavaException(JAVA.io, `Terminating due to a checksum error.${JAVA.io}: ${mismatch}`);
+    throw ioError(`Terminating due to a checksum error.${JAVA.io}: ${mismatch}`);
   }
 
   /** @throws JavaException for disk errors */
   private async write(offset: number, data: Uint8Array, sync: boolean): Promise<void> {
     const { counts, dataset } = this.datanode;
     const { replica } = this;
-    counts.bytesWritten += data.length;
+    counts.BytesWritten += data.length;
     try {
       // After a pipeline recovery, resent data may already be on disk.
       const known = Math.max(0, replica.bytesOnDisk - offset);

@@ -6,6 +6,7 @@
  * replicas that qualify get the new stamp, and their locations are reported to the active NameNode.
  */
 
+import { ioError } from '../../../core/java/index.ts';
 import { exceptionOf, JavaException, resultOrException } from '../../hadoop-common/api.ts';
 import { blockName, extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
 import type { DatanodeInfo, ReplicaState } from '../protocols/blocks.ts';
@@ -16,7 +17,7 @@ import {
   type ReplicaRecoveryInfo,
 } from '../protocols/datanode-protocol.ts';
 import type { BlockPool } from './block-pool.ts';
-import { io, RECOVERY_IN_PROGRESS } from './exceptions.ts';
+import { RECOVERY_IN_PROGRESS } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 
 const PROTOCOL_LOG = 'protocol.InterDatanodeProtocol';
@@ -67,7 +68,7 @@ async function recover(pool: BlockPool, task: RecoveringBlock): Promise<void> {
       log.warn(PROTOCOL_LOG, `Failed to recover block (block=${name}, datanode=${at})`, answer);
   }
   if (answers.length === 0)
-    throw io(`All datanodes failed: block=${name}, datanodeids=${xferAddresses(locations)}`);
+    throw ioError(`All datanodes failed: block=${name}, datanodeids=${xferAddresses(locations)}`);
   const members = membersOf(task, answers);
   const lengths = members.map((member) => member.block.bytes);
   const deleteBlock = members.length === 0;
@@ -90,9 +91,9 @@ async function recover(pool: BlockPool, task: RecoveringBlock): Promise<void> {
   }
   if (storages.size === 0 && !deleteBlock) {
     const failed = xferAddresses(members.map(({ node }) => node));
-    throw io(`Cannot recover ${name}, the following datanodes failed: ${failed}`);
+    throw ioError(`Cannot recover ${name}, the following datanodes failed: ${failed}`);
   }
-  if (!pool.active) throw io(`Block pool ${block.poolId} has not recognized an active NN`);
+  if (!pool.active) throw ioError(`Block pool ${block.poolId} has not recognized an active NN`);
   await pool.active.namenode.commitBlockSynchronization({
     block,
     newStamp,
@@ -120,13 +121,13 @@ function membersOf(
     const { bytes } = model.block;
     const odd = others.find((replica) => replica.block.bytes !== bytes)?.block;
     if (!odd) return inState('FINALIZED', 'RBW').filter((replica) => replica.block.bytes === bytes);
-    throw io(
+    throw ioError(
       `Inconsistent size of finalized replicas. Replica ${blockName(odd)}[numBytes=${odd.bytes},originalReplicaState=FINALIZED] expected size: ${bytes}`,
     );
   }
   const best = [inState('RBW'), inState('RWR')].find(({ length }) => length > 0);
   if (best || current.length === 0) return best ?? [];
-  throw io(
+  throw ioError(
     `Found ${current.length} replica(s) for block ${extendedName(block)} but none is in RWR or better state. datanodeids=${xferAddresses(locations)}`,
   );
 }

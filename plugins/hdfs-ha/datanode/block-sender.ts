@@ -1,5 +1,6 @@
 /** `BlockSender`: sends a range of a replica as packets to a reader or another DataNode. */
 
+import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { extendedName } from '../protocols/block-names.ts';
@@ -8,7 +9,6 @@ import { PACKETS_AS_ONE, type PacketHeader } from '../protocols/data-transfer.ts
 import type { DataChannel, Patience } from '../transfer/channel.ts';
 import { BYTES_PER_CHECKSUM, chunksOf, crc32c, type Range } from '../transfer/crc32c.ts';
 import type { DataNode } from './datanode.ts';
-import { io } from './exceptions.ts';
 import type { Replica } from './replica.ts';
 
 const PACKET_BYTES = 64 * 1024;
@@ -44,10 +44,10 @@ export class BlockSender {
     if (replica.state === 'RBW') await waitForLength(sys, replica, end);
     const name = extendedName(block);
     if (replica.stamp < block.stamp) {
-      throw io(`Replica gen stamp < block genstamp, block=${name}, replica=${replica}`);
+      throw ioError(`Replica gen stamp < block genstamp, block=${name}, replica=${replica}`);
     }
     if (replica.visibleBytes < 0) {
-      throw io(`Replica is not readable, block=${name}, replica=${replica}`);
+      throw ioError(`Replica is not readable, block=${name}, replica=${replica}`);
     }
     if (!sys.disk.exists(replica.metaPath)) {
       // The files were deleted by hand, so report the replica as deleted.
@@ -57,7 +57,7 @@ export class BlockSender {
     }
     if (end > replica.bytesOnDisk) {
       const what = `don't match block ${name} ( blockLen ${replica.bytesOnDisk} )`;
-      throw io(` Offset ${range.offset} and length ${range.length} ${what}`);
+      throw ioError(` Offset ${range.offset} and length ${range.length} ${what}`);
     }
     return new BlockSender(datanode, replica, range);
   }
@@ -102,5 +102,5 @@ async function waitForLength(sys: System, replica: Replica, bytes: number): Prom
     await sys.sleep(WAIT_MS);
   }
   if (replica.bytesOnDisk >= bytes) return;
-  throw io(`Need ${bytes} bytes, but only ${replica.bytesOnDisk} bytes available`);
+  throw ioError(`Need ${bytes} bytes, but only ${replica.bytesOnDisk} bytes available`);
 }

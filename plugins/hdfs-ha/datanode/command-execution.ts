@@ -54,7 +54,7 @@ function invalidate(datanode: DataNode, poolId: string, blocks: readonly Block[]
   datanode.dataset.invalidate(poolId, blocks, (replica) =>
     datanode.announce(replica, 'DELETED_BLOCK'),
   );
-  datanode.counts.blocksRemoved += blocks.length;
+  datanode.counts.BlocksRemoved += blocks.length;
 }
 
 /** `DataNode.transferBlock`: checks the replica and sends it in the background. */

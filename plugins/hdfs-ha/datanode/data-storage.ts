@@ -1,13 +1,8 @@
 /** `DataStorage`: `dfs.datanode.data.dir` with `VERSION` files and locks, for one DataNode only. */
 
+import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
-import {
-  ioException,
-  JAVA,
-  JavaException,
-  type Logger,
-  randomUuid,
-} from '../../hadoop-common/api.ts';
+import { ioException, type Logger, randomUuid } from '../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../journalnode/api.ts';
 import { isMutantOn } from '../mutants.ts';
 import {
@@ -66,13 +61,11 @@ export class DataStorage {
           );
         }
       }
-      if (loaded.length === 0) {
-        throw new JavaException(JAVA.io, 'All specified directories have failed to load.');
-      }
+      if (loaded.length === 0) throw ioError('All specified directories have failed to load.');
       this.volumes = loaded;
     } else if (info.clusterId !== this.clusterId && !isMutantOn(this.sys, 'join-any-cluster')) {
       const ids = `dn cid=${this.clusterId} but ns cid=${info.clusterId}; bpid=${info.blockPoolId}`;
-      throw new JavaException(JAVA.io, `Cluster IDs not matched: ${ids}`);
+      throw ioError(`Cluster IDs not matched: ${ids}`);
     }
     for (const volume of this.volumes) await this.loadPool(volume, info);
   }
@@ -92,11 +85,11 @@ export class DataStorage {
     checkLayout(dir, Number(layoutVersion), DATANODE_LAYOUT_VERSION);
     if (clusterID !== info.clusterId && !isMutantOn(this.sys, 'join-any-cluster')) {
       const theirs = `namenode clusterID = ${info.clusterId}; datanode clusterID = ${clusterID}`;
-      throw new JavaException(JAVA.io, `Incompatible clusterIDs in ${dir}: ${theirs}`);
+      throw ioError(`Incompatible clusterIDs in ${dir}: ${theirs}`);
     }
     if (this.uuid !== undefined && this.uuid !== datanodeUuid) {
       const other = `has different DatanodeUuid from other StorageDirectory.`;
-      throw new JavaException(JAVA.io, `Root ${dir}: DatanodeUuid=${datanodeUuid}, ${other}`);
+      throw ioError(`Root ${dir}: DatanodeUuid=${datanodeUuid}, ${other}`);
     }
     this.uuid = datanodeUuid;
     this.clusterId = clusterID;
@@ -163,10 +156,10 @@ function checkPool(dir: string, stored: Properties, info: NamespaceInfo): void {
   for (const [id, own] of Object.entries(ids)) {
     if (stored[id] === String(own)) continue;
     const both = `namenode ${id} = ${own}; datanode ${id} = ${stored[id]}`;
-    throw new JavaException(JAVA.io, `Incompatible ${id}s in ${dir}: ${both}`);
+    throw ioError(`Incompatible ${id}s in ${dir}: ${both}`);
   }
   if (Number(stored.cTime) > info.cTime) {
     const text = `Datanode state: LV = ${stored.layoutVersion} CTime = ${stored.cTime} is newer than the namespace state: LV = ${info.layoutVersion} CTime = ${info.cTime}`;
-    throw new JavaException(JAVA.io, text);
+    throw ioError(text);
   }
 }

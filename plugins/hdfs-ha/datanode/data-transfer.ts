@@ -1,5 +1,6 @@
 /** `DataNode.DataTransfer`: sends a replica to another DataNode, or to a new pipeline member. */
 
+import { ioError } from '../../../core/java/index.ts';
 import { extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';
 import {
@@ -11,7 +12,6 @@ import {
 import { DataChannel } from '../transfer/channel.ts';
 import { BlockSender } from './block-sender.ts';
 import type { DataNode } from './datanode.ts';
-import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 
 export interface Transfer {
@@ -49,12 +49,12 @@ export async function sendReplica(datanode: DataNode, transfer: Transfer): Promi
     const what = `Transmitted ${name} (numBytes=${block.bytes}) to /${xferAddress(target)}`;
     log.info(DATANODE_LOG, `DataTransfer, at ${datanode.displayName}: ${what}`);
     if (clientName === '') {
-      datanode.counts.blocksReplicated += 1;
+      datanode.counts.BlocksReplicated += 1;
       return;
     }
     const { header } = await channel.receive<BlockOpResponse>(timeout);
     if (header.status === 'SUCCESS') return;
-    throw io(`Bad connect ack, targets=${xferAddresses(targets)} status=${header.status}`);
+    throw ioError(`Bad connect ack, targets=${xferAddresses(targets)} status=${header.status}`);
   } finally {
     channel.close();
   }

@@ -1,5 +1,6 @@
 /** `DataXceiver`: handles a connection to the streaming port: write, read or transfer a block. */
 
+import { ioError } from '../../../core/java/index.ts';
 import { ioException, JavaException } from '../../hadoop-common/api.ts';
 import { extendedName, xferAddress } from '../protocols/block-names.ts';
 import {
@@ -18,7 +19,6 @@ import { BlockReceiver } from './block-receiver.ts';
 import { BlockSender } from './block-sender.ts';
 import { sendReplica } from './data-transfer.ts';
 import type { DataNode } from './datanode.ts';
-import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 import { resumeReplica } from './pipeline-recovery.ts';
 import type { Replica } from './replica.ts';
@@ -119,7 +119,7 @@ async function connectMirror(
     const { header } = await mirror.receive<BlockOpResponse>(timeout);
     if (header.status === 'SUCCESS') return mirror;
     firstBadLink = header.firstBadLink || firstBadLink;
-    throw io(
+    throw ioError(
       `Got error, status=${header.status}, status message ${header.message}, ack with firstBadLink as ${firstBadLink}`,
     );
   } catch (error) {
@@ -152,8 +152,8 @@ async function readBlock(
   }
   channel.send(SUCCESS);
   await sender.send(channel, datanode.settings.writeTimeout);
-  datanode.counts.blocksRead += 1;
-  datanode.counts.bytesRead += sender.wireBytes;
+  datanode.counts.BlocksRead += 1;
+  datanode.counts.BytesRead += sender.wireBytes;
   await channel.receive<ClientReadStatus>(datanode.settings.socketTimeout).catch((error) => {
     // A reader may close the connection before the end of the range.
     if (!(error instanceof JavaException)) throw error;
@@ -178,12 +178,12 @@ async function transferBlock(
 function transferOf({ dataset }: DataNode, block: TransferBlock['block']) {
   const replica = dataset.find(block.poolId, block.id);
   const name = extendedName(block);
-  if (!replica) throw io(`${name} not found in datanode.`);
+  if (!replica) throw ioError(`${name} not found in datanode.`);
   if (replica.stamp < block.stamp) {
-    throw io(`${replica.stamp} = storedGS < b.getGenerationStamp(), b=${name}`);
+    throw ioError(`${replica.stamp} = storedGS < b.getGenerationStamp(), b=${name}`);
   }
   if (replica.state !== 'RBW' && replica.state !== 'FINALIZED') {
-    throw io(`${name} is neither a RBW nor a Finalized, r=${replica}`);
+    throw ioError(`${name} is neither a RBW nor a Finalized, r=${replica}`);
   }
   const stage = replica.state === 'RBW' ? 'TRANSFER_RBW' : 'TRANSFER_FINALIZED';
   const { stamp, visibleBytes: bytes } = replica;

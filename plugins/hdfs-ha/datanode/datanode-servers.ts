@@ -1,6 +1,6 @@
 /** Starts a DataNode: its three servers, and a link to every NameNode. */
 
-import { JAVA } from '../../../core/java/index.ts';
+import { ioError, JAVA } from '../../../core/java/index.ts';
 import { SystemError } from '../../../core/plugin/index.ts';
 import {
   ALL_METHODS,
@@ -47,7 +47,6 @@ import { BlockPool } from './block-pool.ts';
 import { executeCommand } from './command-execution.ts';
 import { serveConnection } from './data-xceiver.ts';
 import type { DataNode } from './datanode.ts';
-import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 import { dataNodeKeys } from './reconfigurable-keys.ts';
 import { initReplicaRecovery, updateReplicaUnderRecovery } from './replica-recovery.ts';
@@ -196,5 +195,5 @@ function addressesOf(datanode: DataNode, nameserviceId: string | undefined) {
   const all = known.map((id) => nameNodeServiceAddress(datanode.conf, nameserviceId, id));
   const addresses = all.filter((address) => address !== undefined);
   if (addresses.length > 0) return addresses;
-  throw io('No services to connect, missing NameNode address.');
+  throw ioError('No services to connect, missing NameNode address.');
 }

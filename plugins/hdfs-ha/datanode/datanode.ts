@@ -53,16 +53,16 @@ export class DataNode {
   readonly balancing: BalanceThrottler;
   pools: readonly Pool[] = [];
   xceiverCount = 0;
-  /** `DataNodeMetrics`: since the start. */
+  /** `DataNodeMetrics`: the counters since the start, by their names at `/jmx`. */
   readonly counts = {
-    blockReports: 0,
-    blocksRead: 0,
-    blocksRemoved: 0,
-    blocksReplicated: 0,
-    blocksWritten: 0,
-    bytesRead: 0,
-    bytesWritten: 0,
-    heartbeats: 0,
+    BlockReportsNumOps: 0,
+    BlocksRead: 0,
+    BlocksRemoved: 0,
+    BlocksReplicated: 0,
+    BlocksWritten: 0,
+    BytesRead: 0,
+    BytesWritten: 0,
+    HeartbeatsNumOps: 0,
   };
   private shutDown: (() => void) | undefined;
 
@@ -146,7 +146,7 @@ export class DataNode {
   }
 
   written(replica: Replica): void {
-    this.counts.blocksWritten += 1;
+    this.counts.BlocksWritten += 1;
     this.announce(replica, 'RECEIVED_BLOCK');
   }
 

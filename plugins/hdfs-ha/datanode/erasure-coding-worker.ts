@@ -1,12 +1,12 @@
 /** `ErasureCodingWorker`: computes a lost internal block from the other blocks of its group. */
 
+import { ioError } from '../../../core/java/index.ts';
 import { ioException } from '../../hadoop-common/api.ts';
 import { StripedReader } from '../client/streams/striped-reader.ts';
 import { ecPolicyById } from '../erasure/policies.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ReconstructionTask } from '../protocols/datanode-protocol.ts';
 import type { DataNode } from './datanode.ts';
-import { io } from './exceptions.ts';
 import { DATANODE_LOG } from './log.ts';
 
 export async function reconstruct(
@@ -25,7 +25,9 @@ export async function reconstruct(
         const length = Math.min(cellBytes, block.bytes - offset);
         const bytes = await reader.restore({ unit, offset, length });
         if (!bytes)
-          throw io(`Can't find minimum sources required by reconstruction, block id: ${block.id}`);
+          throw ioError(
+            `Can't find minimum sources required by reconstruction, block id: ${block.id}`,
+          );
         dataset.files.append(replica, bytes);
       }
     } catch (error) {

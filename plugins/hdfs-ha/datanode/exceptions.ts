@@ -1,6 +1,6 @@
 /** Exceptions of a DataNode that other processes check by class. */
 
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { JavaException } from '../../hadoop-common/api.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ExtendedBlock } from '../protocols/blocks.ts';
 
@@ -11,10 +11,6 @@ export const RECOVERY_IN_PROGRESS = 'org.apache.hadoop.hdfs.protocol.RecoveryInP
 
 const HARMLESS =
   'The block may have been removed recently by the balancer or by intentionally reducing the replication factor. This condition is usually harmless. To be certain, please check the preceding datanode log messages for signs of a more serious issue.';
-
-export function io(message: string): JavaException {
-  return new JavaException(JAVA.io, message);
-}
 
 export function replicaNotFound(message: string): JavaException {
   return new JavaException(`${PACKAGE}.ReplicaNotFoundException`, message);

@@ -1,5 +1,6 @@
 /** `FsDatasetImpl`: all replicas of a DataNode. Block recovery is in `replica-recovery.ts`. */
 
+import { ioError } from '../../../core/java/index.ts';
 import type { Lock, System } from '../../../core/plugin/index.ts';
 import { JavaException, type Logger, withLock } from '../../hadoop-common/api.ts';
 import { blockName, extendedName } from '../protocols/block-names.ts';
@@ -8,13 +9,7 @@ import type { StorageBlockReport } from '../protocols/datanode-protocol.ts';
 import type { StorageType } from '../protocols/storage-policy.ts';
 import { crc32c } from '../transfer/crc32c.ts';
 import type { Volume } from './data-storage.ts';
-import {
-  DISK_OUT_OF_SPACE,
-  io,
-  noReplica,
-  replicaAlreadyExists,
-  unfinalized,
-} from './exceptions.ts';
+import { DISK_OUT_OF_SPACE, noReplica, replicaAlreadyExists, unfinalized } from './exceptions.ts';
 import { Replica } from './replica.ts';
 import { ReplicaFiles } from './replica-files.ts';
 
@@ -158,7 +153,9 @@ export class FsDataset {
     }
     if (errors.length === 0) return;
     const list = errors.map((error, at) => `${at}) ${error}`).join('\n');
-    throw io(`Failed to delete ${errors.length} (out of ${blocks.length}) replica(s):\n${list}`);
+    throw ioError(
+      `Failed to delete ${errors.length} (out of ${blocks.length}) replica(s):\n${list}`,
+    );
   }
 
   /** The bytes that readers may see. @throws JavaException */
@@ -166,7 +163,7 @@ export class FsDataset {
     const replica = this.get(block);
     if (replica.stamp < block.stamp) {
       const found = `block=${extendedName(block)}, replica=${replica}`;
-      throw io(`Replica generation stamp < block generation stamp, ${found}`);
+      throw ioError(`Replica generation stamp < block generation stamp, ${found}`);
     }
     return replica.visibleBytes;
   }

@@ -9,6 +9,7 @@
  * refresh removes the NameNode.
  */
 
+import { ioError } from '../../../core/java/index.ts';
 import {
   exceptionOf,
   type HAServiceState,
@@ -205,8 +206,7 @@ export class NameNodeLink {
   ): Promise<T> {
     for (;;) {
       const answer = await resultOrException(call);
-      if (this.isStopped)
-        throw new JavaException(JAVA.io, 'DN shut down before block pool connected');
+      if (this.isStopped) throw ioError('DN shut down before block pool connected');
       if (!(answer instanceof JavaException)) return answer;
       complain(answer, `Problem connecting to server: ${this.addressText}`);
       await this.datanode.sys.sleep(pauseMs);
@@ -266,7 +266,7 @@ export class NameNodeLink {
       : sys.random('blockReport').int(0, everyMs);
     Object.assign(fullReport, { dueMs: now + restMs, isPeriodic: true, leaseId: 0 });
     this.lastMs.LastBlockReport = now;
-    counts.blockReports += 1;
+    counts.BlockReportsNumOps += 1;
     const blocks = reports.reduce((sum, report) => sum + report.blocks.length, 0);
     const name = command?.action === 'finalize' ? 'FinalizeCommand/5' : 'BlockCommand/2';
     this.say(

@@ -1,7 +1,8 @@
 /** `BlockReceiver.PacketResponder`: acknowledges a packet once this and all downstream DataNodes have it. */
 
+import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
-import { JAVA, JavaException, type Logger } from '../../hadoop-common/api.ts';
+import { JavaException, type Logger } from '../../hadoop-common/api.ts';
 import {
   type PipelineAck,
   type TransferStatus,
@@ -90,8 +91,7 @@ export class PacketResponder {
     const packet = await this.nextPacket();
     if (packet === undefined) return false;
     if (downstream && downstream.seqno !== packet.seqno) {
-      const text = `${name}seqno: expected=${packet.seqno}, received=${downstream.seqno}`;
-      throw new JavaException(JAVA.io, text);
+      throw ioError(`${name}seqno: expected=${packet.seqno}, received=${downstream.seqno}`);
     }
     if (packet.last) await this.options.finalize();
     const replies = [packet.status, ...(downstream?.replies ?? [])];
@@ -124,12 +124,12 @@ export class PacketResponder {
     const [mine, next] = replies;
     if (mine === 'ERROR_CHECKSUM') {
       const why = 'Shutting down writer and responder due to a checksum error in received data.';
-      throw new JavaException(JAVA.io, `${why} The error response has been sent upstream.`);
+      throw ioError(`${why} The error response has been sent upstream.`);
     }
     if (next === 'ERROR_CHECKSUM') {
       const why =
         'Shutting down writer and responder since the down streams reported the data sent by this thread is corrupt';
-      throw new JavaException(JAVA.io, why);
+      throw ioError(why);
     }
   }
 }

@@ -4,10 +4,11 @@
  * were not acknowledged are truncated, because the writer sends them again.
  */
 
+import { ioError } from '../../../core/java/index.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ReplicaState } from '../protocols/blocks.ts';
 import type { WriteBlock } from '../protocols/data-transfer.ts';
-import { io, replicaNotFound, unfinalized } from './exceptions.ts';
+import { replicaNotFound, unfinalized } from './exceptions.ts';
 import { DATASET_LOG, type FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
 
@@ -45,7 +46,7 @@ export function resumeReplica(dataset: FsDataset, request: WriteBlock): Promise<
   const { block, newStamp, stage } = request;
   const name = extendedName(block);
   const { says, from, to, refusal } = STAGE_RULES[stage] ?? {};
-  if (!from || !to) throw io(`Unsupported stage ${stage} while receiving block ${name}`);
+  if (!from || !to) throw ioError(`Unsupported stage ${stage} while receiving block ${name}`);
   if (says) dataset.log.info(DATASET_LOG, `${says} ${name}`);
   return dataset.locked(async () => {
     const replica = dataset.find(block.poolId, block.id);
@@ -76,7 +77,7 @@ function fitLength(dataset: FsDataset, replica: Replica, request: WriteBlock): v
   const { bytesAcked, bytesOnDisk } = replica;
   if (stage !== 'PIPELINE_SETUP_STREAMING_RECOVERY') {
     if (bytesOnDisk === minBytes) return;
-    throw io(
+    throw ioError(
       `Corrupted replica ${replica} with a length of ${bytesOnDisk} expected length is ${minBytes}`,
     );
   }

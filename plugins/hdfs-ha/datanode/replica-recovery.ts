@@ -1,10 +1,11 @@
 /** `InterDatanodeProtocol` of `FsDatasetImpl`: reports and changes replicas in a recovery. */
 
+import { ioError } from '../../../core/java/index.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ExtendedBlock } from '../protocols/blocks.ts';
 import type { ReplicaRecoveryInfo } from '../protocols/datanode-protocol.ts';
-import { io, noReplica, RECOVERY_IN_PROGRESS } from './exceptions.ts';
+import { noReplica, RECOVERY_IN_PROGRESS } from './exceptions.ts';
 import { DATASET_LOG, type FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
 
@@ -26,10 +27,12 @@ export function initReplicaRecovery(
   replica.writer = undefined;
   const found = `block=${name}, replica=${replica}`;
   if (replica.stamp < block.stamp) {
-    throw io(`replica.getGenerationStamp() < block.getGenerationStamp(), ${found}`);
+    throw ioError(`replica.getGenerationStamp() < block.getGenerationStamp(), ${found}`);
   }
   if (replica.stamp >= recoveryId) {
-    throw io(`${UNEXPECTED} replica.getGenerationStamp() >= recoveryId = ${recoveryId}, ${found}`);
+    throw ioError(
+      `${UNEXPECTED} replica.getGenerationStamp() >= recoveryId = ${recoveryId}, ${found}`,
+    );
   }
   const before = replica.recovery;
   if (before && before.id >= recoveryId) {
@@ -63,17 +66,19 @@ export function updateReplicaUnderRecovery(
   const what = `recoveryId=${recoveryId}, length=${newLength}, replica=${replica ?? null}`;
   log.info(DATASET_LOG, `updateReplica: ${name}, ${what}`);
   if (!replica) throw noReplica(name);
-  if (!replica.recovery) throw io(`replica.getState() != RUR, replica=${replica}`);
+  if (!replica.recovery) throw ioError(`replica.getState() != RUR, replica=${replica}`);
   const { bytesOnDisk, recovery } = replica;
   if (bytesOnDisk !== block.bytes) {
     const found = `block=${name}, replica=${replica}`;
-    throw io(`${UNEXPECTED} replica.getBytesOnDisk() != block.getNumBytes(), ${found}`);
+    throw ioError(`${UNEXPECTED} replica.getBytesOnDisk() != block.getNumBytes(), ${found}`);
   }
   if (recovery.id !== recoveryId) {
-    throw io(`rur.getRecoveryID() != recoveryId = ${recoveryId}, block=${name}, rur=${replica}`);
+    throw ioError(
+      `rur.getRecoveryID() != recoveryId = ${recoveryId}, block=${name}, rur=${replica}`,
+    );
   }
   if (bytesOnDisk < newLength) {
-    throw io(`rur.getNumBytes() < newlength = ${newLength}, rur=${replica}`);
+    throw ioError(`rur.getNumBytes() < newlength = ${newLength}, rur=${replica}`);
   }
   return dataset.locked(async () => {
     if (newLength < bytesOnDisk) files.truncate(replica, newLength);

@@ -1,7 +1,7 @@
 /** `XAttr`: an extended attribute of a file or directory, and how the shell writes its value. */
 
-import { hadoopIllegalArgument } from '../../../core/java/index.ts';
-import { hex, JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { hadoopIllegalArgument, ioError } from '../../../core/java/index.ts';
+import { hex, type JavaException } from '../../hadoop-common/api.ts';
 
 export interface XAttr {
   /** With its namespace: `user.owner`. */
@@ -77,5 +77,5 @@ function hexOfBase64(text: string): string {
 }
 
 function decoderException(text: string): JavaException {
-  return new JavaException(JAVA.io, `org.apache.commons.codec.DecoderException: ${text}`);
+  return ioError(`org.apache.commons.codec.DecoderException: ${text}`);
 }

@@ -3,12 +3,11 @@
  * the new image back.
  */
 
+import { ioError } from '../../../core/java/index.ts';
 import {
   DaemonLoop,
   type DaemonProcess,
   ioException,
-  JAVA,
-  JavaException,
   type Remote,
 } from '../../hadoop-common/api.ts';
 import {
@@ -192,5 +191,5 @@ function checkSameCluster(theirs: NamespaceInfo, own: NamespaceInfo): void {
     `LV = ${layoutVersion} namespaceID = ${namespaceId} cTime = ${cTime} ; clusterId = ${clusterId} ; blockpoolId = ${blockPoolId}.`,
     `Expecting respectively: ${expected.join('; ')}.`,
   ];
-  throw new JavaException(JAVA.io, lines.join('\n'));
+  throw ioError(lines.join('\n'));
 }

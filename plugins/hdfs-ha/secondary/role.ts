@@ -1,6 +1,7 @@
 /** `hdfs secondarynamenode`: makes checkpoints for a NameNode without high availability. */
 
-import { daemon, JAVA, JavaException, plannedPort } from '../../hadoop-common/api.ts';
+import { ioError } from '../../../core/java/index.ts';
+import { daemon, plannedPort } from '../../hadoop-common/api.ts';
 import { HDFS_SITE, hdfsKeys } from '../keys/index.ts';
 import { nodeConfOf } from '../namenode/startup/node-conf.ts';
 import { isHAEnabled, isLocalToHost, ownNameserviceId } from '../nameservices.ts';
@@ -23,8 +24,7 @@ export const secondaryNameNode = daemon({
   async start(process) {
     const { sys, conf, log } = process;
     if (isHAEnabled(conf, ownNameserviceId(conf, isLocalToHost(sys)))) {
-      throw new JavaException(
-        JAVA.io,
+      throw ioError(
         'Cannot use SecondaryNameNode in an HA cluster. The Standby Namenode will perform checkpointing.',
       );
     }

@@ -1,6 +1,6 @@
 /** Turns the error status in a DataNode's response into an exception. */
 
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { ioError } from '../../../core/java/index.ts';
 import type { BlockOpResponse } from '../protocols/data-transfer.ts';
 
 /** @param context the operation, for the error message. @throws JavaException */
@@ -8,5 +8,5 @@ export function checkStatus(response: BlockOpResponse, context: string): void {
   if (response.status === 'SUCCESS') return;
   const { status, message } = response;
   const got = `Got error, status=${status}, status message ${message}, ${context}`;
-  throw new JavaException(JAVA.io, got);
+  throw ioError(got);
 }

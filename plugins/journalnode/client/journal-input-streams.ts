@@ -4,7 +4,8 @@
  * majority has them in its caches, or if a JournalNode knows that they are committed.
  */
 
-import { JAVA, JavaException, resultOrException } from '../../hadoop-common/api.ts';
+import { ioError } from '../../../core/java/index.ts';
+import { JavaException, resultOrException } from '../../hadoop-common/api.ts';
 import type { EditLogInputStream, EditSelection } from '../edits/journal-manager.ts';
 import { chainStreams } from '../edits/redundant-input-stream.ts';
 import { INVALID_TXID } from '../edits/segment-name.ts';
@@ -103,7 +104,7 @@ function streamOf({ download, ...offer }: Offer): EditLogInputStream {
   const { lastTxId } = offer;
   const read = async () => {
     const { records, hasCorruptHeader } = scanSegment(await download());
-    if (hasCorruptHeader) throw new JavaException(JAVA.io, 'No header found in log');
+    if (hasCorruptHeader) throw ioError('No header found in log');
     return lastTxId === INVALID_TXID ? records : records.filter(({ txid }) => txid <= lastTxId);
   };
   return { ...offer, read };

@@ -6,11 +6,11 @@
  * is out of sync until the next segment starts: it gets no edits, only a heartbeat each second.
  */
 
+import { illegalState } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   type Configuration,
   exceptionOf,
-  JAVA,
   JavaException,
   type Logger,
   type NetAddress,
@@ -99,7 +99,7 @@ export class JournalLink {
   /** @throws JavaException before a reply has named the web port */
   segmentUrl(segmentTxId: number): string {
     const { ref, nsInfo } = this.writer;
-    if (!this.httpPort) throw new JavaException(JAVA.illegalState, 'No HTTP/HTTPS endpoint');
+    if (!this.httpPort) throw illegalState('No HTTP/HTTPS endpoint');
     const query = { ...nsInfo, journalId: ref.journalId, segmentTxId, inProgressOk: true };
     return segmentUrl(`http://${this.address.host}:${this.httpPort}`, query);
   }

@@ -1,7 +1,7 @@
 /** `qjournal://m1:8485;m2:8485;m3:8485/mycluster`: the JournalNodes and the journal id. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
-import { JAVA, JavaException, type NetAddress, parseAddress } from '../../hadoop-common/api.ts';
+import { illegalArgument, ioError } from '../../../core/java/index.ts';
+import { type NetAddress, parseAddress } from '../../hadoop-common/api.ts';
 
 /** `DFS_JOURNALNODE_RPC_PORT_DEFAULT` */
 export const JOURNALNODE_RPC_PORT = 8485;
@@ -14,7 +14,7 @@ export interface JournalUri {
 /** @throws JavaException */
 export function parseJournalUri(text: string): JournalUri {
   const [, authority = '', path = ''] = /^qjournal:\/\/([^/]*)(.*)$/.exec(text.trim()) ?? [];
-  if (authority === '') throw new JavaException(JAVA.io, `URI has no authority: ${text}`);
+  if (authority === '') throw ioError(`URI has no authority: ${text}`);
   if (path === '')
     throw illegalArgument(`Bad URI '${text}': must identify journal in path component`);
   const journalId = path.slice(1);
@@ -26,5 +26,5 @@ export function parseJournalUri(text: string): JournalUri {
 /** @throws JavaException */
 export function checkJournalId(journalId: string): void {
   if (journalId !== '' && !journalId.includes('/') && !journalId.startsWith('.')) return;
-  throw new JavaException(JAVA.illegalArgument, `bad journal id: ${journalId}`);
+  throw illegalArgument(`bad journal id: ${journalId}`);
 }

@@ -3,6 +3,7 @@
  * promise it a new epoch. Edits are durable when a majority has them. Formatting needs all.
  */
 
+import { illegalState } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   addressOf,
@@ -91,7 +92,7 @@ export class QuorumJournalManager implements JournalManager {
   async recoverUnfinalizedSegments(): Promise<void> {
     const { quorum, writer } = this;
     const { log, nsInfo, ref, sys } = writer;
-    if (this.hasRecovered) throw new JavaException(JAVA.illegalState, 'already active writer');
+    if (this.hasRecovered) throw illegalState('already active writer');
     log.info(QJM_LOGGER, 'Starting recovery process for unclosed journal segments...');
     const states = await quorum.ofMajority({
       name: 'getJournalState()',
@@ -115,9 +116,7 @@ export class QuorumJournalManager implements JournalManager {
 
   async startLogSegment(firstTxId: number, layoutVersion: number): Promise<EditLogOutputStream> {
     const { links, writer } = this;
-    if (!this.hasRecovered) {
-      throw new JavaException(JAVA.illegalState, 'must recover segments before starting a new one');
-    }
+    if (!this.hasRecovered) throw illegalState('must recover segments before starting a new one');
     await this.quorum.ofMajority({
       name: `startLogSegment(${firstTxId})`,
       limit: journalKeys['dfs.qjournal.start-segment.timeout.ms'],

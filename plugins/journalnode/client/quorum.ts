@@ -5,7 +5,8 @@
  * process was paused for more than 30% of the limit, that time does not count.
  */
 
-import { type HadoopKey, JAVA, JavaException, resultOrException } from '../../hadoop-common/api.ts';
+import { ioError } from '../../../core/java/index.ts';
+import { type HadoopKey, JavaException, resultOrException } from '../../hadoop-common/api.ts';
 import { type JournalLink, QJM_LOGGER, type Writer } from './journal-link.ts';
 
 const REMINDER_MS = 1_000;
@@ -41,10 +42,7 @@ export class Quorum {
     const tally = await this.poll(question, needed, majority);
     if (!tally) {
       const ms = writer.conf.read(question.limit);
-      throw new JavaException(
-        JAVA.io,
-        `Timed out waiting ${ms}ms for a quorum of nodes to respond.`,
-      );
+      throw ioError(`Timed out waiting ${ms}ms for a quorum of nodes to respond.`);
     }
     if (tally.good.length >= needed) return [...tally.good];
     const size = `${majority}/${links.length}`;
@@ -54,7 +52,7 @@ export class Quorum {
   /** @throws JavaException at the first bad reply */
   async ofAll<R>(question: QuorumCall<R>, late: string, failed: string): Promise<Replies<R>> {
     const tally = await this.poll(question, this.links.length, 0);
-    if (!tally) throw new JavaException(JAVA.io, late);
+    if (!tally) throw ioError(late);
     if (tally.bad.length > 0) throw quorumException(failed, tally);
     return tally.good;
   }

@@ -1,7 +1,7 @@
 /** `FileJournalManager.EditLogFile`: segments in a directory of a JournalNode or NameNode. */
 
+import { illegalState } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
 import type { RemoteEditLog } from '../protocol.ts';
 import { INVALID_TXID, paddedTxId, parseSegmentName, type SegmentName } from './segment-name.ts';
 import { type SegmentScan, scanSegment } from './segment-scan.ts';
@@ -26,8 +26,7 @@ export function listEditLogs(sys: System, dir: string): readonly EditLogFile[] {
 export function findEditLog(sys: System, dir: string, firstTxId: number): EditLogFile | undefined {
   const found = listEditLogs(sys, dir).filter((file) => file.firstTxId === firstTxId);
   if (found.length > 1) {
-    throw new JavaException(
-      JAVA.illegalState,
+    throw illegalState(
       `More than one log segment in ${dir} starting at txid ${firstTxId}: ${found.map((file) => describeEditLog(file)).join(', ')}`,
     );
   }

@@ -11,9 +11,18 @@ import {
   VERSION,
 } from '../../hadoop-common/api.ts';
 import type { Journal } from './journal.ts';
-import { JOURNAL } from './metrics.ts';
 
 const PREFIX = 'Hadoop:service=JournalNode,name=';
+const JOURNAL = {
+  name: 'JournalNode',
+  counters: [
+    'BatchesWritten',
+    'BatchesWrittenWhileLagging',
+    'BytesWritten',
+    'NumEditLogsSynced',
+    'TxnsWritten',
+  ],
+};
 
 export function journalNodeBeans(
   sys: System,

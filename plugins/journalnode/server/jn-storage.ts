@@ -1,7 +1,8 @@
 /** `JNStorage`: the directory of one journal: file paths, format state and namespace. */
 
+import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
-import { JAVA, JavaException, type Logger } from '../../hadoop-common/api.ts';
+import { JavaException, type Logger } from '../../hadoop-common/api.ts';
 import { javaDate } from '../../zookeeper/api.ts';
 import { LAYOUT_VERSION } from '../edits/edit-log-header.ts';
 import { finalizedName, inProgressName, parseSegmentName } from '../edits/segment-name.ts';
@@ -78,14 +79,12 @@ export class JNStorage {
   checkConsistentNamespace({ namespaceId, clusterId }: NamespaceInfo): void {
     const mine = this.identity;
     if (mine?.namespaceId !== namespaceId) {
-      throw new JavaException(
-        JAVA.io,
+      throw ioError(
         `Incompatible namespaceID for journal ${this}: NameNode has nsId ${namespaceId} but storage has nsId ${mine?.namespaceId ?? 0}`,
       );
     }
     if (mine.clusterId !== clusterId) {
-      throw new JavaException(
-        JAVA.io,
+      throw ioError(
         `Incompatible clusterID for journal ${this}: NameNode has clusterId '${clusterId}' but storage has clusterId '${mine.clusterId}'`,
       );
     }

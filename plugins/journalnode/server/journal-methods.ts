@@ -3,6 +3,7 @@
  * accepted only if the journal is formatted, and the writer's epoch is the promised one or newer.
  */
 
+import { ioError } from '../../../core/java/index.ts';
 import type { RpcCall, Served } from '../../hadoop-common/api.ts';
 import { isMutantOn } from '../mutants.ts';
 import type {
@@ -12,7 +13,6 @@ import type {
   RequestInfo,
 } from '../protocol.ts';
 import type { Journal } from './journal.ts';
-import { ioError } from './journal-exceptions.ts';
 import { discardSegments, readJournaledEdits, readManifest } from './journal-reader.ts';
 import { acceptCopy, describeCopy } from './journal-recovery.ts';
 import { appendBatch, endSegment, startSegment } from './open-segment.ts';

@@ -1,5 +1,6 @@
 /** The calls that need no epoch: reading edits, and adding or discarding whole segments. */
 
+import { ioError } from '../../../core/java/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { JavaException, releaseName } from '../../hadoop-common/api.ts';
 import { listEditLogs, remoteEditLogs } from '../edits/edit-log-file.ts';
@@ -9,7 +10,7 @@ import { scanSegment } from '../edits/segment-scan.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { EditLogManifest, QJournalProtocol, RemoteEditLog } from '../protocol.ts';
 import type { Journal } from './journal.ts';
-import { ioError, QJOURNAL_EXCEPTIONS } from './journal-exceptions.ts';
+import { QJOURNAL_EXCEPTIONS } from './journal-exceptions.ts';
 import { LOGGER } from './loggers.ts';
 
 type Params<M extends keyof QJournalProtocol> = Parameters<QJournalProtocol[M]>[0];

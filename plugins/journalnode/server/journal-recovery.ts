@@ -7,7 +7,7 @@
  * Finalized or committed edits are never replaced.
  */
 
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { illegalArgument, illegalState } from '../../../core/java/index.ts';
 import { digestOf } from '../edits/edits-digest.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
 import { isMutantOn } from '../mutants.ts';
@@ -91,7 +91,7 @@ function checkVote(journal: Journal, vote: Vote): void {
   const { startTxId: first, endTxId: last } = vote.segmentState;
   if (last < Math.max(first, 1)) {
     const text = `bad recovery state for segment ${first}: ${textOfSegment(vote.segmentState)}`;
-    throw new JavaException(JAVA.illegalArgument, text + journal.suffix);
+    throw illegalArgument(text + journal.suffix);
   }
   const earlier = voteOn(journal, first) ?? vote;
   if (earlier.acceptedInEpoch <= vote.acceptedInEpoch) return;
@@ -134,5 +134,5 @@ function voteOn({ host, storage, suffix }: Journal, first: number): Vote | undef
   const vote = decodePaxosRecord(host.sys.disk.read(path));
   if (vote?.segmentState.startTxId === first) return vote;
   const text = `Bad persisted data for segment ${first}: ${vote ? textOfCopy(vote) : null}`;
-  throw new JavaException(JAVA.illegalState, text + suffix);
+  throw illegalState(text + suffix);
 }

@@ -4,13 +4,13 @@
  * Edits are synced before the reply, unless they are already committed.
  */
 
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { illegalArgument, ioError } from '../../../core/java/index.ts';
 import { describeEditLog, findEditLog } from '../edits/edit-log-file.ts';
 import { digestOfEncoded } from '../edits/edits-digest.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { QJournalProtocol } from '../protocol.ts';
 import type { Journal, OpenSegment } from './journal.ts';
-import { ioError, outOfSync } from './journal-exceptions.ts';
+import { outOfSync } from './journal-exceptions.ts';
 
 const SLOW_SYNC_MS = 1_000;
 
@@ -100,7 +100,7 @@ export async function endSegment(
   if (!file) throw outOfSync(`No log file to finalize at transaction ID ${first}${suffix}`);
   if (!file.inProgress && file.lastTxId !== last) {
     const text = `Trying to re-finalize already finalized log ${describeEditLog(file)} with different endTxId ${last}`;
-    throw new JavaException(JAVA.illegalArgument, text + suffix);
+    throw illegalArgument(text + suffix);
   }
   if (file.inProgress) await segments.finalize(file, last, open?.digest);
   segments.forgetVote(first);

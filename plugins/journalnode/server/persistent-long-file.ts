@@ -4,8 +4,9 @@
  * without a sync.
  */
 
+import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import type { JavaException } from '../../hadoop-common/api.ts';
 import { dirname } from '../../zookeeper/api.ts';
 
 export class PersistentLongFile {
@@ -28,7 +29,7 @@ export class PersistentLongFile {
   get damage(): JavaException | undefined {
     if (!Number.isNaN(this.value)) return undefined;
     const why = this.text ? `For input string: "${this.text}"` : 'null';
-    return new JavaException(JAVA.io, `java.lang.NumberFormatException: ${why}`);
+    return ioError(`java.lang.NumberFormatException: ${why}`);
   }
 
   /** Writes and syncs the value. @throws SystemError, and the old value is kept */

@@ -1,7 +1,8 @@
 /** The segment files of a journal: create, finalize and move aside. */
 
+import { illegalState } from '../../../core/java/index.ts';
 import { SystemError } from '../../../core/plugin/index.ts';
-import { ioException, JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { ioException } from '../../hadoop-common/api.ts';
 import {
   describeEditLog,
   type EditLogFile,
@@ -58,7 +59,7 @@ export class SegmentFiles {
     const text = found.file.inProgress
       ? `The log file ${found.text} seems to contain valid transactions`
       : `Already have a finalized segment ${found.text} beginning at ${txid}`;
-    throw new JavaException(JAVA.illegalState, text + this.journal.suffix);
+    throw illegalState(text + this.journal.suffix);
   }
 
   private find(firstTxId: number) {
@@ -114,7 +115,7 @@ export class SegmentFiles {
     } catch (error) {
       if (!(error instanceof SystemError)) throw error;
       host.reportErrorOnFile(target);
-      throw new JavaException(JAVA.illegalState, `Unable to finalize edits file ${path}`);
+      throw illegalState(`Unable to finalize edits file ${path}`);
     }
     const facts = { journal: id, first: firstTxId, last: endTxId, digest: written };
     host.sys.observe('segment-finalized', facts);

@@ -1,11 +1,12 @@
 /** The writer that a journal accepts: its epochs, last call number and committed txid. */
 
-import { JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { illegalArgument, ioError } from '../../../core/java/index.ts';
+import type { JavaException } from '../../hadoop-common/api.ts';
 import { INVALID_TXID } from '../edits/segment-name.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { RequestInfo } from '../protocol.ts';
 import type { JournalContext } from './journal-context.ts';
-import { ioError, outOfSync } from './journal-exceptions.ts';
+import { outOfSync } from './journal-exceptions.ts';
 import { BestEffortLongFile, PersistentLongFile } from './persistent-long-file.ts';
 
 export class WriterEpochs {
@@ -94,7 +95,7 @@ export class WriterEpochs {
     if (committed > Math.max(known, -1)) this.committedTxId = committed;
     else if (committed >= 0 && committed < known) {
       const text = `Client trying to move committed txid backward from ${known} to ${committed}`;
-      throw new JavaException(JAVA.illegalArgument, text + suffix);
+      throw illegalArgument(text + suffix);
     }
   }
 }

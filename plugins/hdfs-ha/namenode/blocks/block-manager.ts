@@ -1,6 +1,6 @@
 /** `BlockManager`: all blocks and replicas. See `block-reports.ts`, `redundancy-monitor.ts`. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block, StorageReport } from '../../protocols/blocks.ts';
 import { StartupSafeMode } from '../safemode/startup-safe-mode.ts';
@@ -107,7 +107,7 @@ export class BlockManager extends BlocksMap implements Blocks {
     if (isComplete(block)) return;
     if (block.state === 'UNDER_RECOVERY') {
       const text = `Commit or complete block ${blockName(committed)}, whereas it is under recovery.`;
-      throw new JavaException(JAVA.io, text);
+      throw ioError(text);
     }
     if (block.state === 'UNDER_CONSTRUCTION') this.commit(block, committed);
     if (this.hasMinStorage(block)) this.complete(block);
@@ -140,7 +140,7 @@ export class BlockManager extends BlocksMap implements Blocks {
   private commit(block: BlockInfo, committed: Block): void {
     if (block.stamp !== committed.stamp) {
       const text = `Commit block with mismatching GS. NN has ${blockName(block)}, client submits ${blockName(committed)}`;
-      throw new JavaException(JAVA.io, text);
+      throw ioError(text);
     }
     block.bytes = committed.bytes;
     block.state = 'COMMITTED';

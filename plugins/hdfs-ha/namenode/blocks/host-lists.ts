@@ -3,8 +3,9 @@
  * reads the names of the two files only at its start. Entries that do not resolve are dropped.
  */
 
+import { ioError } from '../../../../core/java/index.ts';
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
-import { addressOf, JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { addressOf, JavaException } from '../../../hadoop-common/api.ts';
 import type { DatanodeId } from '../../protocols/blocks.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
@@ -89,7 +90,7 @@ export function hostsIn(sys: System, file: string): ReadonlySet<string> {
     return new Set(sys.disk.readText(file).replace(/#.*/g, '').match(/\S+/g));
   } catch (error) {
     if (!(error instanceof SystemError)) throw error;
-    if (error.code === 'EISDIR') throw new JavaException(JAVA.io, 'Is a directory');
+    if (error.code === 'EISDIR') throw ioError('Is a directory');
     const kind = error.code === 'EACCES' ? 'AccessDenied' : 'NoSuchFile';
     throw new JavaException(`java.nio.file.${kind}Exception`, file);
   }

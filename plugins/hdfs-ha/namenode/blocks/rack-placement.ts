@@ -3,8 +3,9 @@
  * second in another rack, and the third in the same rack as the second.
  */
 
+import { illegalArgument } from '../../../../core/java/index.ts';
 import type { Random } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { JavaException } from '../../../hadoop-common/api.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
 import type { DatanodeDescriptor } from './block-info.ts';
@@ -118,8 +119,7 @@ export function checkRack(
   log: NamesystemLog,
 ): void {
   if (!rack.startsWith('/')) {
-    const text = `Network Location path does not start with /: ${rack}`;
-    throw new JavaException(JAVA.illegalArgument, text);
+    throw illegalArgument(`Network Location path does not start with /: ${rack}`);
   }
   const depth = rack.split('/').length;
   const other = live.find((node) => node.rack.split('/').length !== depth);

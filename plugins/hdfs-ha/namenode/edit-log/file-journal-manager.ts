@@ -1,13 +1,8 @@
 /** `FileJournalManager`: edits in one of the NameNode's own directories. */
 
+import { illegalState } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
-import {
-  exceptionOf,
-  JAVA,
-  JavaException,
-  type Logger,
-  withJavaIo,
-} from '../../../hadoop-common/api.ts';
+import { exceptionOf, type Logger, withJavaIo } from '../../../hadoop-common/api.ts';
 import {
   type EditLogFile,
   type EditLogInputStream,
@@ -62,13 +57,10 @@ export class FileJournalManager implements JournalManager {
     const to = `${this.current}/${finalizedName(firstTxId, lastTxId)}`;
     this.log.info(LOGGER, `Finalizing edits file ${from} -> ${to}`);
     if (this.sys.disk.exists(to)) {
-      throw new JavaException(
-        JAVA.illegalState,
-        `Can't finalize edits file ${from} since finalized file already exists`,
-      );
+      throw illegalState(`Can't finalize edits file ${from} since finalized file already exists`);
     }
     if (await exceptionOf(() => withJavaIo(() => this.sys.disk.rename(from, to)))) {
-      throw new JavaException(JAVA.illegalState, `Unable to finalize edits file ${from}`);
+      throw illegalState(`Unable to finalize edits file ${from}`);
     }
   }
 

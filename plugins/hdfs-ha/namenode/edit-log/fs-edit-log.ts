@@ -4,8 +4,9 @@
  * transaction. A NameNode that cannot sync exits.
  */
 
+import { illegalState, ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
-import { exceptionOf, JAVA, JavaException, type Logger } from '../../../hadoop-common/api.ts';
+import { exceptionOf, type JavaException, type Logger } from '../../../hadoop-common/api.ts';
 import {
   type EditLogInputStream,
   type EditRecord,
@@ -91,7 +92,7 @@ export class FSEditLog {
     const [unread] = await readJournals(this.set, selection);
     if (!unread) return this.startSegment();
     const text = `Cannot start writing at txid ${fromTxId} when there is a stream available for read: ${unread.name}`;
-    throw new JavaException(JAVA.illegalState, text);
+    throw illegalState(text);
   }
 
   async close(): Promise<void> {
@@ -135,7 +136,7 @@ export class FSEditLog {
       const text = `Unable to start log segment ${first}: too few journals successfully started.`;
       this.options.log.error(LOGGER, text, error);
       await this.options.terminate(text);
-      throw new JavaException(JAVA.io, text);
+      throw ioError(text);
     }
     this.segment = { first, isOpen: true, batched: 0, syncs: 0, syncMs: 0 };
     this.logEdit({ op: 'OP_START_LOG_SEGMENT' });
@@ -190,8 +191,7 @@ export class FSEditLog {
       return Math.max(next, isInProgress ? Number.POSITIVE_INFINITY : lastTxId + 1);
     }, wanted.fromTxId);
     if (missing > toAtLeastTxId) return streams;
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `Gap in transactions. Expected to be able to read up until at least txid ${toAtLeastTxId} but unable to find any edit logs containing txid ${missing}`,
     );
   }
@@ -239,6 +239,6 @@ export class FSEditLog {
 
   private badState(): JavaException {
     const state = { read: 'open-for-reading', write: 'between-segments', none: 'closed' };
-    return new JavaException(JAVA.illegalState, `bad state: ${state[this.mode ?? 'none']}`);
+    return illegalState(`bad state: ${state[this.mode ?? 'none']}`);
   }
 }

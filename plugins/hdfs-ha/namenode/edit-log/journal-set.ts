@@ -4,13 +4,8 @@
  * as long as `dfs.namenode.edits.dir.minimum` journals remain.
  */
 
-import {
-  exceptionOf,
-  JAVA,
-  JavaException,
-  type Logger,
-  withJavaIo,
-} from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { exceptionOf, type Logger, withJavaIo } from '../../../hadoop-common/api.ts';
 import {
   chainStreams,
   type EditLogInputStream,
@@ -65,7 +60,7 @@ export async function inEachJournal(
   const left = optional.filter(({ disabled }) => !disabled);
   if (optional.length === 0 || left.length >= minimum) return;
   log.error(LOGGER, `Error: ${what} failed for too many journals`);
-  throw new JavaException(JAVA.io, `${what} failed for too many journals`);
+  throw ioError(`${what} failed for too many journals`);
 }
 
 /** Returns the segments of all journals that respond. Copies of a segment form one stream. */

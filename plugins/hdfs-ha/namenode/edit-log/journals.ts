@@ -1,13 +1,8 @@
 /** Builds the journal sets of a NameNode. A writer lists the shared journal first; a standby reads only it. */
 
+import { illegalArgument } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
-import {
-  ioException,
-  JAVA,
-  JavaException,
-  type Logger,
-  type RpcClient,
-} from '../../../hadoop-common/api.ts';
+import { ioException, type Logger, type RpcClient } from '../../../hadoop-common/api.ts';
 import { type NamespaceInfo, QuorumJournalManager } from '../../../journalnode/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import type { NodeConf } from '../startup/node-conf.ts';
@@ -35,7 +30,7 @@ export function sharedJournal(
     return new QuorumJournalManager(sys, conf, rpc, { uri, nsInfo, nameserviceId, log });
   } catch (error) {
     const cause = `Caused by: ${ioException(error).text}`;
-    throw new JavaException(JAVA.illegalArgument, `Unable to construct journal, ${uri}\n${cause}`);
+    throw illegalArgument(`Unable to construct journal, ${uri}\n${cause}`);
   }
 }
 

@@ -4,6 +4,7 @@
  * roll its log, at most once for each txid that it has reached.
  */
 
+import { ioError } from '../../../../core/java/index.ts';
 import type { Lock } from '../../../../core/plugin/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
 import {
@@ -11,8 +12,6 @@ import {
   exceptionOf,
   hasBug,
   ioException,
-  JAVA,
-  JavaException,
   pinnedAddress,
   type Remote,
   releaseName,
@@ -142,11 +141,7 @@ export class EditLogTailer {
     if (answers.length === 0) log.warn(LOGGER, `Unable to finish rolling edits in ${limitMs} ms`);
     else if (!answers[0]) {
       const text = 'Cannot find any valid remote NN to service request!';
-      log.warn(
-        LOGGER,
-        'Unable to trigger a roll of the active NN',
-        new JavaException(JAVA.io, text),
-      );
+      log.warn(LOGGER, 'Unable to trigger a roll of the active NN', ioError(text));
     }
     return answers[0] ?? false;
   }

@@ -4,11 +4,11 @@
  * that it accepted. A failover cancels the checkpoint at its next step.
  */
 
+import { ioError } from '../../../../core/java/index.ts';
 import type { Lock } from '../../../../core/plugin/index.ts';
 import {
   DaemonLoop,
   exceptionOf,
-  JAVA,
   JavaException,
   resultOrException,
   withJavaIo,
@@ -108,7 +108,7 @@ export class StandbyCheckpointer implements Canceler {
       if (error) errors.unshift(error);
     }
     if (!errors[0]) return;
-    throw new JavaException(JAVA.io, `Exception during image upload\nCaused by: ${errors[0].text}`);
+    throw ioError(`Exception during image upload\nCaused by: ${errors[0].text}`);
   }
 
   private async offer(peer: RemoteNameNode, txid: number, bytes: Uint8Array) {

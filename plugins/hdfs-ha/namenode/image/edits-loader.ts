@@ -1,7 +1,8 @@
 /** `FSImage.loadEdits` and `FSEditLogLoader`: apply transactions to a namesystem in order. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException, type Logger } from '../../../hadoop-common/api.ts';
+import { JavaException, type Logger } from '../../../hadoop-common/api.ts';
 import { digestOf, type EditLogInputStream, encodedLength } from '../../../journalnode/api.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
 import { replayOp } from '../namesystem/replay.ts';
@@ -30,13 +31,12 @@ export async function loadEdits(
     for (const record of fresh) {
       const next = namesystem.lastAppliedTxId + 1;
       if (record.txid !== next) {
-        throw new JavaException(
-          JAVA.io,
+        throw ioError(
           `There appears to be a gap in the edit log.  We expected txid ${next}, but got txid ${record.txid}.`,
         );
       }
       const op = decodeOp(record);
-      if (!op) throw new JavaException(JAVA.io, `Read invalid opcode ${record.opcode}`);
+      if (!op) throw ioError(`Read invalid opcode ${record.opcode}`);
       replayOp(namesystem, op);
       namesystem.lastAppliedTxId = record.txid;
     }

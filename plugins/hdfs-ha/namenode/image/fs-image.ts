@@ -1,5 +1,6 @@
 /** `FSImage`: loads and saves the namespace, and accepts images from checkpointers. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import {
   type Configuration,
@@ -63,10 +64,7 @@ export class FSImage {
     }
     const candidates = images.filter(({ txid }) => txid === newest);
     if (!candidates.some(({ path, txid }) => this.loadImage(namesystem, path, txid))) {
-      throw new JavaException(
-        JAVA.io,
-        'Failed to load FSImage file, see error(s) above for more info.',
-      );
+      throw ioError('Failed to load FSImage file, see error(s) above for more info.');
     }
     const wallMs = this.sys.disk.stat(candidates[0]!.path).modifiedMs;
     this.storage.mostRecentCheckpoint = { txid: newest, wallMs };
@@ -100,9 +98,7 @@ export class FSImage {
 
   /** Writes an image to every image directory. @throws JavaException */
   async saveImage(namesystem: Namesystem, txid: number, canceler?: Canceler): Promise<void> {
-    if (this.storage.imageDirs.length === 0) {
-      throw new JavaException(JAVA.io, 'No image directories available!');
-    }
+    if (this.storage.imageDirs.length === 0) throw ioError('No image directories available!');
     const image = writeImage(namesystem);
     const digest = md5Of(image);
     await this.storage.inEveryImageDir(async (dir) => {
@@ -163,7 +159,7 @@ export class FSImage {
         expected === undefined
           ? `No MD5 file found corresponding to image file ${path}`
           : `Image file ${path} is corrupt with MD5 checksum of ${digest} but expecting ${expected}`;
-      const error = new JavaException(JAVA.io, why);
+      const error = ioError(why);
       this.log.error(LOGGER, `Failed to load image from ${file}`, error);
       return false;
     }

@@ -1,12 +1,11 @@
 /** `TransferFsImage`: transfers images between NameNodes over HTTP. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import {
   type Configuration,
   httpGet,
   httpPut,
-  JAVA,
-  JavaException,
   type Logger,
   type NetAddress,
 } from '../../../hadoop-common/api.ts';
@@ -95,8 +94,7 @@ export async function uploadImage(
   const { status, reason } = await httpPut(sys, url, image, options);
   const result = RESULTS[status as keyof typeof RESULTS];
   if (!result) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `Image uploading failed, status: ${status}, url: ${base}/imagetransfer, message: ${reason}`,
     );
   }

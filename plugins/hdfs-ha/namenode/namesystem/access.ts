@@ -1,5 +1,6 @@
 /** Checks shared by several operations: leases, paths and inode ids. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { blockName, extendedName } from '../../protocols/block-names.ts';
 import type { Block, ExtendedBlock } from '../../protocols/blocks.ts';
@@ -34,17 +35,15 @@ export function checkPipeline(
   clientName: string,
 ): { readonly file: INodeFile; readonly stored: BlockInfo } {
   const stored = ns.blocks.ofFile(block.id);
-  if (!stored) throw new JavaException(JAVA.io, `${extendedName(block)} does not exist.`);
+  if (!stored) throw ioError(`${extendedName(block)} does not exist.`);
   if (stored.state !== 'UNDER_CONSTRUCTION') {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `Unexpected BlockUCState: ${extendedName(block)} is ${stored.state} but not UNDER_CONSTRUCTION`,
     );
   }
   const { file } = stored;
   if (!file?.writer) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `The file ${blockName(stored)} belonged to does not exist or it is not under construction.`,
     );
   }
@@ -61,10 +60,7 @@ function leaseExpired(message: string): JavaException {
 /** @throws IOException for a block of another block pool */
 export function checkPool(ns: Namesystem, block: ExtendedBlock | null): void {
   if (block === null || block.poolId === ns.poolId) return;
-  throw new JavaException(
-    JAVA.io,
-    `Unexpected BlockPoolId ${block.poolId} - expected ${ns.poolId}`,
-  );
+  throw ioError(`Unexpected BlockPoolId ${block.poolId} - expected ${ns.poolId}`);
 }
 
 /** Compares id and generation stamp. */

@@ -1,7 +1,7 @@
 /** Administration methods of `ClientProtocol`, used by `dfsadmin`. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { checkSuperuser } from './permission-checker.ts';
 
@@ -23,10 +23,7 @@ export function serveAdministrators(ns: Namesystem) {
     async saveNamespace({ timeWindow, txGap }, call) {
       checkSuperuser(ns, call);
       if (!ns.inSafeMode) {
-        throw new JavaException(
-          JAVA.io,
-          'Safe mode should be turned ON in order to create namespace image.',
-        );
+        throw ioError('Safe mode should be turned ON in order to create namespace image.');
       }
       const saved = await ns.context.saveNamespace(timeWindow * 1_000, txGap);
       if (saved) ns.log.info('namenode.FSNamesystem', 'New namespace image has been created');

@@ -1,6 +1,6 @@
 /** `FSNamesystem.commitBlockSynchronization`: the result of a block recovery by DataNodes. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { DatanodeProtocol } from '../../protocols/datanode-protocol.ts';
 import { isComplete } from '../blocks/block-info.ts';
@@ -25,13 +25,12 @@ export function commitSynchronization(ns: Namesystem, params: Params): void {
   if (!stored?.file) {
     // A retry, because the response to an earlier call was lost.
     if (deleteBlock) return;
-    throw new JavaException(JAVA.io, `Block (=${name}) not found`);
+    throw ioError(`Block (=${name}) not found`);
   }
   const { file } = stored;
   if (!file.writer || isComplete(stored)) return;
   if (stored.recoveryId !== newStamp) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `The recovery id ${newStamp} does not match current recovery id ${stored.recoveryId} for block ${name}`,
     );
   }

@@ -1,6 +1,7 @@
 /** The methods of `NameNodeRpcServer` for clients and administrators. */
 
-import { JAVA, JavaException, type Served } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import type { Served } from '../../../hadoop-common/api.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import { serveAcls } from '../acls/acl-protocol.ts';
@@ -170,5 +171,5 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
 }
 
 function checkLength(method: string, path: string): void {
-  if (tooLong(path)) throw new JavaException(JAVA.io, `${method}: ${TOO_LONG}`);
+  if (tooLong(path)) throw ioError(`${method}: ${TOO_LONG}`);
 }

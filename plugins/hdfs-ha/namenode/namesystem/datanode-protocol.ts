@@ -1,8 +1,8 @@
 /** The methods of `NameNodeRpcServer` for DataNodes, the same on active and standby. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import {
   DEFAULT_RACK,
-  JAVA,
   JavaException,
   type RackMapping,
   type Served,
@@ -97,10 +97,7 @@ export function serveDatanodes(ns: Namesystem): Served<DatanodeProtocol> {
             'BlockStateChange',
             `BLOCK* processIncrementalBlockReport is received from dead or unregistered node ${describeRegistration(registration)}`,
           );
-          throw new JavaException(
-            JAVA.io,
-            'Got incremental block report from unregistered or dead node',
-          );
+          throw ioError('Got incremental block report from unregistered or dead node');
         }
         for (const report of reports) blocks.reports.incremental(node, report);
       });

@@ -1,7 +1,8 @@
 /** `FSDirMkdirOp`, `FSDirDeleteOp`, `FSDirRenameOp`, `FSDirAttrOp`. Callers hold the lock. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import { encodeUtf8 } from '../../../../core/plugin/internal.ts';
-import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
+import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { defaultEntries } from '../../protocols/acl.ts';
 import { type CreateModes, unmaskedMode } from '../../protocols/create-modes.ts';
 import { inheritedAcl } from '../acls/inherited-acl.ts';
@@ -196,12 +197,9 @@ export function verifyReplication(ns: Namesystem, path: string, replication: num
   const { minReplication, maxReplication } = ns.settings;
   const text = `Requested replication factor of ${replication}`;
   if (replication > maxReplication) {
-    throw new JavaException(JAVA.io, `${text} exceeds maximum of ${maxReplication} for ${path}`);
+    throw ioError(`${text} exceeds maximum of ${maxReplication} for ${path}`);
   }
   if (replication < minReplication) {
-    throw new JavaException(
-      JAVA.io,
-      `${text} is less than the required minimum of ${minReplication} for ${path}`,
-    );
+    throw ioError(`${text} is less than the required minimum of ${minReplication} for ${path}`);
   }
 }

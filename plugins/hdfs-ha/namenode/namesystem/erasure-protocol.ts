@@ -1,6 +1,7 @@
 /** `FSDirErasureCodingOp`: the erasure coding methods of `ClientProtocol`. */
 
-import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
+import { hadoopIllegalArgument, ioError } from '../../../../core/java/index.ts';
+import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import {
   DEFAULT_EC_POLICY,
   ERASURE_CODING_POLICIES,
@@ -34,7 +35,7 @@ export function serveErasureCoding(ns: Namesystem) {
     return ns.mutateOnce(call, `${verb}ErasureCodingPolicy`, refusal, () => {
       checkAccess(ns, call, src, { self: 'WRITE' });
       const inode = ns.dir.existing(src, `Path not found: ${src}`);
-      if (inode.kind === 'file') throw new JavaException(JAVA.io, `${ON_FILE[verb]} ${src}`);
+      if (inode.kind === 'file') throw ioError(`${ON_FILE[verb]} ${src}`);
       body(inode);
       return null;
     });
@@ -94,7 +95,7 @@ export function serveErasureCoding(ns: Namesystem) {
       return ns.mutate('removeErasureCodingPolicy', `Cannot remove policy ${policy}`, () => {
         checkSuperuser(ns, call);
         const why = `System erasure coding policy ${named(policy).name} cannot be removed`;
-        throw new JavaException(HDFS.illegalArgument, why);
+        throw hadoopIllegalArgument(why);
       });
     },
     enableErasureCodingPolicy: async ({ policy }, call) => toggle('enable', policy, call),
@@ -106,15 +107,14 @@ export function serveErasureCoding(ns: Namesystem) {
 export function named(policy: string): ErasureCodingPolicy {
   const found = ERASURE_CODING_POLICIES.find(({ name }) => name === policy);
   if (found) return found;
-  throw new JavaException(HDFS.illegalArgument, `The policy name ${policy} does not exist`);
+  throw hadoopIllegalArgument(`The policy name ${policy} does not exist`);
 }
 
 function checkEnabled({ ecPolicies }: Namesystem, policy: string): void {
   const names = namesOf(ecPolicies);
   if (names.includes(policy)) return;
   const hint = 'An erasure coding policy can be enabled by enableErasureCodingPolicy API.';
-  throw new JavaException(
-    HDFS.illegalArgument,
+  throw hadoopIllegalArgument(
     `Policy '${policy}' does not match any enabled erasure coding policies: [${names.join(', ')}]. ${hint}`,
   );
 }

@@ -1,6 +1,6 @@
 /** File changes shared by operations on the active NameNode and replayed edits on a standby. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';
 import type { INode, INodeFile } from '../blocks/block-info.ts';
@@ -144,8 +144,7 @@ export function updateBlocks(
     return id !== old.id || (stamp !== old.stamp && old !== known.at(-1));
   });
   if (wrong >= 0 || listed.length + 1 < known.length) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       wrong < 0
         ? `Trying to remove more than one block from file ${pathOf(file)}`
         : `Mismatched block IDs or generation stamps, attempting to replace block ${blockName(known[wrong]!)} with ${blockName(listed[wrong]!)} as block # ${wrong}/${listed.length} of ${pathOf(file)}`,

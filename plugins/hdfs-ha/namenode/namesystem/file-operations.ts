@@ -1,5 +1,6 @@
 /** Opens files for writing: `FSDirWriteFileOp.startFile`, `FSDirAppendOp`, `FSDirTruncateOp`. */
 
+import { hadoopIllegalArgument, ioError } from '../../../../core/java/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
 import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { blockName } from '../../protocols/block-names.ts';
@@ -30,8 +31,7 @@ export function create(ns: Namesystem, call: RpcCall, params: Params<'create'>):
   const { src, clientName, overwrite, replication, blockSize } = params;
   const minimum = ns.settings.minBlockSize;
   if (blockSize < minimum) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `Specified block size is less than configured minimum value (dfs.namenode.fs-limits.min-block-size): ${blockSize} < ${minimum}`,
     );
   }
@@ -106,8 +106,7 @@ export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>):
   }
   const enough = Math.min(ns.settings.minReplication, ns.blocks.datanodes.live.length);
   if (last && isComplete(last) && ns.blocks.count(last).live < enough) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `append: lastBlock=${blockName(last)} of src=${src} is not sufficiently replicated yet.`,
     );
   }
@@ -129,8 +128,7 @@ export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>):
 export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate'>): boolean {
   const { src, clientName, newLength } = params;
   if (newLength < 0) {
-    const text = `Cannot truncate to a negative file size: ${newLength}.`;
-    throw new JavaException(HDFS.illegalArgument, text);
+    throw hadoopIllegalArgument(`Cannot truncate to a negative file size: ${newLength}.`);
   }
   checkAccess(ns, call, src, { self: 'WRITE' });
   const file = ns.dir.file(src);
@@ -150,7 +148,7 @@ export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate
   if (length === newLength) return true;
   if (length < newLength) {
     const text = `Cannot truncate to a larger file size. Current size: ${length}, truncate size: ${newLength}.`;
-    throw new JavaException(HDFS.illegalArgument, text);
+    throw hadoopIllegalArgument(text);
   }
   if (file.blocks.some((block) => ns.dir.snapshots.has(block))) {
     const text = recordRefusal(ns.sys, 'NameNode', 'truncating a file that is in a snapshot');

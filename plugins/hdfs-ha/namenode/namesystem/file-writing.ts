@@ -1,6 +1,7 @@
 /** The calls of a client that writes a file: `addBlock`, `complete`, `fsync`, and pipeline updates. */
 
-import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { ecPolicyById } from '../../erasure/policies.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
@@ -38,8 +39,7 @@ export function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock
     if (!afterFull) return retriedBlock(ns, call, params, file);
   }
   if (file.blocks.length >= ns.settings.maxBlocksPerFile) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `File has reached the limit on maximum number of blocks (dfs.namenode.fs-limits.max-blocks-per-file): ${file.blocks.length} >= ${ns.settings.maxBlocksPerFile}`,
     );
   }
@@ -78,14 +78,12 @@ function retriedBlock(
   const { src, previous } = params;
   const last = file.blocks.at(-1);
   if (!last || !sameBlock(previous, file.blocks.at(-2))) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `Cannot allocate block in ${src}: passed 'previous' block ${previous ? blockName(previous) : null} does not match actual last block in file ${last ? blockName(last) : null}`,
     );
   }
   if (last.bytes !== 0 || isComplete(last)) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `Request looked like a retry to allocate block ${blockName(last)} but it already contains ${last.bytes} bytes`,
     );
   }
@@ -127,8 +125,7 @@ function targetsFor(
   if (targets.length < minimum) {
     // All checked nodes are reported as excluded.
     const looked = new Set([...excluded, ...datanodes.live.map(({ uuid }) => uuid)]);
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `File ${src} could only be written to ${targets.length} of the ${wanted}. There are ${datanodes.live.length} datanode(s) running and ${looked.size} node(s) are excluded in this operation.`,
     );
   }
@@ -245,14 +242,12 @@ export function updatePipeline(
   );
   const { file, stored } = checkPipeline(ns, oldBlock, clientName);
   if (newBlock.stamp <= stored.stamp) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `Update ${blockName(oldBlock)} but the new block ${blockName(newBlock)} does not have a larger generation stamp than the last block ${blockName(stored)}`,
     );
   }
   if (newBlock.bytes < stored.bytes) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       `Update ${blockName(oldBlock)} (size=${stored.bytes}) to a smaller size block ${blockName(newBlock)} (size=${newBlock.bytes})`,
     );
   }

@@ -1,6 +1,6 @@
 /** `FSImageFormat` in a compact form: equal namespaces give equal bytes. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { DataInput, type DataOutput } from '../ops/data-stream.ts';
 import { blockField, permissionStatus, tokenFields, xattrList } from '../ops/edit-op.ts';
@@ -114,7 +114,7 @@ export function decodeImage(bytes: Uint8Array): ImageContent {
   const input = new DataInput(bytes);
   let tail: ImageTail | undefined;
   const start = headerField.read(input);
-  if (start.magic !== MAGIC) throw new JavaException(JAVA.io, 'Unrecognized file format');
+  if (start.magic !== MAGIC) throw ioError('Unrecognized file format');
   return {
     header: start,
     inodes: inodesOf(input, start.inodes),

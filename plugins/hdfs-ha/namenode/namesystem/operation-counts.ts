@@ -1,7 +1,7 @@
-/** `NameNodeMetrics`: what clients have done since the start of this NameNode. */
+/** `NameNodeMetrics`: counts the calls of clients since the start of this NameNode. */
 
-/** Calls that count when they arrive, whatever the answer. */
-const ARRIVED: Readonly<Record<string, OperationCount>> = {
+/** The metric of each method that counts on arrival, whatever its result. */
+const ARRIVED: Readonly<Record<string, string>> = {
   allowSnapshot: 'AllowSnapshotOps',
   createSnapshot: 'CreateSnapshotOps',
   deleteSnapshot: 'DeleteSnapshotOps',
@@ -13,8 +13,8 @@ const ARRIVED: Readonly<Record<string, OperationCount>> = {
   truncate: 'FilesTruncated',
 };
 
-/** Calls that count when they have changed or found something. */
-const DONE: Readonly<Record<string, OperationCount>> = {
+/** The metric of each method that counts only if it changed or found something. */
+const DONE: Readonly<Record<string, string>> = {
   addBlock: 'AddBlockOps',
   append: 'FilesAppended',
   create: 'CreateFileOps',
@@ -26,25 +26,9 @@ const DONE: Readonly<Record<string, OperationCount>> = {
 };
 
 export class OperationCounts {
-  readonly operations = {
-    AddBlockOps: 0,
-    AllowSnapshotOps: 0,
-    CreateFileOps: 0,
-    CreateSnapshotOps: 0,
-    DeleteFileOps: 0,
-    DeleteSnapshotOps: 0,
-    DisallowSnapshotOps: 0,
-    FileInfoOps: 0,
-    FilesAppended: 0,
-    FilesRenamed: 0,
-    FilesTruncated: 0,
-    GetAdditionalDatanodeOps: 0,
-    GetBlockLocations: 0,
-    GetListingOps: 0,
-    ListSnapshottableDirOps: 0,
-    RenameSnapshotOps: 0,
-    SnapshotDiffReportOps: 0,
-  };
+  readonly operations: Record<string, number> = Object.fromEntries(
+    Object.values({ ...ARRIVED, ...DONE }).map((name) => [name, 0]),
+  );
   blockReceivedAndDeleted = 0;
   /** Files and directories. */
   created = 0;
@@ -54,13 +38,11 @@ export class OperationCounts {
   /** @param method of `ClientProtocol` */
   arrived(method: string): void {
     const name = ARRIVED[method];
-    if (name) this.operations[name] += 1;
+    if (name) this.operations[name]! += 1;
   }
 
   done(method: string, answer: unknown): void {
     const name = DONE[method];
-    if (name && answer !== false && answer !== null) this.operations[name] += 1;
+    if (name && answer !== false && answer !== null) this.operations[name]! += 1;
   }
 }
-
-type OperationCount = keyof OperationCounts['operations'];

@@ -1,6 +1,7 @@
 /** Applies an edit to the namespace, at startup and on a standby. */
 
-import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { JavaException } from '../../../hadoop-common/api.ts';
 import type { ClientProtocol, FileStatus } from '../../protocols/client-protocol.ts';
 import { setAcl } from '../acls/acl-protocol.ts';
 import { isComplete } from '../blocks/block-info.ts';
@@ -153,9 +154,7 @@ function close(ns: Namesystem, op: EditOpOf<'OP_CLOSE'>): void {
   file.mtime = op.mtime;
   file.atime = op.atime;
   updateBlocks(ns, file, op.blocks, true);
-  if (!file.writer) {
-    throw new JavaException(JAVA.io, `File is not under construction: ${op.path}`);
-  }
+  if (!file.writer) throw ioError(`File is not under construction: ${op.path}`);
   closeFile(ns, file);
 }
 
@@ -164,8 +163,7 @@ function addBlock(ns: Namesystem, op: EditOpOf<'OP_ADD_BLOCK'>): void {
   const last = file.blocks.at(-1);
   if (op.penultimateBlock) {
     if (last?.id !== op.penultimateBlock.id || last.stamp !== op.penultimateBlock.stamp) {
-      throw new JavaException(
-        JAVA.io,
+      throw ioError(
         `Mismatched block IDs or generation stamps for the old last block of file ${op.path}`,
       );
     }

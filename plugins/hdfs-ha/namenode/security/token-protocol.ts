@@ -1,5 +1,6 @@
 /** The methods of `ClientProtocol` for delegation tokens. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import {
   identifierText,
   JAVA,
@@ -25,7 +26,7 @@ export function serveTokens(ns: Namesystem) {
       const owner = call.principal;
       if (owner === undefined) {
         const way = 'only with kerberos or web authentication';
-        throw new JavaException(JAVA.io, `Delegation Token can be issued ${way}`);
+        throw ioError(`Delegation Token can be issued ${way}`);
       }
       const renewer = principal === '' ? '' : self.shortNameOf(principal);
       return ns.mutate('getDelegationToken', 'Cannot issue delegation token', () => {

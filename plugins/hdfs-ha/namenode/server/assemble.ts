@@ -1,11 +1,7 @@
 /** Creates the parts of a NameNode process. Nothing is loaded or served yet. */
 
-import {
-  type DaemonProcess,
-  JAVA,
-  JavaException,
-  RackMapping,
-} from '../../../hadoop-common/api.ts';
+import { ioError } from '../../../../core/java/index.ts';
+import { type DaemonProcess, RackMapping } from '../../../hadoop-common/api.ts';
 import { groupNamesOf } from '../../../zookeeper/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';
@@ -30,8 +26,7 @@ export function assemble(
   options: { readonly reads: 'shared' | 'local' } = { reads: 'shared' },
 ): NameNodeParts {
   if (node.sharedEdits !== undefined && !node.haEnabled) {
-    throw new JavaException(
-      JAVA.io,
+    throw ioError(
       'Invalid configuration: a shared edits dir must not be specified if HA is not enabled.',
     );
   }

@@ -1,5 +1,6 @@
 /** Changes of snapshots, on the active NameNode and for edits on a standby. */
 
+import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { HDFS } from '../namesystem/exceptions.ts';
@@ -54,5 +55,5 @@ export function checkNotSnapshot(ns: Namesystem, path: string): void {
     const text = 'Modification on a read-only snapshot is disallowed';
     throw new JavaException(HDFS.snapshotAccess, text);
   }
-  throw new JavaException(HDFS.illegalArgument, `"${DOT_SNAPSHOT}" is a reserved name.`);
+  throw hadoopIllegalArgument(`"${DOT_SNAPSHOT}" is a reserved name.`);
 }

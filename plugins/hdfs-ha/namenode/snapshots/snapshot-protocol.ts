@@ -1,5 +1,6 @@
 /** `FSDirSnapshotOp`: the snapshot methods of `ClientProtocol`. */
 
+import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { INodeDirectory } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';
@@ -144,7 +145,7 @@ function checkName(name: string): void {
   const why = name.includes('/')
     ? 'Snapshot name cannot contain "/"'
     : name === DOT_SNAPSHOT && `"${DOT_SNAPSHOT}" is a reserved name.`;
-  if (why) throw new JavaException(HDFS.illegalArgument, why);
+  if (why) throw hadoopIllegalArgument(why);
 }
 
 function checkNested(ns: Namesystem, directory: INodeDirectory, path: string): void {

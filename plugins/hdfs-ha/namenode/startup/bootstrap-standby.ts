@@ -4,12 +4,12 @@
  * its image. Each kind of failure has its own exit code.
  */
 
+import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import {
   addressOf,
   type DaemonProcess,
   exceptionOf,
-  JAVA,
   JavaException,
   resultOrException,
   socketAddressText,
@@ -71,12 +71,7 @@ function checkInvocation(sys: System, node: NodeConf, args: readonly string[]): 
     !node.haEnabled && 'HA is not enabled for this namenode.',
     node.sharedEdits === undefined && 'Shared edits storage is not enabled for this namenode.',
   ].find(Boolean);
-  if (problem) {
-    throw new JavaException(
-      JAVA.io,
-      `org.apache.hadoop.HadoopIllegalArgumentException: ${problem}`,
-    );
-  }
+  if (problem) throw ioError(`org.apache.hadoop.HadoopIllegalArgumentException: ${problem}`);
   checkOwnId(node);
 }
 

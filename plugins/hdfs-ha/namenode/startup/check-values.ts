@@ -1,13 +1,12 @@
 /** Validates the configuration values of a NameNode before it starts or formats, with Hadoop's messages. */
 
+import { illegalArgument, ioError } from '../../../../core/java/index.ts';
 import {
   checkNumbers,
   HANDLER_COUNT,
   type HadoopProcess,
   isNotNegative,
   isPositive,
-  JAVA,
-  JavaException,
   type Range,
 } from '../../../hadoop-common/api.ts';
 import type { NodeConf } from './node-conf.ts';
@@ -95,8 +94,7 @@ export function checkValues(process: HadoopProcess, node: NodeConf): void {
     Number(typeof term === 'number' ? term : conf.get(term));
   const text = (term: string | number) =>
     typeof term === 'number' ? term : `${term} = ${number(term)}`;
-  const unexpected = (what: string) =>
-    new JavaException(JAVA.io, `Unexpected configuration parameters: ${what}`);
+  const unexpected = (what: string) => ioError(`Unexpected configuration parameters: ${what}`);
   if (number(MIN) <= 0) throw unexpected(`${text(MIN)} <= 0`);
   for (const [less, more] of ORDERS) {
     if (number(less) > number(more)) throw unexpected(`${text(less)} > ${text(more)}`);
@@ -105,13 +103,12 @@ export function checkValues(process: HadoopProcess, node: NodeConf): void {
 
 function checkEditsDirs({ editsDirs, requiredEditsDirs, sharedEdits }: NodeConf): void {
   if (/,\s*\S/.test(sharedEdits ?? '')) {
-    throw new JavaException(JAVA.io, 'Multiple shared edits directories are not yet supported');
+    throw ioError('Multiple shared edits directories are not yet supported');
   }
   const stray = requiredEditsDirs.find((dir) => dir !== sharedEdits && !editsDirs.includes(dir));
   if (stray === undefined) return;
   const uris = (dirs: readonly string[]) => `[${dirs.map((dir) => `file:${dir}`).join(', ')}]`;
-  throw new JavaException(
-    JAVA.illegalArgument,
+  throw illegalArgument(
     `Required edits directory file:${stray} not found: dfs.namenode.edits.dir=${uris(editsDirs)}; dfs.namenode.edits.dir.required=${uris(requiredEditsDirs)}; dfs.namenode.shared.edits.dir=[${sharedEdits ?? ''}]`,
   );
 }

@@ -1,11 +1,10 @@
 /** `NameNode.initializeGenericKeys`, `FSNamesystem.getNamespaceDirs`: own and peer settings. */
 
+import { illegalArgument, illegalState } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import {
   type Configuration,
   commonKeys,
-  JAVA,
-  JavaException,
   type NetAddress,
   parseAddress,
   socketAddressText,
@@ -100,15 +99,13 @@ export function nodeConfOf(sys: System, conf: Configuration): NodeConf {
 /** Call before work that involves the other NameNodes. @throws JavaException on a host without a NameNode */
 export function checkOwnId({ nameserviceId, nameNodeId }: NodeConf): void {
   if (nameNodeId !== undefined) return;
-  throw new JavaException(
-    JAVA.illegalState,
+  throw illegalState(
     `Could not determine own NN ID in namespace '${nameserviceId}'. Please ensure that this node is one of the machines listed as an NN RPC address, or configure dfs.ha.namenode.id`,
   );
 }
 
 function noAddress(conf: Configuration): never {
-  throw new JavaException(
-    JAVA.illegalArgument,
+  throw illegalArgument(
     `Invalid URI for NameNode address (check fs.defaultFS): ${conf.read(commonKeys['fs.defaultFS'])} has no authority.`,
   );
 }

@@ -3,8 +3,9 @@
  * and `in_use.lock` while in use.
  */
 
+import { illegalState, ioError } from '../../../../core/java/index.ts';
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException, type Logger, withJavaIo } from '../../../hadoop-common/api.ts';
+import { JavaException, type Logger, withJavaIo } from '../../../hadoop-common/api.ts';
 import {
   LAYOUT_VERSION,
   type NamespaceInfo,
@@ -51,7 +52,7 @@ export class NNStorage {
   /** @throws JavaException before the storage is formatted or loaded */
   get namespaceInfo(): NamespaceInfo {
     if (this.storedInfo) return this.storedInfo;
-    throw new JavaException(JAVA.illegalState, 'NameNode is not formatted.');
+    throw illegalState('NameNode is not formatted.');
   }
 
   get usable(): readonly string[] {
@@ -107,7 +108,7 @@ export class NNStorage {
       await withJavaIo(() => this.lock(dir));
     }
     const empty = await withJavaIo(() => this.dirs.filter((dir) => !this.readVersion(dir)));
-    if (!this.storedInfo) throw new JavaException(JAVA.io, 'NameNode is not formatted.');
+    if (!this.storedInfo) throw ioError('NameNode is not formatted.');
     checkUpgraded(this.storedInfo);
     for (const dir of empty) {
       this.log.info('namenode.FSImage', `Storage directory ${dir} is not formatted.`);
@@ -221,10 +222,7 @@ export class NNStorage {
   async inEveryImageDir(act: (dir: string) => Promise<void>): Promise<void> {
     await this.inEach(this.imageDirs, act);
     if (this.imageDirs.length > 0) return;
-    throw new JavaException(
-      JAVA.io,
-      'Failed to save in any storage directories while saving namespace.',
-    );
+    throw ioError('Failed to save in any storage directories while saving namespace.');
   }
 
   /** Stores a received image under its temporary name. @throws JavaException */
@@ -254,9 +252,7 @@ export class NNStorage {
         this.removed.add(dir);
       }
     }
-    if (this.usable.length === 0) {
-      throw new JavaException(JAVA.io, 'All the storage failed while writing to storage');
-    }
+    if (this.usable.length === 0) throw ioError('All the storage failed while writing to storage');
   }
 
   private writeVersion(dir: string): Promise<void> {

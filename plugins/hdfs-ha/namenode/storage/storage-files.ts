@@ -1,6 +1,6 @@
 /** The files in each storage directory of a NameNode or DataNode: `VERSION` and `in_use.lock`. */
 
-import { JAVA, JavaException, javaDate } from '../../../../core/java/index.ts';
+import { ioError, javaDate } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import type { Logger } from '../../../hadoop-common/api.ts';
 
@@ -35,7 +35,7 @@ export async function lockDirectory(
   if (holder?.program.endsWith(role) && holder.pid !== sys.pid) {
     const text = `It appears that another node  ${owner} has already locked the storage directory: ${dir}`;
     log.error(STORAGE_LOGGER, text);
-    throw new JavaException(JAVA.io, `Cannot lock storage ${dir}. The directory is already locked`);
+    throw ioError(`Cannot lock storage ${dir}. The directory is already locked`);
   }
   const name = `${sys.pid}@${sys.host.name}`;
   disk.write(path, name);

@@ -1,7 +1,8 @@
 /** The identity of a storage: ids that must be the same in all its directories. */
 
+import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
-import { JAVA, JavaException, randomUuid } from '../../../hadoop-common/api.ts';
+import { JavaException, randomUuid } from '../../../hadoop-common/api.ts';
 import { LAYOUT_VERSION, type NamespaceInfo } from '../../../journalnode/api.ts';
 import type { Properties } from './storage-files.ts';
 
@@ -58,8 +59,7 @@ export function checkLayout(dir: string, stored: number, own: number): void {
 /** @throws JavaException for files that an earlier release has written */
 export function checkUpgraded({ layoutVersion }: NamespaceInfo): void {
   if (layoutVersion === LAYOUT_VERSION) return;
-  throw new JavaException(
-    JAVA.io,
+  throw ioError(
     `\nFile system image contains an old layout version ${layoutVersion}.\nAn upgrade to version ${LAYOUT_VERSION} is required.\nPlease restart NameNode with the "-rollingUpgrade started" option if a rolling upgrade is already started; or restart NameNode with the "-upgrade" option to start a new upgrade.`,
   );
 }

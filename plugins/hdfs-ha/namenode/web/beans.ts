@@ -2,8 +2,7 @@
 
 import { type Bean, metricsBean, rpcActivity } from '../../../hadoop-common/api.ts';
 import type { NameNodeParts } from '../server/parts.ts';
-import { activity, journalChannels } from './activity-beans.ts';
-import { ACTIVITY, NAMESYSTEM } from './metrics.ts';
+import { activityBean, journalChannels } from './activity-beans.ts';
 import { nameNodeInfo } from './name-node-info.ts';
 import { groupsState, namesystemMetrics, namesystemState } from './namesystem-beans.ts';
 
@@ -11,6 +10,7 @@ import { groupsState, namesystemMetrics, namesystemState } from './namesystem-be
 const RPC_NAME = 'ClientNamenodeProtocol';
 const PREFIX = 'Hadoop:service=NameNode,name=';
 const FSNAMESYSTEM = 'org.apache.hadoop.hdfs.server.namenode.FSNamesystem';
+const NAMESYSTEM = { name: 'FSNamesystem', counters: ['ExpiredHeartbeats'] };
 
 /** Returns no beans until the image is loaded. */
 export function nameNodeBeans(parts: NameNodeParts): readonly Bean[] {
@@ -26,7 +26,7 @@ export function nameNodeBeans(parts: NameNodeParts): readonly Bean[] {
     bean('NameNodeInfo', FSNAMESYSTEM, () => nameNodeInfo(parts)),
     bean('FSNamesystemState', FSNAMESYSTEM, () => namesystemState(parts)),
     bean('ECBlockGroupsState', FSNAMESYSTEM, () => groupsState(parts)),
-    metricsBean(`${PREFIX}NameNodeActivity`, ACTIVITY, () => activity(parts)),
+    activityBean(parts),
     ...parts.rpcServers.map((server) => rpcActivity('NameNode', RPC_NAME, server)),
     ...journalChannels(parts),
   ];

@@ -4,13 +4,11 @@
  */
 
 import { javaFloat, json } from '../../../../core/java/index.ts';
-import type { Figures } from '../../../hadoop-common/api.ts';
 import { namesOf } from '../../erasure/policies.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
 import { groupStats } from '../blocks/striped-blocks.ts';
 import { statistics } from '../namesystem/reads.ts';
 import type { NameNodeParts } from '../server/parts.ts';
-import type { NAMESYSTEM } from './metrics.ts';
 
 const GIGABYTE = 1024 ** 3;
 
@@ -20,7 +18,7 @@ const NO_MAINTENANCE = {
   NumEnteringMaintenanceDataNodes: 0,
 };
 
-export function namesystemMetrics(parts: NameNodeParts): Figures<typeof NAMESYSTEM> {
+export function namesystemMetrics(parts: NameNodeParts) {
   const { core, context, namesystem } = parts;
   const { blocks, leases } = namesystem;
   const { editLog, storage } = core.image;

@@ -1,10 +1,10 @@
 /** `FSDirXAttrOp`: the methods of `ClientProtocol` for extended attributes. */
 
-import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
+import { hadoopIllegalArgument, ioError } from '../../../../core/java/index.ts';
+import type { RpcCall } from '../../../hadoop-common/api.ts';
 import type { XAttr, XAttrSetFlag } from '../../protocols/xattr.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
 import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
 import {
   checkAccess,
@@ -36,7 +36,7 @@ export function serveXAttrs(ns: Namesystem) {
         const inode = changeable(ns, call, src, xattr);
         if (name === UNREADABLE && inode.xattrs) refuse(`The xattr '${name}' can not be deleted.`);
         if (!inode.xattrs?.some((candidate) => candidate.name === name)) {
-          throw new JavaException(JAVA.io, 'No matching attributes found for remove operation');
+          throw ioError('No matching attributes found for remove operation');
         }
         inode.xattrs = without(inode, name);
         ns.logEdit({ op: 'OP_REMOVE_XATTR', path: src, xattrs: [xattr], ...rpcIds(call) });
@@ -52,8 +52,7 @@ export function serveXAttrs(ns: Namesystem) {
         return names.map((name) => {
           const found = visible.find((xattr) => xattr.name === name);
           if (found) return found;
-          const text = 'At least one of the attributes provided was not found.';
-          throw new JavaException(JAVA.io, text);
+          throw ioError('At least one of the attributes provided was not found.');
         });
       });
     },
@@ -113,16 +112,15 @@ function withXAttr(
     const why = exists
       ? 'already exists. The REPLACE flag must be specified.'
       : 'does not exist. The CREATE flag must be specified.';
-    throw new JavaException(JAVA.io, `XAttr: ${short} ${why}`);
+    throw ioError(`XAttr: ${short} ${why}`);
   }
   if (name === UNREADABLE && inode.kind === 'directory') {
-    throw new JavaException(JAVA.io, `Can only set '${name}' on a file.`);
+    throw ioError(`Can only set '${name}' on a file.`);
   }
   const after = withXAttrs(inode, [xattr]);
   const { maxXAttrs } = ns.settings;
   if (after.filter((candidate) => /^(user|trusted)\./.test(candidate.name)).length > maxXAttrs) {
-    const text = `Cannot add additional XAttr to inode, would exceed limit of ${maxXAttrs}`;
-    throw new JavaException(JAVA.io, text);
+    throw ioError(`Cannot add additional XAttr to inode, would exceed limit of ${maxXAttrs}`);
   }
   return after;
 }
@@ -163,12 +161,12 @@ function checkSize(ns: Namesystem, { name, value }: XAttr): void {
   const bytes = new TextEncoder().encode(short).length + value.length / 2;
   if (bytes <= maxXAttrBytes) return;
   const text = `The XAttr is too big. The maximum combined size of the name and value is ${maxXAttrBytes}, but the total size is ${bytes}`;
-  throw new JavaException(HDFS.illegalArgument, text);
+  throw hadoopIllegalArgument(text);
 }
 
 function checkEnabled(ns: Namesystem): void {
   if (ns.settings.xattrsEnabled) return;
   const why =
     'Support for XAttrs has been disabled by setting dfs.namenode.xattrs.enabled to false.';
-  throw new JavaException(JAVA.io, `The XAttr operation has been rejected.  ${why}`);
+  throw ioError(`The XAttr operation has been rejected.  ${why}`);
 }
