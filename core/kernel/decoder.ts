@@ -1,7 +1,7 @@
 /** Decodes the binary format that `Encoder` writes. */
 
 import { type PlainValue, TYPE_TAG } from './plain-value.ts';
-import { decodeUtf8 } from './utf8-decode.ts';
+import { decodeUtf8 } from './utf8.ts';
 
 const NO_BYTES = new Uint8Array(0);
 

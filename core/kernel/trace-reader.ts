@@ -2,8 +2,7 @@
 
 import { assert } from './assert.ts';
 import { Decoder } from './codec.ts';
-import type { Annotation } from './trace.ts';
-import { type TraceRecord, withReason } from './trace.ts';
+import { type Annotation, type TraceRecord, withReason } from './trace.ts';
 
 /** The byte range of a record in its chunk. */
 export interface RecordSpan {

@@ -1,4 +1,4 @@
-/** Encodes UTF-8. Short strings share a buffer, because allocation costs more than encoding. */
+/** UTF-8, with fast paths for short strings. */
 
 const POOL_BYTES = 4096;
 const MAX_POOLED_BYTES = 1024;
@@ -8,7 +8,7 @@ const MAX_PER_CHARACTER = 3;
 const encoder = new TextEncoder();
 let free = new Uint8Array(POOL_BYTES);
 
-/** The caller must not modify the result. */
+/** Short strings share a buffer, because allocation is slow. The caller must not modify the result. */
 export function encodeUtf8(text: string): Uint8Array {
   const maxBytes = text.length * MAX_PER_CHARACTER;
   if (maxBytes > MAX_POOLED_BYTES) return encoder.encode(text);
@@ -17,4 +17,32 @@ export function encodeUtf8(text: string): Uint8Array {
   const bytes = free.subarray(0, written);
   free = free.subarray(written);
   return bytes;
+}
+
+/** Longer strings rarely repeat, so they are not cached. */
+const MAX_CACHED_BYTES = 32;
+
+const fromUtf8 = new TextDecoder();
+/** A direct-mapped cache of strings such as field names, states and users. */
+const cache: string[] = Array.from({ length: 4_096 }, () => '');
+
+export function decodeUtf8(bytes: Uint8Array, start: number, end: number): string {
+  if (end - start > MAX_CACHED_BYTES) return fromUtf8.decode(bytes.subarray(start, end));
+  let hash = end - start;
+  for (let at = start; at < end; at++) hash = (hash * 31 + bytes[at]!) | 0;
+  const slot = hash & (cache.length - 1);
+  const cached = cache[slot]!;
+  if (equalsAscii(cached, bytes, start, end)) return cached;
+  const text = fromUtf8.decode(bytes.subarray(start, end));
+  cache[slot] = text;
+  return text;
+}
+
+function equalsAscii(text: string, bytes: Uint8Array, start: number, end: number): boolean {
+  if (text.length !== end - start) return false;
+  for (let at = 0; at < text.length; at++) {
+    const byte = bytes[start + at]!;
+    if (byte !== text.charCodeAt(at) || byte >= 0x80) return false;
+  }
+  return true;
 }

@@ -14,3 +14,4 @@ export { journalKeys } from './keys.ts';
 export * from './protocol.ts';
 export { checkDownload, transferOptions } from './server/journal-files.ts';
 export { writeAtomically } from './server/persistent-long-file.ts';
+export * from './storage-files.ts';

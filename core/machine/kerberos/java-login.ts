@@ -1,7 +1,7 @@
 /** The Kerberos login of a JVM (`Krb5LoginModule`, `Subject`), and its use by GSSAPI. */
 
 import { type System, SystemError } from '../system.ts';
-import { readTicketCache, ticketPath } from '../ticket-cache.ts';
+import { readTicketCache } from '../ticket-cache.ts';
 import { JAVA_KDC_TIMEOUTS, KerberosError, requestTicket } from './kdc-client.ts';
 import { type KeytabEntry, newestKey, readKeytab } from './keytab.ts';
 import { Krb5Conf } from './krb5-conf.ts';
@@ -32,8 +32,8 @@ export class JavaLogin {
   }
 
   /** Logs in from the ticket cache that `kinit` wrote. Returns undefined if it has no valid ticket. */
-  static withCache(sys: System, cache?: string): JavaLogin | undefined {
-    const found = readTicketCache(sys, ticketPath(sys, cache));
+  static withCache(sys: System): JavaLogin | undefined {
+    const found = readTicketCache(sys);
     const granting = found?.tickets?.[0];
     if (!found || !granting || granting.endsMs <= sys.clock.wall()) return undefined;
     return new JavaLogin(sys, found.principal, granting, undefined);

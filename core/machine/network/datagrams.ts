@@ -8,8 +8,7 @@ import { hashToInt } from '../../kernel/random.ts';
 import { millisToMicros, SECOND } from '../../kernel/time.ts';
 import type { Process } from '../process.ts';
 import { SystemError } from '../system.ts';
-import type { LocalNetwork } from './local-network.ts';
-import { EPHEMERAL_PORTS, FIRST_EPHEMERAL_PORT } from './local-network.ts';
+import { EPHEMERAL_PORTS, FIRST_EPHEMERAL_PORT, type LocalNetwork } from './local-network.ts';
 import { ANY_ADDRESS, acceptsAddress } from './names.ts';
 import type { PeerHost } from './peers.ts';
 

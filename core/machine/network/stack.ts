@@ -19,10 +19,10 @@ import { emitTimeOut } from '../time-out.ts';
 import { Datagrams } from './datagrams.ts';
 import { LinkTable } from './links.ts';
 import { Listeners } from './listeners.ts';
-import type { LocalNetwork } from './local-network.ts';
 import {
   EPHEMERAL_PORTS,
   FIRST_EPHEMERAL_PORT,
+  type LocalNetwork,
   type NetworkHost,
   NO_ROUTE_AFTER,
 } from './local-network.ts';

@@ -3,16 +3,16 @@
 import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { ioException, type Logger, randomUuid } from '../../hadoop-common/api.ts';
-import type { NamespaceInfo } from '../../journalnode/api.ts';
-import { isMutantOn } from '../mutants.ts';
 import {
   lockDirectory,
+  type NamespaceInfo,
   type Properties,
   readProperties,
   STORAGE_LOGGER,
   unlockDirectory,
   writeProperties,
-} from '../namenode/storage/storage-files.ts';
+} from '../../journalnode/api.ts';
+import { isMutantOn } from '../mutants.ts';
 import { checkLayout } from '../namenode/storage/storage-info.ts';
 import { locationText, parseLocation, type StorageLocation } from './storage-location.ts';
 

@@ -14,6 +14,7 @@ import {
   type WriteBlock,
 } from '../protocols/data-transfer.ts';
 import { DataChannel } from '../transfer/channel.ts';
+import { checkStatus } from '../transfer/check-status.ts';
 import { copyBlock, replaceBlock } from './block-moves.ts';
 import { BlockReceiver } from './block-receiver.ts';
 import { BlockSender } from './block-sender.ts';
@@ -117,11 +118,9 @@ async function connectMirror(
     mirror.send(forwarded);
     if (clientName === '') return mirror;
     const { header } = await mirror.receive<BlockOpResponse>(timeout);
-    if (header.status === 'SUCCESS') return mirror;
     firstBadLink = header.firstBadLink || firstBadLink;
-    throw ioError(
-      `Got error, status=${header.status}, status message ${header.message}, ack with firstBadLink as ${firstBadLink}`,
-    );
+    checkStatus(header, `ack with firstBadLink as ${firstBadLink}`);
+    return mirror;
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     mirror?.close();

@@ -1,12 +1,12 @@
 /** The state that the parts of a DataNode share: settings, storage and block pools. */
 
 import { type System, SystemError } from '../../../core/plugin/index.ts';
-import type { Remote } from '../../hadoop-common/api.ts';
 import {
   type Configuration,
   ioException,
   type Logger,
   type NetAddress,
+  type Remote,
   RpcClient,
   withJavaIo,
 } from '../../hadoop-common/api.ts';

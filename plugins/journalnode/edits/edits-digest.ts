@@ -8,12 +8,11 @@ import type { EditRecord } from './journal-manager.ts';
 
 const MODULUS = 2 ** 32;
 
-/** Digest of complete encoded records from `offset` to `end`. */
-export function digestOfEncoded(bytes: Uint8Array, offset = 0, end = bytes.length): number {
+/** Digest of complete encoded records. */
+export function digestOfEncoded(bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let digest = 0;
-  let at = offset;
-  while (at < end) {
+  for (let at = 0; at < bytes.length; ) {
     const checksum = at + 1 + view.getUint32(at + 1);
     digest = (digest + view.getUint32(checksum)) % MODULUS;
     at = checksum + 4;

@@ -2,12 +2,17 @@
 
 import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
-import { JavaException, type Logger } from '../../hadoop-common/api.ts';
-import { javaDate } from '../../zookeeper/api.ts';
+import type { Logger } from '../../hadoop-common/api.ts';
 import { LAYOUT_VERSION } from '../edits/edit-log-header.ts';
 import { finalizedName, inProgressName, parseSegmentName } from '../edits/segment-name.ts';
 import type { NamespaceInfo } from '../protocol.ts';
-import { LOGGER } from './loggers.ts';
+import {
+  describeDirectory,
+  hasSomeData,
+  inconsistentState,
+  STORAGE_LOGGER,
+  writeProperties,
+} from '../storage-files.ts';
 
 /** Contents of `VERSION`. */
 export type JournalIdentity = Pick<NamespaceInfo, 'namespaceId' | 'clusterId' | 'cTime'>;
@@ -31,9 +36,8 @@ export class JNStorage {
     return this.identity !== undefined;
   }
 
-  /** `Storage Directory root= /root/hadoop/journal/mycluster; location= null` */
   toString(): string {
-    return `Storage Directory root= ${this.root}; location= null`;
+    return describeDirectory(this.root);
   }
 
   inProgressPath(firstTxId: number): string {
@@ -59,19 +63,21 @@ export class JNStorage {
   /** Deletes existing data. @throws JavaException, SystemError */
   async format(nsInfo: NamespaceInfo, force: boolean): Promise<void> {
     const { disk } = this.sys;
-    if (!force && disk.exists(this.current) && disk.list(this.current).length > 0) {
-      throw new JavaException(
-        'org.apache.hadoop.hdfs.server.common.InconsistentFSStateException',
-        `Directory ${this.root} is in an inconsistent state: Can't format the storage directory because the current directory is not empty.`,
-      );
+    if (!force && hasSomeData(this.sys, this.root)) {
+      const why = "Can't format the storage directory because the current directory is not empty.";
+      throw inconsistentState(this.root, why);
     }
-    this.log.info(LOGGER.storage, `Formatting journal ${this} with nsid: ${nsInfo.namespaceId}`);
+    this.log.info(STORAGE_LOGGER, `Formatting journal ${this} with nsid: ${nsInfo.namespaceId}`);
     this.identity = undefined;
     if (disk.exists(this.current)) disk.remove(this.current, { recursive: true });
     disk.mkdir(`${this.current}/paxos`, { parents: true });
-    const version = `${this.current}/VERSION`;
-    disk.write(version, this.versionText(nsInfo));
-    await disk.fsync(version);
+    await writeProperties(this.sys, `${this.current}/VERSION`, {
+      namespaceID: nsInfo.namespaceId,
+      clusterID: nsInfo.clusterId,
+      cTime: nsInfo.cTime,
+      storageType: 'JOURNAL_NODE',
+      layoutVersion: LAYOUT_VERSION,
+    });
     this.analyze();
   }
 
@@ -120,19 +126,7 @@ export class JNStorage {
     const holder = `${this.sys.pid}@${this.sys.host.name}`;
     const path = `${this.root}/in_use.lock`;
     this.sys.disk.write(path, holder);
-    this.log.info(LOGGER.storage, `Lock on ${path} acquired by nodename ${holder}`);
-  }
-
-  private versionText({ namespaceId, clusterId, cTime }: NamespaceInfo): string {
-    return [
-      `#${javaDate(this.sys.clock.wall())}`,
-      `namespaceID=${namespaceId}`,
-      `clusterID=${clusterId}`,
-      `cTime=${cTime}`,
-      'storageType=JOURNAL_NODE',
-      `layoutVersion=${LAYOUT_VERSION}`,
-      '',
-    ].join('\n');
+    this.log.info(STORAGE_LOGGER, `Lock on ${path} acquired by nodename ${holder}`);
   }
 }
 

@@ -5,5 +5,4 @@ export const LOGGER = {
   files: 'namenode.FileJournalManager',
   node: 'server.JournalNode',
   syncer: 'server.JournalNodeSyncer',
-  storage: 'common.Storage',
 } as const;

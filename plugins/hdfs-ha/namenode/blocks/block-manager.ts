@@ -44,9 +44,7 @@ export class BlockManager extends BlocksMap implements Blocks {
     this.reports = new BlockReports(this);
     this.monitor = new RedundancyMonitor(this);
     this.safeMode = new StartupSafeMode({
-      sys: host.sys,
-      settings: host.settings,
-      log: host.log,
+      ...host,
       census: () => ({
         datanodes: this.datanodes.live.length,
         racks: this.datanodes.racks,

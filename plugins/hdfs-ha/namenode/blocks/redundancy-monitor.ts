@@ -3,8 +3,7 @@
 import type { Random } from '../../../../core/plugin/index.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import { storagePolicyOf } from '../namesystem/inode.ts';
-import type { DatanodeDescriptor } from './block-info.ts';
-import { type BlockInfo, isComplete, plainBlock } from './block-info.ts';
+import { type BlockInfo, type DatanodeDescriptor, isComplete, plainBlock } from './block-info.ts';
 import type { Blocks } from './block-manager-context.ts';
 import { chooseTargets } from './placement.ts';
 import type { Redundancy } from './redundancy.ts';

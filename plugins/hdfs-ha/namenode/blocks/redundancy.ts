@@ -4,9 +4,9 @@ import { isMutantOn } from '../../mutants.ts';
 import type { Block } from '../../protocols/blocks.ts';
 import { excessTypes } from '../../protocols/storage-policy.ts';
 import { storagePolicyOf } from '../namesystem/inode.ts';
-import type { DatanodeDescriptor } from './block-info.ts';
 import {
   type BlockInfo,
+  type DatanodeDescriptor,
   isComplete,
   isCompleteOrCommitted,
   type StorageInfo,

@@ -1,8 +1,7 @@
 /** `CorruptReplicasMap`, `ExcessRedundancyMap` and `InvalidateBlocks`. */
 
 import type { Block } from '../../protocols/blocks.ts';
-import type { DatanodeDescriptor } from './block-info.ts';
-import { type BlockInfo, plainBlock } from './block-info.ts';
+import { type BlockInfo, type DatanodeDescriptor, plainBlock } from './block-info.ts';
 
 export class ReplicaSet {
   private readonly nodes = new Map<BlockInfo, Set<DatanodeDescriptor>>();

@@ -3,7 +3,7 @@
  * replica, so DataNodes report, copy and delete it as any other.
  */
 
-import { unitLength, usedUnits } from '../../erasure/policies.ts';
+import { unitLength } from '../../erasure/policies.ts';
 import type { Block, LocatedBlock } from '../../protocols/blocks.ts';
 import type { GroupStats } from '../../protocols/client-protocol.ts';
 import {
@@ -29,9 +29,8 @@ export function partsOf(block: BlockInfo): readonly BlockInfo[] {
 /** Gives the internal blocks the stamp and the lengths that follow from those of the group. */
 export function updateUnits(group: BlockInfo, { bytes, stamp }: Block): void {
   const { policy, blocks } = group.units!;
-  const used = new Set(usedUnits(policy, bytes));
   for (const [unit, block] of blocks) {
-    block.bytes = used.has(unit) ? unitLength(policy, bytes, unit) : 0;
+    block.bytes = unitLength(policy, bytes, unit);
     block.stamp = stamp;
   }
 }

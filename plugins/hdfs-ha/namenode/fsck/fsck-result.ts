@@ -5,20 +5,7 @@ import { floatText } from '../../../../core/java/index.ts';
 const STARS = `  ${'*'.repeat(32)}`;
 
 /** The labels of the report, which differ for replicated and erasure-coded blocks. */
-interface Words {
-  readonly title: string;
-  readonly blocks: string;
-  readonly damaged: string;
-  readonly unreadable: string;
-  readonly minimal: string;
-  readonly over: string;
-  readonly under: string;
-  readonly misplaced: string;
-  readonly average: string;
-  readonly replicas: string;
-}
-
-export const REPLICATED: Words = {
+export const REPLICATED = {
   title: 'Replicated Blocks:',
   blocks: 'block',
   damaged: 'BLOCKS',
@@ -31,7 +18,7 @@ export const REPLICATED: Words = {
   replicas: 'Missing replicas:\t\t',
 };
 
-export const ERASURE_CODED: Words = {
+export const ERASURE_CODED: typeof REPLICATED = {
   title: 'Erasure Coded Block Groups:',
   blocks: 'block group',
   damaged: 'BLOCK GROUPS',
@@ -68,7 +55,7 @@ export class FsckResult {
   queuedForReplication = 0;
 
   constructor(
-    private readonly words: Words,
+    private readonly words: typeof REPLICATED,
     private readonly minReplication: number,
   ) {}
 

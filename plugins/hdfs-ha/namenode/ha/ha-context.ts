@@ -4,8 +4,7 @@
  */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
-import type { HAServiceState } from '../../../hadoop-common/api.ts';
-import { ioException, withLock } from '../../../hadoop-common/api.ts';
+import { type HAServiceState, ioException, withLock } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { startActiveWork } from '../namesystem/active-work.ts';

@@ -2,7 +2,6 @@
 
 import { ioError } from '../../../../core/java/index.ts';
 import type { Served } from '../../../hadoop-common/api.ts';
-import { blockName } from '../../protocols/block-names.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import { serveAcls } from '../acls/acl-protocol.ts';
 import { serveTokens } from '../security/token-protocol.ts';
@@ -10,30 +9,16 @@ import { serveSnapshots } from '../snapshots/snapshot-protocol.ts';
 import { serveStoragePolicies } from '../storage-policies/storage-policy-protocol.ts';
 import { serveXAttrs } from '../xattrs/xattr-protocol.ts';
 import { serveAdministrators } from './admin-protocol.ts';
-import {
-  mkdirs,
-  remove,
-  rename,
-  setQuota,
-  setReplication,
-  setTimes,
-} from './directory-operations.ts';
+import { mkdirs, remove, rename, setReplication, setTimes } from './directory-operations.ts';
 import { serveErasureCoding } from './erasure-protocol.ts';
 import { applyOwner } from './file-changes.ts';
 import { append, create, truncate } from './file-operations.ts';
-import {
-  abandonBlock,
-  addBlock,
-  additionalDatanode,
-  bumpStamp,
-  complete,
-  fsync,
-  updatePipeline,
-} from './file-writing.ts';
+import { serveWriters } from './file-writing.ts';
 import { recoverLease } from './lease-recovery.ts';
 import type { Namesystem } from './namesystem.ts';
 import { TOO_LONG, tooLong } from './path.ts';
 import { checkAccess, checkNewOwner, checkOwner, checkSuperuser } from './permission-checker.ts';
+import { initialQuota, NONE } from './quotas.ts';
 import { serveReaders } from './reads.ts';
 
 export function serveClients(ns: Namesystem): Served<ClientProtocol> {
@@ -48,39 +33,6 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
       return ns.mutateOnce(call, 'append', `Cannot append to file${params.src}`, () =>
         append(ns, call, params),
       );
-    },
-    async addBlock(params, call) {
-      return ns.mutate('addBlock', `Cannot add block to ${params.src}`, () =>
-        addBlock(ns, call, params),
-      );
-    },
-    async abandonBlock(params) {
-      const refusal = `Cannot abandon block ${blockName(params.block)} for file${params.src}`;
-      await ns.mutate('abandonBlock', refusal, () => abandonBlock(ns, params));
-      return null;
-    },
-    async getAdditionalDatanode(params) {
-      const refusal = `Cannot add datanode; src=${params.src}, blk=${blockName(params.block)}`;
-      return ns.mutate('getAdditionalDatanode', refusal, () => additionalDatanode(ns, params));
-    },
-    async complete(params) {
-      return ns.mutate('complete', `Cannot complete file ${params.src}`, () =>
-        complete(ns, params),
-      );
-    },
-    async fsync(params) {
-      await ns.mutate('fsync', `Cannot fsync file ${params.src}`, () => fsync(ns, params));
-      return null;
-    },
-    async updateBlockForPipeline(params) {
-      const refusal = `Cannot get a new generation stamp and an access token for block ${blockName(params.block)}`;
-      return ns.mutate('updateBlockForPipeline', refusal, () => bumpStamp(ns, params));
-    },
-    async updatePipeline(params, call) {
-      await ns.mutateOnce(call, 'updatePipeline', 'Pipeline not updated', () =>
-        updatePipeline(ns, call, params),
-      );
-      return null;
     },
     async renewLease({ clientName }) {
       ns.checkOperation('WRITE');
@@ -133,7 +85,15 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
     async setQuota({ src, names, space }, call) {
       await ns.mutate('setQuota', `Cannot set quota on ${src}`, () => {
         checkSuperuser(ns, call);
-        setQuota(ns, src, { names, space });
+        const directory = ns.dir.directory(src);
+        const old = directory.quota;
+        const quota = {
+          names: names === NONE ? initialQuota(directory).names : (names ?? old.names),
+          space: space ?? old.space,
+        };
+        if (quota.names === old.names && quota.space === old.space) return;
+        directory.quota = quota;
+        ns.logEdit({ op: 'OP_SET_QUOTA', path: src, ...quota });
       });
       return null;
     },
@@ -159,6 +119,7 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
         mkdirs(ns, call, src, modes, createParent),
       );
     },
+    ...serveWriters(ns),
     ...serveReaders(ns),
     ...serveAdministrators(ns),
     ...serveSnapshots(ns),

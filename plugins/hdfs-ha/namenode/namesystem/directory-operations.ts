@@ -14,7 +14,7 @@ import { applyTimes, deleteCounted, setReplicationOf } from './file-changes.ts';
 import type { Namesystem } from './namesystem.ts';
 import { componentsOf, nameOf, parentOf } from './path.ts';
 import { checkAccess } from './permission-checker.ts';
-import { initialQuota, NONE, ONE_NAME, usageOf, verifyQuota } from './quotas.ts';
+import { ONE_NAME, usageOf, verifyQuota } from './quotas.ts';
 
 /** Call ids stored in edits, so that a retried call is recognized. */
 export function rpcIds(call: RpcCall): RpcIds {
@@ -151,23 +151,6 @@ export function rename(ns: Namesystem, call: RpcCall, src: string, target: strin
   ns.dir.rename(inode, dst, timestamp);
   ns.logEdit({ op: 'OP_RENAME_OLD', src, dst, timestamp, ...rpcIds(call) });
   return true;
-}
-
-/** Null keeps a limit, -1 removes it. */
-export function setQuota(
-  ns: Namesystem,
-  path: string,
-  { names, space }: { readonly names: number | null; readonly space: number | null },
-): void {
-  const directory = ns.dir.directory(path);
-  const old = directory.quota;
-  const quota = {
-    names: names === NONE ? initialQuota(directory).names : (names ?? old.names),
-    space: space ?? old.space,
-  };
-  if (quota.names === old.names && quota.space === old.space) return;
-  directory.quota = quota;
-  ns.logEdit({ op: 'OP_SET_QUOTA', path, ...quota });
 }
 
 export function setTimes(ns: Namesystem, path: string, mtime: number, atime: number): void {

@@ -2,13 +2,16 @@
 
 import type { LocatedBlock } from '../../protocols/blocks.ts';
 import type { FileStatus, LocatedBlocks } from '../../protocols/client-protocol.ts';
-import type { DatanodeDescriptor, INode, INodeFile, StorageInfo } from '../blocks/block-info.ts';
 import {
   type BlockInfo,
+  type DatanodeDescriptor,
   expectedStorages,
+  type INode,
+  type INodeFile,
   isComplete,
   locatedBlock,
   plainBlock,
+  type StorageInfo,
 } from '../blocks/block-info.ts';
 import { locateGroup } from '../blocks/striped-blocks.ts';
 import { ecPolicyId, lengthOf, storagePolicyId } from './inode.ts';

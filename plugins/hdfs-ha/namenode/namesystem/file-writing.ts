@@ -6,13 +6,14 @@ import { ecPolicyById } from '../../erasure/policies.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
-import type { INodeFile, StorageInfo } from '../blocks/block-info.ts';
 import {
   type BlockInfo,
   expectedStorages,
+  type INodeFile,
   isComplete,
   locatedBlock,
   plainBlock,
+  type StorageInfo,
 } from '../blocks/block-info.ts';
 import { expectOn } from '../blocks/new-block.ts';
 import { chooseFavoredTargets, chooseTargets } from '../blocks/placement.ts';
@@ -24,12 +25,79 @@ import { HDFS } from './exceptions.ts';
 import { addBlockTo, closeFile, removeLastBlock, renewBlock } from './file-changes.ts';
 import { pipelineBlock } from './file-status.ts';
 import { lengthOf, pathOf, redundancyOf, storagePolicyOf } from './inode.ts';
-import type { Namesystem } from './namesystem.ts';
+import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { spaceOfBlock, verifyQuota } from './quotas.ts';
 
 type Params<M extends keyof ClientProtocol> = Parameters<ClientProtocol[M]>[0];
 
-export function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock'>): LocatedBlock {
+export function serveWriters(ns: Namesystem) {
+  return {
+    async addBlock(params, call) {
+      return ns.mutate('addBlock', `Cannot add block to ${params.src}`, () =>
+        addBlock(ns, call, params),
+      );
+    },
+    async abandonBlock({ src, clientName, block, fileId }) {
+      const refusal = `Cannot abandon block ${blockName(block)} for file${src}`;
+      await ns.mutate('abandonBlock', refusal, () => {
+        const file = checkLease(ns, src, clientName, fileId);
+        if (!sameBlock(block, file.blocks.at(-1))) return;
+        removeLastBlock(ns, file);
+        persistBlocks(ns, file);
+      });
+      return null;
+    },
+    async getAdditionalDatanode({ src, clientName, block, existing, excluded, number }) {
+      const refusal = `Cannot add datanode; src=${src}, blk=${blockName(block)}`;
+      return ns.mutate('getAdditionalDatanode', refusal, () => {
+        checkPool(ns, block);
+        const file = checkLease(ns, src, clientName, 0);
+        const firstIds = existing.map(({ storageIds }) => storageIds[0]!);
+        const known = ns.blocks.datanodes.storagesOf(existing, firstIds);
+        const random = ns.sys.random('BlockPlacementPolicyDefault');
+        const more = chooseTargets(ns.blocks.datanodes, random, {
+          replicas: number,
+          writer: known[0]?.node.registration.address ?? '',
+          excluded: new Set([...existing, ...excluded].map(({ uuid }) => uuid)),
+          chosen: known,
+          blockSize: file.blockSize,
+          policy: storagePolicyOf(file),
+        });
+        return locatedBlock(block, -1, [...known, ...more]);
+      });
+    },
+    async complete(params) {
+      return ns.mutate('complete', `Cannot complete file ${params.src}`, () =>
+        complete(ns, params),
+      );
+    },
+    async fsync({ src, clientName, fileId, lastBlockLength }) {
+      await ns.mutate('fsync', `Cannot fsync file ${src}`, () => {
+        ns.log.info('hdfs.StateChange', `BLOCK* fsync: ${src} for ${clientName}`);
+        const file = checkLease(ns, src, clientName, fileId);
+        const last = file.blocks.at(-1);
+        if (last && lastBlockLength > 0) last.bytes = lastBlockLength;
+        persistBlocks(ns, file);
+      });
+      return null;
+    },
+    async updateBlockForPipeline({ block, clientName }) {
+      const refusal = `Cannot get a new generation stamp and an access token for block ${blockName(block)}`;
+      return ns.mutate('updateBlockForPipeline', refusal, () => {
+        const { stored } = checkPipeline(ns, block, clientName);
+        return locatedBlock({ ...block, stamp: ns.nextStamp() }, 0, expectedStorages(stored));
+      });
+    },
+    async updatePipeline(params, call) {
+      await ns.mutateOnce(call, 'updatePipeline', 'Pipeline not updated', () =>
+        updatePipeline(ns, call, params),
+      );
+      return null;
+    },
+  } satisfies ClientMethods;
+}
+
+function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock'>): LocatedBlock {
   const { src, clientName, previous, fileId } = params;
   checkPool(ns, previous);
   const file = checkLease(ns, src, clientName, fileId);
@@ -132,28 +200,8 @@ function targetsFor(
   return targets;
 }
 
-export function additionalDatanode(
-  ns: Namesystem,
-  params: Params<'getAdditionalDatanode'>,
-): LocatedBlock {
-  const { src, clientName, block, existing, excluded, number } = params;
-  checkPool(ns, block);
-  const file = checkLease(ns, src, clientName, 0);
-  const firstIds = existing.map(({ storageIds }) => storageIds[0]!);
-  const known = ns.blocks.datanodes.storagesOf(existing, firstIds);
-  const more = chooseTargets(ns.blocks.datanodes, ns.sys.random('BlockPlacementPolicyDefault'), {
-    replicas: number,
-    writer: known[0]?.node.registration.address ?? '',
-    excluded: new Set([...existing, ...excluded].map(({ uuid }) => uuid)),
-    chosen: known,
-    blockSize: file.blockSize,
-    policy: storagePolicyOf(file),
-  });
-  return locatedBlock(block, -1, [...known, ...more]);
-}
-
 /** False while committed blocks have no replica yet; the client then retries. */
-export function complete(ns: Namesystem, params: Params<'complete'>): boolean {
+function complete(ns: Namesystem, params: Params<'complete'>): boolean {
   const { src, clientName, last, fileId } = params;
   checkPool(ns, last);
   const closed = ns.dir.inode(fileId);
@@ -207,34 +255,7 @@ export function finalizeFile(ns: Namesystem, file: INodeFile): void {
   for (const block of file.blocks) ns.blocks.redundancy.updateNeeded(block);
 }
 
-export function abandonBlock(ns: Namesystem, params: Params<'abandonBlock'>): void {
-  const { src, clientName, block, fileId } = params;
-  const file = checkLease(ns, src, clientName, fileId);
-  if (!sameBlock(block, file.blocks.at(-1))) return;
-  removeLastBlock(ns, file);
-  persistBlocks(ns, file);
-}
-
-export function fsync(ns: Namesystem, params: Params<'fsync'>): void {
-  const { src, clientName, fileId, lastBlockLength } = params;
-  ns.log.info('hdfs.StateChange', `BLOCK* fsync: ${src} for ${clientName}`);
-  const file = checkLease(ns, src, clientName, fileId);
-  const last = file.blocks.at(-1);
-  if (last && lastBlockLength > 0) last.bytes = lastBlockLength;
-  persistBlocks(ns, file);
-}
-
-export function bumpStamp(ns: Namesystem, params: Params<'updateBlockForPipeline'>): LocatedBlock {
-  const { block, clientName } = params;
-  const { stored } = checkPipeline(ns, block, clientName);
-  return locatedBlock({ ...block, stamp: ns.nextStamp() }, 0, expectedStorages(stored));
-}
-
-export function updatePipeline(
-  ns: Namesystem,
-  call: RpcCall,
-  params: Params<'updatePipeline'>,
-): void {
+function updatePipeline(ns: Namesystem, call: RpcCall, params: Params<'updatePipeline'>): void {
   const { clientName, oldBlock, newBlock, newNodes, storageIds } = params;
   const log = (text: string) => ns.log.info('namenode.FSNamesystem', text);
   log(

@@ -6,8 +6,7 @@
 
 import { JavaException } from '../../../hadoop-common/api.ts';
 import { blockName } from '../../protocols/block-names.ts';
-import type { INodeFile } from '../blocks/block-info.ts';
-import { isComplete } from '../blocks/block-info.ts';
+import { type INodeFile, isComplete } from '../blocks/block-info.ts';
 import { startBlockRecovery } from '../blocks/block-recovery.ts';
 import { expectOn } from '../blocks/new-block.ts';
 import { HDFS } from './exceptions.ts';

@@ -7,18 +7,13 @@
  * transition to active. While it lasts, it logs its status at most every 20 seconds.
  */
 
-import type { System } from '../../../../core/plugin/index.ts';
-import type { NamesystemLog } from '../namesystem/context.ts';
-import type { NamesystemSettings } from '../namesystem/settings.ts';
+import type { BlockManagerHost } from '../blocks/block-manager-context.ts';
 
 const TICK_MS = 1_000;
 const QUIET_MS = 20_000;
 const OFF = 'Safe mode will be turned off automatically';
 
-export interface SafeModeHost {
-  readonly sys: System;
-  readonly settings: NamesystemSettings;
-  readonly log: NamesystemLog;
+export interface SafeModeHost extends Pick<BlockManagerHost, 'sys' | 'settings' | 'log'> {
   census(): { readonly datanodes: number; readonly racks: number; readonly lowBlocks: number };
   /** Called when enough blocks have been reported to start replication. */
   blocksKnown(): void;

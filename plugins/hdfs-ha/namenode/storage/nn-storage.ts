@@ -5,21 +5,22 @@
 
 import { illegalState, ioError } from '../../../../core/java/index.ts';
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
-import { JavaException, type Logger, withJavaIo } from '../../../hadoop-common/api.ts';
+import { type Logger, withJavaIo } from '../../../hadoop-common/api.ts';
 import {
+  describeDirectory,
+  hasSomeData,
+  inconsistentState,
   LAYOUT_VERSION,
+  lockDirectory,
   type NamespaceInfo,
   paddedTxId,
-  writeAtomically,
-} from '../../../journalnode/api.ts';
-import type { Formattable } from './confirm-format.ts';
-import {
-  lockDirectory,
   readProperties,
   STORAGE_LOGGER,
   unlockDirectory,
+  writeAtomically,
   writeProperties,
-} from './storage-files.ts';
+} from '../../../journalnode/api.ts';
+import type { Formattable } from './confirm-format.ts';
 import { checkLayout, checkUpgraded, conflictOf, parseVersion } from './storage-info.ts';
 
 export interface ImageFile {
@@ -77,12 +78,10 @@ export class NNStorage {
 
   /** The directories, for {@link confirmFormat}. */
   get formattables(): Formattable[] {
-    const { disk } = this.sys;
-    return this.dirs.map((dir) => {
-      const current = NNStorage.current(dir);
-      const hasSomeData = () => disk.exists(current) && disk.list(current).length > 0;
-      return { toString: () => describeDirectory(dir), hasSomeData };
-    });
+    return this.dirs.map((dir) => ({
+      toString: () => describeDirectory(dir),
+      hasSomeData: () => hasSomeData(this.sys, dir),
+    }));
   }
 
   /** Clears every directory and writes the initial files. @throws JavaException */
@@ -103,7 +102,7 @@ export class NNStorage {
       const problem = this.whyUnusable(dir);
       if (problem) {
         this.log.warn(STORAGE_LOGGER, problem);
-        throw inconsistent(dir, 'storage directory does not exist or is not accessible.');
+        throw inconsistentState(dir, 'storage directory does not exist or is not accessible.');
       }
       await withJavaIo(() => this.lock(dir));
     }
@@ -272,10 +271,10 @@ export class NNStorage {
     const path = `${NNStorage.current(dir)}/VERSION`;
     if (!this.sys.disk.exists(path)) return false;
     const info = parseVersion(readProperties(this.sys, path));
-    if (!info) throw inconsistent(dir, 'file VERSION is invalid.');
+    if (!info) throw inconsistentState(dir, 'file VERSION is invalid.');
     checkLayout(dir, info.layoutVersion, LAYOUT_VERSION);
     const conflict = this.storedInfo && conflictOf(this.storedInfo, info);
-    if (conflict) throw inconsistent(dir, conflict);
+    if (conflict) throw inconsistentState(dir, conflict);
     this.storedInfo = info;
     return true;
   }
@@ -284,13 +283,4 @@ export class NNStorage {
     await lockDirectory(this.sys, this.log, dir, 'NameNode');
     this.locked.push(dir);
   }
-}
-
-function describeDirectory(dir: string): string {
-  return `Storage Directory root= ${dir}; location= null`;
-}
-
-function inconsistent(dir: string, why: string): JavaException {
-  const javaClass = 'org.apache.hadoop.hdfs.server.common.InconsistentFSStateException';
-  return new JavaException(javaClass, `Directory ${dir} is in an inconsistent state: ${why}`);
 }

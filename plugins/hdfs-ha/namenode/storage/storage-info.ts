@@ -3,8 +3,7 @@
 import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import { JavaException, randomUuid } from '../../../hadoop-common/api.ts';
-import { LAYOUT_VERSION, type NamespaceInfo } from '../../../journalnode/api.ts';
-import type { Properties } from './storage-files.ts';
+import { LAYOUT_VERSION, type NamespaceInfo, type Properties } from '../../../journalnode/api.ts';
 
 /** `StorageInfo.toColonSeparatedString`: identifies a storage in image requests. */
 export function colonSeparated(info: NamespaceInfo): string {

@@ -1,8 +1,8 @@
-/** The files in each storage directory of a NameNode or DataNode: `VERSION` and `in_use.lock`. */
+/** Helpers for the storage directories of NameNodes, DataNodes and JournalNodes. */
 
-import { ioError, javaDate } from '../../../../core/java/index.ts';
-import type { System } from '../../../../core/plugin/index.ts';
-import type { Logger } from '../../../hadoop-common/api.ts';
+import { ioError, JavaException, javaDate } from '../../core/java/index.ts';
+import type { System } from '../../core/plugin/index.ts';
+import type { Logger } from '../hadoop-common/api.ts';
 
 export const STORAGE_LOGGER = 'common.Storage';
 
@@ -41,6 +41,20 @@ export async function lockDirectory(
   disk.write(path, name);
   await disk.fsync(path);
   log.info(STORAGE_LOGGER, `Lock on ${path} acquired by nodename ${name}`);
+}
+
+/** `StorageDirectory.hasSomeData`: whether `current` contains files. */
+export function hasSomeData({ disk }: System, dir: string): boolean {
+  return disk.exists(`${dir}/current`) && disk.list(`${dir}/current`).length > 0;
+}
+
+export function describeDirectory(dir: string): string {
+  return `Storage Directory root= ${dir}; location= null`;
+}
+
+export function inconsistentState(dir: string, why: string): JavaException {
+  const javaClass = 'org.apache.hadoop.hdfs.server.common.InconsistentFSStateException';
+  return new JavaException(javaClass, `Directory ${dir} is in an inconsistent state: ${why}`);
 }
 
 export function unlockDirectory({ disk }: System, dir: string): void {
