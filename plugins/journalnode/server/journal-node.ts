@@ -105,7 +105,9 @@ class JournalNode implements JournalHost {
       daemon: 'JournalNode',
       absent: ABSENT_ROUTES.JournalNode,
       port: httpPort,
-      bind: this.bindHost('http'),
+      bind:
+        conf.read(journalKeys['dfs.journalnode.http-bind-host']) ??
+        parseAddress(conf.read(journalKeys['dfs.journalnode.http-address'])).host,
     });
     http.handle(JOURNAL_PATH, async (request) => {
       const journalId = request.query.get('jid') ?? '';
@@ -119,7 +121,9 @@ class JournalNode implements JournalHost {
       title: 'JournalNode Information',
     });
     http.start();
-    const bind = this.bindHost('rpc');
+    const bind =
+      conf.read(journalKeys['dfs.journalnode.rpc-bind-host']) ??
+      parseAddress(conf.read(journalKeys['dfs.journalnode.rpc-address'])).host;
     const rpc = new RpcServer(sys, { name: host, port, handlers: HANDLERS, bind });
     log.info('server.JournalNodeRpcServer', `RPC server is binding to ${host}:${port}`);
     const methods = journalMethods((ref) => this.journalOf(ref), httpPort);
@@ -127,14 +131,6 @@ class JournalNode implements JournalHost {
     rpc.serve<InterQJournalProtocol>(INTER_QJOURNAL_PROTOCOL, methods);
     rpc.start();
     this.changed();
-  }
-
-  private bindHost(server: 'http' | 'rpc'): string {
-    const address = this.conf.read(journalKeys[`dfs.journalnode.${server}-address`]);
-    return (
-      this.conf.read(journalKeys[`dfs.journalnode.${server}-bind-host`]) ??
-      parseAddress(address).host
-    );
   }
 
   changed(): void {
