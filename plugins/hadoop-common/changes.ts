@@ -9,7 +9,7 @@ export type ReadBy = Required<Pick<KeyChange, 'readers' | 'restart'>>;
 /** The lowest sensible value of a limit. */
 export type Floor = ReadBy & Omit<KeyFloor, 'present' | 'unit'> & { readonly value: number };
 
-/** Proposes new values for keys, in the files where a cluster has them. Unchanged values are left out. */
+/** Proposes new values for keys, each in the file that sets it now. Unchanged values are left out. */
 export class KeyChanges {
   private readonly hosts: readonly Planned[];
 

@@ -61,8 +61,8 @@ export function defaultConfFiles(
 }
 
 /**
- * Folders that an administrator prepares if daemons do not run as root: for logs and pid files, and
- * around the storage folders of the site files.
+ * The folders that an administrator creates if daemons do not run as root: the log and pid folders,
+ * and the parents of the storage folders in the site files.
  */
 function serviceFolders(host: HostPlan, installations: readonly string[]): FileTree {
   if (namedUsers(host).every((user) => user === 'root')) return {};

@@ -36,9 +36,9 @@ export class Configuration {
   /** Values from the files, without defaults; undefined hides a default. */
   private readonly values = new Map<string, string | undefined>();
   private readonly finals = new Set<string>();
-  /** The files of the values; one without a file was set by the program. */
+  /** Key -> the file that set it. A key without an entry was set by the program. */
   private readonly sources = new Map<string, string>();
-  /** Values that were read without suffixes since the last change. */
+  /** Cache of parsed values for keys read without suffixes. Every change clears it. */
   private readonly known = new Map<HadoopKey<unknown>, unknown>();
   private readonly system: ReadonlyMap<string, string>;
   private readonly log: Logger;
@@ -161,13 +161,8 @@ export class Configuration {
   }
 
   private defaultOf(name: string): string | undefined {
-    const own = this.releaseDefault(name);
-    if (own !== undefined) return own;
-    for (let at = this.sites.length - 1; at >= 0; at--) {
-      const usual = this.sites[at]!.defaults.get(name);
-      if (usual !== undefined) return usual;
-    }
-    return undefined;
+    const site = this.sites.findLast(({ defaults }) => defaults.has(name));
+    return this.releaseDefault(name) ?? site?.defaults.get(name);
   }
 
   private expanded(value: string | undefined): string | undefined {
@@ -189,11 +184,7 @@ export class Configuration {
   }
 
   private renamed(name: string): string | undefined {
-    for (const { renamed } of this.sites) {
-      const current = renamed.get(name);
-      if (current !== undefined) return current;
-    }
-    return undefined;
+    return this.sites.find(({ renamed }) => renamed.has(name))?.renamed.get(name);
   }
 
   /** `hdfs-default.xml` is loaded after `core-site.xml`, so it overrides values set there. */

@@ -1,4 +1,4 @@
-/** Declarations of Hadoop keys, needed to read a key; also used by schema, docs and checks. */
+/** Declares Hadoop keys with their types and defaults, for programs, schemas, docs and checks. */
 
 import {
   readBareDuration,

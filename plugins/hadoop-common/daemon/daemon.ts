@@ -34,7 +34,7 @@ export interface DaemonSpec extends Omit<RoleDefinition, 'main' | 'jvm' | 'alias
   readonly site: HadoopSite;
   /** Address key -> the protocols that the service serves at that address. */
   readonly rpc?: Readonly<Record<string, readonly string[]>>;
-  /** Checked before it starts. */
+  /** The numeric keys that are checked before it starts. */
   readonly numbers?: Numbers;
   /** Returns the keytab and the principal with which it logs in to Kerberos. */
   login?(
@@ -44,7 +44,7 @@ export interface DaemonSpec extends Omit<RoleDefinition, 'main' | 'jvm' | 'alias
   loginFailed?(why: JavaException): JavaException;
   /** The id suffixes of the `rpc` keys on this host. */
   ids?(daemon: DaemonProcess): readonly string[];
-  /** Replaces Hadoop's first lines in the log, its handlers of signals, and its last lines. */
+  /** Replaces Hadoop's STARTUP_MSG, signal handlers and SHUTDOWN_MSG. */
   begin?(daemon: DaemonProcess): void;
   /** Handles options such as `-help`. @returns the exit code, or undefined to continue */
   answer?(sys: System, args: readonly string[]): number | undefined;

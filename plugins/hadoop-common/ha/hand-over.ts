@@ -3,7 +3,7 @@
  *
  * The new service must be a standby that is ready and healthy. The old one is asked to step down,
  * and is fenced if it does not, or on request. If the new one then refuses to become active, the
- * role is handed back by force, unless the old one was fenced.
+ * old one is made active again by force, unless it was fenced.
  */
 
 import { illegalArgument, isJava, JAVA, JavaException } from '../../../core/java/index.ts';

@@ -15,7 +15,7 @@ export interface Link {
   readonly path: string;
 }
 
-/** @param body markup */
+/** @param body HTML, which is not escaped */
 export function htmlDocument(title: string, links: readonly Link[], body: string): string {
   const menu = links.map(({ text, path }) => `<a href="${path}">${escapeMarkup(text)}</a>`);
   const nav = links.length > 0 ? `<nav>\n${menu.join('\n')}\n</nav>\n` : '';
@@ -35,7 +35,7 @@ ${nav}${body}</body>
 `;
 }
 
-/** @param rows markup */
+/** @param rows HTML, which is not escaped */
 export function htmlTable(title: string, rows: string): string {
   return `<h2>${escapeMarkup(title)}</h2>\n<div><table>\n${rows}</table></div>\n`;
 }

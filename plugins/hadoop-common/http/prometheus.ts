@@ -13,7 +13,7 @@ const PER_USER = 'numopenconnectionsperuser';
 /** The values of one metric, by their tags. A later value replaces one with the same tags. */
 interface Family {
   readonly type: 'gauge' | 'counter';
-  /** The name in the bean. Hadoop has a sentence here for some metrics. */
+  /** The metric's name in the bean. For some metrics, Hadoop has a description here instead. */
   readonly help: string;
   readonly values: Map<string, unknown>;
 }

@@ -7,7 +7,7 @@ import type { Container, ImageKey } from '../../../core/plugin/index.ts';
 
 const APACHE = /^([A-Z][\w-]*)[._](XML|CFG)_(.+)$/i;
 const EUROPE = /^(CORE|HDFS|YARN|MAPRED|HBASE)_((?:SITE_)?CONF|SITE)_(?!DIR$)(.+)$/;
-/** How the images of Big Data Europe write a character of a key. */
+/** A character of a key -> its spelling in the variables of Big Data Europe's images. */
 const SPELLING: Readonly<Record<string, string>> = { '-': '___', _: '__', '.': '_' };
 const DAEMON_COMMAND =
   /\b(hdfs|yarn|mapred|hbase)\b.* \w*(node|manager|server|master|zkfc)\b(?!.* -(format|bootstrap))/;

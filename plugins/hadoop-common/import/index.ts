@@ -1,4 +1,4 @@
-/** What an import needs to know about every system of Hadoop. */
+/** Import hints that apply to HDFS, YARN and HBase alike. */
 
 import type {
   HostPlan,

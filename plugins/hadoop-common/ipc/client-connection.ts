@@ -77,7 +77,7 @@ export class ClientConnection {
 
   // --- connecting --------------------------------------------------------------------------
 
-  /** The two counts have separate limits. */
+  /** `failures` and `timeouts` count the earlier attempts, and have separate limits. */
   private connect(failures: number, timeouts: number): void {
     const { address, connectTimeoutMs } = this.id;
     const socket = this.sys.net.connect(address.host, address.port, {

@@ -32,7 +32,7 @@ class MessageEncoder extends Encoder {
     this.varint(value < 0 ? -2 * value - 1 : 2 * value);
   }
 
-  /** Counts the fields while it writes them: nearly all messages are small. */
+  /** Writes in one pass and patches the count in afterwards. Only a large map needs a second pass. */
   override map(value: { readonly [key: string]: PlainValue }): void {
     const start = this.reserveMap();
     let count = 0;

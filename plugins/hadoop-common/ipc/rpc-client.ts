@@ -22,7 +22,7 @@ export interface CallNumber {
   readonly retryCount: number;
 }
 
-/** Connections and call numbers, and the clients that use them. */
+/** The connections and the call counter that several clients share. */
 export class ConnectionPool {
   /** `ClientId` in hexadecimal. */
   readonly clientId: string;
@@ -80,7 +80,7 @@ export class RpcClient {
       if (failure) return this.sys.promise((_, reject) => reject(failure));
       this.pool.clients.add(this);
       if (!id.resolvesEachConnection) server ??= new ServerAddress(this.sys, address);
-      // Proxies that believe the server to be at different addresses share no connection.
+      // Proxies with different cached addresses of the server do not share a connection.
       const key = server ? `${baseKey} ${server.ip}` : baseKey;
       const connection = this.pool.connections.get(key) ?? this.open(key, id, server);
       return connection.call(callId, retryCount, method, params);

@@ -13,7 +13,7 @@ import { SaslRpcServer } from './sasl-rpc-server.ts';
 import type { RpcCall, RpcMethods, Served } from './types.ts';
 
 const LOGGER = 'ipc.Server';
-/** More than any client sends before its calls. */
+/** A first frame of more than this size does not come from an RPC client. */
 const MAX_HEADER_BYTES = 65_536;
 /** `RECEIVED_HTTP_REQ_RESPONSE` */
 const NOT_HTTP = encodeMessage(
@@ -37,7 +37,7 @@ export interface RpcServerOptions {
   readonly bind?: string;
   readonly handlers?: number;
   readonly backlog?: number;
-  /** Throws a JavaException for a delegation token that has ended. */
+  /** Throws a JavaException for a delegation token that is expired or cancelled. */
   readonly checkToken?: (identifier: TokenIdentifier) => void;
 }
 

@@ -20,7 +20,7 @@ export class SaslRpcServer {
     private readonly connection: Connection,
     private readonly framing: Framing,
     private readonly port: number,
-    /** Throws a JavaException for a token that has ended. */
+    /** Throws a JavaException for a token that is expired or cancelled. */
     private readonly checkToken: (identifier: TokenIdentifier) => void = () => {},
   ) {}
 

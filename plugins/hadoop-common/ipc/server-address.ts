@@ -7,7 +7,7 @@ import type { System } from '../../../core/plugin/index.ts';
 import { addressOf, formatSocketAddress, pinnedAddress } from './net-utils.ts';
 import type { NetAddress } from './types.ts';
 
-/** The names of those differences in the release table. */
+/** The names of these behaviours in the release table. */
 export const IPC_BEHAVIOURS = {
   noExtraAttempt: 'ipc-no-extra-attempt-after-address-change',
   staysUnresolved: 'ipc-stays-unresolved',

@@ -20,7 +20,7 @@ export default {
         ...['com.fasterxml', 'com.google.inject', 'com.sun.jersey', 'com.sun.xml', 'io.netty'],
       ],
     },
-    // Apart, since these jars have configuration files of their own. They have the job `sleep`.
+    // The jars with the job `sleep`. They are separate because they contain configuration files.
     'hadoop-tests': {
       artifacts: [
         'org.apache.hadoop:hadoop-mapreduce-client-jobclient:{hadoop}:tests',
@@ -32,7 +32,7 @@ export default {
   },
   needs: { fuser: 'psmisc', nc: 'netcat-openbsd' },
   masks: [
-    // The usual ids of NameNodes and ResourceManagers, like the names of their hosts.
+    // Masks the usual ids of NameNodes and ResourceManagers, as their host names are masked.
     [/\b(nn|rm)\d\b/g, '$1<n>'],
     [/\b(CID|DS|BP)-[\w.-]+/g, '$1-…'],
     [/\bblk_-?\d+(_\d+)?/g, 'blk_…'],

@@ -16,7 +16,7 @@ export interface Subcommand {
   readonly usage?: string;
 }
 
-/** By name, as the help text has it: `app|application`, `jar <jar>`. */
+/** By name, spelled as in the help text: `app|application`, `jar <jar>`. */
 export type Subcommands = Readonly<Record<string, Subcommand>>;
 
 export function findSubcommand(subcommands: Subcommands, name: string): Subcommand | undefined {

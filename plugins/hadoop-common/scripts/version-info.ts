@@ -19,7 +19,7 @@ export const versionInfo: CommandDefinition = {
   jvm: true,
   startup: COMMAND_STARTUP,
   main(sys) {
-    // How another release was built is not known.
+    // The build details are known only for the modelled release.
     if ((sys.release.versions.hadoop ?? VERSION) !== VERSION) return sys.print(releaseName(sys));
     const home = sys.env.get('HADOOP_HOME') ?? HADOOP_HOME;
     const jar = `${home}/share/hadoop/common/hadoop-common-${VERSION}.jar`;

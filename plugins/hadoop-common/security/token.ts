@@ -14,7 +14,7 @@ export interface TokenIdentifier {
   readonly kind: string;
   /** The principal: `ann@LAB`. */
   readonly owner: string;
-  /** Who may renew it: `yarn`. */
+  /** The user that may renew it: `yarn`. */
   readonly renewer: string;
   readonly issuedMs: number;
   readonly maxMs: number;

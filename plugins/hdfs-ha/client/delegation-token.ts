@@ -1,4 +1,4 @@
-/** `DFSClient.getDelegationToken`, and what its `Renewer` does with a token. */
+/** Gets and cancels delegation tokens, as `DFSClient` does. */
 
 import { identifierText, parseAddress, type Token, tokenFor } from '../../hadoop-common/api.ts';
 import type { DFSClient } from './dfs-client.ts';

@@ -24,6 +24,7 @@ import {
 
 /** `DFS_JOURNALNODE_RPC_PORT_DEFAULT` */
 const JOURNALNODE_PORT = 8485;
+const SHARED_EDITS = 'dfs.namenode.shared.edits.dir';
 /** `bin/hdfs` also has YARN's classes on its class path, and `start-yarn.sh` asks it for this key. */
 const YARN_SITE = hadoopSite(
   'yarn-site.xml',
@@ -138,7 +139,7 @@ function nameNodes(conf: Configuration): NetAddress[] {
   throw ioError(`Incorrect configuration: namenode address ${missing} is not configured.`);
 }
 
-/** Nodes used only without high availability. @throws JavaException if none is configured */
+/** The addresses of secondary or backup nodes. @throws JavaException if none is configured */
 function sideNodes(conf: Configuration, what: string, key: string, port: number): NetAddress[] {
   const services = nameserviceIds(conf);
   const names = services.flatMap((service) => {
@@ -155,16 +156,15 @@ function sideNodes(conf: Configuration, what: string, key: string, port: number)
 
 /** `DFSUtil.getJournalNodeAddresses` for all nameservices; empty if one of them has no quorum. */
 function journalNodeHosts(conf: Configuration, sys: System): string[] {
-  const key = 'dfs.namenode.shared.edits.dir';
-  const whole = conf.get(key);
-  const uris =
-    whole === undefined
-      ? nameserviceIds(conf).flatMap((service) => {
-          const own = conf.get(`${key}.${service}`);
-          const ids = nameNodeIds(conf, service);
-          return own === undefined ? ids.map((id) => conf.get(`${key}.${service}.${id}`)) : [own];
-        })
-      : [whole];
+  const whole = conf.get(SHARED_EDITS);
+  const urisOf = (service: string) => {
+    const key = `${SHARED_EDITS}.${service}`;
+    const own = conf.get(key);
+    return own === undefined
+      ? nameNodeIds(conf, service).map((id) => conf.get(`${key}.${id}`))
+      : [own];
+  };
+  const uris = whole === undefined ? nameserviceIds(conf).flatMap(urisOf) : [whole];
   const hosts: string[] = [];
   for (const uri of uris) {
     const quorum = /^qjournal:\/\/([^/]+)/.exec(uri ?? '')?.[1];
@@ -181,8 +181,7 @@ function hostOfJournal(sys: System, text: string, uri: string): string {
     return host;
   } catch (error) {
     if (!(error instanceof JavaException || error instanceof SystemError)) throw error;
-    const key = 'dfs.namenode.shared.edits.dir';
-    const wrong = `The conf property ${key} is not properly set with correct journal node hostnames`;
+    const wrong = `The conf property ${SHARED_EDITS} is not properly set with correct journal node hostnames`;
     loggerOf(sys).error('hdfs.DFSUtil', wrong);
     throw new JavaException(JAVA.unknownHost, uri);
   }

@@ -1,4 +1,4 @@
-/** Why writers and readers wait for DataNodes, or lose data on them. */
+/** Failure modes in which writers and readers wait for DataNodes or lose data. */
 
 import type { FailureMode } from '../../../core/plugin/index.ts';
 import {

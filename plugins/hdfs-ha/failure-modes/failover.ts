@@ -1,4 +1,4 @@
-/** Why no NameNode takes over, or why clients follow late. */
+/** Failure modes in which no NameNode takes over, or clients find the new one late. */
 
 import {
   type ClusterPlan,

@@ -158,7 +158,7 @@ function quorumOf({ conf }: HostPlan, keys: Keys): readonly string[] {
   return written ?? servers;
 }
 
-/** A Compose file of HBase may use an HDFS elsewhere. */
+/** Whether the source runs HDFS itself. A Compose file of HBase may use an external one. */
 function hasHdfs({ listed, named }: ImportSource): boolean {
   const short = (name: string) => name.toLowerCase().split('.')[0];
   const nameNodes = named.filter(({ role }) => role === 'NameNode').map(({ name }) => short(name));
@@ -170,7 +170,7 @@ function hasHdfs({ listed, named }: ImportSource): boolean {
   );
 }
 
-/** Tools that start each daemon by itself need no `workers`. */
+/** Guesses the file `workers`, which clusters lack if a tool starts each daemon separately. */
 function workers(
   host: HostPlan,
   keys: Keys,

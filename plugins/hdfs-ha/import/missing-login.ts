@@ -1,4 +1,4 @@
-/** For an import: files that demand a login to ZooKeeper, and do not say how to log in. */
+/** Opens ZooKeeper ACLs that require a SASL login, if the imported files do not configure that login. */
 
 import type { HostPlan, MissingConf } from '../../../core/plugin/index.ts';
 

@@ -1,4 +1,4 @@
-/** A SecondaryNameNode's image replaces the edits before it, so a wrong one loses changes at the next start. */
+/** A checkpoint must match the NameNode's files: it replaces the edits, so a wrong one loses changes. */
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';

@@ -65,11 +65,8 @@ function checks(host: HostPlan, cluster: ClusterPlan) {
     const roll = `txid=$(hdfs dfsadmin${fs} -rollEdits | grep -oE '[0-9]+$')`;
     const segment = `${folderOf(host, journal, nameservice)}/current/edits_inprogress_$(printf %019d $txid)`;
     const run = asAdmin(`${roll} && test -e ${segment}`, host, cluster);
-    return {
-      host: host.name,
-      run,
-      shows: `${host.name} gets the edits of the journal ${journal.id}`,
-    };
+    const shows = `${host.name} gets the edits of the journal ${journal.id}`;
+    return { host: host.name, run, shows };
   });
 }
 
@@ -102,7 +99,7 @@ function add(host: HostPlan, rollout: Rollout): void {
   rollout.step(`Check that ${host.name} gets the edits`, rollout.checks(host.name, ROLE));
 }
 
-/** No command formats a single JournalNode. */
+/** Copies the journal from another JournalNode, because no command formats a single one. */
 function copy(journal: Journal, to: HostPlan, rollout: Rollout): void {
   const sources = hostsWith(ROLE, rollout.cluster).filter((host) =>
     journal.addresses.some((address) => isAt(host, address)),

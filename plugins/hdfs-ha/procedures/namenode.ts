@@ -89,7 +89,7 @@ export const controller: Procedure = {
   restart: (host, rollout) => restart(host, CONTROLLER, rollout),
 };
 
-/** Both daemons of a host restart together if both are due, which saves a failover. */
+/** If both the NameNode and its controller need a restart, one step does both, which saves a failover. */
 function restart(host: HostPlan, due: string, rollout: Rollout): void {
   const { name } = host;
   const handOver = failoverFrom(host, rollout.cluster);
@@ -121,11 +121,8 @@ function add(host: HostPlan, rollout: Rollout): void {
   rollout.edit(`List ${name} among the NameNodes`, (other) =>
     listMaster(other, list, id, { peer, added: host }),
   );
-  const bootstrap = {
-    host: name,
-    run: 'hdfs namenode -bootstrapStandby -nonInteractive &> /dev/null',
-  };
-  rollout.step(`Start ${ROLE} on ${name}`, [bootstrap, rollout.start(name, ROLE)]);
+  const run = 'hdfs namenode -bootstrapStandby -nonInteractive &> /dev/null';
+  rollout.step(`Start ${ROLE} on ${name}`, [{ host: name, run }, rollout.start(name, ROLE)]);
   rollout.update('JournalNode', 'DataNode');
   rollout.step(`Check ${ROLE} on ${name}`, rollout.checks(name, ROLE));
   rollout.updateDependents(ROLE);

@@ -115,7 +115,7 @@ async function answer(
   }
 }
 
-/** Undefined without Kerberos. @throws JavaException if the NameNode has not sent the client */
+/** Undefined without Kerberos. @throws JavaException if the request has no delegation token */
 function tokenHolder(sys: System, conf: Configuration, parameters: WebHdfsParameters) {
   const self = kerberosUserOf(sys, conf);
   if (!self) return undefined;

@@ -1,4 +1,4 @@
-/** `hdfs-ha/reads`: a client that only reads, and so stays with a NameNode for as long as it answers. */
+/** `hdfs-ha/reads`: a read-only client, which keeps using a NameNode for as long as it answers. */
 
 import { defineWorkload, t } from '../../../core/plugin/index.ts';
 import { exceptionOf } from '../../hadoop-common/api.ts';

@@ -4,7 +4,7 @@ import type { System } from '../../../core/plugin/index.ts';
 import { hasKdc } from '../../../core/plugin/kerberos.ts';
 import {
   Configuration,
-  JavaException,
+  exceptionOf,
   kerberosUserOf,
   loggerOf,
   logInFromKeytab,
@@ -20,12 +20,9 @@ export async function logInWorkload(sys: System): Promise<void> {
   const keytab = conf.read(hdfsKeys['dfs.namenode.keytab.file']);
   const principal = conf.read(hdfsKeys['dfs.namenode.kerberos.principal']);
   for (;;) {
-    try {
-      return await logInFromKeytab(sys, conf, keytab, principal);
-    } catch (error) {
-      if (!(error instanceof JavaException)) throw error;
-      loggerOf(sys).warn('workload', 'Tries again', error);
-      await sys.sleep(PAUSE_MS);
-    }
+    const error = await exceptionOf(() => logInFromKeytab(sys, conf, keytab, principal));
+    if (!error) return;
+    loggerOf(sys).warn('workload', 'Tries again', error);
+    await sys.sleep(PAUSE_MS);
   }
 }

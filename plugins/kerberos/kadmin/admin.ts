@@ -1,4 +1,4 @@
-/** What the requests of `kadmin.local` share. */
+/** The state and the helpers that the requests of `kadmin.local` share. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { compilePattern, patternChars } from '../../linux/api.ts';

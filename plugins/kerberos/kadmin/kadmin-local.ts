@@ -49,7 +49,7 @@ async function converse(admin: Kadmin): Promise<number> {
   }
 }
 
-/** Only an unknown request has an exit code. */
+/** Returns 1 for an unknown or unmodelled request, and 0 for any other, even if it fails. */
 async function run(admin: Kadmin, [name = '', ...args]: readonly string[]): Promise<number> {
   const request = REQUESTS.find(({ names }) => names.includes(name));
   if (splitList(ABSENT_REQUESTS).includes(name))

@@ -68,7 +68,7 @@ interface OpenFile {
   path: string;
   readonly flags: number;
   position: number;
-  /** The content of a file that has no name any more. Writes to it are lost. */
+  /** The content of a file that was unlinked while open. Writes to it are lost. */
   orphan?: Uint8Array;
 }
 
@@ -183,7 +183,7 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
       return [name, ...below.map((child) => `${name}/${child}`)];
     });
   const statsOf = (path: string) => new Stats(disk.stat(path), guest.inodeOf(path));
-  /** Runs `change` on an open file, unless it has no name any more. */
+  /** Runs `change` on an open file, unless it was unlinked. */
   const withPath = (fd: number, change: (path: string) => void): void => {
     const { path, orphan } = fileOf(fd);
     if (!orphan) change(path);

@@ -306,7 +306,7 @@ export class Socket extends Duplex {
     return done;
   }
 
-  /** Joins the writes of a task, so that packets do not depend on how Node's `http` cuts them. */
+  /** Joins the writes of a task, so that packets do not depend on how Node's `http` splits its output. */
   #queue(connection: Connection, bytes: Buffer): void {
     const outgoing = this.#outgoing;
     if (bytes.length === 0) return;

@@ -130,7 +130,7 @@ function hideCollector(global: Global): void {
   Object.assign(global, { WeakRef: KeptRef, FinalizationRegistry: SilentRegistry });
 }
 
-/** V8 would compile in the background, and finish in real time. */
+/** Makes WebAssembly compile synchronously. V8 would use a background thread, in real time. */
 function compileAtOnce(global: Global): void {
   type Class = new (...values: unknown[]) => object;
   const wasm: { Module: Class; Instance: Class } = Reflect.get(global, 'WebAssembly');

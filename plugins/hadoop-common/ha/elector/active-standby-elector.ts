@@ -76,13 +76,13 @@ const WORDS = {
 
 /** All methods but `exclusively` must be called inside `exclusively`. */
 export class ActiveStandbyElector {
-  /** For web pages. */
+  /** Shown on the web pages of a ResourceManager. */
   connectionState: 'DISCONNECTED' | 'CONNECTED' | 'TERMINATED' = 'TERMINATED';
   private readonly turns: Lock;
   private readonly lockPath: string;
   private session: Session | undefined;
   /** The pending requests of the current session, and `lead` once it has won. Cleared with the session. */
-  private readonly begun = new Set<Request | 'lead'>();
+  private readonly started = new Set<Request | 'lead'>();
   /** The data for lock and breadcrumb; undefined until the service has joined once. */
   private name: Uint8Array | undefined;
   /** The last state that the service was notified of. */
@@ -113,7 +113,7 @@ export class ActiveStandbyElector {
   }
 
   async joinElection(data: Uint8Array): Promise<void> {
-    if (this.begun.has('claim')) return this.say('Already in election. Not re-connecting.');
+    if (this.started.has('claim')) return this.say('Already in election. Not re-connecting.');
     this.name = data.slice();
     await this.claim();
   }
@@ -173,7 +173,7 @@ export class ActiveStandbyElector {
       await this.act(session, 'disconnected');
     } else if (state === KeeperState.syncConnected) {
       this.say('Session connected.');
-      const mayHaveMissed = this.connectionState === 'DISCONNECTED' && this.begun.has('claim');
+      const mayHaveMissed = this.connectionState === 'DISCONNECTED' && this.started.has('claim');
       this.connectionState = 'CONNECTED';
       if (mayHaveMissed) await this.act(session, 'unclear');
     } else if (state === KeeperState.saslAuthenticated) {
@@ -186,7 +186,7 @@ export class ActiveStandbyElector {
 
   /** Does not wait: the reply is queued with the events. At most one `look` is pending. */
   private send(request: Request, repeats = 0): void {
-    const { session, lockPath, begun: started } = this;
+    const { session, lockPath, started } = this;
     if (!session) return;
     if (request === 'look' && started.has('look')) {
       return this.say('Ignore duplicate monitor lock-node request.');
@@ -262,8 +262,8 @@ export class ActiveStandbyElector {
   /** Returns whether the service is active. */
   private async lead(winner: Session): Promise<boolean> {
     const { context, service } = this;
-    if (!this.begun.has('lead')) {
-      this.begun.add('lead');
+    if (!this.started.has('lead')) {
+      this.started.add('lead');
       const won = { path: this.lockPath, session: winner.client.sessionId };
       const stale = winner !== this.session && { stale: true };
       context.sys.observe('hadoop-common/lock-won', { ...won, ...stale });
@@ -284,12 +284,12 @@ export class ActiveStandbyElector {
   /** The znode is gone or belongs to another session. After a voluntary quit, it lasts until the session ends. */
   private lostLock(why: string | undefined): void {
     if (why === undefined) return;
-    if (this.begun.has('lead')) this.context.sys.show({ gives: this.lockPath });
+    if (this.started.has('lead')) this.context.sys.show({ gives: this.lockPath });
     this.lose(why);
   }
 
   private lose(why: string): void {
-    if (!this.begun.delete('lead')) return;
+    if (!this.started.delete('lead')) return;
     this.context.sys.observe('hadoop-common/lock-lost', { path: this.lockPath, why });
   }
 
@@ -330,7 +330,7 @@ export class ActiveStandbyElector {
     const { session } = this;
     if (!session) return;
     this.lose(why);
-    this.begun.clear();
+    this.started.clear();
     this.session = undefined;
     await session.close();
     this.connectionState = 'TERMINATED';

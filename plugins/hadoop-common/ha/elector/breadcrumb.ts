@@ -57,7 +57,7 @@ export async function inheritBreadcrumb(
   for (const step of steps) await step();
 }
 
-/** A failure does no harm: the next active then fences this one. */
+/** A failure is only logged: the next active then fences this node. */
 export async function removeBreadcrumb({ log }: HAContext, crumb: Crumb): Promise<void> {
   const { session, path, own } = crumb;
   log.info(ELECTOR_LOG, 'Deleting bread-crumb of active node...');

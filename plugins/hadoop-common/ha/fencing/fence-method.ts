@@ -1,4 +1,4 @@
-/** One way to stop a service from doing harm: a line of `dfs.ha.fencing.methods`. */
+/** A fencing method: one line of `dfs.ha.fencing.methods`. */
 
 import { JavaException } from '../../../../core/java/index.ts';
 import type { HAContext } from '../ha-context.ts';

@@ -42,7 +42,7 @@ export class Candidate implements HealthListener {
   private readonly orders: Lock;
   private readonly target: HAServiceTarget;
   /** The state that the service should have; undefined outside the election. */
-  private given: HAServiceState | undefined;
+  private expectedState: HAServiceState | undefined;
   private trust: 'full' | 'surprised' | 'expelled' = 'full';
   private bannedUntilMs = 0;
 
@@ -75,7 +75,7 @@ export class Candidate implements HealthListener {
   state(found: HAServiceState): Promise<void> {
     return this.withBothLocks(async () => {
       const { log, sys } = this.context;
-      const { given: expectedState, trust } = this;
+      const { expectedState, trust } = this;
       if (!expectedState) return trust === 'expelled' ? this.enrolOrLeave() : undefined;
       if (found === 'observer') return this.leave({ isStandby: false, as: 'observer' });
       const isSurprise = found !== expectedState && !haMutant(sys, 'hadoop-10251');
@@ -112,7 +112,7 @@ export class Candidate implements HealthListener {
   handicap(): Promise<string | undefined> {
     return withLock(this.orders, () => {
       if (this.lastHealth !== 'SERVICE_HEALTHY') return 'is not currently healthy';
-      return this.given === 'observer' ? 'is in observer state' : undefined;
+      return this.expectedState === 'observer' ? 'is in observer state' : undefined;
     });
   }
 
@@ -127,7 +127,7 @@ export class Candidate implements HealthListener {
     }
   }
 
-  // --- in or out ---------------------------------------------------------------------------------
+  // --- joining and leaving -----------------------------------------------------------------------
 
   /** Runs `task` while holding the locks of both the elector and this controller. */
   private withBothLocks<T>(task: () => Promise<T>): Promise<T> {
@@ -150,7 +150,7 @@ export class Candidate implements HealthListener {
           `Would have joined master election, but this node is prohibited from doing so for ${rest}`,
         );
       }
-      if (this.given !== 'observer') await this.elector.joinElection(this.service.name);
+      if (this.expectedState !== 'observer') await this.elector.joinElection(this.service.name);
       if (this.trust === 'expelled') this.trust = 'full';
     } else if (banMs <= 0 && !(lastHealth && haMutant(sys, 'keep-lock-when-unhealthy'))) {
       this.say(
@@ -166,11 +166,11 @@ export class Candidate implements HealthListener {
     const { sys } = this.context;
     if (how.banMs) this.bannedUntilMs = sys.clock.monotonic() + how.banMs;
     await this.elector.quitElection(!how.isStandby);
-    if (!how.as || this.given !== how.as) sys.state('withdrawn');
-    this.given = how.as;
+    if (!how.as || this.expectedState !== how.as) sys.state('withdrawn');
+    this.expectedState = how.as;
   }
 
-  // --- what the election decides -----------------------------------------------------------------
+  // --- results of the election -------------------------------------------------------------------
 
   /** @throws JavaException ServiceFailedException */
   private async promote(): Promise<void> {
@@ -203,7 +203,7 @@ export class Candidate implements HealthListener {
       sys.observe('hadoop-common/transition-failed', { target, state, why: error.message });
     } else this.say(`Successfully transitioned ${target} to ${state} state`);
     if (!error || state === 'standby') {
-      this.given = state;
+      this.expectedState = state;
       sys.state(state);
       sys.observe(
         state === 'active' ? 'hadoop-common/became-active' : 'hadoop-common/became-standby',

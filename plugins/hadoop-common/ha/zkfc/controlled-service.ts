@@ -1,4 +1,4 @@
-/** What a failover controller must know of the kind of service that it controls. */
+/** The interface between a failover controller and the service that it controls. */
 
 import { JavaException } from '../../../../core/java/index.ts';
 import type { NetAddress, RpcCall } from '../../ipc/types.ts';
@@ -20,7 +20,7 @@ export interface ControlledService {
   readonly name: Uint8Array;
   /** @throws JavaException for a name that is invalid, or that the configuration contradicts */
   named(name: Uint8Array): HAServiceTarget;
-  /** @throws JavaException if the caller may not give orders */
+  /** @throws JavaException if the caller may not use the controller's RPC calls */
   admit(call: RpcCall): void;
   /** Called when the health changes. The controller waits for it. */
   healthChanged(health: Health): Promise<void>;

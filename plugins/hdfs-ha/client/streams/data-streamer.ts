@@ -115,7 +115,7 @@ export class DataStreamer {
     if (this.error) this.onBroken?.(this.error);
   }
 
-  /** Takes the one step that the window and the pipeline allow now, or waits for a change. */
+  /** Sends the next packet, or begins or ends a block. Waits if none of these is possible. */
   private async advance(): Promise<void> {
     const { client, pipeline, sent, window } = this;
     const next = window[sent];

@@ -84,7 +84,7 @@ async function addDataNode(
   );
 }
 
-/** Has `source` copy its replica to `target`. */
+/** Asks `source` to copy its replica to `target`. */
 async function transfer(
   client: DFSClient,
   block: ExtendedBlock,

@@ -61,7 +61,7 @@ export class Pipeline {
   /** Called for each DataNode that is left out. */
   onLost: ((address: string, uuid: string) => void) | undefined;
   /** Uuid -> the time until which the DataNode gets no new blocks. */
-  private readonly shunned = new Map<string, number>();
+  private readonly excludedUntilMs = new Map<string, number>();
 
   /** @throws JavaException if nobody has the block to append to */
   constructor(
@@ -80,13 +80,13 @@ export class Pipeline {
   }
 
   exclude(uuids: readonly string[]): void {
-    for (const uuid of uuids) this.shunned.set(uuid, Number.POSITIVE_INFINITY);
+    for (const uuid of uuids) this.excludedUntilMs.set(uuid, Number.POSITIVE_INFINITY);
   }
 
   /** Connects for the next packet. Returns an error that ends the stream. @throws JavaException */
   async begin(): Promise<JavaException | undefined> {
     if (this.stage === 'PIPELINE_SETUP_APPEND') return this.rebuild();
-    const { client, file, shunned: excludedUntilMs, block: previous } = this;
+    const { client, file, excludedUntilMs, block: previous } = this;
     const { clientName, conf, namenode, sys } = client;
     const tries = 1 + conf.read(hdfsKeys['dfs.client.block.write.retries']);
     const exclusionMs = conf.read(

@@ -33,7 +33,7 @@ export class StripedReader {
     this.policy = ecPolicyById(group.striped!.policy)!;
   }
 
-  /** From `at` to the end of its cell, or to `end`. @throws JavaException if too few units are left */
+  /** Reads from `at` to the end of its cell, at most to `end`. @throws JavaException if too few units are left */
   async read(at: number, end: number): Promise<Uint8Array> {
     const range = cellRange(this.policy, at, end);
     const bytes = (await this.readUnit(range)) ?? (await this.restore(range));

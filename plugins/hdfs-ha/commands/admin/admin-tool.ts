@@ -101,7 +101,7 @@ async function run(process: HadoopProcess, args: readonly string[], tool: AdminT
   }
 }
 
-/** Exceptions of a NameNode that clients know by name (`unwrapRemoteException`). */
+/** Remote exceptions that clients unwrap to their own class (`unwrapRemoteException`). */
 const KNOWN =
   /\.(AccessControl|FileNotFound|NoECPolicySet|[ND]SQuotaExceeded|SafeMode|SnapshotAccessControl)Exception$/;
 

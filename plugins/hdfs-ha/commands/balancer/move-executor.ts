@@ -35,7 +35,7 @@ export class MoveExecutor {
     this.idle = new Monitor(connector.client.sys);
   }
 
-  /** Without this, each target has one thread. */
+  /** Divides the threads among the targets. If it is not called, each target gets one. */
   divideThreads(targets: number): void {
     const { name } = hdfsKeys['dfs.balancer.moverThreads'];
     const { conf, log } = this.connector.client;

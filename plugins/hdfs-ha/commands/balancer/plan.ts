@@ -24,7 +24,7 @@ interface RatedGroup {
   readonly group: StorageGroup;
   /** The name in the log. */
   readonly level: 'overUtilized' | 'aboveAvgUtilized' | 'belowAvgUtilized' | 'underUtilized';
-  /** Beyond the threshold. */
+  /** The bytes by which it exceeds the threshold. */
   readonly excessBytes: number;
 }
 
@@ -40,7 +40,7 @@ interface Usage {
   readonly type: StorageType;
   readonly capacity: number;
   readonly used: number;
-  /** On storages with room for a block. */
+  /** The free bytes of those storages that have room for a block. */
   readonly free: number;
 }
 
@@ -49,7 +49,7 @@ export class MovePlan {
   readonly groups = new Map<string, StorageGroup>();
   readonly sources = new Set<StorageGroup>();
   readonly targets = new Set<StorageGroup>();
-  /** What must move until the cluster is balanced. */
+  /** The bytes that must move until the cluster is balanced. */
   readonly bytesLeftToMove: number;
   private readonly rated: RatedGroup[] = [];
 

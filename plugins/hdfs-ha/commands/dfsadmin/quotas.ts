@@ -69,7 +69,7 @@ function readQuota(text: string, limit: Limit): number | null {
   return value;
 }
 
-/** Thrown by the command itself, which then prints its usage. */
+/** Whether the exception is about the arguments, so that the usage is printed. */
 function isWrongCall({ remote, javaClass }: JavaException): boolean {
   return !remote && [JAVA.illegalArgument, 'java.lang.NumberFormatException'].includes(javaClass);
 }

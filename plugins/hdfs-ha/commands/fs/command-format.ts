@@ -13,7 +13,7 @@ export interface Arity {
   readonly max?: number;
 }
 
-/** @param flags options without a value. @param valued others. @throws IllegalArgumentException */
+/** @param flags options without a value. @param valued options with a value. @throws IllegalArgumentException */
 export function parseOptions(
   args: readonly string[],
   { min, max = Number.MAX_SAFE_INTEGER }: Arity,

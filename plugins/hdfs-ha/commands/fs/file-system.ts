@@ -55,7 +55,7 @@ export interface FileSystem {
   blockReplicas(path: string): Promise<readonly number[]>;
 }
 
-/** Each read of HDFS is a connection of its own. */
+/** Large, because each read from HDFS opens a new connection. */
 const BUFFER_BYTES = 4 * 1024 * 1024;
 
 export async function readThrough(
@@ -64,7 +64,7 @@ export async function readThrough(
   from = 0,
 ): Promise<number> {
   for (let at = from; ; ) {
-    // The blocks before a missing one are delivered whole.
+    // Reads stop at block ends, so that all blocks before a missing one are delivered.
     const blockEnd = reader.blockOffsets?.find((offset) => offset > at) ?? Infinity;
     const bytes = await reader.read(at, Math.min(BUFFER_BYTES, blockEnd - at));
     if (bytes.length === 0) return at - from;

@@ -103,7 +103,7 @@ export class PathData {
   }
 }
 
-/** For commands that ask nothing about the path first. */
+/** Resolves a path without asking the file system for its status. */
 export function absolutePath(fs: FileSystem, text: string): string {
   return absolute(fs, parsePath(text));
 }

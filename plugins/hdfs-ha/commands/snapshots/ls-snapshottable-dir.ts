@@ -35,7 +35,7 @@ function columns(directory: SnapshottableDirectory): readonly string[] {
   return [`d${permissionText(permission)}`, '0', owner, group, '0', time, ...counts, path];
 }
 
-/** Owner, group and path are on the left. */
+/** Owner, group and path are left-aligned; all other columns are right-aligned. */
 function aligned(text: string, column: number, width: number): string {
   if (column === 2 || column === 3) return text.padEnd(width);
   return column === 8 ? text : text.padStart(width);

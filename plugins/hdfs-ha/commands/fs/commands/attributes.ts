@@ -54,13 +54,9 @@ export const setfattr: FsCommand = {
     }
     return call.walk(onePath(call), (item) => {
       const [src, name] = [item.path, checkXAttrName(values.get('n') ?? values.get('x')!)];
-      return values.has('x')
-        ? namenodeOf(item, 'removeXAttr').removeXAttr({ src, name })
-        : namenodeOf(item, 'setXAttr').setXAttr({
-            src,
-            xattr: { name, value },
-            flags: ['CREATE', 'REPLACE'],
-          });
+      if (values.has('x')) return namenodeOf(item, 'removeXAttr').removeXAttr({ src, name });
+      const xattr = { name, value };
+      return namenodeOf(item, 'setXAttr').setXAttr({ src, xattr, flags: ['CREATE', 'REPLACE'] });
     });
   },
 };

@@ -1,4 +1,4 @@
-/** Commands that read the data of files, or change how much of it is stored. */
+/** Commands that read files, truncate them or change their replication. */
 
 import { illegalArgument } from '../../../../../core/java/index.ts';
 import { msg } from '../../../../../core/plugin/internal.ts';
@@ -8,7 +8,7 @@ import { type FileReader, readThrough } from '../file-system.ts';
 import type { PathData } from '../path-data.ts';
 import { isDirectory, pathIO } from '../path-exception.ts';
 
-/** What `-head` and `-tail` show. */
+/** The number of bytes that `-head` and `-tail` show. */
 const END_BYTES = 1024;
 const POLL_MS = { tail: 5_000, truncate: 1_000, setrep: 10_000 };
 

@@ -9,7 +9,7 @@ import { globPattern } from '../glob-pattern.ts';
 import type { PathData } from '../path-data.ts';
 import { mayAccess } from '../permission.ts';
 
-/** Columns never get narrower during one call, except that of the policy. */
+/** During one call, columns only get wider. The policy column is sized anew for each directory. */
 export const ls: FsCommand = {
   min: 0,
   flags: ['C', 'd', 'h', 'q', 'R', 't', 'S', 'r', 'u', 'e'],
@@ -39,10 +39,8 @@ export const ls: FsCommand = {
       const widest = (of: (status: FileStatus) => unknown) =>
         items.reduce((most, { status }) => Math.max(most, `${of(status!)}`.length), 0);
       for (const name of ['replication', 'owner', 'group', 'length'] as const) {
-        widths[name] = Math.max(
-          widths[name],
-          widest((status) => status[name]),
-        );
+        const width = widest((status) => status[name]);
+        widths[name] = Math.max(widths[name], width);
       }
       widths.policy = widest(ecPolicyName);
       const sorted = items.toSorted((a, b) => (call.has('r') ? order(b, a) : order(a, b)));
@@ -63,7 +61,7 @@ export const ls: FsCommand = {
   },
 };
 
-/** `-name` and `-iname` choose, `-print` and `-print0` show. All are joined with "and". */
+/** Supports the tests `-name` and `-iname` and the actions `-print` and `-print0`, joined with "and". */
 export const find: FsCommand = {
   min: 0,
   run(call) {
