@@ -88,7 +88,7 @@ export type HostProbe =
       readonly argument: string;
     }
   | { readonly kind: 'file'; readonly path: string }
-  /** The names in a directory; those of directories end with `/`. */
+  /** The names in a directory. Names of subdirectories end with `/`. */
   | { readonly kind: 'names'; readonly path: string }
   | { readonly kind: 'log'; readonly program: string }
   | { readonly kind: 'complaints'; readonly program: string }

@@ -1,4 +1,4 @@
-/** Hosts of JournalNodes: those in the `qjournal://` address of the shared edits. */
+/** Finds the hosts that run a JournalNode, from the `qjournal://` URI of the shared edits. */
 
 import { type HostPlan, isNamed } from '../../core/plugin/index.ts';
 import { plannedKeys, plannedPort } from '../hadoop-common/api.ts';

@@ -37,7 +37,7 @@ export interface DatagramSocket extends Endpoint {
 /** `net.core.rmem_default`. Each datagram also counts `OVERHEAD_BYTES` of kernel metadata. */
 export const RECEIVE_BUFFER_BYTES = 212_992;
 const OVERHEAD_BYTES = 768;
-/** Salts that make random draws for datagrams independent of those for connections. */
+/** Hash salts, so that datagrams and connections get independent loss and jitter. */
 const DRAW = { loss: 101, jitter: 102 };
 
 export class Datagrams {

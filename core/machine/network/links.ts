@@ -5,7 +5,7 @@
 
 import { assert } from '../../kernel/assert.ts';
 
-/** Applies to one direction. `ports` are those of the listening side; empty means all. */
+/** Applies to one direction. `ports` lists listening ports; empty means all. */
 export interface LinkRule {
   readonly id: string;
   readonly from: readonly string[];

@@ -78,13 +78,9 @@ export class PacketResponder {
     if (mirror) {
       downstream = await this.readAck(mirror);
       if (this.isStopped) return false;
-      if (downstream === undefined) {
-        const replies: TransferStatus[] = ['SUCCESS', 'ERROR'];
+      if (!downstream || downstream.seqno === UNKNOWN_SEQNO) {
+        const replies = ['SUCCESS', ...(downstream?.replies ?? ['ERROR'])];
         upstream.send({ seqno: UNKNOWN_SEQNO, replies });
-        return false;
-      }
-      if (downstream.seqno === UNKNOWN_SEQNO) {
-        upstream.send({ seqno: UNKNOWN_SEQNO, replies: ['SUCCESS', ...downstream.replies] });
         return false;
       }
     }

@@ -66,7 +66,7 @@ function bytesOf(value: string): Uint8Array {
   return Uint8Array.from(value.match(/../g) ?? [], (digits) => Number.parseInt(digits, 16));
 }
 
-/** `Base64.decodeBase64` skips what does not belong to its alphabet. */
+/** Like `Base64.decodeBase64`, skips characters outside the Base64 alphabet. */
 function hexOfBase64(text: string): string {
   const clean = text
     .replace(/-/g, '+')

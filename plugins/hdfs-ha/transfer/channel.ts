@@ -1,6 +1,6 @@
 /**
  * A connection to a DataNode's streaming port. A message is its length, the header length, the
- * header as JSON, and packet contents. Errors are those of Java streams.
+ * header as JSON, and packet contents. Errors become the exceptions of Java streams.
  */
 
 import type { Connection, System, SystemError } from '../../../core/plugin/index.ts';

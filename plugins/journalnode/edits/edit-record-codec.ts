@@ -1,6 +1,6 @@
 /**
  * `FSEditLogOp.Writer`, `LengthPrefixedReader`: opcode, length, txid, body and a CRC-32 of these.
- * The length includes itself (or, as Hadoop says, the checksum) but not the opcode.
+ * The length counts its own four bytes, the txid and the body.
  */
 
 import { crc32 } from '../../../core/plugin/zookeeper.ts';

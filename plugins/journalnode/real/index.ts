@@ -1,4 +1,4 @@
-/** What the log of a real JournalNode says about it. */
+/** The log lines that show the state of a real JournalNode. */
 
 import type { RealDefinition } from '../../../core/plugin/real.ts';
 

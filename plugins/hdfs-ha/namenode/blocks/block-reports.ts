@@ -1,4 +1,4 @@
-/** Processes block reports. A standby queues those of blocks that are not in its edits yet. */
+/** Processes block reports. A standby queues reports about blocks that are not in its edits yet. */
 
 import { msg } from '../../../../core/plugin/internal.ts';
 import { releaseName } from '../../../hadoop-common/api.ts';

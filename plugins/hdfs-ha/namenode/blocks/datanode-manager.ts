@@ -93,7 +93,7 @@ export class DatanodeManager {
     return this.live.filter(({ inService }) => inService);
   }
 
-  /** The writable nodes, without stale ones if those are avoided and make up at most half of the live nodes. */
+  /** The writable nodes. `avoidWriteStale` omits stale nodes, unless most live nodes are stale. */
   get preferred(): readonly DatanodeDescriptor[] {
     const { live, writable } = this;
     if (!this.settings.avoidWriteStale) return writable;

@@ -36,7 +36,7 @@ export class LowRedundancyBlocks {
     for (const level of this.levels) level.clear();
   }
 
-  /** The most urgent blocks, without those that have no good replica. */
+  /** Returns the most urgent blocks that have a good replica to copy. */
   choose(limit: number): BlockInfo[] {
     return this.levels
       .slice(0, CORRUPT)

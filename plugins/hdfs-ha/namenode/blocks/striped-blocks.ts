@@ -26,7 +26,7 @@ export function partsOf(block: BlockInfo): readonly BlockInfo[] {
   return block.units ? [...block.units.blocks.values()] : [block];
 }
 
-/** Gives the internal blocks the stamp and the lengths that follow from those of the group. */
+/** Derives the stamp and length of each internal block from the group's stamp and length. */
 export function updateUnits(group: BlockInfo, { bytes, stamp }: Block): void {
   const { policy, blocks } = group.units!;
   for (const [unit, block] of blocks) {

@@ -1,4 +1,4 @@
-/** `StoragePolicySummary`: counts the blocks whose storage types match their policy, and the others. */
+/** `StoragePolicySummary`: counts blocks by their storage types and their policy. */
 
 import {
   STORAGE_POLICIES,

@@ -1,4 +1,4 @@
-/** What the namesystem needs from its process: `NameNode`, the edit log and the image. */
+/** The services that the NameNode process provides to its namesystem: HA state, edit log and image. */
 
 import type { HAServiceState, Logger, RackMapping } from '../../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../../journalnode/api.ts';

@@ -1,5 +1,6 @@
 /** `LeaseManager.Monitor`: recovers files whose lease has passed the hard limit. */
 
+import { formatTime } from '../../../../core/plugin/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import { describeLease } from './lease-manager.ts';
 import { releaseLease } from './lease-recovery.ts';
@@ -43,8 +44,7 @@ export class LeaseMonitor {
   private internalHolder(): string {
     const now = this.ns.sys.clock.monotonic();
     if (this.holder === '' || now - this.holderSinceMs > this.ns.settings.leaseHardLimitMs) {
-      const date = new Date(this.ns.wall).toISOString();
-      this.holder = `${HOLDER_PREFIX}${date.replace('T', ' ').replace('.', ',').replace('Z', '-0000')}`;
+      this.holder = HOLDER_PREFIX + formatTime(this.ns.wall, '%F %T,%3N-0000');
       this.holderSinceMs = now;
     }
     return this.holder;

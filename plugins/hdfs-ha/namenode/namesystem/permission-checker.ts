@@ -103,7 +103,7 @@ export function checkNewOwner(
   }
 }
 
-/** The existing directories above a path, from the root down, and what is at the path. */
+/** Returns the existing ancestors of a path, from the root down, and its inode if it exists. */
 function resolve(
   ns: Namesystem,
   path: string,

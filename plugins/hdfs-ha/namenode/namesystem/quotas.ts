@@ -10,7 +10,7 @@ import { pathOf } from './inode.ts';
 
 /** `HdfsConstants.QUOTA_RESET` */
 export const NONE = -1;
-/** Stands for `Long.MAX_VALUE`, the limit that every root has. */
+/** Replaces `Long.MAX_VALUE`, the root directory's default name quota. */
 const UNREACHABLE = Number.MAX_SAFE_INTEGER;
 
 export const NO_QUOTA: TreeSize = { names: NONE, space: NONE };
@@ -23,7 +23,7 @@ export function hasOwnQuota(directory: INodeDirectory): boolean {
 }
 
 /**
- * Checks the directory and those above it before something is added.
+ * Checks that the quotas of a directory and its ancestors have room for `more`.
  * @param moved is already counted in the directories that contain it
  * @throws NSQuotaExceededException, DSQuotaExceededException
  */
@@ -62,7 +62,7 @@ export function usageOf(inode: INode): TreeSize {
   return { names, space };
 }
 
-/** The space that is reserved for a new block: that of a full block with all replicas. */
+/** A new block reserves the full block size for each replica or internal block. */
 export function spaceOfBlock({ blockSize, ecPolicy, replication }: INodeFile): number {
   const policy = ecPolicyById(ecPolicy);
   return blockSize * (policy ? policy.dataUnits + policy.parityUnits : replication);

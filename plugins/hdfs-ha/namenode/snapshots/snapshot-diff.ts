@@ -7,7 +7,7 @@ import { childNames, lengthOf, walk } from '../namesystem/inode.ts';
 
 type Type = SnapshotDiffEntry['type'];
 
-/** @param isReversed the later state comes first: what was added counts as deleted */
+/** @param isReversed true to report from `after` to `before`, so that additions appear as deletions */
 export function snapshotDiff(
   before: INodeDirectory,
   after: INodeDirectory,

@@ -1,6 +1,7 @@
 /** `FSDirSnapshotOp`: the snapshot methods of `ClientProtocol`. */
 
 import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
+import { formatTime } from '../../../../core/plugin/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { INodeDirectory } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';
@@ -44,7 +45,7 @@ export function serveSnapshots(ns: Namesystem) {
     async createSnapshot({ src, name }, call) {
       return ns.mutateOnce(call, 'createSnapshot', `Cannot create snapshot for ${src}`, () => {
         checkOwner(ns, call, src);
-        const chosen = name || defaultName(ns.wall);
+        const chosen = name || formatTime(ns.wall, 's%Y%m%d-%H%M%S.%3N');
         if (!isName(chosen) || chosen.includes('/')) {
           const text = `Invalid path name Invalid snapshot name: ${chosen}`;
           throw new JavaException(HDFS.invalidPath, text);
@@ -160,12 +161,6 @@ function checkNested(ns: Namesystem, directory: INodeDirectory, path: string): v
       `Nested snapshottable directories not allowed: path=${path}, the ${relation} ${place} is already a snapshottable directory.`,
     );
   }
-}
-
-/** `Snapshot.generateDefaultSnapshotName`: `s20250118-091533.123`. */
-function defaultName(wall: number): string {
-  const [date = '', time = ''] = new Date(wall).toISOString().slice(0, -1).split('T');
-  return `s${date.replaceAll('-', '')}-${time.replaceAll(':', '')}`;
 }
 
 function refused(message: string): JavaException {

@@ -1,6 +1,6 @@
 /**
  * The beans `FSNamesystem` and `FSNamesystemState`: capacity, blocks and DataNodes. The figures are
- * those of `dfsadmin -report`.
+ * the same as in `dfsadmin -report`.
  */
 
 import { javaFloat, json } from '../../../../core/java/index.ts';
